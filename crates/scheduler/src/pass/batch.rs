@@ -11,12 +11,13 @@ use crate::Pending;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Batch(NonZeroU32);
 
-/// Hands out batches to arriving jobs.
+/// Assigns batch IDs to arriving jobs, so that consecutive identical tasks of an array share one.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Batches(u32);
 
 impl Batches {
-    /// The batch of an arriving job, if it has one. `previous` is the job that was assigned last, if it arrived in the same pass.
+    /// The batch ID of an arriving array task, or `None` for any other job. `previous` is the job that was assigned
+    /// last, if it arrived in the same pass.
     pub(crate) fn assign(&mut self, job: &Pending, previous: Option<&Pending>) -> Option<Batch> {
         job.spec.terms.array?;
         if !previous.is_some_and(|previous| are_alike(job, previous)) {
@@ -31,14 +32,15 @@ fn are_alike(job: &Pending, other: &Pending) -> bool {
     let mut spec = JobSpec { id: other.spec.id, ..JobSpec::clone(&job.spec) };
     spec.terms.array = Some(ArrayTask { index: other_task.index, ..task });
     spec.terms.nice = other.spec.terms.nice;
-    // A requeued task has a history of its own.
+    // A requeued task is never batched, because its earlier attempts set it apart from the other tasks.
     (job.attempt, other.attempt) == (1, 1)
         && (job.submitted, job.not_before, job.eligible())
             == (other.submitted, other.not_before, other.eligible())
         && spec == *other.spec
 }
 
-/// The batch that a walk through the queue is skipping. The loop over the entries sets it, and the iterator reads it.
+/// The batch of identical array tasks that a walk through the queue is skipping. The loop over the entries sets it, and
+/// the iterator reads it.
 #[derive(Debug, Default)]
 pub(crate) struct Skip(Cell<Option<Batch>>);
 

@@ -1,4 +1,5 @@
-//! FCFS, EASY and conservative backfill on [`Bookings`](super::bookings::Bookings), for clusters that need those.
+//! FCFS, EASY and conservative backfill on [`Bookings`](super::bookings::Bookings), for clusters where free resource
+//! counts don't determine whether a job fits.
 //!
 //! A job starts if it fits beside all reservations. The disciplines differ only in which pending jobs get one.
 
@@ -66,7 +67,7 @@ impl BookedBackfill {
         self.report(&pending, pass);
     }
 
-    /// Books the earlier reservations that still have room, so that their jobs can only move up.
+    /// Restores the previous pass's reservations that still fit, so that their jobs' start times can only move earlier.
     fn keep(&mut self, before: BTreeMap<JobId, (SimTime, Placement)>, pass: &mut Pass<'_>) {
         let mut before: Vec<_> = before.into_iter().collect();
         before.shared_sort_by_key(|(_, (at, _))| *at);

@@ -1,4 +1,5 @@
-//! Who holds what on each node, and when: the plan for clusters with named resources, blocks, or jobs that keep other jobs away.
+//! Tracks which job holds which resources on each node over time. It is used for clusters with named resources, a block
+//! topology, or jobs with `--exclusive=user` or `--exclusive=topo`.
 //!
 //! The other planners count in [`Resources`], which is fast but can't tell one GPU from another. A booking names its GPUs and
 //! carries its job's named resources. [`FreeCapacity`] has bookings only once they are needed.
@@ -18,7 +19,7 @@ use crate::place::{Layout, Need, densest_placement};
 use crate::request::parts_on;
 use crate::timetable::{planned_end, planned_length};
 
-/// A job holds a share of a node in `from..until`.
+/// The resources that a job holds or reserves on one node during `from..until`.
 #[derive(Clone, Debug)]
 struct Booking {
     job: JobId,
@@ -26,7 +27,7 @@ struct Booking {
     until: SimTime,
     share: NodeShare,
     rules: Option<Arc<Rules>>,
-    /// The job's user and exclusivity. It is `None` as long as no job excludes others.
+    /// The job's user and `--exclusive` mode. `None` unless some job uses `--exclusive=user` or `--exclusive=topo`.
     owner: Option<Owner>,
     /// Whether this is a reservation for a pending job.
     is_reservation: bool,
@@ -48,7 +49,7 @@ pub(crate) struct Bookings {
     licensed: Vec<Booking>,
     /// All licenses of the site.
     licenses: Consumables,
-    /// Whether bookings need an `owner`.
+    /// Whether any job uses `--exclusive=user` or `--exclusive=topo`, so that bookings must record an `owner`.
     has_owners: bool,
     /// The topology, if any job wants its blocks or leaf switches to itself.
     exclusive_layout: Option<Arc<Layout>>,
@@ -172,8 +173,9 @@ impl Bookings {
     }
 }
 
-/// The shards that are left over on the GPUs in use, once each job's shards are on one GPU: those of the `holders` by best fit in job
-/// order, and then those that a new job `needs`. The holders are known to fit on `gpus`, so they never count for more.
+/// The number of unused shards on partly used GPUs, given that each job's shards must be on one GPU. It packs the
+/// `holders` by best fit in job ID order, and then the new job's `needs`. The holders alone never count as using more
+/// than `gpus` GPUs.
 fn stranded_shards<'a>(
     holders: impl Iterator<Item = &'a Booking>,
     needs: &NamedNeeds,
@@ -237,7 +239,7 @@ impl FreeCapacity {
         }
     }
 
-    /// What a job that starts `at` can use of a node beside the bookings, if the `evicted` jobs were gone.
+    /// The resources and GPUs on `node` that no other job holds or reserves during a run from `at`, ignoring the `evicted` jobs.
     pub(crate) fn usable_at(
         &self,
         job: &Pending,
@@ -264,12 +266,12 @@ impl FreeCapacity {
         }
     }
 
-    /// The earliest start of a job beside the bookings, no earlier than `from`, and where it would run.
+    /// The earliest start of a job given all running jobs and reservations, no earlier than `from`, and where it would run.
     pub(crate) fn earliest_booking(&self, job: &Pending, from: SimTime) -> Option<(SimTime, Placement)> {
         let bookings = self.bookings.as_ref()?;
         // Room on a node grows only when one of its bookings ends. `None` stands for all nodes.
         let on_nodes = bookings.by_node.iter().flatten().flat_map(|Booking { until, share, .. }| {
-            // Under `--exclusive=topo`, an end can open the node's whole block.
+            // Under `--exclusive=topo`, the end of one job can make the node's whole block available.
             let layout = bookings.exclusive_layout.as_ref();
             let nodes =
                 layout.map_or(std::slice::from_ref(&share.node), |layout| layout.neighbors(share.node));
@@ -282,9 +284,9 @@ impl FreeCapacity {
             on_nodes.chain(anywhere.map(|at| (at, None))).filter(|(at, _)| *at >= from).collect();
         ends.shared_sort();
         ends.dedup();
-        // An upper bound on the parts that each node can take.
+        // An upper bound on the job's requested nodes or tasks that each node can take.
         let (mut parts, mut total) = (vec![0; self.nodes().len()], 0);
-        // An upper bound on the parts that each base block or leaf switch can take.
+        // An upper bound on the job's requested nodes or tasks that each base block or leaf switch can take.
         let mut units =
             self.topology.restricting(job).map(|layout| (layout, Need::of(job), layout.no_rooms()));
         for group in ends.chunk_by(|one, next| one.0 == next.0) {

@@ -16,11 +16,11 @@ pub(crate) enum Ineligible {
     UnknownPartition,
     PartitionDown,
     PartitionTime,
-    /// It needs at least this many nodes, more than its partition allows.
+    /// The job needs at least this many nodes, more than its partition allows.
     PartitionNodes {
         nodes: u32,
     },
-    /// A limit that it exceeds, alone or together with running jobs.
+    /// A QOS or association limit that the job exceeds, alone or together with running jobs.
     Limit {
         holder: Holder,
         scope: LimitScope,
@@ -37,19 +37,19 @@ pub(crate) enum Ineligible {
         never: bool,
     },
     Begin,
-    /// Its array already has the maximum number of running tasks.
+    /// The job's array already has the maximum number of running tasks.
     Throttle {
         running: u32,
     },
-    /// There is no such reservation, or it is over.
+    /// The requested advance reservation doesn't exist or has ended.
     ReservationGone,
     ReservationDenied,
-    /// Its limit is longer than the reservation.
+    /// The job's time limit is longer than its advance reservation.
     ReservationTooShort,
-    /// Its limit is longer than what is left of the reservation.
+    /// The job's time limit is longer than the time left in its advance reservation.
     ReservationClosing,
     ReservationAhead,
-    /// The advance reservation at this index holds nodes that it needs.
+    /// The advance reservation at this index holds nodes that the job needs.
     Reserved {
         reservation: usize,
     },
@@ -65,8 +65,7 @@ impl Pass<'_> {
         })
     }
 
-    /// Why a job can't be planned, meaning that no predictable end would let it start. It blocks no other
-    /// job.
+    /// Why a job gets no planned start, such as a dependency, a limit or unavailable nodes. Such a job blocks no other job.
     pub(crate) fn out_of_the_plan(&mut self, job: &Pending) -> Option<PassOutcome> {
         if !job.request.fits_fleet() {
             return Some(PassOutcome::NeverFits);
@@ -141,7 +140,8 @@ impl Pass<'_> {
         })
     }
 
-    /// `cap` without the nodes that would add to a limit on distinct nodes. `None` if the job has no such limit.
+    /// Restricts the per-node `cap` to the nodes that already count toward the job's limits on distinct nodes. `None`
+    /// if the job has no such limit.
     pub(crate) fn counted_nodes(&self, rules: &Rules, cap: Option<&[Resources]>) -> Option<Vec<Resources>> {
         let limits =
             rules.caps.iter().filter(|one| one.measure == Measure::DistinctNodes && one.most.is_some());
@@ -158,7 +158,7 @@ impl Pass<'_> {
         Some(allowed.collect())
     }
 
-    /// Whether the nodes in service are too few even without the jobs that run there.
+    /// Returns `NodesUnavailable` if the job wouldn't fit on the nodes in service even if they were idle.
     fn lacks_nodes(&mut self, job: &Pending) -> Option<PassOutcome> {
         let cluster = self.cluster;
         if cluster.is_whole() {

@@ -22,9 +22,9 @@ use crate::{Cluster, Reason, Request, TopologyProblem};
 pub(crate) enum PassOutcome {
     NeverFits,
     NodesUnavailable,
-    /// The topology could not hold it even if all running jobs ended.
+    /// The topology could not hold the job even if all running jobs ended.
     NoSuitableTopology,
-    /// It fits, but this other component of its heterogeneous job does not.
+    /// The job fits, but this other component of its heterogeneous job does not.
     Component(JobId),
     /// The job is ineligible for a reason other than a lack of free resources.
     Held(Ineligible),
@@ -37,17 +37,17 @@ pub(crate) enum PassOutcome {
     BehindHead {
         head: JobId,
     },
-    /// The job fits now, but is behind the head and the policy has no backfill.
+    /// The job fits now, but is behind the blocked job `head`, and the policy has no backfill.
     FitsBehindHead {
         head: JobId,
     },
     /// The job fits and no job is ahead of it, but the scheduler hasn't reached it.
     NotReached,
-    /// The discipline has given the reason itself.
+    /// The discipline supplied its own pending reason through `Pass::note_reason`.
     Given,
 }
 
-/// What is free for a job after the pass.
+/// The free resources that a job could use after the pass, and how many of its requested nodes or tasks fit in them.
 #[derive(Clone, Copy, Debug)]
 struct Free {
     total: Resources,
@@ -56,7 +56,8 @@ struct Free {
 }
 
 impl Free {
-    /// `left` lists each distinct amount of free resources, with the number of nodes that have it.
+    /// Sums up the free resources for the request `ask`. `left` lists each distinct amount of free resources, with the
+    /// number of nodes that have it.
     fn of(ask: &Request, left: &[(Resources, u32)]) -> Free {
         let total =
             left.iter().fold(Resources::default(), |sum, (free, nodes)| sum.plus(&free.scaled(*nodes)));
@@ -77,20 +78,20 @@ fn alike(amounts: impl Iterator<Item = Resources>) -> Vec<(Resources, u32)> {
     equal.filter_map(|equal| Some((*equal.first()?, u32::try_from(equal.len()).ok()?))).collect()
 }
 
-/// Finds evidence in what is free after the pass.
+/// Builds each pending job's reason, with supporting numbers from the capacity that is free after the pass.
 pub(crate) struct Explainer<'a> {
     cluster: &'a Cluster,
     room: &'a FreeCapacity,
-    /// What the starting jobs take in addition to node resources.
+    /// The licenses and limited resources taken by the jobs that this pass starts.
     taken: Holdings,
     now: SimTime,
     passing: PassingBy,
-    /// Cached for all jobs that may use the same nodes, so that a pass isn't O(jobs × nodes).
+    /// The usable free resources, cached for all jobs that may use the same nodes, so that a pass isn't O(jobs × nodes).
     usable: BTreeMap<Access, Usable>,
-    /// How many parts the nodes in service could hold if they were idle.
+    /// How many of a job's requested nodes or tasks the nodes in service could hold if they were idle.
     in_service: ShapeMemo<u64, Demand>,
     unreserved: ShapeMemo<u64, Demand>,
-    /// Which of its named resources a job is short of, and how many parts that leaves room for.
+    /// Caches the index of the named resource that a job lacks, and how many of the job's requested nodes or tasks still fit.
     short: ShapeMemo<Option<(usize, u32)>, Demand>,
     /// Cached topology problems, by demand and by whether the problem outlasts the running jobs.
     topology: Vec<((Demand, bool), Option<TopologyProblem>)>,
@@ -259,7 +260,9 @@ impl<'a> Explainer<'a> {
         Reason::FragmentedResources(shortage)
     }
 
-    /// The first named resource that would block the job by itself, or else that closes nodes to it that have room otherwise.
+    /// The pending reason for a job that lacks a named resource, such as a GPU model. It names the first resource that
+    /// is too scarce even with unlimited CPUs and memory. Failing that, it names the first that reduces how many of the
+    /// job's nodes or tasks fit.
     fn short_of_named(&mut self, job: &Pending) -> Option<Reason> {
         let (room, now, needs) = (self.room, self.now, job.named());
         let bookings = room.bookings.as_ref()?;
@@ -298,7 +301,7 @@ impl<'a> Explainer<'a> {
         is_lasting: bool,
     ) -> Option<TopologyProblem> {
         self.room.topology.layout()?;
-        // A demand doesn't tell users or `--switches` apart.
+        // The cache key includes neither the user nor `--switches`, so don't cache results that depend on them.
         let is_personal = job.options().switches.is_some() || self.owner(job).is_some();
         let key = (self.room.demand(job), is_lasting);
         if let Some((_, known)) = self.topology.iter().find(|(known, _)| *known == key && !is_personal) {
@@ -309,7 +312,7 @@ impl<'a> Explainer<'a> {
         problem
     }
 
-    /// The job's user and exclusivity, if any job excludes others.
+    /// The job's user and `--exclusive` mode. `None` unless some job uses `--exclusive=user` or `--exclusive=topo`.
     fn owner(&self, job: &Pending) -> Option<(Arc<str>, Exclusivity)> {
         let matters = self.cluster.options_seen().exclusivity != Exclusivity::default();
         matters.then(|| (Arc::clone(&job.spec.user), job.options().exclusivity))

@@ -14,13 +14,13 @@ use crate::place::Mix;
 use crate::request::parts_on;
 use crate::{Cluster, NodeState, PlacementRule, Policy, domains};
 
-/// Free capacity as the pass goes on. Kept from pass to pass, so that only what changed has to be looked at.
+/// The cluster's free capacity, which shrinks as a pass starts jobs. It is kept between passes, so only changed nodes are reread.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FreeCapacity {
     nodes: Vec<NodeState>,
     free: Resources,
     tree: FreeTree,
-    /// The nodes that this pass has taken from.
+    /// The nodes on which this pass has allocated resources.
     taken: Vec<NodeId>,
     fleet: Option<Arc<Fleet>>,
     /// The nodes of advance reservations.
@@ -34,7 +34,8 @@ pub(crate) struct FreeCapacity {
     /// The scheduler that scores the nodes, under a custom rule.
     custom: Option<Runner>,
     pub(crate) topology: TopologyState,
-    /// Who holds what and when, on a cluster with named resources, and wherever else free amounts don't tell whether a job fits.
+    /// Each job's allocation or reservation over time. Set only if free resource counts don't determine whether a job
+    /// fits, as with named resources.
     pub(crate) bookings: Option<Box<Bookings>>,
 }
 
@@ -45,10 +46,10 @@ pub(crate) struct Demand {
     machines: u32,
     exclusive: bool,
     one_domain: bool,
-    /// Its segments, its node limit and its topology, where the topology looks at them.
+    /// The job's segments, maximum node count and topology index. `None` if the topology doesn't restrict the job.
     topology: Option<(Segments, Option<u32>, Option<usize>)>,
     reservation: Option<usize>,
-    /// How many advance reservations it overlaps. A count is enough, since a longer job overlaps a superset.
+    /// How many advance reservations the job's run overlaps. A count is enough, since a longer job overlaps a superset.
     meets: usize,
 }
 
@@ -123,7 +124,7 @@ impl FreeCapacity {
 
     /// Starts a pass. Call it after refreshing the changed nodes.
     pub(crate) fn begin(&mut self, cluster: &Cluster, now: SimTime) {
-        // The last plan has usually been carried out, and then these nodes are right already.
+        // Reread the nodes that the last pass allocated, in case its jobs weren't actually started.
         while let Some(node) = self.taken.pop() {
             self.refresh(cluster, node);
         }
@@ -139,12 +140,12 @@ impl FreeCapacity {
             needs_bookings.then(|| Box::new(Bookings::of_running(cluster, self.topology.layout(), now)));
     }
 
-    /// The moment of the pass.
+    /// The simulated time of the current pass.
     pub(crate) const fn now(&self) -> SimTime {
         self.now
     }
 
-    /// What each node has left.
+    /// Each node's state, including its remaining free resources.
     pub(crate) fn nodes(&self) -> &[NodeState] {
         &self.nodes
     }
@@ -184,7 +185,8 @@ impl FreeCapacity {
         }
     }
 
-    /// `state` can have less than the bookings leave, because completing jobs have no booking.
+    /// The resources and GPUs that the job may use on `node` now, given other jobs' bookings. The result is capped by
+    /// `state`, because completing jobs hold resources without a booking.
     #[cold]
     fn usable_beside_bookings(
         &self,
@@ -230,7 +232,7 @@ impl FreeCapacity {
         self.shutting(self.now, job).filter(|(_, kept)| is_in_the_way(kept)).map(|(place, _)| place).min()
     }
 
-    /// The advance reservations that keep their nodes from a job that starts then, with their positions in the site's list.
+    /// The advance reservations, with their indexes, whose nodes the job can't use if it starts at `start`.
     pub(crate) fn shutting(
         &self,
         start: SimTime,
@@ -240,23 +242,23 @@ impl FreeCapacity {
         self.kept.during(start, start + job.time_left()).filter(move |(place, _)| own != Some(*place))
     }
 
-    /// Whether any advance reservation overlaps the time from now until then.
+    /// Whether any advance reservation overlaps the time from now to `until`.
     pub(crate) fn has_reservation_before(&self, until: SimTime) -> bool {
         self.kept.during(self.now, until).next().is_some()
     }
 
-    /// Whether a job that starts then runs within the advance reservation that it asks for, if it asks for one.
+    /// Whether a run from `start` lies within the job's advance reservation. True if the job requests none.
     pub(crate) fn in_its_reservation(&self, start: SimTime, job: &Pending) -> bool {
         let own = job.reservation().and_then(|place| self.kept.get(place));
         own.is_none_or(|own| own.start <= start && start + job.time_left() <= own.deadline)
     }
 
-    /// The moments at which nodes come back from advance reservations.
+    /// The end times of the current and future advance reservations.
     pub(crate) fn returns(&self) -> impl Iterator<Item = SimTime> + '_ {
         self.kept.during(self.now, SimTime::MAX).map(|(_, kept)| kept.end)
     }
 
-    /// What the node has when it is idle.
+    /// A node's capacity, excluding broken GPUs.
     pub(crate) fn capacity(&self, node: NodeId) -> Resources {
         let capacity = self.fleet.as_ref().and_then(|fleet| fleet.node(node)).map(|node| node.capacity);
         without(capacity.unwrap_or_default(), self.broken.get(&node).copied().unwrap_or_default())
@@ -290,7 +292,8 @@ impl FreeCapacity {
         Placement(placement.0.into_iter().map(whole).collect())
     }
 
-    /// The first node from `from` on that has room for a part of a job, and what it may use there.
+    /// The first node at or after `from` with room for the job's per-node or per-task request, and the resources and
+    /// GPUs usable there.
     #[inline]
     pub(crate) fn next_for(&self, job: &Pending, from: NodeId) -> Option<(NodeId, Resources, GpuSet)> {
         if !job.is_plain() || !self.kept.is_empty() || self.bookings.is_some() {
@@ -342,7 +345,7 @@ impl FreeCapacity {
         }
     }
 
-    /// Frees what a job holds. Only a copy may do this, because a pass relies on its own room never growing.
+    /// Releases a job's resources. Call it only on a clone, because a pass assumes that its own free capacity never grows.
     pub(crate) fn give_back(&mut self, job: JobId, placement: &Placement) {
         for share in &placement.0 {
             let Some(state) = self.nodes.get_mut(share.node.index()) else { continue };
@@ -358,7 +361,7 @@ impl FreeCapacity {
         }
     }
 
-    /// Whether these very resources are free for a job. It doesn't ask whether the nodes take new jobs, since the job may be on them.
+    /// Whether the exact resources of `placement` are free. Nodes needn't accept new jobs, since the job may already be on them.
     pub(crate) fn has_room(&self, job: &Pending, placement: &Placement) -> bool {
         placement.0.iter().all(|share| {
             let Some(state) = self.nodes.get(share.node.index()) else { return false };
@@ -377,8 +380,8 @@ fn usable(state: &NodeState) -> Resources {
     if state.available { state.free } else { Resources::default() }
 }
 
-/// How many parts of a job would fit on its nodes that are in service and pass `may`, if they were idle.
-/// Respects a request for one NVSwitch domain, and stops counting once all parts fit.
+/// How many of a job's requested nodes or tasks would fit on the eligible nodes that are in service and pass `may`, if
+/// they were idle. Respects a request for one NVSwitch domain, and stops counting once the whole job fits.
 pub(crate) fn parts_if_empty(cluster: &Cluster, job: &Pending, may: impl Fn(NodeId) -> bool) -> u64 {
     let empty = |node: NodeId| {
         let is_open = cluster.node(node)?.available && job.machines.contains(node) && may(node);

@@ -1,4 +1,4 @@
-//! One scheduling pass: what it sees, what it has decided so far.
+//! One scheduling pass: its view of the cluster and the queue, and its decisions so far.
 
 pub(crate) mod batch;
 pub(crate) mod booked_backfill;
@@ -33,7 +33,7 @@ use crate::reason::{PassingBy, Reason};
 use crate::shape_memo::ShapeMemo;
 use crate::work::{Throttle, Work};
 
-/// The maximum number of cached refusals. Searching more would cost as much as it saves.
+/// The most requests that a pass remembers as not fitting. Searching a longer list would cost as much as it saves.
 const REFUSED_MAX: usize = 64;
 
 /// A pass in progress. A queue discipline walks the queue and records its decisions here.
@@ -56,7 +56,7 @@ pub(crate) struct Pass<'a> {
     outcomes: Vec<(&'a Pending, PassOutcome)>,
     /// The pending reason for each outcome that is [`PassOutcome::Given`].
     given: Vec<Reason>,
-    /// The demands that didn't fit. Free capacity only shrinks during a pass, so they won't fit later either.
+    /// The job requests that didn't fit. Free capacity only shrinks during a pass, so they won't fit later either.
     refused: RefCell<Vec<Demand>>,
     /// Whether to estimate the start times of pending jobs.
     pub(crate) forecasts: bool,
@@ -64,16 +64,16 @@ pub(crate) struct Pass<'a> {
     over_again: bool,
     /// The expected start times of jobs that stay pending.
     expected: BTreeMap<JobId, SimTime>,
-    /// How many parts of a shape the nodes in service could hold if they were empty.
+    /// How many of a job's requested nodes or tasks the nodes in service could hold if they were idle.
     pub(crate) in_service: ShapeMemo<u64, (Shape, u32, bool)>,
     /// Like `in_service`, but excluding the nodes of advance reservations.
     unreserved: ShapeMemo<u64, Demand>,
     /// The licenses and limited resources taken by the jobs that this pass starts.
     pub(crate) taken: Holdings,
-    /// Whether timers can change anything before something happens.
+    /// Which periodic passes can be skipped until the next job or node event, because they couldn't start or preempt a job.
     pub(crate) standstill: Standstill,
     pub(crate) throttle: Throttle,
-    /// What this pass has cost.
+    /// The computational cost of this pass so far.
     pub(crate) work: Work,
 }
 
@@ -125,7 +125,7 @@ impl<'a> Pass<'a> {
         self.cluster.pending_by(entry.handle)
     }
 
-    /// Where `job` could start now, from no more than `cap` on each node if that is given, or why it can't.
+    /// Finds a placement on which `job` can start now, or the reason that there is none. `cap` limits its use of each node.
     pub(crate) fn attempt(&self, job: &Pending, cap: Option<&[Resources]>) -> Result<Placement, PassOutcome> {
         let place = || {
             let demand = self.room.demand(job);
@@ -133,7 +133,7 @@ impl<'a> Pass<'a> {
                 return None;
             }
             let placement = self.policy.rule().place(job, self.room, cap);
-            // Beside bookings, the time limit matters too.
+            // With bookings, a fit also depends on the time limit, which isn't in the cache key, so the failure isn't cached.
             let is_final = placement.is_none() && cap.is_none() && self.room.bookings.is_none();
             if is_final && self.refused.borrow().len() < REFUSED_MAX {
                 self.refused.borrow_mut().push(demand);
@@ -173,7 +173,7 @@ impl<'a> Pass<'a> {
         Some(self.room.whole(job, densest_placement(job, self.room.nodes().len(), &usable)?))
     }
 
-    /// All that this pass has cost.
+    /// The total computational cost of this pass, including its fixed overhead and the ranking of the queue.
     pub(crate) fn total_work(&self) -> Work {
         let fixed =
             if self.room.bookings.is_some() { Work::NODE_IN_DETAILED_PASS } else { Work::NODE_IN_PASS };
@@ -206,7 +206,8 @@ impl<'a> Pass<'a> {
         self.starts.push((job, Start { job: job.spec.id, placement, backfilled }));
     }
 
-    /// Whether this pass has decided that a job starts.
+    /// Whether this pass has already started `job`. Always false during the first walk through the queue, which sees
+    /// each job once.
     pub(crate) fn has_started(&self, job: JobId) -> bool {
         self.over_again && self.starts.iter().any(|(_, start)| start.job == job)
     }
@@ -250,9 +251,9 @@ impl<'a> Pass<'a> {
 
     /// Corrects an outcome that no longer holds at the end of the pass.
     ///
-    /// A job that ends by the head's start time doesn't delay it. Under Slurm's schedulers, neither does one
-    /// that fits beside the head's nodes, so it is only waiting for a cycle. The same goes for a first job
-    /// that fits.
+    /// A job that ends by the blocked job's reserved start doesn't delay it. Under Slurm, neither does a job that fits
+    /// outside the reserved nodes, so it is only waiting for a backfill cycle. A job that fits and is first in the
+    /// queue is likewise only waiting for the scheduler to run.
     fn at_the_end(&self, job: &Pending, outcome: PassOutcome) -> PassOutcome {
         let by_cycles = self.policy.discipline.slurm_params().is_some();
         match outcome {
@@ -291,7 +292,7 @@ impl<'a> Pass<'a> {
         })
     }
 
-    /// The plan. `started` is replaced by the jobs that it starts.
+    /// Converts the pass into its plan, and overwrites `started` with the IDs of the jobs that the plan starts.
     pub(crate) fn into_plan(mut self, started: &mut Vec<JobId>) -> Plan {
         let waiting = if self.outcomes.is_empty() { Vec::new() } else { self.explain_outcomes() };
         started.clear();

@@ -11,7 +11,7 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::ranking::{Entry, Key, Ranking};
 use crate::{Cluster, Work};
 
-/// What the scheduler knows of a live job.
+/// Whether a job was pending or running when the scheduler last saw it.
 #[derive(Clone, Copy, Debug)]
 enum Known {
     Pending(Handle),
@@ -21,7 +21,7 @@ enum Known {
 /// What changed since the last pass.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Changes {
-    /// Whether everything is new, because this is the first pass or the last one was on another cluster.
+    /// Whether the whole cluster was rescanned, because this is the first pass or the last one was on another cluster.
     pub(crate) anew: bool,
     /// Jobs that entered the queue, sorted by key.
     pub(crate) arrived: Vec<Key>,
@@ -35,7 +35,7 @@ pub(crate) struct Changes {
     pub(crate) service: bool,
     /// Whether nodes went out of service or came back.
     pub(crate) nodes: bool,
-    /// Whether all ranks were recomputed.
+    /// Whether the queue ranks of all pending jobs were recomputed.
     pub(crate) reordered: bool,
     /// Whether recomputing the ranks changed the queue order.
     pub(crate) overtaken: bool,
@@ -43,14 +43,15 @@ pub(crate) struct Changes {
     pub(crate) ranking_work: u64,
     /// The number of consecutive passes, including this one, in which only ranks changed.
     pub(crate) calm_passes: u64,
-    /// Whether a job may have become eligible, because its time has come or a job that it depends on has started.
+    /// Whether a job may have become eligible, because its begin time or advance reservation has come or a job that it
+    /// depends on has started.
     pub(crate) released: bool,
     /// Whether a job has stopped waiting for its `--switches`.
     pub(crate) switch_timeout: bool,
 }
 
 impl Changes {
-    /// Returns to the default, but keeps the memory of the lists.
+    /// Resets all fields, but keeps the vectors' allocations.
     fn clear(&mut self) {
         self.arrived.clear();
         self.started.clear();
@@ -65,7 +66,7 @@ impl Changes {
         };
     }
 
-    /// Whether more happened than arrivals and new ranks.
+    /// Whether anything changed other than job arrivals and recomputed queue ranks.
     pub(crate) const fn concern_capacity(&self) -> bool {
         let same_jobs = self.started.is_empty() && self.ended.is_empty() && self.withdrawn.is_empty();
         self.anew || self.service || self.released || !same_jobs
@@ -78,7 +79,7 @@ impl Changes {
     }
 }
 
-/// The queue as it was at the last pass, brought up to date from what the cluster says has changed.
+/// Keeps the sorted queue between passes, and updates it from the cluster's change log.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct QueueTracker {
     bookmark: Option<Bookmark>,
@@ -90,7 +91,7 @@ pub(crate) struct QueueTracker {
     /// The moment of the last pass.
     looked: SimTime,
     changes: Changes,
-    /// The jobs that have changed, each with the position of its change. It is a field only to reuse its memory.
+    /// The jobs that have changed, each with the position of its entry in the change log. It is a field only to reuse its memory.
     touched: Vec<(JobId, usize)>,
     /// Whether a recomputation of the ranks came due while timers were paused.
     has_stale_ranks: bool,
@@ -102,13 +103,13 @@ impl QueueTracker {
         &self.ranking
     }
 
-    /// What the last [`sync`](Self::sync) found.
+    /// The changes that the last [`sync`](Self::sync) found.
     pub(crate) const fn changes(&self) -> &Changes {
         &self.changes
     }
 
-    /// Clones the cluster and moves this tracker's bookmark to the clone. A plain clone would force a rescan,
-    /// which loses when pending jobs arrived and which jobs ended since the last pass.
+    /// Clones the cluster and moves this tracker's position in the change log to the clone. A plain clone would force a
+    /// rescan, which loses when pending jobs arrived and which jobs ended since the last pass.
     pub(crate) fn follow(&mut self, cluster: &Cluster) -> Cluster {
         match self.bookmark.as_ref().and_then(|bookmark| cluster.copy_for(bookmark)) {
             Some((copy, bookmark)) => {
@@ -124,7 +125,8 @@ impl QueueTracker {
         *self = QueueTracker::default();
     }
 
-    /// Reads what happened, tells `ranker`, and brings queue and `room` up to date. The queue keeps its order until `timers_resume`.
+    /// Applies the cluster's changes since the last pass to the queue, `ranker` and `room`. Ranks aren't recomputed
+    /// before `timers_resume`.
     pub(crate) fn sync(
         &mut self,
         cluster: &Cluster,
@@ -179,7 +181,7 @@ impl QueueTracker {
 
     fn jobs_changed(&mut self, cluster: &Cluster, ranker: &mut Ranker, now: SimTime) {
         let QueueTracker { known, ranking, keys, batches, changes, touched, .. } = self;
-        // Each job once, with the position of its first change.
+        // Keep only the first change of each job.
         touched.sort_unstable();
         touched.dedup_by_key(|(job, _)| *job);
         for &(job, _) in touched.iter() {
@@ -246,7 +248,7 @@ impl QueueTracker {
             key
         });
         if overtaken {
-            // Sorting costs the same for every task.
+            // The queue had to be sorted again, so batched array tasks cost as much as other jobs.
             changes.ranking_work = ranking.len() as u64 * Work::RANKED_JOB;
         }
         overtaken

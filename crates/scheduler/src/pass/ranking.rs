@@ -18,7 +18,7 @@ const CLASSES: usize = 12;
 /// The capacity of the whole cluster, in the fixed-point unit of [`part`].
 const WHOLE: u32 = 1 << 24;
 /// The placeholder for the shortest time limit of an empty size class. Real limits count as at most [`LONGEST`], which
-/// only lets more blocks pass.
+/// never causes a block to be skipped wrongly.
 const NO_JOB: SimDuration = SimDuration::from_micros(u64::MAX);
 const LONGEST: SimDuration = SimDuration::from_micros(u64::MAX - 1);
 
@@ -47,7 +47,7 @@ impl Unit {
         if total.gpus > 0 { Unit::Gpus } else { Unit::Cpus }
     }
 
-    /// The class of `amount` in this unit.
+    /// The size class of `amount`, by its fraction of the cluster's CPUs or GPUs.
     fn class(self, amount: &Resources, fleet: &Resources) -> usize {
         match self {
             Unit::Cpus => class(part(amount.cpus, fleet.cpus)),
@@ -71,7 +71,7 @@ impl Rank {
     }
 }
 
-/// A place in the queue: lower ranks first, then earlier arrivals, then lower numbers.
+/// A job's sort key in the queue: lower ranks first, then earlier submit times, then lower job IDs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Key {
     rank: Rank,
@@ -99,7 +99,7 @@ impl Key {
         self.rank.value
     }
 
-    /// The rank's value as it was given.
+    /// The rank's value, decoded back to the float that was passed to `Rank::new`.
     pub(crate) const fn value_as_given(self) -> f64 {
         let value = self.rank.value;
         f64::from_bits(if value >> 63 == 1 { value & !(1 << 63) } else { !value })
@@ -113,12 +113,12 @@ pub(crate) struct Entry {
     pub(crate) total: Resources,
     class: u8,
     partition: u32,
-    /// The array of which it is a task.
+    /// The ID of the job's array, if the job is an array task.
     pub(crate) array: Option<JobId>,
     pub(crate) batch: Option<Batch>,
     pub(crate) nice: i32,
     pub(crate) limit: SimDuration,
-    /// Its handle in the cluster's queue.
+    /// The job's handle in the cluster's queue.
     pub(crate) handle: Handle,
 }
 
@@ -133,7 +133,7 @@ impl Entry {
         }
     }
 
-    /// The index of its partition in the site.
+    /// The index of the job's partition in the site.
     pub(crate) const fn partition(&self) -> usize {
         self.partition as usize
     }
@@ -178,9 +178,9 @@ impl StartFilter {
 #[derive(Clone, Debug)]
 struct Block {
     entries: Vec<Entry>,
-    /// By unit: the shortest limit among the jobs of each class and those below, or [`NO_JOB`].
+    /// For CPU jobs and for GPU jobs: the shortest time limit in each size class or any smaller one, or [`NO_JOB`].
     shortest: [[SimDuration; CLASSES]; 2],
-    /// Set only if all entries belong to this batch.
+    /// The batch of identical array tasks that all of the block's entries belong to, if there is one.
     batch: Option<Batch>,
 }
 
@@ -222,7 +222,7 @@ impl Block {
     }
 }
 
-/// The waiting jobs in order.
+/// The pending jobs, in queue order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ranking {
     blocks: Vec<Block>,
@@ -283,7 +283,7 @@ impl Ranking {
         self.blocks.iter().flat_map(|block| &block.entries)
     }
 
-    /// All jobs in order, except those that `skip` covers when their turn comes.
+    /// All jobs in queue order, except the array tasks that `skip` covers. `skip` may change during the iteration.
     pub(crate) fn entries_except<'a>(&'a self, skip: &'a Skip) -> impl Iterator<Item = &'a Entry> {
         let entries = |block: &'a Block| block.entries.iter().take_while(|_| !skip.covers(block.batch));
         self.blocks.iter().flat_map(entries).filter(|entry| !skip.covers(entry.batch))

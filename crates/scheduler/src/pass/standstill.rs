@@ -1,4 +1,4 @@
-//! Long stretches in which no timer can change anything, so that a replay goes straight to the next event.
+//! Detects long periods in which periodic passes can't start or preempt any job, so that a replay can skip to the next event.
 
 use switchyard_model::{SimDuration, SimTime};
 
@@ -8,27 +8,28 @@ use super::ranking::Key;
 use crate::preempt::{Claim, Rights};
 use crate::{Multifactor, Order, Pending};
 
-/// After this many passes without an event, the whole queue is examined. It is a day of Slurm's priority
-/// ticks.
+/// The number of passes without an event after which the queue is checked for a `Standstill`. It is one day of Slurm's
+/// five-minute priority updates.
 const CALM_PASSES: u64 = 288;
 /// The value that replaces `CALM_PASSES` when reasons are requested. It is higher because they cite the last pass, which
 /// should be recent.
 const CALM_PASSES_WITH_REASONS: u64 = 50_000;
 
-/// What holds until a job comes or goes, a node changes, or a begin time or an edge of an advance reservation is reached.
+/// A condition under which periodic passes can be skipped. It lasts until a job arrives or leaves, a node changes, a
+/// begin time is reached, or an advance reservation starts or ends.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Standstill {
-    /// Nothing is known.
+    /// No pass is known to be skippable.
     #[default]
     No,
-    /// The order of the queue stays, and no tick of the priorities before `until` matters.
+    /// The queue order can't change, so the priority updates before `until` need no pass.
     SameOrder { until: SimTime, period: SimDuration },
-    /// No job could start or preempt, even if it were first.
+    /// No job could start or preempt, even if it were first in the queue.
     NobodyFits,
 }
 
 impl Standstill {
-    /// The first tick of the priorities, from `next` on, that needs a pass.
+    /// The time of the first priority update, at or after `next`, that needs a scheduling pass.
     pub(crate) fn tick(self, next: Option<SimTime>) -> Option<SimTime> {
         let next = next?;
         match self {
@@ -42,7 +43,7 @@ impl Standstill {
 }
 
 impl Pass<'_> {
-    /// Sets [`Pass::standstill`], before anything is decided.
+    /// Checks whether upcoming periodic passes can be skipped, and sets [`Pass::standstill`]. Call it before starting any job.
     pub(crate) fn look_for_standstill(&mut self) {
         let every = match (self.explains, self.forecasts) {
             (false, _) => CALM_PASSES,
@@ -68,7 +69,7 @@ impl Pass<'_> {
         }
     }
 
-    /// The standstill that remains valid after this pass.
+    /// Which periodic passes can be skipped after this one. None can if this pass started or preempted a job.
     pub(crate) const fn standstill_after(&self) -> Standstill {
         if self.is_without_effect() { self.standstill } else { Standstill::No }
     }
@@ -102,7 +103,7 @@ impl Pass<'_> {
             && (rules.weights.age == 0 || jobs.iter().all(is_of_age))
     }
 
-    /// Whether every pass recomputes the ranks, so that the order may differ at any timer.
+    /// Whether every pass recomputes the ranks, so that the queue order may change whenever a scheduling timer fires.
     pub(crate) fn ranks_move_between_ticks(&self) -> bool {
         match &self.policy.order {
             Order::Multifactor(rules) => rules.calc_period.is_zero() && self.standstill == Standstill::No,
@@ -110,7 +111,8 @@ impl Pass<'_> {
         }
     }
 
-    /// Whether a replay may be about to end. The moment of its last pass gives the order of the jobs that never started.
+    /// Whether a replay may be about to end, because no job is running. Passes aren't skipped then, since the time of
+    /// the last pass determines the order of the jobs that never started.
     pub(crate) fn may_be_among_the_last(&self) -> bool {
         self.cluster.running().len() == 0 && self.changes.calm_passes < CALM_PASSES
     }
@@ -148,7 +150,8 @@ mod tests {
         JobSpec::new(JobId(id), SimTime::ZERO, SimDuration::from_secs(limit), shape)
     }
 
-    /// The starts, in seconds, on two nodes on which no job ends, until the scheduler wants no more passes.
+    /// Schedules `jobs` on two nodes, never ending any, until the scheduler requests no more passes. Returns the start
+    /// times in seconds.
     fn starts(policy: &Policy, site: &Site, jobs: &[JobSpec]) -> Vec<u64> {
         let fleet = FleetSpec::uniform("case", 2, Resources::cpus(1)).build().unwrap();
         let mut cluster = Cluster::with_site(Arc::new(fleet), Arc::new(site.clone()));

@@ -21,16 +21,16 @@ use crate::cluster::{Pending, Segments};
 use crate::place::{Layout, Need, idle_offers, offers};
 use crate::{Cluster, PlacementRule, PlanOn, Policy, TopologyProblem};
 
-/// A cache key that is equal for jobs that the topology treats alike: whether the job is one of tasks, its parts, the
-/// CPUs, GPUs and memory of each, its node set, its segments, its node limit, and its topology.
+/// A cache key that is equal for jobs that the topology treats alike: whether the job requests tasks, its node or task
+/// count, the CPUs, GPUs and memory of each, its node set, its segments, its node limit, and its topology.
 type Kind = (bool, u32, (u32, u32, u64), u32, Segments, Option<u32>, Option<usize>);
 
 /// The topology as one scheduler sees it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TopologyState {
-    /// `None` under a placement rule without a topology.
+    /// The cluster's blocks or switches, or `None` if the placement rule uses no topology plugin.
     layout: Option<Arc<Layout>>,
-    /// Whether the discipline asks the layout itself when it plans ahead. The others have to plan on [`Bookings`].
+    /// Whether the discipline's own backfill planner respects the topology. Other disciplines have to plan on [`Bookings`].
     is_planned_for: bool,
     max_switch_wait: SimDuration,
     /// Whether a kind of job fits on the nodes in service when they are idle.
@@ -55,7 +55,7 @@ impl TopologyState {
         self.service_changed();
     }
 
-    /// Nodes or GPUs went out of service or came back.
+    /// Clears the cache of which jobs fit. Call it when nodes or GPUs go out of service or return.
     pub(crate) fn service_changed(&mut self) {
         self.fits_when_idle.clear();
     }
@@ -64,7 +64,7 @@ impl TopologyState {
         self.layout.as_ref()
     }
 
-    /// The layout of a job's partition.
+    /// The topology of a job's partition.
     fn layout_of(&self, job: &Pending) -> Option<&Layout> {
         Some(self.layout.as_ref()?.of(job))
     }
@@ -74,7 +74,7 @@ impl TopologyState {
         self.layout.as_ref()?.index_of(job)
     }
 
-    /// The job's layout, if it can keep this job waiting although enough nodes are free.
+    /// The job's topology, if that topology can keep the job pending even when enough nodes are free.
     pub(crate) fn restricting(&self, job: &Pending) -> Option<&Layout> {
         self.layout_of(job).filter(|layout| layout.restricts() && !job.wants_one_domain())
     }
@@ -112,7 +112,7 @@ impl TopologyState {
         })
     }
 
-    /// The most leaf switches that a job accepts, and until when.
+    /// The job's `--switches` count, and the time at which it stops waiting for so few leaf switches.
     pub(super) fn switch_limit(&self, job: &Pending) -> Option<(u32, SimTime)> {
         let (most, wait) = job.options().switches?;
         self.layout_of(job).filter(|layout| layout.blocks().is_none())?;
@@ -149,7 +149,7 @@ impl FreeCapacity {
             .or_else(|| layout.fragmentation(job, &idle_offers(cluster, job, true), true))
     }
 
-    /// Why a job can't start now, if enough nodes are free for it.
+    /// Why the topology keeps a job from starting now, even though enough nodes are free.
     pub(super) fn topology_problem(&self, job: &Pending, now: SimTime) -> Option<TopologyProblem> {
         let layout = self.topology.layout_of(job)?;
         let limit = self.topology.switch_limit(job).filter(|(_, until)| now < *until);
@@ -170,7 +170,8 @@ impl FreeCapacity {
 }
 
 impl Pass<'_> {
-    /// Runs `work` with bookings if the topology restricts placements, because preemption and forecasts respect it only on those.
+    /// Runs `work`, with temporary `Bookings` if the topology restricts placements. Preemption and start time forecasts
+    /// need them to respect the topology.
     pub(crate) fn with_topology(&mut self, work: impl FnOnce(&mut Self)) {
         if self.room.bookings.is_some()
             || self.room.topology.layout().is_none_or(|layout| !layout.all().any(Layout::restricts))

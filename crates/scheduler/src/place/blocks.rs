@@ -53,14 +53,14 @@ pub(crate) struct Blocks {
 pub(crate) struct Bounds {
     /// The nodes must lie in one aligned run of this many base blocks; `None` is the whole cluster.
     pub(crate) width: Option<u32>,
-    /// The base blocks in a block of the next smaller size.
+    /// The number of base blocks in a block of the next smaller size.
     pub(crate) inner_width: u32,
     /// How many blocks of the next smaller size the nodes may span.
     pub(crate) most_inner: u32,
 }
 
 impl Bounds {
-    /// Whether a block holds `parts` within these bounds, given the `room` in each of its base blocks.
+    /// Whether a block holds `parts` nodes or tasks within these bounds, given the `room` in each of its base blocks.
     fn hold<T>(&self, parts: u32, block: &[T], room: impl Fn(&T) -> u64) -> bool {
         let inner = block.chunks(self.inner_width as usize).map(|inner| inner.iter().map(&room).sum::<u64>());
         if inner.len() <= self.most_inner as usize {
@@ -79,7 +79,7 @@ impl Blocks {
         Some(Blocks { base, widths: sizes.iter().map(|size| (size / base).max(1)).collect() })
     }
 
-    /// The width of the smallest block size that holds this many nodes.
+    /// The number of base blocks in the smallest block size that holds this many nodes.
     fn width_for(&self, nodes: u32) -> Option<u32> {
         self.widths.iter().copied().find(|width| width * self.base >= nodes)
     }
@@ -90,7 +90,8 @@ impl Blocks {
         Bounds { width: self.width_for(nodes), inner_width, most_inner }
     }
 
-    /// A quick test that fails only if [`choose`](Self::choose) would, from the room in each base block alone.
+    /// A quick test that fails only if [`choose`](Self::choose) would, based only on how many of the job's nodes or
+    /// tasks fit in each base block.
     pub(super) fn may_hold(&self, need: &Need, rooms: &[u64]) -> bool {
         let (bounds, count) = (self.bounds(need.segment_size()), need.segment_count());
         let parts = (need.parts / count).max(1);
@@ -99,7 +100,7 @@ impl Blocks {
         blocks.map(|block| block.iter().sum::<u64>() / u64::from(parts)).sum::<u64>() >= u64::from(count)
     }
 
-    /// Chooses from what is free in each base block.
+    /// Chooses the job's nodes from `units`, the free nodes of each base block. `None` if the block rules can't be met.
     pub(super) fn choose(&self, need: &Need, mut units: Vec<Unit>) -> Option<Chosen> {
         let size = need.segment_size();
         if !need.is_even() || units.is_empty() {
@@ -122,7 +123,7 @@ impl Blocks {
         for block in units.chunks_mut(width).filter(|block| room(block) < u64::from(need.parts)) {
             block.fill(Unit::default());
         }
-        // The first segment chooses the block. One in which the others don't fit is ruled out for the next attempt.
+        // The first segment chooses the block. If the other segments don't fit there, rule out that block and retry.
         loop {
             let (mut left, mut chosen) = (units.clone(), Chosen::new());
             let block = place(bounds, parts(0), need.segments.spread, &mut left, &mut chosen)? / width;
@@ -143,7 +144,7 @@ fn place(bounds: Bounds, parts: u32, spread: bool, units: &mut [Unit], chosen: &
     let width = bounds.width.map_or(units.len(), |width| width as usize);
     let holds = |block: &[Unit]| bounds.hold(parts, block, |unit| unit.room);
     let blocks = units.chunks_mut(width).enumerate().rev().filter(|(_, block)| holds(block));
-    // Of equal blocks, `min_by_key` returns the first that it sees, which is the last one.
+    // The blocks are iterated in reverse, so ties go to the last block.
     let (index, block) =
         blocks.min_by_key(|(_, block)| (block.iter().filter_map(Unit::lightest).min(), room(block)))?;
     let heaviest = heaviest_needed(block.iter(), parts);
@@ -156,8 +157,8 @@ fn place(bounds: Bounds, parts: u32, spread: bool, units: &mut [Unit], chosen: &
     Some(index * width)
 }
 
-/// Chooses within one block, and returns what is left of it too. With `heaviest`, all nodes below that weight are taken first, and none
-/// above it.
+/// Chooses nodes within one block, and returns them with the block's remaining free nodes. With `heaviest`, all nodes
+/// below that weight are taken first, and none above it.
 fn fill(bounds: Bounds, parts: u32, block: &[Unit], heaviest: Option<u32>) -> Option<(Chosen, Vec<Unit>)> {
     let (mut units, mut choice) = (block.to_vec(), Choice::new(parts));
     let (first_below, up_to) = (heaviest.unwrap_or(0), heaviest.unwrap_or(u32::MAX));

@@ -1,27 +1,27 @@
-//! A node, or the part of it in one NVSwitch domain, that could take parts of a job.
+//! Placement candidates: nodes, or single NVSwitch domains within a node, that have room for some of a job.
 
 use switchyard_model::{Fleet, GpuSet, NodeId, Resources};
 
 use crate::amount::Kind;
 
-/// A node that could take parts of the job.
+/// A node with room for at least one of the job's requested nodes or tasks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Candidate {
     pub(super) node: NodeId,
-    /// How many parts it could take, at least one.
+    /// How many of the job's requested nodes or tasks fit on this node. At least 1.
     pub(super) parts: u32,
     pub(super) free: Resources,
-    /// The GPUs that it may give.
+    /// The node's free GPUs that the job may use.
     pub(super) slots: GpuSet,
 }
 
-/// How many parts each chosen node takes. Nodes are distinct, and each takes at least one.
+/// How many of the job's requested nodes or tasks each chosen node takes. Nodes are distinct, and each takes at least one.
 pub(super) type Taken = Vec<(Candidate, u32)>;
 
 /// Remaining resources as a sort key, most significant first.
 pub(super) type Left = [u64; 3];
 
-/// The order in which to compare resources: the scarcest one that the part requests, then the others.
+/// The order in which to compare resources: the scarcest one that `each` requests, then the others.
 pub(super) fn order(each: &Resources) -> [Kind; 3] {
     let asked = Kind::ALL.into_iter().find(|kind| kind.of(each) > 0);
     match asked {
@@ -32,7 +32,7 @@ pub(super) fn order(each: &Resources) -> [Kind; 3] {
 }
 
 impl Candidate {
-    /// What the node has left after taking `parts` parts.
+    /// The node's free resources after allocating `each` `parts` times, as a sort key in the given `order`.
     pub(super) fn left(&self, each: &Resources, parts: u32, order: &[Kind; 3]) -> Left {
         let left = self.free.minus(&each.scaled(parts));
         order.map(|kind| kind.of(&left))
@@ -43,7 +43,7 @@ impl Candidate {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Level {
     Node,
-    /// An NVSwitch domain of whole nodes, or of a part of one.
+    /// An NVSwitch domain, which covers either whole nodes or some of one node's GPUs.
     Domain,
     Rack,
     Switch,
@@ -55,7 +55,7 @@ impl Level {
     /// The levels with NVSwitch domains, innermost first.
     pub(super) const DOMAINS: [Level; 3] = [Level::Domain, Level::Rack, Level::Switch];
 
-    /// The number of the group that a candidate is in.
+    /// The ID of the node, NVSwitch domain, rack or switch that contains the candidate at this level.
     pub(super) fn group(self, fleet: &Fleet, candidate: &Candidate) -> u64 {
         let node = candidate.node;
         let rack = || fleet.node(node).map(|node| node.rack);
@@ -70,7 +70,8 @@ impl Level {
         }
     }
 
-    /// Whether groups are compared by how many parts fit, before their free capacity.
+    /// Whether placement at this level compares how many of the job's nodes or tasks fit before it compares free
+    /// resources. True for racks and switches.
     pub(super) const fn counts_parts(self) -> bool {
         matches!(self, Level::Rack | Level::Switch)
     }

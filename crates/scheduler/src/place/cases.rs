@@ -1,4 +1,4 @@
-//! Placements worked out on paper.
+//! Small placement test cases with known results.
 #![allow(clippy::unwrap_used)]
 
 use std::sync::Arc;
@@ -14,7 +14,8 @@ fn on(yard: &mut Yard, rule: PlacementRule, shape: Shape) -> Vec<u32> {
     placed.into_iter().map(|(node, _)| node).collect()
 }
 
-/// Devices 4, 4, 2 (kubernetes/kubernetes 68036); jobs of 2, 4 and 4. Spreading leaves the last pending, packing places all.
+/// Nodes have 4, 4 and 2 GPUs, and jobs request 2, 4 and 4 (kubernetes/kubernetes 68036). Spreading leaves the last job
+/// pending, while packing places all three.
 #[test]
 fn packing_places_what_spreading_leaves_pending() {
     let classes = [(2, 4), (1, 2)].map(|(count, gpus)| class(count, amount(4, gpus), 4, Domains::Node));
@@ -33,7 +34,8 @@ fn packing_places_what_spreading_leaves_pending() {
     assert_eq!(placed(Topology), [Some(2), Some(0), Some(1)]);
 }
 
-/// Node 0 has few CPUs and many GPUs left, node 1 the other way round (volcano 1844: without the GPUs, packing goes wrong).
+/// Node 0 has few CPUs and many GPUs left, node 1 the other way round (volcano 1844: packing goes wrong if the score
+/// ignores GPUs).
 #[test]
 fn placement_scores_the_scarce_requested_resource() {
     let mut yard = Yard::new(fleet(vec![class(2, amount(16, 8), 4, Domains::Node)], 0));
@@ -45,7 +47,7 @@ fn placement_scores_the_scarce_requested_resource() {
     assert_eq!(on(&mut yard, WorstFit, nodes(1, amount(1, 0))), [1]);
 }
 
-/// Where the scarce resource is equal the others count: a job without GPUs goes to the node without GPUs.
+/// When nodes tie on the requested resource, other resources decide: a job without GPUs is packed onto a node without GPUs.
 #[test]
 fn other_resources_break_ties_then_the_lowest_number() {
     let classes = [8, 0, 0].map(|gpus| class(1, amount(16, gpus), 4, Domains::Node));
@@ -66,7 +68,7 @@ fn best_fit_packs_and_worst_fit_spreads() {
         assert_eq!(on(&mut yard, WorstFit, nodes(1, amount(1, 1))), [1 - half_used]);
         let spread = yard.place(WorstFit, tasks(6, amount(1, 1)), false).unwrap();
         assert_eq!(spread.iter().map(|(_, slots)| slots.count_ones()).sum::<u32>(), 6);
-        // 5 and 1 leave 3 each.
+        // Five tasks on the idle node and one on the half-used node leave 3 free GPUs on each.
         let shares: Vec<_> = spread.iter().map(|&(node, slots)| (node, slots.count_ones())).collect();
         assert_eq!(shares, if half_used == 0 { [(0, 1), (1, 5)] } else { [(0, 5), (1, 1)] });
     }
@@ -117,7 +119,7 @@ fn as_few_switches_and_racks_as_possible() {
     yard.gpus_in_use(11, 0b1);
     assert_eq!(on(&mut yard, Topology, nodes(4, amount(4, 4))), [6, 7, 8, 9]);
     assert_eq!(on(&mut yard, Topology, nodes(6, amount(4, 4))), [0, 1, 2, 3, 4, 5]);
-    // The first switch, and of the other one the rack that is just enough.
+    // The job gets all nodes of the first switch, plus the second switch's smallest rack that fits the rest.
     assert_eq!(on(&mut yard, Topology, nodes(8, amount(4, 4))), [0, 1, 2, 3, 4, 5, 9, 10]);
     assert_eq!(yard.place(Topology, nodes(12, amount(4, 4)), false), None);
 }
@@ -169,7 +171,7 @@ fn capacity_is_per_domain_not_per_node() {
     }
 }
 
-/// One node of the first NVL72 is free and three of the second: two nodes in one domain are in the second.
+/// The first NVL72 has one free node and the second has three, so a two-node job that needs one domain goes to the second.
 #[test]
 fn a_domain_spans_nodes() {
     let mut yard = Yard::new(two_nvl72());
@@ -214,7 +216,7 @@ fn a_job_that_no_domain_holds_gets_as_few_as_possible() {
     assert_eq!(on(&mut yard, Domain, nodes(3, amount(4, 4))), [3, 4, 5]);
 }
 
-/// Jobs of 2 GPUs wait. Taking one of node 0's last two makes the other one useless, taking one of node 1's three doesn't.
+/// A pending job needs 2 GPUs per node. Taking one of node 0's two free GPUs would strand the other, but node 1 has three.
 #[test]
 fn least_fragmentation_leaves_room_for_pending_jobs() {
     let mut yard = Yard::new(fleet(vec![class(2, amount(8, 4), 4, Domains::Node)], 0));
@@ -238,7 +240,7 @@ fn least_fragmentation_keeps_cpus_for_the_gpus() {
     assert_eq!(on(&mut yard, LeastFragmentation, without_gpus), [1]);
 }
 
-/// Where no GPU becomes useless, it packs.
+/// When no placement strands a GPU, the least-fragmentation rule behaves like best fit.
 #[test]
 fn least_fragmentation_is_best_fit_where_nothing_fragments() {
     let spec = FleetSpec::of("cpus", vec![NodeClass::new("n", 3, amount(8, 0))]);

@@ -1,7 +1,7 @@
 //! Picks the tightest sufficient run of consecutive nodes, as Slurm does when it has no topology.
 //!
-//! The rule is that of `_eval_nodes` in `src/plugins/select/cons_tres/job_test.c` (Slurm 22.05), for nodes of equal weight.
-//! What it counts are free CPUs.
+//! The rule is that of `_eval_nodes` in `src/plugins/select/cons_tres/job_test.c` (Slurm 22.05), for nodes of equal
+//! weight. It compares runs by their free CPUs.
 
 use std::ops::Range;
 
@@ -10,11 +10,11 @@ use switchyard_model::{NodeId, Resources, Shape};
 use super::candidate::order;
 use crate::amount::Kind;
 
-/// A node that could take at least one part of a job.
+/// A node with room for at least one of a job's requested nodes or tasks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Offer {
     pub(crate) node: NodeId,
-    /// How many parts it could take.
+    /// How many of the job's requested nodes or tasks fit on this node.
     pub(crate) parts: u32,
     pub(crate) free: Resources,
 }
@@ -24,8 +24,8 @@ pub(crate) struct Offer {
 struct Missing {
     parts: u32,
     nodes: i64,
-    /// The amount still needed of the counted resource. Nodes count with all they have free, so it can go
-    /// negative.
+    /// The CPUs still needed (GPUs or memory, for a job without CPUs). Each chosen node subtracts all it has free, so
+    /// this can go negative.
     size: i64,
 }
 
@@ -35,13 +35,12 @@ impl Missing {
     }
 }
 
-/// Chooses from offers sorted by node. Returns each chosen index and its part count, or `None` if they don't
-/// suffice.
+/// Chooses nodes from `offers`, which is sorted by node. Returns each chosen offer's index and how many of the job's
+/// nodes or tasks go there, or `None` if the job doesn't fit.
 ///
-/// It repeatedly takes the best run of neighbors until the job is placed. The best is the first sufficient
-/// run with the least free, or else the run with the most free. As in Slurm, a later run with more free but
-/// too few nodes beats a sufficient one. If only one node is needed, it takes the run's node with the least
-/// free.
+/// It repeatedly takes the best run of consecutive nodes until the job is placed. The best is the first sufficient run
+/// with the fewest free CPUs, or else the run with the most. As in Slurm, a later run with more free CPUs but too few
+/// nodes beats a sufficient one. If only one node is needed, it takes the run's node with the fewest free CPUs.
 pub(crate) fn choose(shape: &Shape, offers: &[Offer]) -> Option<Vec<(usize, u32)>> {
     let (parts, each) = shape.parts();
     if parts == 0 {
@@ -77,7 +76,7 @@ pub(crate) fn choose(shape: &Shape, offers: &[Offer]) -> Option<Vec<(usize, u32)
     Some(taken)
 }
 
-/// A run of offers from consecutive nodes, with their totals.
+/// A range of consecutively numbered candidate nodes, with their total free capacity.
 struct Run {
     places: Range<usize>,
     has: i64,
@@ -96,7 +95,7 @@ fn runs(offers: &[Offer], size: impl Fn(&Offer) -> i64) -> Vec<Run> {
     runs
 }
 
-/// The index of the best run, if there is one.
+/// The index of the run of consecutive nodes to allocate from next, by the rules described at `choose`.
 fn best(runs: &[Run], missing: &Missing) -> Option<usize> {
     let mut best: Option<(usize, bool, i64)> = None;
     for (place, &Run { ref places, has, parts }) in runs.iter().enumerate() {
@@ -164,8 +163,7 @@ mod tests {
 
     #[test]
     fn a_later_larger_run_wins_even_if_it_is_insufficient() {
-        // The two nodes with 2 free beat the three with 1, although they are too few. The first run adds the
-        // third.
+        // The two nodes with 2 free CPUs beat the three with 1, although they are too few. The first run adds the third node.
         assert_eq!(nodes(3, 1, &[1, 1, 1, 0, 2, 2]), Some(vec![0, 4, 5]));
         assert_eq!(nodes(3, 1, &[2, 2, 0, 1, 1, 1]), Some(vec![3, 4, 5]));
     }

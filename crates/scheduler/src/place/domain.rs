@@ -1,4 +1,4 @@
-//! NVSwitch domains: jobs that must have all their GPUs in one, and the choice among those that hold a job.
+//! Chooses the NVSwitch domain for a job whose GPUs should all be in one domain.
 
 use std::cmp::Reverse;
 
@@ -7,7 +7,7 @@ use super::candidate::{Candidate, Left, Level, Taken, order};
 use super::subtree;
 use super::view::PlacementView;
 
-/// Puts a job into one domain, if one holds it all.
+/// Places the whole job in one NVSwitch domain, chosen by `rule`. `None` if no domain has room.
 pub(super) fn in_one(
     rule: PlacementRule,
     view: &PlacementView<'_>,
@@ -47,7 +47,7 @@ pub(super) fn in_one(
     rule.choose_among(view, domain?)
 }
 
-/// What the candidates could take within each of their domains, domain by domain.
+/// Splits each candidate node into one candidate per NVSwitch domain, dropping those without room for the job.
 fn pieces(view: &PlacementView<'_>, candidates: &[Candidate]) -> Vec<Candidate> {
     let mut pieces = Vec::with_capacity(candidates.len());
     for candidate in candidates {

@@ -16,7 +16,7 @@ pub(super) fn first_fit_in(
     cap: Option<&[Resources]>,
 ) -> Option<Placement> {
     let (mut left, each) = job.request.shape.parts();
-    // A job that fits in sum usually fits. Tasks share nodes, so their number of shares is only a guess.
+    // Preallocate, since the placement usually succeeds. Tasks can share nodes, so the node count is only an estimate.
     let most_on_a_node = parts_on(&job.request.shape, &room.tree().most()).max(1);
     let mut chosen = Vec::with_capacity((left.div_ceil(most_on_a_node) as usize).min(room.nodes().len()));
     let mut from = NodeId(0);
@@ -74,8 +74,8 @@ pub(crate) fn densest_placement(job: &Pending, nodes: usize, usable: &Usable<'_>
     chosen.into_iter().map(share).collect::<Option<_>>().map(Placement)
 }
 
-/// Walks the nodes' free amounts in node order and puts as many parts on each as it can take, until all are placed.
-/// Returns what each chosen node gives, or `None` when they don't all fit.
+/// Places the requested nodes or tasks on the lowest-numbered nodes, filling each in turn. Returns the resources
+/// allocated on each chosen node, or `None` if the job doesn't fit.
 pub(crate) fn first_fit(
     shape: &Shape,
     free: impl Iterator<Item = Resources>,

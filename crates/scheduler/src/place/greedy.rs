@@ -1,4 +1,4 @@
-//! Greedy placement, which assigns each part in turn to the best candidate.
+//! Greedy placement, which assigns each of a job's requested nodes or tasks in turn to the best candidate.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -7,7 +7,7 @@ use switchyard_model::{Resources, SharedSort};
 
 use super::candidate::{Candidate, Taken, order};
 
-/// Fills the candidates in the given order.
+/// Assigns `parts` requested nodes or tasks to the candidate nodes, filling each in the given order.
 pub(super) fn in_order<'c>(mut parts: u32, candidates: impl Iterator<Item = &'c Candidate>) -> Taken {
     let mut taken = Vec::new();
     for candidate in candidates {
@@ -21,17 +21,17 @@ pub(super) fn in_order<'c>(mut parts: u32, candidates: impl Iterator<Item = &'c 
     taken
 }
 
-/// Best fit: each part goes to the candidate with the least left afterward. Taking a part only improves a
-/// candidate, so each is filled before the next.
+/// Best fit: each requested node or task goes to the candidate with the least free capacity afterward. That candidate
+/// then remains the best, so each is filled before the next.
 pub(super) fn least_left(parts: u32, each: &Resources, candidates: &[Candidate]) -> Taken {
     let order = order(each);
     fill(parts, candidates, |candidate| candidate.left(each, 1, &order))
 }
 
-/// Worst fit: each part goes to the candidate with the most left afterward.
+/// Worst fit: each requested node or task goes to the candidate with the most free capacity afterward.
 ///
-/// This evens out the free capacity to a common level. Searching for that level keeps the cost independent of
-/// the number of parts.
+/// This evens out the free capacity to a common level. Searching for that level keeps the cost independent of the
+/// number of tasks.
 pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) -> Taken {
     let order = order(each);
     let left = |candidate: &Candidate, parts| candidate.left(each, parts, &order);
@@ -39,7 +39,7 @@ pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) 
     if parts == 1 || need == 0 {
         return fill(parts, candidates, |candidate| Reverse(left(candidate, 1)));
     }
-    // How many parts a candidate can take while keeping at least `level` free.
+    // How many tasks a candidate can take while keeping at least `level` free.
     let down_to = |level: u64, candidate: &Candidate| {
         let room = order[0].of(&candidate.free).saturating_sub(level) / need;
         u32::try_from(room).unwrap_or(u32::MAX).min(candidate.parts)
@@ -55,7 +55,7 @@ pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) 
             false => too_high = middle,
         }
     }
-    // Place all parts that leave more than the level, then the remainder where they leave exactly the level.
+    // First place the tasks that leave a node more than `level` free, then the rest where they leave exactly `level`.
     let mut taken: Taken = Vec::new();
     let mut last = Vec::new();
     let mut missing = parts;
@@ -75,7 +75,7 @@ pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) 
     taken
 }
 
-/// Fills one candidate after the other, those with the smallest keys first; ties to the first.
+/// Fills the candidate nodes in ascending order of `key`. Ties go to the earlier candidate.
 pub(super) fn fill<K: Ord>(parts: u32, candidates: &[Candidate], key: impl Fn(&Candidate) -> K) -> Taken {
     if parts == 1 {
         let best = candidates.iter().min_by_key(|candidate| key(candidate));
@@ -87,8 +87,8 @@ pub(super) fn fill<K: Ord>(parts: u32, candidates: &[Candidate], key: impl Fn(&C
     in_order(parts, next)
 }
 
-/// Each part to the candidate with the smallest key, which may depend on how many parts it has taken already; ties to the
-/// first. In (candidates + parts) x log(candidates).
+/// Assigns each requested node or task to the candidate with the smallest `key`, which may depend on how many the
+/// candidate already has. Ties go to the earlier candidate. Takes O((candidates + `parts`) × log(candidates)) time.
 pub(super) fn by<K: Ord>(
     mut parts: u32,
     candidates: &[Candidate],

@@ -15,13 +15,13 @@ pub(super) type Chosen = Vec<(usize, u32)>;
 #[derive(Debug)]
 pub(crate) struct Layout {
     plugin: Plugin,
-    /// The base block or leaf switch of each node. Nodes that the topology doesn't list share the last one.
+    /// The base block or leaf switch of each node. Nodes that the topology doesn't list share an extra last index.
     unit_of: Vec<usize>,
-    /// The nodes of each unit.
+    /// The nodes of each base block or leaf switch.
     members: Vec<Vec<NodeId>>,
     /// The weight of each node. Empty if all are equal.
     weights: Vec<u32>,
-    /// The topologies that some partitions use instead.
+    /// The topologies that some partitions use instead of the default one.
     others: Vec<Layout>,
     /// For each of the site's partitions, the index in `others` of its topology.
     by_partition: Vec<Option<usize>>,
@@ -42,7 +42,7 @@ pub(crate) struct Need {
     pub(crate) nodes: u32,
     /// How the job is divided into segments. `size` is 0 unless the job has several segments.
     pub(crate) segments: Segments,
-    /// The most nodes that a job of tasks may have.
+    /// The job's maximum node count. Set only for jobs that request tasks.
     max_nodes: Option<u32>,
 }
 
@@ -59,7 +59,7 @@ impl Need {
         }
     }
 
-    /// The nodes that are placed at a time.
+    /// The number of nodes per segment, or in the whole job if it has no segments.
     pub(super) fn segment_size(&self) -> u32 {
         if self.segments.size == 0 { self.nodes.max(1) } else { self.segments.size }
     }
@@ -68,7 +68,7 @@ impl Need {
         (self.nodes / self.segment_size()).max(1)
     }
 
-    /// Whether its nodes can be divided into its segments.
+    /// Whether the job's node count is a multiple of its segment size, or the job has no segments.
     pub(crate) const fn is_even(&self) -> bool {
         self.segments.size == 0 || self.nodes.is_multiple_of(self.segments.size)
     }
@@ -112,7 +112,7 @@ impl Layout {
         Layout { plugin, unit_of, members, weights, others: Vec::new(), by_partition: Vec::new() }
     }
 
-    /// Tells the topologies of jobs apart. `None` stands for the default one.
+    /// The index of the topology that the job's partition uses, or `None` for the default topology.
     pub(crate) fn index_of(&self, job: &Pending) -> Option<usize> {
         *self.by_partition.get(job.rules.as_ref()?.partition?)?
     }
@@ -127,7 +127,7 @@ impl Layout {
         std::iter::once(self).chain(&self.others)
     }
 
-    /// The block sizes, unless it is a tree.
+    /// The block sizes under `topology/block`, or `None` under `topology/tree`.
     pub(crate) const fn blocks(&self) -> Option<&Blocks> {
         match &self.plugin {
             Plugin::Blocks(blocks) => Some(blocks),
@@ -155,7 +155,7 @@ impl Layout {
         let layout = listing.min_by_key(|layout| layout.blocks().is_none()).unwrap_or(self);
         let members = layout.members.get(layout.unit_of(node)).map_or(&[][..], Vec::as_slice);
         match members.get(node.index()) {
-            // A flat topology has no units to share.
+            // A flat topology has no blocks or leaf switches, so a node is its own only neighbor.
             Some(own) if layout.members.len() == 1 => std::slice::from_ref(own),
             _ => members,
         }
@@ -174,20 +174,21 @@ impl Layout {
         vec![0; self.members.len()]
     }
 
-    /// A quick test that fails only if [`choose`](Self::choose) would, from how many of the job's nodes or tasks fit in each unit.
+    /// A quick test that fails only if [`choose`](Self::choose) would, from how many of the job's nodes or tasks fit in
+    /// each base block.
     pub(crate) fn may_hold(&self, need: &Need, rooms: &[u64]) -> bool {
         let Some((blocks, (unlisted, listed))) = self.blocks().zip(rooms.split_last()) else { return true };
         need.parts <= 1 || *unlisted >= u64::from(need.parts) || blocks.may_hold(need, listed)
     }
 
-    /// Chooses among offers in node order; `None` if the topology has no room for the job.
+    /// Chooses the job's nodes from `offers`, which is sorted by node. `None` if the topology has no room for the job.
     pub(crate) fn choose(&self, need: &Need, offers: &[Offer]) -> Option<Chosen> {
         if need.parts <= 1 {
             // Slurm doesn't consult the topology for a job of one node.
             let lightest = (0..offers.len()).min_by_key(|&index| self.weight(offers[index].node))?;
             return Some(vec![(lightest, need.parts)]);
         }
-        // Planning ahead mostly asks about moments at which the job doesn't fit yet.
+        // Run the cheap check first, because backfill mostly tests times at which the job doesn't fit yet.
         let mut rooms = self.no_rooms();
         for offer in offers {
             *rooms.get_mut(self.unit_of(offer.node))? += u64::from(offer.parts);
@@ -197,7 +198,7 @@ impl Layout {
         }
         let chosen = self.choose_with(need, offers, 1)?;
         match need.max_nodes {
-            // The caller's own fallback to the fullest nodes would ignore the topology.
+            // Enforce the maximum node count here, because the caller's fallback for it would ignore the topology.
             Some(most) if self.restricts() && chosen.len() > most as usize => {
                 let chosen = self.choose_with(need, offers, need.parts.div_ceil(most.max(1)))?;
                 (chosen.len() <= most as usize).then_some(chosen)
@@ -206,7 +207,7 @@ impl Layout {
         }
     }
 
-    /// Like `choose`, but only among the offers that can take at least `least` parts.
+    /// Like `choose`, but only among the nodes that fit at least `least` of the job's tasks.
     fn choose_with(&self, need: &Need, offers: &[Offer], least: u32) -> Option<Chosen> {
         let mut units = vec![Unit::default(); self.members.len()];
         for (index, offer) in offers.iter().enumerate().filter(|(_, offer)| offer.parts >= least) {
@@ -232,7 +233,7 @@ impl Layout {
     }
 }
 
-/// A node that could take some of the job.
+/// A node with room for at least one of the job's requested nodes or tasks.
 #[derive(Clone, Copy, Debug)]
 struct FreeNode {
     offer: usize,
@@ -240,7 +241,7 @@ struct FreeNode {
     weight: u32,
 }
 
-/// What is free in a base block or under a leaf switch.
+/// The nodes available to a job in one base block or under one leaf switch.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Unit {
     /// The unit's free nodes, in node order.
@@ -250,7 +251,7 @@ pub(super) struct Unit {
 }
 
 impl Unit {
-    /// The weight of its lightest node.
+    /// The lowest scheduling `Weight` among the free nodes of this base block or leaf switch.
     pub(super) fn lightest(&self) -> Option<u32> {
         self.nodes.iter().map(|node| node.weight).min()
     }
@@ -261,8 +262,8 @@ impl Unit {
     }
 }
 
-/// The lowest weight up to which the nodes of `units` hold `parts`. Slurm takes all lighter nodes, wherever they are, and applies the
-/// topology only to the nodes of this weight.
+/// The highest node `Weight` needed to place `parts` nodes or tasks in `units`, taking the lowest weights first. Slurm
+/// takes all lighter nodes, wherever they are, and applies the topology only to the nodes of this weight.
 pub(super) fn heaviest_needed<'a>(units: impl Iterator<Item = &'a Unit>, parts: u32) -> Option<u32> {
     let mut nodes: Vec<&FreeNode> = units.flat_map(|unit| &unit.nodes).collect();
     nodes.shared_sort_by_key(|node| node.weight);
@@ -274,12 +275,13 @@ pub(super) fn heaviest_needed<'a>(units: impl Iterator<Item = &'a Unit>, parts: 
     last.map(|node| node.weight)
 }
 
-/// How well something with `room` suits `missing` parts. Lower is better: the tightest that is enough, or else the largest.
+/// A sort key for a block or switch that fits `room` nodes or tasks when `missing` are still needed. The smallest
+/// sufficient one sorts first, and insufficient ones follow, largest first.
 pub(super) const fn fit(room: u64, missing: u32) -> (bool, u64) {
     if room >= missing as u64 { (false, room) } else { (true, u64::MAX - room) }
 }
 
-/// A choice of nodes in the making.
+/// A node selection in progress: the nodes chosen so far, and how many requested nodes or tasks remain.
 pub(super) struct Choice {
     chosen: Chosen,
     pub(super) missing: u32,
@@ -306,7 +308,7 @@ impl Choice {
         self.missing < before
     }
 
-    /// The nodes, if nothing is missing.
+    /// The chosen nodes, or `None` if they don't hold the whole job.
     pub(super) fn finish(self) -> Option<Chosen> {
         (self.missing == 0).then_some(self.chosen)
     }

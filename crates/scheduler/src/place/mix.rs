@@ -7,12 +7,12 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, JobSpec, Resources, SharedSort};
 
-/// The most frequent shapes are counted until they cover this percentage of all parts.
+/// The most frequent shapes are counted until they cover this percentage of all requested nodes and tasks.
 const TYPICAL_PERCENT: u64 = 95;
 /// The maximum number of shapes counted, which bounds the cost of a varied queue.
 const TYPICAL_MAX: usize = 64;
 
-/// What one node or task of a job needs, as far as fragmentation looks at it.
+/// The GPUs, CPUs and GPU models that one node or task of a job requests. The fragmentation measure ignores memory.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Want {
     gpus: u32,
@@ -21,12 +21,12 @@ struct Want {
     models: Vec<Arc<str>>,
 }
 
-/// The shapes of all parts of the jobs that wait and run.
+/// How often each per-node or per-task request occurs among the pending and running jobs.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Mix {
     live: BTreeMap<JobId, (Want, u64)>,
     counts: BTreeMap<Want, u64>,
-    /// The most frequent shapes, with their part counts.
+    /// The most frequent requests, each with the number of nodes or tasks that make it.
     typical: Vec<(Want, u64)>,
     stale: bool,
 }
@@ -67,7 +67,7 @@ impl Mix {
         }
         let all: u64 = self.counts.values().sum();
         let mut shapes: Vec<(&Want, u64)> = self.counts.iter().map(|(want, &count)| (want, count)).collect();
-        // Stable: by shape where they are equally frequent.
+        // The sort is stable, so equally frequent shapes stay in shape order.
         shapes.shared_sort_by_key(|(_, count)| Reverse(*count));
         let mut counted = 0;
         let typical = shapes.into_iter().take(TYPICAL_MAX).take_while(|(_, count)| {
@@ -78,7 +78,8 @@ impl Mix {
         self.typical = typical.map(|(want, count)| (want.clone(), count)).collect();
     }
 
-    /// The fragmentation F of a node with this free capacity, times the number of typical parts.
+    /// A node's unnormalized fragmentation F: its free GPUs times the number of requested nodes or tasks in `typical`
+    /// that can't use them.
     pub(crate) fn useless(&self, free: &Resources, model: Option<&Arc<str>>) -> i64 {
         if free.gpus == 0 {
             return 0;
@@ -108,7 +109,7 @@ mod tests {
         JobSpec::new(JobId(0), SimTime::ZERO, SimDuration::ZERO, shape)
     }
 
-    /// There are 6 parts of 1 GPU, 3 of 8 GPUs and 1 without. The last four can't use a node's 4 free GPUs.
+    /// There are 6 tasks of 1 GPU, 3 of 8 GPUs and 1 without. The last four can't use a node's 4 free GPUs.
     #[test]
     fn free_gpus_are_useless_to_shapes_that_do_not_fit() {
         let mut mix = Mix::default();

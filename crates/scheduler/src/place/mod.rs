@@ -1,7 +1,7 @@
 //! Placement: which nodes and GPUs a job gets.
 //!
-//! A rule chooses among the nodes that have room for at least one part of the job. It decides only where the job runs,
-//! not whether it fits, except under Slurm's topology plugins.
+//! A rule chooses among the nodes that have room for at least one of the job's requested nodes or tasks. It decides
+//! only where the job runs, not whether it fits, except under Slurm's topology plugins.
 
 mod blocks;
 mod candidate;

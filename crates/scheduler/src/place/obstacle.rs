@@ -10,10 +10,10 @@ use crate::cluster::{Pending, Segments};
 use crate::request::parts_on;
 use crate::{Cluster, TopologyProblem};
 
-/// Evidence lists the free nodes of this many blocks.
+/// The maximum number of blocks whose free node counts a pending reason lists.
 const BLOCKS_SHOWN: usize = 6;
 
-/// The nodes that could take some of a job, given what it may use of each.
+/// The nodes with room for at least one of the job's requested nodes or tasks, given the resources that are `usable` on each.
 pub(crate) fn offers(
     job: &Pending,
     nodes: usize,
@@ -27,7 +27,8 @@ pub(crate) fn offers(
     (0..).map(NodeId).take(nodes).filter_map(offer).collect()
 }
 
-/// The offers of an idle cluster: with all of its nodes and GPUs, or with only those that are `in_service`.
+/// The nodes that could run some of the job if the cluster were idle. With `in_service`, unavailable nodes and broken
+/// GPUs are excluded.
 pub(crate) fn idle_offers(cluster: &Cluster, job: &Pending, in_service: bool) -> Vec<Offer> {
     offers(job, cluster.nodes().len(), |node| {
         let is_open = job.machines.contains(node) && (!in_service || cluster.is_available(node));
@@ -44,7 +45,7 @@ impl PlacementRule {
 }
 
 impl Layout {
-    /// Why a job could not run even on the idle cluster, although that has enough nodes.
+    /// Why the topology would reject the job even on an idle cluster with enough nodes.
     pub(crate) fn refusal(&self, cluster: &Cluster, job: &Pending) -> Option<TopologyProblem> {
         let need = Need::of(job);
         if job.wants_one_domain() || !self.restricts() {
@@ -61,7 +62,8 @@ impl Layout {
         })
     }
 
-    /// Why a job can't start on these offers although they are enough. They are those of the idle nodes in service if `is_outage`.
+    /// Why the topology can't place the job on the nodes in `offers`, although they have enough capacity. `is_outage`
+    /// means that `offers` lists the in-service nodes as if they were idle.
     pub(crate) fn fragmentation(
         &self,
         job: &Pending,
@@ -79,13 +81,13 @@ impl Layout {
         })
     }
 
-    /// Whether the offers are enough, but the topology has no room for the job on them.
+    /// Whether the nodes in `offers` have enough capacity for the job, but the topology allows no placement on them.
     pub(crate) fn is_in_the_way(&self, need: &Need, offers: &[Offer]) -> bool {
         let room: u64 = offers.iter().map(|offer| u64::from(offer.parts)).sum();
         need.parts > 1 && room >= u64::from(need.parts) && self.choose(need, offers).is_none()
     }
 
-    /// The number of offers in each of the base blocks that have the most. Empty for a tree.
+    /// The free node counts of the base blocks with the most free nodes, largest first. Empty under `topology/tree`.
     fn largest(&self, offers: &[Offer]) -> Vec<u32> {
         let mut units: Vec<usize> = offers.iter().map(|offer| self.unit_of(offer.node)).collect();
         units.shared_sort();
@@ -95,7 +97,7 @@ impl Layout {
         counts
     }
 
-    /// The largest segment size with which the job would fit, without further options.
+    /// The largest segment size with which the job would fit, without spreading or consolidating segments.
     fn fitting_segment(&self, need: &Need, offers: &[Offer]) -> Option<u32> {
         self.blocks()?;
         (1..need.nodes).rev().filter(|size| need.nodes.is_multiple_of(*size)).find(|&size| {

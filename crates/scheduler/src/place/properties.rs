@@ -33,7 +33,7 @@ fn shapes() -> impl Strategy<Value = Shape> {
     })
 }
 
-/// Some of each node is in use, some nodes are out of service.
+/// Builds a test cluster. `use_of` gives each node's used CPUs, its bit mask of used GPUs, and whether it is in service.
 fn yard(fleet: &Arc<Fleet>, use_of: &[(u32, u64, bool)]) -> Yard {
     let mut yard = Yard::new(Arc::clone(fleet));
     for (node, &(cpus, gpus, up)) in fleet.nodes().iter().zip(use_of) {
@@ -58,8 +58,8 @@ fn masked(mut job: Pending, fleet: &Fleet) -> Pending {
 }
 
 proptest! {
-    /// Every placement is what was asked for, of what is free and within the cap; and a job without further terms finds
-    /// room under one rule if and only if first fit finds it.
+    /// Every placement matches the request, uses only free resources and respects the per-node cap. Unless a job needs
+    /// one NVSwitch domain, it fits under every rule exactly when it fits under first fit.
     #[test]
     fn placements_are_valid_and_room_does_not_depend_on_the_rule(
         fleet in fleets(),
@@ -98,7 +98,7 @@ proptest! {
                 let free = room.free_for(&job, share.node);
                 prop_assert!(capped(share.node, free).covers(&share.resources()), "{rule:?} {share:?}");
                 prop_assert!(share.gpus.minus(room.nodes()[share.node.index()].free_gpus).is_empty());
-                // Each share is a whole number of parts that fit the node.
+                // Each node's share is a whole multiple of the per-node or per-task request, and fits the node.
                 let here = share.resources().times(each).min(parts);
                 if *each != Resources::default() {
                     prop_assert!(here <= parts_on(&shape, &free));
@@ -111,7 +111,7 @@ proptest! {
         }
     }
 
-    /// A job that must be in one domain finds room exactly if some domain, looked at one by one, has it.
+    /// A job that needs one NVSwitch domain is placed exactly when a brute-force search finds a domain with room.
     #[test]
     fn a_single_domain_job_fits_if_any_domain_has_room(
         fleet in fleets(),
@@ -139,7 +139,7 @@ proptest! {
         prop_assert_eq!(job.request.fits_fleet(), fits_empty);
     }
 
-    /// Best and worst fit against their definition, one part after the other; all nodes equal in what else they have.
+    /// Compares best fit and worst fit with a naive loop that places one node or task at a time. Nodes differ only in free CPUs.
     #[test]
     fn best_and_worst_fit_go_part_by_part(
         free in prop::collection::vec(0u32..=8, 1..8),

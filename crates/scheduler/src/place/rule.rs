@@ -13,9 +13,9 @@ use crate::pass::free_capacity::FreeCapacity;
 
 /// How nodes are chosen.
 ///
-/// A part of a job is one of its nodes or tasks. The capacity *left* on a node is measured in the scarcest resource
-/// that a part asks for: GPUs if it asks for any, else CPUs, else memory; ties are broken by the other resources, in
-/// the order GPUs, CPUs, memory. All remaining ties go to the lowest node number.
+/// The capacity *left* on a node is measured in the scarcest resource that the job asks for: GPUs if it asks for any,
+/// else CPUs, else memory; ties are broken by the other resources, in the order GPUs, CPUs, memory. All remaining ties
+/// go to the lowest node number.
 ///
 /// A job that must have its GPUs in [one NVSwitch domain](switchyard_model::JobConstraints::one_domain) gets that under
 /// every rule. Any other job fits either under all rules or under none, except for [`Block`](Self::Block) and
@@ -26,20 +26,20 @@ pub enum PlacementRule {
     /// Fills the lowest-numbered nodes that have room, and takes the lowest-numbered free GPUs on each.
     #[default]
     FirstFit,
-    /// Bin packing: each part goes to the node with the least capacity left. Within a node, it goes to the NVSwitch
-    /// domain with the fewest free GPUs that still fits it.
+    /// Bin packing: each requested node or task goes to the node with the least capacity left. Within a node, it goes
+    /// to the NVSwitch domain with the fewest free GPUs that still fits it.
     BestFit,
-    /// Spreading: each part goes to the node with the most capacity left. Within a node, it goes to the NVSwitch domain
-    /// with the most free GPUs.
+    /// Spreading: each requested node or task goes to the node with the most capacity left. Within a node, it goes to
+    /// the NVSwitch domain with the most free GPUs.
     WorstFit,
     /// The smallest subtree that has room for the job: one node, or else one rack, one switch above the racks, or the
     /// whole cluster.
     ///
     /// Among nodes, it picks the one with the least capacity left. Among racks or switches, it picks the one with room
-    /// for the fewest parts of the job, and then the one with the least free capacity. Remaining ties go to the
-    /// smallest enclosing rack or switch by the same measure. A job that spans several racks or switches gets as few as
-    /// possible: the largest first, and then the smallest that fits the remainder. Within a rack or node, it works like
-    /// [`BestFit`](Self::BestFit).
+    /// for the fewest of the job's nodes or tasks, and then the one with the least free capacity. Remaining ties go to
+    /// the smallest enclosing rack or switch by the same measure. A job that spans several racks or switches gets as
+    /// few as possible: the largest first, and then the smallest that fits the remainder. Within a rack or node, it
+    /// works like [`BestFit`](Self::BestFit).
     Topology,
     /// The NVSwitch domain with the fewest free GPUs that fits the job, with ties going to the smallest rack and
     /// switch. Within the domain, it works like [`Topology`](Self::Topology).
@@ -47,14 +47,15 @@ pub enum PlacementRule {
     /// A job that fits in no domain goes to the smallest rack or switch that fits it, and uses as few domains as
     /// possible (or as few nodes, if nodes have several domains). A job without GPUs is placed as under `Topology`.
     Domain,
-    /// Fragmentation gradient descent (FGD, Weng et al. 2023) with whole GPUs. Each part goes to the node where the
-    /// expected number of free GPUs that the next job can't use grows least. Ties go to the node with the least
-    /// capacity left.
+    /// Fragmentation gradient descent (FGD, Weng et al. 2023) with whole GPUs. Each requested node or task goes to the
+    /// node where the expected number of free GPUs that the next job can't use grows least. Ties go to the node with
+    /// the least capacity left.
     ///
-    /// Let p(m) be the frequency of shape m among the parts of all pending and running jobs, and let node n have g free
-    /// GPUs. Then F(n) is g times the sum of p(m) over the shapes that request no GPU or don't fit on n (too few GPUs
-    /// or CPUs, or the wrong GPU model; memory is ignored). Only the most frequent shapes count, until they cover 95%
-    /// of the parts or number 64. Within a node, it works like [`BestFit`](Self::BestFit).
+    /// Let p(m) be the frequency of shape m among the requested nodes and tasks of all pending and running jobs, and
+    /// let node n have g free GPUs. Then F(n) is g times the sum of p(m) over the shapes that request no GPU or don't
+    /// fit on n (too few GPUs or CPUs, or the wrong GPU model; memory is ignored). Only the most frequent shapes count,
+    /// until they cover 95% of those nodes and tasks, up to 64 shapes. Within a node, it works like
+    /// [`BestFit`](Self::BestFit).
     LeastFragmentation,
     /// Consecutively numbered nodes, as Slurm's `select/cons_tres` chooses them when no topology is configured. It
     /// takes the lowest-numbered nodes of the tightest run that fits the job. A one-node job goes to the node with the
@@ -66,8 +67,8 @@ pub enum PlacementRule {
     /// Slurm's `topology/block`: the job, or each of its [segments](switchyard_model::JobOption::SEGMENT), goes into the smallest of the
     /// fleet's [blocks](Fleet::blocks) that holds it, and waits if none does.
     Block,
-    /// Slurm's `topology/tree`: one leaf switch of the cluster's [tree](Fleet::tree) after the other. A job can wait for
-    /// [few switches](switchyard_model::JobOption::SWITCHES).
+    /// Slurm's `topology/tree`: fills the leaf switches of the cluster's [tree](Fleet::tree) one at a time. A job can
+    /// wait for a placement within its [`--switches` count](switchyard_model::JobOption::SWITCHES).
     Tree,
     /// The nodes with the highest [`node_score`](crate::CustomScheduler::node_score), each filled before the next.
     Custom,
@@ -94,7 +95,7 @@ impl PlacementRule {
         PlacementRule::ALL.into_iter().chain([PlacementRule::Block, PlacementRule::Tree])
     }
 
-    /// The blocks or switches that it schedules by on this cluster; `None` unless it is one of Slurm's topology plugins.
+    /// The blocks or switches that this rule uses on this cluster; `None` unless it is one of Slurm's topology plugins.
     pub fn topology(self, fleet: &Fleet) -> Option<Topology> {
         match self {
             PlacementRule::Block => Some(fleet.blocks()),
@@ -164,7 +165,7 @@ impl PlacementRule {
         if !room.free().covers(&job.request.total) {
             return None;
         }
-        // A cap of nothing closes a node, but a job that needs only named resources would fit under it.
+        // A zero cap is meant to exclude a node, but a job that requests only named resources would still fit under it.
         let closing = cap.filter(|_| room.bookings.is_some());
         let placement = if self == PlacementRule::FirstFit && !job.wants_one_domain() && closing.is_none() {
             first_fit::first_fit_in(job, room, cap)?
@@ -219,7 +220,7 @@ impl PlacementRule {
         self.choose_among(view, &candidates)
     }
 
-    /// Chooses among candidates of distinct nodes.
+    /// Chooses the job's nodes by this rule. Each node may appear only once in `candidates`.
     pub(super) fn choose_among(self, view: &PlacementView<'_>, candidates: &[Candidate]) -> Option<Taken> {
         let (parts, each) = view.job.request.shape.parts();
         if candidates.iter().map(|candidate| u64::from(candidate.parts)).sum::<u64>() < u64::from(parts) {
@@ -246,7 +247,7 @@ impl PlacementRule {
             PlacementRule::Consecutive => {
                 by_offers(candidates, |offers| consecutive::choose(&view.job.request.shape, offers))?
             }
-            // The candidates of such a job already lie in one domain.
+            // The candidates have already been narrowed to one NVSwitch domain.
             PlacementRule::Block | PlacementRule::Tree if view.job.wants_one_domain() => {
                 greedy::in_order(parts, candidates.iter())
             }
@@ -257,7 +258,7 @@ impl PlacementRule {
     }
 }
 
-/// Lets a rule that knows only offers choose among candidates.
+/// Converts the candidates to `Offer`s, calls `choose` on them, and maps the chosen indexes back to candidates.
 fn by_offers(
     candidates: &[Candidate],
     choose: impl FnOnce(&[Offer]) -> Option<Vec<(usize, u32)>>,

@@ -18,7 +18,7 @@ pub(super) fn pick(rule: PlacementRule, fleet: &Fleet, from: &Candidate, n: u32)
 /// Picks GPUs from as few domains as possible, largest first. The remainder comes from the smallest
 /// sufficient domain, or from the largest with `spread`.
 fn pick_from(mut domains: Vec<GpuSet>, mut n: u32, spread: bool) -> Option<GpuSet> {
-    // The sort is stable: the lowest GPUs first where domains are alike.
+    // The sort is stable, so among equally large domains, the one with the lowest GPU numbers comes first.
     domains.shared_sort_by_key(|domain| std::cmp::Reverse(domain.len()));
     let mut picked = GpuSet::default();
     let mut rest = domains.into_iter().peekable();

@@ -7,13 +7,15 @@ use super::greedy;
 use super::view::PlacementView;
 use crate::amount::Kind;
 
-/// How large a group is, smallest first: how many parts it has room for, and what is free there.
+/// The sort key of a node, NVSwitch domain, rack or switch: how many of the job's nodes or tasks fit there, and its
+/// free resources.
 type Size = [u64; 4];
 
-/// The sizes of a group and of its enclosing groups, innermost first.
+/// The sizes of a node or NVSwitch domain, its rack and its switch, innermost first.
 type Nested = [Size; Level::TREE.len()];
 
-/// Chooses among candidates that together fit all `parts`. `levels` are tried innermost first.
+/// Places `parts` requested nodes or tasks in the smallest subtree that fits them, trying `levels` innermost first. The
+/// candidates together must fit the job.
 pub(super) fn smallest(
     view: &PlacementView<'_>,
     each: &Resources,
@@ -34,7 +36,8 @@ pub(super) fn smallest(
     taken
 }
 
-/// The smallest group at `levels[0]` that fits all `parts`. The enclosing levels break ties.
+/// The candidates in the smallest subtree at `levels[0]` that fits `parts` requested nodes or tasks. The enclosing
+/// levels break ties.
 pub(super) fn smallest_group<'c>(
     view: &PlacementView<'_>,
     each: &Resources,
@@ -80,8 +83,8 @@ impl Look<'_> {
         best.map(|(_, group)| group)
     }
 
-    /// Descends through `levels`, updating `best` with any smaller group at `levels[0]`. The first wins a
-    /// tie.
+    /// Descends through `levels`, updating `best` with any smaller subtree that fits the job at `levels[0]`. The first
+    /// wins a tie.
     fn search<'c>(
         &self,
         levels: &[Level],
@@ -107,8 +110,8 @@ impl Look<'_> {
         }
     }
 
-    /// Uses as few groups as possible: the largest first, then recursively the smallest that fits the
-    /// remainder.
+    /// Uses as few switches, racks or NVSwitch domains as possible: the largest first, then recursively the smallest
+    /// that fits the remainder.
     fn fill(&self, levels: &[Level], candidates: &[Candidate], mut parts: u32, taken: &mut Taken) {
         let Some((level, below)) = levels.split_last() else {
             return self.fill_bottom(candidates, parts, taken);
@@ -120,7 +123,7 @@ impl Look<'_> {
         for group in self.groups(*level, candidates) {
             groups.push((room(group), self.size(*level, group), group));
         }
-        // Stable: the lowest numbers first where groups are alike.
+        // The sort is stable, so among equal subtrees, the one with the lowest node numbers comes first.
         groups.shared_sort_by(|(a, size_a, _), (b, size_b, _)| b.cmp(a).then_with(|| size_a.cmp(size_b)));
         let mut rest = groups.into_iter().peekable();
         while let Some((_, _, group)) = rest.next_if(|(room, ..)| *room < u64::from(parts)) {
@@ -137,7 +140,7 @@ impl Look<'_> {
         }
     }
 
-    /// One node if one is enough, else best fit.
+    /// Places all `parts` tasks on the tightest single node that fits them, or else on several nodes by best fit.
     fn fill_bottom(&self, candidates: &[Candidate], parts: u32, taken: &mut Taken) {
         let enough = candidates.iter().filter(|candidate| candidate.parts >= parts);
         match enough.min_by_key(|candidate| candidate.left(self.each, parts, &self.order)) {
@@ -147,7 +150,7 @@ impl Look<'_> {
     }
 }
 
-/// How many parts the group can hold.
+/// How many of the job's requested nodes or tasks fit on the nodes in `group`.
 fn room(group: &[Candidate]) -> u64 {
     group.iter().map(|candidate| u64::from(candidate.parts)).sum()
 }

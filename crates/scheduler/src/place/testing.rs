@@ -16,7 +16,7 @@ pub(super) const fn amount(cpus: u32, gpus: u32) -> Resources {
     Resources { cpus, gpus, memory_mib: 0 }
 }
 
-/// `count` nodes of this kind.
+/// A node class of `count` nodes, each with the capacity `node`.
 pub(super) fn class(count: u32, node: Resources, nodes_per_rack: u32, domains: Domains) -> NodeClass {
     NodeClass { nodes_per_rack, domains, ..NodeClass::new("n", count, node) }
 }
@@ -50,7 +50,7 @@ impl Yard {
         self.cluster.start(job.spec.id, Placement(vec![share]), SimTime::ZERO).unwrap();
     }
 
-    /// A new job in the queue.
+    /// Submits a job of this shape, and returns a copy of the pending job.
     pub(super) fn submit(&mut self, shape: Shape, one_domain: bool) -> Pending {
         let id = JobId(self.next);
         self.next += 1;
@@ -84,12 +84,12 @@ impl Yard {
     }
 }
 
-/// `nodes` nodes with this much each.
+/// A request for `nodes` nodes with `per_node` resources each.
 pub(super) const fn nodes(nodes: u32, per_node: Resources) -> Shape {
     Shape::Nodes { nodes, per_node }
 }
 
-/// `tasks` tasks with this much each.
+/// A request for `tasks` tasks with `per_task` resources each.
 pub(super) const fn tasks(tasks: u32, per_task: Resources) -> Shape {
     Shape::Tasks { tasks, per_task }
 }

@@ -1,4 +1,4 @@
-//! Slurm's `topology/tree`: one leaf switch after the other, each as near as possible to those that the job already has.
+//! Slurm's `topology/tree`: picks leaf switches one at a time, each as near as possible to those that the job already has.
 //!
 //! These rules reproduce recordings of Slurm 26.05. `blocks.rs` lists the ones that are assumed.
 //!
@@ -20,7 +20,7 @@ use switchyard_model::{NodeId, SharedSort, Topology};
 
 use super::layout::{Choice, Chosen, Unit, fit, heaviest_needed};
 
-/// The switches, in the order of the topology, and one more for the nodes that it doesn't list.
+/// The switch hierarchy, indexed in topology order, with an extra leaf switch for the nodes that the topology doesn't list.
 #[derive(Debug)]
 pub(super) struct Tree {
     /// Each switch and the switches above it, from the bottom up.
@@ -30,7 +30,7 @@ pub(super) struct Tree {
 }
 
 impl Tree {
-    /// `members` are the nodes of each switch.
+    /// Builds the switch hierarchy. `members` lists the nodes attached to each switch.
     pub(super) fn new(topology: &Topology, members: &[Vec<NodeId>]) -> Tree {
         let paths: Vec<Vec<usize>> =
             (0..members.len()).map(|unit| topology.path_up(unit).collect()).collect();
@@ -45,7 +45,7 @@ impl Tree {
         self.trees.len() > 1
     }
 
-    /// Chooses from what is free under each switch.
+    /// Chooses nodes for `parts` requested nodes or tasks from `units`, the free nodes under each leaf switch.
     pub(super) fn choose(&self, parts: u32, mut units: Vec<Unit>) -> Option<Chosen> {
         let holds = |leaves: &&Vec<usize>| {
             leaves.iter().map(|&leaf| units[leaf].room).sum::<u64>() >= u64::from(parts)
@@ -64,7 +64,7 @@ impl Tree {
         let (started, mut open): (Vec<usize>, Vec<usize>) =
             leaves.iter().partition(|&&leaf| choice.take(&mut units[leaf], |weight| weight < heaviest));
         open.retain(|&leaf| rooms[leaf] > 0);
-        // For each leaf, the sum of its distances to those that the job has.
+        // For each leaf switch, the sum of its distances to the leaf switches already chosen for the job.
         let mut distances = vec![0; units.len()];
         let mut take =
             |leaf: usize, open: &[usize], choice: &mut Choice, rooms: &mut [u64], distances: &mut [usize]| {

@@ -12,22 +12,22 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::ranking::Rank;
 use crate::request::parts_on;
 
-/// What a job may use of a node, and which GPUs; `None` if it may not go there.
+/// A function that returns the resources and GPUs that a job may use on a node, or `None` if it may not use the node.
 pub(crate) type Usable<'a> = dyn Fn(NodeId) -> Option<(Resources, GpuSet)> + 'a;
 
-/// The nodes, and what a job may use of them.
+/// The input of a placement rule: a job, and the resources that it may use on each node.
 #[derive(Clone, Copy)]
 pub(super) struct PlacementView<'a> {
     pub(super) job: &'a Pending,
     pub(super) fleet: &'a Fleet,
-    /// The blocks or switches, for the rules that look at those.
+    /// The job's topology, under `topology/block` or `topology/tree`.
     pub(super) layout: Option<&'a Layout>,
     usable: &'a Usable<'a>,
     /// An index for finding nodes with enough free capacity, if available.
     tree: Option<&'a FreeTree>,
     /// The mix of job shapes, if the placement rule uses it.
     mix: Option<&'a Mix>,
-    /// The most that may be taken of each node.
+    /// An upper limit on the resources that the job may take on each node.
     cap: Option<&'a [Resources]>,
     /// The scheduler that scores the nodes, under a custom rule.
     custom: Option<&'a Runner>,
@@ -35,7 +35,7 @@ pub(super) struct PlacementView<'a> {
 }
 
 impl<'a> PlacementView<'a> {
-    /// The nodes as a job may use them now.
+    /// Creates a view of the capacity that the job may use now.
     pub(super) fn now(
         job: &'a Pending,
         room: &'a FreeCapacity,
@@ -45,7 +45,7 @@ impl<'a> PlacementView<'a> {
         Some(PlacementView { tree: Some(room.tree()), cap, ..PlacementView::then(job, room, usable)? })
     }
 
-    /// The nodes as a job may use them at another time.
+    /// Creates a view of the projected capacity that `usable` reports, such as at a future start time.
     pub(super) fn then(job: &'a Pending, room: &'a FreeCapacity, usable: &'a Usable<'a>) -> Option<Self> {
         let fleet = room.fleet()?;
         let layout = room.topology.layout().map(|layout| layout.of(job));
@@ -73,7 +73,7 @@ impl<'a> PlacementView<'a> {
         }
     }
 
-    /// The nodes that could take at least one part, in order.
+    /// The nodes with room for at least one of the job's requested nodes or tasks, in node order.
     pub(super) fn candidates(&self) -> Vec<Candidate> {
         let mut candidates = Vec::new();
         let visit = |node| candidates.extend(self.candidate(node, GpuSet(u64::MAX)));
@@ -102,7 +102,8 @@ impl<'a> PlacementView<'a> {
         candidates
     }
 
-    /// The node as a candidate that is restricted to `gpus`, if it can take a part.
+    /// The node as a placement candidate, using only the GPUs in `gpus`. `None` if the job's per-node or per-task
+    /// request doesn't fit.
     pub(super) fn candidate(&self, node: NodeId, gpus: GpuSet) -> Option<Candidate> {
         let (mut free, free_gpus) = (self.usable)(node)?;
         let slots = free_gpus.intersection(gpus);
@@ -115,7 +116,7 @@ impl<'a> PlacementView<'a> {
         (parts > 0).then_some(Candidate { node, parts, free, slots })
     }
 
-    /// How much the node's fragmentation F grows when it takes `to` parts instead of `from`.
+    /// How much the node's fragmentation F grows when it takes `to` of the job's tasks instead of `from`.
     pub(super) fn growth(&self, candidate: &Candidate, from: u32, to: u32) -> i64 {
         let Some(mix) = self.mix else { return 0 };
         let Some((free, _)) = (self.usable)(candidate.node) else { return 0 };

@@ -123,7 +123,7 @@ impl Discipline {
         }
     }
 
-    /// Its parameters, if it is Slurm's.
+    /// The `SchedulerParameters`, or `None` if this is not a Slurm discipline.
     pub const fn slurm_params(&self) -> Option<SlurmParams> {
         match self {
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => Some(*params),
@@ -136,12 +136,13 @@ impl Discipline {
         matches!(self, Discipline::Kubernetes(_))
     }
 
-    /// Whether its victims use their [grace period](switchyard_queues::Queues::saves_on_eviction) to write a checkpoint.
+    /// Whether jobs evicted under this discipline use their [grace
+    /// period](switchyard_queues::Queues::saves_on_eviction) to write a checkpoint.
     pub const fn saves_in_grace_period(&self) -> bool {
         matches!(self, Discipline::Queues(_) | Discipline::Custom)
     }
 
-    /// Which scheduler it is, if it is [`Discipline::Queues`].
+    /// Which of Kueue, Volcano and KAI this is, or `None` for any discipline other than [`Discipline::Queues`].
     pub const fn queue_kind(&self) -> Option<Kind> {
         match self {
             Discipline::Queues(kind) => Some(*kind),
@@ -157,7 +158,7 @@ impl Discipline {
         )
     }
 
-    /// Its options; the defaults if it has none.
+    /// The additional Slurm options, or their defaults if this discipline sets none.
     pub fn slurm_options(&self) -> SlurmOptions {
         match self {
             Discipline::SlurmWith { options, .. } => *options,
@@ -215,7 +216,7 @@ impl DisciplineState {
         DisciplineState::Conservative(Box::new(Conservative::new(replans, by_node)))
     }
 
-    /// Makes a pass. `planned` is what the last pass wanted to start.
+    /// Runs a scheduling pass. `planned` lists the jobs that the previous pass decided to start.
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
         match self {
             DisciplineState::Easy(easy) => easy.run(pass, planned),

@@ -11,7 +11,7 @@ use super::Discipline;
 pub struct FirstFit {
     /// The order in which pods are tried.
     pub order: PodOrder,
-    /// Whether a pod that failed waits for another pod to leave and for a backoff. Otherwise every pass tries it again.
+    /// Whether an unschedulable pod is retried only after another pod leaves and a backoff expires, instead of in every pass.
     pub has_queue: bool,
     /// The seed of [`PodOrder::Random`].
     pub seed: u64,
@@ -26,7 +26,8 @@ pub enum PodOrder {
     Fifo,
     /// Pods and nodes in random order.
     Random {
-        /// Whether passes that try no pod shuffle the nodes too. The published results were made both ways.
+        /// Whether the nodes are shuffled even in passes that try no pod. k8s-gpu-scheduler-lab's published results use
+        /// both settings.
         draws_when_idle: bool,
     },
     /// The pod with the most GPUs first.
@@ -40,7 +41,7 @@ impl Discipline {
         Discipline::FirstFit(FirstFit { order, has_queue: true, seed: 0 })
     }
 
-    /// Whether each pod works from the moment it is bound, so that a job has no single start.
+    /// Whether each pod runs from the moment it is bound, so that a job has no single start.
     ///
     /// A [`Plan`](crate::Plan) starts whole jobs, so [`replay`](crate::replay) refuses these disciplines. The commands `replay`,
     /// `compare` and `sweep` run them pod by pod, and the simulated cluster runs [`with_whole_jobs`](Self::with_whole_jobs).
@@ -58,12 +59,12 @@ impl Discipline {
         }
     }
 
-    /// Whether it schedules pods, and so has its own queue order and placement.
+    /// Whether this discipline schedules pods, and so has its own queue order and placement.
     pub const fn binds_pods(&self) -> bool {
         self.is_per_pod() || self.is_kubernetes() || self.queue_kind().is_some()
     }
 
-    /// kube-scheduler's settings, if it has any.
+    /// The kube-scheduler profile, or `None` if this discipline has none.
     pub const fn profile_mut(&mut self) -> Option<&mut Profile> {
         match self {
             Discipline::Kubernetes(profile) | Discipline::KubeScheduler(profile) => Some(profile),
@@ -71,7 +72,7 @@ impl Discipline {
         }
     }
 
-    /// The seed of its random choices, if it makes any.
+    /// The discipline's random seed, or `None` if it has none.
     pub const fn seed_mut(&mut self) -> Option<&mut u64> {
         match self {
             Discipline::Kubernetes(Profile { seed, .. })

@@ -12,7 +12,7 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::releases::{Release, Releases};
 use crate::request::parts_on;
 
-/// Where the head would run at its shadow time, and which jobs must end there first. `kept` holds its
+/// Where the blocked job `head` would run at its shadow time, and which jobs must end there first. `kept` holds its
 /// reserved nodes, if it has specific ones.
 ///
 /// If the shadow time was computed from totals, the head may not fit on actual nodes then. The reservation
@@ -45,7 +45,8 @@ pub(crate) fn reservation(
     Reservation { job: head.spec.id, at: shadow, nodes, waits_for }
 }
 
-/// Adds the jobs that end by then and hold a license that the head lacks. `free` is the licenses free now.
+/// Adds to `waits_for` the jobs that end by the reservation's start and hold a license that `head` lacks. `free` is the
+/// licenses free now.
 pub(super) fn add_holders_of_licences(
     reservation: &mut Reservation,
     head: &Pending,

@@ -9,7 +9,7 @@ use crate::Pending;
 use crate::pass::Pass;
 use crate::timetable::{ByNode, Slot, SlotRequest, Timetable};
 
-/// With fewer reservations it costs less to search the whole timetable than to keep track of its gaps.
+/// The number of reservations from which gaps are tracked. With fewer, searching the whole timetable is cheaper.
 const LONG_QUEUE: usize = if cfg!(test) { 4 } else { 32 };
 
 impl Conservative {
@@ -74,7 +74,7 @@ impl Conservative {
     }
 }
 
-/// An earlier slot than the job has, or lower-numbered nodes at the same time.
+/// Finds an earlier slot for a reserved job, or lower-numbered nodes at the same start time. `None` if there is neither.
 fn better_on_nodes(
     booking: &Booking,
     job: &Pending,
@@ -129,7 +129,7 @@ impl Look<'_> {
         self.booking.slot.on.binary_search_by_key(&node, |(node, _)| *node).is_ok()
     }
 
-    /// The earliest time that a part of the job might run using this piece.
+    /// The earliest time at which the node freed in `piece` might run one of the job's tasks or its per-node request.
     fn earlier(&self, piece: &Piece) -> Option<SimTime> {
         let old = self.booking.slot.at;
         let before = old.min(piece.until);
@@ -142,8 +142,7 @@ impl Look<'_> {
         self.nodes.node(piece.node)?.earliest(each, length, self.now, before, own)
     }
 
-    /// Whether the job might use more of this node at its current start time. Higher-numbered nodes never
-    /// help.
+    /// Whether the job might use more of the node freed in `piece` at its current start time. Higher-numbered nodes never help.
     fn elsewhere(&self, piece: &Piece) -> bool {
         let (old, until) = (self.booking.slot.at, self.booking.until());
         let below = self.booking.slot.on.last().is_some_and(|(last, _)| piece.node < *last);

@@ -11,8 +11,8 @@ pub(super) struct Piece {
     pub(super) until: SimTime,
 }
 
-/// The pieces freed since the last walk through the queue began. They are numbered consecutively, so each job
-/// can record how far it has checked.
+/// The intervals of freed capacity (pieces) recorded since the last walk through the queue began. They are numbered
+/// consecutively, so each job can record how far it has checked.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FreedCapacity {
     pieces: Vec<Piece>,
@@ -21,7 +21,7 @@ pub(super) struct FreedCapacity {
 }
 
 impl FreedCapacity {
-    /// The sequence number that the next piece will get.
+    /// The sequence number for the next record of freed capacity.
     pub(super) const fn next(&self) -> u64 {
         self.first + self.pieces.len() as u64
     }
@@ -40,7 +40,7 @@ impl FreedCapacity {
         self.pieces.get(skip..).unwrap_or_default()
     }
 
-    /// Drops the pieces before `number`, which every job has checked.
+    /// Drops the records of freed capacity before sequence number `number`, which every job has already checked.
     pub(super) fn forget_before(&mut self, number: u64) {
         let known = usize::try_from(number.saturating_sub(self.first)).unwrap_or(usize::MAX);
         self.pieces.drain(..known.min(self.pieces.len()));

@@ -10,23 +10,23 @@ use switchyard_model::{Resources, SimDuration, SimTime};
 use super::reservation_list::Booking;
 use crate::profile::Profile;
 
-/// A stretch in which the smallest job of a class had room. Others may have taken parts of it since.
+/// A time interval in which the smallest job of a size class fit. Other jobs may have reserved some of it since.
 #[derive(Clone, Copy, Debug)]
 struct Gap {
     from: SimTime,
     until: SimTime,
     /// The length of the longest job that could fit.
     longest: SimDuration,
-    /// Whether to keep it for the next walk, because some jobs won't have checked it in this one.
+    /// Whether to keep the gap for the next walk through the queue, because some jobs won't check it in the current walk.
     is_new: bool,
 }
 
-/// Bounds on the jobs of a class.
+/// The smallest request, largest request and latest reserved starts among the jobs of a size class.
 #[derive(Clone, Copy, Debug)]
 struct Bounds {
     least: Resources,
     most: Resources,
-    /// For each length grade, the latest start among jobs of at most that grade.
+    /// For each time limit bucket (see `grade`), the latest reserved start among the jobs in that bucket or a shorter one.
     last_start: [SimTime; GRADES],
 }
 
@@ -46,7 +46,7 @@ fn grade(length: SimDuration) -> usize {
     (4 * doublings as usize + (units >> doublings) as usize - 4).min(GRADES - 1)
 }
 
-/// The jobs whose sizes have the same number of bits.
+/// A size class: the jobs whose CPU or GPU count, whichever is larger, rounds down to the same power of two.
 #[derive(Clone, Debug, Default)]
 struct Class {
     /// The bounds on the class's jobs, or `None` if it has no jobs.
@@ -55,7 +55,7 @@ struct Class {
     gaps: Vec<Gap>,
 }
 
-/// The gaps of this walk through the queue and of the last one.
+/// The timetable gaps that opened during the current and previous walks through the queue, by job size class.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Gaps {
     classes: Vec<Class>,
@@ -66,7 +66,7 @@ fn class_of(total: &Resources) -> usize {
 }
 
 impl Gaps {
-    /// Prepares for a walk over these jobs.
+    /// Starts a walk through the queue: drops old gaps, and recomputes each size class's bounds from `bookings`.
     pub(super) fn begin<'a>(&mut self, bookings: impl Iterator<Item = &'a Booking>) {
         for class in &mut self.classes {
             class.bounds = None;
@@ -102,7 +102,7 @@ impl Gaps {
         }
     }
 
-    /// Records the gaps opened by freeing `amount` (if known) in the steps at `places`, starting at `from`.
+    /// Records the gaps opened by freeing `amount` (if known) at time `from`. `places` are the affected step indexes in `sums`.
     pub(super) fn opened(
         &mut self,
         sums: &Profile,

@@ -45,7 +45,7 @@ use freed_capacity::FreedCapacity;
 use gaps::Gaps;
 use reservation_list::{Booking, Keys, ReservationList, Waiter};
 
-/// What a running job is going to hold.
+/// The resources and licenses that a running job holds, and when it is expected to release them.
 #[derive(Clone, Debug)]
 struct Held {
     until: SimTime,
@@ -62,7 +62,7 @@ impl Held {
     }
 }
 
-/// The reservations, and what they were made from.
+/// The state of conservative backfill: the pending jobs' reservations and the timetable of free capacity.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Conservative {
     /// Whether to replan all reservations at every event, instead of compressing them.
@@ -76,7 +76,7 @@ pub(crate) struct Conservative {
     /// The pending jobs without a reservation: new, ineligible, or not planned yet.
     aside: Vec<Waiter>,
     running: BTreeMap<JobId, Held>,
-    /// What the last pass wanted to start.
+    /// The reservations of the jobs that the last pass decided to start.
     begun: Vec<Booking>,
     /// The jobs that were due to start in this pass but were refused.
     refused: Vec<JobId>,
@@ -170,7 +170,7 @@ impl Conservative {
         self.aside.shared_sort_by_key(|waiter| waiter.key);
     }
 
-    /// Adds a job to `aside`, unless it can never fit the cluster.
+    /// Adds a job to the list of jobs without a reservation, unless it can never fit the cluster.
     fn wait(&mut self, key: Key, pass: &Pass<'_>) {
         let job = pass.job(key).filter(|job| job.request.fits_fleet());
         self.aside.extend(job.map(|job| Waiter::new(key, job, pass.cluster)));
@@ -183,7 +183,7 @@ impl Conservative {
         }
     }
 
-    /// Gives a job the earliest slot that is left, or puts it aside.
+    /// Reserves the earliest remaining slot for a job. An ineligible job, or one that finds no slot, goes to `aside`.
     fn booking(&mut self, who: Waiter, pass: &mut Pass<'_>) {
         let Some(job) = pass.job(who.key) else { return };
         let until = self.may_be_planned_until(job, pass).filter(|_| !self.refused.contains(&who.key.job));
@@ -223,7 +223,7 @@ impl Conservative {
         (self.reserved.tasks(array).filter(begun).count() < left).then_some(just_now)
     }
 
-    /// How many tasks of the job's array may start beside those that run, if that has a throttle.
+    /// How many more tasks of the job's array may start under the array's throttle. `None` if there is no throttle.
     fn left_of_its_array(&self, job: &Pending, pass: &Pass<'_>) -> Option<usize> {
         let task = job.rules.as_ref()?.array?;
         let running = pass.cluster.held().tasks(task.array) + pass.taken.tasks(task.array);
@@ -316,8 +316,8 @@ fn is_eligible(job: &Pending, pass: &mut Pass<'_>) -> bool {
     job.not_before <= pass.now && pass.out_of_the_plan(job).is_none()
 }
 
-/// A slot that starts now, chosen by the placement rule. It can find GPUs in one domain that the timetable
-/// would miss, since that plans with whole nodes when a node has several domains.
+/// A slot that starts now, chosen by the placement rule. It can find GPUs in one domain that the timetable would miss,
+/// since the timetable plans with whole nodes when a node has several domains.
 fn at_once(job: &Pending, table: &Timetable, pass: &Pass<'_>) -> Option<Slot> {
     let nodes = table.nodes()?;
     let placement = pass.attempt(job, Some(&nodes.cap(job, pass.now))).ok()?;

@@ -89,7 +89,7 @@ impl Conservative {
         if let Some(other) = self.reserved.iter().find(begins) {
             return PassOutcome::WouldDelay { head: other.who.key.job, until: other.slot.at };
         }
-        // It might have moved up further if the queue had been walked twice. It will at the next walk.
+        // No reservation blocks this job. Compression visits each job only once, so the job will move up the next time.
         match self.reserved.first().filter(|first| first.who.key < booking.who.key) {
             Some(first) => PassOutcome::BehindHead { head: first.who.key.job },
             None => PassOutcome::NotReached,
@@ -115,7 +115,7 @@ impl Conservative {
     }
 }
 
-/// Where and when the first of these nodes no longer has what the placement takes there.
+/// The first time in `now..until` at which a node of `placement` has too little free for its share, and that node.
 fn first_full(
     nodes: &ByNode,
     placement: &Placement,

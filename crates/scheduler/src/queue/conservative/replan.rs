@@ -33,7 +33,7 @@ impl Conservative {
         let mut ahead = self.aside.iter().take_while(|who| Some(who.key) < last);
         ahead.any(|who| {
             let Some(job) = pass.job(who.key) else { return false };
-            // It takes precedence over tasks of its array that are later in the queue.
+            // The job takes precedence over tasks of its array that are later in the queue.
             let before = |array| self.reserved.tasks(array).take_while(|task| *task < who.key).count();
             let array = job.rules.as_ref().and_then(|rules| rules.array).map(|task| task.array);
             let left = self.left_of_its_array(job, pass);

@@ -12,16 +12,16 @@ use crate::request::Request;
 use crate::timetable::{Claim, Slot, needs_only_total_capacity, planned_length};
 use crate::{Cluster, Pending};
 
-/// The fields of a pending job that planning needs.
+/// The fields of a pending job that conservative backfill needs.
 #[derive(Clone, Debug)]
 pub(super) struct Waiter {
     pub(super) key: Key,
     pub(super) request: Request,
     pub(super) limit: SimDuration,
-    /// Whether it can use any free units, so that totals are enough to plan it.
+    /// Whether the job can use free resources on any node, so that cluster totals are enough to plan it.
     pub(super) fluid: bool,
     pub(super) rules: Option<Arc<Rules>>,
-    /// The number of profile steps before its slot when it last tried to move up.
+    /// A search hint: how many steps of the free capacity profile preceded the job's slot when it last tried to move earlier.
     pub(super) steps_before: usize,
 }
 
@@ -41,7 +41,7 @@ impl Waiter {
         self.rules.as_ref().map_or(&[], |rules| &rules.licences)
     }
 
-    /// What it holds in this slot.
+    /// The resources and licenses that the job would hold in `slot`.
     pub(super) fn claim<'a>(&'a self, slot: &'a Slot) -> Claim<'a> {
         Claim { total: &self.request.total, on: &slot.on, licences: self.licences() }
     }
@@ -50,12 +50,12 @@ impl Waiter {
         planned_length(self.limit)
     }
 
-    /// Whether a limit of the site applies to it.
+    /// Whether a QOS or association limit applies to the job.
     pub(super) fn is_limited(&self) -> bool {
         self.rules.as_ref().is_some_and(|rules| !rules.caps.is_empty())
     }
 
-    /// The array whose throttle counts it.
+    /// The ID of the job's array, if that array limits how many tasks run at once.
     fn array(&self) -> Option<JobId> {
         Some(self.rules.as_ref()?.array?.array)
     }
@@ -66,12 +66,12 @@ impl Waiter {
 pub(super) struct Booking {
     pub(super) who: Waiter,
     pub(super) slot: Slot,
-    /// The number of the first freed piece that it hasn't checked. `None` forces a full search.
+    /// The sequence number of the first record of freed capacity not yet checked for this job. `None` forces a full search.
     pub(super) seen: Option<u64>,
 }
 
 impl Booking {
-    /// When it would end at the latest.
+    /// When the reservation ends: its start plus the job's time limit.
     pub(super) fn until(&self) -> SimTime {
         self.slot.at + self.who.length()
     }
@@ -129,7 +129,7 @@ impl ReservationList {
         self.tasks.get(&array).into_iter().flatten().copied()
     }
 
-    /// The booking of this key.
+    /// The reservation of the job with this queue key.
     pub(super) fn get(&self, key: Key) -> Option<&Booking> {
         let place = self.reserved.binary_search_by_key(&key, |booking| booking.who.key).ok()?;
         self.reserved.get(place)
@@ -182,7 +182,7 @@ impl ReservationList {
         std::mem::take(self).reserved
     }
 
-    /// The first reservation to begin.
+    /// The start time of the earliest reservation.
     pub(super) fn next_begin(&self) -> Option<SimTime> {
         self.reserved.iter().map(|booking| booking.slot.at).min()
     }

@@ -23,7 +23,7 @@ impl Conservative {
         let mut kept: Vec<Booking> = Vec::new();
         for key in pass.ranking.keys() {
             match promised.remove(&key.job).zip(pass.job(key)) {
-                // With a longer time limit it would push others out of their slots.
+                // A job whose time limit was raised loses its reservation, which could otherwise overlap those of other jobs.
                 Some((booking, job)) if planned_length(job.spec.limit) <= booking.who.length() => {
                     kept.push(Booking {
                         who: Waiter { key, limit: job.spec.limit, ..booking.who },

@@ -32,14 +32,13 @@ impl EasyAggregate {
         Some(EasyAggregate { shadow, reserved, among: None })
     }
 
-    /// Creates the constraint for a head that can use only some nodes, counting just those.
+    /// Creates the constraint for the blocked job `head`, counting only the nodes that it may use.
     pub(crate) fn open_at(head: &Pending, earliest_start: &EarliestStart<'_>) -> Self {
         let among = head.machines.only.is_some().then(|| Arc::clone(&head.machines));
         EasyAggregate { shadow: earliest_start.at, reserved: without_memory(head.request.total), among }
     }
 
-    /// The total that a job running past the shadow time may use. `None` if the head is limited to some
-    /// nodes.
+    /// The resources that a job running past the shadow time may use. `None` if the blocked job is limited to some nodes.
     pub(super) fn spare(&self, free: &Resources) -> Option<Resources> {
         // Memory is not looked at.
         let spare = Resources { memory_mib: free.memory_mib, ..free.minus(&self.reserved) };

@@ -17,7 +17,7 @@ use crate::releases::Releases;
 #[derive(Clone, Debug)]
 pub(crate) struct BackfillConstraint {
     variant: Variant,
-    /// The licenses that the head needs.
+    /// The licenses that the blocked job needs.
     needs: Vec<LicenceNeed>,
     extra: Consumables,
     /// When the blocked job ends if it starts at its shadow time.
@@ -32,8 +32,8 @@ enum Variant {
 }
 
 impl BackfillConstraint {
-    /// The backfill constraint for this head. `None` when nobody may pass it, or when no end in sight makes room for it. Heads before
-    /// this one have the `licence_reservations`.
+    /// Creates the constraint that protects the blocked job `head`. `None` if backfill is off, or if the job won't fit
+    /// even after the running jobs end. `licence_reservations` belong to blocked jobs earlier in the queue.
     pub(crate) fn open(
         pass: &Pass<'_>,
         head: &Pending,
@@ -58,8 +58,7 @@ impl BackfillConstraint {
         by_sums
     }
 
-    /// Creates the constraint for a head that is limited to some nodes, needs licenses, or reserves specific
-    /// nodes.
+    /// Creates the constraint for a blocked job that is limited to some nodes, needs licenses, or reserves specific nodes.
     fn open_on_own_nodes(
         pass: &Pass<'_>,
         head: &Pending,
@@ -98,12 +97,12 @@ impl BackfillConstraint {
         BackfillConstraint { until: constraint.shadow() + head.spec.limit, ..constraint }
     }
 
-    /// The licenses reserved for the head.
+    /// The licenses reserved for the blocked job.
     pub(crate) fn reserved_licences(&self) -> ReservedLicences {
         ReservedLicences { needs: self.needs.clone(), until: self.until }
     }
 
-    /// Whether specific nodes are reserved for the head.
+    /// Whether specific nodes are reserved for the blocked job.
     pub(crate) const fn is_on_nodes(&self) -> bool {
         matches!(self.variant, Variant::Machine(_))
     }
@@ -164,7 +163,7 @@ impl BackfillConstraint {
         self.extra.take(&taken);
     }
 
-    /// The job's requests for licenses that the head also needs.
+    /// The job's requests for licenses that the blocked first job also needs.
     fn licences_of(&self, job: &Pending) -> impl Iterator<Item = LicenceNeed> {
         let of_head = |need: &LicenceNeed| self.needs.iter().any(|other| other.kind == need.kind);
         job.licences().iter().copied().filter(of_head)

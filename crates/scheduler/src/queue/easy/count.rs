@@ -1,4 +1,4 @@
-//! EASY by counting: rule 4 of the reference rules, as in the programs that the published figures come from.
+//! EASY backfill by resource totals (rule 4 of the reference rules), as in the simulators behind published results.
 
 use switchyard_model::{NodeShare, Placement, Resources, SimTime};
 
@@ -7,7 +7,7 @@ use crate::Request;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::releases::Releases;
 
-/// The total capacity that a longer job may use without delaying the first job in the queue.
+/// The total capacity that a job running past the shadow time may use without delaying the first job in the queue.
 #[derive(Clone, Debug)]
 pub(crate) struct EasyCount {
     pub(crate) shadow: SimTime,
@@ -28,7 +28,7 @@ impl EasyCount {
         Some(EasyCount { shadow, extra: free.minus(&head.total), among: None })
     }
 
-    /// Creates the constraint for a head that can use only some nodes, counting just those.
+    /// Creates the constraint for the blocked job `head`, counting only the nodes that it may use.
     pub(crate) fn open_at(head: &Request, earliest_start: &EarliestStart<'_>) -> Self {
         let free = earliest_start.sum();
         let among = earliest_start.all_usable().map(|free| free != Resources::default()).collect();
@@ -44,7 +44,7 @@ impl EasyCount {
         self.extra = self.extra.minus(&self.counted(placement));
     }
 
-    /// The part of a placement that is on nodes the head could use.
+    /// The resources that `placement` takes on nodes that the blocked job could use.
     fn counted(&self, placement: &Placement) -> Resources {
         let Some(among) = &self.among else { return placement.total() };
         let usable = |share: &&NodeShare| among.get(share.node.index()).copied().unwrap_or(false);
@@ -55,15 +55,14 @@ impl EasyCount {
             .fold(Resources::default(), |sum, share| sum.plus(&share.resources()))
     }
 
-    /// The total that a job running past the shadow time may use. `None` if the head is limited to some
-    /// nodes.
+    /// The resources that a job running past the shadow time may use. `None` if the blocked job is limited to some nodes.
     pub(super) fn spare(&self) -> Option<Resources> {
         self.among.is_none().then_some(self.extra)
     }
 }
 
-/// The earliest time at which `need` is free in sum, and all that is free then: everything that ends at that very
-/// instant counts.
+/// The earliest time at which the cluster's total free resources cover `need`, and that total. It includes the
+/// resources of every job that ends at that time.
 pub(super) fn shadow(
     need: &Resources,
     room: &FreeCapacity,

@@ -1,5 +1,5 @@
-//! The shadow time of EASY: the earliest start of a waiting job if all others run to their time limits, given
-//! the nodes and licenses that it may use then. `count.rs` has the short way for jobs without constraints.
+//! The shadow time of EASY: the earliest start of a waiting job if all others run to their time limits, given the nodes
+//! and licenses that it may use then. `count.rs` has the fast path for jobs without constraints.
 
 use switchyard_model::{GpuSet, NodeId, NodeShare, Resources, SimTime};
 
@@ -40,10 +40,10 @@ pub(crate) struct EarliestStart<'a> {
     job: &'a Pending,
     room: &'a FreeCapacity,
     pub(crate) at: SimTime,
-    /// What each node has free; nothing where the job may never go.
+    /// The free resources of each node. Zero for nodes that the job may not use.
     free: Vec<FreeNode>,
     pub(crate) licences: Consumables,
-    /// Which advance reservations keep nodes from the job if it starts then.
+    /// The advance reservations, with their indexes, whose nodes the job can't use if it starts at `at`.
     shut: Vec<(usize, &'a ReservedWindow)>,
     /// The nodes reserved for other pending jobs.
     promises: &'a [ReservedNodes],
@@ -52,7 +52,7 @@ pub(crate) struct EarliestStart<'a> {
     kept_by: Vec<u32>,
     /// The licenses reserved for other pending jobs.
     licence_reservations: &'a [ReservedLicences],
-    /// How many of the job's parts fit beside the reservations.
+    /// How many of the job's requested nodes or tasks fit at time `at`, outside the reserved nodes.
     parts: u64,
     sum: Resources,
     /// The job's total request, if only totals are compared.
@@ -60,8 +60,8 @@ pub(crate) struct EarliestStart<'a> {
 }
 
 impl<'a> EarliestStart<'a> {
-    /// The earliest moment at which `job` fits on single nodes, or at which `by_sum` is free in sum on the nodes that it could use.
-    /// `None` when no end in sight makes room for it.
+    /// Finds the earliest time at which `job` fits node by node or, if `by_sum` is given, at which its eligible nodes
+    /// have that much free in total. `None` if the job won't fit even after all running jobs and reservations end.
     pub(crate) fn find(
         pass: &'a Pass<'_>,
         job: &'a Pending,
@@ -245,7 +245,7 @@ impl<'a> EarliestStart<'a> {
             && self.is_on_few_nodes()
     }
 
-    /// Whether the job finds room on no more nodes than it may have.
+    /// Whether the job fits without exceeding its maximum node count.
     fn is_on_few_nodes(&self) -> bool {
         let most = self.job.max_nodes();
         most.is_none_or(|most| self.densest().is_some_and(|chosen| chosen.len() <= most as usize))
@@ -278,7 +278,7 @@ impl<'a> EarliestStart<'a> {
         self.kept_by.get(node.index()).is_some_and(|promises| *promises > 0)
     }
 
-    /// What the job may use in sum.
+    /// The total resources that the job may use across all nodes.
     pub(crate) const fn sum(&self) -> Resources {
         self.sum
     }

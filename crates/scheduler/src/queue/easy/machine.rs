@@ -1,4 +1,4 @@
-//! EASY with certain nodes: rule 5 of the reference rules, as Batsim's EASY does it, carried over to nodes that jobs share.
+//! EASY backfill that reserves specific nodes (rule 5 of the reference rules). It follows Batsim, extended to shared nodes.
 
 use switchyard_model::{NodeId, Placement, Resources, SimTime};
 
@@ -13,8 +13,7 @@ const ANY_AMOUNT: Resources = Resources { cpus: u32::MAX, gpus: u32::MAX, memory
 #[derive(Clone, Debug)]
 pub(crate) struct EasyMachine {
     pub(crate) shadow: SimTime,
-    /// Free on each node at the shadow time, without what the head reserves there. Nodes that the head can't use are not
-    /// counted.
+    /// Each node's free resources at the shadow time, minus the blocked job's reservation. Unlimited on nodes that it can't use.
     pub(super) spare: Vec<Resources>,
     /// The resources reserved for the blocked job.
     pub(super) reserved: Vec<(NodeId, Resources)>,

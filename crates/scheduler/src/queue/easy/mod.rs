@@ -21,7 +21,7 @@ use crate::pass::ranking::{Key, StartFilter};
 use crate::releases::Releases;
 use crate::{Machines, Pending, PlacementRule, Reservation};
 
-/// The maximum number of cached refusals. Searching more would cost as much as it saves.
+/// The most rejected backfill requests that a pass remembers. Searching a longer list would cost as much as it saves.
 const DELAYS_MAX: usize = 64;
 
 /// A job that has to wait.
@@ -29,7 +29,7 @@ const DELAYS_MAX: usize = 64;
 struct Waiter {
     key: Key,
     machines: Arc<Machines>,
-    /// The advance reservation that it runs in.
+    /// The index of the advance reservation that the job requests.
     reservation: Option<usize>,
 }
 
@@ -52,7 +52,7 @@ impl Waiter {
 #[derive(Clone, Debug)]
 struct Head {
     waiter: Waiter,
-    /// What backfilled jobs must leave for it, or `None` if no job may pass it.
+    /// The capacity that backfilled jobs must leave for this job, or `None` if it has no reservation.
     constraint: Option<BackfillConstraint>,
 }
 
@@ -62,7 +62,7 @@ struct Head {
 pub(crate) struct EasyBackfill {
     /// The first blocked job for each set of nodes, in queue order. There is at most one if all jobs may use the same nodes.
     heads: Vec<Head>,
-    /// Pending jobs behind the heads whose node sets differ from those of all earlier jobs.
+    /// The first pending job for each combination of node set and advance reservation that isn't represented in `heads`.
     others: Vec<Waiter>,
     /// Whether a limit refused the nodes chosen for a job. Different nodes may satisfy it later.
     unsettled: bool,
@@ -97,7 +97,8 @@ impl EasyBackfill {
         self.consider_all(pass);
     }
 
-    /// Whether the last pass's heads are still valid, with all new jobs behind them.
+    /// Whether the previous pass's blocked jobs (`heads`) and their reservations are still valid, with all new jobs
+    /// queued behind them.
     fn still_stands(&self, pass: &mut Pass<'_>) -> bool {
         match self.heads.last() {
             Some(last) => {
@@ -141,7 +142,7 @@ impl EasyBackfill {
         let head = loop {
             let Some(key) = keys.next() else { return self.promise(pass) };
             self.consider(key, pass);
-            // A head that an endless reservation shuts out has no shadow time, so anyone may pass it.
+            // A job that is blocked by an endless advance reservation has no shadow time, so any later job may start before it.
             let is_strict = pass.policy.discipline == Discipline::Strict;
             if self.heads.first().is_some_and(|head| is_strict || head.constraint.is_some()) {
                 break key;
@@ -169,7 +170,7 @@ impl EasyBackfill {
         })
     }
 
-    /// Looks at the next job in the queue.
+    /// Starts the job with this queue key if possible, and otherwise records why it stays pending.
     fn consider(&mut self, key: Key, pass: &mut Pass<'_>) {
         self.consider_job(key, pass.job(key), pass);
     }
@@ -207,7 +208,8 @@ impl EasyBackfill {
         }
     }
 
-    /// Records a pending job that isn't a head, so that later jobs for the same nodes don't become heads.
+    /// Records a job that is waiting behind a blocked job, so that later jobs for the same nodes don't get a
+    /// reservation ahead of it.
     fn wait_behind(&mut self, key: Key, job: &Pending) {
         let waiter = Waiter::new(key, job);
         let mut before = self.heads.iter().map(|head| &head.waiter).chain(&self.others);
@@ -239,7 +241,7 @@ impl EasyBackfill {
         variant
     }
 
-    /// The uncached part of `way_past`.
+    /// Finds a placement on which the job can run until `end` without delaying a reservation. `way_past` caches its refusals.
     fn way_beside(&self, job: &Pending, end: SimTime, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let mut placement = pass.attempt(job, None)?;
         let late = || self.constraints().filter(|(_, constraint)| end > constraint.shadow());
@@ -276,14 +278,13 @@ impl EasyBackfill {
         let licence_reservations: Vec<ReservedLicences> =
             self.constraints().map(|(_, constraint)| constraint.reserved_licences()).collect();
         let constraint = BackfillConstraint::open(pass, job, &licence_reservations);
-        // Without a predictable start, nothing can be reserved for it, so it needn't block other jobs.
+        // Without a predictable start, nothing can be reserved for the job, so it needn't block other jobs.
         if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
             self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
         }
     }
 
-    /// Adds the heads' reservations to the plan once the starts are known. If reasons were requested, they
-    /// include the nodes.
+    /// Adds the blocked jobs' reservations to the plan. They list their nodes only if pending reasons were requested.
     fn promise(&self, pass: &mut Pass<'_>) {
         if pass.explains {
             let promises: Vec<_> =
@@ -305,8 +306,8 @@ fn in_nodes_and_jobs(head: &Head, pass: &Pass<'_>) -> Option<Reservation> {
     Some(promise)
 }
 
-/// Whether a head's constraint can be reused. It can't if the job hit a limit, or if its nodes may change
-/// because of an advance reservation or a maximum node count.
+/// Whether a blocked job's backfill constraint can be reused. It can't if the job hit a limit, or if its nodes may
+/// change because of an advance reservation or a maximum node count.
 fn is_still_head(key: Key, pass: &mut Pass<'_>) -> bool {
     let Some(job) = pass.job(key) else { return false };
     match &job.rules {
@@ -317,13 +318,13 @@ fn is_still_head(key: Key, pass: &mut Pass<'_>) -> bool {
     }
 }
 
-/// Whether a head is now blocked by something other than capacity.
+/// Whether the job with this queue key has become ineligible, for example by reaching a QOS limit.
 fn is_out(key: Key, pass: &mut Pass<'_>) -> bool {
     let limited = |job: &&Pending| job.rules.is_some();
     pass.job(key).filter(limited).is_some_and(|job| pass.out_of_the_plan(job).is_some())
 }
 
-/// Whether nothing is left that a job could run on.
+/// Whether no CPU or GPU is free.
 const fn is_full(free: &Resources) -> bool {
     free.cpus == 0 && free.gpus == 0
 }

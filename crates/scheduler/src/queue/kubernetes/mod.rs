@@ -54,7 +54,7 @@ struct Admitted {
 #[derive(Clone, Debug)]
 pub(crate) struct Kubernetes {
     profile: Profile,
-    /// The pods of admitted and running jobs; `None` until the next pass makes them.
+    /// kube-scheduler's state, with the pods of admitted and running jobs. `None` until the next pass rebuilds it.
     gangs: Option<Gangs>,
     admitted: BTreeMap<JobId, Admitted>,
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
@@ -159,7 +159,7 @@ impl Kubernetes {
         gangs
     }
 
-    /// Builds a freshly restarted scheduler, which knows the bound pods but not the order of the others.
+    /// Builds a freshly restarted scheduler, which knows the bound pods but not the queue order of the pending ones.
     fn rebuild(&mut self, cluster: &Cluster, now: SimTime) -> Gangs {
         let nodes = cluster.fleet().nodes().iter().map(|node| pods::node(cluster, node)).collect();
         let mut gangs = Gangs::new(KubeScheduler::new(self.profile, nodes));

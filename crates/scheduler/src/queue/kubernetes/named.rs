@@ -1,8 +1,8 @@
-//! Named resources as extended resources.
+//! Exposes named resources, such as GPU models and shards, as Kubernetes extended resources.
 //!
-//! To kube-scheduler each resource is a separate number, but GPU models and shards are the same devices as `nvidia.com/gpu`. So
-//! what a node has allocatable of each follows what pods hold of the others, and a pod that was bound on outdated numbers is
-//! created again.
+//! To kube-scheduler each resource is a separate number, but GPU models and shards are the same devices as
+//! `nvidia.com/gpu`. So when pods take one of these resources, the node's allocatable amounts of the others shrink. A
+//! pod that was bound based on outdated amounts is recreated.
 
 use switchyard_kube::{Amounts, Gangs, Node, PodSpec};
 use switchyard_model::{NamedResources, NodeId, NodeShare, Resources, SimTime};
@@ -14,7 +14,7 @@ use crate::cluster::{NamedNeeds, Rules};
 /// A pod's share of a node, and the named resources of its job.
 type Holder<'a> = (NodeShare, &'a NamedNeeds);
 
-/// A pod of this size for a job with these needs.
+/// The spec of a pod that requests `size` plus the named resources in `needs`.
 pub(super) fn pod(size: Resources, needs: &NamedNeeds) -> PodSpec {
     let mut requests = Amounts::from(size);
     requests.cpu_milli = requests.cpu_milli.saturating_add(needs.resources.get(NamedResources::MILLICPU));
@@ -73,7 +73,7 @@ fn gpus_in_use(cluster: &Cluster, node: NodeId, holders: &[Holder<'_>]) -> (u64,
     (whole, shards.fold(0, u64::saturating_add).div_ceil(cluster.fleet().shards_per_gpu(node).max(1)))
 }
 
-/// Makes a node's named resources allocatable, with one for the GPU models of each of the `kinds` of pending jobs.
+/// Adds a node's named resources as extended resources, plus one resource for each set of GPU models requested in `kinds`.
 fn add_named(node: &mut Node, cluster: &Cluster, id: NodeId, holders: &[Holder<'_>], kinds: &[&NamedNeeds]) {
     let fleet = cluster.fleet();
     let is_device =

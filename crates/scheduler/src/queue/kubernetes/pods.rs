@@ -15,12 +15,12 @@ use crate::{Cluster, Pending};
 pub struct BoundPod {
     /// The resources that the pod holds.
     pub share: NodeShare,
-    /// When it was bound.
+    /// When the pod was bound.
     pub since: SimTime,
 }
 
 impl BoundPod {
-    /// Whether its node is still in service and has its share free.
+    /// Whether the pod's node is still in service and has the pod's resources free.
     pub(crate) fn is_usable(&self, cluster: &Cluster) -> bool {
         cluster.node(self.share.node).is_some_and(|node| {
             node.available
@@ -35,7 +35,7 @@ pub(crate) fn sizes(job: &Pending) -> Vec<Resources> {
     pod_sizes(job.spec.shape, &job.machines.kinds).collect()
 }
 
-/// The job's QOS is its priority class.
+/// The priority of a job's pods, taken from the job's QOS.
 pub(crate) fn priority(job: &JobSpec, cluster: &Cluster) -> i32 {
     let own = job.terms.qos.as_ref().and_then(|name| cluster.qos_table().get(name));
     own.map_or(job.qos.0.into(), |qos| qos.priority.try_into().unwrap_or(i32::MAX))
@@ -46,7 +46,7 @@ pub(super) fn spec(job: &Pending, size: Resources, cluster: &Cluster) -> Arc<Pod
     Arc::new(PodSpec { priority: priority(&job.spec, cluster), only_nodes, ..named::pod(size, job.named()) })
 }
 
-/// A node that is out of service counts as cordoned, and broken GPUs are not allocatable.
+/// Converts a node to a Kubernetes node. It is cordoned if out of service, and its broken GPUs are not allocatable.
 pub(super) fn node(cluster: &Cluster, node: &switchyard_model::Node) -> Node {
     let unschedulable = !cluster.is_available(node.id);
     Node { unschedulable, ..Node::new(&node.name, without(node.capacity, cluster.broken(node.id)).into()) }

@@ -9,7 +9,7 @@ use crate::queue::BoundPod;
 
 use crate::{Cluster, Preemption};
 
-/// Kueue needs one cycle for each job in a queue, so a pass may run this many in addition to a few for each pending job.
+/// Kueue needs one cycle for each job in a queue, so a pass may run this many cycles in addition to a few for each pending job.
 const SPARE_CYCLES: usize = 1_000;
 
 impl State {
@@ -23,7 +23,7 @@ impl State {
             let decisions = self.scheduler.cycle(now, &mut self.draws);
             let is_looping = self.carry_out(decisions, pass);
             if is_looping {
-                // Going on would never end, so the jobs stay as they are until something else happens.
+                // The jobs would evict each other forever, so stop running cycles until the cluster or the queue changes.
                 (self.has_news, self.next_cycle) = (false, None);
                 return;
             }
@@ -35,7 +35,7 @@ impl State {
         self.next_cycle = wake.map(|at| if at > now { at } else { now + CYCLE_PERIOD });
     }
 
-    /// Returns whether an eviction was refused because it is part of a loop.
+    /// Applies the scheduler's bindings and evictions. Returns whether an eviction was refused because it would continue a loop.
     fn carry_out(&mut self, decisions: Vec<Decision>, pass: &mut Pass<'_>) -> bool {
         // Each victim with the job that it makes room for, and whether its eviction goes ahead.
         let mut victims: Vec<(JobId, JobId, bool)> = Vec::new();
@@ -72,7 +72,7 @@ impl State {
         victims.iter().any(|(.., goes_ahead)| !goes_ahead)
     }
 
-    /// Gives each pod the lowest free GPUs of a model that it accepts.
+    /// Records the bindings of a job's pods, and gives each pod the lowest-numbered free GPUs of a model that it accepts.
     pub(super) fn bind(&mut self, id: JobId, bindings: &[(PodKey, Binding)], cluster: &Cluster) {
         let Some(job) = cluster.pending_job(id) else {
             // The cluster can't grow a running job, so only the scheduler knows about these pods.
@@ -104,7 +104,7 @@ impl State {
 
     fn evict(&mut self, victim: JobId, by: JobId, pass: &mut Pass<'_>) {
         if pass.cluster.running_job(victim).is_none() {
-            // A pod that hasn't started any work is gone at once.
+            // The job hasn't started, so its pods are deleted without a grace period.
             self.recreate_pods(victim, pass.now);
         } else if self.evicted.insert(victim) {
             let pods = self.scheduler.job(victim).into_iter().flat_map(Job::keyed_pods);

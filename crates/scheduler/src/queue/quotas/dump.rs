@@ -15,17 +15,17 @@ use super::jobs::gate;
 use crate::pass::Pass;
 use crate::{Cluster, Pending, Running};
 
-/// The dump that the cluster started from, if any.
+/// The dump of a real Kubernetes cluster that this simulation started from, if any.
 pub(super) fn of(cluster: &Cluster) -> Option<&DumpedCluster> {
     cluster.queues().dump.as_deref()
 }
 
-/// Whether a job was in the dump.
+/// Whether the job was imported from a Kubernetes cluster dump.
 pub(super) fn contains(cluster: &Cluster, job: JobId) -> bool {
     of(cluster).is_some_and(|dump| dump.contains(job))
 }
 
-/// The pod of a job that no queue manages.
+/// The job's pod spec, if the job stands for a standalone pod in the cluster dump that no queue manages.
 pub(super) fn lone_pod(cluster: &Cluster, job: JobId) -> Option<&Arc<PodSpec>> {
     of(cluster)?.lone_pods.get(&job)
 }
@@ -35,7 +35,7 @@ pub(super) fn grace(cluster: &Cluster, job: JobId) -> SimDuration {
     of(cluster).and_then(|dump| dump.gangs.get(&job)).map_or(cluster.queues().grace(), |gang| gang.grace)
 }
 
-/// A job with the admission and bindings that it had in the dump.
+/// Copies a job from the cluster dump, with its recorded quota admission and pod bindings.
 pub(super) fn as_dumped(kind: Kind, cluster: &Cluster, id: JobId) -> Option<Job> {
     let dump = of(cluster)?;
     let mut job = dump.gangs.get(&id)?.job.clone();
@@ -46,7 +46,7 @@ pub(super) fn as_dumped(kind: Kind, cluster: &Cluster, id: JobId) -> Option<Job>
     Some(job)
 }
 
-/// A job of the dump that holds nothing.
+/// Copies a job from the cluster dump and resets it to pending: not admitted, and with no pod bound.
 pub(super) fn pending(kind: Kind, cluster: &Cluster, id: JobId) -> Option<Job> {
     let mut job = as_dumped(kind, cluster, id)?;
     job.admission = None;
@@ -56,12 +56,13 @@ pub(super) fn pending(kind: Kind, cluster: &Cluster, id: JobId) -> Option<Job> {
     Some(job)
 }
 
-/// Whether a job has been running since before the dump.
+/// Whether a job was running when the cluster dump was taken, and hasn't restarted since.
 pub(super) fn is_first_run(running: &Running, cluster: &Cluster) -> bool {
     of(cluster).is_some_and(|dump| running.start <= dump.at && dump.gangs.contains_key(&running.spec.id))
 }
 
-/// A job of the dump that has started since. Its placement doesn't say which pod is where, so the largest are assigned first.
+/// Rebuilds the pod bindings of an imported job that started after the cluster dump was taken. The job's placement
+/// doesn't say which pod is on which node, so the largest pods are assigned first.
 pub(super) fn restarted(kind: Kind, cluster: &Cluster, running: &Running) -> Option<Job> {
     let mut job = pending(kind, cluster, running.spec.id)?;
     let mut room: Vec<_> = running.placement.0.iter().map(|share| (share.node, share.resources())).collect();
@@ -81,7 +82,7 @@ pub(super) fn restarted(kind: Kind, cluster: &Cluster, running: &Running) -> Opt
     Some(job)
 }
 
-/// What each pod of a job in the dump takes in the [`Cluster`].
+/// The resources that the [`Cluster`] allocates to each of the job's pods. `None` if the job isn't from a cluster dump.
 pub(super) fn sizes(job: &Pending, cluster: &Cluster) -> Option<Vec<Resources>> {
     let (dump, id) = (of(cluster)?, job.spec.id);
     if dump.lone_pods.contains_key(&id) {
@@ -122,14 +123,14 @@ impl State {
         let running = job.keyed_pods().filter(|(_, pod)| pod.is_running());
         let bindings: Vec<(PodKey, Binding)> =
             running.filter_map(|(key, pod)| Some((key, pod.bound.clone()?))).collect();
-        // A job whose queue is missing stays outside the scheduler, and gets that as its reason.
+        // A job whose queue doesn't exist isn't added. Its pending reason reports the missing queue.
         if self.scheduler.add_job(job, pass.now).is_ok() {
             self.replace_terminating_pods(id, pass.now);
             self.bind(id, &bindings, pass.cluster);
         }
     }
 
-    /// The cluster doesn't count the pods that were terminating in the dump, so they are gone at once.
+    /// Replaces the job's terminating pods with new ones at once, since the simulated cluster allocates nothing to them.
     pub(super) fn replace_terminating_pods(&mut self, job: JobId, now: SimTime) {
         let pods = self.scheduler.job(job).into_iter().flat_map(Job::keyed_pods);
         let terminating: Vec<PodKey> =
@@ -148,7 +149,7 @@ impl State {
         self.scheduler.set_other_pods(node.0, fixed.chain(lone).cloned().collect(), now);
     }
 
-    /// Binds each pending pod that no queue manages to the first node with room for it, as a forecast does.
+    /// Binds each pending pod that no queue manages to the first node with room for it, highest priority first.
     pub(super) fn bind_lone_pods(&mut self, pass: &mut Pass<'_>) {
         let cluster = pass.cluster;
         let Some(dump) = of(cluster) else { return };

@@ -1,4 +1,4 @@
-//! Turns the scheduler's own steps into the reasons why jobs are pending.
+//! Derives pending reasons from the decision steps that Kueue, Volcano or KAI recorded.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -48,7 +48,7 @@ impl State {
     }
 
     fn find_reasons(&self, pass: &Pass<'_>) -> BTreeMap<JobId, Reason> {
-        // Explaining must not change the choices that follow, so it draws from a copy.
+        // Use a copy of the random stream, so that computing reasons doesn't change later scheduling decisions.
         let steps = self.scheduler.last_steps(pass.now, &mut self.draws.clone());
         let reason = |(job, last)| (job, self.reason(job, last, dump::contains(pass.cluster, job)));
         steps.into_iter().map(reason).collect_tree()
@@ -62,7 +62,7 @@ impl State {
                 held: pods::placement(bound).total(),
                 message: Some(last.detail.into()),
             },
-            // A forecast for the same dump uses these words.
+            // Use the same wording as the start forecast for this cluster dump.
             (_, Some(job), _) if is_dumped => {
                 let Verdict { kind, text, detail, .. } = Verdict::of(&job.name, Some(&last));
                 let is_obstacle = matches!(kind, StepKind::NoQuota | StepKind::NoRoom);

@@ -1,4 +1,4 @@
-//! Our jobs as gangs of pods. A job's account names its queue, and its QOS is its priority.
+//! Converts jobs to gangs of pods. A job's account names its queue, and its QOS is its priority.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,13 +19,13 @@ use crate::queue::BoundPod;
 use crate::queue::kubernetes::{self, pods};
 use crate::{Cluster, Pending, Running};
 
-/// What it takes to turn jobs into gangs for one scheduler and its queues.
+/// Converts jobs into gangs of pods for Kueue, Volcano or KAI.
 #[derive(Clone, Debug)]
 pub(super) struct Translator {
     kind: Kind,
-    /// The values of the priority classes among the objects.
+    /// The value of each `PriorityClass` and `WorkloadPriorityClass` in the queue configuration, by name.
     priority_classes: BTreeMap<String, i32>,
-    /// If all of Kueue's flavors have a topology: the level that gangs prefer to stay within.
+    /// The node label of the topology level that gangs prefer to stay within. Set only if all Kueue flavors have a topology.
     rack_label: Option<Arc<str>>,
 }
 
@@ -68,7 +68,7 @@ impl Translator {
         self.gang(&job.spec, job.submitted, pods, job.named(), pass.cluster)
     }
 
-    /// A job that was started before the scheduler was built.
+    /// Converts an already running job into a gang whose pods are bound to the job's nodes.
     pub(super) fn running(&self, job: &Running, cluster: &Cluster) -> Job {
         if let Some(dumped) = dump::restarted(self.kind, cluster, job) {
             return dumped;
@@ -143,7 +143,7 @@ impl Translator {
         // `nvidia.com/gpu` can't be divided, so without fractions, part of a GPU takes a whole one.
         let has_shards = needs.resources.get(NamedResources::SHARD) > 0;
         requests.gpus += u64::from(has_shards && self.fraction(job, needs, cluster).is_none());
-        // Volcano neither preempts nor reclaims for a pod that may not preempt. Under Kueue, kube-scheduler must not.
+        // Volcano neither preempts nor reclaims for a pod that may not preempt. Under Kueue, kube-scheduler must not preempt.
         let preempts = self.kind != Kind::Kueue;
         let mut spec = PodSpec { priority: self.priority(job, cluster), preempts, ..PodSpec::new(requests) };
         // Kueue chooses a flavor by the node selector.
@@ -170,12 +170,12 @@ impl Translator {
     }
 }
 
-/// The thousandths that are in use of each shared GPU, by node and GPU.
+/// How much of each shared GPU is in use, in thousandths of a GPU, by node and GPU index.
 #[derive(Default)]
 pub(super) struct SharedGpuUse(BTreeMap<u32, BTreeMap<u32, u32>>);
 
 impl SharedGpuUse {
-    /// Counts a job whose bindings already say which GPUs it shares.
+    /// Adds the GPU fractions of a job whose pod bindings already name their shared GPUs.
     pub(super) fn count(&mut self, job: &Job) {
         for binding in job.bindings() {
             for gpu in &binding.shared_gpus {
@@ -206,7 +206,8 @@ impl SharedGpuUse {
     }
 }
 
-/// What keeps a job from reaching the scheduler. The size of a job in a dump is only approximate, so it is never a reason.
+/// Why a job is withheld from the scheduler, if it is. A job from a cluster dump has only an approximate size, so it is
+/// always let through once its begin time has passed.
 pub(super) fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
     if dump::contains(pass.cluster, job.spec.id) && job.not_before <= pass.now {
         return None;
@@ -214,7 +215,7 @@ pub(super) fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
     kubernetes::gate(job, pass)
 }
 
-/// What each pod of a job takes in the cluster.
+/// The resources that the cluster allocates to each of the job's pods.
 pub(super) fn sizes(job: &Pending, cluster: &Cluster) -> Vec<Resources> {
     dump::sizes(job, cluster).unwrap_or_else(|| pods::sizes(job))
 }
@@ -224,7 +225,7 @@ pub(super) fn is_leaving(job: &Running) -> bool {
     job.expected_end < job.start + job.spec.limit
 }
 
-/// The admission of a running job, for the pods that it has now.
+/// Updates the pod count and nodes of a Kueue admission to match the job's currently bound pods.
 pub(super) fn fitted(mut admission: Admission, job: &Job) -> Admission {
     admission.pods = job.bindings().count() as u32;
     if !admission.nodes.is_empty() {

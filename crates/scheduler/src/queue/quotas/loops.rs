@@ -25,7 +25,7 @@ impl LoopDetector {
         !is_loop
     }
 
-    /// The jobs in the loop, in ascending order.
+    /// The jobs in the detected eviction loop, in ascending order.
     pub(super) fn found(&self) -> Option<&[JobId]> {
         Some(&self.found[..]).filter(|jobs| !jobs.is_empty())
     }

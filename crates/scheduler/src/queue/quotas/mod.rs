@@ -1,8 +1,8 @@
 //! Kueue, Volcano and KAI as a discipline. The decisions are those of [`QueueScheduler`].
 //!
-//! It sees a job only while the job is waiting for quota or resources and nothing else. A job starts once all its pods
-//! are bound, and losing one pod requeues the whole job. Cycles take no simulated time, so a pass repeats them until
-//! nothing more is decided.
+//! The scheduler sees a job only while the job is waiting for quota or resources and nothing else. A job starts once
+//! all its pods are bound, and losing one pod requeues the whole job. Cycles take no simulated time, so a pass repeats
+//! them until nothing more is decided.
 //!
 //! # How a job becomes pods
 //!
@@ -40,10 +40,10 @@ use crate::{Cluster, Pending, Reason};
 use jobs::{SharedGpuUse, Translator, gate};
 use loops::LoopDetector;
 
-/// When a pass has to leave work for the next one, that one comes this much later. It is Volcano's and KAI's default period.
+/// The delay before the next scheduling cycle when a pass leaves work undone. It is Volcano's and KAI's default period.
 const CYCLE_PERIOD: SimDuration = SimDuration::from_secs(1);
 
-/// A scheduler without jobs on the nodes of `fleet`, as the policy for `kind` would set it up.
+/// Validates `queues` by building a scheduler of this `kind` on the nodes of `fleet`, and returns that scheduler, without jobs.
 ///
 /// # Errors
 /// If the queues are invalid.
@@ -60,7 +60,7 @@ fn note_grace(job: &mut Job, cluster: &Cluster) {
     job.kueue.holds_quota_while_terminating |= dump::grace(cluster, job.id).is_zero();
 }
 
-/// Kueue, Volcano or KAI, and what it takes to rebuild it.
+/// The discipline that runs Kueue, Volcano or KAI, with the data needed to rebuild that scheduler.
 #[derive(Clone, Debug)]
 pub(crate) struct Quotas {
     kind: Kind,
@@ -69,11 +69,11 @@ pub(crate) struct Quotas {
     /// The queues and broken GPUs that `state` was built for.
     queues: Arc<Queues>,
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
-    /// What the next pass takes over from another scheduler.
+    /// The admissions and bound pods to restore when the next pass rebuilds the scheduler.
     restored: Holdings,
 }
 
-/// The quota and nodes that jobs hold, as far as the [`Cluster`](crate::Cluster) doesn't know them.
+/// The jobs' quota admissions and bound pods, which the [`Cluster`](crate::Cluster) doesn't track.
 #[derive(Clone, Debug, Default)]
 struct Holdings {
     admissions: BTreeMap<JobId, Admission>,
@@ -87,20 +87,20 @@ struct State {
     draws: Stream,
     /// The bound pods of jobs that haven't started, in the order in which they were bound.
     bound: BTreeMap<JobId, Vec<BoundPod>>,
-    /// The nodes of the bound pods that no queue manages. Only a dump has any.
+    /// The nodes of the bound pods that no queue manages. Such pods come only from a cluster dump.
     lone_pods: BTreeMap<JobId, NodeId>,
     /// The jobs that the last pass decided to start.
     starting: BTreeSet<JobId>,
     /// Running jobs that were evicted, and whose pods are terminating.
     evicted: BTreeSet<JobId>,
-    /// Pending jobs that every pass has to check, because they are held back or could be.
+    /// Pending jobs that every pass has to check, because a hold, dependency or limit may make them ineligible.
     watched: BTreeSet<JobId>,
-    /// Whether the scheduler has been told something since its last cycle.
+    /// Whether jobs, pods or nodes have changed since the last scheduling cycle.
     has_news: bool,
     next_cycle: Option<SimTime>,
     loops: LoopDetector,
     decisions: Vec<Decision>,
-    /// Why jobs are pending, if that is known since the last cycle.
+    /// The cached pending reason of each job. Running a scheduling cycle clears the cache.
     reasons: Option<Arc<BTreeMap<JobId, Reason>>>,
 }
 
@@ -154,7 +154,7 @@ impl Quotas {
         }
     }
 
-    /// Keeps only what jobs hold, so that the next pass builds a new scheduler.
+    /// Discards the scheduler but saves its admissions and bound pods, from which the next pass builds a new one.
     fn dismantle(&mut self) {
         if let Some(Ok(state)) = self.state.take() {
             let admitted = state.scheduler.jobs().filter_map(|job| Some((job.id, job.admission.clone()?)));
@@ -186,12 +186,12 @@ impl Quotas {
 }
 
 impl State {
-    /// A scheduler that has just been started. It knows what jobs hold, but not what it has tried before.
+    /// Builds a freshly restarted scheduler. It gets the admissions and bound pods in `held`, but no history of earlier attempts.
     fn build(kind: Kind, mut held: Holdings, pass: &mut Pass<'_>) -> Result<State, QueueError> {
         let (cluster, now) = (pass.cluster, pass.now);
         let mut nodes = nodes::labeled(cluster.fleet(), cluster.queues());
         (0..).map(NodeId).zip(&mut nodes).for_each(|(id, node)| nodes::update(node, id, cluster));
-        // A dump's scene makes the same random choices as its forecast, whatever its own seed is.
+        // A simulation of a cluster dump always uses seed 0, so that it matches the forecast for that dump.
         let seed = if dump::of(cluster).is_some() { 0 } else { cluster.seed() };
         let mut state = State {
             scheduler: QueueScheduler::new(kind, cluster.queues(), nodes, now)?,
@@ -306,7 +306,7 @@ impl State {
         }
         for key in &changes.arrived {
             self.watched.insert(key.job);
-            // A victim that returns to the queue is part of a loop, so only a new job ends one.
+            // Only a new job resets loop detection, because a requeued victim may be part of an eviction loop.
             if cluster.pending_job(key.job).is_some_and(|job| job.attempt == 1) {
                 self.loops.reset();
             }
@@ -347,7 +347,7 @@ impl State {
         self.decisions.clear();
         self.starting.clear();
         self.check_watched(pass);
-        // A pass at the moment of a dump only explains it, so that the cluster can be seen as it was.
+        // At the timestamp of a cluster dump, schedule nothing, so that the user first sees the cluster as it was recorded.
         if dump::of(pass.cluster).is_none_or(|dump| pass.now > dump.at) {
             self.bind_lone_pods(pass);
             if self.has_news || self.next_cycle.is_some_and(|at| at <= pass.now) {
@@ -360,7 +360,7 @@ impl State {
         }
     }
 
-    /// Adds the jobs that may be scheduled, and removes those that no longer may.
+    /// Adds the watched jobs that have become eligible to the scheduler, and removes those that have become ineligible.
     fn check_watched(&mut self, pass: &mut Pass<'_>) {
         let cluster = pass.cluster;
         let mut jobs: Vec<&Pending> = self.watched.iter().filter_map(|&id| cluster.pending_job(id)).collect();
@@ -384,7 +384,8 @@ impl State {
         }
     }
 
-    /// Adds or replaces a pending job. It keeps what it holds, as far as its nodes are still usable.
+    /// Adds or replaces a pending job in the scheduler. The job keeps its admission and bound pods if their nodes are
+    /// still usable.
     fn add(&mut self, pending: &Pending, admission: Option<Admission>, held: Vec<BoundPod>, pass: &Pass<'_>) {
         let (cluster, id) = (pass.cluster, pending.spec.id);
         let mut job = self.translator.pending(pending, pass);
@@ -421,7 +422,7 @@ impl State {
         self.lone_pods.contains_key(&job) || self.scheduler.job(job).is_some_and(Job::has_enough_pods)
     }
 
-    /// The pods of an evicted job are gone, and its controller creates new ones.
+    /// Replaces the pods of an evicted job with new pending pods, as the job's controller would.
     fn recreate_pods(&mut self, job: JobId, now: SimTime) {
         let count = self.scheduler.job(job).map_or(0, |job| job.pods.len() as u32);
         (0..count).for_each(|index| self.scheduler.replace_pod(PodKey { job, index }, now));
@@ -444,7 +445,7 @@ impl State {
                 self.starting.insert(id);
                 pass.start(job, placement, false);
             } else {
-                // A job that starts before it has taken a license, a limit or a named resource that it needs.
+                // A job that started earlier took a license, named resource or remaining limit that this job needs.
                 self.remove(id, pass);
                 self.watched.insert(id);
                 if !pass.starts.is_empty() {

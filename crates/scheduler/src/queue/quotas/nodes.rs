@@ -13,7 +13,7 @@ use crate::Cluster;
 const BLOCK: &str = "cloud.provider.com/topology-block";
 const RACK: &str = "cloud.provider.com/topology-rack";
 
-/// All nodes, in service and with all their GPUs.
+/// Converts the cluster's nodes to Kubernetes nodes with topology and flavor labels, ignoring simulated failures.
 pub(super) fn labeled(fleet: &Fleet, queues: &Queues) -> Vec<Node> {
     if let Some(dump) = &queues.dump {
         return dump.nodes.clone();
@@ -49,7 +49,7 @@ pub(super) fn labeled(fleet: &Fleet, queues: &Queues) -> Vec<Node> {
     nodes
 }
 
-/// A node that is out of service counts as cordoned, and broken GPUs are not allocatable.
+/// Updates a Kubernetes node from the cluster: cordons it if it is out of service, and subtracts its broken GPUs.
 pub(super) fn update(node: &mut Node, id: NodeId, cluster: &Cluster) {
     node.unschedulable = !cluster.is_available(id);
     node.allocatable = match super::dump::of(cluster).and_then(|dump| dump.nodes.get(id.index())) {
@@ -61,7 +61,7 @@ pub(super) fn update(node: &mut Node, id: NodeId, cluster: &Cluster) {
     };
 }
 
-/// A node with its GPU model, and with those of its features that have the form `KEY=VALUE`.
+/// Creates a Kubernetes node, labeled with its GPU model and with each feature of the form `KEY=VALUE`.
 fn own_labels(machine: &switchyard_model::Node) -> Node {
     let mut node = Node::new(&machine.name, machine.capacity.into());
     for (key, value) in machine.features.iter().filter_map(|feature| feature.split_once('=')) {
@@ -92,8 +92,8 @@ fn topologies(queues: &Queues) -> Vec<Vec<&str>> {
     keys.map(|keys| keys.filter(|key| *key != HOSTNAME).collect()).collect()
 }
 
-/// The lowest level above the nodes, if Kueue has just one Topology and every flavor uses it. A job that asks for a level that its
-/// flavor lacks is never admitted.
+/// The label of the lowest topology level above the nodes, if Kueue has just one Topology and every flavor uses it. A
+/// job that asks for a level that its flavor lacks is never admitted.
 pub(super) fn rack_label(queues: &Queues) -> Option<Arc<str>> {
     let mut flavors = queues.objects.iter().filter(|object| object["kind"] == "ResourceFlavor");
     let [levels] = &topologies(queues)[..] else { return None };

@@ -66,7 +66,7 @@ fn jobs() -> impl Strategy<Value = Vec<Job>> {
     })
 }
 
-/// A few jobs, of which every other one is an array of identical tasks. Some fill several blocks of the ranking.
+/// A few jobs, of which every other one is an array of identical tasks. Some arrays span several blocks of the sorted queue.
 fn arrays() -> impl Strategy<Value = Vec<Job>> {
     let sizes = prop::collection::vec((prop::sample::select(vec![3u32, 40, 150]), 0u32..4), 6);
     (jobs(), sizes).prop_map(|(jobs, sizes)| {
@@ -140,7 +140,7 @@ fn site(reservations: &[(u64, u64, u32)]) -> Arc<Site> {
     })
 }
 
-/// Start, length and a bit for each node.
+/// Generates advance reservations as (start in seconds, duration in seconds, node bit mask).
 fn reservations() -> impl Strategy<Value = Vec<(u64, u64, u32)>> {
     prop_oneof![2 => Just(vec![]), 1 => prop::collection::vec((0u64..600, 1u64..300, 1u32..16), 1..=2)]
 }

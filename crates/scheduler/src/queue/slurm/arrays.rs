@@ -13,7 +13,7 @@ use crate::pass::Pass;
 use crate::pass::batch::Skip;
 use crate::pass::ranking::Entry;
 
-/// The arrays that one pass has met.
+/// Tracks the job arrays that one pass has examined, to decide when to skip their remaining tasks.
 #[derive(Debug, Default)]
 pub(super) struct Arrays {
     /// How many more tasks may get a reservation, by array and partition.
@@ -21,7 +21,7 @@ pub(super) struct Arrays {
 }
 
 impl Arrays {
-    /// Whether the pass is done with this job's array.
+    /// Whether the pass skips the remaining tasks of this job's array.
     pub(super) fn is_closed(&self, entry: &Entry) -> bool {
         key(entry).is_some_and(|key| self.left.get(&key) == Some(&0))
     }

@@ -8,7 +8,7 @@ use super::bits;
 use super::holdings::Holdings;
 use crate::cluster::{Machines, Pending};
 
-/// From `at` on, a node fits `parts` more parts.
+/// A capacity increase: from time `at`, `node` fits `parts` more of a job's requested nodes or tasks.
 #[derive(Clone, Copy, Debug)]
 struct Gain {
     at: SimTime,
@@ -16,7 +16,7 @@ struct Gain {
     parts: u32,
 }
 
-/// How many parts of a job each node fits over time, if no other job starts.
+/// How many of a job's requested nodes or tasks each node fits over time, if no other job starts.
 ///
 /// A cursor marks the time being examined, and moves incrementally.
 #[derive(Clone, Debug)]
@@ -28,22 +28,23 @@ pub(super) struct NodeAvailability {
     exclusive: bool,
     /// The index of the advance reservation that the jobs may use.
     reservation: Option<usize>,
-    /// Sorted by time, then by node. A node takes at most one part of a job that requests nodes.
+    /// The capacity increases, sorted by time and then by node. For a job that requests nodes, each node appears at most once.
     gains: Vec<Gain>,
-    /// The running total of job parts that fit on all nodes, for each entry of `gains`.
+    /// For each entry of `gains`, how many of the job's requested nodes or tasks fit in the cluster up to and including
+    /// that entry.
     sums: Vec<u64>,
-    /// The number of gains before the cursor.
+    /// The cursor: how many capacity increases have happened by the time being examined.
     behind: usize,
-    /// The bit set of nodes that fit at least one part at the cursor.
+    /// The bit set of nodes that fit at least one requested node or task at the time of the last `seek`.
     open: Vec<u64>,
     parts: Vec<u32>,
-    /// The most parts that any one node ever fits.
+    /// The most tasks that any one node ever fits. At most 1 for jobs that request nodes.
     most: u32,
     /// The jobs tested in this cycle, latest start first.
     tested: Vec<Tested>,
 }
 
-/// When a job of this size starts at the earliest; [`SimTime::MAX`]: not before the window ends.
+/// The earliest start found for a job of this size and time limit, or [`SimTime::MAX`] if it is beyond the backfill window.
 #[derive(Clone, Copy, Debug)]
 struct Tested {
     parts: u32,
@@ -117,30 +118,31 @@ impl NodeAvailability {
             && Arc::ptr_eq(&self.machines, &job.machines)
     }
 
-    /// Whether no node ever takes more than one part.
+    /// Whether no node ever takes more than one requested node or task.
     pub(super) const fn one_each(&self) -> bool {
         self.most <= 1
     }
 
-    /// The minimum number of nodes for this many parts.
+    /// The minimum number of nodes that can hold a request for `parts` nodes or tasks.
     pub(super) fn nodes_for(&self, parts: u32) -> u32 {
         parts.div_ceil(self.most.max(1)).max(1)
     }
 
-    /// When the nodes together first fit this many parts, if ever.
+    /// When the cluster first fits a request for `parts` nodes or tasks, if ever.
     pub(super) fn room_for(&self, parts: u32) -> Option<SimTime> {
         self.after(0, 0, u64::from(parts.max(1)))
     }
 
-    /// The earliest time when the nodes fit `more` parts beyond those that fit at the cursor.
+    /// The earliest time at which the cluster fits `more` additional requested nodes or tasks, compared with the last `seek`.
     pub(super) fn next(&self, more: u64) -> Option<SimTime> {
         let here = self.behind.checked_sub(1).and_then(|last| self.sums.get(last)).copied().unwrap_or(0);
         self.after(self.behind, here, more.max(1))
     }
 
-    /// When there is room for `here + more` parts, where `here` is the total after `behind` gains.
+    /// When the cluster fits `here + more` requested nodes or tasks, given that `here` fit after the first `behind`
+    /// entries of `gains`.
     fn after(&self, behind: usize, here: u64, more: u64) -> Option<SimTime> {
-        // Each gain makes room for at least one part.
+        // Each gain makes room for at least one requested node or task.
         let last = behind.saturating_add(usize::try_from(more).unwrap_or(usize::MAX) - 1);
         if self.one_each() {
             return Some(self.gains.get(last)?.at);
@@ -151,7 +153,7 @@ impl NodeAvailability {
         Some(self.gains.get(place)?.at)
     }
 
-    /// Moves the cursor to `at`.
+    /// Updates each node's capacity to what it will be at time `at`.
     pub(super) fn seek(&mut self, at: SimTime) {
         while let Some(gain) = self.gains.get(self.behind).filter(|gain| gain.at <= at) {
             bits::insert(&mut self.open, gain.node.index());
@@ -173,17 +175,17 @@ impl NodeAvailability {
         }
     }
 
-    /// The bit set of nodes that fit at least one part at the cursor.
+    /// The bit set of nodes that fit at least one requested node or task at the time of the last `seek`.
     pub(super) fn open(&self) -> &[u64] {
         &self.open
     }
 
-    /// How many parts a node fits at the cursor.
+    /// How many of the job's requested nodes or tasks fit on `node` at the time of the last `seek`.
     pub(super) fn parts(&self, node: usize) -> u32 {
         self.parts.get(node).copied().unwrap_or(0)
     }
 
-    /// Keeps in `stays` only the earliest nodes to open: just enough for the job, plus ties with the last.
+    /// Narrows the bit set `stays` to the nodes that become free first: as many as the job requests, plus any tied with the last.
     pub(super) fn keep_first(&self, job: &Pending, stays: &mut [u64]) {
         let Shape::Nodes { nodes, .. } = job.request.shape else { return };
         let mut last = None;

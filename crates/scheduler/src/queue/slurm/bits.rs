@@ -70,7 +70,7 @@ pub(super) fn difference(set: &mut [u64], all: &[u64], others: &[u64]) -> u32 {
     count
 }
 
-/// How many are in `all` and not in `others`.
+/// How many members are in `all` and not in `others`.
 pub(super) fn difference_len(all: &[u64], others: &[u64]) -> u32 {
     all.iter().zip(others).map(|(all, others)| (all & !others).count_ones()).sum()
 }

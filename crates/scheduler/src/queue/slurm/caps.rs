@@ -17,7 +17,7 @@ enum Whose {
     Association(Arc<str>, Arc<str>),
 }
 
-/// The counts of one cycle.
+/// Counts the jobs that one backfill cycle has tested, per user, partition and association.
 #[derive(Debug)]
 pub(super) struct Caps<'a> {
     params: &'a SlurmParams,
@@ -30,7 +30,7 @@ impl<'a> Caps<'a> {
         Caps { params, partitions, tried: BTreeMap::new() }
     }
 
-    /// Whether any of the caps is set.
+    /// Whether backfill limits the jobs that it tests per user, partition or association.
     pub(super) const fn exist(params: &SlurmParams) -> bool {
         params.bf_max_job_user > 0
             || params.bf_max_job_part > 0
@@ -38,7 +38,7 @@ impl<'a> Caps<'a> {
             || params.bf_max_job_assoc > 0
     }
 
-    /// Counts a job, unless one of its counts is full already.
+    /// Counts a job toward the `bf_max_job_*` limits. Returns `false` without counting it if one of them has been reached.
     pub(super) fn admit(&mut self, spec: &JobSpec) -> bool {
         if !Self::exist(self.params) {
             return true;

@@ -7,7 +7,7 @@ use switchyard_model::{JobId, NodeShare, Placement, SimDuration, SimTime};
 
 use crate::pass::Pass;
 
-/// What a job that ended still holds.
+/// The resources that a completing job still holds.
 #[derive(Clone, Debug)]
 pub(super) struct Held {
     /// When the resources become free.

@@ -1,7 +1,7 @@
 //! When and where a job could start, as running jobs end at their limits: the answer of Slurm's `select/cons_tres`.
 //!
-//! The rule is that of `_will_run_test` in `src/plugins/select/cons_tres/job_test.c` (Slurm 22.05). It knows nothing of the plans for
-//! other waiting jobs; it is asked about the nodes that these leave.
+//! The rule is that of `_will_run_test` in `src/plugins/select/cons_tres/job_test.c` (Slurm 22.05). It ignores the
+//! backfill reservations of other pending jobs, so the caller passes only unreserved nodes.
 
 use std::sync::Arc;
 
@@ -35,7 +35,7 @@ pub(super) type Answer = Option<(SimTime, Vec<NodeId>)>;
 pub(super) struct ConsTresSelector {
     now: SimTime,
     unix_start: Option<u64>,
-    /// What is free now; `None` for a node out of service.
+    /// Each node's currently free resources, or `None` for a node that is out of service.
     free: Vec<Option<Resources>>,
     /// Each node's idle capacity. Empty if it has to be reread.
     capacity: Vec<Resources>,
@@ -44,7 +44,7 @@ pub(super) struct ConsTresSelector {
     ends: Ends,
     gains: Gains,
     offers: Vec<Offer>,
-    /// Chooses the nodes, under a topology plugin.
+    /// The topology that selects nodes, if a topology plugin is configured.
     layout: Option<Arc<Layout>>,
 }
 
@@ -90,7 +90,7 @@ impl ConsTresSelector {
         self.free.get(node.index()).copied().flatten()
     }
 
-    /// How many parts of the job a node could take now.
+    /// How many of the job's requested nodes or tasks a node could take now.
     pub(super) fn parts(&self, job: &Pending, node: NodeId) -> u32 {
         let free = self.free(node).filter(|_| job.machines.contains(node));
         let free =
@@ -107,8 +107,7 @@ impl ConsTresSelector {
         self.gains.turn_to(job, &self.ends, &self.free, &self.capacity);
     }
 
-    /// When these nodes first have room for the job, if by `latest`. This is a lower bound for any subset
-    /// too.
+    /// The earliest time at which the selected job fits on the nodes in `among`, or `None` if that is after `latest`.
     pub(super) fn first_room(&mut self, among: &[u64], latest: SimTime) -> Option<SimTime> {
         // Most attempts fail and each looks only slightly further ahead, so try the incremental check first.
         let may = latest == SimTime::MAX || self.gains.have_room(among, latest);
@@ -118,7 +117,7 @@ impl ConsTresSelector {
     /// When and where the job could start on these nodes, considering only running jobs. `None` if not by
     /// `latest`.
     ///
-    /// It is tested now, and then after each batch of ends. It starts at the batch's last end, even if it
+    /// The job is tested now, and then after each batch of job ends. It starts at the batch's last end, even if it
     /// would fit earlier. A batch is over when the next end on any node is outside the window.
     pub(super) fn start(
         &mut self,
@@ -152,8 +151,8 @@ impl ConsTresSelector {
         }
     }
 
-    /// The index of the last end, when all ends from `from` on are in the window. Slurm skips the test after
-    /// it if it fills a [`BUNCH`].
+    /// The index of the last job end on the nodes in `among`, at or after index `from`. `None` if there is none, or if
+    /// that end overflows a batch of [`BUNCH`] ends, in which case Slurm skips the test for a fit.
     fn last_bunch(&self, among: &[u64], from: usize) -> Option<usize> {
         let last = self.ends.last_among(among).filter(|last| *last >= from)?;
         let next = |from| self.ends.next_among(among, from);
@@ -162,7 +161,7 @@ impl ConsTresSelector {
         (last - from < BUNCH || at_most() <= BUNCH || count() % (BUNCH + 1) != 0).then_some(last)
     }
 
-    /// The nodes that the job would get after this end, or now.
+    /// The nodes in `among` that the job would get once all jobs up to `after` have ended, or now if `after` is `None`.
     fn fit(&mut self, job: &Pending, among: &[u64], after: Option<End>) -> Option<Vec<NodeId>> {
         self.offers.clear();
         let mut room: u64 = 0;
@@ -191,8 +190,8 @@ impl ConsTresSelector {
     }
 }
 
-/// The next multiple of the window after `at`, on a clock that began at `unix_start`. If that is unknown, it
-/// uses the average of half a window.
+/// The next multiple of `WINDOW` after `at`, on a clock that began at `unix_start`. If that is unknown, it uses the
+/// average of half a window.
 pub(super) fn grain_end(at: SimTime, unix_start: Option<u64>) -> SimTime {
     let grain = WINDOW.as_micros();
     let behind = unix_start.map_or(grain / 2, |start| {

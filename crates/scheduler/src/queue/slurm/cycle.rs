@@ -30,10 +30,10 @@ const COMPARED_MAX: usize = 32;
 
 const MINUTE: SimDuration = SimDuration::from_secs(60);
 
-/// What the cycle found.
+/// The result of a backfill cycle: the jobs that it started and the reservations that it made.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outcome {
-    /// The jobs that it started, with their places in the queue.
+    /// The queue entries of the jobs that the backfill cycle started.
     pub(super) started: Vec<Entry>,
     /// The planned slots of the tested jobs, if reasons were requested.
     pub(super) planned: BTreeMap<JobId, Slot>,
@@ -113,7 +113,8 @@ pub(super) fn cycle<'a>(
                         ready.into_iter().for_each(|ready| start(pass, ready, timeline, &mut outcome));
                         break;
                     }
-                    // Its placement has to stay free for the rest of the cycle.
+                    // This component of a heterogeneous job has to wait for the others, so reserve its nodes for the
+                    // rest of the cycle.
                     reserves = true;
                     Some(Slot { at: pass.now, nodes })
                 }
@@ -184,9 +185,9 @@ fn needs_no_less(job: &Pending, other: &Pending) -> bool {
         && job.is_exclusive() == other.is_exclusive()
 }
 
-/// What became of a job that was tried.
+/// The result of testing one job in a backfill cycle.
 enum Verdict {
-    /// It can start now.
+    /// The job can start now with this placement.
     Fits(Placement),
     Waits(Slot),
     PassedOver,
@@ -218,9 +219,9 @@ fn test(
     }
     match place(pass, job, &slot, timeline) {
         Ok(placement) => Verdict::Fits(placement),
-        // There is no telling when the limit will allow it.
+        // A limit blocks the job for an unpredictable time, so it gets no reservation.
         Err(PassOutcome::Held(_)) => Verdict::PassedOver,
-        // As in Slurm, its nodes are reserved regardless of why they don't fit now.
+        // As in Slurm, the selected nodes are reserved, whatever keeps the job from starting on them now.
         Err(_) => Verdict::Waits(slot),
     }
 }
@@ -275,8 +276,7 @@ fn reserve(
     }
 }
 
-/// The job's earliest slot within the window, given earlier reservations. Lowers `stands` to when the result
-/// expires.
+/// The job's earliest slot within the backfill window, given earlier reservations. Lowers `stands` to when the result expires.
 fn earliest(
     pass: &Pass<'_>,
     job: &Pending,
@@ -319,12 +319,12 @@ fn earliest(
     }
 }
 
-/// Whether the free amounts alone don't say where the job fits.
+/// Whether planning the job takes more than each node's free CPU, GPU and memory counts, as with named resources or a node limit.
 pub(super) fn is_detailed(pass: &Pass<'_>, job: &Pending) -> bool {
     pass.room.bookings.is_some() || asks_for_more(pass, job)
 }
 
-/// Whether it matters to the job how its parts are spread: it may have few nodes only, or wants a single NVSwitch domain.
+/// Whether the job restricts how its tasks are spread, with a maximum node count or a request for one NVSwitch domain.
 fn asks_for_more(pass: &Pass<'_>, job: &Pending) -> bool {
     // A topology that restricts the job also keeps it within its node limit.
     let few = job.max_nodes().is_some() && pass.room.topology.restricting(job).is_none();

@@ -28,16 +28,16 @@ enum Kind {
 /// The expected ends of the running jobs.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ends {
-    /// Each end with its nodes, in time order.
+    /// Each job end with its nodes, in time order.
     all: Vec<(End, Box<[NodeId]>)>,
     /// The resources released on each node, in time order.
     by_node: Vec<Vec<(End, Resources)>>,
     running: BTreeMap<JobId, End>,
-    /// The ends that only count for one cycle.
+    /// The ends of completing, preempted and just-started jobs, which are removed before the next backfill cycle.
     temporary: Vec<End>,
-    /// The jobs to look up before the next cycle; `None` for all.
+    /// The jobs that started or ended since the last backfill cycle. `None` forces all running jobs to be reread.
     changed: Option<Vec<JobId>>,
-    /// Counts the changes.
+    /// A counter that increases whenever a job end is added or removed.
     version: u64,
     /// The version in which each node last changed.
     node_versions: Vec<u64>,
@@ -131,12 +131,12 @@ impl Ends {
         }
     }
 
-    /// Grows with every change of what a node has free or gets back.
+    /// A counter for cache invalidation, which increases whenever a job end is added or removed.
     pub(super) const fn version(&self) -> u64 {
         self.version
     }
 
-    /// Whether a node has changed since that version.
+    /// Whether the job ends on `node` have changed after version `since`.
     pub(super) fn has_changed(&self, node: usize, since: u64) -> bool {
         self.node_versions.get(node).is_some_and(|version| *version > since)
     }
@@ -145,7 +145,7 @@ impl Ends {
         self.all.partition_point(|(other, _)| *other < end)
     }
 
-    /// The end at this place in the order.
+    /// The job end at index `place`, in time order.
     pub(super) fn get(&self, place: usize) -> Option<End> {
         self.all.get(place).map(|(end, _)| *end)
     }
@@ -160,9 +160,9 @@ impl Ends {
         self.by_node.get(node).map_or(&[], Vec::as_slice)
     }
 
-    /// The index of the first end from `from` on that involves one of the nodes.
+    /// The index of the first job end on any of `nodes`, at or after index `from`.
     pub(super) fn next_among(&self, nodes: &[u64], from: usize) -> Option<usize> {
-        // With many nodes, a short scan usually finds it. Otherwise look at each node's own list.
+        // With many nodes, a short scan usually finds a matching job end. Otherwise look at each node's own list.
         let near = bits::len(nodes) as usize;
         let concerns =
             |(_, on): &(End, Box<[NodeId]>)| on.iter().any(|node| bits::contains(nodes, node.index()));
@@ -174,7 +174,7 @@ impl Ends {
         bits::iter(nodes).filter_map(next).min().map(|end| self.place(end))
     }
 
-    /// The index of the last end that involves one of the nodes.
+    /// The index of the last job end on any of `nodes`.
     pub(super) fn last_among(&self, nodes: &[u64]) -> Option<usize> {
         bits::iter(nodes).filter_map(|node| Some(self.on(node).last()?.0)).max().map(|end| self.place(end))
     }

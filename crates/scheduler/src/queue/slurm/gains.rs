@@ -1,5 +1,5 @@
-//! When each node has room for how many parts of one size, as running jobs end. Kept from cycle to cycle: only the nodes that
-//! changed are looked at again.
+//! Caches how many tasks of a given size each node will fit as running jobs end. The cache is kept between backfill
+//! cycles, and only the nodes that changed are recomputed.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,12 @@ use super::bits;
 use super::ends::Ends;
 use crate::cluster::Pending;
 
-/// The cache limit, in nodes times part sizes.
+/// The cache's size limit: the number of nodes times the number of distinct request sizes.
 const KEPT_MAX: usize = 1 << 19;
-/// Jobs with up to this many tasks share a list, which counts at most this many per node.
+/// Jobs with 2 to this many tasks of the same size share one cache entry, which counts at most this many tasks per node.
 const FEW_TASKS: u32 = 8;
 
-/// From `at` on, a node fits `parts` more parts.
+/// A capacity increase: from time `at`, `node` fits `parts` more of a job's requested nodes or tasks.
 #[derive(Clone, Copy, Debug)]
 struct Gain {
     at: SimTime,
@@ -22,10 +22,10 @@ struct Gain {
     parts: u32,
 }
 
-/// CPUs, GPUs and memory of a part, whether it needs an idle node, and how many are counted on a node.
+/// The cache key: CPUs, GPUs and memory per node or task, whether the job is exclusive, and the most tasks counted per node.
 type Size = (u32, u32, u64, bool, u32);
 
-/// The cached capacity gains for one part size, valid for one version of the job end times.
+/// The cached capacity gains for one per-node or per-task request, valid for one version of the job end times.
 #[derive(Debug, Default)]
 struct List {
     version: u64,
@@ -33,24 +33,24 @@ struct List {
     gains: Vec<Gain>,
 }
 
-/// The cached capacity gains for each part size, with a cursor into the list for the job being planned.
+/// The cached capacity gains for each per-node or per-task request, with a cursor into the list for the job being planned.
 #[derive(Debug, Default)]
 pub(super) struct Gains {
     others: BTreeMap<Size, List>,
     size: Size,
     list: List,
-    /// How many parts the job has.
+    /// The number of nodes or tasks that the selected job requests.
     wanted: u32,
-    /// The number of gains before the cursor.
+    /// The cursor: how many capacity increases have happened by the time being examined.
     behind: usize,
-    /// The bit set of nodes that fit at least one part at the cursor.
+    /// The bit set of nodes that fit at least one requested node or task at the time being examined.
     open: Vec<u64>,
     parts: Vec<u32>,
     /// A reused buffer for queries that return a set of nodes.
     nodes: Vec<u64>,
 }
 
-/// A copy begins empty: the page keeps many copies of a scheduler.
+/// A clone starts with an empty cache to save memory, because the web app keeps many clones of a scheduler.
 impl Clone for Gains {
     fn clone(&self) -> Self {
         Gains::default()
@@ -94,7 +94,7 @@ impl Gains {
         });
     }
 
-    /// Whether these nodes have room at `time`, or at the latest time that was asked for so far.
+    /// Whether the selected job fits on the nodes in `among` at `time`, or at the latest time queried so far if that is later.
     pub(super) fn have_room(&mut self, among: &[u64], time: SimTime) -> bool {
         let ahead = self.list.gains.get(self.behind..).unwrap_or_default();
         for gain in ahead.iter().take_while(|gain| gain.at <= time) {
@@ -111,7 +111,7 @@ impl Gains {
             || count.saturating_mul(most) >= self.wanted && parts.sum::<u64>() >= u64::from(self.wanted)
     }
 
-    /// When these nodes first have room, if by `latest`; zero if they have it already.
+    /// When the selected job first fits on the nodes in `among`: zero if it fits now, and `None` if not by `latest`.
     pub(super) fn first_room(&self, among: &[u64], latest: SimTime) -> Option<SimTime> {
         let mut missing = self.wanted;
         if missing == 0 {
@@ -125,7 +125,7 @@ impl Gains {
         enough.map(|gain| gain.at)
     }
 
-    /// The nodes in `among` that fit at least one part at `time`.
+    /// The nodes in `among` that fit at least one requested node or task at `time`.
     pub(super) fn open_at(&mut self, among: &[u64], time: SimTime) -> &[u64] {
         self.nodes.fill(0);
         for gain in self.list.gains.iter().take_while(|gain| gain.at <= time) {
@@ -137,7 +137,8 @@ impl Gains {
 }
 
 impl List {
-    /// Brings the gains up to date. `takes` says how many parts, up to `most`, fit into what is free on a node.
+    /// Recomputes the capacity increases of the changed nodes. `takes` returns how many tasks, up to `most`, fit in a
+    /// node's free resources.
     fn update(
         &mut self,
         ends: &Ends,
@@ -166,7 +167,7 @@ impl List {
                 }
             }
         }
-        // All but the last few are in order, and this sort makes use of that.
+        // Only the newly appended entries are out of order, and the stable sort is fast on nearly sorted input.
         self.gains.sort_by_key(|gain| gain.at);
     }
 }

@@ -1,4 +1,4 @@
-//! The jobs that may not start before a certain moment, and when the next of them wakes up.
+//! Tracks the pending jobs whose begin time is still in the future.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -38,16 +38,16 @@ pub(super) struct Return {
     pub(super) amount: Resources,
 }
 
-/// All nodes as a cycle begins, and as jobs start in it.
+/// Each node's free resources and expected releases during a backfill cycle, updated as the cycle starts jobs.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Holdings {
-    /// What is free now; `None` for a node out of service.
+    /// Each node's currently free resources, or `None` for a node that is out of service.
     free: Vec<Option<Resources>>,
     /// The expected releases, sorted by time and then by node.
     returns: Vec<Return>,
     now: SimTime,
     common: NeededByAll,
-    /// What each node has when it is idle.
+    /// Each node's capacity, excluding broken GPUs.
     capacity: Vec<Resources>,
 }
 
@@ -88,7 +88,7 @@ impl Holdings {
             }
         }
         self.note(placement, until);
-        // All but the last few are in order, and this sort makes use of that.
+        // Only the newly appended entries are out of order, and the stable sort is fast on nearly sorted input.
         self.returns.sort_by_key(|back| (back.at, back.node));
     }
 
@@ -102,12 +102,12 @@ impl Holdings {
         self.free.get(node.index()).copied().flatten()
     }
 
-    /// What a node has when it is idle.
+    /// A node's capacity, excluding broken GPUs.
     pub(super) fn capacity(&self, node: NodeId) -> Resources {
         self.capacity.get(node.index()).copied().unwrap_or_default()
     }
 
-    /// Whether a node has room now for one part of the job, which needs `need`.
+    /// Whether the job may use `node`, and the node now has room for `need`, the job's per-node or per-task request.
     pub(super) fn fits(&self, job: &Pending, node: NodeId, need: &Resources) -> bool {
         self.free(node).is_some_and(|free| {
             free.covers(need)
@@ -116,7 +116,7 @@ impl Holdings {
         })
     }
 
-    /// Whether a node in service has something free that every job needs.
+    /// Whether a node is in service and has any of the resource free that all pending jobs need (see `NeededByAll`).
     pub(super) fn is_idle(&self, node: NodeId) -> bool {
         self.free(node).is_some_and(|free| self.common.is_in(&free))
     }

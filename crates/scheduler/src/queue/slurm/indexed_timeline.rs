@@ -1,4 +1,4 @@
-//! The plan of a cycle, kept so that the earliest start of a job is found quickly.
+//! A backfill cycle's timeline, indexed to find a job's earliest start quickly.
 
 use std::collections::BTreeSet;
 
@@ -22,16 +22,16 @@ const OFTEN: usize = if cfg!(test) { 2 } else { 16 };
 #[derive(Clone, Debug, Default)]
 pub(super) struct IndexedTimeline {
     holdings: Holdings,
-    /// How often it was asked for a start in this cycle.
+    /// The number of calls to `earliest` in this backfill cycle.
     asked: usize,
     now: SimTime,
     views: Vec<View>,
     availability: Vec<NodeAvailability>,
     /// When each node's first reservation in this cycle begins.
     clear: Vec<SimTime>,
-    /// The nodes that have something free now.
+    /// The nodes that have free capacity for pending jobs now.
     idle: Vec<NodeId>,
-    /// Whether starting a job now has become harder.
+    /// Whether a start or reservation has reduced the capacity for immediate starts since `tightened()` was last called.
     tightened: bool,
     /// The nodes that stay free for the whole job in the latest attempt.
     stays: Vec<u64>,
@@ -43,7 +43,7 @@ pub(super) struct IndexedTimeline {
 /// reservation other than `right`.
 #[derive(Clone, Debug, Default)]
 struct View {
-    /// The index of the advance reservation that these jobs may use.
+    /// The index of the advance reservation that the jobs planned with this view may use.
     right: Option<usize>,
     segments: Segments,
 }
@@ -51,9 +51,9 @@ struct View {
 /// Why a job can't start at some time.
 #[derive(Clone, Copy, Debug)]
 enum Blocked {
-    /// It may fit when this segment ends, or when there is room for this many more parts.
+    /// The job may fit once the timeline segment at this index ends, or once this many more of its nodes or tasks fit.
     In(usize, u64),
-    /// This segment has too few unreserved nodes, so no start that overlaps it can work.
+    /// The timeline segment at this index has too few unreserved nodes, so no start that overlaps it can work.
     Through(usize),
 }
 
@@ -73,7 +73,7 @@ impl IndexedTimeline {
         }
     }
 
-    /// The index of the availability for jobs like this one, which is created if needed.
+    /// The index of the `NodeAvailability` for this job's request. Creates the entry if there is none yet.
     fn availability_for(&mut self, job: &Pending) -> usize {
         if let Some(known) = self.availability.iter().position(|availability| availability.are_for(job)) {
             return known;
@@ -122,7 +122,7 @@ impl IndexedTimeline {
                 Err(Blocked::In(narrow, missing)) => {
                     let ends = segments.begin(narrow + 1);
                     let opens = availability.next(missing);
-                    // Go to whichever comes first: the end of the segment or the next opening.
+                    // Go to whichever comes first: the end of the segment or the time when running jobs have freed enough.
                     match (ends, opens) {
                         (Some(ends), opens) if opens.is_none_or(|opens| ends <= opens) => {
                             (segment, at) = (narrow + 1, ends);
@@ -144,8 +144,8 @@ struct Lapse {
     until: SimTime,
 }
 
-/// Checks that at least `least` nodes with room for `parts` stay free during `lapse`, and stores them in
-/// `stays`.
+/// Checks that at least `least` nodes with room for `parts` requested nodes or tasks stay free during `lapse`, and
+/// stores them in `stays`.
 fn try_at(
     segments: &Segments,
     availability: &NodeAvailability,
@@ -178,7 +178,7 @@ fn try_at(
     }
 }
 
-/// The lowest-numbered nodes in `stays` that together fit `parts`.
+/// The lowest-numbered nodes in `stays` that together fit `parts` requested nodes or tasks.
 fn choose(availability: &NodeAvailability, stays: &[u64], parts: u32) -> Vec<NodeId> {
     let mut missing = parts;
     let mut chosen = Vec::with_capacity(missing.min(64) as usize);

@@ -13,7 +13,7 @@ use crate::{Preempt, PreemptBy, Work};
 /// The jobs of one QOS, identified by its index in the site if it is known.
 type Group = Option<usize>;
 
-/// The jobs of `line` if there is one, and otherwise those of the ranking, except what `skip` covers.
+/// Iterates over the queue in the order of `line` if given, or else of `ranking`, omitting the array tasks that `skip` covers.
 pub(super) fn entries<'a>(
     ranking: &'a Ranking,
     line: Option<&'a [Entry]>,
@@ -23,7 +23,7 @@ pub(super) fn entries<'a>(
     lined.chain(ranking.entries_except(skip).take_while(move |_| line.is_none())).copied()
 }
 
-/// The queue in its order, or `None` where that is the order of the ranking.
+/// Sorts the queue so that jobs come before those that their QOS may preempt. `None` if the priority order needs no change.
 ///
 /// "May preempt" isn't transitive: if c may preempt b and b may preempt a, c and a are still compared by tier
 /// and priority. So this repeatedly takes the best job that no remaining job may preempt.
@@ -63,14 +63,16 @@ fn merge(groups: BTreeMap<Group, Vec<Entry>>, qos: &[Qos]) -> Vec<Entry> {
     loop {
         left.retain_mut(|(_, jobs)| jobs.peek().is_some());
         let free: Vec<bool> = left.iter().map(|(group, _)| is_free(*group, &left, qos)).collect();
-        // Preemption lists have no cycles, so some group is free. If none were, all would count as free.
+        // QOS preemption has no cycles, so some QOS is free, meaning that no remaining job may preempt it. If none is,
+        // consider them all.
         let none_free = free.iter().all(|free| !free);
         let heads = left.iter_mut().zip(free).enumerate().filter(|(_, (_, free))| *free || none_free);
         let heads = heads.filter_map(|(place, ((_, jobs), _))| Some((jobs.peek()?.key, place)));
         let mut heads: Vec<_> = heads.collect();
         heads.shared_sort();
         let Some((_, jobs)) = heads.first().and_then(|&(_, place)| left.get_mut(place)) else { return line };
-        // The same groups stay free until one runs out, so the best one goes on until it meets the runner-up.
+        // The candidates only change when a QOS runs out of jobs, so take from the best QOS until the second best has a
+        // job that ranks ahead.
         let is_ahead = |entry: &Entry| heads.get(1).is_none_or(|&(key, _)| entry.key <= key);
         line.extend(std::iter::from_fn(|| jobs.next_if(is_ahead)));
     }

@@ -1,4 +1,4 @@
-//! A main pass: starts what fits, in order, and in each partition only up to the first job that doesn't.
+//! Slurm's main scheduler: starts jobs in queue order, and stops in each partition at the first job that doesn't fit.
 
 use switchyard_model::Resources;
 
@@ -16,7 +16,7 @@ use crate::pass::ranking::{Entry, Key};
 /// The result of trying one job.
 pub(super) enum Turn<'a, 'c> {
     Starts(Key),
-    /// It can't start. It may use this much of each node, if that is limited.
+    /// The job can't start. `cap`, if set, limits the resources that it may use on each node.
     Blocked {
         job: &'a Pending,
         key: Key,
@@ -24,21 +24,22 @@ pub(super) enum Turn<'a, 'c> {
     },
 }
 
-/// What a main pass knows of the partitions.
+/// The state of a main scheduling pass: how far it got in each partition, and which partitions are blocked.
 struct Progress<'a> {
     partitions: Partitions<'a>,
     /// How many jobs of each partition the pass has examined.
     looked: Vec<u32>,
     blocked: Vec<bool>,
-    /// What may still be used of each node; `None` as long as nothing is blocked.
+    /// The most that later jobs may use on each node: zero on the nodes of blocked partitions. `None` until a partition
+    /// is blocked.
     cap: Option<Vec<Resources>>,
     /// The licenses that pending jobs are waiting for.
     short: Vec<LicenceNeed>,
     all_blocked: bool,
 }
 
-/// Runs a main pass, over the whole queue if `full` and otherwise to the default depth. Calls `told` for each
-/// job that it tries. `queue` may leave out what `skip` covers.
+/// Runs a main pass, over the whole queue if `full` and otherwise to the default depth. Calls `told` for each job that
+/// it tries. `queue` may leave out the array tasks that `skip` covers.
 pub(super) fn main_pass<'a>(
     pass: &mut Pass<'a>,
     queue: impl Iterator<Item = Entry>,
@@ -101,7 +102,7 @@ pub(super) fn main_pass<'a>(
                     break;
                 }
                 Err(PassOutcome::Held(_)) => arrays.close(&entry),
-                // A full magnetic reservation blocks nobody.
+                // A job that doesn't fit in a magnetic reservation doesn't block its partition.
                 Err(_) if job.reservation() != queued.reservation() => {}
                 Err(_) => {
                     told(pass, Turn::Blocked { job, key: entry.key, cap: progress.cap.as_deref() });

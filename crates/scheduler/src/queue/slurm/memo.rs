@@ -1,5 +1,5 @@
-//! The starts that the last cycle found. They hold for the next one as far as it tries the same jobs in the same order on the
-//! same cluster.
+//! Caches the start times that the last backfill cycle planned. The next cycle reuses them as long as it tests the same
+//! jobs in the same order on an unchanged cluster.
 
 use switchyard_model::{JobId, SimTime};
 
@@ -11,7 +11,7 @@ pub(super) struct Found {
     pub(super) slot: Option<Slot>,
     /// When this result expires.
     pub(super) stands: SimTime,
-    /// What the search cost.
+    /// The computational cost of the search, in `Work` units.
     pub(super) work: u64,
 }
 
@@ -21,11 +21,11 @@ type Tried = (JobId, bool);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Memo {
     found: Vec<(Tried, Found)>,
-    /// How far this cycle has got.
+    /// The index in `found` of the next job that this backfill cycle tests.
     next: usize,
     /// When all results expire.
     until: SimTime,
-    /// What the searches of this cycle have cost.
+    /// The computational cost of this backfill cycle's searches, in `Work` units.
     work: u64,
 }
 
@@ -48,7 +48,7 @@ impl Memo {
         self.until = self.until.min(until);
     }
 
-    /// The start of the next job: the known one, or what `search` finds.
+    /// The planned slot of the job in `tried`: the cached one if it is still valid, or else the result of `search`.
     pub(super) fn slot(
         &mut self,
         tried: Tried,
@@ -79,7 +79,7 @@ impl Memo {
         self.work
     }
 
-    /// Ends the cycle. Returns until when another would give the same result, unless something changes.
+    /// Ends the backfill cycle. Returns the time until which another cycle would give the same result on an unchanged cluster.
     pub(super) fn end(&mut self) -> SimTime {
         self.found.truncate(self.next);
         self.found.iter().fold(self.until, |until, (_, found)| until.min(found.stands))

@@ -116,17 +116,17 @@ pub(crate) struct Slurm {
     params: SlurmParams,
     /// The timers; `None` until the first job is seen.
     timers: Option<Timers>,
-    /// The jobs that may not start before a certain moment.
+    /// The pending jobs whose begin time is still in the future.
     held: Held,
-    /// Pending jobs that a cycle may have to pass over.
+    /// Pending jobs that backfill may skip without testing, such as array tasks and jobs with dependencies or licenses.
     odd: BTreeSet<JobId>,
-    /// Pending jobs that need no processor, and whether they need GPUs.
+    /// Pending jobs that need no CPUs, and whether they need GPUs.
     light: BTreeMap<JobId, bool>,
-    /// As long as nothing happens, a main pass before this does nothing.
+    /// Main passes before this time are skipped, since they would start no job. A change to the jobs or nodes resets it.
     main_settled: SimTime,
-    /// As long as nothing happens, a backfill cycle before this does nothing.
+    /// Backfill cycles before this time are skipped, since they would start no job. A change to the jobs or nodes resets it.
     cycle_settled: SimTime,
-    /// The timers don't fire before this, unless something happens.
+    /// The main and backfill timers are suspended until this time, or until an event triggers a pass.
     sleeps_until: SimTime,
     memo: Memo,
     preemptor: Preemptor,
@@ -187,7 +187,7 @@ impl Slurm {
                 self.main_settled = pass.next_turn();
             }
         }
-        // Nodes that are given up at once are free in the pass that follows.
+        // A preemption without grace time frees nodes for the very next pass, so the backfill cycle waits for that pass.
         let frees_nodes = pass.preemptions.iter().any(|preemption| preemption.grace.is_zero());
         if is_due(&timers.cycle) && !frees_nodes {
             if may_cycle {
@@ -238,7 +238,7 @@ impl Slurm {
         self.memo.forget();
     }
 
-    /// Updates its state from the changes. Returns whether they trigger a main pass.
+    /// Applies the job and node changes since the last pass. Returns whether they trigger a main pass.
     fn note_changes(&mut self, pass: &Pass<'_>, planned: &[JobId], freed: bool) -> bool {
         let changes = pass.changes;
         if changes.anew {
@@ -309,7 +309,7 @@ impl Slurm {
         self.planned.remove(&job);
     }
 
-    /// A copy in its initial state.
+    /// A new scheduler with the same parameters and no accumulated state.
     fn fresh(&self) -> Slurm {
         Slurm {
             #[cfg(test)]
@@ -396,7 +396,7 @@ impl Slurm {
         cycle::cycle(pass, &queue, &self.params, &mut self.indexed_timeline, &mut self.memo, preemption)
     }
 
-    /// The jobs in order, as far as a cycle could get.
+    /// The queue entries that a backfill cycle could reach within `bf_max_job_test`, in queue order.
     fn within_reach(&self, pass: &mut Pass<'_>, line: Option<&[Entry]>) -> Vec<Entry> {
         let ranking = pass.ranking;
         let (skip, unused) = (&Skip::default(), &Skip::default());
@@ -426,7 +426,7 @@ impl Slurm {
     }
 }
 
-/// Whether all jobs that ask for nothing special may start whenever there is room for them.
+/// Whether the site has no advance reservations, quotas, or association or QOS limits.
 fn is_plain(cluster: &Cluster) -> bool {
     let site = cluster.site();
     let unlimited = |limits: &Limits| *limits == Limits::default();

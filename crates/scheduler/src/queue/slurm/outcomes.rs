@@ -93,7 +93,7 @@ struct Heads<'a> {
 }
 
 impl Heads<'_> {
-    /// The job that holds back the next one in the queue, although that one `has_room`.
+    /// The earlier pending job that blocks `job` even though `job` fits (`has_room`). Call it for each job in queue order.
     fn ahead_of(&mut self, pass: &Pass<'_>, job: &Pending, has_room: bool) -> Option<JobId> {
         let partition = self.partitions.of(&job.spec);
         let first = self.first.get_mut(partition)?;

@@ -14,7 +14,7 @@ use switchyard_model::SimDuration;
 use crate::Order;
 use crate::pass::ranking::Key;
 
-/// Slurm's `SchedulerParameters`, as far as they are modeled. Names, units and defaults are Slurm's.
+/// Slurm's `SchedulerParameters`, limited to those that are modeled. Names, units and defaults are Slurm's.
 ///
 /// Meaning and ranges: `slurm.conf(5)`. [`SlurmParams::set`] and [`SlurmParams::parse`] read them as Slurm does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -142,17 +142,19 @@ impl SlurmParams {
         self.sched_interval >= 0
     }
 
-    /// Whether this job gets a reservation and blocks others. Only a multifactor priority is a priority in Slurm's sense.
+    /// Whether the job's priority reaches `bf_min_prio_reserve`, so that it gets a reservation and blocks later jobs.
+    /// Always true unless the order is multifactor priority.
     pub(super) fn reserves(&self, order: &Order, key: Key) -> bool {
         let has_priority = order.multifactor().is_some();
         !has_priority || -key.value_as_given() >= f64::from(self.bf_min_prio_reserve)
     }
 
-    /// Whether jobs start on the ticks of the timers only, so that one pass finds all that has ended since the last one.
+    /// Whether jobs start only when a scheduling timer fires, instead of right after each submission or job end.
     ///
-    /// slurmctld's own loop looks once a second whether anything calls for a pass (`_slurmctld_background` in
-    /// `src/slurmctld/controller.c`), and its backfill thread has a loop of its own. With timers of a second or two that is
-    /// when everything starts. With longer ones a second doesn't matter, and a pass follows each event at once.
+    /// slurmctld's own loop checks once a second whether a pass is needed (`_slurmctld_background` in
+    /// `src/slurmctld/controller.c`), and its backfill thread has a loop of its own. With intervals of one or two
+    /// seconds, these loops determine all start times. With longer intervals, the delay is negligible, and a pass
+    /// follows each event at once.
     pub(crate) fn ticks(&self) -> bool {
         let often = |secs: i32| (1..=2).contains(&secs);
         (often(self.bf_interval) || !self.has_backfill()) && often(self.sched_interval)

@@ -1,8 +1,8 @@
-//! Which partition a job is in, as a number.
+//! Maps jobs to the indexes of their Slurm partitions.
 
 use switchyard_model::{JobSpec, NodeId, Partition, Site};
 
-/// The partitions of a site, by their place in the list. A site without any has one of all nodes: number 0.
+/// A site's partitions, by index. A site that defines none has an implicit partition 0 with all nodes.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Partitions<'a>(pub(crate) &'a [Partition]);
 
@@ -16,14 +16,14 @@ impl<'a> Partitions<'a> {
         if self.0.is_empty() { 1 } else { self.0.len() }
     }
 
-    /// The partition of a job. One that names none, or one that there isn't, counts to the default one.
+    /// The index of a job's partition, or of the default partition if the job names none or an unknown one.
     pub(crate) fn of(self, spec: &JobSpec) -> usize {
         let named = spec.terms.partition.as_ref();
         let named = named.and_then(|name| self.0.iter().position(|partition| partition.name == *name));
         named.or_else(|| self.0.iter().position(|partition| partition.default)).unwrap_or(0)
     }
 
-    /// The partition itself, if there are any.
+    /// The job's partition, or `None` if the site defines no partitions.
     pub(crate) fn get(self, spec: &JobSpec) -> Option<&'a Partition> {
         self.0.get(self.of(spec))
     }

@@ -12,7 +12,7 @@ use crate::cluster::{Pending, ReservedWindow, ReservedWindows};
 use crate::pass::Pass;
 use crate::request::parts_for;
 
-/// Tries every time at which a node opens.
+/// The reference `Timeline`, which tests a job at every time when a running job or reservation ends.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Plain {
     holdings: Holdings,
@@ -40,20 +40,20 @@ impl Plain {
         Some(back.fold(free, |free, back| free.plus(&back.amount)))
     }
 
-    /// When a node first has room for a part of the job.
+    /// When a node first has room for one of the job's requested nodes or tasks.
     fn opens(&self, job: &Pending, node: NodeId) -> Option<SimTime> {
         let times = self.holdings.returns().iter().filter(|back| back.node == node).map(|back| back.at);
         let mut times = std::iter::once(self.now).chain(times);
         times.find(|&at| self.room_at(job, node, at) > 0)
     }
 
-    /// How many parts of the job fit on a node at a time.
+    /// How many of the job's requested nodes or tasks fit on `node` at time `at`, ignoring reservations.
     fn room_at(&self, job: &Pending, node: NodeId, at: SimTime) -> u32 {
         let free = self.free_at(node, at);
         free.map_or(0, |free| parts_for(job, &free, &self.holdings.capacity(node)))
     }
 
-    /// How many parts of the job a node can take from `at` on.
+    /// How many of the job's requested nodes or tasks fit on `node` if it starts at `at`. Zero if a reservation overlaps its run.
     fn parts(&self, job: &Pending, node: NodeId, at: SimTime) -> u32 {
         let until = at + stay(job);
         let clear = |&(of, from, to): &(NodeId, SimTime, SimTime)| of != node || until <= from || at >= to;

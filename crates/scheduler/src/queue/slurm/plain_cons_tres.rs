@@ -14,7 +14,7 @@ use crate::request::parts_for;
 /// When and on which nodes a job starts, if ever.
 type Answer = Option<(SimTime, Vec<NodeId>)>;
 
-/// A running job gives back what it holds.
+/// A running job's expected end, with the resources that it releases on each node.
 #[derive(Clone, Debug)]
 struct JobEnd {
     at: SimTime,
@@ -26,7 +26,7 @@ struct JobEnd {
 pub(super) struct PlainSelector {
     now: SimTime,
     unix_start: Option<u64>,
-    /// What is free now; `None` for a node out of service.
+    /// Each node's currently free resources, or `None` for a node that is out of service.
     free: Vec<Option<Resources>>,
     /// Each node's capacity when it is idle.
     capacity: Vec<Resources>,
@@ -34,7 +34,7 @@ pub(super) struct PlainSelector {
     unknown: Vec<JobEnd>,
     /// The expected job ends, in time order.
     jobs: Vec<JobEnd>,
-    /// What is free at the time that is looked at.
+    /// Each node's free resources at the future time being tested.
     then: Vec<Option<Resources>>,
 }
 

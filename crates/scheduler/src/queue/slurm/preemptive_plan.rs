@@ -4,7 +4,7 @@
 //! preempts as a main pass does, but only on nodes that no earlier job has reserved. Either way it reserves nodes and moves on, so
 //! the next job looks for victims elsewhere and their grace periods overlap.
 //!
-//! The reserved nodes are the first busy ones that would do, which need not be those of the victims.
+//! The reserved nodes are the first busy ones that could hold the job, which need not be those of the victims.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -21,10 +21,10 @@ use crate::pass::ranking::{Entry, Key};
 use crate::queue::easy::earliest_start::ReservedNodes;
 use crate::request::parts_on;
 
-/// Jobs with the same QOS and partition have the same rights, unless their priorities matter too.
+/// A job's QOS, partition and, if preemption depends on it, priority. Jobs of the same class may preempt the same jobs.
 type Class = (Option<Arc<str>>, Option<Arc<str>>, Option<u64>);
 
-/// The jobs that one class may preempt, as the cycle begins.
+/// The running jobs that pending jobs of one `Class` may preempt, as of the start of the backfill cycle.
 #[derive(Default)]
 struct Preemptable {
     jobs: BTreeSet<JobId>,
@@ -37,7 +37,7 @@ pub(super) struct PreemptivePlan<'p> {
     preemptor: &'p mut Preemptor,
     /// The preemptable jobs for each class of preemptor. Classes that can't preempt any job are left out.
     classes: BTreeMap<Class, Preemptable>,
-    /// How many of the cycle's entries it takes to include every job that might preempt now.
+    /// The queue index just past the last job that might start now by preempting others.
     pub(super) reach: usize,
 }
 
@@ -104,7 +104,7 @@ impl<'p> PreemptivePlan<'p> {
         {
             return None;
         }
-        // If amounts alone don't say where the job fits, it is only planned for now, and on its victims' nodes.
+        // If placement depends on more than free resource counts, plan only an immediate start, on the victims' nodes.
         let is_detailed = cycle::is_detailed(pass, job) || pass.room.topology.layout().is_some();
         let Some(nodes) = Room::new(pass, job, &open_now, others).choose(pass, job) else {
             return if is_detailed { None } else { later_slot(pass, job, &never_reserved, others) };
@@ -115,7 +115,7 @@ impl<'p> PreemptivePlan<'p> {
     }
 }
 
-/// The first end of a job that it can't preempt after which the job fits.
+/// The job's earliest future slot, assuming that the jobs in `others` are preempted and the rest run to their time limits.
 fn later_slot(pass: &Pass<'_>, job: &Pending, cap: &[Resources], others: &Preemptable) -> Option<Slot> {
     let mut room = Room::new(pass, job, cap, others);
     for running in pass.cluster.running().filter(|running| !others.jobs.contains(&running.spec.id)) {
@@ -127,11 +127,11 @@ fn later_slot(pass: &Pass<'_>, job: &Pending, cap: &[Resources], others: &Preemp
     None
 }
 
-/// What a job could use if some others were gone.
+/// The resources that a job could use if all jobs that it may preempt were gone.
 struct Room {
     /// The usable resources of each node, or `None` for a node that the job may not use.
     free: Vec<Option<Resources>>,
-    /// How many of its parts fit in all.
+    /// How many of the job's requested nodes or tasks fit across all nodes.
     parts: u64,
 }
 

@@ -14,12 +14,12 @@ use crate::preempt::{Candidate, Claim, Need, Rights, select};
 /// From this attempt on, a job is no longer preempted. Otherwise jobs could preempt each other forever.
 const LAST_ATTEMPT: u32 = 1000;
 
-/// What has to be remembered about preemption from pass to pass.
+/// The preemption state that is kept between scheduling passes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Preemptor {
-    /// How the running jobs ranked when they started.
+    /// The queue rank that each running job had when it started. Lower values mean higher priority.
     values: BTreeMap<JobId, u64>,
-    /// When a pending job last preempted others, and their nodes.
+    /// For each pending job that has preempted others: when it last did so, and its victims' nodes.
     asked: BTreeMap<JobId, (SimTime, Vec<NodeId>)>,
     /// The jobs being preempted, with the end of their grace time.
     leaving: BTreeMap<JobId, SimTime>,
@@ -72,7 +72,7 @@ impl Preemptor {
         cap: Option<&[Resources]>,
     ) {
         let Some(rules) = &pass.policy.preempt else { return };
-        // Its earlier preemptions may still be in progress.
+        // The job's earlier preemptions may still be in progress.
         if self.asked.get(&job.spec.id).is_some_and(|(asked, _)| pass.now.since(*asked) < rules.repeat_after)
         {
             return;
@@ -122,7 +122,7 @@ impl Preemptor {
         pass.preemptions.extend(asked);
     }
 
-    /// The nodes of the jobs that are being preempted for `job`, if it has asked recently.
+    /// The nodes of the jobs that are being preempted for `job`, unless its last preemption is older than `repeat_after`.
     pub(super) fn claimed_nodes(&self, pass: &Pass<'_>, job: JobId) -> Option<&[NodeId]> {
         let (asked, nodes) = self.asked.get(&job)?;
         let is_recent =

@@ -7,7 +7,7 @@ use super::bits;
 /// Segments that cover all time. The reserved nodes only change at a segment boundary.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Segments {
-    /// How many words a set of nodes takes.
+    /// The number of `u64` words in one bit set of nodes.
     words: usize,
     begins: Vec<SimTime>,
     /// The bit sets of reserved nodes, one per segment.
@@ -30,17 +30,17 @@ impl Segments {
         self.left.push(u32::try_from(nodes).unwrap_or(u32::MAX));
     }
 
-    /// When a segment begins; `None` behind the last.
+    /// The start time of a segment, or `None` if the index is out of range.
     pub(super) fn begin(&self, segment: usize) -> Option<SimTime> {
         self.begins.get(segment).copied()
     }
 
-    /// The segment with this time.
+    /// The index of the segment that contains `time`.
     pub(super) fn at(&self, time: SimTime) -> usize {
         self.begins.partition_point(|begin| *begin <= time).saturating_sub(1)
     }
 
-    /// The segment with this time, which is not before the segment `first`.
+    /// The index of the segment that contains `time`, searching forward from index `first`.
     pub(super) fn at_or_after(&self, first: usize, time: SimTime) -> usize {
         let later = self.begins.get(first + 1..).unwrap_or_default();
         first + later.iter().take_while(|begin| **begin <= time).count()
@@ -69,7 +69,7 @@ impl Segments {
         self.chosen.resize(self.words, 0);
         nodes.into_iter().for_each(|node| bits::insert(&mut self.chosen, node.index()));
         let (first, last) = (self.split(from), self.split(to));
-        // Most jobs have their few nodes in a few words.
+        // Most jobs have few nodes, so update only the range of bit set words that contains them.
         let low = self.chosen.iter().position(|word| *word != 0).unwrap_or(0);
         let high = self.chosen.iter().rposition(|word| *word != 0).map_or(0, |last| last + 1);
         let chosen = self.chosen.get(low..high).unwrap_or_default();
@@ -81,7 +81,7 @@ impl Segments {
         }
     }
 
-    /// Makes a segment begin at `at`, and returns it.
+    /// Splits the segment that contains `at` if needed, and returns the index of the segment that begins at `at`.
     fn split(&mut self, at: SimTime) -> usize {
         let segment = self.at(at);
         if self.begins.get(segment) == Some(&at) {

@@ -18,7 +18,7 @@ pub enum ParamProblem {
         least: i64,
         /// The maximum.
         most: i64,
-        /// Whether -1 is allowed as well.
+        /// Whether -1 is also accepted, to disable the timer.
         off: bool,
         /// The default, which is used instead.
         default: i64,
@@ -64,7 +64,7 @@ pub enum ParamProblem {
     UserAndAssoc,
 }
 
-/// Parameters that are not modeled: all others of the manual and the source of Slurm 22.05, and some of older and newer releases.
+/// The `SchedulerParameters` that are recognized but not modeled: the rest of Slurm 22.05's, plus some from other releases.
 const NOT_MODELLED: &[&str] = &[
     "allow_zero_lic",
     "assoc_limit_continue",
@@ -151,7 +151,7 @@ pub(crate) struct Number<T> {
     key: &'static str,
     least: i64,
     most: i64,
-    /// Whether -1 is allowed as well.
+    /// Whether -1 is accepted, to disable the timer.
     off: bool,
     get: fn(&T) -> i64,
     put: fn(&mut T, i64),
@@ -198,7 +198,7 @@ const OPTIONS: [Number<SlurmOptions>; 3] = [
     number!(bf_preempt, 0, 1),
 ];
 
-/// The former name of a parameter, and its present one, which counts if both are given.
+/// The old and current names of a renamed parameter. The current name wins if both are given.
 const RENAMED: (&str, &str) = ("max_job_bf", "bf_max_job_test");
 
 impl SlurmParams {
@@ -296,7 +296,7 @@ impl SlurmParams {
 }
 
 impl<T: Default> Number<T> {
-    /// A number from 0 up that can't be turned off.
+    /// Defines a parameter that accepts 0 to `INT_MAX`, and can't be disabled with -1.
     pub(crate) const fn count(key: &'static str, get: fn(&T) -> i64, put: fn(&mut T, i64)) -> Self {
         Number { key, least: 0, most: INT_MAX, off: false, get, put }
     }

@@ -4,13 +4,14 @@ use std::ops::Range;
 
 use super::segments::Segments;
 
-/// The range has two parts. The union is stored for every suffix of the front part, and for the back part as a whole.
+/// The union of the reserved nodes over a sliding range of timeline segments, split into a front and a back part. The
+/// union is stored for every suffix of the front part, and for the back part as a whole.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SlidingUnion {
     front: Range<usize>,
-    /// One set for each segment of the front part, last segment first.
+    /// For each segment in `front`, last first: the bit set of nodes reserved from that segment to the end of `front`.
     suffixes: Vec<u64>,
-    /// Where the back part ends.
+    /// The index just past the last segment that is included in `back`.
     end: usize,
     back: Vec<u64>,
 }

@@ -10,7 +10,8 @@ use switchyard_model::{
 use super::{PlanOn, SlurmParams};
 use crate::{Discipline, Order, Policy, ReplayOptions, Run, SlurmSettings, replay};
 
-/// `(submit, runtime, limit, nodes)` in seconds, each node giving one CPU; numbered from 1.
+/// Builds jobs, numbered from 1, from `(submit, runtime, limit, nodes)` rows. Times are in seconds, and jobs use one
+/// CPU per node.
 fn jobs(rows: &[(u64, u64, u64, u32)]) -> Vec<Job> {
     let row = |(id, &(submit, runtime, limit, nodes)): (u64, &(u64, u64, u64, u32))| {
         job(id, submit, runtime, limit, Shape::Nodes { nodes, per_node: Resources::cpus(1) })
@@ -28,7 +29,7 @@ fn run(nodes: u32, cpus: u32, jobs: &[Job], policy: &Policy) -> Run {
     replay(Arc::new(fleet), jobs, policy, ReplayOptions::default()).unwrap()
 }
 
-/// Starts by job number, in seconds.
+/// The jobs' start times in seconds, in job ID order.
 fn starts(run: &Run) -> Vec<f64> {
     let mut starts: Vec<_> = run.spans.iter().map(|span| (span.job, span.start.as_secs_f64())).collect();
     starts.sort_by_key(|(job, _)| *job);
@@ -38,7 +39,7 @@ fn starts(run: &Run) -> Vec<f64> {
 fn slurm(order: Order, text: &str) -> Policy {
     let (params, problems) = SlurmParams::parse(text);
     assert_eq!(problems, []);
-    // The lab's cases, with its plan.
+    // These cases come from slurm-scheduler-lab, which doesn't model Slurm's will-run test.
     let params = SlurmParams { plan_on: PlanOn::FirstFree, ..params };
     Policy { order, discipline: Discipline::Slurm(params), ..Policy::named("slurm").unwrap() }
 }
@@ -68,7 +69,7 @@ fn the_next_cycle_fills_the_hole() {
     assert_eq!(of(4, &HOLE, Order::Fifo, "sched_interval=-1"), [0.0, 120.0, 30.0]);
 }
 
-/// With timers of a second a node is not free at once when its job ends. The wide job is next all the same.
+/// With one-second timers, a node stays completing briefly after its job ends. The two-node job must still start next.
 #[test]
 fn a_completing_node_is_included_in_the_plan() {
     let rows = [(0, 10, 10, 1), (1, 10, 10, 2), (2, 1000, 1000, 1)];
@@ -173,7 +174,8 @@ fn an_event_triggered_pass_has_a_depth_limit() {
     assert_eq!(with(""), [10.0; 5]);
 }
 
-/// Half of four nodes are busy for ten hours. Then come an array of 60 tasks that need all nodes, and a job of one node: its start.
+/// The start time of a one-node job queued behind an array of 60 four-node tasks, while two of the four nodes are busy
+/// for ten hours.
 fn behind_an_array(limit: u64, policy: &Policy) -> f64 {
     let mut rows = vec![(0, 36_000, 36_000, 2)];
     rows.extend([(10, 600, 600, 4); 60]);
@@ -198,7 +200,7 @@ fn an_array_has_twenty_reservations_and_leaves_the_cycle_to_others() {
     assert!(start(1800, "bf_max_job_test=20") > 36_000.0);
     assert_eq!(start(1800, "bf_max_job_test=4,bf_max_job_array_resv=3"), 30.0);
     assert!(start(1800, "bf_max_job_test=50,bf_max_job_array_resv=50") > 36_000.0);
-    // The first task lies beyond the window, so that no other is tried.
+    // The first array task can't start within `bf_window`, so the other tasks aren't tested.
     assert_eq!(start(1800, "bf_max_job_test=2,bf_window=60"), 30.0);
     assert!(start(40_000, "bf_max_job_array_resv=1") > 36_000.0);
     assert_eq!(start(40_000, "bf_max_job_array_resv=0"), 30.0);
@@ -224,7 +226,7 @@ fn without_backfill_jobs_start_on_the_rounds_of_one_loop() {
     assert_eq!(of(1, &rows, Order::Fifo, "bf_interval=-1,sched_interval=1"), [0.9, 11.911, 61.961]);
 }
 
-/// Job 4 keeps the idle node from job 5, until the window reaches the start of job 3, which displaces job 4.
+/// Job 4's reservation keeps job 5 off the idle node, until `bf_window` reaches job 3's start and job 3 displaces job 4.
 #[test]
 fn a_cycle_is_made_when_only_the_window_has_moved() {
     let rows = [(0, 1000, 1000, 1), (0, 400, 400, 2), (0, 60, 60, 4), (0, 2000, 2000, 3), (0, 500, 500, 1)];

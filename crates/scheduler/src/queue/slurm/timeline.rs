@@ -19,7 +19,7 @@ pub(super) struct Slot {
 /// Running jobs hold their resources until exactly start plus limit. A pending job reserves whole nodes, even
 /// if it needs only part of them, with times rounded to the resolution.
 pub(super) trait Timeline {
-    /// Starts over from the nodes as they are now: running jobs, and what this pass has started.
+    /// Resets the timeline to the running jobs and the jobs that this pass has started.
     fn begin(&mut self, pass: &Pass<'_>);
 
     /// The earliest slot between `from` and `until` with enough nodes for the job's whole time limit.
@@ -31,16 +31,16 @@ pub(super) trait Timeline {
     /// Reserves whole nodes from `from` to `to`.
     fn reserve(&mut self, nodes: &[NodeId], from: SimTime, to: SimTime);
 
-    /// A job starts now: it holds what it got until `until`.
+    /// Records a job that starts now and holds `placement` until `until`.
     fn hold(&mut self, placement: &Placement, until: SimTime);
 
     /// Whether the capacity for immediate starts has shrunk since the last call.
     fn tightened(&mut self) -> bool;
 
-    /// How long a job can be at most if it starts now.
+    /// An upper bound on the time limit of a job that can start now without overlapping a reservation.
     fn longest(&self) -> SimDuration;
 
-    /// Whether enough nodes may be free for the job from now on for as long as it asks.
+    /// Whether enough nodes might be free from now until the job's time limit. It can return false positives.
     fn could_start(&self, job: &Pending) -> bool;
 
     /// Until when the last search's result is valid, as long as no job ends and no reservation begins.
@@ -48,7 +48,7 @@ pub(super) trait Timeline {
         SimTime::ZERO
     }
 
-    /// The [work](crate::Work) of this cycle, beyond what every search costs.
+    /// The [work](crate::Work) of this cycle, beyond the fixed cost of each search for a start time.
     fn work(&self) -> u64 {
         0
     }
@@ -70,7 +70,7 @@ pub(super) fn stay(job: &Pending) -> SimDuration {
     job.spec.limit.max(SimDuration::from_micros(1))
 }
 
-/// Whether nodes that fit these numbers of parts can together hold the job.
+/// Whether the job fits, given how many of its requested nodes or tasks each available node can take.
 pub(super) fn are_enough(job: &Pending, mut parts: impl Iterator<Item = u32>) -> bool {
     let mut missing = job.request.parts();
     missing == 0

@@ -29,10 +29,10 @@ use switchyard_model::{SimDuration, SimTime};
 
 use super::SlurmParams;
 
-/// The timing of slurmctld where jobs start [on ticks only](SlurmParams::ticks).
+/// The timing of slurmctld's scheduling loops, used when jobs start [only as timers fire](SlurmParams::ticks).
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Loops {
-    /// The loop that looks whether a main pass is due.
+    /// The loop that checks whether a main pass is due.
     pub(super) main: Loop,
     /// The loop of the backfill thread.
     pub(super) backfill: Loop,
@@ -41,9 +41,9 @@ pub(super) struct Loops {
 }
 
 impl Loops {
-    /// With two loops, their relative drift is what matters. With one, every job starts on one of its rounds,
-    /// which are ten sleeps of 0.1 s and so slightly over a second. A short job then ends just after a round,
-    /// and a long one just before.
+    /// The loop timings for these parameters. With backfill, start times depend on the drift between the two loops.
+    /// Without it, jobs start only on iterations of the main loop, which take slightly over a second (ten sleeps of 0.1
+    /// s). A short job then ends just after an iteration, and a long job just before one.
     pub(super) const fn of(params: &SlurmParams) -> Loops {
         let millis = SimDuration::from_millis;
         let (longer, leaving) = if params.has_backfill() { (0, 100) } else { (1, 30) };
@@ -83,7 +83,7 @@ impl Timer {
         period.filter(|period| !period.is_zero()).map(|period| Timer { period, next: origin })
     }
 
-    /// When it fires next.
+    /// When the timer fires next.
     pub(super) const fn next(&self) -> SimTime {
         self.next
     }

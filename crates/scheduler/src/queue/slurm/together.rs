@@ -19,19 +19,20 @@ pub(super) fn siblings<'a>(pass: &Pass<'a>, job: &Pending) -> Vec<&'a Pending> {
     pass.cluster.pending().filter(is_sibling).collect()
 }
 
-/// A job that has found room now.
+/// A job that can start now, with its placement.
 pub(super) struct Ready<'a> {
     pub(super) entry: Entry,
     pub(super) job: &'a Pending,
     pub(super) placement: Placement,
 }
 
-/// The components that have found room in this cycle, and wait for the others.
+/// The components of heterogeneous jobs that fit in this backfill cycle, and are waiting for their remaining components.
 #[derive(Default)]
 pub(super) struct Components<'a>(Vec<Ready<'a>>);
 
 impl<'a> Components<'a> {
-    /// The jobs to start now that this one has room: itself, all components of its heterogeneous job, or none yet.
+    /// Records that a job fits, and returns the jobs to start: an ordinary job itself, or all components of a
+    /// heterogeneous job once they all fit.
     pub(super) fn complete(&mut self, pass: &Pass<'a>, ready: Ready<'a>) -> Vec<Ready<'a>> {
         let Some(name) = ready.job.options().heterogeneous.as_ref().map(Arc::clone) else {
             return vec![ready];

@@ -3,15 +3,15 @@
 //!
 //! The rule is that of `_attempt_backfill` in `src/plugins/sched/backfill/backfill.c` (Slurm 22.05):
 //!
-//! - The table knows whole nodes. A waiting job's reservation closes its nodes for all others from its start to its end, also what it
-//!   doesn't need of them. Running jobs are not in the table.
-//! - To find a job's start, the nodes that the table leaves from the moment of the attempt for as long as the job asks are
-//!   given to the selection, which says when it could start there as [running jobs end](ConsTresSelector::start). A
-//!   reservation that begins just when the job ends is in its way already.
-//! - Advance reservations take their nodes out if they begin before the job would end, and the attempt is made again when one is
-//!   over.
-//! - That start stands unless nodes come back before it, or it is in the way of a reservation; then the attempt is made again for the
-//!   end of that reservation, or for the start that was found.
+//! - The table tracks whole nodes. A pending job's reservation blocks its nodes from its start to its end, even if it
+//!   needs only part of them. Running jobs are not in the table.
+//! - For each candidate start time, the node selector gets the nodes that are unreserved for the job's whole time
+//!   limit, and returns when the job could start on them as [running jobs end](ConsTresSelector::start). A reservation
+//!   that begins exactly when the job ends counts as a conflict.
+//! - The nodes of overlapping advance reservations are excluded, and the job is tried again at the end of such a
+//!   reservation.
+//! - If reserved nodes are released before the selector's start time, the job is tried again at that release. If the
+//!   selected nodes conflict with a reservation, it is tried again at the selector's start time.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -33,7 +33,7 @@ use crate::pass::Pass;
 use crate::pass::queue_tracker::Changes;
 use crate::request::parts_on;
 
-/// An attempt costs about as much as reading this many rows of the table.
+/// Testing one candidate start time costs about as much as reading this many rows of the reservation table.
 const ATTEMPT_ROWS: u64 = 4;
 
 /// The `Timeline` that plans as Slurm's will-run test does.
@@ -44,21 +44,21 @@ pub(super) struct WillRun {
     resolution: SimDuration,
     kept: Arc<ReservedWindows>,
     table: Segments,
-    /// The nodes in service of each set of machines, by its number.
+    /// A cache of the in-service nodes of each eligible node set, as bit sets keyed by `Machines::number`.
     usable: BTreeMap<u32, Arc<[u64]>>,
-    /// Until when each node is free of reservations from now on.
+    /// When each node's first reservation in this backfill cycle begins.
     clear: Vec<SimTime>,
-    /// The nodes that have something free now.
+    /// The nodes that have a free CPU or GPU now.
     idle: Vec<NodeId>,
     tightened: bool,
     /// The last search's result is valid until this time, unless something changes.
     stands: SimTime,
-    /// The candidate nodes of the current attempt.
+    /// The bit set of nodes that are available at the start time being tested.
     left: Vec<u64>,
-    /// What is reserved during an attempt, and the last row that it reaches.
+    /// The nodes that are reserved at any point in the job's run, for the start time being tested.
     reserved: SlidingUnion,
     last_row: usize,
-    /// What the attempts of this cycle have cost.
+    /// The computational cost of the start times tested in this backfill cycle, in `Work` units.
     work: u64,
     /// The reference selector, which replaces the optimized one if it is set.
     #[cfg(test)]
@@ -67,9 +67,9 @@ pub(super) struct WillRun {
 
 /// The result of checking a candidate start time against the reservation table.
 struct Window {
-    /// Whether as many nodes are left as the job needs at least.
+    /// Whether enough nodes are unreserved for the job's minimum node count.
     enough: bool,
-    /// When to try again: the first time a usable node is released, up to the end of the row after the job.
+    /// The next start time to test: when a usable node's reservation first ends, looking up to one table row past the job's end.
     later: Option<SimTime>,
     /// When the first row of the reservation table after the job's end begins.
     behind: Option<SimTime>,
@@ -111,7 +111,7 @@ impl WillRun {
         }
     }
 
-    /// The nodes that the job may use at all.
+    /// The bit set of in-service nodes that the job is eligible for, whether or not they are free.
     fn usable(&mut self, job: &Pending) -> Arc<[u64]> {
         let cons_tres = &self.cons_tres;
         Arc::clone(self.usable.entry(job.machines.number).or_insert_with(|| {
@@ -124,15 +124,14 @@ impl WillRun {
         }))
     }
 
-    /// Asks the selection for a start by `latest` on the nodes that are left.
+    /// Asks the node selector when and where the job can start by `latest`, on the unreserved nodes in `self.left`.
     fn select(&mut self, job: &Pending, window: &Window, from: SimTime, latest: SimTime) -> Answer {
         #[cfg(test)]
         if let Some(plain) = &mut self.plain {
             return plain.find(job, &self.left);
         }
         let room = window.enough.then(|| self.cons_tres.first_room(&self.left, latest)).flatten();
-        // As time passes, an attempt to start now reaches into the next row. That can't help one that already
-        // lacks room.
+        // The result expires once a job starting now would overlap the next table row, unless the job already lacks room.
         if let Some(behind) =
             window.behind.filter(|_| from == self.now && (room.is_some() || window.later.is_none()))
         {
@@ -141,7 +140,8 @@ impl WillRun {
         self.cons_tres.start(job, &self.left, room?, latest)
     }
 
-    /// Whether `at` is beyond the cycle's window. If so, the result expires when the window reaches it.
+    /// Whether `at` is after `until`, the end of the backfill window. If so, the search result expires when the window
+    /// reaches `at`.
     fn is_beyond(&mut self, at: SimTime, until: SimTime) -> bool {
         if at > until {
             self.stands = self.stands.min(self.now + at.since(until));
@@ -149,7 +149,7 @@ impl WillRun {
         at > until
     }
 
-    /// The advance reservations that keep their nodes from a job that starts then.
+    /// The advance reservations whose nodes the job can't use if it starts at `from`.
     fn shut(&self, job: &Pending, from: SimTime) -> impl Iterator<Item = &ReservedWindow> {
         let (own, to) = (job.reservation(), from + stay(job));
         let others = self.kept.iter().enumerate().filter(move |(place, _)| own != Some(*place));
@@ -208,7 +208,7 @@ impl Timeline for WillRun {
         self.reserved.reset();
         self.last_row = 0;
         let (mut from, mut row) = (from, self.table.at(from));
-        // Each attempt is later than the one before.
+        // Each iteration tests a later start time than the previous one.
         loop {
             if self.is_beyond(from, until) {
                 return None;
@@ -296,13 +296,13 @@ impl Timeline for WillRun {
     }
 }
 
-/// Whether a usable node that is `kept` in one row is not in the `next`.
+/// Whether any `usable` node is reserved in the table row `kept`, but no longer in the row `next`.
 fn comes_back(usable: &[u64], kept: &[u64], next: &[u64]) -> bool {
     usable.iter().zip(kept).zip(next).fold(0, |back, ((usable, kept), next)| back | usable & kept & !next)
         != 0
 }
 
-/// Whether a processor or a GPU is left.
+/// Whether any CPU or GPU is free.
 const fn has_some(free: Resources) -> bool {
     free.cpus > 0 || free.gpus > 0
 }

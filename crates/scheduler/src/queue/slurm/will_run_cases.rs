@@ -1,4 +1,4 @@
-//! Small cases of Slurm's plan, worked by hand; times in seconds.
+//! Small backfill cases with known results under Slurm's will-run test. Times are in seconds.
 #![allow(clippy::unwrap_used, clippy::float_cmp)]
 
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use crate::{Discipline, Policy, ReplayOptions, replay};
 
 const COARSE: &str = "bf_interval=10,bf_resolution=1";
 
-/// `(submit, runtime, limit, nodes, cpus)` on nodes of 2 CPUs: starts by job, and the nodes of each.
+/// Replays jobs given as `(submit, runtime, limit, nodes, cpus)` on two-CPU nodes. Returns each job's start time and nodes.
 fn run(fleet: u32, rows: &[(u64, u64, u64, u32, u32)], text: &str) -> Vec<(f64, Vec<u32>)> {
     let row = |(id, &(submit, runtime, limit, nodes, cpus)): (u64, &(u64, u64, u64, u32, u32))| {
         let shape = Shape::Nodes { nodes, per_node: Resources::cpus(cpus) };
@@ -76,8 +76,9 @@ fn jobs_get_the_tightest_range_of_consecutive_nodes() {
     assert_eq!(on, [vec![0], vec![1], vec![0], vec![2, 3], vec![0]]);
 }
 
-/// With timers of a second, jobs start when a loop looks next: the backfill thread 0.8 s after the first submission and every 1.006 s from then
-/// on, the one for main passes 0.1 s later and every second. With longer timers a pass follows at once.
+/// With timers of a second, jobs start when a scheduling loop next polls: the backfill thread 0.8 s after the first
+/// submission and every 1.006 s from then on, and the main loop 0.1 s later and every second. With longer timers a pass
+/// follows at once.
 #[test]
 fn with_short_timers_jobs_start_on_their_ticks() {
     let rows = [(0, 10, 60, 1, 2), (1, 5, 60, 1, 2), (11, 5, 60, 1, 2)];
