@@ -1,4 +1,4 @@
-//! Amounts of resources in words.
+//! Formats amounts of CPUs, GPUs and memory for messages.
 
 use switchyard_model::Resources;
 
@@ -22,7 +22,7 @@ impl Kind {
         find(&is_short).or_else(|| find(&is_needed)).unwrap_or(Kind::Cpus)
     }
 
-    /// How much of this kind; memory in MiB.
+    /// The quantity of this resource in `amount`. Memory is in MiB.
     pub(crate) fn of(self, amount: &Resources) -> u64 {
         match self {
             Kind::Gpus => amount.gpus.into(),
@@ -41,7 +41,7 @@ impl Kind {
         }
     }
 
-    /// "No GPU is free", "1 GPU is free", "12 CPUs are free".
+    /// Formats a free amount, such as "No GPU is free" or "12 CPUs are free".
     pub(crate) fn free(self, n: u64) -> String {
         let amount = match (self, n) {
             (Kind::Gpus, 0) => "No GPU".to_owned(),
@@ -61,7 +61,7 @@ pub(crate) fn list(amount: &Resources) -> String {
     if said.is_empty() { "nothing".to_owned() } else { joined(&said, "and") }
 }
 
-/// "a, b and c", or with another `conjunction`.
+/// Joins words with commas and a final `conjunction`, as in "a, b and c".
 pub(crate) fn joined(words: &[String], conjunction: &str) -> String {
     match words {
         [rest @ .., last] if !rest.is_empty() => format!("{} {conjunction} {last}", rest.join(", ")),
@@ -69,7 +69,7 @@ pub(crate) fn joined(words: &[String], conjunction: &str) -> String {
     }
 }
 
-/// "1 node", "4 nodes".
+/// Formats a count with a singular or plural noun, such as "1 node" or "4 nodes".
 pub(crate) fn counted(n: impl Into<u64>, noun: &str) -> String {
     let n = n.into();
     format!("{n} {noun}{}", if n == 1 { "" } else { "s" })

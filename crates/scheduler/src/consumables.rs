@@ -28,7 +28,7 @@ impl Consumables {
         self.0.get(kind).copied().unwrap_or(0)
     }
 
-    /// Whether there is enough of everything.
+    /// Whether there are enough licenses for every request in `needs`.
     pub(crate) fn covers(&self, needs: &[LicenceNeed]) -> bool {
         self.short(needs).is_none()
     }

@@ -4,10 +4,10 @@ use switchyard_model::{Fleet, GpuSet, NodeId, Resources, Shape};
 
 use crate::request::parts_on;
 
-/// What the domains of a fleet have for a job, at some moment.
+/// A summary of the free capacity that a job could use in the cluster's NVSwitch domains.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DomainCount {
-    /// The most parts of the job that a single domain could hold.
+    /// The most nodes or tasks of the job that a single domain could hold.
     pub(crate) parts: u64,
     /// The most free GPUs in a single domain.
     pub(crate) gpus: u32,

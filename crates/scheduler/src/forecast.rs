@@ -14,7 +14,7 @@ use crate::timetable::{
 
 /// The maximum number of jobs that get a forecast.
 const JOBS_MAX: usize = 1000;
-/// The maximum of jobs times nodes, since each job may have to be tried on each node.
+/// The limit on forecast jobs multiplied by cluster nodes, since each job may have to be tried on each node.
 const TRIES_MAX: usize = 1 << 18;
 /// This many jobs get a forecast however large the cluster is.
 const JOBS_MIN: usize = 50;
@@ -58,7 +58,8 @@ fn forecast_on_timetable(pass: &mut Pass<'_>) {
     expect_released(pass, table);
 }
 
-/// The same where free amounts don't tell whether a job fits.
+/// Forecasts start times from detailed per-node allocations, for clusters where free resource counts can't show whether
+/// a job fits.
 fn forecast_on_bookings(pass: &mut Pass<'_>) {
     let mut from = pass.now;
     for job in pass.eligible_jobs().take(JOBS_MIN).collect::<Vec<_>>() {

@@ -1,11 +1,11 @@
-//! The next node with enough free, found without looking at all the nodes before it.
+//! An index that finds the next node with enough free resources without a linear scan.
 
 use switchyard_model::{NodeId, Resources};
 
 /// A segment tree of the nodes' free capacity. Each inner entry holds the maximum of each resource below it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FreeTree {
-    /// The root is at 1, the leaves from `leaves` on.
+    /// The tree in array form. The root is at index 1, and the leaves start at index `leaves`.
     most: Vec<Resources>,
     leaves: usize,
 }

@@ -26,7 +26,7 @@ pub enum Limited {
     Gpus,
     /// Memory in MiB.
     Memory,
-    /// Nodes. One that two jobs share counts twice, unless the site has [quotas](switchyard_model::Quotas).
+    /// Nodes. A node that two jobs share counts twice, unless the site has [quotas](switchyard_model::Quotas).
     Nodes,
     /// The time limit in seconds, rounded up.
     Wall,
@@ -80,10 +80,10 @@ pub struct Excess {
     pub asked: u64,
 }
 
-/// Slurm updates the minutes that running jobs have left once in each `PriorityCalcPeriod`. This is its default.
+/// How often Slurm recalculates the remaining TRES-minutes of running jobs: the default `PriorityCalcPeriod`.
 pub(crate) const RUN_MINUTES_PERIOD: SimDuration = SimDuration::from_secs(300);
 
-/// What a job holds, or would hold at least.
+/// The resources that count toward limits: a job's allocation, or its minimum request if it isn't placed yet.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Used<'a> {
     pub(crate) amount: Resources,
@@ -93,7 +93,7 @@ pub(crate) struct Used<'a> {
 }
 
 impl Used<'_> {
-    /// Its nodes, if they are known.
+    /// The job's nodes, if they are known.
     pub(crate) fn node_ids(&self) -> impl Iterator<Item = NodeId> {
         self.placement.into_iter().flat_map(Placement::nodes)
     }
@@ -108,7 +108,8 @@ pub(crate) enum Measure {
     Nodes,
     /// The job's nodes that no other job under the same limit uses.
     DistinctNodes,
-    /// `by_node` has the GPUs of the model. As in Slurm, a job that accepts any model counts only once it has some.
+    /// GPUs of one model, which `by_node` lists for each node. As in Slurm, a job that didn't request the model counts
+    /// only after it is allocated such GPUs.
     GpusOfModel {
         by_node: Arc<[GpuSet]>,
         is_requested: bool,
@@ -126,14 +127,15 @@ pub(crate) struct Cap {
     pub(crate) sum: Option<u32>,
     pub(crate) limited: Limited,
     pub(crate) measure: Measure,
-    /// The job's time limit, if the amount is multiplied by time. Sums are then in seconds, and `most` is in minutes.
+    /// The job's time limit, if this limit is on TRES-minutes. Usage is then in resource-seconds, and `most` is in
+    /// resource-minutes.
     pub(crate) length: Option<SimDuration>,
     /// The limit, or `None` if the job counts toward the total but isn't subject to the limit.
     pub(crate) most: Option<u64>,
 }
 
 impl Cap {
-    /// The job's amount, without regard to time or to other jobs.
+    /// The job's amount of the limited resource, not multiplied by time.
     pub(crate) fn amount(&self, used: &Used<'_>) -> u64 {
         let total = match &self.measure {
             Measure::Cpus => used.amount.cpus.into(),
@@ -154,12 +156,12 @@ impl Cap {
         if self.scope == LimitScope::Node { total.div_ceil(used.nodes.max(1).into()) } else { total }
     }
 
-    /// What the job adds to the sum when it starts.
+    /// The usage that the job counts toward this limit when it starts.
     pub(crate) fn charge(&self, used: &Used<'_>) -> u64 {
         self.amount(used).saturating_mul(self.length.map_or(1, whole_secs))
     }
 
-    /// What is exceeded if a job that adds `asked` starts beside jobs that have `used`.
+    /// Returns the violation if the current usage `used` plus the request `asked` exceeds this limit.
     pub(crate) fn exceeded(&self, used: u64, asked: u64) -> Option<Excess> {
         let unit = if self.length.is_some() { 60 } else { 1 };
         let (used, asked) = (used / unit, asked / unit);
@@ -167,7 +169,7 @@ impl Cap {
         Some(Excess { limited: self.limited, most, used, asked })
     }
 
-    /// What the job exceeds even if nothing else runs.
+    /// Returns the violation if the job's minimum request exceeds this limit even with no other job running.
     pub(crate) fn exceeded_alone(&self, least: &Used<'_>) -> Option<Excess> {
         // A limit of zero jobs is how an operator pauses a QOS or an account.
         self.exceeded(0, self.charge(least)).filter(|_| self.limited != Limited::Jobs)

@@ -35,7 +35,8 @@ pub struct UnknownPolicy {
 }
 
 impl Policy {
-    /// The policies that start whole jobs, by the names that stored files and links use. [`NamedPolicy::all`] lists every policy.
+    /// The policies that allocate all of a job's nodes at once, by the names that stored files and links use.
+    /// [`NamedPolicy::all`] lists every policy.
     pub const NAMES: [&str; 14] = [
         "fcfs",
         "sjf",
@@ -75,7 +76,7 @@ impl Policy {
     /// The [named policy](NamedPolicy) with this name or alias. It keeps the name that was given.
     ///
     /// # Errors
-    /// When there is none.
+    /// When no policy has this name.
     pub fn named(name: &str) -> Result<Policy, UnknownPolicy> {
         let entry = NamedPolicy::find(name).ok_or_else(|| UnknownPolicy { name: name.to_owned() })?;
         Ok(Policy { name: name.into(), ..entry.policy() })
@@ -111,7 +112,7 @@ impl Policy {
             return self.clone();
         }
         let discipline = match self.discipline {
-            // Slurm's `sched/builtin`: the main passes alone.
+            // Like Slurm's `sched/builtin`, run only the main scheduler.
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
                 Discipline::slurm(SlurmParams { bf_interval: -1, ..params }, self.discipline.slurm_options())
             }
@@ -172,7 +173,7 @@ impl Policy {
         let of_order = self.order.multifactor().map_or(SimDuration::ZERO, |rules| rules.calc_period);
         let of_discipline = match self.discipline {
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.longest_timer(),
-            // It never requests a pass that would change nothing.
+            // kube-scheduler only sets a timer if the pass would change something, so no bound is needed.
             Discipline::Kubernetes(_) => SimDuration::MAX,
             // Kueue retries a job that can't be placed forever, with a backoff of an hour by default.
             Discipline::Queues(_) => SimDuration::from_secs(86_400),

@@ -21,7 +21,7 @@ pub struct NamedPolicy {
     pub aliases: &'static [&'static str],
     /// A one-sentence description, for help text.
     pub sentence: &'static str,
-    /// How it decides, for readers who are new to it. Empty if the sentence says it all.
+    /// A beginner's explanation of the policy. Empty if `sentence` is enough.
     meaning: &'static str,
     parts: fn() -> (Order, Discipline),
     placement: PlacementRule,
@@ -131,7 +131,7 @@ const fn named(
     }
 }
 
-/// Slurm as a `slurm.conf` with only a `TopologyPlugin` configures it.
+/// A catalog entry for Slurm with default settings and the `TopologyPlugin` that `placement` models.
 const fn slurm_with(
     names: &'static [&'static str],
     placement: PlacementRule,

@@ -58,7 +58,7 @@ struct Step<A> {
     free: A,
 }
 
-/// A step function of time: what is free. The last step has no end.
+/// Free capacity as a step function of time. The last step extends forever.
 ///
 /// Intervals are half-open, so an allocation can begin at the moment that another ends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -157,7 +157,8 @@ impl<A: Amount> Profile<A> {
 
     /// The earliest moment from `from` on, and before `before`, at which `need` is free for `length`.
     ///
-    /// `own` is when the asking job's own reservation begins, if it has one: from then on there is room for it.
+    /// `own` is the start of the job's existing reservation, or `SimTime::MAX`. Capacity isn't checked after that,
+    /// since the job already holds it.
     pub(crate) fn earliest(
         &self,
         need: &A,
@@ -226,7 +227,7 @@ impl<A: Amount> Profile<A> {
         }
     }
 
-    /// The first moment after `after` at which more of something becomes free.
+    /// The first time after `after` at which the free amount of any resource increases.
     pub(crate) fn next_rise(&self, after: SimTime) -> Option<SimTime> {
         let steps = self.steps.get(self.index(after)..)?;
         steps.array_windows().find(|[a, b]| !a.free.covers(&b.free)).map(|[_, b]| b.at)
@@ -238,7 +239,7 @@ impl<A: Amount> Profile<A> {
         begun.filter(|step| !step.free.covers(need)).map(|step| step.at.max(from)).next()
     }
 
-    /// The step that `time` is in; the first, if it is before all of them.
+    /// The index of the step that contains `time`, or 0 if `time` precedes all steps.
     fn index(&self, time: SimTime) -> usize {
         self.steps.partition_point(|step| step.at <= time).saturating_sub(1)
     }

@@ -10,10 +10,10 @@ use crate::{Cluster, Pending, Running, Start};
 /// The resources that a job will release at its time limit.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Release<'a> {
-    /// When: start plus limit, or now if that has passed.
+    /// The job's start plus its time limit, or the current time if that has passed.
     pub(crate) at: SimTime,
     pub(crate) job: JobId,
-    /// What becomes free, where.
+    /// The resources that the job will release on each node.
     pub(crate) placement: &'a Placement,
     /// The sum of what becomes free on nodes in service.
     pub(crate) total: Resources,

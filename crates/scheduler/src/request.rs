@@ -9,11 +9,11 @@ use crate::cluster::{Machines, Pending};
 pub struct Request {
     /// Nodes or tasks, and what each needs.
     pub shape: Shape,
-    /// The total resources of all parts.
+    /// The total resources of all of the job's nodes or tasks.
     pub total: Resources,
-    /// How many of its parts (nodes or tasks) the empty cluster could hold, capped at the number asked for.
+    /// How many of the job's parts (nodes or tasks) the empty cluster could hold, capped at the number asked for.
     pub possible: u32,
-    /// Whether each part takes all CPUs or all GPUs of any node that can hold it.
+    /// Whether the job's per-node request takes all CPUs or all GPUs of any node that can hold it.
     pub whole_nodes: bool,
 }
 
@@ -33,7 +33,7 @@ impl Request {
         Request { shape, total: shape.total(), possible, whole_nodes: whole_nodes && possible > 0 }
     }
 
-    /// How many nodes or tasks it asks for.
+    /// How many nodes or tasks the job asks for.
     pub const fn parts(&self) -> u32 {
         self.shape.parts().0
     }
@@ -53,7 +53,8 @@ pub(crate) fn parts_on(shape: &Shape, free: &Resources) -> u32 {
     }
 }
 
-/// How many parts of `job` a node with `free` can take. An exclusive job only fits on a node whose whole `capacity` is free.
+/// How many nodes or tasks of `job` a node with `free` can take. An exclusive job only fits on a node whose whole
+/// `capacity` is free.
 pub(crate) fn parts_for(job: &Pending, free: &Resources, capacity: &Resources) -> u32 {
     if job.is_exclusive() && free != capacity { 0 } else { parts_on(&job.request.shape, free) }
 }

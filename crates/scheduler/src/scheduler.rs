@@ -30,9 +30,10 @@ pub struct Scheduler {
     queue_tracker: QueueTracker,
     ranker: Ranker,
     discipline_state: DisciplineState,
-    /// Takes over from FCFS, EASY and conservative backfill where passes plan on bookings.
+    /// The implementation of FCFS, EASY and conservative backfill for clusters that need detailed per-node allocations
+    /// instead of resource counts.
     booked: BookedBackfill,
-    /// What the last plan wanted to start.
+    /// The jobs that the last scheduling pass chose to start.
     planned: Vec<JobId>,
     /// The revised requests of the planned jobs that start with a different partition, reservation or time limit.
     revised: Vec<Arc<JobSpec>>,
@@ -88,7 +89,7 @@ impl Scheduler {
         (copy, cluster)
     }
 
-    /// The plan of a copy that gives reasons.
+    /// Runs a scheduling pass with pending reasons on a copy of the scheduler, and returns its plan.
     pub(crate) fn explain(&self, cluster: &Cluster, now: SimTime) -> Plan {
         let (mut copy, cluster) = self.copy_with(cluster);
         (copy.explains, copy.forecasts) = (true, false);
@@ -99,12 +100,12 @@ impl Scheduler {
         copy.plan(&cluster, now)
     }
 
-    /// Turns reasons on, as in a scheduler [without forecasts](Self::without_forecasts).
+    /// Turns pending reasons on, as in a scheduler [without forecasts](Self::without_forecasts).
     pub(crate) const fn give_reasons(&mut self) {
         (self.explains, self.forecasts) = (true, false);
     }
 
-    /// Turns reasons off.
+    /// Turns pending reasons off.
     pub(crate) const fn explain_no_more(&mut self) {
         self.explains = false;
     }
@@ -120,7 +121,7 @@ impl Scheduler {
         &self.policy
     }
 
-    /// Whether its plans say why jobs wait.
+    /// Whether the scheduler's plans say why jobs wait.
     pub(crate) const fn explains(&self) -> bool {
         self.explains
     }
@@ -138,42 +139,46 @@ impl Scheduler {
         self.policy = policy;
     }
 
-    /// The pending jobs that hold something after the last pass, by number: under [Kubernetes](crate::Discipline::Kubernetes) and Kueue, those of
-    /// which some pods are bound. The [`Cluster`] counts their shares as free.
+    /// The pending jobs that have bound pods after the last pass, sorted by job ID. Only
+    /// [Kubernetes](crate::Discipline::Kubernetes) and Kueue have such jobs. The [`Cluster`] counts these pods'
+    /// resources as free.
     pub fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
         self.discipline_state.bound_pods()
     }
 
-    /// Takes over pods that another scheduler has bound. Only Kubernetes keeps them, and Kueue for jobs that it has admitted.
+    /// Restores pod bindings from a previous scheduler. They are ignored except under Kubernetes, and under Kueue for
+    /// admitted jobs.
     pub fn restore_pods(&mut self, job: JobId, pods: &[BoundPod]) {
         self.discipline_state.restore_pods(job, pods);
     }
 
-    /// The pending and running jobs that hold quota in Kueue after the last pass, by number.
+    /// The pending and running jobs that hold quota in Kueue after the last pass, sorted by job ID.
     pub fn admissions(&self) -> impl Iterator<Item = (JobId, &Admission)> {
         self.discipline_state.quotas().into_iter().flat_map(Quotas::admissions)
     }
 
-    /// Takes over quota that another scheduler has granted. Only Kueue keeps it.
+    /// Restores a job's Kueue admission from a previous scheduler. Other policies ignore it.
     pub fn restore_admission(&mut self, job: JobId, admission: Admission) {
         if let DisciplineState::Quotas(quotas) = &mut self.discipline_state {
             quotas.restore_admission(job, admission);
         }
     }
 
-    /// Kueue, Volcano or KAI after the last pass. `None` under other policies, before the first pass, or if the queues are invalid.
+    /// The state of the Kueue, Volcano or KAI scheduler after the last pass. `None` under other policies, before the
+    /// first pass, or if the queues are invalid.
     pub fn queue_scheduler(&self) -> Option<&QueueScheduler> {
         self.discipline_state.quotas()?.scheduler()
     }
 
-    /// What Kueue, Volcano or KAI decided in the last pass. The decisions have steps if this scheduler gives reasons.
+    /// What Kueue, Volcano or KAI decided in the last pass. The decisions include step-by-step explanations if pending
+    /// reasons are on.
     pub fn decisions(&self) -> &[Decision] {
         self.discipline_state.quotas().map_or(&[], Quotas::decisions)
     }
 
     /// The jobs that have been evicting each other in a loop since a job last arrived or finished.
     ///
-    /// A real scheduler would go on like that. This one leaves the jobs as they are until something else happens.
+    /// A real scheduler would keep evicting. The simulation pauses the loop until a job arrives or finishes.
     pub fn eviction_loop(&self) -> Option<&[JobId]> {
         self.discipline_state.quotas()?.eviction_loop()
     }

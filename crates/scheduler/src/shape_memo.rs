@@ -1,4 +1,4 @@
-//! Remembers an answer per shape: queues hold many equal jobs, and the answer may cost a walk over all nodes.
+//! Caches results by job shape. Queues hold many identical requests, and computing a result may scan every node.
 
 use switchyard_model::Shape;
 
@@ -9,7 +9,7 @@ const SHAPES_MAX: usize = 64;
 #[derive(Debug)]
 pub(crate) struct ShapeMemo<T, K = Shape> {
     known: Vec<(K, T)>,
-    /// How many answers had to be computed.
+    /// The number of cache misses.
     pub(crate) misses: u64,
 }
 

@@ -8,7 +8,7 @@ use switchyard_model::{SimDuration, SimTime};
 /// CPU-seconds, or [billed](crate::Policy::billing_on) seconds, per account and user. All amounts halve every
 /// half-life, so older usage counts less.
 ///
-/// Only the driver charges: it alone knows how long a job ran (or, when charging at dispatch, will run).
+/// The scheduler charges the jobs that it sees running. Only the caller can charge at dispatch, which needs the true runtime.
 #[derive(Clone, Debug)]
 pub struct Usage {
     half_life: SimDuration,
@@ -65,7 +65,7 @@ impl Usage {
         self.amounts.fill(0.0);
     }
 
-    /// The part of an amount that is left after `passed`.
+    /// The fraction of usage that remains after decaying for `passed`.
     pub(crate) fn left_after(&self, passed: SimDuration) -> f64 {
         if passed.is_zero() || self.half_life.is_zero() || self.half_life == SimDuration::MAX {
             return 1.0;

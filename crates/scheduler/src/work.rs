@@ -1,30 +1,31 @@
-//! A count of what scheduling costs that is the same on every computer, and a way to trade accuracy for less of it.
+//! A deterministic estimate of the scheduler's computing cost, and a throttle that lowers the cost at the expense of accuracy.
 
 use switchyard_model::SimTime;
 
 /// The cost of scheduling, in units of very roughly a nanosecond on a current CPU.
 ///
-/// Only Slurm's discipline counts all that it does. The weights may change between releases.
+/// The estimate is only complete for Slurm policies. The cost assigned to each operation may change between releases.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Work {
-    /// Backfill cycles and priority updates.
+    /// The cost of backfill cycles and priority recalculations.
     pub timers: u64,
-    /// Main passes, and keeping track of the cluster.
+    /// The cost of main scheduler passes and of tracking changes to the cluster.
     pub passes: u64,
     /// Whether a backfill cycle has ended early at its [`Throttle::cycle_limit`].
     pub has_cut_a_cycle: bool,
 }
 
-/// What Slurm's discipline skips to save [`Work`]. By default it skips nothing. Both pauses end when no job is running.
+/// Reduces the computing cost ([`Work`]) of a Slurm policy by pausing its main and backfill schedulers, or by
+/// shortening backfill cycles. The default has no effect. Paused schedulers resume as soon as no job is running.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Throttle {
-    /// No backfill cycle runs before this, and the queue keeps its order.
+    /// Backfill cycles and priority recalculations are paused until this time.
     pub timers_resume: SimTime,
-    /// No main pass runs before this.
+    /// The main scheduler is paused until this time.
     pub passes_resume: SimTime,
-    /// A backfill cycle ends when it has cost this much, as Slurm's own does after `bf_max_time`.
+    /// The maximum cost of one backfill cycle, in `Work` units. It plays the role of Slurm's `bf_max_time`.
     pub cycle_limit: Option<u64>,
 }
 
@@ -33,7 +34,7 @@ impl Work {
     pub(crate) const EXAMINED_JOB: u64 = 100;
     pub(crate) const CYCLE_ENTRY: u64 = 60;
     pub(crate) const RANKED_JOB: u64 = 120;
-    /// The cost of an array task that gets its rank, or its place in the queue, from the one before it.
+    /// The cost of a job array task that reuses the priority or queue position of the previous task.
     pub(crate) const BATCHED_TASK: u64 = 8;
     pub(crate) const PASS: u64 = 1_500;
     pub(crate) const SEARCH: u64 = 1_000;
@@ -42,7 +43,7 @@ impl Work {
     pub(crate) const NODE_IN_PASS: u64 = 1;
     pub(crate) const NODE_IN_SEARCH: u64 = 3;
     pub(crate) const NODE_IN_COUNT: u64 = 10;
-    /// The cost for each node when GPUs and named resources are booked one by one, or the job limits how it is spread.
+    /// The cost per node when GPUs and generic resources are tracked individually, or the job has placement constraints.
     pub(crate) const NODE_IN_DETAILED_PASS: u64 = 60;
     pub(crate) const NODE_IN_DETAILED_ATTEMPT: u64 = 50;
     pub(crate) const NODE_IN_DETAILED_SEARCH: u64 = 400;
@@ -55,7 +56,8 @@ impl Work {
 }
 
 impl Throttle {
-    /// Ends the pauses if no job is running. Only the scheduler can get an idle cluster going again, so it must not pause then.
+    /// Resumes the main and backfill schedulers if the `count` of running jobs is 0, so that throttling never leaves
+    /// the cluster idle.
     pub(crate) fn with_running_jobs(self, count: usize) -> Throttle {
         if count > 0 { self } else { Throttle { cycle_limit: self.cycle_limit, ..Throttle::default() } }
     }

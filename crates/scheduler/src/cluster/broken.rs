@@ -55,7 +55,7 @@ impl Cluster {
         &self.broken
     }
 
-    /// What a node has when it is idle.
+    /// The node's total resources, excluding its failed GPUs.
     pub(crate) fn capacity_of(&self, node: NodeId) -> Resources {
         let capacity = self.fleet.node(node).map(|node| node.capacity).unwrap_or_default();
         without(capacity, self.broken(node))

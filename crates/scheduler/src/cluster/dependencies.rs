@@ -14,7 +14,7 @@ pub(crate) enum Met {
     Never,
 }
 
-/// The job history that dependencies need.
+/// The outcomes and cancellations of past jobs, kept to resolve job dependencies.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Past {
     ended: BTreeMap<JobId, Outcome>,

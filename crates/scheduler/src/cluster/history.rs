@@ -1,4 +1,4 @@
-//! What a job's earlier attempts have done, which custom schedulers see.
+//! Tracks the runtime and saved work of a job's earlier attempts, for custom schedulers.
 
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ impl Cluster {
 }
 
 impl Pending {
-    /// The part of its time limit that it may still use.
+    /// The job's time limit, minus the work that earlier attempts have saved.
     pub(crate) fn time_left(&self) -> SimDuration {
         self.spec.limit - self.history.saved
     }

@@ -11,7 +11,7 @@ impl Cluster {
     /// Holds a pending job, so that it can't start until it is released.
     ///
     /// # Errors
-    /// When it isn't pending.
+    /// When the job isn't pending.
     pub fn hold(&mut self, job: JobId) -> Result<(), ClusterError> {
         self.put_off(job, HELD)
     }
@@ -19,7 +19,7 @@ impl Cluster {
     /// Releases a held job, so that it can be scheduled again.
     ///
     /// # Errors
-    /// When it isn't pending.
+    /// When the job isn't pending.
     pub fn release(&mut self, job: JobId) -> Result<(), ClusterError> {
         let pending = self.pending_job(job).ok_or(ClusterError::NotPending { job })?;
         let begin = if pending.attempt == 1 { pending.spec.terms.begin } else { SimTime::ZERO };
@@ -29,7 +29,7 @@ impl Cluster {
     /// Keeps a pending job from starting before `not_before`.
     ///
     /// # Errors
-    /// When it isn't pending.
+    /// When the job isn't pending.
     pub fn put_off(&mut self, job: JobId, not_before: SimTime) -> Result<(), ClusterError> {
         self.amend(job, |pending| pending.not_before = not_before)
     }

@@ -1,5 +1,5 @@
-//! What running jobs hold besides CPUs, GPUs and memory: named resources, licenses, usage under limits, and slots in
-//! their array's throttle.
+//! Tracks what running jobs use besides CPUs, GPUs and memory: generic resources (GRES), licenses, usage under QOS and
+//! association limits, and the running tasks of each job array.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -9,14 +9,15 @@ use switchyard_model::{JobId, NamedResources, NodeId, Placement, SimTime};
 use super::{Cluster, Rules};
 use crate::limits::{Cap, Excess, Measure, Used, whole_secs};
 
-/// What a set of jobs holds of limited resources. It allocates nothing while empty.
+/// The usage of a set of jobs that counts toward limits, licenses, job array throttles and generic resources (GRES).
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Holdings {
-    /// The usage counted against each group limit, keyed by the cap's `sum`.
+    /// The usage counted against each group limit, keyed by the ID in `Cap::sum`.
     sums: BTreeMap<u32, u64>,
     /// For the group limits that count a shared node once, how many jobs are on each node.
     nodes: BTreeMap<u32, BTreeMap<NodeId, u32>>,
-    /// For each limit on resource-minutes, the resource-seconds that running jobs have left. Only a pass's holdings set it.
+    /// For each limit on resource-minutes, the resource-seconds that running jobs have left. It is computed on demand,
+    /// at most once per scheduling pass.
     time_left: OnceLock<BTreeMap<u32, u64>>,
     /// The licenses in use, by kind.
     licences: BTreeMap<usize, u32>,
@@ -106,7 +107,8 @@ impl Holdings {
         self.nodes.get(&sum).is_some_and(|nodes| nodes.contains_key(&node))
     }
 
-    /// How a job would exceed `cap`, counting both the cluster's running jobs and the jobs that the pass at `now` has started.
+    /// Checks a job's request against the limit `cap`, and returns the excess, if any. Usage includes the cluster's
+    /// running jobs and the jobs in `self`, which the current scheduling pass has started.
     pub(crate) fn exceeded(
         &self,
         cluster: &Cluster,
@@ -121,7 +123,7 @@ impl Holdings {
                 self.nodes.get(&sum).into_iter().flatten().filter(|(node, _)| !held.counts(sum, **node));
             let used = (held.nodes.get(&sum).map_or(0, BTreeMap::len) + added.count()) as u64;
             let is_new = |node: &NodeId| !held.counts(sum, *node) && !self.counts(sum, *node);
-            // Until the job is placed, it may turn out to share all the nodes that are counted already.
+            // Before the job is placed, assume the best case: it reuses the nodes that already count toward the limit.
             let new = (asked.node_ids().filter(is_new).count() as u64).max(charge.saturating_sub(used));
             return cap.exceeded(used, new);
         }
@@ -141,7 +143,7 @@ impl Holdings {
     }
 }
 
-/// What a job on these nodes holds.
+/// The total resources and node count of `placement`, for checking limits.
 pub(crate) fn used(placement: &Placement) -> Used<'_> {
     let nodes = u32::try_from(placement.0.len()).unwrap_or(u32::MAX);
     Used { amount: placement.total(), nodes, placement: Some(placement) }

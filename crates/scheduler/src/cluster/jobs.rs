@@ -39,7 +39,7 @@ pub struct Pending {
     pub(crate) rules: Option<Arc<Rules>>,
     /// The job's node features, named resources and options, or `None` if it has none.
     pub(super) extras: Option<Arc<JobExtras>>,
-    /// `None` for a job without options.
+    /// The job's scheduling options, such as `--switches` and `--segment`, or `None` if it has none.
     pub(super) options: Option<Arc<Options>>,
     pub(crate) history: History,
 }
@@ -60,12 +60,12 @@ impl Pending {
         self.rules.as_ref().is_some_and(|rules| rules.one_domain)
     }
 
-    /// Its node features, named resources and options.
+    /// The job's node features, named resources and options.
     pub(crate) fn extras(&self) -> &JobExtras {
         self.extras.as_deref().unwrap_or(JobExtras::NONE)
     }
 
-    /// How far its partition's tier is above the lowest one (1): jobs of higher tiers go first.
+    /// The `PriorityTier` of the job's partition, minus 1. Jobs in higher tiers are scheduled first.
     pub(crate) fn tier(&self) -> u16 {
         self.rules.as_ref().map_or(0, |rules| rules.tier)
     }
@@ -75,17 +75,17 @@ impl Pending {
         self.rules.as_ref().and_then(|rules| rules.reservation)
     }
 
-    /// The licenses that it holds while it runs.
+    /// The licenses that the job holds while it runs.
     pub(crate) fn licences(&self) -> &[LicenceNeed] {
         self.rules.as_ref().map_or(&[], |rules| &rules.licences)
     }
 
-    /// The most nodes that it may have, by its partition and by limits.
+    /// The job's maximum node count under its partition, QOS and association limits.
     pub(crate) fn max_nodes(&self) -> Option<u32> {
         self.rules.as_ref().and_then(|rules| rules.max_nodes)
     }
 
-    /// The named resources that it needs.
+    /// The generic resources (GRES) and GPU models that the job requests.
     pub(crate) fn named(&self) -> &NamedNeeds {
         Rules::named(&self.rules)
     }
@@ -105,13 +105,13 @@ pub struct Running {
     pub submitted: SimTime,
     /// The attempt number, starting at 1.
     pub attempt: u32,
-    /// When it started.
+    /// When the job started.
     pub start: SimTime,
     /// The latest time that the job is expected to end: its start plus its time limit.
     pub expected_end: SimTime,
     /// The resources that the job will release when it ends. GPUs that failed while it was running are left out.
     pub placement: Placement,
-    /// Its original placement, if some of its GPUs have broken since it started.
+    /// The job's original placement, if some of its GPUs have broken since it started.
     pub(super) was_given: Option<Placement>,
     pub(super) machines: Arc<Machines>,
     pub(crate) rules: Option<Arc<Rules>>,
@@ -121,17 +121,17 @@ pub struct Running {
 }
 
 impl Running {
-    /// Its node features, named resources and options.
+    /// The job's node features, named resources and options.
     pub(crate) fn extras(&self) -> &JobExtras {
         self.extras.as_deref().unwrap_or(JobExtras::NONE)
     }
 
-    /// The licenses that it holds.
+    /// The licenses that the job holds.
     pub(crate) fn licences(&self) -> &[LicenceNeed] {
         self.rules.as_ref().map_or(&[], |rules| &rules.licences)
     }
 
-    /// What it holds of its nodes.
+    /// The total resources allocated to the job, excluding GPUs that have failed.
     pub(crate) fn held(&self) -> Resources {
         let exclusive = self.rules.as_ref().is_some_and(|rules| rules.exclusive);
         match exclusive || self.was_given.is_some() {

@@ -34,7 +34,7 @@ impl NodeSet {
         self.bits.get(node.index() / 64).is_some_and(|word| word >> (node.index() % 64) & 1 == 1)
     }
 
-    /// The first of its nodes from `from` on.
+    /// The lowest-numbered node in the set whose ID is at least `from`.
     pub(crate) fn next(&self, from: NodeId) -> Option<NodeId> {
         let mut at = from.index() / 64;
         let mut word = self.bits.get(at)? & u64::MAX << (from.index() % 64);
@@ -86,7 +86,7 @@ impl NodeSet {
 /// The nodes that a job may use, grouped by their resources.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Machines {
-    /// Which nodes; `None` means all.
+    /// The eligible nodes, or `None` if all nodes are eligible.
     pub(crate) only: Option<NodeSet>,
     /// Each distinct node capacity, with its node count.
     pub(crate) kinds: Vec<(Resources, u32)>,
@@ -120,7 +120,7 @@ impl Machines {
         Machines { only, kinds, total, domains, number: 0, named }
     }
 
-    /// How many parts of this shape a single NVSwitch domain could hold.
+    /// How many of the nodes or tasks in `shape` a single NVSwitch domain could hold.
     pub(crate) fn most_in_one_domain(&self, shape: &Shape) -> u32 {
         let room = |(capacity, nodes): &(Resources, u32)| parts_on(shape, capacity).saturating_mul(*nodes);
         self.domains.iter().map(room).max().unwrap_or(0)
@@ -145,7 +145,7 @@ impl Machines {
         }
     }
 
-    /// How many nodes a job takes at least.
+    /// The minimum number of these nodes that can hold `request`.
     pub(crate) fn least_nodes(&self, request: &Request) -> u32 {
         let most = self.kinds.iter().map(|(capacity, _)| parts_on(&request.shape, capacity)).max();
         request.parts().div_ceil(most.unwrap_or(1).max(1))
@@ -167,7 +167,8 @@ impl Machines {
     }
 }
 
-/// The kinds of NVSwitch domains. `idle` says what a job can use of each node, if it may use the node at all.
+/// The distinct NVSwitch domain configurations, as per-node capacity and node count. `idle` returns the resources that
+/// a job can use on an idle node, or `None` if the node isn't eligible.
 fn domains(fleet: &Fleet, idle: impl Fn(NodeId) -> Option<(Resources, GpuSet)>) -> Vec<(Resources, u32)> {
     let mut kinds = Vec::new();
     for domain in fleet.domains() {

@@ -1,4 +1,4 @@
-//! History from before the simulation began, for drivers that start from an existing cluster's state.
+//! History from before the simulation began, for callers that start from an existing cluster's state.
 
 use std::sync::Arc;
 

@@ -67,7 +67,7 @@ pub struct NodeState {
     pub available: bool,
 }
 
-/// Where a live job is kept.
+/// Whether a job is pending or running, with the key that locates its record.
 #[derive(Clone, Copy, Debug)]
 enum Place {
     Pending(Handle),
@@ -82,7 +82,7 @@ pub struct Cluster {
     /// The QOS and quotas of the site, decoded once.
     qos_table: Arc<QosTable>,
     queues: Arc<Queues>,
-    /// For the random choices of Kueue, Volcano and KAI.
+    /// The seed for the random choices of Kueue, Volcano and KAI.
     seed: u64,
     pub(crate) names: Names,
     /// The Unix time that corresponds to simulated time zero, if known.
@@ -94,21 +94,21 @@ pub struct Cluster {
     unavailable: u32,
     /// GPUs that don't work, by node; nodes without any are left out.
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
-    /// The pending jobs by arrival, ties by number.
+    /// The handles of the pending jobs, sorted by submit time and then by job ID.
     queue: BTreeMap<(SimTime, JobId), Handle>,
-    /// The pending jobs themselves.
+    /// The records of the pending jobs, indexed by handle.
     pending: Slab<Pending>,
     /// The running jobs, sorted by expected end and then by ID.
     running: BTreeMap<(SimTime, JobId), Running>,
     places: BTreeMap<JobId, Place>,
-    /// The job history that dependencies need.
+    /// The outcomes and cancellations of past jobs, kept to resolve job dependencies.
     past: Past,
     /// Pending jobs that have an earliest start time.
     later: BTreeSet<(SimTime, JobId)>,
     /// The usable nodes for each set of constraints seen so far.
     machines: MachineSetCache,
     caps: CapTable,
-    /// What running jobs hold in addition to node resources.
+    /// The running jobs' usage of licenses, limits, job array throttles and generic resources (GRES).
     held: Holdings,
     /// The nodes of the site's advance reservations.
     kept: Arc<ReservedWindows>,
@@ -180,7 +180,7 @@ impl Cluster {
         self.seed = seed;
     }
 
-    /// Sets what Kueue, Volcano and KAI call jobs in their explanations. Call it before the first pass.
+    /// Sets the job names that Kueue, Volcano and KAI use in explanations. Call it before the first scheduling pass.
     pub fn set_names(&mut self, names: Names) {
         self.names = names;
     }
@@ -222,7 +222,7 @@ impl Cluster {
     /// Ends a running job, frees its resources and returns its record.
     ///
     /// # Errors
-    /// When it isn't running.
+    /// When the job isn't running.
     pub fn finish(&mut self, job: JobId, outcome: Outcome) -> Result<Running, ClusterError> {
         let running = self.take_off(job)?;
         self.past.ended(job, outcome);
@@ -232,7 +232,7 @@ impl Cluster {
     /// Requeues a running job with its original submit time.
     ///
     /// # Errors
-    /// When it isn't running.
+    /// When the job isn't running.
     pub fn requeue(&mut self, job: JobId) -> Result<(), ClusterError> {
         let Running { spec, submitted, attempt, history, .. } = self.take_off(job)?;
         self.enqueue(spec, submitted, SimTime::ZERO, attempt + 1, history);
@@ -242,7 +242,7 @@ impl Cluster {
     /// Requeues a running job with `submitted` as its submit time. It can't start again before `not_before`.
     ///
     /// # Errors
-    /// When it isn't running.
+    /// When the job isn't running.
     pub fn requeue_anew(
         &mut self,
         job: JobId,
@@ -257,7 +257,7 @@ impl Cluster {
     /// Moves a running job's expected end to `at`, if that is earlier.
     ///
     /// # Errors
-    /// When it isn't running.
+    /// When the job isn't running.
     pub fn shorten(&mut self, job: JobId, at: SimTime) -> Result<(), ClusterError> {
         let Some(Place::Running { expected_end }) = self.places.get_mut(&job) else {
             return Err(ClusterError::NotRunning { job });
@@ -274,7 +274,7 @@ impl Cluster {
     /// Removes a pending job from the queue and returns it.
     ///
     /// # Errors
-    /// When it isn't pending.
+    /// When the job isn't pending.
     pub fn cancel(&mut self, job: JobId) -> Result<Pending, ClusterError> {
         let pending = self.leave_queue(self.handle_of(job)?, job)?;
         self.places.remove(&job);

@@ -1,4 +1,4 @@
-//! What a job needs beyond whole CPUs, GPUs of any model, and memory.
+//! Requests for named resources: generic resources (GRES), GPU shards, millicores and specific GPU models.
 
 use std::sync::Arc;
 
@@ -6,12 +6,12 @@ use switchyard_model::{Fleet, GpuSet, NamedResources, NodeId, NodeShare, Resourc
 
 use super::{Cluster, Pending};
 
-/// The named resources of a job. Most jobs have none, and then have no value of this type.
+/// The generic resources (GRES) and GPU models that a job requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct NamedNeeds {
-    /// What it holds on each of its nodes.
+    /// The amount of each generic resource that the job needs per node.
     pub(crate) resources: NamedResources,
-    /// The GPU models that it accepts; empty means any.
+    /// The GPU models that the job accepts; empty means any.
     pub(crate) gpu_models: Vec<Arc<str>>,
 }
 
@@ -53,7 +53,7 @@ impl NamedNeeds {
         }
     }
 
-    /// A resource name for its GPU models, such as `gpu:a100` or `gpu:a100|h100`, if it has any.
+    /// A resource name for the job's GPU models, such as `gpu:a100` or `gpu:a100|h100`, if it has any.
     pub(crate) fn gpu_name(&self) -> Option<Arc<str>> {
         let name = || format!("{}{}", NamedResources::GPU_PREFIX, self.gpu_models.join("|")).into();
         (!self.gpu_models.is_empty()).then(name)
@@ -71,9 +71,9 @@ impl Cluster {
         let Some(Resources { cpus, gpus, .. }) = self.node(share.node).map(|state| state.free) else {
             return false;
         };
-        // A GPU may have broken under its shards. That is no reason to refuse other jobs.
+        // Count failed GPUs as free here. Otherwise, shards still allocated on a failed GPU could block unrelated jobs.
         let mut free = Resources { cpus, gpus: gpus + self.broken(share.node).len(), memory_mib: 0 };
-        // The millicores and shards of an exclusive job are part of its share.
+        // An exclusive job's `share` already includes its millicores and GPU shards, so don't count them twice.
         if !job.is_exclusive() {
             free = free.minus(&share.resources());
         }

@@ -7,10 +7,10 @@ use switchyard_model::{JobOptions, JobSpec, SharedSort, SimDuration};
 
 use super::{Cluster, ClusterError, Pending};
 
-/// How a job is divided among blocks.
+/// How `--segment` divides a job among the blocks of `topology/block`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Segments {
-    /// The nodes of each segment; 0 if the job is not divided.
+    /// The number of nodes per segment, or 0 if the job has no segments.
     pub(crate) size: u32,
     pub(crate) spread: bool,
     pub(crate) consolidate: bool,
@@ -40,11 +40,12 @@ pub(crate) struct Options {
     /// The job's `--switches`: the most leaf switches that it wants to span, and optionally how long it waits for that.
     pub(crate) switches: Option<(u32, Option<SimDuration>)>,
     pub(crate) exclusivity: Exclusivity,
-    /// The heterogeneous job that it is a component of.
+    /// The heterogeneous job that the job is a component of.
     pub(crate) heterogeneous: Option<Arc<str>>,
-    /// The job in each reservation and partition that it may run in, in the order in which they are tried. Empty if there is only one.
+    /// A copy of the job for each combination of reservation and partition that it may use, in the order to try them.
+    /// Empty if there is only one combination.
     alternatives: Vec<Pending>,
-    /// The job with the time limit of its `--time-min`.
+    /// A copy of the job whose time limit is lowered to its `--time-min`.
     shortest: Option<Pending>,
 }
 
@@ -57,7 +58,7 @@ static NO_OPTIONS: Options = Options {
     shortest: None,
 };
 
-/// Which options any job has had so far. Passes skip the work for the others.
+/// The job options that have appeared so far. Scheduling passes skip the checks for options that no job has used.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct OptionsSeen {
     pub(crate) switches: bool,
@@ -71,7 +72,7 @@ impl Pending {
         self.options.as_deref().unwrap_or(&NO_OPTIONS)
     }
 
-    /// The job in each reservation and partition that it may run in, in the order in which they are tried.
+    /// A copy of the job for each combination of reservation and partition that it may use, in the order to try them.
     pub(crate) fn alternatives(&self) -> &[Pending] {
         match self.options().alternatives.as_slice() {
             [] => std::slice::from_ref(self),
@@ -79,7 +80,7 @@ impl Pending {
         }
     }
 
-    /// The job with the lowest time limit that it accepts.
+    /// A copy of the job whose time limit is lowered to its `--time-min`, or the job itself if it has none.
     pub(crate) fn shortest(&self) -> &Pending {
         self.options().shortest.as_ref().unwrap_or(self)
     }
@@ -94,7 +95,7 @@ impl Cluster {
     /// Replaces the request of a pending job, which keeps its place in the queue. See [`Scheduler::revised`](crate::Scheduler::revised).
     ///
     /// # Errors
-    /// When it isn't pending.
+    /// When the job isn't pending.
     pub fn revise(&mut self, spec: Arc<JobSpec>) -> Result<(), ClusterError> {
         self.amend(spec.id, |pending| pending.spec = spec)
     }

@@ -1,7 +1,7 @@
 //! Takes nodes out of service during the site's unplanned outages.
 //!
-//! A site lists them among its reservations, but the scheduler must not plan around them. The cluster therefore removes
-//! them from the site that passes see.
+//! A site lists outages among its advance reservations, but the scheduler must not know about them in advance. The
+//! cluster therefore hides them from scheduling passes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -80,7 +80,7 @@ impl Cluster {
         }
     }
 
-    /// The free resources that only an outage keeps from jobs.
+    /// The unallocated resources of the nodes that are unavailable only because of an outage.
     pub(crate) fn idle_in_outages(&self) -> Resources {
         let nodes = self.outages.active.iter().filter(|(_, active)| active.in_service);
         let states = nodes.filter_map(|(node, _)| self.node(*node));

@@ -104,7 +104,7 @@ impl Cluster {
         self.past.outcome(job)
     }
 
-    /// The licenses that no running job holds, by place in the site's list.
+    /// The number of free licenses of each kind, in the order of the site's license list.
     pub(crate) fn licences(&self) -> Consumables {
         self.licences_beside(&Holdings::default())
     }
@@ -121,12 +121,12 @@ impl Cluster {
         Request::new(*shape, self.machines.all()).fits_fleet()
     }
 
-    /// What running jobs hold in addition to node resources.
+    /// The running jobs' usage of licenses, limits, job array throttles and generic resources (GRES).
     pub(crate) const fn held(&self) -> &Holdings {
         &self.held
     }
 
-    /// The nodes of the site's advance reservations, in its order.
+    /// The nodes and time windows of the advance reservations, in the order that the site lists them.
     pub(crate) const fn kept(&self) -> &Arc<ReservedWindows> {
         &self.kept
     }
@@ -147,7 +147,8 @@ impl Cluster {
             .min()
     }
 
-    /// When the minutes that running jobs have left are next updated, if a limit depends on them.
+    /// The next time that running jobs' remaining TRES-minutes are recalculated. `None` unless the site limits them and
+    /// jobs are both running and pending.
     pub(crate) fn next_usage_update(&self, now: SimTime) -> Option<SimTime> {
         let matters = self.caps.has_run_minutes() && !self.running.is_empty() && !self.queue.is_empty();
         let periods = now.as_micros() / RUN_MINUTES_PERIOD.as_micros() + 1;

@@ -12,7 +12,7 @@ pub(crate) struct ReservedWindow {
     pub(crate) nodes: NodeSet,
     pub(crate) start: SimTime,
     pub(crate) end: SimTime,
-    /// The time by which its own jobs must end.
+    /// The time by which jobs that run in the reservation must end.
     pub(crate) deadline: SimTime,
 }
 
@@ -28,9 +28,9 @@ impl ReservedWindow {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ReservedWindows {
     windows: Vec<ReservedWindow>,
-    /// Each window's position in order of start, with the latest end of the windows up to it.
+    /// Indexes into `windows`, sorted by start time. Each is paired with the latest end of that window and all earlier ones.
     by_start: Vec<(usize, SimTime)>,
-    /// Every start and end, in order.
+    /// The start and end times of all reservations, sorted.
     edges: Vec<SimTime>,
 }
 
@@ -70,7 +70,7 @@ impl ReservedWindows {
         windows.take_while(move |(_, window)| window.start < to).filter(move |(_, window)| window.end > from)
     }
 
-    /// The starts and ends at `now` or later, in order.
+    /// The reservation start and end times at or after `now`, sorted.
     pub(crate) fn edges_from(&self, now: SimTime) -> &[SimTime] {
         &self.edges[self.edges.partition_point(|edge| *edge < now)..]
     }

@@ -13,38 +13,38 @@ use crate::pass::eligibility::Ineligible;
 /// A job's constraints other than free capacity. The default has none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Rules {
-    /// The index of its partition in the site.
+    /// The index of the job's partition in the site.
     pub(crate) partition: Option<usize>,
-    /// The name of that partition.
+    /// The name of the job's partition.
     pub(crate) partition_name: Option<Arc<str>>,
-    /// How far its partition's tier is above the lowest.
+    /// The `PriorityTier` of the job's partition, minus 1.
     pub(crate) tier: u16,
-    /// Whether it needs its nodes exclusively.
+    /// Whether the job needs its nodes exclusively.
     pub(crate) exclusive: bool,
     /// Whether the job needs GPUs of a single NVSwitch domain.
     pub(crate) one_domain: bool,
-    /// The index of its advance reservation in the site.
+    /// The index of the job's advance reservation in the site.
     pub(crate) reservation: Option<usize>,
-    /// Whether it has dependencies.
+    /// Whether the job has dependencies.
     pub(crate) after: bool,
-    /// The array whose throttle holds it back.
+    /// The job's array membership, if the array limits how many of its tasks run at once.
     pub(crate) array: Option<ArrayTask>,
-    /// Limits on what it holds, alone or with others.
+    /// The QOS and association limits that apply to the job.
     pub(crate) caps: Vec<Cap>,
-    /// The licenses that it needs, with one item per kind.
+    /// The licenses that the job needs, with one item per kind.
     pub(crate) licences: Vec<LicenceNeed>,
-    /// The named resources that it needs.
+    /// The generic resources (GRES) and GPU models that the job requests.
     pub(crate) named: Option<Arc<NamedNeeds>>,
-    /// The most nodes that it may have, by its partition and by limits.
+    /// The job's maximum node count under its partition, QOS and association limits.
     pub(crate) max_nodes: Option<u32>,
     /// Whether the job's partition is down, and so starts no jobs.
     pub(crate) down: bool,
-    /// Why it can never run, if it can't.
+    /// Why the job can never run, if it can't.
     pub(crate) never: Option<Ineligible>,
 }
 
 impl Rules {
-    /// The named resources of a job with these rules.
+    /// The generic resources (GRES) and GPU models that `rules` require. Both are empty if there are no rules.
     pub(crate) fn named(rules: &Option<Arc<Rules>>) -> &NamedNeeds {
         rules.as_ref().and_then(|rules| rules.named.as_deref()).unwrap_or(NamedNeeds::NONE)
     }

@@ -32,7 +32,7 @@ impl Cluster {
     /// Gives a job another nice value. A pending job keeps its submission time; for a running one, it applies after a requeue.
     ///
     /// # Errors
-    /// When it is neither pending nor running.
+    /// When the job is neither pending nor running.
     pub fn set_nice(&mut self, job: JobId, nice: i32) -> Result<(), ClusterError> {
         match *self.places.get(&job).ok_or(ClusterError::NotPending { job })? {
             Place::Pending(_) => {

@@ -9,10 +9,12 @@ use switchyard_model::{JobId, SimDuration};
 use super::CustomError;
 use crate::{Cluster, Running};
 
-/// The budget of operations for self-caused calls, and how much of it each arrival or end of a job restores.
+/// The budget of operations for the `schedule` calls that a scheduler's own wake-ups and preemptions trigger, and how
+/// much of it each arrival or end of a job restores.
 const RESERVE: i64 = 100_000_000;
 const REFILL: i64 = 1_000_000;
-/// The minimum cost of a call, in any language. It is higher on an idle cluster, so that a stalled run ends sooner.
+/// The minimum number of operations charged for a `schedule` call. It is higher on an idle cluster, so that a stalled
+/// run ends sooner.
 const CALL: i64 = 100;
 const IDLE_CALL: i64 = 1_000;
 /// It is an error to preempt a job this many times in a row if the job saves no work in between.
@@ -28,7 +30,7 @@ pub(super) struct Allowance {
 }
 
 impl Allowance {
-    /// Returns whether a job has arrived or ended since the last pass, and refills the reserve if so.
+    /// Returns whether a job has arrived or ended since the last pass, and refills the operation budget if so.
     pub(super) fn refill(&mut self, cluster: &Cluster) -> bool {
         let jobs = cluster.pending().map(|job| job.spec.id).chain(cluster.running().map(|job| job.spec.id));
         let census = jobs.fold((0, 0), |(count, sum), job| (count + 1, job.0.wrapping_add(sum)));
@@ -68,7 +70,7 @@ impl Allowance {
         if !is_spent {
             return Ok(());
         }
-        // With a long queue, the reserve runs out before any job has had many turns.
+        // With a long queue, the budget runs out before any job reaches `FRUITLESS_PREEMPTIONS`, so use a lower threshold.
         let worst = self.preempted.iter().map(|(&job, &(_, count))| (count, job)).max();
         Err(match worst {
             Some((count @ 3.., job)) => preempts_forever(job, count),

@@ -27,7 +27,7 @@ pub struct ClusterView {
     pub(super) ranker: Option<Runner>,
     table: InputTable,
     pub(super) room: FreeCapacity,
-    /// The part of `room` that no preempted job still holds. It is `None` until a job is preempted.
+    /// The free capacity, excluding resources that preempted jobs haven't released yet. `None` until a job is preempted.
     pub(super) unclaimed: Option<FreeCapacity>,
     /// The pending jobs in queue order. A job's priority is only computed if a preempted job has to be compared with it.
     pub(super) queue: VecDeque<(JobId, Option<Priority>)>,
@@ -35,7 +35,7 @@ pub struct ClusterView {
     pub(super) holders: Vec<Holder>,
     /// The running jobs, built on demand from `holders`.
     pub(super) running: OnceLock<Vec<JobView>>,
-    /// Round robin's order of turns, which carries over to its next call.
+    /// The order in which round robin runs jobs. It is kept between calls of `schedule`.
     pub(super) turns: Vec<JobId>,
     pub(super) wake_at: Option<SimTime>,
     /// How many times a job has been stopped in this call.
@@ -226,12 +226,13 @@ impl ClusterView {
         })
     }
 
-    /// Scores only choose among the nodes that have room, so they don't decide whether a job fits.
+    /// The placement rule for testing whether a job fits. First fit replaces a custom `node_score`, since scores can't
+    /// change the answer.
     fn rule_without_scores(&self) -> PlacementRule {
         if self.rule == PlacementRule::Custom { PlacementRule::FirstFit } else { self.rule }
     }
 
-    /// The running jobs that this call has stopped and not started again in their place.
+    /// The jobs that this call of `schedule` has preempted or suspended, and not resumed on the same nodes.
     pub(super) fn victims(&self) -> impl Iterator<Item = &Holder> {
         self.holders.iter().filter(|holder| !holder.is_running())
     }

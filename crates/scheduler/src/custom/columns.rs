@@ -1,4 +1,4 @@
-//! The extra columns of a job, as every language presents them.
+//! Exposes the extra columns of the input job table to custom schedulers in Rhai, Python and JavaScript.
 
 use switchyard_model::{ColumnValue, InputTable};
 
@@ -7,7 +7,7 @@ use super::JobView;
 impl JobView {
     pub(super) fn in_table(mut self, table: &InputTable) -> JobView {
         self.columns = table.columns_of(self.id);
-        // The table reader doesn't take a `team` column for the account, and the field would otherwise hide that column.
+        // If the job has no account, use the table's `team` column, which the `team` field would otherwise shadow.
         if matches!(&*self.team, "" | "unknown")
             && let Some(ColumnValue::Text(team)) = self.columns.get("team")
         {
@@ -18,7 +18,7 @@ impl JobView {
 
     /// The job's own ID in its table, such as `bert` or `4711_3`. Without one, this is [`id`](Self::id).
     pub fn input_id(&self) -> ColumnValue<'_> {
-        // A table of earlier results has a column of this name, which the field must not hide.
+        // An exported results table has an `input_id` column, which takes precedence.
         self.columns.get("input_id").unwrap_or_else(|| match self.columns.id() {
             ColumnValue::Empty => ColumnValue::Integer(self.id.0.cast_signed()),
             own => own,

@@ -7,7 +7,8 @@ use crate::order::score;
 use crate::request::parts_on;
 use crate::{Pending, PlacementRule, Running};
 
-/// One call can stop each job this often on average, which leaves room to search for the best victims.
+/// The limit on preemptions and suspensions in one `schedule` call, averaged per job. It is high enough to allow a
+/// search for victims.
 const STOPS_PER_JOB: usize = 1_000;
 
 /// The tier of a job's partition, and its priority within that tier. The highest goes first.
@@ -18,7 +19,7 @@ pub(super) type Priority = (u16, Vec<f64>);
 pub(super) struct Holder {
     pub(super) id: JobId,
     pub(super) job: Running,
-    /// When the scheduler last started it.
+    /// When the scheduler last started the job.
     pub(super) since: SimTime,
     pub(super) status: Status,
 }
@@ -27,7 +28,8 @@ pub(super) struct Holder {
 #[derive(Clone, Debug)]
 pub(super) enum Status {
     Running,
-    /// It is going to start. The scheduler `has_chosen` its nodes, or has left them to the placement rule.
+    /// The job is about to start. `has_chosen` is whether the custom scheduler picked its nodes, rather than the
+    /// placement rule.
     Starting {
         was: Box<Pending>,
         has_chosen: bool,
@@ -41,13 +43,13 @@ impl Holder {
         Holder { id: job.spec.id, job, since, status }
     }
 
-    /// Whether the scheduler sees it as running.
+    /// Whether the scheduler sees the job as running.
     pub(super) const fn is_running(&self) -> bool {
         matches!(self.status, Status::Running | Status::Starting { .. })
     }
 }
 
-/// A cap for each of a cluster's `nodes`, which limits a job to the resources in `placement`.
+/// Per-node resource limits that confine a job to `placement`. `nodes` is the cluster's node count.
 pub(super) fn cap_of(placement: &Placement, nodes: usize) -> Vec<Resources> {
     let mut cap = vec![Resources::default(); nodes];
     for share in &placement.0 {
@@ -57,7 +59,8 @@ pub(super) fn cap_of(placement: &Placement, nodes: usize) -> Vec<Resources> {
 }
 
 impl ClusterView {
-    /// Prefers resources that are already free, so that the job doesn't wait and preempted jobs can get theirs back.
+    /// Finds a placement for a job. It prefers resources that no preempted job holds, so that the job can start at once
+    /// and preempted jobs can still resume.
     pub(super) fn place(&self, job: &Pending) -> Option<Placement> {
         let unclaimed = self.unclaimed.as_ref().and_then(|room| self.rule.place(job, room, None));
         unclaimed
@@ -84,7 +87,7 @@ impl ClusterView {
         (self.can_move(job) || self.old_nodes_at(job, &placement).is_some()).then_some(placement)
     }
 
-    /// The index of the holder of a job that was preempted in this call, if its place is still free.
+    /// The index in `holders` of a job that this `schedule` call preempted, if its previous allocation is still free.
     pub(super) fn old_nodes(&self, job: &Pending) -> Option<usize> {
         if job.submitted != self.now || job.attempt == 1 {
             return None;
@@ -98,7 +101,7 @@ impl ClusterView {
         self.old_nodes(job).filter(|&index| self.holders[index].job.placement.nodes().eq(placement.nodes()))
     }
 
-    /// Whether a pending job can start on new nodes. One that must not be requeued can only get its old place back.
+    /// Whether a pending job can start on new nodes. A preempted `--no-requeue` job can only resume on its previous nodes.
     pub(super) fn can_move(&self, job: &Pending) -> bool {
         let is_preempted =
             |holder: &Holder| holder.id == job.spec.id && matches!(holder.status, Status::Preempted);
@@ -134,7 +137,7 @@ impl ClusterView {
         let Holder { job, .. } = self.holders[index].clone();
         self.release(&job);
         match std::mem::replace(&mut self.holders[index].status, status) {
-            // It hasn't really started yet, so there is nothing to stop.
+            // The job hasn't really started yet, so there is nothing to stop.
             Status::Starting { was, .. } => {
                 self.holders.remove(index);
                 self.enqueue(*was)
@@ -159,7 +162,7 @@ impl ClusterView {
         self.running.take();
     }
 
-    /// Puts a job behind all those that have at least its priority.
+    /// Inserts a job into the queue, behind all jobs of equal or higher priority.
     pub(super) fn enqueue(&mut self, job: Pending) -> Result<(), CustomError> {
         let priority = Some(self.priority(&job)?);
         let (mut low, mut high) = (0, self.queue.len());

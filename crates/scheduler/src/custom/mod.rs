@@ -1,6 +1,6 @@
 //! Schedulers that users write: in Rust with [`CustomScheduler`], or in [Rhai](https://rhai.rs) as a [`Script`].
 //!
-//! This one starts the job with the shortest time limit first, and keeps EASY backfill:
+//! This example starts the job with the shortest time limit first, and keeps EASY backfill:
 //!
 //! ```
 //! use std::sync::Arc;
@@ -77,10 +77,10 @@ pub use views::{JobView, NodeView};
 /// The functions may be called at any time and in any order, for example to forecast start times. A run is only reproducible
 /// if their results depend on nothing but their arguments. An error ends a replay.
 pub trait CustomScheduler: Send + Sync {
-    /// Which of the other functions to call.
+    /// Which of `priority`, `node_score` and `schedule` this scheduler implements.
     fn hooks(&self) -> Hooks;
 
-    /// Called before each replay, of which a comparison has many. A scheduler that remembers anything should forget it here.
+    /// Called before each replay. A comparison runs many replays, so a stateful scheduler should reset its state here.
     ///
     /// # Errors
     /// When the scheduler can't go on.

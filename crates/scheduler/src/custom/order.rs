@@ -1,4 +1,4 @@
-//! How a policy holds a custom scheduler.
+//! Attaches a custom scheduler to a policy, and serializes it.
 
 use std::fmt;
 use std::sync::Arc;
@@ -73,7 +73,7 @@ impl Order {
         if let Order::Custom(custom) = self { Some(custom) } else { None }
     }
 
-    /// The order that a custom scheduler leaves in place, or else this order.
+    /// The underlying built-in queue order: a custom scheduler's fallback order, or else `self`.
     pub(crate) const fn built_in(&self) -> &Order {
         if let Order::Custom(custom) = self { &custom.base } else { self }
     }
@@ -121,7 +121,7 @@ impl Policy {
         self.order.custom()?.textbook()
     }
 
-    /// Whether it may read the extra columns of a job table, which the reader then has to keep.
+    /// Whether the policy may read the extra columns of a job table, which the reader then has to keep.
     pub fn reads_columns(&self) -> bool {
         self.script().is_some() || matches!(self.textbook(), Some(Textbook::Priority { .. }))
     }
@@ -147,7 +147,8 @@ impl Policy {
         Policy { name: name.into(), order, ..self }.following_hooks()
     }
 
-    /// Sets each part to `Custom` if and only if the custom scheduler has a function for it, so that files needn't say so.
+    /// Sets the placement rule and discipline to `Custom` exactly when the custom scheduler defines `node_score` and
+    /// `schedule`, respectively, so that policy files don't have to.
     ///
     /// Kubernetes policies are left alone, for [`check`](Self::check) to reject.
     #[must_use]

@@ -25,11 +25,12 @@ pub(crate) struct CustomPass {
     leaving: BTreeMap<JobId, Leaving>,
     /// The starts that wait for preempted jobs to release their resources.
     deferred: Vec<(JobId, Placement)>,
-    /// What the scheduler last saw, while jobs are leaving. It isn't called just because its own decisions take effect.
+    /// The cluster state after the last `schedule` call, kept while preempted jobs still hold resources. It prevents
+    /// another call when only the scheduler's own decisions have taken effect.
     last_seen: Option<Outline>,
     /// For each job that kept running because one call stopped and restarted it, the time of that call.
     resumed: BTreeMap<JobId, SimTime>,
-    /// Round robin's order of turns. The queue alone can't order the jobs that were suspended together.
+    /// The order in which round robin runs jobs. Queue order alone can't distinguish jobs that were suspended at the same time.
     turns: Vec<JobId>,
     wake_at: Option<SimTime>,
     /// The time of the last pass, if another is due at once.
@@ -40,7 +41,7 @@ pub(crate) struct CustomPass {
 #[derive(Clone, Debug)]
 struct Leaving {
     attempt: u32,
-    /// The end of its grace period.
+    /// The end of the job's grace period.
     until: SimTime,
     is_suspended: bool,
     /// The job as it will be when it is requeued. `None` if it will be canceled.
@@ -65,7 +66,7 @@ impl CustomPass {
         self.again_at.or(self.wake_at)
     }
 
-    /// Whether the job is leaving because it was suspended.
+    /// Whether the job was suspended and hasn't released its resources yet.
     pub(crate) fn is_suspended(&self, job: JobId) -> bool {
         self.leaving.get(&job).is_some_and(|leaving| leaving.is_suspended)
     }
@@ -113,7 +114,7 @@ impl CustomPass {
         let view = self.runner.as_ref()?.call(|| result)?;
         self.preempt(pass, &view);
         let is_refused = !self.start(pass, eligible, &view);
-        // The site has refused a start that jobs were preempted for, so the scheduler may have another use for their resources.
+        // If a site limit blocked a deferred start, run another pass so that the scheduler can reuse the freed resources.
         self.again_at = (is_refused && had_deferred).then_some(pass.now);
         self.last_seen = (!self.leaving.is_empty() || self.again_at.is_some()).then(|| outline(&view));
         let resumed = view.holders.iter().filter(|holder| holder.since > holder.job.start);
@@ -129,7 +130,8 @@ impl CustomPass {
         eligible: &[&Pending],
         runner: &Runner,
     ) -> Result<ClusterView, CustomError> {
-        // If the driver refused a preemption, the job's expected end is unchanged, and the job isn't leaving.
+        // Keep only the preemptions that are still in progress. A preemption that the caller didn't apply leaves the
+        // job's expected end unchanged.
         self.leaving.retain(|&id, leaving| {
             let job = pass.cluster.running_job(id);
             job.is_some_and(|job| job.attempt == leaving.attempt && job.expected_end <= leaving.until)
@@ -188,7 +190,8 @@ impl CustomPass {
         }
     }
 
-    /// Carries out the starts or defers them. Returns `false` if the site has refused any.
+    /// Starts the jobs that the custom scheduler chose, or defers them until preempted jobs release their nodes.
+    /// Returns `false` if a site rule, such as a limit, blocked any start.
     fn start<'a>(&mut self, pass: &mut Pass<'a>, eligible: &[&'a Pending], view: &ClusterView) -> bool {
         let leaving = self.leaving.keys().filter_map(|&id| pass.cluster.running_job(id));
         let clearing: BTreeSet<NodeId> = leaving.flat_map(|job| job.placement.nodes()).collect();
@@ -197,7 +200,7 @@ impl CustomPass {
         for Holder { id, job: Running { placement, .. }, status, .. } in &view.holders {
             let Status::Starting { has_chosen, .. } = status else { continue };
             let position = eligible.iter().position(|job| job.spec.id == *id);
-            // Without a cap, the placement rule finds the same nodes again, or others that meet the site's limits.
+            // Unless the job is confined to `placement`, the placement rule may pick other nodes to satisfy the site's limits.
             let cap = (*has_chosen || view.unclaimed.is_some()).then(|| cap_of(placement, view.size()));
             // The scheduler doesn't see a site's limits and licenses, so they can still hold the job back.
             if let Some(position) = position

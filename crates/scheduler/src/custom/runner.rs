@@ -9,7 +9,8 @@ use switchyard_model::InputTable;
 use super::script::last_lines;
 use super::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
 
-/// After an error, the scheduler is no longer called and all scores are equal, so that a live cluster can keep running.
+/// Calls a custom scheduler. After the first error, it stops calling and treats all scores as equal, so that a live
+/// cluster can keep running.
 #[derive(Clone)]
 pub(crate) struct Runner {
     scheduler: Arc<dyn CustomScheduler>,
@@ -52,7 +53,7 @@ impl Runner {
         self.scheduler.schedule(cluster)
     }
 
-    /// Returns `None` if the scheduler has failed, now or earlier.
+    /// Runs `call` and records its error. Returns `None` if this call or an earlier one failed.
     pub(super) fn call<T>(&self, call: impl FnOnce() -> Result<T, CustomError>) -> Option<T> {
         if self.error().is_some() {
             return None;

@@ -18,7 +18,7 @@ use crate::SettingError;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Textbook {
-    /// `srtf`: the jobs with the least of their time limits left run.
+    /// `srtf`: runs the jobs with the least time left until their time limits.
     ShortestRemaining,
     /// `rr`: jobs take turns. A job that arrives as a turn ends is queued first, and jobs whose turns end together keep
     /// their order.
@@ -27,7 +27,8 @@ pub enum Textbook {
         /// The length of a turn.
         quantum: SimDuration,
     },
-    /// `priority`: by the table's `priority` column, where an empty cell goes last, or else by a listed job's `priority`.
+    /// `priority`: orders jobs by the input table's `priority` column, with empty cells last. Without that column, it
+    /// uses the job's `priority` in the scenario.
     #[non_exhaustive]
     Priority {
         /// Whether the highest number goes first, instead of the lowest.
@@ -42,7 +43,7 @@ impl Textbook {
     pub const ROUND_ROBIN: Textbook = Textbook::RoundRobin { quantum: SimDuration::from_secs(600) };
     pub(crate) const PRIORITY: Textbook = Textbook::Priority { highest_first: false, preemptive: false };
 
-    /// The column that it reads, among a table's extra columns.
+    /// Finds the `priority` column among `names`. Returns `None` if it is missing or this policy doesn't use it.
     pub fn column(self, names: &[String]) -> Option<&str> {
         let found = names.iter().find(|name| name.eq_ignore_ascii_case("priority"))?;
         matches!(self, Textbook::Priority { .. }).then_some(found)
@@ -95,7 +96,8 @@ impl Textbook {
         })
     }
 
-    /// Starts jobs in queue order. One that doesn't fit suspends worse ones, the worst first, if that makes enough room.
+    /// Starts jobs in queue order. If a job doesn't fit, suspends lower-priority jobs, lowest first, provided that this
+    /// makes enough room.
     fn run_the_best(self, cluster: &mut ClusterView) -> Result<(), CustomError> {
         while let Some(head) = cluster.first_pending() {
             let (mut worse, mut victims) = (Vec::new(), Vec::new());
@@ -177,7 +179,8 @@ impl CustomScheduler for Textbook {
         let number = match self.column(job.columns.names()).and_then(|name| job.columns.get(name)) {
             None => f64::from(job.listed_priority),
             Some(ColumnValue::Empty) => return Ok(f64::MIN),
-            // One word makes the whole column text, so look for the job that has it.
+            // One nonnumeric cell makes the whole column text. Parse each cell, so that the error names the job with
+            // the invalid value.
             Some(cell) => (cell.as_f64().or_else(|| cell.as_str()?.parse().ok()))
                 .ok_or_else(|| CustomError::new("the priority column must contain numbers"))?,
         };

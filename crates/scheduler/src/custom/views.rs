@@ -24,43 +24,43 @@ use crate::{Pending, Running};
 pub struct JobView {
     /// The job's ID.
     pub id: JobId,
-    /// Its GPUs, on all nodes together.
+    /// The job's GPUs, on all nodes together.
     pub gpus: u32,
-    /// Its CPUs, on all nodes together.
+    /// The job's CPUs, on all nodes together.
     pub cpus: u32,
-    /// Its memory in GiB, on all nodes together.
+    /// The job's memory in GiB, on all nodes together.
     pub memory_gib: f64,
-    /// The fewest nodes that it fits on, or the nodes that it runs on.
+    /// The minimum node count of a pending job, or the allocated node count of a running job.
     pub nodes: u32,
-    /// How long it has been pending, or was pending before it started.
+    /// How long the job has been pending, or was pending before it started.
     pub pending_minutes: f64,
-    /// Its time limit.
+    /// The job's time limit.
     pub limit_minutes: f64,
-    /// How much of its time limit is left. Work that was saved when the scheduler preempted the job counts as used.
+    /// How much of the job's time limit is left. Work that was saved when the scheduler preempted the job counts as used.
     pub remaining_minutes: f64,
-    /// When it was submitted, on the clock of [`ClusterView::now_minutes`](super::ClusterView::now_minutes).
+    /// When the job was submitted, on the clock of [`ClusterView::now_minutes`](super::ClusterView::now_minutes).
     pub submit_minutes: f64,
-    /// Whether it is running.
+    /// Whether the job is running.
     pub is_running: bool,
-    /// How long it has been running since the scheduler last started it. This is 0 for a pending job.
+    /// How long the job has been running since the scheduler last started it. This is 0 for a pending job.
     pub running_minutes: f64,
-    /// How long it has run in all of its attempts, even if some of that work was lost.
+    /// How long the job has run in all of its attempts, even if some of that work was lost.
     pub attained_minutes: f64,
-    /// Its attained service: `attained_minutes` times its GPUs.
+    /// The job's attained service: `attained_minutes` times its GPUs.
     pub attained_gpu_minutes: f64,
-    /// The name of its QOS, or an empty string.
+    /// The name of the job's QOS, or an empty string.
     pub qos: Arc<str>,
-    /// The name of its partition, or an empty string.
+    /// The name of the job's partition, or an empty string.
     pub partition: Arc<str>,
-    /// The account that submitted it.
+    /// The account that submitted the job.
     pub team: Arc<str>,
-    /// The user who submitted it.
+    /// The user who submitted the job.
     pub user: Arc<str>,
     /// The attempt number, starting at 1. It goes up when the job is requeued.
     pub attempt: u32,
-    /// Its cells in the columns of the input table that the reader doesn't use.
+    /// The job's values in the extra columns of the input table, which are the columns that Switchyard doesn't interpret.
     pub columns: JobColumns,
-    /// The `priority` of a job that a scenario lists.
+    /// The job's `priority` as given in a scenario file.
     pub(super) listed_priority: u16,
 }
 
@@ -130,11 +130,11 @@ pub struct NodeView {
     pub id: NodeId,
     /// The position of its rack, starting at 0.
     pub rack: u32,
-    /// All of its GPUs.
+    /// All of the node's GPUs.
     pub gpus: u32,
-    /// All of its CPUs.
+    /// All of the node's CPUs.
     pub cpus: u32,
-    /// All of its memory, in GiB.
+    /// All of the node's memory, in GiB.
     pub memory_gib: f64,
     /// The GPUs that no job uses.
     pub idle_gpus: u32,

@@ -11,7 +11,7 @@ use super::{Cap, Holder, LimitScope, Limited, Measure, whole_secs};
 
 type Name = Arc<str>;
 
-/// What a limit is on. Of two limits with the same key, one may override the other.
+/// The scope and resource of a limit. A QOS limit can override a lower-precedence limit with the same key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Key {
     scope: QuotaScope,
@@ -28,22 +28,22 @@ struct Entry {
     most: Option<u64>,
 }
 
-/// Partition, QOS, account and user.
+/// The partition index, QOS, account and user that determine a job's limits.
 type Owner = (Option<usize>, Option<Name>, Name, Name);
 
-/// The index of each association, by account and user.
+/// Lookup tables for a site's QOS and association limits.
 #[derive(Debug, Default)]
 struct Index {
     qos_table: Arc<QosTable>,
     /// The limits of the quotas in `qos_table`.
     by_holder: BTreeMap<QuotaHolder, Vec<(Key, u64)>>,
-    /// By account and user.
+    /// Each association's index in the site, keyed by account and user.
     associations: BTreeMap<(Name, Option<Name>), usize>,
     has_any: bool,
     has_run_minutes: bool,
 }
 
-/// The limits of a site, and the numbers of their running sums.
+/// Looks up a site's limits for each job, and assigns an ID to each usage total that jobs share.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CapTable {
     index: Arc<Index>,
@@ -70,7 +70,8 @@ impl CapTable {
         CapTable { index: Arc::new(index), ..CapTable::default() }
     }
 
-    /// Whether the mere passing of time can bring a job within a limit.
+    /// Whether the site limits running TRES-minutes. That usage falls over time, so a job can become eligible without
+    /// any event.
     pub(crate) fn has_run_minutes(&self) -> bool {
         self.index.has_run_minutes
     }
@@ -178,7 +179,7 @@ impl CapTable {
 }
 
 impl Index {
-    /// Everyone whose limits count for a job, in order of precedence.
+    /// The QOS and associations whose limits apply to a job, in order of precedence.
     fn holders<'a>(
         &'a self,
         site: &'a Site,
@@ -218,7 +219,7 @@ impl Index {
         }
         let mut account = Some(&spec.account);
         while let Some((holder, above)) = account.and_then(|account| association(account, None)) {
-            // An unchecked site may have a circle of parents.
+            // In a site that wasn't validated, parent accounts may form a cycle.
             if found.iter().any(|(known, ..)| *known == holder) {
                 break;
             }
@@ -229,7 +230,7 @@ impl Index {
     }
 }
 
-/// The limits one by one. Within a scope, the scarcest resource comes first.
+/// Flattens `limits` into key-value pairs. Within a scope, the scarcest resource comes first.
 fn keyed(limits: &Limits) -> Vec<(Key, u64)> {
     let mut all = Vec::new();
     let mut add = |scope, resource: &str, most: Option<u64>| {

@@ -4,7 +4,7 @@ use switchyard_model::{Outcome, SimDuration, SimTime};
 
 use crate::Span;
 
-/// The spans of a run by job, and for each job by attempt.
+/// All attempts of a run, sorted by job ID and then by attempt number.
 pub(super) struct Attempts<'a> {
     spans: Vec<&'a Span>,
 }
@@ -65,7 +65,8 @@ mod tests {
     use super::super::testing::{at, preempted, span};
     use super::*;
 
-    /// Pending [0, 10), runs, selected at 40 and gone at 70, pending [40, 191): 161 s, whatever the grace time.
+    /// The job is pending in [0, 10), is preempted at 40, and restarts at 191. Its grace time until 70 counts as
+    /// pending, for a total of 161 s.
     #[test]
     fn queue_time_is_the_union_of_the_pending_intervals() {
         let first = Span { attempt: 1, ..preempted(1, 0, 10, 40, 70, &[]) };

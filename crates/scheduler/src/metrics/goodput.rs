@@ -24,7 +24,7 @@ pub struct TimeSplit {
 }
 
 impl TimeSplit {
-    /// The parts, each with its key in exports.
+    /// The five categories of allocated time, each with its key in exports.
     pub const fn parts(&self) -> [(&'static str, ResourceTime); 5] {
         [
             ("useful", self.useful),
@@ -45,7 +45,7 @@ impl TimeSplit {
         self.writing + self.restarting + self.lost
     }
 
-    /// All parts together.
+    /// The total allocated time: productive time plus overhead.
     pub fn total(&self) -> ResourceTime {
         self.productive() + self.overhead()
     }
@@ -73,19 +73,19 @@ impl TimeSplit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct AttemptUsage {
-    /// The GPUs that it held (CPUs, on a cluster without GPUs).
+    /// The GPUs that the attempt held (CPUs, on a cluster without GPUs).
     pub units: u64,
-    /// How long it ran.
+    /// How long the attempt ran.
     pub length: SimDuration,
     /// How the attempt's time was spent.
     pub time: TimeSplit,
-    /// How it ended; `None` while it is running.
+    /// How the attempt ended; `None` while it is running.
     pub outcome: Option<Outcome>,
-    /// Why it failed, if its outcome is [`Outcome::NodeFail`].
+    /// Why the attempt failed, if its outcome is [`Outcome::NodeFail`].
     pub cause: FailureCause,
     /// Whether the job went back to the queue.
     pub is_requeued: bool,
-    /// How far its placement was spread, if placement affects its speed.
+    /// The topology tier that the attempt spanned, such as a node or a rack, if placement affects its speed.
     pub tier: Option<Tier>,
 }
 
@@ -169,13 +169,13 @@ pub struct GoodputTally {
     pub all: AttemptGroup,
     /// By job size. The key is the smallest power of two that is at least the job's GPUs, or 0 for jobs without any.
     pub by_size: BTreeMap<u64, AttemptGroup>,
-    /// The attempts whose speed depends on their placement, by how far they were spread.
+    /// The attempts whose speed depends on their placement, grouped by the topology tier that they spanned.
     pub by_placement: BTreeMap<Tier, AttemptGroup>,
     /// Interruptions by cause.
     pub causes: BTreeMap<FailureCause, u64>,
     /// The productive time of interrupted attempts, for [`UsageLedger::saved`].
     pub saved: ResourceTime,
-    /// How often a node failed, whether or not it was running a job. The driver counts these.
+    /// How often a node failed, whether or not it was running a job. The caller maintains this count.
     pub node_failures: u64,
 }
 
@@ -224,7 +224,7 @@ pub struct Goodput {
     pub goodput: f64,
     /// An estimate of the energy that the nodes used, without network and cooling. `None` without a hardware description.
     pub energy_kwh: Option<f64>,
-    /// The sums behind these metrics.
+    /// The totals over all attempts from which these metrics are computed.
     pub tally: GoodputTally,
 }
 

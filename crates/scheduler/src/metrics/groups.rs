@@ -78,7 +78,7 @@ struct Length {
     window: Window,
 }
 
-/// The groups by name.
+/// Groups jobs by the account or user that `name` returns, and computes each group's metrics. The result is sorted by name.
 pub(super) fn groups(
     attempts: &Attempts<'_>,
     jobs: &[Job],

@@ -139,14 +139,14 @@ fn second(fleet: &Fleet, spans: &[Span], second: u64) -> Vec<Second> {
     fleet.nodes().iter().map(of).collect()
 }
 
-/// The sum of free `measured` over the nodes whose domain has something `busy`.
+/// The total free amount of resource `measured` in the nodes, racks or switches (by `level`) that contain a `busy` node.
 fn carved(nodes: &[Second], level: usize, measured: usize, busy: impl Fn(&Second) -> bool) -> u64 {
     let in_use =
         |node: &&Second| nodes.iter().any(|other| other.domains[level] == node.domains[level] && busy(other));
     nodes.iter().filter(in_use).map(|node| node.free[measured]).sum()
 }
 
-/// The smallest request of the pending jobs for CPUs and for GPUs, of those that ask for any; 0 without one.
+/// The smallest nonzero per-node GPU request of any job that is pending at `now`, or 0 if there is none.
 fn smallest(run: &Run, jobs: &[Job], now: SimTime) -> u64 {
     let mut pending: Vec<JobId> = run
         .spans
@@ -211,7 +211,8 @@ proptest! {
         }
     }
 
-    /// Idle time is integrated from the state of the machine, the rest from the attempts.
+    /// Idle time is computed from the cluster's state and the other categories from the attempts, so their sum is an
+    /// independent check.
     #[test]
     fn delivered_idle_lost_and_locked_are_the_whole_capacity(
         fleet in fleets(), drawn_jobs in drawn_jobs(), horizon in prop::sample::select(Horizon::ALL.to_vec()),

@@ -16,7 +16,7 @@ use super::sweep::walk;
 use super::tiers::Placements;
 use crate::Run;
 
-/// Which definitions to use.
+/// Selects how slowdown, the time window and job size are defined.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MetricsOptions {
     /// The definition of bounded slowdown.
@@ -100,7 +100,7 @@ impl Waits {
 /// All metrics of a schedule; [`rows`](Self::rows) lists them with their definitions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Metrics {
-    /// The definitions used.
+    /// The options with which these metrics were computed.
     pub options: MetricsOptions,
     /// The time window for all fractions and integrals.
     pub window: Window,
@@ -112,7 +112,7 @@ pub struct Metrics {
     pub waits: Waits,
     /// See [`BOUNDED_SLOWDOWN`](super::definition::BOUNDED_SLOWDOWN).
     pub bounded_slowdown: f64,
-    /// Where the capacity went.
+    /// Each resource's capacity, split into delivered, idle, lost and grace time.
     pub ledgers: Ledgers,
     /// The fraction of free capacity that was unusable.
     pub fragmentation: Fragmentation,
@@ -124,7 +124,7 @@ pub struct Metrics {
     pub users: Vec<Group>,
     /// See [`FAIRNESS`](super::definition::FAIRNESS), in GPUs where the cluster has any, else CPUs.
     pub fairness: Option<f64>,
-    /// Whether large jobs wait longer.
+    /// Wait times by job size.
     pub sizes: Sizes,
     /// See [`TIME_LIMIT_ACCURACY`](super::definition::TIME_LIMIT_ACCURACY); `None` when no job with a limit finished.
     pub time_limit_accuracy: Option<f64>,
@@ -177,8 +177,8 @@ mod tests {
     use super::*;
     use crate::Span;
 
-    /// The victim of slurm-scheduler-lab's pair with grace time: submitted at 0, runs [0, 60), selected at 10, eligible again at 181,
-    /// waits until 200.
+    /// A preemption case from slurm-scheduler-lab. The job starts at 0, is preempted at 10, and runs in its grace time
+    /// until 60. It is eligible again at 181, and restarts at 200.
     #[test]
     fn attempts_and_jobs_have_waits_of_their_own() {
         let fleet = fleet(&[(1, 4, 4)], 0);

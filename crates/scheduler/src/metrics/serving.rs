@@ -1,4 +1,5 @@
-//! How well the services were served, and what that cost training. Replays and the simulated cluster share this code.
+//! Metrics for inference services: how much demand they met, and the cost to training jobs. Replays and the simulated
+//! cluster share this code.
 
 use std::sync::Arc;
 
@@ -12,7 +13,7 @@ use super::horizon::Window;
 pub struct GpuHold {
     /// The job.
     pub job: JobId,
-    /// The GPUs that it holds.
+    /// The GPUs that the attempt holds.
     pub gpus: u32,
     /// The period from the attempt's start until it stops, or until now.
     pub during: Window,
@@ -21,9 +22,9 @@ pub struct GpuHold {
 /// An attempt of a training job that was evicted for a model replica, and has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServiceEviction {
-    /// Its GPUs during its grace period.
+    /// The GPUs that the evicted job held during its grace period.
     pub grace: GpuHold,
-    /// The work that it hadn't saved.
+    /// The GPU time of the evicted job's unsaved work.
     pub lost: ResourceTime,
 }
 
@@ -31,20 +32,20 @@ pub struct ServiceEviction {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct GpuSplit {
-    /// Held by training jobs, until they are evicted for a model replica.
+    /// GPU time held by training jobs, until they are evicted for a model replica.
     pub training: ResourceTime,
-    /// Held by model replicas that are ready.
+    /// GPU time held by model replicas that are ready.
     pub serving: ResourceTime,
-    /// Held by model replicas that are loading the model.
+    /// GPU time held by model replicas that are loading the model.
     pub loading: ResourceTime,
-    /// Held by training jobs in their grace period.
+    /// GPU time held by training jobs in their grace period.
     pub evicting: ResourceTime,
-    /// Idle, down or stranded.
+    /// GPU time that no running job or model replica held.
     pub unused: ResourceTime,
 }
 
 impl GpuSplit {
-    /// Each part with its key in exports and its label.
+    /// Each category of GPU time, with its export key and display label.
     pub const fn parts(&self) -> [(&'static str, &'static str, ResourceTime); 5] {
         [
             ("training", "Training", self.training),
@@ -77,20 +78,20 @@ pub struct Shortfall {
 pub struct ServiceResult {
     /// The name of the service.
     pub name: Arc<str>,
-    /// The time that its demand would keep GPUs busy, in thousandths of a GPU.
+    /// The GPU time needed to serve all of the service's demand, in thousandths of a GPU.
     demand: ResourceTime,
     /// The part of `demand` for which no replica was ready.
     unserved: ResourceTime,
-    /// The most replicas that it needed at once.
+    /// The most replicas that the service needed at once.
     pub most_needed: u64,
-    /// When it was short of replicas, in order.
+    /// The periods in which the service had too few ready replicas, in time order.
     pub shortfalls: Vec<Shortfall>,
     /// Every change in the number of replicas that are ready, from the start of the period.
     pub ready: Vec<(SimTime, u64)>,
 }
 
 impl ServiceResult {
-    /// The share of its demand that was served. It is 1 if there was none.
+    /// The share of the service's demand that was served. It is 1 if there was none.
     pub fn served_share(&self) -> f64 {
         1.0 - self.unserved.share_of(self.demand)
     }
@@ -105,7 +106,7 @@ impl ServiceResult {
         self.unserved.as_hours_f64() / WHOLE_REPLICA as f64
     }
 
-    /// How long it had fewer replicas ready than it needed.
+    /// How long the service had fewer replicas ready than it needed.
     pub fn time_short(&self) -> SimDuration {
         self.shortfalls.iter().fold(SimDuration::ZERO, |sum, short| sum + short.during.length())
     }
@@ -123,7 +124,8 @@ pub struct Serving {
     pub time_short: SimDuration,
     /// Where the GPU time went.
     pub gpu_time: GpuSplit,
-    /// What training used beyond the GPUs that a fixed split would leave it, where each service always keeps its maximum.
+    /// The GPU time that training jobs gained over a static split, in which each service always reserves GPUs for its
+    /// maximum replica count.
     pub training_gained: ResourceTime,
     /// The unsaved work of the training jobs that were evicted for a model replica.
     pub training_lost: ResourceTime,
@@ -260,7 +262,7 @@ impl ServiceResult {
 }
 
 fn has_waited(plan: &ServicePlan, attempts: &[GpuHold], period: Window) -> bool {
-    // Longer than a scheduler takes to start a job on idle GPUs.
+    // A replica counts as having waited after 60 s, which is longer than a scheduler takes to start a job on idle GPUs.
     let deadline = |replica: &ModelReplica| replica.job.spec.submit + SimDuration::from_secs(60);
     let is_due =
         |replica: &&ModelReplica| replica.job.spec.submit >= period.from && deadline(replica) <= period.to;

@@ -75,7 +75,8 @@ mod tests {
     use super::super::testing::{near, span};
     use super::*;
 
-    /// A job of 6 s that never waited: 1 by the classical rule, a tenth by the lab's, which doesn't raise it to 1.
+    /// A 6 s job that never waited has a slowdown of 1 by the classical rule, and 0.1 by slurm-scheduler-lab's, which
+    /// has no lower bound.
     #[test]
     fn short_jobs_tell_the_slowdown_rules_apart() {
         let short = span(1, 0, 0, 6, &[]);

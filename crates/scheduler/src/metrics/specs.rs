@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use switchyard_model::{Job, JobId, JobSpec, Oracle, SimDuration};
 
-/// The jobs of a workload by number.
+/// The jobs of a workload, keyed by job ID.
 ///
 /// True runtimes are read here to compute demand, after scheduling is over. No policy sees them.
 pub(super) struct Specs<'a> {

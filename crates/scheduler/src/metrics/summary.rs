@@ -8,7 +8,7 @@ use super::utilisation::UtilisationOf;
 use crate::Run;
 use switchyard_model::Outcome;
 
-/// Which definitions to use.
+/// Selects how slowdown and utilization are defined.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SummaryOptions {
     /// The definition of bounded slowdown.
@@ -32,7 +32,7 @@ pub struct Summary {
     pub p95_wait_secs: f64,
     /// Largest start - submit, in seconds.
     pub max_wait_secs: f64,
-    /// Mean bounded slowdown by `options.slowdown`, over the jobs that were not preempted for good.
+    /// Mean bounded slowdown by `options.slowdown`, over the jobs that finished.
     pub mean_bounded_slowdown: f64,
     /// Utilization of the resource in `options.utilisation`, from 0 to 1.
     pub utilisation: f64,
@@ -42,7 +42,7 @@ pub struct Summary {
     pub backfilled: usize,
     /// Number of attempts that were preempted.
     pub preemptions: usize,
-    /// The definitions used.
+    /// The options with which these metrics were computed.
     pub options: SummaryOptions,
 }
 
@@ -99,8 +99,8 @@ mod tests {
         near(summary.utilisation, 200.0 / (4.0 * 104.0));
     }
 
-    /// slurm-scheduler-lab's pair with grace time: the victim runs [0, 60), is requeued and runs [181, 1181); the preemptor
-    /// runs [60, 160). What the victim did first was for nothing.
+    /// A preemption case from slurm-scheduler-lab. The victim runs in [0, 60), loses that work, and reruns in [181,
+    /// 1181). The preemptor runs in [60, 160).
     #[test]
     fn a_requeued_job_counts_once_with_its_last_attempt() {
         let victim = preempted(1, 0, 0, 10, 60, &[(0, 2, 0)]);

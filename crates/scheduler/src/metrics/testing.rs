@@ -42,7 +42,7 @@ pub(super) fn span(job: u64, submit: u64, start: u64, end: u64, shares: &[(u32, 
     }
 }
 
-/// A first attempt that was chosen to make room at `taken` and was gone at `end`.
+/// A first attempt that was preempted at `taken` and released its nodes at `end`.
 pub(super) fn preempted(
     job: u64,
     submit: u64,

@@ -10,7 +10,7 @@ use super::specs::Specs;
 pub const ASSUMED_PENALTY_TENTHS: [(Tier, u32); 5] =
     [(Tier::Domain, 10), (Tier::Node, 12), (Tier::Rack, 14), (Tier::Switch, 18), (Tier::Fleet, 22)];
 
-/// The tiers of the last attempts of the jobs that started.
+/// How many jobs and GPUs spanned each topology tier, such as a node or a rack. Only each job's last attempt counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Placements {
     /// How many jobs of several parts (nodes or tasks) span each tier, in the order of [`Tier::ALL`].
@@ -36,13 +36,13 @@ impl Placements {
         placements
     }
 
-    /// See [`TIER_SHARE`](super::definition::TIER_SHARE); `None` without jobs of several parts.
+    /// See [`TIER_SHARE`](super::definition::TIER_SHARE); `None` without multi-node or multi-task jobs.
     pub fn share(&self, tier: Tier) -> Option<f64> {
         let of_tier = Tier::ALL.map(|each| u64::from(each == tier));
         weighted_mean(&of_tier, &self.jobs)
     }
 
-    /// See [`MEAN_TIER`](super::definition::MEAN_TIER); `None` without jobs of several parts.
+    /// See [`MEAN_TIER`](super::definition::MEAN_TIER); `None` without multi-node or multi-task jobs.
     pub fn mean_tier(&self) -> Option<f64> {
         weighted_mean(&[0, 1, 2, 3, 4], &self.jobs)
     }

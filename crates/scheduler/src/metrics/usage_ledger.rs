@@ -23,27 +23,27 @@ use crate::Span;
 pub struct UsageLedger {
     /// The size of the cluster times the length of the period.
     pub capacity: ResourceTime,
-    /// Used by attempts that completed.
+    /// Resource time used by attempts that completed.
     pub completed: ResourceTime,
-    /// Used so far by attempts that are still running.
+    /// Resource time used so far by attempts that are still running.
     pub running: ResourceTime,
     /// The part of `completed` and `running` that model replicas held. A replica loses no work, however its attempt ends.
     pub inference: ResourceTime,
-    /// Used by attempts that exited with an error.
+    /// Resource time used by attempts that exited with an error.
     pub failed: ResourceTime,
-    /// Used by attempts that were preempted, lost a node, or were requeued by an operator.
+    /// Resource time used by attempts that were preempted, lost a node, or were requeued by an operator.
     pub interrupted: ResourceTime,
     /// The part of `interrupted` whose work was saved. It is only counted in runs that model checkpoints, and under a custom `schedule`.
     pub saved: ResourceTime,
-    /// Used by attempts that were canceled.
+    /// Resource time used by attempts that were canceled.
     pub canceled: ResourceTime,
-    /// Used by attempts that were killed at their time limit.
+    /// Resource time used by attempts that were killed at their time limit.
     pub timed_out: ResourceTime,
-    /// Held by the bound pods of partially scheduled jobs.
+    /// Resource time held by the bound pods of partially scheduled jobs.
     pub stranded: ResourceTime,
-    /// In service and not allocated.
+    /// Resource time that was in service but not allocated.
     pub idle: ResourceTime,
-    /// Not allocated, and either broken or on a node that is unresponsive, down or drained.
+    /// Unallocated resource time of failed GPUs, and of nodes that are unresponsive, down or drained.
     pub down: ResourceTime,
     /// How jobs have ended, other than model replicas.
     pub jobs: OutcomeCounts,
@@ -65,7 +65,7 @@ pub struct OutcomeCounts {
     pub canceled: u64,
     /// Jobs that were preempted and not requeued.
     pub preempted: u64,
-    /// How many times a job went back to the queue. These are attempts, and the job ends in another count later.
+    /// The number of requeues. A requeued job is also counted under its final outcome.
     pub requeued: u64,
 }
 
@@ -142,7 +142,8 @@ impl UsageLedger {
 
     /// Accounts for the capacity that no attempt used: first `stranded`, then `down`, and the rest is idle.
     ///
-    /// A decision takes effect a moment after it is made, so the two may overlap an attempt slightly. The attempt takes precedence.
+    /// Scheduling decisions take effect after a short delay, so `stranded` and `down` may overlap an attempt slightly.
+    /// The attempt takes precedence.
     #[must_use]
     pub fn balanced(
         self,

@@ -11,24 +11,24 @@ use super::shares::{Place, Shares};
 use super::{Charge, Multifactor, PriorityOptions, ShareRow, UsageReset};
 use crate::{Cluster, Pending, Running, Usage};
 
-/// After this many consecutive ticks, the rest are summed in closed form.
+/// The most usage recalculations to run one by one when catching up. Further ones are summed as a geometric series.
 const SINGLE_TICKS: u32 = 10_000;
 /// An upper bound on the time between two usage resets.
 const LONGEST_RESET_PERIOD: SimDuration = SimDuration::from_secs(400 * 86_400);
 
-/// What a running job will be charged for.
+/// Tracks a running job's fair-share usage that hasn't been charged yet.
 #[derive(Clone, Debug)]
 struct Meter {
     account: Arc<str>,
     user: Arc<str>,
-    /// Its user's slot in the ledger, from the first charge on.
+    /// The index of the job's user in `Usage`, cached at the first charge.
     slot: Option<usize>,
-    /// What it is billed for each second.
+    /// The job's billable usage per second.
     rate: f64,
     start: SimTime,
-    /// Until when it has been charged.
+    /// The time up to which the job's usage has been charged.
     since: SimTime,
-    /// Whether the job was there when the cluster was last looked at.
+    /// Whether the last scan of the cluster found the job running.
     seen: bool,
 }
 
@@ -50,11 +50,11 @@ pub(super) struct Accounting {
     usage: Usage,
     shares: Shares,
     meters: BTreeMap<JobId, Meter>,
-    /// Whether there may be meters that are not `seen`.
+    /// Whether a rescan has begun, so that `meters` may contain jobs that are no longer running.
     forgot: bool,
-    /// The jobs that are to start, each with its attempt.
+    /// The job IDs and attempt numbers of the starts that the last scheduling pass planned.
     expected: Vec<(JobId, u32)>,
-    /// The first submission that was seen.
+    /// The earliest submit time seen, from which the periodic recalculations are timed.
     origin: Option<SimTime>,
     last_tick: Option<SimTime>,
     next_reset: Option<SimTime>,
@@ -83,7 +83,7 @@ impl Accounting {
         self.last_tick
     }
 
-    /// Marks all meters as unseen, before the running jobs are rescanned.
+    /// Marks every tracked job as unseen, before the running jobs are rescanned.
     pub(super) fn forget(&mut self) {
         self.meters.values_mut().for_each(|meter| meter.seen = false);
         self.forgot = true;
@@ -128,7 +128,7 @@ impl Accounting {
         cpu_seconds: f64,
         now: SimTime,
     ) {
-        // Before the first tick, resets in the past have to be applied here.
+        // Periodic recalculation hasn't started yet, so apply any usage reset that is due here.
         if let Some(rules) = rules.filter(|_| self.last_tick.is_none()) {
             self.reset_if_due(rules, now);
         }
@@ -162,7 +162,7 @@ impl Accounting {
         jobs
     }
 
-    /// Drops the meter of a job that didn't start after all.
+    /// Stops tracking the usage of a job whose planned start didn't happen.
     pub(super) fn dismiss(&mut self, job: JobId) {
         self.meters.remove(&job);
     }
@@ -197,7 +197,7 @@ impl Accounting {
         }
     }
 
-    /// Charges a meter's usage, decayed over the metered interval.
+    /// Charges a job's usage since its last charge, decayed over that interval.
     fn read(&mut self, meter: &Meter, now: SimTime) {
         let left = self.usage.left_after(now.since(meter.since));
         self.usage.add(&meter.account, &meter.user, meter.cpu_seconds(now) * left);
@@ -208,7 +208,7 @@ impl Accounting {
         assess(rules.fair_share, &self.options, &mut self.shares);
     }
 
-    /// The rows of the share tree. If fair share has no weight, ticks skip it, so it is computed here.
+    /// The rows of the share tree. If fair share has no weight, periodic recalculations skip it, so it is computed here.
     pub(super) fn rows(&self, rules: &Multifactor) -> Vec<ShareRow> {
         if rules.weights.fairshare > 0 {
             return self.shares.rows();
@@ -218,12 +218,13 @@ impl Accounting {
         copy.shares.rows()
     }
 
-    /// The recalculation at `now`.
+    /// Decays usage, charges running jobs and updates the fair-share factors at `now`.
     pub(super) fn tick(&mut self, rules: &Multifactor, now: SimTime) {
         self.recalculate(rules, now, true);
     }
 
-    /// Recalculates usage at `now`. The factors are only updated if they will be `seen` before the next tick.
+    /// Recalculates usage at `now`. `seen` is whether the fair-share factors may be read before the next recalculation,
+    /// and so need updating.
     fn recalculate(&mut self, rules: &Multifactor, now: SimTime, seen: bool) {
         let seen = seen && rules.weights.fairshare > 0;
         self.reset_if_due(rules, now);
@@ -259,9 +260,9 @@ impl Accounting {
     }
 }
 
-/// The ticks: a grid of `calc_period` from the first submission.
+/// Timing of the usage recalculations (ticks), which run every `calc_period` from the first submission.
 impl Accounting {
-    /// Anchors the tick grid at the earliest submission seen before the first tick.
+    /// Times the periodic recalculations from the earliest submission. It has no effect once the first one has run.
     pub(super) fn anchor(&mut self, submitted: SimTime) {
         if self.last_tick.is_none() {
             self.origin = Some(self.origin.map_or(submitted, |origin| origin.min(submitted)));
@@ -276,7 +277,7 @@ impl Accounting {
         }
     }
 
-    /// Runs the ticks that are due up to `until`. Returns whether there were any.
+    /// Runs the usage recalculations that are due up to `until`. Returns whether there were any.
     pub(super) fn catch_up(&mut self, rules: &Multifactor, until: SimTime) -> bool {
         let mut idle = 0;
         let mut ticks = 0;
@@ -295,8 +296,8 @@ impl Accounting {
         ticks > 0
     }
 
-    /// Sums ticks as a geometric series, stopping one tick before `until`, the next relevant reset or the
-    /// next start.
+    /// Applies many usage recalculations at once as a geometric series. It stops one period before `until`, the next
+    /// relevant usage reset or the next job start.
     fn sum_ticks(&mut self, rules: &Multifactor, until: SimTime) {
         let (Some(last), Some(period)) = (self.last_tick, grid(rules)) else { return };
         // Any reset before this is superseded by a later one.
@@ -329,7 +330,7 @@ impl Accounting {
     }
 }
 
-/// How far the ticks are apart, if there are any.
+/// The interval between usage recalculations, or `None` if they run at every event.
 fn grid(rules: &Multifactor) -> Option<SimDuration> {
     let period = rules.calc_period;
     (!period.is_zero()).then(|| period.max(Multifactor::SHORTEST_PERIOD))
@@ -369,7 +370,7 @@ mod tests {
             let (at_once, singly) = (used(months, half_life, 500..=500), used(months, half_life, 1..=500));
             assert!((at_once / singly - 1.0).abs() < 1e-9, "{months}, {half_life}: {at_once}, {singly}");
         }
-        // 8,000 years and a day: that day, and the tick before it.
+        // After 8,000 years and a day, only the usage since the last monthly reset remains: one day plus one 300 s period.
         let day = 20 * 146_097 + 1;
         assert!((used(1, 0, day..=day) - 2.0 * 86_700.0).abs() < 1e-6);
     }

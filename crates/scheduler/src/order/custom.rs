@@ -12,11 +12,11 @@ use crate::{Cluster, CustomError, JobView, Pending};
 #[derive(Clone, Debug)]
 pub(super) struct CustomRanks {
     runner: Runner,
-    /// The priority of each pending job and the value for its rank, by its handle.
+    /// Each pending job's custom priority and the sort key derived from it, indexed by job handle.
     jobs: Vec<(Vec<f64>, f64)>,
     /// Whether a priority has had more than one number.
     is_compound: bool,
-    /// Whether the positions account for every priority.
+    /// Whether the queue has been sorted since a priority last changed.
     is_sorted: bool,
 }
 
@@ -45,7 +45,7 @@ impl CustomRanks {
         self.jobs[index] = (priority, value);
     }
 
-    /// Returns whether all ranks have to be recomputed.
+    /// Refreshes the custom priorities for a scheduling pass. Returns whether the whole queue must be reordered.
     pub(super) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         let has_changed = !self.runner.hooks.priority_is_fixed || self.error().is_some();
         if has_changed {
@@ -72,7 +72,7 @@ impl CustomRanks {
         true
     }
 
-    /// The value for the rank of a pending job, lowest first.
+    /// A pending job's sort key. Lower values go first.
     pub(super) fn value(&self, job: &Pending) -> f64 {
         self.jobs.get(job.handle.index()).map_or(0.0, |(_, value)| *value)
     }

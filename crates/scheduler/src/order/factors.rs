@@ -18,7 +18,7 @@ pub struct PriorityBreakdown {
     pub priority: f64,
     /// The partition's priority tier. A higher tier goes first, regardless of priority.
     pub tier: u16,
-    /// When it was calculated.
+    /// When the priority was calculated.
     pub as_of: SimTime,
     /// The age component, which grows while the job is pending.
     pub age: f64,
@@ -141,7 +141,7 @@ impl Multifactor {
         }
     }
 
-    /// The priority at `now` of a job with these `known` factors.
+    /// A job's priority at `now`. It adds age and fair share to the time-independent components in `known`.
     pub(super) fn breakdown(
         &self,
         known: PriorityBreakdown,

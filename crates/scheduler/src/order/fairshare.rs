@@ -62,7 +62,8 @@ fn depth_oblivious(parent: f64, local: f64) -> f64 {
 /// Slurm's Fair Tree: an order of all users, from the top of the tree down.
 struct FairTree<'a> {
     shares: &'a mut Shares,
-    /// S/U of each member among its siblings.
+    /// Each association's level fair share (Slurm's `LevelFS`): its normalized shares divided by its normalized usage
+    /// among its siblings.
     levels: Vec<f64>,
 }
 
@@ -167,7 +168,7 @@ mod tests {
     use proptest::prelude::*;
     use switchyard_model::{Association, Limits, SimDuration, Site};
 
-    /// Accounts under the root with shares, and what they used.
+    /// The fair-share factors of top-level accounts with the given shares and usage, sorted by account name.
     fn flat(rule: FairShare, shares: &[(&str, u32)], used: &[(&str, f64)]) -> Vec<f64> {
         let mut usage = Usage::new(SimDuration::ZERO);
         used.iter().for_each(|&(account, amount)| usage.add(&account.into(), &"".into(), amount));
@@ -321,7 +322,7 @@ mod tests {
     fn unlisted_accounts_and_users_get_one_share() {
         let tree =
             tree(FairShare::FairTree, two_departments(), &[("physics", "eve", 1.0), ("guests", "gil", 1.0)]);
-        // The guests have half the shares and half the usage of the root, and so has science: gil competes with its departments.
+        // The guests and science accounts tie on shares and usage, so user gil is ranked together with science's subaccounts.
         assert_eq!(tree.factor(tree.owner("guests", "gil")), 4.0 / 6.0);
         // Chemistry used nothing.
         assert_eq!(tree.factor(tree.owner("chemistry", "cy")), 1.0);

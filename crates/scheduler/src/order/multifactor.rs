@@ -121,8 +121,9 @@ pub enum FairShare {
     /// before it updates usage, so F lags by one period.
     #[default]
     Classic,
-    /// Siblings are sorted by S/U within their parent, and users ranked in that order from the top of the tree down: F is
-    /// the rank over the number of users. An account without users counts as one.
+    /// Slurm's Fair Tree. Siblings are sorted by shares divided by usage, and users are ranked depth-first in that
+    /// order. A user's factor is their rank divided by the number of users. An account without users counts as one
+    /// user.
     FairTree,
 }
 
@@ -142,7 +143,7 @@ pub enum UsageReset {
 }
 
 impl UsageReset {
-    /// The first time after `now` when usage is to be forgotten, if the run began `offset` after a Sunday's midnight.
+    /// The first time after `now` when usage is reset, if the run began `offset` after a Sunday's midnight.
     pub(super) fn next(self, now: SimTime, offset: SimDuration) -> Option<SimTime> {
         let period = match self {
             UsageReset::None | UsageReset::Now => return None,
@@ -163,7 +164,7 @@ pub enum Charge {
     AtDispatch,
     /// Charges the job's runtime when it ends.
     AtEnd,
-    /// Charges the time since the last recalculation at each one, and the remainder when the job ends, as Slurm does.
+    /// Charges running jobs at every priority recalculation, and charges the remainder when a job ends, as Slurm does.
     Periodic,
 }
 

@@ -15,7 +15,7 @@ pub(crate) type ByResource = BTreeMap<String, f64>;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PriorityOptions {
-    /// `TRESBillingWeights` by partition. The empty name stands for all that have none.
+    /// `TRESBillingWeights` by partition name. The empty name holds the default for partitions without their own weights.
     pub(crate) billing: BTreeMap<String, ByResource>,
     /// The items of `PriorityWeightTRES` that [`TresWeights`](super::TresWeights) can't hold.
     pub(crate) tres: ByResource,

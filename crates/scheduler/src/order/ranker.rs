@@ -28,7 +28,7 @@ pub(crate) struct Ranker {
     order: Order,
     scale: Scale,
     books: Accounting,
-    /// When the jobs that arrived since the last tick got their priority.
+    /// The time of the initial priority calculation, for each job that arrived since the last periodic recalculation.
     newcomers: BTreeMap<JobId, SimTime>,
     /// The static factors of each pending job, indexed by handle.
     statics: Vec<StaticFactors>,
@@ -96,7 +96,7 @@ impl Ranker {
         self.newcomers.clear();
     }
 
-    /// Adds to what the user of a job has used.
+    /// Adds `cpu_seconds` to the fair-share usage of the job's user.
     pub(crate) fn charge(&mut self, job: &JobSpec, cpu_seconds: f64, now: SimTime) {
         self.books.charge(self.order.multifactor(), &job.account, &job.user, cpu_seconds, now);
     }
@@ -133,7 +133,7 @@ impl Ranker {
             if cluster.running_job(job).is_some() {
                 continue;
             }
-            // It may have started and ended since the last pass.
+            // The job may have started and ended since the last pass.
             if back.unwrap_or_else(|| cluster.outcome(job).is_some()) {
                 self.ended(job, now);
             } else {
@@ -142,7 +142,7 @@ impl Ranker {
         }
     }
 
-    /// The first rank of a job that arrives.
+    /// Registers a newly pending job, and returns its initial sort key in the queue.
     pub(crate) fn arrived(&mut self, cluster: &Cluster, job: &Pending, now: SimTime) -> Rank {
         self.look_at(cluster);
         self.catch_up_before(now);
@@ -262,7 +262,8 @@ impl Ranker {
         }
     }
 
-    /// Runs the ticks that were due before `now`. A tick at exactly `now` runs after this instant's events.
+    /// Runs the priority recalculations that were due before `now`. One that is due exactly at `now` runs after this
+    /// instant's events.
     fn catch_up_before(&mut self, now: SimTime) {
         let Some(rules) = self.order.multifactor() else { return };
         if let Some(before) = now.as_micros().checked_sub(1)

@@ -19,13 +19,13 @@ pub struct ShareRow {
     pub depth: usize,
     /// The assigned shares.
     pub raw_shares: u32,
-    /// Its shares as a fraction of the total for it and its siblings.
+    /// The association's shares, as a fraction of the total for it and its siblings.
     pub norm_shares: f64,
     /// The [usage](Usage) of this entry and its descendants.
     pub raw_usage: f64,
-    /// Its usage as a fraction of its parent's.
+    /// The association's usage as a fraction of its parent's.
     pub effective_usage: f64,
-    /// The fair-share factor of its jobs, if it can have any.
+    /// The fair-share factor of the association's jobs, if it can have any.
     pub factor: Option<f64>,
 }
 
@@ -39,9 +39,9 @@ pub(super) struct Member {
     pub(super) parent: Place,
     pub(super) children: Vec<Place>,
     pub(super) shares: u32,
-    /// Its usage, including that of its descendants.
+    /// The association's usage, including that of its descendants.
     pub(super) used: f64,
-    /// Its fair-share factor.
+    /// The association's fair-share factor.
     pub(super) factor: f64,
 }
 
@@ -156,8 +156,8 @@ impl Shares {
         }
     }
 
-    /// Slurm knows a user before their first job. With no usage, they rank first in their account, but the account's
-    /// usage still counts.
+    /// Adds a user at their first job. Slurm would already know the user and rank them first in their account, so they
+    /// start with the best factor among its users.
     fn add_newcomer(&mut self, account: Place, user: &Arc<str>) -> Place {
         let siblings =
             self.users.get(&account).filter(|_| self.by_user).into_iter().flat_map(BTreeMap::values);
@@ -198,7 +198,7 @@ impl Shares {
         rows
     }
 
-    /// Where the jobs of a user belong.
+    /// The tree entry whose fair-share factor applies to a user's jobs: the user's own, or else the account's.
     pub(super) fn owner(&self, account: &str, user: &str) -> Option<Place> {
         let account = *self.accounts.get(account)?;
         let user = self.users.get(&account).and_then(|users| users.get(user)).copied();

@@ -8,7 +8,7 @@ use switchyard_model::{Destination, Fleet, JobSpec, LicenceAsk, Node, Placement,
 use super::options::{Flag, PriorityOptions};
 use crate::Policy;
 
-/// What a job or a partition has of each resource.
+/// The trackable resources (TRES) of a job or a partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Amounts {
     pub(super) total: Resources,
@@ -28,7 +28,7 @@ impl Amounts {
         amounts
     }
 
-    /// What every partition has before its nodes are added.
+    /// The site's licenses without any nodes, as the starting point for a partition's totals.
     pub(super) fn of_site(site: &Site) -> Amounts {
         let licences =
             site.licences.iter().map(|(name, &count)| LicenceAsk { name: Arc::clone(name), count });
@@ -44,7 +44,7 @@ impl Amounts {
         }
     }
 
-    /// How much there is of the resource with this name in lower case; `None` if no job here can have it.
+    /// The amount of the TRES with this lowercase name, or `None` if that TRES isn't modeled.
     pub(crate) fn get(&self, name: &str) -> Option<u64> {
         if let Some(model) = name.strip_prefix("gres/gpu:") {
             let same = self.gpus_by_model.iter().filter(|(own, _)| own.eq_ignore_ascii_case(model));

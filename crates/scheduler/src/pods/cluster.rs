@@ -29,12 +29,12 @@ pub enum Ties {
 /// A node and what is on it.
 #[derive(Clone, Debug)]
 struct Host {
-    /// Its index in the list of nodes.
+    /// The node's index in the list of nodes.
     place: u32,
-    /// What it has when it is empty.
+    /// The node's total capacity.
     all: NodeRoom,
     room: NodeRoom,
-    /// The kinds of GPU pods on it.
+    /// The kinds of GPU pods on the node.
     kinds: BTreeSet<Kind>,
     fragments: Fragments,
 }
@@ -86,7 +86,7 @@ impl PodCluster {
         }
     }
 
-    /// The fragmentation breakdown, summed over all nodes. Divide it by [`TypicalPods::total`].
+    /// The fragmentation breakdown, summed over all nodes. Divide it by [`TypicalPods::total`] to get thousandths of a GPU.
     pub const fn fragments(&self) -> Fragments {
         self.fragments
     }
@@ -177,7 +177,7 @@ impl PodCluster {
         (scores, hosts)
     }
 
-    /// The GPUs that the policy takes on the node at `at`, which has them.
+    /// Chooses the GPUs for a pod on the node at index `at`. The pod must fit on that node.
     fn gpus_on(&mut self, at: usize, shape: &PodShape) -> GpuSet {
         let Some(Host { room, fragments, .. }) = self.hosts.get(at) else { return GpuSet::default() };
         match self.rule.policy {

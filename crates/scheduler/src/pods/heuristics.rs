@@ -26,7 +26,7 @@ impl Largest {
         Largest { cpu_milli: cpu.unwrap_or(0).max(1), gpu_milli: gpu.unwrap_or(0).max(1) }
     }
 
-    /// CPU and GPU as fractions.
+    /// Converts CPU and GPU amounts to fractions of the largest node capacities.
     fn fractions(self, cpu_milli: u64, gpu_milli: u64) -> (f64, f64) {
         (cpu_milli as f64 / self.cpu_milli as f64, gpu_milli as f64 / self.gpu_milli as f64)
     }
@@ -125,7 +125,7 @@ pub(super) fn gradient(
     best.unwrap_or((0, GpuSet::default()))
 }
 
-/// 100 / (1 + e^-x), where x is the decrease in F in whole GPUs.
+/// Scores a placement as 100 / (1 + e^-x), where x is the decrease in the node's fragmentation, in GPUs.
 fn sigmoid_score(typical: &TypicalPods, before: u64, after: u64) -> i64 {
     let fall = before as f64 - after as f64;
     let gpus = fall / typical.total().max(1) as f64 / f64::from(WHOLE_GPU);

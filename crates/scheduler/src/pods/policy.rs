@@ -30,9 +30,9 @@ pub enum PodPolicy {
     /// Prefers the node with the least capacity left afterward. CPU and GPU count equally, both as fractions of the
     /// largest node.
     BestFit,
-    /// Fragmentation gradient descent: prefers the node where F(n) grows least or falls most. The score is 100 times a
-    /// sigmoid of the decrease, in GPUs. A fractional request is tried on every GPU that fits it, and the first best
-    /// one wins.
+    /// Fragmentation gradient descent: prefers the node where the GPU capacity that typical pods can't use grows least
+    /// or falls most. The score is 100 times a sigmoid of the decrease, in GPUs. A fractional request is tried on every
+    /// GPU that fits it, and the first best one wins.
     Fgd,
 }
 
@@ -61,7 +61,7 @@ impl PodPolicy {
     /// Looks up a policy by name.
     ///
     /// # Errors
-    /// When it is none of [`PodPolicy::NAMES`].
+    /// When the name is none of [`PodPolicy::NAMES`].
     pub fn named(name: &str) -> Result<PodPolicy, UnknownPodPolicy> {
         let named = PodPolicy::ALL.into_iter().find(|policy| policy.name() == name);
         named.ok_or_else(|| UnknownPodPolicy { name: name.to_owned() })

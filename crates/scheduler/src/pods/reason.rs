@@ -7,7 +7,7 @@ use std::fmt;
 /// [`Display`](fmt::Display) gives a one-sentence summary, and [`PodReason::evidence`] gives the supporting counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PodReason {
-    /// No node of the cluster could hold it, even when empty.
+    /// No node of the cluster could hold the pod, even when empty.
     NeverFits(Refusals),
     /// The pod requests more than the total that is free on all nodes with an acceptable GPU model.
     Resources(Refusals),
@@ -20,11 +20,11 @@ pub enum PodReason {
 pub struct Refusals {
     /// Nodes with the wrong GPU model.
     pub model: u32,
-    /// Nodes with too little GPU and too little CPU (Q1).
+    /// Nodes with too little GPU and too little CPU (quadrant Q1 in the FGD paper).
     pub both: u32,
-    /// Nodes with too little GPU (Q2).
+    /// Nodes with too little GPU (quadrant Q2 in the FGD paper).
     pub gpu: u32,
-    /// Nodes with too little CPU (Q4).
+    /// Nodes with too little CPU (quadrant Q4 in the FGD paper).
     pub cpu: u32,
     /// Nodes that only lack memory.
     pub memory: u32,
@@ -96,12 +96,12 @@ impl fmt::Display for PodReason {
     }
 }
 
-/// "8 GPUs", "1 GPU", "0.47 GPU".
+/// Formats thousandths of a GPU, such as "8 GPUs" or "0.47 GPU".
 fn gpus(milli: u64) -> String {
     format!("{} GPU{}", amount(milli), if milli > 1000 { "s" } else { "" })
 }
 
-/// "none are free", "0.5 is free", "4 are free".
+/// Formats free GPU capacity, such as "none are free" or "0.5 is free".
 fn free(milli: u64) -> String {
     match milli {
         0 => "none are free".to_owned(),

@@ -43,7 +43,7 @@ pub struct PodStep {
     pub arrived_gpu_milli: u64,
     /// The total allocated to the pods that were placed, in thousandths of a GPU.
     pub used_gpu_milli: u64,
-    /// The sum of F(n) over all nodes.
+    /// The free GPU capacity that typical pods can't use, summed over all nodes, in thousandths of a GPU.
     pub fragmented_gpu_milli: f64,
 }
 
@@ -52,9 +52,9 @@ pub struct PodStep {
 pub struct PodPoint {
     /// Allocated GPU capacity, as a percentage of the total.
     pub allocated: f64,
-    /// The sum of F(n), as a percentage of the total GPU capacity.
+    /// The free GPU capacity that typical pods can't use, as a percentage of the total GPU capacity.
     pub fragmented: f64,
-    /// The sum of F(n), as a percentage of the unallocated GPU capacity.
+    /// The free GPU capacity that typical pods can't use, as a percentage of the unallocated GPU capacity.
     pub fragmented_of_idle: f64,
 }
 
@@ -69,7 +69,7 @@ pub struct PodEnd {
     pub gpus: (u64, u64),
     /// Allocated and total GPU capacity, in thousandths of a GPU.
     pub gpu_milli: (u64, u64),
-    /// The breakdown of the free GPU capacity. Divide it by `typical`.
+    /// The free GPU capacity, split by whether typical pods can use it. Divide by `typical` to get thousandths of a GPU.
     pub fragments: Fragments,
     /// The number of pods that have a typical shape.
     pub typical: u64,
@@ -145,7 +145,7 @@ impl PodRun {
         groups.filter_map(|steps| Some((percent(steps.first()?), self.mean(steps)))).collect()
     }
 
-    /// The point of the curves at `percent`.
+    /// The allocation and fragmentation when cumulative demand is `percent` of the GPU capacity.
     pub fn at(&self, percent: u64) -> Option<PodPoint> {
         let curve = self.curve();
         let found = curve.binary_search_by_key(&percent, |&(percent, _)| percent).ok()?;

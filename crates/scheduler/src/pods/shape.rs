@@ -31,7 +31,7 @@ impl PodShape {
         self.gpus as u64 * self.gpu_milli as u64
     }
 
-    /// Whether it requests a fraction of one GPU.
+    /// Whether the pod requests a fraction of one GPU.
     pub const fn shares_a_gpu(&self) -> bool {
         self.gpus == 1 && self.gpu_milli < WHOLE_GPU
     }

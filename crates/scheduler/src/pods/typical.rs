@@ -83,13 +83,13 @@ pub enum Verdict {
     LacksBoth,
     /// Q2: the GPUs don't suffice.
     LacksGpu,
-    /// Q3: it fits.
+    /// Q3: the pod fits.
     Fits,
     /// Q4: the CPU doesn't suffice.
     LacksCpu,
-    /// XL: it needs no GPU and fits.
+    /// XL: the pod needs no GPU and fits.
     CpuOnlyFits,
-    /// XR: it needs no GPU, and the CPU doesn't suffice.
+    /// XR: the pod needs no GPU, and the CPU doesn't suffice.
     CpuOnlyLacks,
     /// The node has the wrong GPU model.
     NoAccess,

@@ -50,7 +50,7 @@ impl Preempt {
     /// The rules for a `PreemptType` and `PreemptMode`, or `None` if preemption is disabled.
     ///
     /// # Errors
-    /// When the two conflict, or the type is unknown.
+    /// When the type and mode conflict, or the type is unknown.
     pub fn configured(type_name: &str, mode: &PreemptSetting) -> Result<Option<Preempt>, PreemptError> {
         let (by, type_name) = match type_name.trim().to_ascii_lowercase().as_str() {
             "" | "none" | "preempt/none" => {
@@ -94,7 +94,7 @@ impl Preempt {
     /// Validates the lists of which QOS may preempt which.
     ///
     /// # Errors
-    /// When they form a loop, which Slurm's database also rejects.
+    /// When the lists form a loop, which Slurm's database also rejects.
     pub fn check(qos: &[Qos]) -> Result<(), PreemptError> {
         // Repeatedly remove each QOS that can't preempt any remaining one.
         let mut left: Vec<&Qos> = qos.iter().collect();

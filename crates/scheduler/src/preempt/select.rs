@@ -20,13 +20,13 @@ pub(crate) struct Candidate<'a> {
 #[derive(Clone, Copy)]
 pub(crate) struct Need<'a> {
     pub(crate) shape: &'a Shape,
-    /// The maximum number of nodes that it may use.
+    /// The maximum number of nodes that the job may use.
     pub(crate) max_nodes: Option<u32>,
     /// The placement test that replaces comparing free amounts, on a cluster with named resources.
     pub(crate) place_without: Option<&'a PlaceWithout<'a>>,
 }
 
-/// Where the job would run if these jobs were gone.
+/// A function that finds the preemptor's placement, assuming that the given jobs are preempted.
 pub(crate) type PlaceWithout<'a> = dyn Fn(&[JobId]) -> Option<Placement> + 'a;
 
 /// The result of removing candidates in order until the job fits.
@@ -187,7 +187,7 @@ mod tests {
         assert_eq!(victims(Some(&capacity), &candidates[1..2]), None);
     }
 
-    /// Two nodes are needed. Giving up 0, then 1 makes room on nodes 0 and 1; in the second search 1 alone does.
+    /// The job needs two nodes. The first search preempts jobs 0 and 1, and the second finds that job 1 alone is enough.
     #[test]
     fn a_second_search_spares_unneeded_victims() {
         let rules = Preempt::default();
@@ -210,14 +210,14 @@ mod tests {
         assert_eq!(victims(1, 2, &[], &rules), None);
     }
 
-    /// Needs 2 of 5 nodes, node 4 is free: 0 is given up first and completes the fit alone; nobody else is touched.
+    /// The job needs two nodes and node 4 is idle, so preempting job 0 is enough.
     #[test]
     fn free_nodes_count() {
         assert_eq!(victims(2, 5, &[&[0], &[1], &[2, 3]], &Preempt::default()), Some(vec![0]));
     }
 
-    /// Needs 3 nodes; candidates hold 0, 1, and 2-3. The first search gives up all three and chooses 0, 1 and 2; the second
-    /// begins with 2-3 and is complete with 0, on 0, 2 and 3; the third begins with 0, and 1 is spared.
+    /// The job needs three nodes. The first search removes all three candidates. Later searches try job 2 (nodes 2 and
+    /// 3) and job 0 first, which spares job 1.
     #[test]
     fn reordering_tries_the_last_victim_first_then_jobs_on_the_chosen_nodes() {
         assert_eq!(victims(3, 4, &[&[0], &[1], &[2, 3]], &Preempt::default()), Some(vec![0, 2]));

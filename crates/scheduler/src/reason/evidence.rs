@@ -121,7 +121,7 @@ impl Reason {
     }
 }
 
-/// "1 node matches", "3 nodes match".
+/// Formats a count of matching nodes, such as "1 node matches" or "3 nodes match".
 fn matching(nodes: u32) -> String {
     match nodes {
         1 => "1 node matches".to_owned(),

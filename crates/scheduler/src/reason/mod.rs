@@ -42,7 +42,7 @@ pub enum Reason {
     ScatteredDomains {
         /// The job's request.
         ask: Request,
-        /// How many GPUs are free on the nodes that it may use.
+        /// How many GPUs are free on the nodes that the job may use.
         free: u32,
         /// The number of domains that the free GPUs are in.
         domains: u32,
@@ -67,17 +67,17 @@ pub enum Reason {
         /// The job's maximum node count.
         most: u32,
     },
-    /// Too little of one of its named resources is free.
+    /// Too little of a generic resource (GRES) or GPU model that the job requests is free.
     #[non_exhaustive]
     NamedResource {
         /// The resource's name, such as `rdma/ib` or `gpu:a100`.
         name: Arc<str>,
         /// The job's request.
         ask: Request,
-        /// How many of its nodes or tasks fit now.
+        /// How many of the job's nodes or tasks fit now.
         fits: u32,
     },
-    /// Too few of its licenses are free.
+    /// Too few of the job's licenses are free.
     Licences {
         name: Arc<str>,
         /// The number of licenses that the job needs.
@@ -107,16 +107,16 @@ pub enum Reason {
     },
     /// The job fits and no job is ahead of it, but the scheduler hasn't reached it yet.
     NotReached {
-        /// What will let the scheduler reach it.
+        /// The mechanism, such as a backfill cycle, that will next consider the job.
         passing: PassingBy,
     },
     /// The job fits, but a custom scheduler didn't start it.
     NotChosen,
-    /// It would fit if all nodes were in service, with all their GPUs.
+    /// The job would fit if all nodes were in service, with all their GPUs.
     NodesUnavailable {
         /// The job's request.
         ask: Request,
-        /// How many of its nodes or tasks the nodes in service could hold if they were empty.
+        /// How many of the job's nodes or tasks the nodes in service could hold if they were empty.
         in_service: u32,
         /// How many nodes are out of service.
         unavailable: u32,
@@ -127,7 +127,7 @@ pub enum Reason {
     ReservedNodes {
         /// The job's request.
         ask: Request,
-        /// How many of its nodes or tasks the unreserved nodes could hold if they were empty.
+        /// How many of the job's nodes or tasks the unreserved nodes could hold if they were empty.
         open: u32,
         /// The advance reservation.
         reservation: Arc<str>,
@@ -151,7 +151,7 @@ pub enum Reason {
         /// The number of nodes that match.
         nodes: u32,
     },
-    /// No NVSwitch domain can hold it, even when it is empty.
+    /// No NVSwitch domain can hold the job, even when it is empty.
     NoSuchDomain {
         /// The job's request.
         ask: Request,
@@ -160,9 +160,9 @@ pub enum Reason {
     },
     /// The job's begin time hasn't come, or its requeue delay hasn't ended.
     BeginTime {
-        /// When it may start.
+        /// When the job may start.
         at: SimTime,
-        /// Whether it has run before.
+        /// Whether the job has run before.
         requeued: bool,
     },
     /// The job is held.
@@ -213,7 +213,7 @@ pub enum Reason {
         /// The partition's maximum node count.
         most: u32,
     },
-    /// It would exceed a limit of its QOS, account or user.
+    /// The job would exceed a limit of its QOS, account or user.
     Limit {
         /// The QOS, account or user that the limit belongs to.
         of: LimitOf,
@@ -228,7 +228,7 @@ pub enum Reason {
         /// The problem with the reservation.
         problem: ReservationProblem,
     },
-    /// Under Kubernetes, not all of its pods are bound.
+    /// Under Kubernetes, not all of the job's pods are bound.
     PodsPending {
         /// The job's total number of pods.
         pods: u32,
@@ -241,29 +241,29 @@ pub enum Reason {
     },
     /// Slurm's topology plugin finds no suitable nodes.
     Topology(TopologyProblem),
-    /// It fits, but is part of a heterogeneous job, whose components start together.
+    /// The job fits, but is part of a heterogeneous job, whose components start together.
     #[non_exhaustive]
     Component {
         /// A component that can't start now.
         other: JobId,
     },
-    /// Kueue, Volcano or KAI has decided that it stays pending. This is the last step of that decision.
+    /// Kueue, Volcano or KAI left the job pending. The fields hold the last step of that scheduler's explanation.
     #[non_exhaustive]
     Queued {
         /// [`StepKind::NoQuota`], [`StepKind::NoRoom`] or [`StepKind::Wait`].
         kind: StepKind,
-        /// A short sentence.
+        /// A one-sentence summary of why the job is pending.
         text: Arc<str>,
         /// A sentence with the reason or the numbers.
         detail: Arc<str>,
     },
-    /// Its account has no queue, or the queues are invalid.
+    /// The job's account has no queue, or the queues are invalid.
     #[non_exhaustive]
     NoQueue {
         /// What is wrong, in a sentence.
         problem: Arc<str>,
     },
-    /// It is one of several jobs that keep evicting each other.
+    /// The job is one of several jobs that keep evicting each other.
     #[non_exhaustive]
     EvictionLoop {
         /// All jobs in the loop.

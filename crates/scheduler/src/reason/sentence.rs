@@ -16,7 +16,7 @@ impl fmt::Display for Reason {
 }
 
 impl Reason {
-    /// The words that the sentence leaves out at its start, to fit in a table.
+    /// The subject to prepend, such as "It" or "It is", to make the reason's short text a full sentence.
     pub(super) const fn implied_subject(&self) -> Option<&'static str> {
         match self {
             Reason::BehindHead { .. }
@@ -165,7 +165,7 @@ impl Reason {
     }
 }
 
-/// "1 GPU is", "3 GPUs are".
+/// Formats a GPU count with its verb, such as "1 GPU is" or "3 GPUs are".
 fn gpus_are(gpus: u32) -> String {
     format!("{} {}", Kind::Gpus.count(gpus.into()), if gpus == 1 { "is" } else { "are" })
 }
@@ -233,7 +233,7 @@ impl fmt::Display for LimitOf {
     }
 }
 
-/// "8 GPUs", "3 running jobs", "1 h".
+/// Formats an amount of a limited quantity, such as "8 GPUs", "3 running jobs" or "1 h".
 pub(super) fn amount(limited: Limited, n: u64) -> String {
     let counted = |noun| counted(n, noun);
     match limited {

@@ -13,7 +13,7 @@ use crate::amount::{Kind, counted, list};
 pub struct Shortage {
     /// The job's request.
     pub ask: Request,
-    /// How many of its nodes or tasks there is room for now.
+    /// How many of the job's nodes or tasks there is room for now.
     pub fits: u32,
     /// The total free resources of the nodes in service that the job may use.
     pub free: Resources,
@@ -28,17 +28,17 @@ impl Shortage {
         Kind::short(&self.ask.total, &self.free)
     }
 
-    /// Whether `node`, which has this free, has some of what the job is short of.
+    /// Whether a node's free resources (`node`) include any of the resource that the job is short of.
     pub(crate) fn counts(ask: &Request, all_free: &Resources, node: &Resources) -> bool {
         Kind::short(&ask.total, all_free).of(node) > 0
     }
 
-    /// "20 GPUs are free".
+    /// Describes the free amount of the scarce resource, such as "20 GPUs are free".
     pub(super) fn is_free(&self) -> String {
         self.kind().free(self.kind().of(&self.free))
     }
 
-    /// "4 nodes", or "4 busy nodes" if the job needs idle ones and there are none.
+    /// Describes the nodes with free resources: "4 nodes", or "4 busy nodes" if the job needs idle nodes and there are none.
     pub(super) fn where_free(&self) -> String {
         let busy = self.ask.whole_nodes && self.fits == 0;
         counted(self.on_nodes, if busy { "busy node" } else { "node" })
@@ -61,7 +61,7 @@ impl Shortage {
         }
     }
 
-    /// Where any free piece will do, the total says it best: "Needs 25 CPUs; 12 are free."
+    /// Writes the shortage as a total if the job requests tasks ("Needs 25 CPUs; 12 are free."), and otherwise as a node count.
     pub(super) fn fmt_sum_or_pieces(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.ask.shape, self.kind().of(&self.free)) {
             (Shape::Nodes { .. }, _) => self.fmt_pieces(f),
@@ -78,7 +78,7 @@ impl Shortage {
         self.kind().count(self.kind().of(&self.ask.total))
     }
 
-    /// "Needs 4 nodes; 3 are free."
+    /// Writes the shortage as a count of nodes or tasks, such as "Needs 4 nodes; 3 are free."
     pub(super) fn fmt_pieces(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let need = pieces(&self.ask);
         match (self.ask.whole_nodes, self.fits) {
@@ -89,7 +89,7 @@ impl Shortage {
     }
 }
 
-/// "4 nodes", "2 nodes with 4 GPUs each", "3 tasks of 2 CPUs each".
+/// Describes a request, such as "4 nodes", "2 nodes with 4 GPUs each" or "3 tasks of 2 CPUs each".
 pub(super) fn pieces(ask: &Request) -> String {
     let (parts, amount) = ask.shape.parts();
     let each = if parts == 1 { "" } else { " each" };

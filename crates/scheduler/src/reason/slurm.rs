@@ -6,7 +6,7 @@ use super::{LimitOf, Reason, ReservationProblem};
 use crate::limits::{LimitScope, Limited};
 
 impl Reason {
-    /// The code that Slurm's `squeue` shows for this. Where Slurm refuses a job when it is submitted, the nearest one.
+    /// The reason code that `squeue` would show. If Slurm would reject the job at submission, this is the closest code.
     pub const fn slurm_code(&self) -> &'static str {
         match self {
             Reason::Resources(_)

@@ -24,7 +24,7 @@ pub enum TopologyProblem {
     Fragmented {
         /// What the job needs, such as "16 nodes in one block".
         needs: String,
-        /// How many nodes have room for it.
+        /// How many nodes have room for the job.
         free: u32,
         /// The number of free nodes in each of the blocks that have the most. Empty for switches.
         largest: Vec<u32>,
@@ -33,7 +33,7 @@ pub enum TopologyProblem {
         /// Whether out-of-service nodes would keep the job from fitting even if all jobs ended. If so, the counts are of
         /// nodes in service.
         is_outage: bool,
-        /// The largest `--segment` with which it would fit.
+        /// The largest `--segment` with which the job would fit.
         segment: Option<u32>,
     },
     /// The nodes that Slurm would choose span more leaf switches than `--switches` allows.
@@ -46,7 +46,7 @@ pub enum TopologyProblem {
         /// When the job stops waiting for fewer switches.
         until: SimTime,
     },
-    /// Its node count is not a multiple of its segment size.
+    /// The job's node count is not a multiple of its segment size.
     #[non_exhaustive]
     UnevenSegments {
         /// The node count.
@@ -54,14 +54,14 @@ pub enum TopologyProblem {
         /// The segment size.
         segment: u32,
     },
-    /// It would not fit even on the idle cluster.
+    /// The job would not fit even on the idle cluster.
     #[non_exhaustive]
     NeverFits {
         /// What the job needs.
         needs: String,
         /// How many suitable nodes are in each of the blocks that have the most. Empty for switches.
         largest: Vec<u32>,
-        /// The largest `--segment` with which it would fit.
+        /// The largest `--segment` with which the job would fit.
         segment: Option<u32>,
     },
 }

@@ -7,19 +7,19 @@ use switchyard_fabric::{Hardware, Health, Part, Profiles};
 use switchyard_model::{JobId, Reliability, Service, SimDuration, SimTime};
 use switchyard_queues::Queues;
 
-/// What decides how fast jobs run and when they are interrupted. By default, jobs keep their runtimes and nothing fails.
+/// The hardware, failures and services that a replay simulates. By default, jobs keep their runtimes and nothing fails.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Conditions {
     /// What the nodes and the network are made of.
     pub hardware: Option<Hardware>,
-    /// Which jobs communicate, and how. Profiles only have an effect on `hardware`.
+    /// The jobs' communication profiles. They have no effect unless `hardware` is set.
     pub profiles: Profiles,
     /// Node failures, spares and checkpoints.
     pub reliability: Reliability,
     /// Decides which nodes fail and when, and the random choices of Kueue, Volcano and KAI.
     pub seed: u64,
-    /// Faults and repairs of individual parts of `hardware`. Those at the same moment apply in this order.
+    /// Failures and repairs of hardware components, such as NICs and switches. Simultaneous ones apply in list order.
     pub part_faults: Vec<PartFault>,
     /// Whether a failed NIC or leaf in `part_faults` aborts the jobs that use it. Otherwise, other NICs take over.
     pub aborts_on_nic_failure: bool,
@@ -65,17 +65,17 @@ impl PartFault {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Stopped {
-    /// It reached [`Conditions::until`].
+    /// The replay reached [`Conditions::until`].
     Until,
     /// A job is interrupted so often that it is unlikely to ever finish.
     NoProgress {
         /// The job.
         job: JobId,
-        /// How often it has been interrupted.
+        /// How often the job has been interrupted.
         interruptions: u32,
-        /// The work that it has saved.
+        /// The work that the job has saved.
         saved: SimDuration,
-        /// The work that it has to do in all.
+        /// The job's total work, as runtime at full speed.
         work: SimDuration,
     },
     /// A job fits the cluster, but too many nodes are always under repair.

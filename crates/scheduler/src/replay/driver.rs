@@ -22,16 +22,16 @@ use crate::{Charge, Cluster, ClusterError, Plan, Policy, Scheduler, Start};
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Live {
     pub(super) end: SimTime,
-    /// The end of its time limit or grace time.
+    /// The end of the job's time limit or grace time.
     pub(super) deadline: SimTime,
     pub(super) span: usize,
-    /// The preemption mode, if it is being preempted.
+    /// The preemption mode, if the job is being preempted.
     pub(super) preempted: Option<PreemptMode>,
     /// The job that this one is being preempted for.
     pub(super) evicted_for: Option<JobId>,
     /// The work that the job had saved when it was preempted.
     pub(super) checkpoint: SimDuration,
-    /// Whether a custom scheduler has suspended it.
+    /// Whether a custom scheduler has suspended the job.
     pub(super) is_suspended: bool,
 }
 
@@ -46,7 +46,8 @@ pub(super) struct Driver {
     pub(super) submitted: usize,
     pub(super) started: usize,
     pub(super) live: BTreeMap<JobId, Live>,
-    /// The progress of the running jobs whose rate was set, or of all under conditions. That of the others follows from their start.
+    /// The progress of running jobs whose speed was changed, or of all running jobs if `Conditions` are set. Other
+    /// jobs' progress is computed from their start times.
     pub(super) progress: BTreeMap<JobId, Progress>,
     /// The scheduled ends. An entry is stale if `live` no longer has that job with that end.
     pub(super) ends: BinaryHeap<Reverse<(SimTime, JobId)>>,
@@ -57,7 +58,7 @@ pub(super) struct Driver {
     /// The time and plan of the last pass, if reasons were requested.
     pub(super) last: Option<(SimTime, Plan)>,
     pub(super) now: SimTime,
-    /// When something last started, ended or was submitted.
+    /// The time of the last job submission, start or end.
     pub(super) stirred: SimTime,
     /// The time of the first pass, if it is fixed. That pass runs even if nothing happens.
     pub(super) first_pass: Option<SimTime>,
@@ -142,7 +143,7 @@ impl Driver {
         self.scheduler = Scheduler::new(self.policy().clone());
     }
 
-    /// Goes to the next moment up to `until` at which something happens; `false` when there is none.
+    /// Processes the next event time at or before `until`. Returns `false` if there is none.
     pub(super) fn advance(&mut self, until: SimTime) -> Result<bool, ReplayError> {
         let due = self.next_instant();
         let Some(now) = self.next_under_conditions(due)?.filter(|now| *now <= until) else {
@@ -174,7 +175,8 @@ impl Driver {
         }
         let submit = self.jobs.get(self.submitted).map(|job| job.spec.submit);
         let end = self.ends.peek().map(|&Reverse((end, _))| end);
-        // A job without a network path ends at the end of time. Under conditions, it waits for a repair instead.
+        // A job stalled by a network failure has an end of `SimTime::MAX`. If failures are simulated, ignore that end
+        // and wait for a repair.
         let end = end.filter(|end| *end < SimTime::MAX || self.environment.is_none());
         let happens = [submit, end, self.next_scaling()].into_iter().flatten().min();
         let wake = self.scheduler.wake_at(&self.cluster, self.now);
@@ -334,7 +336,7 @@ impl Driver {
         Some(self.progress.get(&job).copied().unwrap_or(self.planned(job)?.progress(start)))
     }
 
-    /// Changes the rate of a job at `at`, which is before the next instant. `None` if the job is not running.
+    /// Changes a job's speed at `at`, which must precede the next event. Returns `None` if the job isn't running.
     pub(super) fn set_rate(&mut self, job: JobId, rate: Rate, at: SimTime) -> Option<()> {
         let mut progress = self.progress_of(job)?;
         progress.set_rate(at, rate);

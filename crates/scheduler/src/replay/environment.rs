@@ -28,22 +28,23 @@ pub(super) struct Environment {
     pub(super) down: BTreeSet<NodeId>,
     /// The part faults that are still to come, with the next one last.
     pub(super) part_faults: Vec<PartFault>,
-    /// The GPUs (or CPUs) that are out of service: on failed nodes, on spares, or behind a failed part.
+    /// The GPUs (or CPUs) that are out of service: on failed nodes, on spares, or unusable because of a failed hardware
+    /// component.
     pub(super) out_of_service: u64,
-    /// How far each running job with a profile is spread.
+    /// The topology tier that each running job spans, for jobs with a communication profile.
     tiers: BTreeMap<JobId, Tier>,
-    /// The attempts that have ended.
+    /// The goodput totals of the attempts that have ended.
     pub(super) tally: GoodputTally,
     pub(super) until: SimTime,
     pub(super) stopped: Option<Stopped>,
-    /// A job that could start if everything were repaired, and the count of starts and submissions when that was found.
+    /// The cached result of `job_awaiting_repair`, with the number of job starts and submissions for which it is valid.
     pub(super) awaits_repair: Option<(usize, Option<JobId>)>,
-    /// When a node or a part last changed.
+    /// When a node or hardware component last failed, or entered or left service.
     pub(super) changed_at: SimTime,
 }
 
 impl Environment {
-    /// Puts an attempt that starts now on the fabric, and returns its progress.
+    /// Registers a starting attempt with the network model, and returns its initial progress.
     pub(super) fn start(
         &mut self,
         planned: &Planned,
@@ -67,7 +68,7 @@ impl Environment {
         )
     }
 
-    /// When a node or a part next changes.
+    /// The time of the next failure or repair of a node or hardware component.
     pub(super) fn next_at(&self) -> Option<SimTime> {
         self.failures.next_at().into_iter().chain(self.part_faults.last().map(|fault| fault.at)).min()
     }
@@ -166,7 +167,7 @@ impl Driver {
         Ok(())
     }
 
-    /// Applies the speeds and aborts that the fabric reports. Returns whether a job was aborted.
+    /// Applies the job speed changes and aborts that the network model reports. Returns whether a job was aborted.
     pub(super) fn follow_fabric(&mut self) -> Result<bool, ReplayError> {
         let mut has_aborted = false;
         while let Some(environment) = &mut self.environment
@@ -193,7 +194,7 @@ impl Driver {
         self.change_node(node, |driver| driver.cluster.set_available(node, available));
     }
 
-    /// Changes a node, and keeps count of what is out of service.
+    /// Applies `change` to a node, and updates the count of out-of-service GPUs or CPUs.
     fn change_node(&mut self, node: NodeId, change: impl FnOnce(&mut Driver)) {
         let before = self.out_of_service_on(node);
         change(self);
@@ -219,13 +220,13 @@ impl Driver {
             return Err(self.impossible(ClusterError::NotRunning { job }));
         };
         let (attempt, start, is_requeued) = (running.attempt, running.start, !running.spec.terms.no_requeue);
-        // A custom scheduler's preemption has given the job a later submit time.
+        // Detect an earlier preemption by a custom scheduler, which resets the job's submit time.
         let takes_turns = self.policy().hooks().schedule && running.submitted > running.spec.submit;
         self.stirred = now;
         if let Some(span) = self.spans.get_mut(live.span) {
             span.end = now;
             if live.preempted.is_some() {
-                // It was leaving anyway, so the failure only cuts its grace time short.
+                // The job was already being preempted, so the failure only shortens its grace time.
                 return self.release(job, live);
             }
             span.outcome = Outcome::NodeFail;
@@ -257,7 +258,7 @@ impl Driver {
         Ok(())
     }
 
-    /// Takes an attempt that ends now off the fabric and counts it. Returns the work that the job has saved.
+    /// Removes an ending attempt from the network model, and adds it to the goodput totals. Returns the job's saved work.
     pub(super) fn close_attempt(
         &mut self,
         job: JobId,
@@ -282,7 +283,7 @@ impl Driver {
         saved
     }
 
-    /// What an attempt has used until now, and the work that its job has saved. `None` in a replay without conditions.
+    /// An attempt's resource usage so far, and its job's saved work. `None` if the replay has no `Conditions`.
     pub(super) fn usage(
         &self,
         job: JobId,

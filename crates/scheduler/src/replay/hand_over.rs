@@ -1,4 +1,4 @@
-//! Lets another driver continue from a replay's current state.
+//! Lets another simulation continue from a replay's current state.
 
 use switchyard_model::{JobId, PreemptMode};
 
@@ -6,7 +6,8 @@ use super::StepwiseReplay;
 use crate::{Cluster, Scheduler};
 
 impl StepwiseReplay<'_> {
-    /// Copies of the scheduler and its cluster, with all timers, reservations and usage. This scheduler gives reasons.
+    /// Copies of the scheduler and its cluster, with all timers, reservations and usage. The copied scheduler reports
+    /// pending reasons.
     pub fn hand_over(&self) -> (Scheduler, Cluster) {
         let (mut scheduler, cluster) = self.driver.scheduler.copy_with(&self.driver.cluster);
         scheduler.give_reasons();

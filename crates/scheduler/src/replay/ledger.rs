@@ -9,15 +9,16 @@ use super::driver::Driver;
 use super::{Run, StepwiseReplay};
 use crate::metrics::{Goodput, GoodputTally, Resource, ResourceTime, UsageLedger, Window};
 
-/// What the ledger needs that the spans don't show.
+/// Resource time that was out of service or held by partially scheduled jobs. It can't be derived from the job attempts.
 #[derive(Debug, Default)]
 pub(super) struct Unused {
-    /// Held by bound pods up to the last moment at which a job was running.
+    /// Resource time held by the bound pods of pending jobs, up to the last time that any job was running.
     stranded: ResourceTime,
-    /// Held by bound pods since a job was last running. It only counts once another job runs, because the period ends
-    /// with the last job.
+    /// Resource time held by bound pods since any job was last running. It moves to `stranded` when a job runs again,
+    /// because the reporting period ends with the last job.
     stranded_since: ResourceTime,
-    /// Under conditions or in an outage: out of service up to the last moment at which a job was running, and since then.
+    /// Resource time that was out of service because of failures, spares or outages. While no job is running, it
+    /// accumulates in `down_since`, and moves to `down` when a job runs again.
     down: ResourceTime,
     down_since: ResourceTime,
     /// When the unavailable nodes of a resumed replay went out of service.
@@ -25,7 +26,8 @@ pub(super) struct Unused {
 }
 
 impl Driver {
-    /// Counts what bound pods hold, and what is out of service, from the last instant until `next`.
+    /// Accumulates the resource time that is out of service or held by pending jobs' bound pods, from the last event
+    /// until `next`.
     pub(super) fn count_unused(&mut self, next: SimTime) {
         let resource = Resource::main(&self.cluster.capacity());
         let pods = self.scheduler.bound_pods().flat_map(|(_, pods)| pods);
@@ -64,15 +66,15 @@ impl Driver {
         down + self.unused.down
     }
 
-    /// From the first submission to the last end, or to now while jobs are running.
+    /// The reporting period: from the first submission to the last end, or to now while jobs are running.
     fn window(&self) -> Window {
-        // A snapshot may show a start before the submission.
+        // In an imported cluster snapshot, a job's start time can precede its submit time.
         let from = self.spans.iter().map(|span| span.submit.min(span.start)).min().unwrap_or_default();
         let to = self.spans.iter().map(|span| span.end).max().unwrap_or_default().min(self.now);
         Window { from, to }
     }
 
-    /// The sums over all attempts, including those that are running. `None` in a replay without conditions.
+    /// The goodput totals of all training attempts, including running ones. `None` if the replay has no `Conditions`.
     fn tally(&self) -> Option<GoodputTally> {
         let mut tally = self.environment.as_ref()?.tally.clone();
         let training = self.live.iter().filter(|(job, _)| !self.is_model_replica(**job));

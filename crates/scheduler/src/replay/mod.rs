@@ -86,7 +86,8 @@ pub enum ReplayError {
         /// The duplicate ID.
         job: JobId,
     },
-    /// The policy doesn't start whole jobs: see [`Discipline::is_per_pod`](crate::Discipline::is_per_pod).
+    /// The policy runs each pod independently, which a replay doesn't support: see
+    /// [`Discipline::is_per_pod`](crate::Discipline::is_per_pod).
     #[error(
         "policy \"{policy}\" schedules each pod independently, which is not supported here; use kubernetes instead"
     )]
@@ -128,7 +129,7 @@ pub enum ReplayError {
 /// Runs `jobs` on `fleet` under `policy` until all that can run have ended.
 ///
 /// # Errors
-/// When two jobs have the same number.
+/// When two jobs have the same ID.
 pub fn replay(
     fleet: Arc<Fleet>,
     jobs: &[Job],
@@ -143,7 +144,7 @@ pub fn replay(
 /// Like [`replay`], and also returns where the GPU time went.
 ///
 /// # Errors
-/// When two jobs have the same number.
+/// When two jobs have the same ID.
 pub fn replay_with_ledger(
     fleet: Arc<Fleet>,
     jobs: &[Job],

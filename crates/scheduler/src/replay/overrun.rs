@@ -14,16 +14,16 @@ pub enum Overrun {
     Kill,
     /// The time limit is raised to the runtime, so the job completes and the scheduler plans with the longer time.
     Extend,
-    /// The scheduler plans with the longer of the two, but the job is still stopped at its limit, as in the simulator
-    /// pyss. A runtime of 0 becomes 1 s.
+    /// The scheduler plans with the longer of the runtime and the time limit, but the job is still stopped at its
+    /// limit, as in the simulator pyss. A runtime of 0 becomes 1 s.
     Both,
 }
 
-/// A job as this replay runs it.
+/// A job with the state that only the replay knows, such as its true runtime and saved work.
 #[derive(Clone, Debug)]
 pub(super) struct Planned {
     pub(super) spec: Arc<JobSpec>,
-    /// How long it runs at the nominal rate if nothing stops it.
+    /// How long the job runs at the nominal rate if nothing stops it.
     pub(super) runtime: SimDuration,
     /// Whether the job exits with an error at the end of its runtime.
     fails: bool,
@@ -33,16 +33,17 @@ pub(super) struct Planned {
     pub(super) checkpoint: SimDuration,
     /// The time that the saved work took, which counts toward the limit.
     pub(super) time_used: SimDuration,
-    /// Whether the limit counts work instead of time, so that writes, restarts and slowdowns don't use it up.
+    /// Whether the time limit applies to work done instead of wall time, so that checkpoint writes, restarts and
+    /// slowdowns don't count.
     pub(super) limits_work: bool,
-    /// When a failure last interrupted it.
+    /// When a failure last interrupted the job.
     pub(super) interrupted_at: SimTime,
     /// Whether the job's last attempt was suspended, so that the next one needs no restart.
     pub(super) is_suspended: bool,
 }
 
 impl Planned {
-    /// A job that completes, however long that takes.
+    /// A job that runs for `runtime` and completes, with no time limit enforced.
     pub(super) const fn unlimited(spec: Arc<JobSpec>, runtime: SimDuration) -> Planned {
         let (checkpoint, time_used) = (SimDuration::ZERO, SimDuration::ZERO);
         Planned {
@@ -58,7 +59,7 @@ impl Planned {
         }
     }
 
-    /// The work that it does before it ends, if its limit counts work.
+    /// The job's runtime at full speed, capped at its time limit.
     pub(super) fn work(&self) -> SimDuration {
         self.runtime.min(self.limit)
     }

@@ -8,7 +8,7 @@ use super::driver::{Driver, Live};
 use super::{ReplayError, Span};
 use crate::{ClusterError, Discipline, Preemption};
 
-/// A requeued job is eligible this long after its requeue delay: the controller looks at whole seconds.
+/// The extra wait after a job's requeue delay, because slurmctld compares times in whole seconds.
 const SECOND: SimDuration = SimDuration::from_secs(1);
 const ALL: PerMille = PerMille(1_000);
 

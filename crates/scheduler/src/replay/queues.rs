@@ -19,7 +19,7 @@ const MAX_NAMED: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[non_exhaustive]
 pub struct EvictionLoop {
-    /// When it was first noticed.
+    /// When the eviction loop was first detected.
     pub at: SimTime,
     /// The victims and the jobs that they were evicted for, in ascending order.
     pub jobs: Vec<JobId>,

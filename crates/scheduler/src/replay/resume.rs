@@ -8,7 +8,7 @@ use super::Span;
 use super::driver::Driver;
 use crate::ClusterError;
 
-/// An overdue job ends after this much more time.
+/// How much longer a job runs if it is already past its expected end when the replay resumes.
 const ANY_MOMENT: SimDuration = SimDuration::from_secs(1);
 
 impl Driver {
@@ -35,7 +35,7 @@ impl Driver {
         initial.held.iter().try_for_each(|job| self.cluster.hold(*job))
     }
 
-    /// Takes on a job that runs on the cluster already.
+    /// Starts tracking a job that was already running when the replay or forecast began.
     pub(super) fn adopt(&mut self, job: JobId, end: SimTime, outcome: Outcome, deadline: SimTime) {
         let Some(running) = self.cluster.running_job(job) else { return };
         let is_overdue = end <= self.now && running.start < self.now;

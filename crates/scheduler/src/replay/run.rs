@@ -33,11 +33,11 @@ pub struct Span {
     /// When this attempt became eligible to start: at submission, at its begin time, when its dependencies were
     /// satisfied, or when its requeue delay ended.
     pub eligible: SimTime,
-    /// When it started.
+    /// When the attempt started.
     pub start: SimTime,
-    /// When it ended.
+    /// When the attempt ended.
     pub end: SimTime,
-    /// Where it ran.
+    /// Where the attempt ran.
     pub placement: CompactPlacement,
     /// Whether the attempt was backfilled.
     pub backfilled: bool,

@@ -16,7 +16,7 @@ pub(super) struct Services {
     evictions: Vec<ServiceEviction>,
     /// When to check again whether the services can end, even if nothing happens.
     next_check: Option<SimTime>,
-    /// Since when no training job has been running, if that is so after the plan's earliest end.
+    /// Since when no training job has been running. It is only tracked once the services are allowed to end.
     idle_since: Option<SimTime>,
 }
 
@@ -40,7 +40,8 @@ impl Driver {
 
     /// Ends the services that have no `until` once the last training job has ended.
     ///
-    /// They also end if the remaining jobs haven't started for a whole period, because those may need the services' GPUs.
+    /// Services also end if pending training jobs haven't started for a whole demand cycle, because those jobs may need
+    /// the services' GPUs.
     fn end_services_after_training(&mut self) {
         let (now, capacity) = (self.now, self.cluster.capacity());
         let Some(services) = &mut self.services else { return };
@@ -115,12 +116,12 @@ impl StepwiseReplay<'_> {
         Some(self.driver.services.as_ref()?.autoscaler.plan())
     }
 
-    /// How well the services were served, from time zero until they ended or until now.
+    /// The inference services' metrics, from time zero until they ended or until now.
     pub fn serving(&self) -> Option<Serving> {
         self.serving_in(Window { from: SimTime::ZERO, to: self.services()?.end().min(self.now()) })
     }
 
-    /// How well the services were served within a period that the replay has [advanced](Self::advance) past.
+    /// The inference services' metrics within a period that the replay has [advanced](Self::advance) past.
     pub fn serving_in(&self, period: Window) -> Option<Serving> {
         let (driver, services) = (&self.driver, self.driver.services.as_ref()?);
         let hold = |span: &Span| GpuHold {

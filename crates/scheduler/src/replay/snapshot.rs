@@ -12,11 +12,11 @@ pub struct Snapshot {
     pub at: SimTime,
     /// When the last scheduling pass was; `None` if there was none yet.
     pub pass_at: Option<SimTime>,
-    /// The machines and the jobs, after that pass.
+    /// The state of the nodes and jobs after the last scheduling pass.
     pub cluster: Cluster,
-    /// The result of that pass, whose starts have already been applied. The expected starts come from a full forecast at
-    /// the time of the snapshot. They are exact for every policy if all jobs run to their time limits and no new ones
-    /// arrive.
+    /// The result of the last scheduling pass, whose starts have already been applied. The expected starts come from a
+    /// full forecast at the time of the snapshot. They are exact for every policy if all jobs run to their time limits
+    /// and no new ones arrive.
     pub plan: Plan,
     /// The attempts that have ended, in the order in which they started.
     pub ended: Vec<Span>,
@@ -24,7 +24,7 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Runs until everything that happens up to `at` has happened.
+    /// Processes all events up to and including `at`, and captures the resulting state.
     pub(super) fn take(mut replay: StepwiseReplay<'_>, at: SimTime) -> Result<Snapshot, ReplayError> {
         replay.driver.explain();
         while replay.advance(at)? {}

@@ -26,7 +26,7 @@ impl<'a> StepwiseReplay<'a> {
     /// Creates a replay that hasn't processed any events yet.
     ///
     /// # Errors
-    /// When two jobs have the same number, or the policy doesn't start whole jobs.
+    /// When two jobs have the same ID, or the policy runs each pod independently.
     pub fn new(
         fleet: Arc<Fleet>,
         jobs: &[Job],
@@ -81,7 +81,7 @@ impl<'a> StepwiseReplay<'a> {
         self.driver.set_queues(queues, seed)
     }
 
-    /// Kueue, Volcano or KAI at this moment, if that is the policy.
+    /// The current state of the Kueue, Volcano or KAI scheduler. `None` under other policies.
     pub fn queue_scheduler(&self) -> Option<&QueueScheduler> {
         self.driver.scheduler.queue_scheduler()
     }
@@ -114,7 +114,7 @@ impl<'a> StepwiseReplay<'a> {
     /// Runs a new replay up to `at`, as [`replay_until`](super::replay_until) does.
     ///
     /// # Errors
-    /// When the policy makes an impossible choice.
+    /// When the policy returns a plan that the cluster rejects.
     pub fn snapshot(self, at: SimTime) -> Result<Snapshot, ReplayError> {
         Snapshot::take(self, at)
     }
@@ -139,7 +139,7 @@ impl<'a> StepwiseReplay<'a> {
     /// Advances to the next event at or before `until`. Returns `false` if there is none.
     ///
     /// # Errors
-    /// When the policy makes an impossible choice.
+    /// When the policy returns a plan that the cluster rejects.
     pub fn advance(&mut self, until: SimTime) -> Result<bool, ReplayError> {
         let before = self.driver.started;
         let goes_on = self.driver.advance(until)?;
@@ -158,18 +158,19 @@ impl<'a> StepwiseReplay<'a> {
     /// The rate holds until the attempt ends. The time limit stays as it is, and the scheduler is not told.
     ///
     /// # Errors
-    /// When the policy makes an impossible choice.
+    /// When the policy returns a plan that the cluster rejects.
     pub fn set_rate(&mut self, job: JobId, rate: Rate, at: SimTime) -> Result<bool, ReplayError> {
         while self.advance(at)? {}
         Ok(self.driver.set_rate(job, rate, at.max(self.now())).is_some())
     }
 
-    /// Trades accuracy for speed from now on. Each call replaces the last one.
+    /// Limits how often Slurm's schedulers run, which makes the replay faster but less accurate. It replaces any
+    /// earlier throttle.
     pub fn set_throttle(&mut self, throttle: Throttle) {
         self.driver.scheduler.throttle = throttle.with_running_jobs(self.driver.cluster.running().len());
     }
 
-    /// What scheduling has cost so far.
+    /// The estimated computing cost of all scheduling passes so far.
     pub const fn work(&self) -> Work {
         self.driver.scheduler.work
     }

@@ -1,4 +1,5 @@
-//! When a replay under conditions ends. Random failures go on forever, so running out of events is not enough.
+//! Decides when to stop a replay that simulates failures. Random failures go on forever, so the replay never runs out
+//! of events.
 
 use switchyard_model::{GpuSet, JobId, NodeId, Outcome, SimDuration, SimTime};
 
@@ -6,13 +7,13 @@ use super::driver::Driver;
 use super::{Forecast, ReplayError, Stopped};
 use crate::{Cluster, Scheduler};
 
-/// A job's pace is judged once it has been interrupted this often.
+/// The number of interruptions after which the replay checks whether a job is progressing too slowly to finish.
 const PACE_SAMPLE: u32 = 1_000;
 /// A job that would need more attempts than this practically never finishes.
 const MAX_ATTEMPTS: u128 = 50_000;
-/// How long a cluster on which no job runs waits for enough healthy nodes, while others keep failing.
+/// How long a job may wait for enough healthy nodes on an idle cluster before the replay gives up.
 const PATIENCE: SimDuration = SimDuration::from_secs(365 * 86_400);
-/// This bounds the time that a replay with an extreme failure rate takes.
+/// The most node failures that a replay simulates, which bounds its running time at extreme failure rates.
 const MAX_NODE_FAILURES: u64 = 2_000_000;
 
 /// The rules for giving up, which every kind of replay shares.
@@ -37,7 +38,8 @@ impl Stopped {
 }
 
 impl Driver {
-    /// The next instant under conditions, given when a job or the scheduler is next `due`. `None` once the replay is over.
+    /// The time of the next event, including failures and repairs. `due` is the next job or scheduler event. Returns
+    /// `None` once the replay is over.
     pub(super) fn next_under_conditions(
         &mut self,
         due: Option<SimTime>,
@@ -129,7 +131,8 @@ impl Driver {
         Ok(job)
     }
 
-    /// Prepares the schedule for its last look at the queue. Attempts that are still running in a stopped replay count as canceled.
+    /// Prepares for reporting the final pending reasons. If the replay stopped early, running attempts are canceled.
+    /// Otherwise, all nodes are repaired.
     pub(super) fn wind_up(&mut self) {
         let Some(environment) = &self.environment else { return };
         if environment.stopped.is_none() {
@@ -144,7 +147,7 @@ impl Driver {
     }
 }
 
-/// Puts the cluster back as it began, with its last `spares` nodes set aside.
+/// Repairs all nodes and GPUs, and keeps the last `spares` nodes out of service.
 fn repair(cluster: &mut Cluster, spares: u32) {
     let nodes = cluster.nodes().len() as u32;
     for node in (0..nodes).map(NodeId) {

@@ -92,7 +92,7 @@ impl SlurmSettings {
         let suspends = |word: &&str| ["SUSPEND", "ON"].contains(&word.trim().to_ascii_uppercase().as_str());
         let (suspend, rest): (Vec<&str>, Vec<&str>) = value.split(',').partition(suspends);
         (self.mode, self.suspends) = (rest.join(",").parse()?, !suspend.is_empty());
-        // Any mode is enough to validate the preemption type.
+        // `SUSPEND` isn't modeled, so `REQUEUE` stands in for it while `PreemptType` is validated.
         if self.suspends && self.mode.base.replace(PreemptMode::Requeue).is_some() {
             let expected = "one of OFF, CANCEL, REQUEUE or SUSPEND";
             return Err(SettingError::Value { key: "PreemptMode", expected, found: value.to_owned() });

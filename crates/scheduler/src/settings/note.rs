@@ -11,14 +11,14 @@ pub enum SettingNote {
     NotModelled {
         /// The parameter.
         key: &'static str,
-        /// What it was set to.
+        /// What the parameter was set to.
         value: String,
     },
     /// A value that Slurm doesn't recognize.
     Unknown {
         /// The parameter.
         key: &'static str,
-        /// What it was set to.
+        /// What the parameter was set to.
         value: String,
     },
     /// A warning about an entry in `SchedulerParameters`.

@@ -5,7 +5,7 @@ use switchyard_model::{PerMille, PreemptMode, SimDuration, slurm_time};
 use super::{SettingError, SettingNote, items};
 use crate::{ParamProblem, Preempt, PreemptBy, PreemptError, PreemptSetting};
 
-/// What Slurm waits between asking a job to end and the next request (`KillWait` and `MessageTimeout`).
+/// Slurm's defaults for `KillWait` and `MessageTimeout`. Their sum is the minimum time between preemption requests for a job.
 const KILL_WAIT: SimDuration = SimDuration::from_secs(30);
 const MESSAGE_TIMEOUT: SimDuration = SimDuration::from_secs(10);
 

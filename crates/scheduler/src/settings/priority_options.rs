@@ -15,14 +15,15 @@ pub(super) fn is_ours(key: &str) -> bool {
     known.any(|known| known.eq_ignore_ascii_case(key)) || billed_partition(key).is_some()
 }
 
-/// `gpu` for `TRESBillingWeights.gpu`, and the empty name for the key alone.
+/// The partition that a billing key names: `gpu` for `TRESBillingWeights.gpu`, or an empty string for plain
+/// `TRESBillingWeights`.
 fn billed_partition(key: &str) -> Option<&str> {
     let (key, partition) = key.split_once('.').unwrap_or((key, ""));
     key.eq_ignore_ascii_case(BILLING).then_some(partition)
 }
 
 impl PriorityOptions {
-    /// Sets a parameter: in `rules` where they can hold it, else here.
+    /// Sets a priority parameter. It is stored in `rules` if `Multifactor` can represent it, and otherwise in `self`.
     pub(super) fn set(
         &mut self,
         rules: &mut Multifactor,

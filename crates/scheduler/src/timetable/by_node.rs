@@ -11,7 +11,7 @@ use crate::cluster::{ReservedWindows, without};
 use crate::profile::Profile;
 use crate::{Cluster, Pending};
 
-/// A profile for each node.
+/// The free capacity of each node over time.
 #[derive(Clone, Debug)]
 pub(crate) struct ByNode {
     /// Each node's free capacity over time, or `None` for a node that is out of service.
@@ -65,7 +65,7 @@ impl ByNode {
         (0..).map(NodeId).zip(&self.nodes).map(|node| least(node).unwrap_or_default()).collect()
     }
 
-    /// A per-node cap that allows exactly these amounts.
+    /// Per-node resource limits that confine a job to the allocation `on`.
     pub(crate) fn just(&self, on: &[(NodeId, Resources)]) -> Vec<Resources> {
         let mut cap = vec![Resources::default(); self.nodes.len()];
         for (node, amount) in on {
@@ -76,7 +76,7 @@ impl ByNode {
         cap
     }
 
-    /// One node, if it is in service.
+    /// A node's free capacity over time, or `None` if it is out of service.
     pub(crate) fn node(&self, node: NodeId) -> Option<&Profile> {
         self.nodes.get(node.index())?.as_ref()
     }
@@ -86,7 +86,7 @@ impl ByNode {
         self.nodes.len()
     }
 
-    /// What a node has when it is idle.
+    /// The node's total resources, excluding its failed GPUs.
     pub(super) fn capacity(&self, node: NodeId) -> Resources {
         let capacity = self.fleet.node(node).map(|node| node.capacity).unwrap_or_default();
         without(capacity, self.broken.get(&node).copied().unwrap_or_default())

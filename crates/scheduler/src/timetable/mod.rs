@@ -25,9 +25,9 @@ const ANY_MOMENT: SimDuration = SimDuration::from_secs(1);
 /// A planned start time and allocation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Slot {
-    /// When it begins.
+    /// The planned start time.
     pub(crate) at: SimTime,
-    /// What it takes of which nodes, in node order. Empty where only sums count.
+    /// The resources planned on each node, in node order. Empty if the timetable only tracks cluster totals.
     pub(crate) on: Vec<(NodeId, Resources)>,
 }
 
@@ -41,10 +41,10 @@ pub(crate) struct SlotRequest<'a> {
     pub(crate) before: SimTime,
 }
 
-/// What a job holds.
+/// The resources and licenses that a job reserves in the timetable.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Claim<'a> {
-    /// The total. Unused if the timetable names nodes.
+    /// The job's total resources. Reserving ignores this if the timetable tracks individual nodes.
     pub(crate) total: &'a Resources,
     /// The resources that the job holds on each node.
     pub(crate) on: &'a [(NodeId, Resources)],
@@ -61,8 +61,8 @@ pub(crate) fn planned_end(expected: SimTime, now: SimTime) -> SimTime {
     if expected > now { expected } else { now + ANY_MOMENT }
 }
 
-/// Whether any free pieces will do for `job`, as long as they are enough: it asks for single units of one resource, and may
-/// have them anywhere.
+/// Whether cluster totals alone decide if `job` fits. That is so if each of its tasks or nodes needs just one CPU or
+/// GPU, and can run anywhere.
 pub(crate) fn needs_only_total_capacity(job: &Pending, cluster: &Cluster) -> bool {
     let units = match job.request.shape {
         Shape::Tasks { per_task, .. } => is_unit(&per_task),
@@ -82,12 +82,12 @@ const fn is_unit(each: &Resources) -> bool {
     matches!((each.cpus, each.gpus, each.memory_mib), (1, 0, 0) | (0, 1, 0))
 }
 
-/// The shares of a placement without the names of the GPUs.
+/// The resource amounts of a placement on each node, without GPU indexes.
 pub(crate) fn amounts(placement: &Placement) -> Vec<(NodeId, Resources)> {
     placement.0.iter().map(|share| (share.node, share.resources())).collect()
 }
 
-/// Capacity over time, with everything that is planned.
+/// Free capacity over time, after subtracting running jobs and backfill reservations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timetable {
     /// Total capacity of the nodes in service.
@@ -101,7 +101,7 @@ pub(crate) struct Timetable {
 }
 
 impl Timetable {
-    /// What is free when the running jobs end at their limits.
+    /// Builds a timetable with only the running jobs, assuming that each runs until its time limit.
     pub(crate) fn of_running(cluster: &Cluster, by_node: bool, now: SimTime) -> Timetable {
         let licences = cluster.licences();
         let kinds = 0..cluster.site().licences.len();
@@ -156,7 +156,7 @@ impl Timetable {
         }
     }
 
-    /// The slot at just this time, if there is room.
+    /// An allocation for `job` that starts exactly at `at`, if the job fits then.
     pub(crate) fn slot_at(&self, job: &Pending, at: SimTime) -> Option<Slot> {
         let before = SimTime::from_micros(at.as_micros().saturating_add(1));
         self.earliest(&SlotRequest { job, from: at, before })
@@ -164,7 +164,8 @@ impl Timetable {
 
     /// The earliest time with enough total capacity and licenses, which is a lower bound for any slot.
     ///
-    /// `own` is when the asking job's own reservation begins, if it has one: from then on there is room for it.
+    /// `own` is the start of the job's existing reservation, or `SimTime::MAX`. Capacity isn't checked after that,
+    /// since the job already holds it.
     pub(crate) fn earliest_in_sum(
         &self,
         claim: &Claim<'_>,

@@ -13,10 +13,10 @@ use crate::request::parts_on;
 pub(super) struct Search<'a> {
     table: &'a ByNode,
     job: &'a Pending,
-    /// All its GPUs have to be in this domain.
+    /// The NVSwitch domain that must contain all of the job's GPUs, if any.
     domain: Option<DomainSpan>,
     length: SimDuration,
-    /// For each node a moment before which it can't take even one part of the job.
+    /// For each node, a lower bound on when it can fit one of the job's tasks or its per-node request.
     ready: Vec<SimTime>,
 }
 
@@ -35,7 +35,7 @@ impl<'a> Search<'a> {
         range.map(NodeId).filter(may).filter_map(|node| Some((node, table.node(node)?)))
     }
 
-    /// The earliest slot for a one-part job, found by checking each node against the best time so far.
+    /// The earliest slot for a single-node or single-task job, found by checking each node against the best time so far.
     pub(super) fn earliest_of_one(&self, from: SimTime, before: SimTime) -> Option<Slot> {
         let mut best: Option<(SimTime, NodeId)> = None;
         for (node, profile) in self.nodes() {
@@ -89,7 +89,7 @@ impl<'a> Search<'a> {
         (left == 0).then_some(chosen)
     }
 
-    /// How many parts the node can hold from `at` on.
+    /// How many of the job's nodes or tasks fit on `node` if the job starts at `at`.
     fn parts_at(&mut self, node: NodeId, profile: &Profile, at: SimTime) -> u32 {
         let known = self.ready_of(node);
         // Zero also means "not computed yet", which matters for a search that starts at time zero.
@@ -106,7 +106,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// When the node can first take a part of the job.
+    /// The earliest start in [from, before) at which `node` fits one of the job's tasks or its per-node request.
     fn ready_at(
         &self,
         node: NodeId,
@@ -124,7 +124,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// How many parts fit into what is free on the node.
+    /// How many of the job's nodes or tasks fit in the node's `free` resources.
     fn parts_in(&self, node: NodeId, free: &Resources) -> u32 {
         let here = match self.divides(node) {
             Some(gpus) => Resources { gpus: gpus.len(), ..*free },
@@ -136,8 +136,9 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// What `parts` parts take of the node. An exclusive job takes all of it. If the domain covers only part
-    /// of the node, it takes all GPUs, since which ones will be free is unknown.
+    /// The resources to reserve on `node` for `parts` of the job's nodes or tasks. An exclusive job reserves the whole
+    /// node. If the NVSwitch domain covers only some of the node's GPUs, all are reserved, since it isn't known which
+    /// will be free.
     fn given(&self, node: NodeId, parts: u32) -> Resources {
         let each = self.job.request.shape.parts().1;
         if self.job.is_exclusive() {
@@ -149,7 +150,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The GPUs of the node that belong to the domain, if those are not all.
+    /// The GPUs of the required NVSwitch domain, if it covers only some of the node's GPUs.
     fn divides(&self, node: NodeId) -> Option<GpuSet> {
         let domain = self.domain.as_ref()?;
         let all = self.table.capacity(node).gpus;
@@ -165,7 +166,7 @@ impl<'a> Search<'a> {
         if enough? > at {
             return enough;
         }
-        // Nodes that already fit some parts may soon fit more.
+        // Nodes that already fit some tasks may soon fit more.
         let more = self.nodes().filter_map(|(node, profile)| {
             let ready = self.ready_of(node);
             if ready > at { Some(ready) } else { profile.next_rise(at) }
@@ -177,7 +178,7 @@ impl<'a> Search<'a> {
         self.ready.get(node.index()).copied().unwrap_or(SimTime::MAX)
     }
 
-    /// The earliest time by which this many nodes may have become ready.
+    /// A lower bound on when `nodes` nodes can each fit the job's per-node request.
     fn when_ready(&self, nodes: u32) -> Option<SimTime> {
         let mut ready: Vec<SimTime> = self.nodes().map(|(node, _)| self.ready_of(node)).collect();
         let last = usize::try_from(nodes).ok()?.checked_sub(1).filter(|last| *last < ready.len())?;

@@ -1,4 +1,4 @@
-//! What to write instead of a function that doesn't exist.
+//! Suggestions for error messages when a script calls an unknown function.
 
 use std::any::TypeId;
 use std::collections::BTreeSet;
@@ -8,7 +8,7 @@ use rhai::Engine;
 
 use super::{LIBRARY, table};
 
-/// For the names of functions in standard Rhai and in other languages, how to do the same here.
+/// Function names from standard Rhai and other languages, each with advice on what to use in a scheduler script.
 const ALTERNATIVES: &[(&str, &str)] = &[
     ("for_each forEach each iter into_iter", "use a loop, as in for job in jobs { ... }"),
     ("enumerate", "use a loop, as in for (job, index) in jobs { ... }"),

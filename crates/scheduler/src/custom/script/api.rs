@@ -76,7 +76,7 @@ const NODE_METHODS: [NodeMethod; 2] = [
     ("start", |cluster, job, nodes| cluster.start_on(job, nodes).map(Dynamic::from)),
 ];
 
-/// The IDs in a node, a node's ID, or an array of those.
+/// Converts a script value to node IDs. The value can be a node, a node ID, or an array of either.
 fn node_ids(nodes: &Dynamic) -> Fallible<Vec<NodeId>> {
     let id = |node: &Dynamic| {
         let number = || u32::try_from(node.as_int().ok()?).ok().map(NodeId);
@@ -97,7 +97,7 @@ pub(super) fn field_of_job(job: &JobView, name: &str) -> Option<Dynamic> {
     JOB_FIELDS.iter().find(|(own, _)| *own == name).map(|(_, get)| get(job))
 }
 
-/// The fields of the type that scripts know by this name.
+/// The field names of the script type `job`, `node` or `cluster`.
 pub(super) fn fields_of(type_name: &str) -> Option<Vec<&'static str>> {
     Some(match type_name {
         "job" => JOB_FIELDS.map(|(name, _)| name).to_vec(),
@@ -125,7 +125,7 @@ pub(super) fn values_of(value: &Dynamic) -> Option<Vec<(&'static str, Dynamic)>>
     })
 }
 
-/// Rhai passes values by copy, and all copies of the cluster have to see the same starts.
+/// A shared handle to the cluster view. Rhai copies values, and every copy must see the jobs that the script has started.
 #[derive(Clone)]
 pub(super) struct SharedCluster(Arc<Mutex<ClusterView>>);
 
@@ -138,7 +138,7 @@ impl SharedCluster {
         std::mem::take(&mut self.lock())
     }
 
-    /// Calls a method whose work grows with the cluster.
+    /// Runs a cluster method, and charges the script's operation budget in proportion to the node count.
     fn call(&self, method: impl FnOnce(&mut ClusterView) -> Outcome) -> Fallible<Dynamic> {
         let mut cluster = self.lock();
         spend(cluster.size() as i64 / 16)?;

@@ -64,7 +64,8 @@ const READERS: &[Function<Array>] = &[
     ("order", "|closure", sorted),
     ("order_desc", "", sorted),
     ("order_by order_by_key", "closure", sorted),
-    // It changes an array, but the checks can't tell it from the `split` of strings, which doesn't.
+    // Array `split` mutates its receiver. It is listed as read-only because the static checks can't distinguish it from
+    // string `split`.
     ("split", "integer", |array, call| Ok(array.split_off(call.position(0, array.len())).into())),
 ];
 
@@ -215,17 +216,17 @@ fn sort(array: &mut Array, call: &mut Call<'_>) -> Fallible<Dynamic> {
     done(())
 }
 
-/// Asks a closure, which returns either a number or whether its first argument comes first.
+/// Whether `a` sorts after `b` according to the script's comparator, which returns a number or a "comes first" boolean.
 fn is_after(a: &Dynamic, b: &Dynamic, call: &Call<'_>) -> Fallible<bool> {
     let answer = call.back(&[a, b], None)?;
     match answer.as_bool() {
-        // Asking both ways keeps ties in order, with `<` as well as with `<=`.
+        // Comparing in both directions keeps the sort stable, whether the comparator uses `<` or `<=`.
         Ok(is_before) => Ok(!is_before && call.passes(&[b, a], None)?),
         Err(_) => Ok(number(&answer)? > 0.0),
     }
 }
 
-/// The natural order of two values, unless NaN decides it. Arrays are compared item by item.
+/// Compares two script values, or returns `None` on NaN. Arrays are compared lexicographically.
 fn compare(a: &Dynamic, b: &Dynamic) -> Fallible<Option<Ordering>> {
     let as_number = |value: &Dynamic| value.as_float().or_else(|_| value.as_int().map(|int| int as f64));
     if let (Ok(a), Ok(b)) = (as_number(a), as_number(b)) {

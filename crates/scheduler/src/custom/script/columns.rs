@@ -25,7 +25,7 @@ impl Columns {
     }
 }
 
-/// A copy of the columns for printing, if that is what the value is.
+/// Converts a job's extra columns to a map for printing. Returns `None` if `value` has another type.
 pub(super) fn as_map(value: &Dynamic) -> Option<Map> {
     let own = value.read_lock::<Columns>()?;
     Some(own.0.columns.iter().map(|(name, value)| (name.into(), dynamic(value))).collect_tree())

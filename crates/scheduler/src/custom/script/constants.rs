@@ -1,6 +1,6 @@
 //! Makes the constants at the top of a script visible in all of its functions, as `NAME` and as `global::NAME`.
 //!
-//! Rhai only has `global::` together with modules, which the page would have to download.
+//! Rhai's own `global::` requires module support, which would enlarge the WebAssembly download.
 
 use std::cell::RefCell;
 
@@ -29,7 +29,7 @@ pub(super) fn register(library: &mut Module) {
     table::register(library, "string", Pass::ByValue, &[share]);
 }
 
-/// Makes a call that starts without constants, and leaves none behind.
+/// Runs `call` with an empty table of shared constants, and then restores the previous table.
 pub(super) fn isolated<T>(call: impl FnOnce() -> T) -> T {
     let outer = DEFINED.take();
     let result = call();

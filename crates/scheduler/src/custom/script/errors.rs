@@ -149,7 +149,7 @@ fn explain(error: &EvalAltResult) -> String {
     }
 }
 
-/// Replaces Rust's names of types.
+/// Replaces Rust type names in an error message with script type names, such as `integer` for `i64`.
 fn readable(types: &str) -> String {
     let names = [
         ("&str | ImmutableString | String", "string"),
@@ -186,7 +186,7 @@ fn unknown_function(signature: &str) -> String {
     }
 }
 
-/// Rhai's message quotes the field and then the type.
+/// Rewrites Rhai's error for an invalid field access, which quotes the field name and then the type name.
 fn bad_field(message: &str) -> Option<String> {
     let mut quoted = message.split('\'').skip(1).step_by(2);
     let (field, type_name) = (quoted.next()?, quoted.next()?);

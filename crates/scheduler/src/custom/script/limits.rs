@@ -13,14 +13,16 @@ use super::{Fallible, constants};
 /// The operations that one call of `priority` or `node_score` may take, and one call of `schedule`.
 pub(super) const SCORE_OPERATIONS: i64 = 10_000;
 pub(super) const SCHEDULE_OPERATIONS: i64 = 1_000_000;
-/// A pass can score thousands of jobs and nodes. Together, they may take this many operations each, plus a reserve.
+/// The limit on the mean operations per `priority` or `node_score` call in a scheduling pass. The total may exceed this
+/// by `PASS_RESERVE`.
 pub(super) const MEAN_SCORE_OPERATIONS: i64 = 300;
 const PASS_RESERVE: i64 = 200_000;
-/// One call of `schedule` can stop each job this often on average. Each stop allows more calls of `priority` and `node_score`.
+/// The limit on preemptions and suspensions in one `schedule` call, averaged per job. Each can trigger more calls of
+/// `priority` and `node_score`.
 pub(super) const STOPS_PER_JOB: usize = 10;
-/// A run remembers every attempt, so a preemption counts as this many operations toward the reserve for wake-ups.
+/// The operations that each preemption costs from the wake-up budget. This bounds memory, because a run stores every attempt.
 pub(super) const VICTIM_OPERATIONS: i64 = 1_000;
-/// The meter counts items, and an operation takes about as long as copying this many.
+/// The cost of one Rhai operation in budget units. One unit is the time to copy one number.
 const OPERATION: i64 = 5;
 /// A job, a string or an entry of a map takes this many times as long to copy as a number.
 pub(super) const BOXED_ITEM: i64 = 4;
@@ -33,27 +35,28 @@ const COLLECTION_ITEMS: usize = 100_000;
 pub(super) const STRING_BYTES: usize = 10_000;
 const VARIABLES: usize = 200;
 
-/// A script didn't write the guard against a missing key, so the guard gives its operations back by reading this variable.
-/// No script can spell its name.
+/// A hidden variable that generated missing-key handlers read to refund their operations, so that scripts pay only for
+/// their own code.
 pub(super) const GUARD_REFUND: &str = "refund$";
 const GUARD_OPERATIONS: i64 = 5;
 
 thread_local! {
-    /// What the running call may still spend. Rhai's callbacks have no state of their own that all closures share.
+    /// The remaining budget of the current script call. It is thread-local because Rhai's callbacks have no shared state.
     static LEFT: Cell<i64> = const { Cell::new(0) };
-    /// What the scores of this pass may still spend beyond their mean.
+    /// The budget that scoring calls in this scheduling pass may still use beyond `MEAN_SCORE_OPERATIONS` each.
     static RESERVE: Cell<i64> = const { Cell::new(PASS_RESERVE * OPERATION) };
-    /// What all calls of this pass have spent.
+    /// The budget that all script calls in this scheduling pass have used.
     static SPENT: Cell<i64> = const { Cell::new(0) };
 }
 
-/// Refills the reserve, so that the outcome of a pass doesn't depend on what ran before it.
+/// Resets the script budget, so that a scheduling pass doesn't depend on earlier passes.
 pub(crate) fn begin_pass() {
     RESERVE.set(PASS_RESERVE * OPERATION);
     SPENT.set(0);
 }
 
-/// Makes one call within a limit. `schedule` can cause calls of `node_score`, which have their own.
+/// Runs `call` with a limit of `operations`, and returns its result and cost. Nested calls, such as `node_score` within
+/// `schedule`, have separate limits.
 pub(super) fn metered<T>(operations: i64, call: impl FnOnce() -> T) -> (T, i64) {
     let outer = LEFT.replace(operations * OPERATION);
     let result = call();
@@ -67,7 +70,7 @@ pub(super) fn operations_of_pass() -> i64 {
     SPENT.get() / OPERATION
 }
 
-/// Charges what one score has spent to the pass, and returns whether the pass can afford it.
+/// Charges one `priority` or `node_score` call to the scheduling pass, and returns whether the pass is still within budget.
 pub(super) fn pass_affords(spent: i64) -> bool {
     RESERVE.set(RESERVE.get() + MEAN_SCORE_OPERATIONS * OPERATION - spent);
     RESERVE.get() >= 0
@@ -83,7 +86,7 @@ pub(super) fn spend(items: i64) -> Fallible<()> {
     }
 }
 
-/// Charges for a value, which Rhai may copy or check as a whole.
+/// Charges the script's budget for the size of `value`, since Rhai may copy or scan all of it.
 pub(super) fn spend_on(value: &Dynamic) -> Fallible<()> {
     spend(size(value, COLLECTION_DEPTH)?)
 }

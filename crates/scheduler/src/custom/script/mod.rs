@@ -71,10 +71,11 @@ struct Compiled {
     text: String,
     ast: AST,
     engine: Engine,
-    /// Mistakes that a run may never reach, so they don't keep a stored script from opening. The errors come first.
+    /// The errors and then the warnings from static checks. They don't prevent loading a stored script, since the code
+    /// may never run.
     mistakes: Vec<CustomError>,
     has_errors: bool,
-    /// Where the result of each function comes from, for errors about that result.
+    /// The source position of each hook's result expression, for error messages. `None` if the script doesn't define the hook.
     priority: Option<Position>,
     node_score: Option<Position>,
     schedule: Option<Position>,
@@ -84,7 +85,7 @@ struct Compiled {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Example {
-    /// What it does, in a few words.
+    /// A short title for the example.
     pub name: &'static str,
     /// The script.
     pub text: &'static str,
@@ -226,7 +227,8 @@ impl CustomScheduler for Script {
     fn hooks(&self) -> Hooks {
         Hooks {
             priority: self.0.priority.is_some(),
-            // No other field of a pending job changes. This misses a script that computes the field's name.
+            // `pending_minutes` is the only field that changes while a job is pending. This check misses a dynamically
+            // built field name.
             priority_is_fixed: !self.text().contains("pending_minutes"),
             node_score: self.0.node_score.is_some(),
             schedule: self.0.schedule.is_some(),

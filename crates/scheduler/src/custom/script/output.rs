@@ -33,7 +33,7 @@ thread_local! {
 
 /// Calls `run`, and also returns notes about the scripts that it ran: their warnings, and what they printed.
 ///
-/// Without it, the output of scripts is discarded. It only covers the calling thread.
+/// Script output is only captured on the calling thread, and is discarded outside this function.
 pub fn with_script_notes<T>(run: impl FnOnce() -> T) -> (T, Vec<String>) {
     let outer = LOG.replace(Some(Log::default()));
     let result = run();
@@ -105,7 +105,7 @@ pub(super) fn register(library: &mut Module) {
     table::register(library, "array map job columns node cluster", Pass::ByReference, &functions);
 }
 
-/// A value as text. A long array of jobs or nodes is truncated. With `only_shown`, every long array is.
+/// Formats a script value, truncating long arrays of jobs or nodes. If `only_shown` is set, all long arrays are truncated.
 pub(super) fn describe(value: &Dynamic, only_shown: bool) -> String {
     if !(value.is_array() || value.is_map() || value.is_variant()) {
         return value.to_string();
@@ -115,7 +115,7 @@ pub(super) fn describe(value: &Dynamic, only_shown: bool) -> String {
     if let Some(fields) = values_of(value) {
         write_fields(&mut text, &fields);
     }
-    // If this is too much, the script's next operation fails.
+    // Ignore the error here. If the budget is exhausted, the script's next operation fails.
     drop(spend(text.len() as i64 / 8));
     text
 }

@@ -1,6 +1,6 @@
 //! Registers functions for scripts from tables.
 //!
-//! Rhai's typed registration generates code for each function, which the page would have to download.
+//! Rhai's typed registration generates code for each function, which would enlarge the WebAssembly download.
 
 use std::any::{Any, TypeId};
 use std::cell::Cell;
@@ -24,7 +24,7 @@ use crate::custom::{JobView, NodeView};
 pub(super) type Function<T> = (&'static str, &'static str, Code<T>);
 type Code<T> = fn(&mut T, &mut Call<'_>) -> Fallible<Dynamic>;
 
-/// The names of types, in tables and in errors.
+/// Maps script type names to Rust types. The names appear in the signatures of `Function` entries and in error messages.
 pub(super) fn types() -> [(&'static str, TypeId); 15] {
     [
         ("value", TypeId::of::<Dynamic>()),
@@ -115,7 +115,7 @@ pub(super) fn done<T>(_: T) -> Fallible<Dynamic> {
     Ok(Dynamic::UNIT)
 }
 
-/// One call of a function.
+/// The arguments and context of a script's call to a library function.
 pub(super) struct Call<'a> {
     context: NativeCallContext<'a>,
     /// The arguments after the first, and `()` for those that are left out. A range becomes its start and its length.
@@ -140,12 +140,12 @@ impl<'a> Call<'a> {
         Call { context, args, callback_takes_index: Cell::new(false) }
     }
 
-    /// The name that the script used.
+    /// The name by which the script called the function.
     pub(super) fn name(&self) -> &str {
         self.context.fn_name()
     }
 
-    /// Takes an argument of a type that the table guarantees.
+    /// Takes argument `arg` as a `T`. The function's registered signature guarantees the type.
     pub(super) fn take<T: Any + Default>(&mut self, arg: usize) -> T {
         self.args[arg].take().try_cast().unwrap_or_default()
     }
@@ -174,7 +174,7 @@ impl<'a> Call<'a> {
         start..start + self.count(1).min(len - start)
     }
 
-    /// Calls the closure among the arguments, and adds `index` if it has a parameter for that.
+    /// Calls the script's callback with `values`, and also passes `index` if the callback accepts it.
     pub(super) fn back(&self, values: &[&Dynamic], index: Option<usize>) -> Fallible<Dynamic> {
         let Some(closure) = self.args.iter().find_map(Dynamic::read_lock::<FnPtr>) else {
             return Ok(Dynamic::UNIT);
@@ -189,7 +189,8 @@ impl<'a> Call<'a> {
         args[values.len()] = passed.map_or(Dynamic::UNIT, |index| (index as i64).into());
         let count = values.len() + usize::from(passed.is_some());
         match closure.call_raw(&self.context, None, &mut args[..count]) {
-            // An unknown function inside the closure would be wrapped in another error.
+            // This error means that the callback takes a different number of arguments, so retry with the index. Errors
+            // from its body arrive wrapped.
             Err(error) if matches!(*error, EvalAltResult::ErrorFunctionNotFound(..)) && passed != index => {
                 self.callback_takes_index.set(true);
                 self.back(values, index).map_err(|second| match *second {
@@ -210,7 +211,7 @@ impl<'a> Call<'a> {
         })
     }
 
-    /// Calls a closure whose result is kept.
+    /// Calls the script's callback, and charges the operation budget for the size of its result.
     pub(super) fn produce(&self, values: &[&Dynamic], index: Option<usize>) -> Fallible<Dynamic> {
         let result = self.back(values, index)?;
         spend_on(&result).map(|()| result)

@@ -22,19 +22,19 @@ use crate::Run;
 use stranded::TooLittle;
 use structural::Carved;
 
-/// What definition C counts.
+/// The resource that structural fragmentation (definition C) measures, and what makes a node, rack or switch count as in use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Counted {
-    /// Free CPUs, where CPUs are in use.
+    /// Free CPUs in nodes, racks or switches that have allocated CPUs.
     Cpus,
-    /// Free GPUs, where GPUs are in use.
+    /// Free GPUs in nodes, racks or switches that have allocated GPUs.
     Gpus,
     /// Free GPUs, where any resource is in use, because an exclusive job can't use a node whose CPUs are busy.
     Any,
 }
 
 impl Counted {
-    /// Every way of counting.
+    /// All variants.
     pub const ALL: [Counted; 3] = [Counted::Cpus, Counted::Gpus, Counted::Any];
 
     /// The name used in exports.
@@ -54,7 +54,8 @@ impl Counted {
     }
 }
 
-/// Integrals of definition C. See [`FRAGMENTATION_C`](super::definition::FRAGMENTATION_C).
+/// Structural fragmentation: free capacity in partly used nodes, racks and switches, integrated over time. See
+/// [`FRAGMENTATION_C`](super::definition::FRAGMENTATION_C).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Structural {
     /// Free resource time on nodes that are partly in use.
@@ -71,19 +72,19 @@ impl Structural {
     /// The names of the levels of [`shares`](Self::shares).
     pub const LEVELS: [&'static str; 3] = ["node", "rack", "switch"];
 
-    /// Definition C at node, rack and switch.
+    /// The fractions of free resource time that were in partly used nodes, racks and switches, in that order.
     pub fn shares(&self) -> [f64; 3] {
         [self.node, self.rack, self.switch].map(|carved| carved.share_of(self.free))
     }
 }
 
-/// Integrals of the definitions A and B.
+/// Free capacity on nodes with too little free for a job's request, integrated over time (fragmentation definitions A and B).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stranded {
-    /// Free resource time on nodes that have too little free for any pending job. This is the numerator of A.
+    /// Free resource time on nodes that have too little free for any pending job. This is the numerator of `fragmentation_a`.
     pub queue: ResourceTime,
     /// Free resource time on nodes that have too little free for the workload's largest request. This is the numerator
-    /// of B.
+    /// of `fragmentation_b`.
     pub largest: ResourceTime,
     /// The workload's largest request per node.
     pub reference: u32,
@@ -113,11 +114,11 @@ impl Stranded {
 /// A schedule's fragmentation within a time window, under all three definitions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Fragmentation {
-    /// Definitions A and B for CPUs.
+    /// Free CPU time on nodes with too few free CPUs for a job's request (definitions A and B).
     pub cpus: Stranded,
-    /// Definitions A and B for GPUs.
+    /// Free GPU time on nodes with too few free GPUs for a job's request (definitions A and B).
     pub gpus: Stranded,
-    /// Definition C, in the order of [`Counted::ALL`].
+    /// Free resource time in partly used nodes, racks and switches (definition C), in the order of [`Counted::ALL`].
     pub structural: [Structural; 3],
 }
 
@@ -131,7 +132,7 @@ impl Fragmentation {
         fragments.result()
     }
 
-    /// Definition C for one way of counting.
+    /// The free time of the `counted` resource in partly used nodes, racks and switches (definition C).
     pub fn structural(&self, counted: Counted) -> Structural {
         let found = Counted::ALL.iter().zip(self.structural).find(|(each, _)| **each == counted);
         found.map(|(_, structural)| structural).unwrap_or_default()
@@ -161,7 +162,7 @@ pub(super) fn changes<'a>(run: &'a Run, specs: &Specs<'_>) -> Vec<(SimTime, Chan
     changes
 }
 
-/// Integrates all definitions.
+/// Accumulates all three fragmentation metrics during a sweep over a schedule.
 pub(super) struct Fragments {
     cpus: TooLittle,
     gpus: TooLittle,
@@ -227,8 +228,9 @@ mod tests {
         time.as_micros() / 1_000_000
     }
 
-    /// The vector that both seed labs share: two nodes of 8 in rack 0, two of 4 in rack 1, one switch; free are 8, 3, 4
-    /// and 0 GPUs from 0 to 10, and all from 10 to 20. Numerators of C over 390 GPU-seconds: 30, 150, 150.
+    /// The test case that k8s-gpu-scheduler-lab and slurm-scheduler-lab share: two nodes of 8 in rack 0, two of 4 in
+    /// rack 1, one switch; free are 8, 3, 4 and 0 GPUs from 0 to 10, and all from 10 to 20. Numerators of C over 390
+    /// GPU-seconds: 30, 150, 150.
     #[test]
     fn the_golden_vector_of_definition_c() {
         let fleet = fleet(&[(2, 8, 2), (2, 4, 2)], 0);

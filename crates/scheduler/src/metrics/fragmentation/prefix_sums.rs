@@ -3,7 +3,8 @@
 /// A Fenwick tree over the amounts a node can have free: `below` and `add` cost the logarithm of the largest.
 #[derive(Clone, Debug)]
 pub(super) struct PrefixSums {
-    /// Entry i - 1 is a sum that ends with amount i; amount 0 adds nothing, so that it has no entry.
+    /// The Fenwick tree's partial sums. Entry i - 1 covers a range of free amounts that ends at i. An amount of 0 needs
+    /// no entry.
     sums: Vec<u64>,
 }
 

@@ -1,4 +1,5 @@
-//! Definitions A and B: what is free on nodes that have too little of it for a request.
+//! Measures free capacity on nodes that can't fit the smallest pending request (definition A) or the workload's largest
+//! request (definition B).
 
 use std::collections::BTreeMap;
 
@@ -8,10 +9,10 @@ use super::super::amounts::{Resource, ResourceTime};
 use super::Stranded;
 use super::prefix_sums::PrefixSums;
 
-/// Integrates definitions A and B of one resource.
+/// Accumulates one resource's free time on nodes that have too little free for a job's request.
 pub(super) struct TooLittle {
     resource: Resource,
-    /// What each node has free.
+    /// The free amount of the resource on each node.
     nodes: Vec<u32>,
     sums: PrefixSums,
     free: u64,

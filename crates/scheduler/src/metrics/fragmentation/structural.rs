@@ -5,15 +5,15 @@ use switchyard_model::{Fleet, NodeShare, SimDuration};
 use super::super::amounts::ResourceTime;
 use super::{Counted, Structural};
 
-/// The domains of one level.
+/// Free and used capacity at one topology level. A domain is one node, rack or switch, depending on the level.
 struct Level {
-    /// The domain of each node.
+    /// For each node, the index of its group (node, rack or switch) at this level.
     of_node: Vec<u32>,
-    /// What each domain has free.
+    /// The free amount in each node, rack or switch at this level.
     free: Vec<u64>,
-    /// What each domain has in use; 0 means nothing.
+    /// The usage of each node, rack or switch at this level. Zero means idle.
     used: Vec<u64>,
-    /// The sum of `free` over the domains with something in use.
+    /// The total free amount in the nodes, racks or switches that are partly in use.
     carved: u64,
     integral: ResourceTime,
 }
@@ -49,7 +49,7 @@ impl Level {
     }
 }
 
-/// Integrates definition C for one `Counted` variant.
+/// Accumulates one resource's free time in partly used nodes, racks and switches.
 pub(super) struct Carved {
     counted: Counted,
     /// The state at the node, rack and switch levels, in that order.

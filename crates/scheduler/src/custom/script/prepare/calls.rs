@@ -1,4 +1,4 @@
-//! Checks a script's calls and assignments: that a function exists, and that a change goes to something that lasts.
+//! Static checks of a script's calls and assignments, which find unknown functions and mutations of temporary copies.
 
 use rhai::{ASTFlags, BinaryExpr, Expr, FnCallExpr, Position};
 
@@ -16,17 +16,17 @@ const COPIERS: [&str; 8] =
 enum Link {
     Field(Name),
     Index,
-    /// A method, unless it is the script's own.
+    /// A method call. The name is `None` unless it is a library method.
     Method(Option<Name>, Position),
 }
 
 /// An expression such as `a.b[c].d()`.
 #[derive(Default)]
 struct Chain {
-    /// The variable that it starts with.
+    /// The variable at the start of the chain, such as `a` in `a.b[c]`.
     root: Option<(Name, Position)>,
     links: Vec<Link>,
-    /// Whether it has `?.` or `?[`.
+    /// Whether the expression has `?.` or `?[`.
     is_optional: bool,
 }
 
@@ -61,7 +61,7 @@ impl Walk<'_> {
             self.check_result(&name, position);
         }
         match &mut call.args[..] {
-            // Rhai passes a variable by reference here, but not a part of one.
+            // Rhai passes the first argument by reference if it is a plain variable, but copies a field or an element.
             [Expr::Variable(variable, _, at), rest @ ..] if changes(&name) => {
                 self.arguments(&name, rest);
                 self.change(&variable.1, *at);
@@ -87,7 +87,8 @@ impl Walk<'_> {
         }
     }
 
-    /// Whether a call goes to the library. It is an error if it doesn't go to the script either.
+    /// Whether a call resolves to a library function. Adds a warning if neither the library nor the script defines the
+    /// function.
     fn is_in_library(&mut self, call: &FnCallExpr, is_method: bool, position: Position) -> bool {
         let (name, count) = (&call.name, call.args.len());
         let named = || self.functions.iter().filter(|function| function.name == *name);
@@ -116,7 +117,7 @@ impl Walk<'_> {
             };
             format!("{problem} {name}; {}", advice::for_function(name, "", &own))
         };
-        // The call fails if it is reached, and a script that never reaches it has always worked.
+        // Only warn, so that existing scripts that never reach this call keep working.
         self.warn(position, &message);
         false
     }
@@ -181,7 +182,7 @@ impl Walk<'_> {
         self.change_part(&chain, chain.links.len().saturating_sub(1), (None, lhs.position()), false);
     }
 
-    /// Checks a change, by a method or an assignment, to what the first `count` links lead to.
+    /// Reports a method call or assignment that mutates a temporary copy. The target is the first `count` steps of `chain`.
     fn change_part(&mut self, chain: &Chain, count: usize, change: (Option<&Name>, Position), is_used: bool) {
         let ((method, position), path) = (change, &chain.links[..count]);
         let is_result = path.iter().any(|link| matches!(link, Link::Method(..)));
@@ -210,7 +211,7 @@ impl Walk<'_> {
         if is_used { self.warn(position, &message) } else { self.error(position, &message) }
     }
 
-    /// Takes a chain apart, and walks the expressions in it.
+    /// Splits an expression such as `a.b[c].d()` into steps, and visits its subexpressions.
     fn links(&mut self, mut node: &mut Expr) -> Chain {
         let mut chain = Chain::default();
         if let Expr::Dot(parts, flags, _) | Expr::Index(parts, flags, _) = node {

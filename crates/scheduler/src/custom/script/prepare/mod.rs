@@ -40,7 +40,7 @@ pub(super) struct Prepared {
     pub(super) warnings: Vec<CustomError>,
 }
 
-/// What one part of a script needs to know about the others.
+/// Script-wide information that the first traversal of the syntax tree collects for the second.
 #[derive(Default)]
 struct Facts {
     /// Every name that could refer to a function.
@@ -71,9 +71,9 @@ struct Walk<'a> {
     closures: Vec<Closure>,
     /// The variables that the current statement captures in closures that may outlive it.
     escaping: Vec<usize>,
-    /// Counts up, to order declarations, reads and loops.
+    /// A logical clock that orders variable declarations, reads and loops.
     clock: usize,
-    /// How deeply guards are nested in what was just walked.
+    /// The nesting depth of missing-key handlers in the expression that was just visited.
     guards: usize,
     is_in_function: bool,
     is_in_helper: bool,
@@ -94,14 +94,14 @@ pub(super) fn prepare(engine: &Engine, ast: &AST, has_qualifiers: bool) -> Prepa
         facts,
         ..Walk::default()
     };
-    // The first walk only collects facts.
+    // The first traversal only fills in `Facts`. Its rewritten code and diagnostics are discarded.
     let mut walk = new(Facts::default());
     walk.script(ast);
     let mut walk = new(walk.facts);
     let top = walk.script(ast);
     walk.check_unused_functions();
 
-    // Called from another function, a hook has lost the script's scope too.
+    // A hook that another script function calls can't see top-level constants, so share all of them in that case.
     let shares_all = HOOKS.iter().any(|(hook, _)| walk.facts.mentioned.contains(*hook));
     let mut statements = Vec::new();
     for original in top {
@@ -186,7 +186,7 @@ impl Walk<'_> {
         }
     }
 
-    /// `is_used` says whether anything looks at the block's value.
+    /// Checks and rewrites a block. `is_used` is whether the script uses the block's value.
     fn block(&mut self, block: &mut StmtBlock, is_used: bool) {
         let (outer, count) = (self.variables.len(), block.len());
         for (index, statement) in block.statements_mut().iter_mut().enumerate() {
@@ -311,7 +311,7 @@ impl Walk<'_> {
         }
     }
 
-    /// Walks the value that a variable gets.
+    /// Checks and rewrites the expression that is assigned to `variable`.
     fn value_for(&mut self, variable: &Name, value: &mut Expr) {
         if self.facts.optional.contains(variable) {
             self.optional(value);
@@ -320,7 +320,7 @@ impl Walk<'_> {
         }
     }
 
-    /// Walks an expression that the script is prepared to get `()` from.
+    /// Checks and rewrites an expression in which a missing key should yield `()`, such as the left side of `??`.
     fn optional(&mut self, expression: &mut Expr) {
         match expression {
             Expr::Dot(..) | Expr::Index(..) => return self.chain(expression, true, true),
@@ -340,7 +340,7 @@ impl Walk<'_> {
         let block = |statement| StmtBlock::new([statement], position, position);
         let mut branch = template.branch.clone();
         if let Some(Stmt::If(test, _)) = branch.statements_mut().first_mut() {
-            // Other errors are reported where they are thrown again.
+            // Rhai reports a rethrown error at the `throw`, so give it the original expression's position.
             test.body = block(Stmt::Return(None, ASTFlags::BREAK, position));
         }
         let body = block(Stmt::Expr(std::mem::take(expression).into()));
@@ -371,7 +371,7 @@ impl Walk<'_> {
             args.push(Expr::Variable((None, variable.name.clone()).into(), None, position));
             self.escaping.extend(may_escape.then_some(variable.declared));
         }
-        // Rhai's name is a hash, which differs between computers.
+        // Rename the closure, because Rhai names closures by a hash that differs between platforms.
         function.name = format!("anon${}", self.tick()).into();
         let function = Arc::new(function);
         args[0] = Expr::DynamicConstant(Box::new(FnPtr::from(Arc::clone(&function)).into()), position);

@@ -13,7 +13,7 @@ pub(super) enum Kind {
     Global,
     /// The parameter of `schedule`.
     Cluster,
-    /// Another parameter, or the item of a `for` loop.
+    /// A loop item, or a parameter of any function but `schedule`. Changes to it don't affect the original.
     Copy,
     Local,
 }
@@ -21,7 +21,7 @@ pub(super) enum Kind {
 pub(super) struct Variable {
     pub(super) name: Name,
     pub(super) kind: Kind,
-    /// When it was declared, which also identifies it.
+    /// The logical time of the variable's declaration, which also serves as its ID.
     pub(super) declared: usize,
     last_read: usize,
     /// The last change, if nothing has read the variable since.
@@ -71,7 +71,8 @@ impl Walk<'_> {
         }
     }
 
-    /// Ends a loop that began at `start`. Its reads happen again after its changes.
+    /// Finishes a loop that began at logical time `start`. Variables that it reads count as read again, since the next
+    /// iteration sees any changes.
     pub(super) fn repeat(&mut self, start: usize) {
         for index in 0..self.variables.len() {
             if self.variables[index].last_read > start {
@@ -92,7 +93,8 @@ impl Walk<'_> {
         })
     }
 
-    /// Finds a variable, and makes it available here. Also returns whether what is available is a copy.
+    /// Resolves a variable and captures it in any enclosing closures. Returns its index, and whether the current scope
+    /// sees only a copy.
     fn resolve(&mut self, name: &Name, position: Position) -> Option<(usize, bool)> {
         let Some(index) = self.find(name) else {
             self.unknown_variable(name, position);
