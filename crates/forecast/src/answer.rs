@@ -21,9 +21,10 @@ pub struct Answer {
     /// The pending job that the answer is about, or `None` for the whole queue.
     pub job: Option<JobId>,
     pub headline: String,
-    /// What the forecast doesn't know about the job in focus, or else about any pending job. The headline includes the first few.
+    /// The facts that the forecast lacks about `job`, or about all matching jobs if `job` is `None`. The headline includes the
+    /// first few.
     pub unknowns: Vec<Unknown>,
-    /// The pending reason of the job in focus.
+    /// Why `job` is pending.
     pub why: String,
     /// Explains the uncertainty in the times, and what they don't account for.
     pub spread: String,
@@ -31,7 +32,7 @@ pub struct Answer {
     pub calibration: String,
     /// How many past forecasts were checked against real starts. `None` without a history.
     pub scored_forecasts: Option<usize>,
-    /// Warnings about why these times are less reliable than usual.
+    /// Warnings about why the start times are less reliable than usual.
     pub cautions: Vec<String>,
     /// The listed jobs, in queue order.
     pub rows: Vec<Row>,
@@ -41,9 +42,10 @@ pub struct Answer {
     pub starved: Vec<Line>,
     pub remedies: Vec<Line>,
     pub draws: usize,
-    /// The time that all runs reached, if any exhausted its work budget.
+    /// The earliest simulated time at which a run stopped because its work budget was spent.
     pub reached: Option<SimTime>,
-    /// From when a run skipped backfill cycles to save work, if that affects the job, or else any job.
+    /// The time after which start times are approximate, because a run skipped backfill cycles to save work. `None` if the
+    /// skipped cycles affect no job that the answer is about.
     pub approximate_after: Option<SimTime>,
     /// Whether some remedies were skipped to save work.
     pub has_untried_remedies: bool,
@@ -81,7 +83,7 @@ pub struct Row {
     pub start: Range,
     /// The job's 80% start range. Needs enough history, and a job that is eligible and has an expected start.
     pub calibrated: Option<CalibratedRange>,
-    /// What the forecast doesn't know about it, most important first.
+    /// The facts that the forecast lacks about this job, most important first.
     pub unknowns: Vec<Unknown>,
     /// The job's start in each what-if.
     pub beside: Vec<Beside>,
@@ -90,7 +92,7 @@ pub struct Row {
 /// A job's start in a what-if, and its delay in seconds, averaged over the sampled runs.
 pub type Beside = (Range, Option<i64>);
 
-/// A finding.
+/// One line of an answer: the effect of a what-if, a starved user or job, or a suggested remedy.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Line {
     pub words: String,
@@ -174,21 +176,22 @@ impl<'a> Findings<'a> {
         match self.unknowns_of(job).first().map(|unknown| unknown.kind) {
             Some(UnknownKind::Incomplete) => Range::UNKNOWN,
             _ if evidence.is_dump_without_nodes() => Range::UNKNOWN,
-            // The job was only held because nothing says when its obstacle goes away.
+            // The simulation never starts the job only because the files don't say when its reported pending reason clears.
             Some(UnknownKind::Reason) if is_never && !evidence.is_kubernetes => Range::UNKNOWN,
             Some(UnknownKind::Reason)
                 if is_never && self.live.pods.as_ref().is_some_and(|pods| pods.may_get_node(job)) =>
             {
                 Range::UNKNOWN
             }
-            // A what-if has freed a job that was stuck.
+            // A what-if has released a stuck job, but the files show too little of the cluster to give it a start time.
             None if !is_never && evidence.is_incomplete(job) => Range::UNKNOWN,
             _ if self.is_unexplained(job) => range.or_later(),
             _ => range,
         }
     }
 
-    /// From when one of these runs skipped backfill cycles, if that can affect the job in focus or else a job that was found.
+    /// The earliest time at which one of `runs` began to skip backfill cycles while the selected job was still pending. If no
+    /// job is selected, any matching job counts.
     pub(super) fn approximate_after<'r>(
         &self,
         runs: impl IntoIterator<Item = &'r Played>,
@@ -214,7 +217,7 @@ impl<'a> Findings<'a> {
         self.unknowns_of(job).iter().any(Unknown::rules_out_a_start_time)
     }
 
-    /// The unknowns of the job in focus, or else of all jobs that were found, each once.
+    /// The missing facts about the selected job, or about all matching jobs if none is selected, without duplicates.
     fn all_unknowns(&self) -> Vec<Unknown> {
         if let Some(one) = self.focus {
             return self.unknowns_of(one.spec.id).to_vec();

@@ -56,11 +56,11 @@ const BY_TIME: u64 = 12_000_000;
 const CYCLE: u64 = 12_000_000;
 /// The work allowance for main passes, before they are spaced out.
 const PASSES_AT_FIRST: u64 = 65_000_000;
-/// The extra work allowance for spaced-out main passes, earned each time that the forecast reaches about three times as far.
+/// The extra work allowance for throttled main scheduling passes, granted about each time the simulated period triples.
 const PASSES_PER_SPAN: u64 = 16_000_000;
 /// The work allowance for all passes. The run stops when this is spent.
 const PASSES: u64 = 130_000_000;
-/// Main passes are spaced as if the forecast already reached this far.
+/// The minimum simulated period used to compute the delay between throttled main scheduling passes.
 const SHORTEST_SPAN: SimDuration = SimDuration::from_secs(6 * 3_600);
 /// The work allowance for one job's baseline and remedies together, per sample.
 const QUESTION: u64 = 230_000_000;
@@ -69,7 +69,7 @@ const BRIEF: u64 = 15_000_000;
 /// What it costs to load one job into a run.
 const LOADING: u64 = 4_500;
 
-/// The limit for disciplines other than Slurm's, in the units of [`estimate`].
+/// The work allowance for a run under a non-Slurm policy, in the units of [`estimate`].
 const ESTIMATED: u64 = 400_000_000;
 /// Beyond this horizon, future submissions dominate, so a run under a non-Slurm policy only continues while it has cost little.
 const NEAR: SimDuration = SimDuration::from_secs(86_400);
@@ -82,7 +82,7 @@ pub(super) struct Budget {
     scale: u64,
     loading: u64,
     pending: u64,
-    /// Whether the run stops instead of skipping timers.
+    /// Whether the run stops after `BRIEF` units of work, instead of skipping backfill cycles and priority updates.
     is_brief: bool,
     estimated: u64,
     /// What main passes had cost at the last check.
@@ -94,7 +94,7 @@ pub(super) struct Budget {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
     Continue,
-    /// It goes on, but the scheduler skips some of its work.
+    /// The run continues, but the scheduler skips some of its work.
     Approximate,
     Stop,
 }
@@ -120,7 +120,7 @@ impl Budget {
         }
     }
 
-    /// The budget for a run that is only worth having if it ends soon.
+    /// This budget, restricted so that a run stops after `BRIEF` units of work.
     pub(super) const fn brief(self) -> Self {
         Budget { is_brief: true, ..self }
     }
@@ -135,13 +135,13 @@ impl Budget {
         self.loading + replay.work().timers + replay.work().passes
     }
 
-    /// How many remedies can be tried for a job whose forecast costs this much in the average run.
+    /// How many remedies can be simulated for a job whose baseline forecast took `spent` units of work per run.
     pub(super) fn remedies(&self, spent: u64) -> usize {
         let cases = QUESTION.saturating_mul(self.scale) / spent.max(self.loading).max(1);
         usize::try_from(cases.saturating_sub(1)).unwrap_or(usize::MAX)
     }
 
-    /// Whether there is room for one more case of [brief](Self::brief) runs.
+    /// Whether one remedy can still be simulated with [brief](Self::brief) runs, after a baseline that cost `spent` per run.
     pub(super) const fn allows_brief(&self, spent: u64) -> bool {
         spent + self.loading <= (QUESTION - BRIEF).saturating_mul(self.scale)
     }
@@ -176,9 +176,11 @@ impl Budget {
         if is_paused || replay.work().has_cut_a_cycle { Verdict::Approximate } else { Verdict::Continue }
     }
 
-    /// When a run will have earned what it has `spent` on timers, if no more jobs start.
+    /// When backfill cycles and priority updates may resume: the time at which their allowance catches up with the work
+    /// `spent` on them, if no more jobs start.
     ///
-    /// Both allowances grow with a square root. That favors the near future, where an error of the same size matters more.
+    /// The allowance grows with the square roots of the jobs started and the time elapsed. That favors the near future, where
+    /// an error of the same size matters more.
     fn timers_resume(&self, spent: u64, started: u64) -> SimTime {
         let by_starts = (BY_STARTS.pow(2) / self.pending * started.min(self.pending)).isqrt();
         let owed = u128::from(spent.saturating_sub(AT_FIRST + by_starts).min(BY_TIME));

@@ -17,29 +17,29 @@ use switchyard_workload::slurm_conf::expand_hosts;
 use super::kubernetes::QueuedCluster;
 use super::{LiveCluster, NowError};
 
-/// Longer lists are truncated in sentences.
+/// A change's argument is truncated to this many characters for display.
 const SHOWN_CHARS: usize = 60;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChangeKind {
-    /// Takes a host list.
+    /// Drains nodes. The argument is a host list.
     #[default]
     Drain,
-    /// Takes a host list, or `all`.
+    /// Returns drained or down nodes to service. The argument is a host list, or `all`.
     Resume,
-    /// Takes the IDs of the jobs to cancel. The next three variants also take job IDs.
+    /// Cancels jobs. The argument is a list of job IDs, as it is for `Hold`, `Release` and `Top`.
     Cancel,
     Hold,
     Release,
     Top,
-    /// Takes `JOB=TIME`.
+    /// Changes a job's time limit. The argument is `JOB=TIME`.
     Limit,
-    /// Takes `JOB=PARTITION`.
+    /// Moves a pending job to another partition. The argument is `JOB=PARTITION`.
     Move,
-    /// Takes `NAME[+KEY=VALUE]...`. The name defaults to the site's policy.
+    /// Changes the scheduling policy. The argument is `NAME[+KEY=VALUE]...`, where the name defaults to the site's policy.
     Policy,
-    /// Takes `on` or `off`, for all queues of Kueue, Volcano or KAI.
+    /// Sets whether the queues of Kueue, Volcano or KAI reclaim quota that they have lent. The argument is `on` or `off`.
     Reclaim,
 }
 
@@ -73,7 +73,7 @@ impl Change {
 }
 
 impl fmt::Display for Change {
-    /// Writes a phrase that follows "With".
+    /// Describes the change for a sentence such as "With n1 drained, ...".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text: String = self.1.chars().take(SHOWN_CHARS).collect();
         text.push_str(if text.len() < self.1.len() { "..." } else { "" });
@@ -97,7 +97,7 @@ impl fmt::Display for Change {
     }
 }
 
-/// The cluster with some changes made.
+/// A scenario to simulate: the snapshot with zero or more what-if changes applied.
 pub(super) struct Case {
     /// The changed job specs, in the order of the cluster's jobs.
     specs: Vec<Arc<JobSpec>>,
@@ -145,9 +145,8 @@ impl Case {
         self.specs.iter().filter(|spec| spec.terms.nice == -i32::MAX).map(|spec| spec.id).collect()
     }
 
-    /// The jobs of one run. Each has the same runtime in every case, so that cases can be compared run by
-    /// run. A job that reaches its original limit also reaches a new one, and a job that a shorter limit cuts
-    /// off fails.
+    /// The jobs with their runtimes for run number `run`. What-ifs use the same samples, so they can be compared run by run. A
+    /// job that would run to its original time limit runs to its new limit, and a job that a shorter limit cuts off fails.
     pub(super) fn jobs(&self, live: &LiveCluster, seed: u64, run: usize) -> Vec<Job> {
         let drawn = |(spec, was): (&Arc<JobSpec>, &Job)| {
             let runtime = live.runtime(&was.spec, seed, run);
@@ -276,7 +275,7 @@ fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
             jobs.insert(one.job);
         }
     }
-    // A pod can also be named without its namespace, and stands for its job under a queue manager.
+    // A pod name may omit its namespace. Under Kueue, Volcano or KAI, it selects the job that the pod belongs to.
     unseen.retain(|id| {
         let named = if live.evidence.is_kubernetes { live.find(id) } else { Vec::new() };
         jobs.extend(named.first().filter(|_| named.len() == 1));

@@ -108,7 +108,7 @@ impl LiveCluster {
         found
     }
 
-    /// What happened to a pod of this name that has failed, or is stuck without being a job of its own.
+    /// Describes the problem of a failed or stuck pod, given the name of the pod or its controller.
     pub fn stuck_pod(&self, name: &str) -> Option<String> {
         self.evidence.stuck_pods.about(name)
     }
@@ -143,7 +143,7 @@ impl LiveCluster {
         self.queue_manager().map_or(&self.policy.name, |kind| kind.policy_name())
     }
 
-    /// The command that lists the IDs of its jobs.
+    /// The command that lists this cluster's job IDs.
     pub fn list_command(&self) -> &'static str {
         match self.queue_manager() {
             Some(Kind::Kueue) => "kubectl get jobs,pods -A",

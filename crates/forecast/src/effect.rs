@@ -1,4 +1,4 @@
-//! The sentences about how a change moves the starts.
+//! Describes how a what-if change affects the start times of pending jobs.
 
 use std::collections::BTreeSet;
 
@@ -57,7 +57,7 @@ impl Effect {
             secs if self.beyond > 0 => {
                 format!("jobs in the forecast period start {} on average", shift(secs))
             }
-            // Running jobs that are preempted have a table of their own.
+            // Say "pending", because the table of team costs reports on running jobs that are preempted.
             secs if live.queue_manager().is_some() => {
                 format!("the pending jobs start {} on average", shift(secs))
             }

@@ -23,7 +23,8 @@ use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
 use super::{LiveCluster, Start};
 
-/// Any scheduler has tried a job that has been eligible for this long. In Slurm, that is several backfill cycles.
+/// After a job has been eligible for this long, the scheduler is assumed to have considered it. In Slurm, that is several
+/// backfill cycles.
 pub(super) const EXAMINED: SimDuration = SimDuration::from_secs(300);
 /// How often Slurm looks for jobs that are past their time limit.
 const LIMIT_CHECK_PERIOD: SimDuration = SimDuration::from_secs(30);
@@ -36,7 +37,8 @@ pub struct Unknown {
     pub sentence: String,
     /// The command whose output would supply the missing facts.
     pub command: Option<String>,
-    /// Whether the start follows the assumed end of a job. Only the headline needs this, which is worded where the files are read.
+    /// Whether the start time depends on the assumed end of a job without a deadline. It isn't serialized, because the
+    /// headline that needs it is built by the worker that reads the files.
     #[serde(skip)]
     pub(super) is_guessed_start: bool,
 }
@@ -59,7 +61,7 @@ pub enum UnknownKind {
 }
 
 impl Unknown {
-    /// `command` may be empty.
+    /// `command` is the shell command that would supply the missing facts, or empty if there is none.
     pub(super) fn new(kind: UnknownKind, sentence: String, command: &str) -> Self {
         Unknown {
             kind,
@@ -73,7 +75,7 @@ impl Unknown {
         matches!(self.kind, UnknownKind::Reason | UnknownKind::Incomplete)
     }
 
-    /// The sentence, followed by what to do about it.
+    /// Describes what is unknown, and asks for the output of the command that would supply it.
     pub fn words(&self) -> String {
         match &self.command {
             Some(command) => format!("{} Add the output of `{command}`.", self.sentence),
@@ -86,13 +88,13 @@ impl Unknown {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct NamedLimit {
     pub(super) sentence: Arc<str>,
-    /// The command whose output has its value, if the files don't.
+    /// The command that prints the limit's value, if the input files don't include it.
     command: Option<Arc<str>>,
     pub(super) is_permanent: bool,
 }
 
 impl NamedLimit {
-    /// The sentence, followed by how to find the value.
+    /// Describes the limit, and names the command that prints its value if that is unknown.
     pub(super) fn words(&self) -> String {
         match &self.command {
             Some(command) => format!("{} To see that limit, add the output of `{command}`.", self.sentence),
@@ -113,7 +115,7 @@ pub(super) struct Evidence {
     pub(super) has_completing_jobs: bool,
     pub(super) access: Vec<PartitionAccess>,
     pub(super) has_no_nodes: bool,
-    /// Whether the nodes are made up from the jobs.
+    /// Whether the files have no node list, so that the nodes are inferred from the jobs.
     pub(super) lacks_nodes: bool,
     pub(super) lacks_submit_times: bool,
     /// Whether the files of a Slurm cluster have no queue at all.
@@ -123,7 +125,7 @@ pub(super) struct Evidence {
     /// The assumptions that make the whole forecast unreliable.
     pub(super) cautions: Vec<String>,
     pub(super) stuck_pods: StuckPods,
-    /// How many running jobs only stand for what unlisted jobs are using.
+    /// The number of placeholder jobs, which hold the resources allocated to jobs that the files don't list.
     pub(super) placeholders: usize,
     /// The pending jobs whose CPUs and GPUs are assumed, sorted.
     pub(super) assumed_sizes: Vec<JobId>,
@@ -194,7 +196,8 @@ impl Evidence {
         evidence
     }
 
-    /// The latest start, allowing for a job ahead that has to be killed at its limit. The simulation ends it on the dot.
+    /// Adds the time that Slurm may take to kill a job at its time limit, unless `latest` is before any running job reaches
+    /// its limit. The simulation itself ends jobs exactly at their limits.
     pub(super) fn with_kill_delay(&self, latest: Start) -> Start {
         match latest {
             Start::At(at) if self.first_end.is_some_and(|end| end <= at) => Start::At(at + self.kill_delay),
@@ -202,13 +205,13 @@ impl Evidence {
         }
     }
 
-    /// The limit that never lets the job start, if the simulation doesn't find it.
+    /// Describes the limit that permanently blocks the job, for limits that the simulation doesn't enforce itself.
     pub(super) fn refusal(&self, job: JobId) -> Option<&str> {
         let index = self.refusals.binary_search_by_key(&job, |(job, _)| *job).ok()?;
         Some(&self.refusals[index].1)
     }
 
-    /// Notes that their limits never let these jobs start.
+    /// Records that each of `jobs` is permanently blocked by the limit that Slurm reported for it.
     pub(super) fn refuse(&mut self, jobs: &[JobId]) {
         let refusals: Vec<_> =
             jobs.iter().filter_map(|job| Some((*job, self.limit(*job)?.words().into()))).collect();
@@ -286,7 +289,7 @@ pub(super) enum Obstacle {
     Partition,
     /// A dependency, begin time or array throttle.
     OwnCondition,
-    /// Nodes that it needs are out of service or reserved.
+    /// Nodes that the job needs are out of service or reserved.
     Nodes,
     Reservation,
     Topology,
@@ -326,19 +329,19 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
     let known = live.evidence.unknowns.iter().filter(|(_, jobs)| affects(jobs));
     let mut all: Vec<Unknown> = known.map(|(unknown, _)| unknown.clone()).collect();
     let is_incomplete = all.iter().any(|unknown| unknown.kind == UnknownKind::Incomplete);
-    // Nothing else matters to a job that breaks a limit by itself.
+    // A job that is held, invalid or larger than a limit allows won't start, whatever else the files lack.
     if (is_incomplete || live.evidence.limit(queued.spec.id).is_some()) && is_stuck(live, queued) {
         return Vec::new();
     }
     if is_incomplete {
-        // A new job that fits on nodes that are known to be free doesn't depend on the rest.
+        // A newly submitted job that fits on nodes known to be free starts at once, even if the files are incomplete.
         let is_new = live.reported_reason(queued.spec.id).is_empty() && queued.reason.is_none();
         let is_settled = is_new && !live.evidence.lacks_nodes && starts_at_once(live, by_limits);
         for unknown in all.iter_mut().filter(|one| is_settled && one.kind == UnknownKind::Incomplete) {
             unknown.kind = UnknownKind::Missing;
         }
         if !is_settled {
-            // Anything else would be about made-up nodes and jobs.
+            // Drop the other warnings, which would describe placeholder nodes and jobs.
             all.retain(|unknown| unknown.kind == UnknownKind::Incomplete);
             return all;
         }
@@ -348,7 +351,8 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
         all.extend(check(live, queued, starts_at_once(live, by_limits)));
     }
     all.shared_sort_by_key(|unknown| unknown.kind);
-    // The files' own gap names the missing facts more precisely than a reason can, unless only the reason is about volumes.
+    // Don't suggest a command for the unexplained pending reason if another warning says more precisely what is missing. A
+    // command that lists volumes is kept if the other warnings only ask for different output.
     let asks_for_volumes =
         |unknown: &Unknown| unknown.command.as_ref().is_some_and(|command| command.contains("pvc,pv"));
     if let [first, others @ ..] = &mut all[..]
@@ -392,12 +396,12 @@ fn check(live: &LiveCluster, Queued { spec, reason }: &Queued, at_once: bool) ->
     let obstacle = Obstacle::of(reported);
     let simulated = reason.as_ref().map_or(Obstacle::None, |reason| Obstacle::of(reason.slurm_code()));
     let is_examined = spec.submit.max(spec.terms.begin) + EXAMINED < live.initial.at;
-    // What a completing job holds is already free in the simulation.
+    // The simulation frees the resources of COMPLETING jobs at once, so with such jobs an immediate start is no mismatch.
     let is_early = at_once && !live.evidence.has_completing_jobs;
     let is_unexplained = match obstacle {
         Obstacle::Held => false,
         _ if live.evidence.refusal(spec.id).is_some() => false,
-        // The reader has held the job, and has said why.
+        // The job was marked as held when the snapshot was read, and the explanation was recorded then.
         _ if simulated == Obstacle::Held => false,
         Obstacle::Priority | Obstacle::Resources if reason.as_ref().is_some_and(is_permanent) => {
             let sentence = format!(

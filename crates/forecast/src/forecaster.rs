@@ -14,7 +14,7 @@ use super::change::Case;
 use super::play::{Played, never_starting, play};
 use super::{Answer, Change, ChangeKind, LiveCluster, NowError, kubernetes, remedies};
 
-/// The number of cached cases, in addition to those that the current question needs.
+/// How many scenarios keep their runs cached, in addition to those that the current question needs.
 const KEPT: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,7 +74,7 @@ pub struct Forecaster {
     calibrator: Calibrator,
     /// The calibration for the cached `setting`, once it is complete.
     calibration: Option<Calibration>,
-    /// The last question that got as far as its remedies, with the runs that it needs and their budget.
+    /// The question whose remedies are being simulated, with the cache keys of the runs that it needs and their work budget.
     planned: Option<(Question, Vec<Key>, Budget)>,
     /// The last question, and its answer without remedies. Callers show that answer first, and it is expensive to build.
     answered: Option<(Question, Answer)>,
@@ -112,7 +112,7 @@ impl Forecaster {
         })
     }
 
-    /// Plays all the runs that a question needs.
+    /// Simulates all the runs that a question needs, and returns the answer.
     pub fn answer(&mut self, question: &Question) -> Result<Answer, NowError> {
         loop {
             if let Step::Done(answer) = self.step(question)? {
@@ -208,7 +208,7 @@ impl Forecaster {
             .map_or(&[], |runs| &runs.played)
     }
 
-    /// Whether a run is about one job that can start, and has only changes that can't alter that.
+    /// Whether the target job can start in the baseline, and the changes only affect priority, time limits or the policy.
     fn stays_startable(&self, (changes, target): &Key) -> bool {
         let is_harmless =
             |change: &Change| matches!(change.0, ChangeKind::Top | ChangeKind::Limit | ChangeKind::Policy);

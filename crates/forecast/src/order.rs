@@ -67,8 +67,8 @@ pub(super) fn keep_reported(
     Ok(())
 }
 
-/// Compresses the ascending `levels` to fit in `nice`. A gap too wide for age to close can shrink without
-/// changing the order.
+/// Compresses the ascending priorities in `levels` to fit in `nice`. A difference larger than the age weight can shrink
+/// without changing the queue order.
 fn fitted(levels: &[u64], age_weight: u32) -> Vec<u64> {
     if levels.last().is_none_or(|highest| *highest <= HIGHEST) {
         return levels.to_vec();

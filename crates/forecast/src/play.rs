@@ -9,14 +9,14 @@ use super::budget::{Budget, HORIZON, Verdict};
 use super::change::Case;
 use super::{LiveCluster, NowError, Start, kubernetes};
 
-/// When the pending jobs or pods started.
+/// The result of one simulation run, including when each pending job or pod started.
 #[derive(Clone, Default)]
 pub(super) struct Played {
     pub(super) starts: BTreeMap<JobId, SimTime>,
     never: BTreeSet<JobId>,
     /// The time when the run was cut short, if jobs that might still start were left.
     pub(super) stopped: Option<SimTime>,
-    /// From when it skipped some scheduling to stay within its budget.
+    /// The time from which the run skipped scheduling passes to stay within its work budget.
     pub(super) approximate_after: Option<SimTime>,
     /// The work of the whole run, and up to each job's start.
     pub(super) spent: u64,

@@ -81,7 +81,7 @@ impl Range {
         }
     }
 
-    /// The same times as lower bounds, for a job that something unknown holds back.
+    /// Turns the start times into lower bounds, for a job whose pending reason the simulation can't reproduce.
     pub(super) const fn or_later(self) -> Range {
         const fn after(start: Start) -> Start {
             if let Start::At(at) = start { Start::After(at) } else { start }
@@ -134,7 +134,7 @@ fn nth(starts: &[Start], place: usize) -> Start {
     if started > place { Start::At(bound) } else { Start::After(bound) }
 }
 
-/// A job's delay in seconds in each sampled run. `None` unless it starts in all of them, before and after.
+/// How many seconds later a job starts in `after` than in `before`, per sampled run. `None` unless it starts in every run.
 pub(super) fn shifts(before: &[Start], after: &[Start]) -> Option<Vec<i64>> {
     let secs = |start: &Start| Some((start.at()?.as_micros() / 1_000_000) as i64);
     draws(before).iter().zip(draws(after)).map(|(before, after)| Some(secs(after)? - secs(before)?)).collect()

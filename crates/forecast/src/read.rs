@@ -73,7 +73,7 @@ impl LiveCluster {
         if let Some((name, text)) = topology.filter(|_| given.conf.is_none() && own.conf.is_none()) {
             let mut no_includes = |_: &str| Err("add the slurm.conf that it belongs to".to_owned());
             options.topology = Some(TopologyConf::read(name, text, &mut no_includes).map_err(NowError::of)?);
-            // Otherwise it would be reported as unused.
+            // Remove the topology file from the site files, where it would be reported as unused.
             site_files.retain(|(other, _)| other != name);
             own = SiteFiles::read(&site_files).map_err(NowError::of)?;
         }
@@ -111,7 +111,7 @@ impl LiveCluster {
         let site = snapshot.site_over(&site);
         let limit_use = LimitUse::of(&history.ended);
         let mut assumptions = vec!["No new jobs are submitted, and no jobs or nodes fail.".to_owned()];
-        // A dump states its own assumption about runtimes.
+        // For a Kubernetes dump without a history, `kubernetes::attach` adds the assumption about runtimes.
         if limit_use.has_history() || !snapshot.kubernetes {
             assumptions.push(limit_use.assumption());
         }
@@ -151,7 +151,7 @@ impl LiveCluster {
             pods: None,
             log: None,
         };
-        // This comes first, because the limits and priorities that are inferred below only hold today.
+        // Build the job log first, because the limits and priorities inferred below don't apply to past jobs.
         if !history.workloads.is_empty() && !live.evidence.is_kubernetes {
             live.log = Some(Arc::new(JobLog::before(&live, history.workloads)));
         }
@@ -169,7 +169,8 @@ impl LiveCluster {
     }
 }
 
-/// `fit` would report these as ignored, but the forecast follows the selector in the pod's own spec.
+/// Removes the required features that no node has. `fit` would report them as ignored, although the forecast enforces the node
+/// selector in the pod's own spec.
 fn drop_unmatched_selectors(jobs: &mut [Job], fleet: &Fleet) {
     let offered: BTreeSet<&str> =
         fleet.nodes().iter().flat_map(|node| node.features.iter()).map(|feature| &**feature).collect_tree();

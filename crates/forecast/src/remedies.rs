@@ -37,7 +37,7 @@ pub(super) struct Candidate {
     pub(super) change: Change,
     /// Who can make the change, and under what conditions.
     how: String,
-    /// Whether it changes how far backfill cycles look.
+    /// Whether the change tunes a backfill parameter, such as `bf_window`.
     tunes_backfill: bool,
 }
 
@@ -54,7 +54,7 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
     if focus.is_some_and(|one| one.reason == Some(Reason::Held) && !is_releasable(one.spec.id)) {
         return Vec::new();
     }
-    // Nothing that is simulated can be trusted to help against an unknown obstacle.
+    // Suggest no remedy if the simulation can't reproduce the job's pending reason.
     if focus.is_some_and(|one| findings.is_unexplained(one.spec.id)) {
         return Vec::new();
     }

@@ -24,7 +24,8 @@ pub(super) const UNLIMITED: SimDuration = SimDuration::from_secs(365 * 86_400);
 const WHOLE: u64 = 1_000_000;
 /// The minimum number of finished jobs for a distribution, whether of one user or of the site.
 const ENOUGH: usize = 20;
-/// A distribution only applies to a running job if this many of its jobs used more of their limits.
+/// To sample a running job's runtime, at least this many past jobs must have used a larger fraction of their time limits than
+/// it has so far.
 const ENOUGH_LONGER: usize = 5;
 /// Longer lists are evenly downsampled to at most this size.
 const QUANTILES: usize = 1_000;
@@ -113,7 +114,8 @@ impl LimitUse {
     }
 }
 
-/// Whether an ended job shows how much of a limit jobs use: it had one, and the cluster didn't cut it short.
+/// Whether a finished job counts in the statistics of runtime over time limit: it had a limit, and wasn't preempted or ended
+/// by a node failure.
 pub(super) fn is_telling(spec: &JobSpec, recorded: Recorded) -> bool {
     let was_cut_short = matches!(recorded.status, Status::Preempted | Status::NodeFailed);
     !recorded.limit_assumed && spec.limit < UNLIMITED && !was_cut_short

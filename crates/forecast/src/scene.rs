@@ -42,11 +42,11 @@ impl LiveCluster {
         Some(queues)
     }
 
-    /// Writes the forecast's reason and limit-based start into the initial state, for each pending job that a world would
-    /// describe differently.
+    /// Stores the forecast's pending reason and limit-based start in the initial state, for each job that the interactive
+    /// simulation would describe differently.
     ///
-    /// A world runs the same Slurm scheduler as a forecast, so that is only needed for what Slurm itself reported. Pods are
-    /// forecast with their grace periods and kube-scheduler's timing, so all of them get one.
+    /// Both use the same Slurm scheduler, so only Slurm jobs that are held, unexplained or about to start need an entry. Every
+    /// pending pod gets one, because the forecast also models grace periods and kube-scheduler's timing.
     pub fn assess_pending_jobs(&mut self) -> Result<(), NowError> {
         let (starts, held) = (self.early_starts()?, self.initial.held.iter().collect_tree::<BTreeSet<_>>());
         let mut assessments = BTreeMap::new();
@@ -69,7 +69,8 @@ impl LiveCluster {
         Ok(())
     }
 
-    /// The starts if every job runs to its time limit: all of them for pods, and otherwise those of the first passes.
+    /// The start times if every job runs to its time limit. For Slurm jobs, only the first main and backfill passes are
+    /// simulated.
     fn early_starts(&self) -> Result<BTreeMap<JobId, SimTime>, NowError> {
         let case = Case::of(self, &[])?;
         if self.pods.is_some() {

@@ -1,4 +1,4 @@
-//! The sentences about starts.
+//! Builds the text of a forecast: its headline, pending reason and warnings.
 
 use switchyard_model::{JobId, JobSpec, SharedSort, SimTime};
 use switchyard_scheduler::Reason;
@@ -13,7 +13,7 @@ use super::words::{
 };
 use super::{LiveCluster, Range, Start, Unknown, UnknownKind, evidence};
 
-/// The headline names this many of a job's unknowns, and the others follow as cautions.
+/// How many warnings about missing facts go in a job's headline. The rest are listed as cautions.
 const IN_HEADLINE: usize = 3;
 
 pub(super) fn headline(findings: &Findings<'_>) -> String {
@@ -76,13 +76,13 @@ fn times(findings: &Findings<'_>) -> String {
     format!("{} {which}.{estimate} {reported}{}", of_queue(findings), worst.words())
 }
 
-/// Slurm's own estimate of a job's start, after a space.
+/// A sentence with Slurm's own estimate of the job's start, with a leading space. Empty if Slurm gave none.
 fn estimate(live: &LiveCluster, job: JobId) -> String {
     let start = live.reported(job).and_then(|said| said.expected_start);
     start.map(|at| format!(" Slurm's own estimate is {}.", live.time(at))).unwrap_or_default()
 }
 
-/// Slurm's reason and a space, if what is unknown about the job doesn't mention it.
+/// A sentence with Slurm's pending reason and a trailing space, to precede a warning about incomplete files. Otherwise empty.
 fn reported_first(live: &LiveCluster, job: JobId, unknown: &Unknown) -> String {
     let is_missing = unknown.kind == UnknownKind::Incomplete && !live.reported_reason(job).is_empty();
     if is_missing { reported_reason(live, job) + " " } else { String::new() }
@@ -93,7 +93,7 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
     let (live, range) = (findings.live, findings.range(spec.id));
     let all = findings.unknowns_of(spec.id);
     let named = &all[..all.len().min(IN_HEADLINE)];
-    // A command is named once, after the last thing that it would settle.
+    // If several warnings suggest the same command, print it only after the last of them.
     let words = |(place, one): (usize, &Unknown)| {
         let is_repeated = named[place + 1..].iter().any(|later| later.command == one.command);
         if is_repeated { one.sentence.clone() } else { one.words() }
@@ -211,7 +211,7 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     }
     let unknowns = findings.unknowns_of(spec.id);
     if live.evidence.is_incomplete(spec.id) {
-        // Its place in the queue isn't known either.
+        // With incomplete files, the job's queue position is unknown, so give only its pending reason.
         return pending_reason(live, queued, unknowns).0;
     }
     let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
@@ -252,7 +252,7 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     text
 }
 
-/// Whether the files show too little to give a time to the job in focus, or else to any pending job.
+/// Whether the files are too incomplete to give a start time to the selected job, or to any pending job if none is selected.
 pub(super) fn has_no_times(Findings { live, queue, focus, .. }: &Findings<'_>) -> bool {
     let is_incomplete = |one: &Queued| live.evidence.is_incomplete(one.spec.id);
     focus.map_or_else(|| !queue.is_empty() && queue.iter().all(is_incomplete), is_incomplete)
@@ -279,7 +279,7 @@ fn shows_times(findings: &Findings<'_>) -> bool {
         )
 }
 
-/// Where the range of times comes from, and the limit-based start of the job in focus, which the scene shows too.
+/// Explains how the start times were simulated, and gives the selected job's start if every job runs to its time limit.
 pub(super) fn spread(findings: &Findings<'_>) -> String {
     if has_no_times(findings) || !shows_times(findings) {
         return String::new();

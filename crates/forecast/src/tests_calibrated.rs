@@ -38,8 +38,8 @@ fn answer(hours: u64, gap: u64, more: &str, find: &str) -> Answer {
 
 #[test]
 fn a_history_gives_a_range_to_each_eligible_job() {
-    // Every past job had a predicted wait of 4.5 h in total, and between 0 and 4.5 h left. So has job 3, whose range is
-    // therefore close to 10% and 90% of 4.5 h from now: 12:27 to 16:03.
+    // Every past job had a predicted total wait of 4.5 h, with between 0 and 4.5 h remaining. Job 3 has the same predicted
+    // total, so its range is close to 10% and 90% of 4.5 h from now: 12:27 to 16:03.
     let told = answer(200, 0, "", "3");
     insta::assert_snapshot!(told.headline, @"Your job 3 has a 90% chance of starting by 16:10 (80% range: 12:29 to 16:10). It should start around 14:00 if no other job is submitted.");
     assert!(told.calibration.contains("are calibrated on the errors of"), "{}", told.calibration);
@@ -59,7 +59,7 @@ fn a_short_or_old_history_gives_no_range_and_says_so() {
 
 #[test]
 fn jobs_that_are_still_pending_widen_the_range() {
-    // These were overtaken all week, but only the snapshot lists them.
+    // Jobs that have been pending for over a week. They appear in the snapshot, but not in the history of finished jobs.
     let stuck = |id| {
         let submit = NOW - 190 * HOUR;
         format!(

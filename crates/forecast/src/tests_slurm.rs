@@ -9,7 +9,7 @@ fn node(names: &str, pairs: &str) -> String {
     format!("NodeName={names} {pairs} CPUTot=8 RealMemory=8000 Partitions=p\n")
 }
 
-/// A job that runs on n1 until `until_hour`. As for pending jobs, `pairs` override the defaults.
+/// A job that runs on n1 until `until_hour`. `pairs` are scontrol `Key=Value` fields that override the defaults.
 fn running(id: u32, until_hour: u32, pairs: &str) -> String {
     let hours = until_hour - 11;
     let start = "StartTime=2026-01-05T11:00:00 RunTime=01:00:00";
@@ -42,7 +42,7 @@ fn forecast(lines: &[String], others: &[(&str, &str)], remedies: bool) -> (Arc<L
     }
 }
 
-/// When job 9 starts. Nothing about it may be unknown.
+/// The start time of job 9. Asserts that the forecast reports no missing facts.
 #[track_caller]
 fn start(lines: &[String], others: &[&str]) -> String {
     let others: Vec<_> = others.iter().map(|text| ("other", *text)).collect();
@@ -110,13 +110,13 @@ fn each_limit_of_a_qos_counts_the_right_jobs() {
         ("GrpTRES", "gres/gpu:a100=1", "15:00"),
         ("GrpTRES", "gres/gpu:t4=1", "12:00"),
         ("GrpTRES", "billing=20", "13:00"),
-        // Job 9 can share n1, which is counted already.
+        // Job 9 can share n1, which already counts toward the node limit.
         ("GrpTRES", "node=2", "12:00"),
-        // 180 + 60 CPU-minutes are left and job 9 adds 60. The sum falls by two each minute.
+        // The two running jobs have 180 + 60 CPU-minutes left, and job 9 adds 60. The sum falls by two each minute.
         ("GrpTRESRunMins", "cpu=240", "12:30"),
         ("MaxTRESMins", "cpu=59", "never"),
         ("MaxTRESPerNode", "gres/gpu=0", "never"),
-        // A quarter of 8 GPUs.
+        // With the Relative flag, 25 means 25% of the cluster's 8 GPUs.
         ("GrpTRES|Flags", "gres/gpu=25|Relative", "13:00"),
     ] {
         assert_eq!(
@@ -220,7 +220,7 @@ fn requests_wait_for_exactly_what_they_need() {
         ("", "", "NumNodes=1-15:4", "12:00"),
         ("", "JobName=a SLUID=s1 UserId=ann", "JobName=a SLUID=s2 UserId=ann Dependency=singleton", "15:00"),
     ] {
-        // A name goes up to the last `UserId`, so these jobs must not get a second one.
+        // The parser reads `JobName` up to the last `UserId`, so remove the default `UserId` from jobs that set their own.
         let once = |job: String| {
             if wants.contains("SLUID") { job.replace(" UserId=ann Account", " Account") } else { job }
         };

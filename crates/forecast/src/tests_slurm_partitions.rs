@@ -49,7 +49,7 @@ fn forecast(text: &str, others: &[(&str, &str)]) -> (Arc<LiveCluster>, Answer) {
     (live, answer)
 }
 
-/// When job 9 starts. Nothing about it may be unknown.
+/// The start time of job 9. Asserts that the forecast reports no missing facts.
 #[track_caller]
 fn start(text: &str, others: &[(&str, &str)]) -> String {
     let (live, answer) = forecast(text, others);
@@ -95,7 +95,7 @@ fn nodes_join_the_blocks_that_their_lines_name() {
     let nodes = "NodeName=n[1,3] Topology=racks:a CPUTot=8 RealMemory=8000\nNodeName=n[2,4] Topology=racks:b";
     let text = scattered("Topology=racks").replace("NodeName=n[1-4]", nodes);
     assert_eq!(start(&text, &[("topology.yaml", YAML)]), "12:00");
-    // They also give a name to the output of `scontrol show topology`.
+    // The nodes' `Topology` fields also supply the topology name that the output of `scontrol show topology` lacks.
     let named = "NodeName=n[1-2] Topology=racks:a CPUTot=8 RealMemory=8000\nNodeName=n[3-4] Topology=racks:b";
     assert_eq!(start(&text.replace(nodes, named), &[("topology.txt", BLOCKS)]), "15:00");
     says(

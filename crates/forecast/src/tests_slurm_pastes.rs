@@ -57,7 +57,7 @@ fn slurms_own_estimate_is_quoted() {
         let headline = headline(&format!("{paste}{nodes}"));
         assert!(headline.contains("no reliable start time. Slurm's own estimate is 18:00."), "{headline}");
     }
-    // The paste is older than the clock.
+    // Slurm's estimate is quoted even if it is earlier than the snapshot's time.
     let headline = headline(&paste.replace("03-10", "02-01"));
     assert!(headline.contains("estimate is 1 Feb 18:00."), "{headline}");
 }

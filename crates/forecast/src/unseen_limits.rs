@@ -1,7 +1,8 @@
-//! Limits that only show in a job's reported reason, such as `QOSMaxJobsPerUserLimit`.
+//! Infers limits that appear only in a job's pending reason, such as `QOSMaxJobsPerUserLimit`.
 //!
-//! They live in Slurm's database. If its tables aren't among the files, such jobs would start at once, so a limit on running
-//! jobs is taken to be what is in use now, and a job behind any other limit stays held. Either way, its headline names the limit.
+//! QOS and association limits are stored in Slurm's accounting database. Without `sacctmgr` output, the simulation would start
+//! such jobs at once. So a limit on running jobs or their resources is assumed to equal current usage, and a job blocked by
+//! any other limit is treated as held. Either way, the job's headline names the limit.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -25,7 +26,7 @@ impl Kind {
     fn of(reason: &str) -> Option<Kind> {
         let (of_qos, per_user, what) = match reason.trim_end_matches("Limit") {
             "AssocMaxJobs" => (false, true, "Jobs"),
-            // Slurm sets this in a QOS for each account, but it is modeled as a limit on the account.
+            // Slurm defines `Max*PerAccount` limits in a QOS, but they are modeled as limits on the account.
             reason if reason.ends_with("PerAccount") => {
                 (false, false, reason.strip_prefix("Max")?.strip_suffix("PerAccount")?)
             }
@@ -139,7 +140,7 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
         };
         let is_listed = if kind.of_qos { live.evidence.lists_qos } else { live.evidence.lists_associations };
         if is_listed {
-            // The files give the limits, and the job is within them. Its times remain as a lower bound.
+            // The files list the limits, and the job is within them, so its simulated start is only a lower bound.
             barred.remove(&spec.id);
             unexplained_jobs.push(spec.id);
             continue;
@@ -157,7 +158,8 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
             }));
             used
         });
-        // If nothing is running, the job exceeds the limit by itself and stays held.
+        // If running jobs count toward the limit, this job can start once they end. If none do, its request alone must exceed
+        // the limit, so it stays in `barred` and is treated as held.
         if used.contains_key(kind.group(spec)) {
             barred.remove(&spec.id);
             guessed.entry(reason.to_owned()).or_default().push(spec.id);
@@ -177,8 +179,8 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
     Ok(())
 }
 
-/// The current usage of each group under `holder`, and the lowest limit that allows both that usage and each
-/// job that may still run.
+/// The current usage of the QOS or account `holder`, by user for a per-user limit. Also returns the lowest limit that allows
+/// both that usage and the request of each job that may still run.
 fn usage<'a>(
     live: &'a LiveCluster,
     kind: Kind,
@@ -199,8 +201,8 @@ fn usage<'a>(
     (used, most.unwrap_or(0))
 }
 
-/// Removes the jobs that the model stops for the reported reason, and those that their partition refuses. Returns the ones that
-/// have to be held, because the model would start them.
+/// Removes from `barred` the jobs whose pending reason the simulation reproduces, and the jobs that violate a partition limit.
+/// Returns those of the second group that must be held, because the simulation would otherwise start them.
 fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<BTreeSet<JobId>, NowError> {
     let mut refused: BTreeSet<JobId> =
         barred.extract_if(.., |job| live.evidence.refusal(*job).is_some()).collect();
@@ -217,11 +219,12 @@ fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<
             "PartitionConfig" => code == "BadConstraints",
             reported => code == reported,
         };
-        // Another obstacle may go away, but a limit that the job alone breaks stays.
+        // If the job's request alone exceeds the reported limit, a temporary reason such as a dependency doesn't explain it.
         let is_final = live.evidence.limit(waiting.job).is_some_and(|limit| limit.is_permanent);
         let is_explained = match waiting.reason {
             Reason::Limit { .. } if is_final => is_permanent(&waiting.reason) && reported.contains("Max"),
-            // Slurm would have reported a permanent limit, so any other one comes from an assumed size or time limit.
+            // The job's request alone exceeds a simulated limit. Unless Slurm reports the same limit, that is an artifact of
+            // an assumed job size or time limit.
             Reason::Limit { .. } if is_permanent(&waiting.reason) => is_same,
             Reason::Held => true,
             _ => is_same || is_known && !is_final,

@@ -50,7 +50,7 @@ fn difference(secs: i64, less: &str, more: &str) -> String {
     }
 }
 
-/// `4 × 8 GPUs`, `96 CPUs`, `0.25 CPUs`.
+/// Formats a job's size, as in `4 × 8 GPUs`, `96 CPUs` or `0.25 CPUs`.
 pub(super) fn size(spec: &JobSpec) -> String {
     let (nodes, each) = match spec.shape {
         Shape::Nodes { nodes: nodes @ 2.., per_node } => (format!("{nodes} × "), per_node),
@@ -64,7 +64,7 @@ pub(super) fn size(spec: &JobSpec) -> String {
     nodes + &amount
 }
 
-/// A pending job's size and time limit. With `only_listed`, what the reader had to assume is left out.
+/// Formats a pending job's size and time limit. `only_listed` omits values that were assumed because the files lack them.
 pub(super) fn request(live: &LiveCluster, spec: &JobSpec, only_listed: bool) -> String {
     let is_assumed = |jobs: &[JobId]| only_listed && jobs.binary_search(&spec.id).is_ok();
     let size = match spec.shape {
@@ -126,7 +126,7 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     if with_evidence { format!("{sentence} {}", wording.evidence(reason)) } else { sentence }
 }
 
-/// What Slurm's own reason means, for a job whose simulated reason would be about made-up nodes and jobs.
+/// Explains the pending reason that Slurm reported, for use when the files are too incomplete to simulate one.
 pub(super) fn reported_reason(live: &LiveCluster, job: JobId) -> String {
     if let Some(limit) = live.evidence.limit(job) {
         return limit.words();

@@ -31,26 +31,27 @@ use crate::play::{never_starting, play};
 use crate::words::{counted, grouped};
 use crate::{LiveCluster, NowError, Question};
 
-/// Only forecasts from this period count.
+/// How far back calibration looks for past forecasts.
 pub(super) const WINDOW: SimDuration = SimDuration::from_secs(60 * 86_400);
 /// A range needs this many past forecasts whose jobs have started.
 pub const REQUIRED_FORECASTS: usize = 100;
-/// The `c` of a score, which keeps very short waits from producing huge ratios.
+/// Seconds added to both the real and the predicted wait, so that very short waits don't produce huge ratios.
 const SMOOTHING_SECS: u64 = 600;
 /// Scores are in millionths.
 const ONE: u64 = 1_000_000;
 
-/// Past forecasts are made at multiples of this. No doubling of it is a whole day, so they cover all times of day.
+/// Past forecasts are made at multiples of this interval. Doubling it never gives whole days, so even a coarser spacing covers
+/// all times of day.
 const GRID_SECS: u64 = 2_800;
-/// The coarsest grid has been doubled this often, and has at most one moment in the window.
+/// The widest spacing of past forecasts is `GRID_SECS` times 2 to this power, which is longer than `WINDOW`.
 const COARSEST: u32 = 11;
-/// The number of moments to forecast at, unless the work runs out first.
+/// The number of past times at which to forecast the queue, unless the work budget is spent first.
 pub(crate) const MOMENTS: usize = 48;
-/// This many moments are used however much they cost.
+/// The minimum number of past times at which to forecast the queue, even if the work budget is spent.
 const MIN_MOMENTS: usize = 8;
-/// The work for all moments together, in the units of [`switchyard_scheduler::Work`].
+/// The work budget for all past forecasts together, in the units of [`switchyard_scheduler::Work`].
 const WORK: u64 = 400_000_000;
-/// The moments and the work are multiplied by this while there are fewer than twice the required forecasts.
+/// Multiplies `MOMENTS` and `WORK` while fewer than twice `REQUIRED_FORECASTS` forecasts have been scored.
 const IF_SCARCE: usize = 3;
 /// What it costs to rebuild the queue, for each job in the log and each node.
 const REBUILDING: u64 = 30;
@@ -63,13 +64,13 @@ pub struct CalibratedRange {
 }
 
 impl CalibratedRange {
-    /// Both ends, rounded outward to a minute.
+    /// Formats `p10` rounded down to a minute, and `p90` rounded up.
     pub fn ends(self, live: &LiveCluster) -> [String; 2] {
         let first = if self.p10 <= live.initial.at { "now".to_owned() } else { live.time(self.p10) };
         [first, live.time(self.p90 + SimDuration::from_micros(59_999_999))]
     }
 
-    /// `14:05 to Wed 09:30`.
+    /// Formats the range, as in `14:05 to Wed 09:30`.
     pub fn words(self, live: &LiveCluster) -> String {
         self.ends(live).join(" to ")
     }
@@ -81,7 +82,7 @@ impl CalibratedRange {
     }
 }
 
-/// What the past forecasts say at one moment.
+/// The distribution of the errors of past forecasts, which turns a simulated start time into a range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Calibration {
     /// The number of past forecasts whose jobs have started.
@@ -131,7 +132,7 @@ const fn secs(duration: SimDuration) -> u64 {
 /// The forecasts that were made at one past moment.
 #[derive(Debug, Default)]
 struct PastForecasts {
-    /// Each job's [`scale`] and real start. The start may lie in the future of the moment that is being calibrated.
+    /// Each pending job's [`scale`] and real start time, which may be later than the time of the forecast being calibrated.
     jobs: Vec<(u64, SimTime)>,
     work: u64,
 }
@@ -142,7 +143,7 @@ pub(crate) enum Progress {
     Done(Calibration),
 }
 
-/// Makes the past forecasts one at a time, and keeps them for other moments of the same log.
+/// Makes the past forecasts one at a time, and caches them for later calibrations on the same job log.
 #[derive(Debug, Default)]
 pub(crate) struct Calibrator {
     /// The seed, run and effort of the kept forecasts.
@@ -151,9 +152,10 @@ pub(crate) struct Calibrator {
 }
 
 impl Calibrator {
-    /// Forecasts at one more past moment, or calibrates if none is missing. Of `settings`, the seed, draws and effort count.
+    /// Forecasts the queue at one more past time, or returns the calibration once there are enough forecasts. Only `seed`,
+    /// `draws` and `effort` are read from `settings`.
     pub(crate) fn step(&mut self, log: &JobLog, now: SimTime, settings: &Question) -> Progress {
-        // One run with sampled runtimes stands in for the median of many. Run 0 is the one by the limits.
+        // One run with sampled runtimes stands in for the median of many. In run 0, every job runs to its time limit.
         let setting = (settings.seed, usize::from(settings.draws != Some(0)), settings.effort.max(1));
         if std::mem::replace(&mut self.setting, setting) != setting {
             self.kept.clear();
@@ -182,8 +184,8 @@ impl Calibrator {
     }
 }
 
-/// The past moments in the order of their use. Each grid is twice as fine as the one before, so the moments are spread over
-/// the whole window wherever the list is cut off.
+/// The past times at which to forecast the queue. The list starts with widely spaced times and keeps halving the spacing, so
+/// that any prefix is spread over the whole calibration window.
 fn moments(log: &JobLog, now: SimTime) -> Vec<SimTime> {
     // The queue is incomplete at the beginning of a log.
     let submitted = log.submitted_by(now);
@@ -232,7 +234,7 @@ struct Score {
 /// For each share, the lowest score at which the Kaplan-Meier estimate reaches it, or else the highest score.
 fn kaplan_meier(scores: &[Score], shares: [f64; 2]) -> [u64; 2] {
     let (mut found, mut highest, mut surviving) = ([None; 2], 0, 1.0);
-    // A censored score outlasts an equal one that isn't.
+    // On a tie, a censored score sorts last, because its real value is higher.
     let order = ascending(scores.iter().map(|score| score.ratio * 2 + u64::from(score.is_censored)));
     for (at_risk, index) in (1..=scores.len()).rev().zip(order) {
         highest = scores[index].ratio;

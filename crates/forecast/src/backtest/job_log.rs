@@ -25,7 +25,8 @@ pub(super) struct LoggedJob {
     /// The job's end time, or [`SimTime::MAX`] if it hasn't ended.
     pub(super) end: SimTime,
     pub(super) is_limit_assumed: bool,
-    /// Whether its runtime shows how much of their limits jobs use.
+    /// Whether the job counts in the statistics of runtime over time limit: it had a limit, and wasn't preempted or ended by a
+    /// node failure.
     pub(super) is_telling: bool,
 }
 
@@ -92,7 +93,7 @@ impl JobLog {
         };
         let snapshot_zero = seconds(live.clock.unix_start);
         let now = live.initial.at + snapshot_zero;
-        // These jobs are on the Unix clock.
+        // The times in `jobs` are Unix times.
         let (mut jobs, mut last_end) = (Vec::new(), SimTime::ZERO);
         for history in histories.into_iter().map(fitted) {
             let zero = (history.origin + seconds(history.unix_start.unwrap_or(0))).since(SimTime::ZERO);
@@ -146,7 +147,7 @@ const fn seconds(count: u64) -> SimDuration {
     SimDuration::from_secs(1).saturating_mul(count)
 }
 
-/// The indices of the keys, from the smallest key to the largest. All callers share one sort, which keeps the page small.
+/// The indices of the keys, from the smallest key to the largest. Sharing one sort keeps the WebAssembly binary small.
 pub(super) fn ascending(keys: impl Iterator<Item = u64>) -> impl Iterator<Item = usize> {
     let mut indexed: Vec<(u64, usize)> = keys.zip(0..).collect();
     indexed.shared_sort();

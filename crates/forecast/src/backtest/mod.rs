@@ -26,14 +26,14 @@ use switchyard_workload::{Report, Workload, fit_terms, fleet_for};
 use super::read::usual_policy;
 use super::{Forecaster, NowError, Question};
 
-/// The naive guess looks at the waits of this many jobs that started last.
+/// How many of the most recently started jobs the naive baseline takes its wait times from.
 const RECENT_STARTS: usize = 100;
 
-/// A history of jobs on its cluster.
+/// Tests forecasts against the real start times in a cluster's job history.
 pub struct Backtest {
     history: Workload,
     log: JobLog,
-    /// Nearby moments share most of their past forecasts, which this caches.
+    /// Caches the past forecasts used for calibration, most of which are the same for nearby test times.
     calibrator: RefCell<Calibrator>,
     /// What is assumed, a sentence each.
     pub assumptions: Vec<String>,
@@ -120,7 +120,7 @@ impl Backtest {
         moments
     }
 
-    /// Forecasts every pending job at one moment. Of `settings`, the seed, draws and effort count.
+    /// Forecasts every job that was pending at time `at`. Only `seed`, `draws` and `effort` are read from `settings`.
     pub fn at(&self, at: SimTime, settings: &Question) -> Result<Moment, NowError> {
         let past::Past { live, pending, unplaced } = past::rebuild(&self.log, at);
         let mut moment = Moment { samples: Vec::new(), unplaced };

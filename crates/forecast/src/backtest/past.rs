@@ -25,7 +25,7 @@ use crate::runtimes::LimitUse;
 use crate::{LiveCluster, Reported};
 
 const DAY: SimDuration = SimDuration::from_secs(86_400);
-/// As in a snapshot, a job that is past its limit gets this much longer.
+/// The remaining time assumed for a running job that is past its time limit. Snapshots use the same value.
 const OVERDUE: SimDuration = SimDuration::from_secs(60);
 /// Runtimes are sampled from the jobs that ended in this period, which is what a site would export.
 pub(super) const LOOKBACK: SimDuration = SimDuration::from_secs(30 * 86_400);
@@ -44,7 +44,7 @@ pub(super) fn rebuild(log: &JobLog, at: SimTime) -> Past<'_> {
             let counts = job.is_telling && job.end + LOOKBACK > at;
             ended.extend(counts.then(|| (Arc::clone(&job.spec), job.end.since(job.start))));
         } else if job.start <= at || job.begin <= at {
-            // A later `Eligible` time says when a hold or dependency was lifted, which nobody knew yet.
+            // Jobs with a later `Eligible` time are left out, because the end of their hold or dependency wasn't known yet.
             present.push((job, Arc::new(as_known(log, job, at.since(job.start)))));
         }
     }
@@ -52,7 +52,7 @@ pub(super) fn rebuild(log: &JobLog, at: SimTime) -> Past<'_> {
     let mut free: Vec<(Resources, GpuSet)> =
         log.fleet.nodes().iter().map(|node| (node.capacity, GpuSet::first(node.capacity.gpus))).collect();
     let mut placements = vec![None; present.len()];
-    // The largest parts go first, since small ones fit almost anywhere.
+    // Place the jobs with the largest requests per node or task first, since small requests fit almost anywhere.
     let parts = present.iter().map(|(_, spec)| spec.shape.parts().1);
     for index in ascending(parts.map(|part| !(u64::from(part.gpus) << 32 | u64::from(part.cpus)))) {
         let (job, spec) = &present[index];
@@ -106,7 +106,7 @@ pub(super) fn rebuild(log: &JobLog, at: SimTime) -> Past<'_> {
 fn as_known(log: &JobLog, job: &LoggedJob, elapsed: SimDuration) -> JobSpec {
     let mut spec = JobSpec { id: job.id, submit: job.submit, ..JobSpec::clone(&job.spec) };
     spec.terms.begin = job.begin;
-    // The readers put the real runtime in place of a missing limit.
+    // The history parsers replace a missing time limit with the real runtime, which a forecast must not know.
     if job.is_limit_assumed {
         let of_partition = partition_of(&log.site, &spec).and_then(|one| one.default_time.or(one.max_time));
         spec.limit = of_partition.unwrap_or(DAY.max(elapsed.saturating_mul(2)));

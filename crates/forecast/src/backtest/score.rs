@@ -24,7 +24,7 @@ use super::CalibratedRange;
 pub struct Sample {
     pub job: JobId,
     pub at: SimTime,
-    /// When it really started.
+    /// The job's real start time.
     pub started: SimTime,
     pub forecast: Guess,
     pub naive: Guess,
@@ -50,7 +50,7 @@ pub struct Score {
     pub bias_secs: i64,
     pub within_15_minutes: f64,
     pub within_an_hour: f64,
-    /// How often the job started no later than the latest start. A guess without one counts as a miss.
+    /// The fraction of jobs that started by their predicted latest start. A job without a latest start counts as a miss.
     pub latest_held: f64,
     /// The median time from the moment of the guess to its latest start. A bound holds more easily if it is far away.
     pub median_latest_secs: u64,

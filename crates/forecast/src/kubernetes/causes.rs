@@ -30,7 +30,7 @@ impl StuckPods {
         let all = pods.state.stuck_pods.clone();
         let indexes: BTreeMap<&str, usize> =
             all.iter().enumerate().map(|(index, one)| (&*one.0, index)).collect_tree();
-        // Without nodes, the state has no bound pods, but the snapshot has their jobs.
+        // If the dump has no node list, `pods` omits the bound pods, so match them to the snapshot's jobs by name.
         let by_name =
             live.reported.iter().filter_map(|one| Some((one.job, (*indexes.get(&*one.id)?, false))));
         let mut jobs: BTreeMap<JobId, (usize, bool)> = by_name.collect_tree();
@@ -131,7 +131,8 @@ fn cause(findings: &Findings<'_>, queued: &Queued) -> Option<String> {
         .or_else(|| of_model.filter(|_| is_never).map(ToString::to_string))
 }
 
-/// The headline for the pod in focus, if the dump shows what holds it back or has no nodes. `unknowns` may be empty.
+/// The headline for the selected pod, if the dump shows what blocks it or lists no nodes. `unknowns` is the text of the
+/// warnings about missing facts, and may be empty.
 pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: &str) -> Option<String> {
     let (live, queued) = (findings.live, findings.focus?);
     if live.evidence.is_dump_without_nodes() {
@@ -143,7 +144,7 @@ pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: 
     let idle_nodes = pod.diagnosis.idle_nodes.as_deref().filter(|_| is_waiting).map(str::to_owned);
     let cause = cause(findings, queued).or(idle_nodes);
     let Some(cause) = joined([warnings(findings, job).as_deref(), cause.as_deref()]) else {
-        // The ends of other pods say nothing about such an obstacle.
+        // An unmodeled obstacle needn't clear when other pods end, so don't quote their end times.
         return pod
             .caveats
             .iter()

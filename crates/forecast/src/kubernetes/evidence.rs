@@ -43,7 +43,7 @@ impl Found {
         self.0.entry(Unknown { is_guessed_start: true, ..unknown }).or_default().push(job);
     }
 
-    /// `subject` is what has the caveat: a pod or a job.
+    /// Records a warning about a setting that the forecast can't simulate. `subject` is the word "pod" or "job".
     pub(super) fn add_caveat(&mut self, subject: &str, caveat: &Caveat, job: JobId) {
         let Caveat { what, command, .. } = caveat;
         let (kind, sentence) = match command {
@@ -61,7 +61,8 @@ impl Found {
     }
 }
 
-/// What the forecast doesn't know about the pending pods. `outcome` is the run by deadlines, if the dump has nodes.
+/// What the forecast doesn't know about the pending pods. `outcome` is the simulation in which every pod runs to its deadline,
+/// or `None` if the dump has no nodes.
 pub(super) fn unknowns(
     live: &LiveCluster,
     pods: &Pods,
@@ -211,7 +212,7 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
                 Preemption may be turned off.";
             found.add(UnknownKind::Reason, sentence.to_owned(), "", [job]);
         }
-        // A pod that needs the new node already has that as its obstacle.
+        // Skip a pod that fits on no existing node, because its pending reason already mentions the autoscaler.
         let may_start_sooner = |may_get_node| may_get_node && pod.diagnosis.misfit.is_none();
         if pod.diagnosis.may_get_node.map_or(state.has_autoscaler && !is_soon, may_start_sooner) {
             let sentence = "An autoscaler may add a node for the pod, which the forecast doesn't model.";
@@ -227,7 +228,7 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
     }
 }
 
-/// Names what is wrong with a node for the pods that could use it.
+/// Warns about overcommitted nodes, pods stuck terminating and uncounted devices, for the pending pods that they affect.
 fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     let state = &pods.state;
     let mut used = vec![(Amounts::default(), NamedResources::new()); state.nodes.len()];
@@ -269,7 +270,7 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
             pods.pending().filter(|(pod, _)| is_affected[pod.spec]).map(|(_, job)| job),
         );
     }
-    // Devices that uncounted claims hold look free to the claims that are counted.
+    // Devices held through resource claims that the model can't count would wrongly appear free to pending pods.
     let mut bound = state.pods.iter().filter(|pod| pod.node.is_some());
     if let Some(holder) = bound.find(|pod| pod.diagnosis.has_uncounted_claims) {
         let has_claims = |pod: &PodState| {
@@ -316,7 +317,7 @@ impl<'a> Message<'a> {
     }
 }
 
-/// The obstacles that the model knows, by a word that every release has in its message for them. The first match counts.
+/// Maps a phrase in a `FailedScheduling` message to the kind of obstacle, across Kubernetes releases. The first match wins.
 const KINDS: [(&str, &str); 11] = [
     ("volume node affinity", "node selector"),
     ("PersistentVolume's node affinity", "node selector"),

@@ -140,13 +140,13 @@ impl Pods {
     }
 }
 
-/// Whether a case is played pod by pod. Other policies get the snapshot's jobs.
+/// Whether the scenario is simulated pod by pod, under kube-scheduler or a queue manager. Other policies schedule whole jobs.
 pub(super) fn simulates(live: &LiveCluster, case: &Case) -> bool {
     QueuedCluster::of(live).is_some_and(|cluster| cluster.kind_in(case).is_some())
         || live.pods.as_ref().is_some_and(|pods| profile_for(live, pods, case).is_some())
 }
 
-/// Plays a case that this module [`simulates`]. `jobs` have the runtimes of this run.
+/// Runs a scenario that this module [`simulates`]. `jobs` have the runtimes of this run.
 pub(super) fn play(
     (live, pods): (&LiveCluster, &Pods),
     case: &Case,
@@ -231,7 +231,8 @@ pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
                 held: Resources::default(),
                 message: pod.diagnosis.quota_wait.clone(),
             }),
-            // Released output lists a pod that no node accepts as held, unless the scheduler has said why.
+            // For compatibility with earlier releases, list a pod that no node accepts as held, unless it has a reported
+            // reason.
             Some(_) if live.reported_reason(job).is_empty() && live.initial.held.contains(&job) => {
                 Some(Reason::Held)
             }
@@ -249,7 +250,7 @@ pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
     of_queues.into_iter().chain(pending.into_iter().filter_map(queued)).collect()
 }
 
-/// Why a pod is pending, where the scheduler's own words say it best.
+/// Why a pod is pending, in Kubernetes terms. `None` if the general wording of `reason` applies.
 pub(super) fn why(live: &LiveCluster, job: JobId, reason: &Reason, with_evidence: bool) -> Option<String> {
     let pods = live.pods.as_ref()?;
     let cluster = QueuedCluster::with(live, pods);

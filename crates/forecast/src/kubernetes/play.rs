@@ -22,7 +22,7 @@ const ATTEMPTS: u64 = 1_000_000;
 /// A pod that is still there this long after its grace period is stuck, and nothing says when it will go.
 const STUCK: SimDuration = SimDuration::from_secs(300);
 
-/// Plays a run, and returns the time at which it was stopped if more jobs might have started.
+/// Runs the simulation. Returns the time at which it was cut short, if more jobs might have started.
 pub(super) fn drive(run: &mut impl Simulation, live: &LiveCluster, effort: u64) -> Option<SimTime> {
     switchyard_pods::drive(
         run,
@@ -89,12 +89,12 @@ struct Run<'a> {
     quotas: Quotas,
     /// The pods that can't be created until their quotas have room, oldest first.
     uncreated: Vec<Known>,
-    /// The index of the pod without a deadline whose assumed end determines the current time.
+    /// The index of the pod without a deadline whose assumed end led to the current event. Starts that follow are guesses.
     guess: Option<usize>,
     outcome: Played,
 }
 
-/// Plays until all pods have started that can, or the `target` has. `jobs` have the runtimes of this run.
+/// Simulates until `target` has started, or until every pod that can start has. `jobs` have the runtimes of this run.
 pub(super) fn play(
     live: &LiveCluster,
     pods: &Pods,
@@ -183,7 +183,7 @@ impl Run<'_> {
         let jobs: BTreeMap<JobId, &Job> = jobs.iter().map(|job| (job.spec.id, job)).collect();
         let [held, was_held] =
             [&case.initial, &*live.initial].map(|state| state.held.iter().collect_tree::<BTreeSet<_>>());
-        // The snapshot also holds pods that no node accepts, which is for the scheduler to find out.
+        // The snapshot also marks pods that no node accepts as held. Queue those pods anyway, so that the scheduler decides.
         let is_held =
             |pod: &PodState, job| held.contains(&job) && (!pod.gates.is_empty() || !was_held.contains(&job));
         pods.state.budgets.iter().for_each(|budget| self.scheduler.add_budget(budget.clone()));

@@ -8,7 +8,7 @@ use switchyard_model::{
 };
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 
-/// Nodes 0 and 1 of 4, from second 100 to second 200.
+/// A site with an advance reservation for `users` on nodes 0 and 1, from 100 s to 200 s.
 fn site(users: &[&str]) -> Site {
     let kept = AdvanceReservation {
         name: "course".into(),
@@ -34,7 +34,7 @@ fn reserved_nodes_serve_others_only_as_long_as_those_end_in_time() {
     let sentence = "Needs 4 nodes; nodes are reserved for other users (\"course\").";
     let evidence = "The reservation runs from 00:01:40 to 00:03:20. Even with no other jobs running, there is room outside it for only 2 of the job's nodes or tasks.";
     assert_eq!(told(&late, 1), [sentence, evidence, "ReqNodeNotAvail, May be reserved for other job"]);
-    // Small jobs avoid the nodes, and may not delay it.
+    // Backfilled jobs must avoid the reserved nodes, and must end before job 1 starts at 200 s.
     cluster.submit(spec(2, 0, 900, gpu_nodes(2, 8)), at(41)).unwrap();
     cluster.submit(spec(3, 0, 159, gpu_nodes(2, 8)), at(41)).unwrap();
     assert_eq!(started(&plan("fcfs", &cluster, 41)), [0; 0]);
@@ -103,8 +103,8 @@ fn a_job_that_can_never_run_in_its_reservation_gets_a_reason() {
     assert_eq!(gone[2], "ReservationDeleted");
 }
 
-/// Job 1 runs on nodes 2 and 3 until 150. Job 2 wants three nodes for 50 s: at 150 two of them are kept, so that it gets them when
-/// the reservation is over. Job 3 would still run then on what job 2 needs; job 4 is short enough.
+/// Nodes 0 and 1 are reserved for maintenance from 100 s to 200 s, and job 1 runs on nodes 2 and 3 until 150 s. Job 2 needs
+/// three nodes, so it is planned for 200 s. Job 3 ends by 100 s, so it is backfilled on node 0.
 #[test]
 fn the_first_job_is_planned_around_reservations() {
     for policy in ["easy", "easy-machine"] {
@@ -121,9 +121,9 @@ fn the_first_job_is_planned_around_reservations() {
     }
 }
 
-/// Maintenance of nodes 0 and 1 from 100 to 500 keeps the head, job 2, from starting until it is over: it would need 600 s. Job 3 is
-/// next, from 1100 on. Job 4 ends before the maintenance begins; job 5 fits on node 2 at once, but would delay job 2, and job 6 just
-/// doesn't.
+/// Job 2 needs all three nodes for 600 s, so it can't start until the maintenance of nodes 0 and 1 (100 s to 500 s) ends. Job
+/// 3 follows at 1100 s. Job 4 is backfilled before the maintenance. Jobs 5 and 6 each fit on node 2 at once, but only job 6
+/// ends by 500 s and doesn't delay job 2.
 #[test]
 fn the_first_job_keeps_its_place_before_an_upcoming_reservation() {
     let maintenance =
@@ -189,8 +189,8 @@ fn jobs_inside_and_outside_a_reservation_do_not_block_each_other() {
         cluster.submit(on(terms, spec(id, 0, limit, gpu_nodes(nodes, 8))), at(0)).unwrap();
     }
     let inside = pass("easy", &mut cluster, 100);
-    // 3 waits for 1 until 150, 4 for the reservation's end until 200. 5 would delay 3; 6 would not. 7 is shorter than 2 and 8 isn't,
-    // but only one of them fits beside it.
+    // Inside the reservation, job 3 waits for job 1 to end at 150 s. Job 5 would delay job 3, so job 6 is backfilled instead.
+    // Outside it, job 4 waits for the reservation to end at 200 s, and job 7 takes the last free node before job 8.
     assert_eq!(started(&inside), [1, 2, 6, 7]);
     let promised: Vec<_> = inside.reservations.iter().map(|promise| (promise.job.0, promise.at)).collect();
     assert_eq!(promised, [(3, at(150)), (4, at(200))]);

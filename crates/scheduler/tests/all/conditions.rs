@@ -82,7 +82,8 @@ fn play(nodes: u32, jobs: &[Job], conditions: &Conditions) -> Played {
 
 #[test]
 fn a_job_waits_for_the_repair_and_resumes_from_its_last_checkpoint() {
-    // By 152 s it has saved 120 s of work and loses 22 s. It then needs 10 s to restart, 80 s of work and one write.
+    // When the node fails at 152 s, the job has checkpointed 120 s of work and loses 22 s. After the repair, it needs 10 s to
+    // restart, 80 s of work and 5 s for one more checkpoint.
     let played = play(2, &[job(1, 2, 200)], &with_faults(&[(1, 152, 300)]));
     assert_eq!(played.attempts(), [(0, 152, Outcome::NodeFail), (300, 395, Outcome::Completed)]);
     let parts = played.goodput.time().parts().map(|(_, time)| time);

@@ -33,7 +33,7 @@ fn loops(policy: &str, (nodes, gpus): (u32, u32), queues: Queues, gangs: &[Gang]
     replay.eviction_loops().iter().map(ToString::to_string).collect()
 }
 
-/// The recorded case `fair_endless_loop`. Our jobs need a CPU, so its queues get quota for that.
+/// Replays the recorded case `fair_endless_loop`. CPU quota is added to its queues, because the jobs here also request a CPU.
 #[test]
 fn three_jobs_take_turns_under_kueues_fair_sharing() {
     let case: Value =
@@ -54,7 +54,7 @@ fn three_jobs_take_turns_under_kueues_fair_sharing() {
     assert_eq!(loops("kueue", (1, 6), queues, &jobs), ["Jobs 1, 2 and 3 evict each other in a loop."]);
 }
 
-/// Once job 1 is evicted, neither queue uses anything, so its queue goes first and it takes the node back.
+/// Once job 1 is evicted, both queues have zero usage, so job 1's queue is scheduled first and job 1 takes the node back.
 #[test]
 fn a_borrower_returns_before_the_owner_starts_under_volcano() {
     let mut queues = Queues::default();

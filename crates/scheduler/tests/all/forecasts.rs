@@ -16,7 +16,7 @@ fn submit(cluster: &mut Cluster, jobs: &[(u64, u64, u32)]) {
     }
 }
 
-/// Job 1 runs on 6 of 10 processors until 100; 2 wants 8 for 50 s.
+/// Jobs as (ID, time limit in seconds, CPUs). On 10 CPUs, job 1 starts at once and blocks job 2 until 100 s.
 const QUEUE: [(u64, u64, u32); 6] =
     [(1, 100, 6), (2, 50, 8), (3, 200, 4), (4, 1000, 2), (5, 100, 3), (6, 30, 1)];
 
@@ -35,17 +35,17 @@ fn without_backfill() {
     assert_eq!(expected(&pass("fcfs", &mut fewer, 0)), all);
 }
 
-/// The head starts at its shadow time. Jobs that would delay it get the first slot that earlier jobs leave.
+/// The first pending job starts at its reserved time. Jobs that would delay it get the first slot that earlier jobs leave.
 #[test]
 fn with_backfill() {
     for policy in ["easy", "easy-machine"] {
         let mut cluster = processors(10);
         submit(&mut cluster, &QUEUE);
         let plan = pass(policy, &mut cluster, 0);
-        // Job 4 fits beside job 2 at 100, job 6 is over by then.
+        // Job 4 is backfilled because it leaves enough CPUs for job 2 at 100 s, and job 6 because it ends before then.
         let started: Vec<u64> = plan.starts.iter().map(|start| start.job.0).collect();
         assert_eq!(started, [1, 4, 6], "{policy}");
-        // At 100 job 2 leaves nothing beside job 4; at 150 there is room for jobs 3 and 5.
+        // Jobs 2 and 4 use all CPUs from 100 s, so jobs 3 and 5 start when job 2 ends at 150 s.
         assert_eq!(expected(&plan), [(2, Some(100)), (3, Some(150)), (5, Some(150))], "{policy}");
         assert_eq!(plan.head_reservation().unwrap().at, at(100));
     }
@@ -113,8 +113,8 @@ fn a_job_that_cannot_run_has_no_forecast() {
     }
 }
 
-/// On one node of 8 GPUs, job 1 has half until 100, and task 2 a quarter until 150. Jobs that wait for a
-/// time, for job 1 or for task 2 start then if they fit. Job 7's start can't be predicted.
+/// On a node with 8 GPUs, job 1 uses four until 100 s, and array task 2 uses two until 150 s. Jobs that wait for a begin time,
+/// a dependency or the array's task limit get an expected start. Job 7 gets none, because it needs job 1 to fail.
 #[test]
 fn a_job_that_becomes_eligible_at_a_known_time_has_a_forecast() {
     let on_array = |index| Some(ArrayTask { array: JobId(2), index, throttle: 1 });
@@ -138,7 +138,7 @@ fn a_job_that_becomes_eligible_at_a_known_time_has_a_forecast() {
         }
         pass(policy, &mut cluster, 0);
         let expected = expected(&plan(policy, &cluster, 1));
-        // Job 4 runs from 100 to 350, so that the whole node is free for job 3 then only.
+        // Job 3 is eligible at 300 s but needs the whole node, so it waits for job 4 to end at 350 s.
         let known = [(3, Some(350)), (4, Some(100)), (5, Some(150)), (6, None), (7, None)];
         assert_eq!(expected, known, "{policy}");
     }

@@ -16,8 +16,8 @@ fn of(qos: &str, terms: JobConstraints, job: Job) -> Job {
     Job { spec: on(JobConstraints { qos: Some(qos.into()), ..terms }, job.spec), ..job }
 }
 
-/// How often job 3 is started within a month on two nodes, of each of which job 1 keeps `kept`. Job 3 takes the rest and
-/// may be preempted by `urgent`.
+/// How many times job 3 starts within a month. On each of two nodes, job 1 holds the resources `kept` and job 3 holds the
+/// rest. `urgent` may preempt only job 3.
 fn starts_of_the_victim(kept: Resources, urgent: Job) -> usize {
     let class = NodeClass { domains: Domains::Node, ..NodeClass::new("n", 2, NODE) };
     let fleet = Arc::new(FleetSpec::of("case", vec![class]).build().unwrap());
@@ -56,7 +56,7 @@ fn no_job_is_preempted_for_room_beyond_the_node_limit() {
     assert_eq!(starts_of_the_victim(Resources::cpus(2), urgent(2)), 2);
 }
 
-/// The GPUs that become free are of two domains.
+/// Preempting job 3 frees GPUs in two NVSwitch domains, which never helps the urgent job, since it needs a single domain.
 #[test]
 fn the_thousandth_attempt_is_not_preempted() {
     let one_domain = JobConstraints { one_domain: true, ..JobConstraints::default() };

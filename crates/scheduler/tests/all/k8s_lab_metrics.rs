@@ -68,7 +68,7 @@ struct Pod {
     bound: Option<(SimTime, NodeShare)>,
 }
 
-/// All pods with their binds, and when the run stopped. The oldest bind first, or with `largest` those with the most GPUs.
+/// Binds all pods, oldest first, or those with the most GPUs first if `largest` is set. Returns the pods and the end time.
 fn bind(fleet: &Fleet, rows: &[Row], largest: bool) -> (Vec<Pod>, SimTime) {
     let order = by_name(fleet);
     let mut free: Vec<GpuSet> = fleet.nodes().iter().map(|node| GpuSet::first(node.capacity.gpus)).collect();
@@ -137,8 +137,8 @@ fn run(fleet: &Fleet, spans: Vec<Span>) -> Run {
     Run { policy: "D-fifo".into(), capacity: fleet.capacity(), spans, never_started: Vec::new() }
 }
 
-/// Each pod as a job, as the lab's samples show it: bound, so no longer pending, one tick before its GPUs are seen in use,
-/// and gone at the first tick after its end. The attempt of no length carries the time in which it is pending.
+/// Converts each pod to a job, with the times that k8s-gpu-scheduler-lab samples: its GPUs count as used from one tick after
+/// it is bound until the first tick after it ends. An extra attempt of zero length records its pending time.
 fn sampled(fleet: &Fleet, rows: &[Row], pods: &[Pod]) -> (Run, Vec<Job>) {
     let (mut spans, mut jobs) = (Vec::new(), Vec::new());
     for (id, pod) in (0..).zip(pods) {
@@ -182,7 +182,7 @@ fn gangs(fleet: &Fleet, rows: &[Row], pods: &[Pod]) -> (Run, Vec<Job>) {
     (run(fleet, spans), rows.iter().map(|row| job(row.id, row, row.pods)).collect())
 }
 
-/// The figures as they are printed: hours, then percent or minutes.
+/// The metrics that k8s-gpu-scheduler-lab publishes, in its units and with its rounding.
 fn published(largest: bool) -> Vec<String> {
     let (rows, fleet) = (trace(), fleet());
     let (pods, stopped) = bind(&fleet, &rows, largest);
@@ -213,7 +213,8 @@ fn published(largest: bool) -> Vec<String> {
     said
 }
 
-/// The lab prints the horizon as 13.983; its rank correlation of this policy is that of the other queue model.
+/// The lab prints the run length as 13.983 h. The rank correlation isn't compared, because the lab published it for a
+/// different queue model.
 #[test]
 fn d_fifo_of_seed_0() {
     let said = published(false);
@@ -222,7 +223,7 @@ fn d_fifo_of_seed_0() {
     assert_eq!(said[12], "1.55");
 }
 
-/// Definition A finds nothing stranded, since a one-GPU pod is always pending.
+/// Fragmentation by the lab's definition A is zero, because a one-GPU pod that could use any free GPU is always pending.
 #[test]
 fn d_largest_of_seed_0() {
     let said = published(true);

@@ -20,7 +20,7 @@ fn metrics(jobs: u32, gap: f64, seed: u64, limits: LimitModel) -> Metrics {
     Metrics::of(&run, &fleet, &workload.jobs, options)
 }
 
-/// GPU utilization in percent, mean and p95 wait in minutes, fragmentation C of GPUs by node in percent.
+/// GPU utilization in percent, mean and p95 wait in minutes, and structural GPU fragmentation at the node level in percent.
 fn figures(metrics: &Metrics) -> [f64; 4] {
     let wait = metrics.waits.per_job;
     let fragmented = metrics.fragmentation.structural(Counted::Gpus).shares()[0];
@@ -28,7 +28,7 @@ fn figures(metrics: &Metrics) -> [f64; 4] {
     [utilisation * 100.0, wait.mean_secs / 60.0, wait.p95_secs / 60.0, fragmented * 100.0]
 }
 
-/// Means of the seeds 0 to 4, with the ratio of starvation.
+/// The values of `figures` and the starvation ratio, each averaged over seeds 0 to 4.
 fn means(limits: impl Fn(u64) -> LimitModel) -> String {
     let mut sums = [0.0; 5];
     for seed in 0..5 {
@@ -47,7 +47,7 @@ fn means_of_five_seeds() {
     assert_eq!(means(|seed| LimitModel::Synthetic { seed }), "72.9/124.9/513.3/28.8/4.49");
 }
 
-/// One seed of the light profile, with exact limits, and C by node, rack and switch.
+/// Checks seed 0 of the lab's light workload with exact time limits, including fragmentation by node, rack and switch.
 #[test]
 fn the_light_profile() {
     let metrics = metrics(300, K8S_LAB_LIGHT_GAP_SECS, 0, LimitModel::Exact);

@@ -1,8 +1,8 @@
-//! Compares the `slurm` policy with a real slurmctld (22.05.8) on small traces, using the same parameters and
-//! the observed runtimes.
+//! Compares the `slurm` policy with a real slurmctld (22.05.8) on small traces, using the same parameters and the observed
+//! runtimes.
 //!
-//! Files with `clock` are those of `tests/all/parity`: `sbatch` at `submit`, sleeping jobs, times in seconds from the beginning of
-//! the replay, which was `clock` seconds after a multiple of 30 s of Slurm's clock. The others know no clock.
+//! The traces were recorded by submitting jobs that sleep with `sbatch`, and their times are in seconds from the start of the
+//! recording. Some have a `clock` field: how many seconds after a multiple of 30 s on Slurm's clock the recording began.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ use switchyard_test_data::recording;
 /// Starting or ending a job takes Slurm up to 3 s, and its log counts whole seconds.
 const TOLERANCE_SECS: f64 = 5.0;
 
-/// The line of the `slurm.conf` of all traces.
+/// The `SchedulerParameters` with which the backfill traces were recorded.
 const PARAMETERS: &str =
     "bf_interval=1,bf_resolution=1,sched_interval=1,bf_window=1440,batch_sched_delay=0,sched_min_interval=1";
 
@@ -63,7 +63,7 @@ fn recorded_rows(name: &str) -> Vec<Row> {
     trace["jobs"].as_array().unwrap().iter().map(row).collect()
 }
 
-/// A trace of this folder, and its clock.
+/// The jobs of a trace in `tests/all/parity`, and the offset of its start on Slurm's clock, in seconds.
 fn own_rows(name: &str) -> (Vec<Row>, u64) {
     let path = format!("{}/tests/all/parity/{name}.json", env!("CARGO_MANIFEST_DIR"));
     rows_and_clock(&std::fs::read_to_string(path).unwrap())
@@ -98,7 +98,7 @@ fn jobs(rows: &[Row]) -> Vec<Job> {
 /// The jobs that start too early or too late, as (job, simulated start, real start).
 type Off = Vec<(u64, f64, f64)>;
 
-/// What the `slurm.conf` of all traces gives.
+/// The `slurm` policy, configured like the slurmctld that recorded the traces.
 fn policy() -> Policy {
     let (params, _) = SlurmParams::parse(PARAMETERS);
     let params = SlurmParams { plan_on: PlanOn::WillRun, ..params };
@@ -131,7 +131,7 @@ fn deviations_under(
     (off, swapped.map(|[(a, _), (b, _)]| (*a, *b)).collect())
 }
 
-/// Replays without Slurm's clock, as the command line does.
+/// Replays the trace without the offset of Slurm's clock, which the command line doesn't know either.
 #[test]
 fn shared_nodes() {
     let rows = recorded_rows("shared_nodes_backfill");
@@ -187,7 +187,7 @@ fn out_of_sample() {
     }
 }
 
-/// Ends that are less than a second apart in reality, with or without a pass in between.
+/// In these traces, jobs end less than a second apart, and the log doesn't show whether a scheduling pass ran in between.
 #[test]
 fn traces_that_need_subsecond_timing_still_deviate() {
     for name in ["shared-11", "shared-12"] {
@@ -235,7 +235,7 @@ fn waits_of_preemptors(trace: &Value, bf_preempt: &str) -> Vec<(f64, f64)> {
     rows.iter().filter(|row| row[2] == "high").map(waits).collect()
 }
 
-/// The figures of docs/evidence/validation.md. These are all the traces that were recorded.
+/// Checks the table of preemptors' wait times in tests/data/README.md. Every recorded trace is included.
 #[test]
 fn random_traces_with_preemption() {
     let text = recording("slurm/preemption/random.jsonl");
@@ -266,9 +266,9 @@ fn random_traces_with_preemption() {
     );
 }
 
-/// Eight jobs fill the nodes, and three preemptors arrive together. Slurm reserves the lowest nodes but preempts the lowest job IDs,
-/// so if those jobs are on the highest nodes, all three pick the same victim. With `sbatch --nodelist`, Slurm 22.05.8 was put in
-/// that state, and started them after 102, 193 and 313 s.
+/// Eight jobs fill the nodes, and three preemptors arrive together. Slurm reserves the lowest-numbered nodes but preempts the
+/// lowest job IDs, so if those jobs run on the highest-numbered nodes, all three preemptors pick the same victim. When that
+/// was set up with `sbatch --nodelist`, Slurm 22.05.8 started the preemptors after 102, 193 and 313 s.
 #[test]
 fn grace_periods_add_up_only_if_the_victims_are_not_on_the_reserved_nodes() {
     let waits = |id_on: fn(u64) -> u64| {
@@ -281,7 +281,8 @@ fn grace_periods_add_up_only_if_the_victims_are_not_on_the_reserved_nodes() {
     assert_eq!(waits(|node| 8 - node), [90.0, 180.0, 270.0]);
 }
 
-/// Six nodes of 2 CPUs full of jobs of two lower tiers, and then one of the highest: `preempt/partition_prio` with `REQUEUE`.
+/// Jobs from two partitions with a lower `PriorityTier` fill six nodes of 2 CPUs, and then a job arrives in the highest tier.
+/// The cases were recorded with `preempt/partition_prio` and `PreemptMode=REQUEUE`.
 #[test]
 fn preemption_victims_match_slurm() {
     let path = format!("{}/tests/all/parity/preemption.json", env!("CARGO_MANIFEST_DIR"));

@@ -64,13 +64,13 @@ fn scattered_over_domains() {
             "{rule:?}"
         );
     }
-    // With fewer free GPUs than it needs, that is the reason.
+    // Once fewer GPUs are free than job 2 needs in total, its reason is a plain shortage.
     runs(&mut cluster, 3, 100, 0, 0b0000_0010);
     let reason = plan("easy", PlacementRule::FirstFit, &cluster, 0).waiting.remove(0).reason;
     assert!(matches!(reason, Reason::Resources(_)), "{reason:?}");
 }
 
-/// The second board is free, but its CPUs are not: the GPUs are not scattered.
+/// Node 0 has a whole NVSwitch domain free but no free CPUs, so the pending reason must not blame scattered GPUs.
 #[test]
 fn in_one_domain_but_without_cpus() {
     let mut cluster = Cluster::new(boards(2));
@@ -85,7 +85,7 @@ fn in_one_domain_but_without_cpus() {
     assert!(matches!(reason, Reason::FragmentedResources(_)), "{reason:?}");
 }
 
-/// No domain has 5 GPUs, and two nodes have none in common.
+/// Job 1 needs 5 GPUs, but each NVSwitch domain has 4. Job 2 needs two nodes, but no domain spans nodes.
 #[test]
 fn a_job_larger_than_any_domain_never_fits() {
     let mut cluster = Cluster::new(boards(2));
@@ -124,7 +124,7 @@ fn a_domain_out_of_service() {
     assert_eq!(plan.starts.len(), 1);
 }
 
-/// At 100 the head fits on any of the three nodes, and each placement rule reserves the one it would choose.
+/// At 100 s, job 6 fits on any of the three nodes, and each placement rule reserves the node that it would choose.
 #[test]
 fn the_reservation_follows_the_placement_rule() {
     let node = Resources { cpus: 8, gpus: 0, memory_mib: 0 };
@@ -150,7 +150,7 @@ fn the_reservation_follows_the_placement_rule() {
         assert_eq!((reservation.at, reservation.nodes), (at(100), vec![NodeId(node)]), "{rule:?}");
         assert_eq!(reservation.waits_for, [JobId(u64::from(node) + 1)], "{rule:?}");
     }
-    // A long job of one CPU may take node 0's free one only if the head is to get 6 of another node.
+    // Nodes 0 and 2 each have one free CPU. A long job may take it only if that leaves job 6 its 6 CPUs on the reserved node.
     cluster.submit(spec(7, 0, 5000, tasks(1)), at(0)).unwrap();
     cluster.submit(spec(8, 0, 5000, tasks(1)), at(0)).unwrap();
     let started = |rule| {
@@ -161,8 +161,8 @@ fn the_reservation_follows_the_placement_rule() {
     assert_eq!(started(PlacementRule::BestFit), [(7, "0".to_owned())]);
 }
 
-/// The head needs one board of node 0. One board has two GPUs free now and two more at 100, and the other has
-/// two free. A long job may use none of the four, because GPU counts can't tell the boards apart.
+/// Job 3 needs a whole board of 4 GPUs, and reserves the first board for 100 s. Each board has two GPUs free now, but the long
+/// job 4 may use neither pair, because reservations count GPUs per node and can't tell the boards apart.
 #[test]
 fn the_gpus_of_a_reserved_board_are_kept() {
     let mut cluster = Cluster::new(boards(1));
@@ -180,7 +180,7 @@ fn the_gpus_of_a_reserved_board_are_kept() {
     }
 }
 
-/// Least fragmentation looks at the jobs of the moment: once those of 2 GPUs are gone, pairs need not be kept.
+/// The least-fragmentation rule keeps pairs of GPUs free only while the queue has a job with two-GPU tasks.
 #[test]
 fn the_mix_follows_the_queue() {
     let node = Resources { cpus: 8, gpus: 4, memory_mib: 0 };
@@ -256,7 +256,8 @@ proptest! {
         }
     }
 
-    /// Under every rule, and for jobs that need one domain too: a head starts by the shadow time that it was told.
+    /// The first pending job starts by its reserved time under every placement rule, even if it needs a single NVSwitch
+    /// domain.
     #[test]
     fn easy_machine_honors_its_reservation(
         fleet in fleets(),

@@ -15,7 +15,7 @@ use switchyard_scheduler::{
     PassingBy, Policy, Reason, ReplayOptions, Snapshot, StepwiseReplay, replay, replay_until,
 };
 
-/// The same jobs, each of which runs as long as it asks for, and has arrived by second `last`.
+/// Changes `case` so that every job runs to its time limit and is submitted by second `last`.
 fn exact(case: Case, last: u64) -> Case {
     let exact = |job: Job| {
         let mut spec = Arc::unwrap_or_clone(job.spec);
@@ -51,8 +51,8 @@ proptest! {
         }
     }
 
-    /// Under `easy-machine` the head starts at its shadow time, and under conservative backfill no job starts
-    /// after its reservation.
+    /// Under `easy-machine`, the first pending job starts exactly at its reserved time. Under conservative backfill, no job
+    /// starts after its reserved time.
     #[test]
     fn a_reservation_comes_true(case in simple_cases(), now in 20u64..100) {
         let case = exact(case, 20);
@@ -105,8 +105,7 @@ proptest! {
     }
 }
 
-/// One node. Job 1 runs until 100. The others wait for a begin time, for another job, for a task of the same array and for the end of
-/// maintenance; each then starts in its turn.
+/// On one node, job 2 waits for its begin time, job 3 for a dependency on job 1, and job 5 for its array's task limit.
 #[test]
 fn a_start_is_predicted_whatever_a_job_waits_for() {
     let maintenance = AdvanceReservation {
@@ -143,7 +142,7 @@ fn a_start_is_predicted_whatever_a_job_waits_for() {
         site: Arc::new(Site { reservations: vec![maintenance], ..Site::default() }),
         jobs,
     };
-    // Job 4 starts beside job 1, and job 6 fits, too, but job 1 ends at 100 by its limit. Job 5 follows job 4 at 150.
+    // Jobs 1, 4 and 6 start at once. By the time limits, job 3 follows job 1 at 100 s, and job 5 follows job 4 at 150 s.
     let predicted = |policy: &str, secs| -> Vec<(u64, Option<SimTime>)> {
         let plan = stopped(&case, &Policy::named(policy).unwrap(), secs).plan;
         plan.waiting.iter().map(|waiting| (waiting.job.0, waiting.expected)).collect()

@@ -80,14 +80,14 @@ fn round_robin_gives_a_large_job_its_turn() {
     assert_eq!(chart(&run(&nodes(1, 2), &jobs, &round_robin(4.0))), "1:0-4 2:1-5 3:5-6 1:6-8 2:6-8");
 }
 
-/// The example of the same book's section 5.3.2.
+/// The example in section 5.3.2 of Silberschatz, Galvin and Gagne, Operating System Concepts, 10th edition.
 #[test]
 fn shortest_remaining_time_gives_the_textbook_schedule() {
     let jobs = jobs(&[(0, 8, 1), (1, 4, 1), (2, 9, 1), (3, 5, 1)]);
     assert_eq!(chart(&run(&nodes(1, 1), &jobs, SHORTEST_REMAINING)), "1:0-1 2:1-5 4:5-10 1:10-17 3:17-26");
 }
 
-/// Job 1 has had 240 GPU-minutes at minute 60, and job 2 at minute 180. In the lower queue, job 1 is ahead again.
+/// Job 1 is demoted after 240 GPU-minutes, at minute 60. When job 2 is demoted too, at minute 180, job 1 is ahead of it again.
 #[test]
 fn tiresias_demotes_jobs_by_their_attained_service() {
     let jobs = jobs(&[(0, 100, 4), (10, 200, 2), (20, 30, 2)]);
@@ -131,7 +131,7 @@ fn round_robin_approaches_processor_sharing() {
     let mean = processor_sharing(&rows).iter().sum::<f64>() / rows.len() as f64;
     assert!((mean / (8.0 / (1.0 - 0.5)) - 1.0).abs() < 0.03, "{mean}");
 
-    // That takes many jobs to average out, so round robin is compared with processor sharing job by job.
+    // The mean needs many jobs to converge, so round robin is compared with processor sharing job by job on a shorter trace.
     let rows = &rows[..400];
     let one = |(id, &(arrival, size)): (u64, &(f64, f64))| {
         let job = job(id, (arrival * 60.0).round() as u64, 86_400, 0, gpu_nodes(1, 1));

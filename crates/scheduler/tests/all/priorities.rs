@@ -55,7 +55,8 @@ fn second_job_to_run(first: u64, rules: Multifactor) -> u64 {
     *starts.iter().find(|(_, start)| **start == first as f64).unwrap().0
 }
 
-/// A one-minute period picks up a's usage in time, and a one-hour period doesn't.
+/// With a `PriorityCalcPeriod` of one minute, account a's usage lowers job 2's priority before job 1 ends. With an hour, it
+/// doesn't.
 #[test]
 fn the_calculation_period_flips_the_order() {
     assert_eq!(second_job_to_run(500, by_share(FairShare::FairTree, 60)), 3);
@@ -73,7 +74,7 @@ fn classic_fair_share_trails_by_one_period() {
     }
 }
 
-/// With a weight of 10, 2 and 7 of 100 CPUs add 0.2 and 0.7 to the QOS factor of 500.
+/// The job size factor adds 0.2 and 0.7 to the priorities of jobs 3 and 4, so both are truncated to their QOS priority of 500.
 #[test]
 fn integer_priorities_tie_and_the_earlier_job_goes_first() {
     let weights = Weights { job_size: 10, qos: 500, ..Weights::default() };
@@ -173,7 +174,8 @@ fn a_start_that_was_planned_and_never_happened_costs_nothing() {
     assert_eq!(fixture.used(), 0.0);
 }
 
-/// Both have used the same, which ranks both first in the Fair Tree, and is exactly their share: 0.5 by the classic formula.
+/// Accounts a and b have equal usage and shares, so their fair-share factor is 1 under Fair Tree and 0.5 by the classic
+/// formula.
 #[test]
 fn a_priority_is_a_snapshot_of_its_parts() {
     let weights = Weights { age: 1_000, fairshare: 10_000, qos: 100, ..Weights::default() };
@@ -210,7 +212,7 @@ fn a_policy_change_charges_no_usage_twice() {
     fixture.pass(200);
     let other = policy(without_decay(Charge::Periodic, 100), Discipline::EasyCount);
     fixture.scheduler.set_policy(other);
-    // The second ends before the scheduler has looked again.
+    // Job 2 ends before the first scheduling pass under the new policy.
     fixture.cluster.finish(JobId(2), Outcome::Completed).unwrap();
     fixture.pass(250);
     assert_eq!(fixture.used(), 200.0 + 250.0);

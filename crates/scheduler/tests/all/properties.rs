@@ -14,7 +14,7 @@ use switchyard_scheduler::{
     SlurmParams, replay,
 };
 
-/// Two classes of nodes, the second often small, so that first fit has something to step over.
+/// Clusters with one or two classes of nodes of random sizes, so that first fit sometimes has to skip nodes.
 fn fleets() -> impl Strategy<Value = Arc<Fleet>> {
     let node = (1u32..=8, 0u32..=4).prop_map(|(cpus, gpus)| Resources { cpus, gpus, memory_mib: 64 });
     prop::collection::vec((1u32..=4, node), 1..=2).prop_map(|classes| {
@@ -84,7 +84,7 @@ fn reserving() -> Vec<Policy> {
     disciplines.into_iter().flat_map(with).collect()
 }
 
-/// A multifactor policy that doesn't look into the future.
+/// The named multifactor policy, changed to charge usage when a job ends, so that it doesn't know runtimes in advance.
 fn charged_at_end(name: &str, discipline: Option<Discipline>) -> Policy {
     let mut policy = Policy::named(name).unwrap();
     let Order::Multifactor(multifactor) = &mut policy.order else { panic!("{name} has no weights") };
@@ -101,7 +101,7 @@ fn run(fleet: &Arc<Fleet>, jobs: &[Job], policy: &Policy) -> Run {
     replay(Arc::clone(fleet), jobs, policy, ReplayOptions::default()).unwrap()
 }
 
-/// Asserts that no head starts later than its shadow time.
+/// Asserts that the first pending job never starts later than the time that backfill reserved for it.
 fn heads_start_by_their_shadow_time(fleet: &Arc<Fleet>, jobs: &[Job], policy: &Policy) {
     let decisions = decisions(fleet, jobs, policy);
     let mut starts = BTreeMap::new();
@@ -187,7 +187,7 @@ proptest! {
         prop_assert_eq!(of_replay, ours);
     }
 
-    /// On one resource that any task can use, counting is exact.
+    /// With only single-CPU tasks, a reservation based on the total number of free CPUs is exact.
     #[test]
     fn easy_by_counting_honors_its_reservation(
         procs in 1u32..40, jobs in jobs((1u32..40).prop_map(crate::harness::tasks)),
@@ -201,8 +201,8 @@ proptest! {
         heads_start_by_their_shadow_time(&fleet, &jobs, &Policy::named("easy-machine").unwrap());
     }
 
-    /// Under conservative backfill with compression everyone has a reservation from the first pass on, and keeps it or gets a
-    /// better one, whatever the order of the queue.
+    /// Under conservative backfill with compression, every job that can run gets a reservation in its first scheduling pass.
+    /// The reserved time can only move earlier, whatever the queue order.
     #[test]
     fn reservations_never_move_later(
         fleet in fleets(), jobs in jobs(shapes()),
@@ -290,7 +290,8 @@ proptest! {
         for job in &jobs {
             cluster.submit(Arc::clone(&job.spec), job.spec.submit).unwrap();
         }
-        // Without reasons, Slurm's cycles only plan as far as starts require.
+        // With pending reasons turned off, Slurm's backfill plans only enough to decide which jobs start, so reservations may
+        // differ.
         let plans_only_what_starts = matches!(policy.discipline, Discipline::Slurm(_));
         let with = Scheduler::new(policy.clone()).plan(&cluster, at(60));
         let without = Scheduler::without_reasons(policy).plan(&cluster, at(60));

@@ -248,8 +248,8 @@ proptest! {
         prop_assert_eq!(of_replay, starts.collect::<Vec<_>>());
     }
 
-    /// Partitions, node features, licenses and exclusive nodes: each head of EASY on certain nodes starts by
-    /// its shadow time.
+    /// Under `easy-machine`, each job starts by its reserved time, even with partitions, node features, licenses and exclusive
+    /// nodes.
     #[test]
     fn easy_machine_honors_its_reservations(case in simple_cases()) {
         let decisions = decisions(&case, &Policy::named("easy-machine").unwrap());

@@ -46,7 +46,8 @@ fn a_job_that_can_run_later_has_a_reservation_now() {
     }
 }
 
-/// flux-framework/flux-sched#224: a missing time limit became 0. It is the partition's default, else its longest.
+/// flux-framework/flux-sched#224: a missing time limit became 0. It must be the partition's `DefaultTime`, or else its
+/// `MaxTime`.
 #[test]
 fn a_job_without_a_time_limit_gets_that_of_its_partition() {
     let secs = |secs| Some(SimDuration::from_secs(secs));
@@ -82,12 +83,13 @@ fn backfill_by_limits_packs_equal_jobs_into_as_few_waves_as_possible() {
         let last = run.spans.iter().map(|span| span.end).max();
         assert_eq!(last, Some(at(70)), "{policy}");
     }
-    // In strict order the gaps beside the jobs of 3 nodes stay empty.
+    // Without backfill, a node stays idle while each three-node job runs.
     let strict = run("fcfs", 4, Site::default(), &jobs);
     assert_eq!(strict.spans.iter().map(|span| span.end).max(), Some(at(80)));
 }
 
-/// flux-framework/flux-sched#1210: jobs for drained nodes used up the depth of the queue, so that nobody looked at the others.
+/// flux-framework/flux-sched#1210: jobs that needed drained nodes used up the queue depth, so later jobs were never
+/// considered.
 #[test]
 fn jobs_that_cannot_start_do_not_hide_those_that_can() {
     for policy in ["fcfs", "easy", "easy-machine"] {
@@ -118,8 +120,8 @@ fn a_first_job_that_needs_down_nodes_is_skipped_but_stays_pending() {
     }
 }
 
-/// aws-samples/aws-eda-slurm-cluster#60: backfill did not look at licenses, so that a stream of small jobs
-/// starved the one that needed them all. They take part in the reservation.
+/// aws-samples/aws-eda-slurm-cluster#60: backfill ignored licenses, so a stream of small jobs starved a job that needed all
+/// licenses. A backfill reservation must include licenses.
 #[test]
 fn backfill_reserves_licenses_for_the_first_job() {
     let site = || Site { licences: [("vcs".into(), 4)].into(), ..Site::default() };
@@ -133,7 +135,7 @@ fn backfill_reserves_licenses_for_the_first_job() {
         job(3, 0, 500, 500, gpu_nodes(1, 1)),
         vcs(1, job(4, 0, 90, 90, gpu_nodes(1, 1))),
     ];
-    // A stream of jobs that would each run past the head's start if they took the license that job 4 frees.
+    // A stream of jobs that would each delay job 2 if they took the license that job 4 frees.
     jobs.extend((0..20).map(|n| vcs(1, job(5 + n, 10 * n, 100, 100, gpu_nodes(1, 1)))));
     for policy in EASY {
         let starts = starts(&run(policy, 4, site(), &jobs));
@@ -158,8 +160,8 @@ fn a_wide_job_is_planned_for_when_running_jobs_reach_their_limits() {
     }
 }
 
-/// oar-team/batsim#4 and #51: jobs ran past their walltime, and the energy of multi-host jobs that had been killed was wrong. Killed
-/// at the limit, it is the power of a host times the time in use times the hosts: 203 W x 3 s x 2.
+/// oar-team/batsim#4 and #51: jobs ran past their walltime, and the energy of killed multi-host jobs was wrong. A job that is
+/// killed at its time limit of 3 s must use 203 W x 3 s x 2 hosts.
 #[test]
 fn a_job_killed_at_its_limit_uses_its_nodes_no_longer() {
     let jobs = [job(1, 0, 3, 1000, gpu_nodes(2, 8))];
@@ -181,7 +183,7 @@ fn a_wide_gang_waits_no_longer_than_the_small_jobs_before_it() {
         ["easy", "easy-machine", "conservative", "conservative-replan", "conservative-machine", "slurm"]
     {
         let starts = starts(&run(policy, 8, Site::default(), &jobs));
-        // Slurm sees it in a cycle of every 30 s.
+        // Slurm only reserves nodes for the wide job in its next backfill cycle, up to 30 s later.
         let latest = if policy == "slurm" { 1095 + 30 } else { 1095 };
         assert!((995..=latest).contains(&starts[&200]), "{policy}: {}", starts[&200]);
     }
@@ -276,8 +278,8 @@ fn nodes_without_capacity_are_skipped_and_unschedulable_jobs_do_not_hang_the_run
     }
 }
 
-/// volcano-sh/volcano#1086: a job that can't be placed stopped the pass for all behind it. Here only a strict order does, and
-/// only where both could use the same nodes.
+/// volcano-sh/volcano#1086: an unschedulable job blocked all jobs behind it. Here a blocked job only holds up jobs that could
+/// use the same nodes.
 #[test]
 fn a_blocked_job_stops_only_those_that_want_the_same_nodes() {
     let nodes = |from: u32| Some(vec![NodeId(from), NodeId(from + 1)]);

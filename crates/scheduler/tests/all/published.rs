@@ -1,4 +1,4 @@
-//! Figures that others published or computed, start by start where they exist.
+//! Compares replays with the published results of other simulators, including each job's start time where available.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -133,7 +133,7 @@ mod kth {
         read(name, trace_text(name).as_bytes(), &ReadOptions::default()).unwrap().0
     }
 
-    /// Golden starts in the trace's own seconds, brought to the workload's origin.
+    /// The reference start times from a golden file, in seconds since the workload's origin.
     fn golden(name: &str, workload: &Workload) -> BTreeMap<JobId, u64> {
         let origin = workload.origin.as_micros() / 1_000_000;
         let text = trace_text(&format!("golden/{name}"));
@@ -217,7 +217,7 @@ mod kth {
         assert_eq!(fixed(summary.max_wait_secs, 0), "92983");
     }
 
-    /// Compression (rule 6) and replanning (rule 7).
+    /// Checks both kinds of conservative backfill: moving reservations earlier (compression), and replanning from scratch.
     #[test]
     #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
     fn whole_log_conservative() {
@@ -279,8 +279,8 @@ mod logs {
         ]
     }
 
-    /// Ten thousand jobs of the Lublin-Feitelson model on 256 processors, which keep an overloaded queue long. Their limits are
-    /// exact, so that nothing ever becomes free early, and the two kinds of conservative backfill are one.
+    /// Ten thousand jobs of the Lublin-Feitelson model, which overload 256 processors. No job ends before its time limit, so
+    /// `conservative` and `conservative-replan` give the same results.
     #[test]
     #[ignore = "needs lublin_256.swf"]
     fn lublin_256() {
@@ -305,7 +305,7 @@ mod logs {
 }
 
 mod micro {
-    //! Thirty tiny cases in which the disciplines differ. A processor is a node here, so that the machines can be compared.
+    //! Thirty tiny cases in which the backfill policies differ. Each node has one CPU, so that placements can be compared too.
     use super::*;
 
     struct Case<'a> {

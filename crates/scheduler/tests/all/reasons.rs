@@ -4,7 +4,7 @@ use crate::harness::{at, gpu_cluster, gpu_nodes, pass, plan, processors, reason,
 use switchyard_model::{GpuSet, JobId, NodeId, Outcome, Resources, Shape};
 use switchyard_scheduler::{Policy, Reason, Scheduler};
 
-/// Four nodes, each with 3 of its 8 GPUs in use: 20 are free, and a job wants 4 empty nodes, which are 32.
+/// Each of four nodes has 3 of its 8 GPUs in use, so 20 GPUs are free. Job 2 needs all 32.
 #[test]
 fn resources_for_empty_nodes() {
     let mut cluster = gpu_cluster(4);
@@ -80,7 +80,7 @@ fn behind_the_first_job() {
     assert!(on.starts.iter().any(|start| start.job == JobId(3) && start.backfilled));
 }
 
-/// A job for the whole machine, while one node is down: it blocks no one, and gets its reservation when the node is back.
+/// Job 1 needs all nodes while one is down. It blocks no other job, and starts when the node returns to service.
 #[test]
 fn nodes_unavailable() {
     let mut cluster = gpu_cluster(4);
@@ -134,9 +134,8 @@ fn a_reservation_names_its_nodes_and_the_jobs_it_waits_for() {
     }
 }
 
-/// Job 1 has nodes 0 and 1 until 100, job 2 needs three nodes, and job 3 takes one for a long time. With
-/// totals, job 3 gets node 2 and the reservation avoids it. With reserved nodes, job 3 gets the one left
-/// over.
+/// Job 1 runs on nodes 0 and 1 until 100 s, job 2 needs three nodes, and the long job 3 needs one. `easy` backfills job 3 on
+/// node 2 and reserves the other nodes for job 2. `easy-machine` reserves nodes 0 to 2 first, so job 3 gets node 3.
 #[test]
 fn a_reservation_names_no_node_that_has_just_been_given_away() {
     for (policy, given, kept) in [("easy", 2, [0, 1, 3]), ("easy-machine", 3, [0, 1, 2])] {
@@ -199,7 +198,7 @@ fn a_reservation_is_never_in_the_past() {
     }
 }
 
-/// Two nodes, one with a broken GPU: a job that wants both whole waits for that, and one that wants less does not.
+/// One of two nodes has a broken GPU. Job 1 needs all 8 GPUs on both nodes and stays pending, while job 2 needs 7 and starts.
 #[test]
 fn broken_gpus() {
     let mut cluster = gpu_cluster(2);

@@ -193,7 +193,7 @@ fn partition_node_limit() {
     let expected = [sentence, "The partition allows at most 2 nodes per job.", "PartitionNodeLimit"];
     assert_eq!(alone(one_partition(small()), JobConstraints::default(), 10, gpu_nodes(3, 8)), expected);
     assert_eq!(alone(one_partition(small()), JobConstraints::default(), 10, tasks(17)), expected);
-    // First fit would take three nodes; two will do.
+    // First fit would spread job 2 over three nodes, so it gets two idle nodes to stay within `MaxNodes`.
     let mut cluster = site_cluster(4, one_partition(small()));
     cluster.submit(spec(1, 0, 10, tasks(4)), at(0)).unwrap();
     cluster.submit(spec(2, 0, 10, tasks(16)), at(0)).unwrap();
@@ -235,7 +235,7 @@ fn licenses_are_in_use_or_permanently_insufficient() {
     assert_eq!(alone(site(), licences("ansys", 1), 10, gpu_nodes(1, 8))[2], "Licenses");
 }
 
-/// Two nodes with the feature, two without; one has other GPUs.
+/// Four nodes. The first two have the feature `ib`. The first has A100 GPUs, and the rest have H100s.
 fn mixed() -> Arc<switchyard_model::Fleet> {
     let node = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
     let class = |name: &str, count, model: &str, features: &[&str]| NodeClass {
@@ -268,7 +268,7 @@ fn bad_constraints() {
     assert_eq!(reason(&plan, 1).slurm_code(), "BadConstraints");
     let sentence = "Can never run: needs 1 node with 8 GPUs and 8 CPUs with features \"ib\" and \"fpga\", with GPU model \"a100\".";
     assert_eq!(told(&plan, 2)[..2], [sentence, "No node matches its constraints."]);
-    // Job 3 took the node that job 4 wants; of the nodes for job 5 one is left.
+    // Job 3 took the only A100 node, which job 4 needs. Job 5 is queued behind job 4.
     let evidence = "No GPU is free on the only node it can use.";
     assert_eq!(told(&plan, 4)[..2], ["Needs 1 node; none are free.", evidence]);
     insta::assert_snapshot!(told(&plan, 5)[1], @"Backfill is off, so jobs start strictly in order.");

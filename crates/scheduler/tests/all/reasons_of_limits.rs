@@ -19,7 +19,7 @@ fn cap(resource: &str, most: u32) -> Option<ResourceCap> {
     })
 }
 
-/// Two nodes, 4 CPUs, 4 GPUs and 4 MiB.
+/// A request for two nodes, with 4 CPUs, 4 GPUs and 4 MiB in total.
 fn shape() -> Shape {
     Shape::Nodes { nodes: 2, per_node: Resources { cpus: 2, gpus: 2, memory_mib: 2 } }
 }
@@ -43,7 +43,7 @@ fn job(id: u64, user: &str) -> Arc<JobSpec> {
     Arc::new(JobSpec { user: user.into(), ..Arc::unwrap_or_clone(spec) })
 }
 
-/// A cluster in which memory counts.
+/// A cluster whose nodes have memory, so that memory limits can be tested.
 fn cluster(site: Site) -> switchyard_scheduler::Cluster {
     let node = Resources { cpus: 16, gpus: 16, memory_mib: 64 };
     let fleet = switchyard_model::FleetSpec::uniform("n", 4, node).build().unwrap();
@@ -60,8 +60,8 @@ fn alone(site: Site) -> String {
     told(&plan, 1)[2].clone()
 }
 
-/// Jobs 1 and 2 are of one user, job 3 of another. The code of job 2, which waits while job 1 runs and not longer; and whether
-/// job 3 starts beside job 1.
+/// Submits jobs 1 and 2 as one user and job 3 as another, and asserts that job 2 is pending until the running jobs end.
+/// Returns job 2's Slurm reason code, and whether job 3 starts together with job 1.
 fn beside_another(site: Site) -> (String, bool) {
     let mut cluster = cluster(site);
     for (id, user) in [(1, "ada"), (2, "ada"), (3, "bob")] {

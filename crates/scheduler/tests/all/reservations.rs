@@ -65,8 +65,8 @@ fn conservative(order: Order) -> Policy {
     Policy { order, ..Policy::named("conservative").unwrap() }
 }
 
-/// Two nodes of 8 GPUs; 5 of the first are taken until 100, 5 of the second until 200. Job 3 needs 6 GPUs of one node: in sum
-/// they are free now, on a node at 100.
+/// On two nodes with 8 GPUs each, job 1 uses 5 GPUs until 100 s and job 2 uses 5 until 200 s. Job 3 needs 6 GPUs on one node,
+/// so it waits until 100 s, although 6 are free in total.
 #[test]
 fn reservations_on_shared_nodes_can_be_honored() {
     for policy in ["conservative", "conservative-replan", "conservative-machine"] {
@@ -78,20 +78,22 @@ fn reservations_on_shared_nodes_can_be_honored() {
         assert_eq!(starts(&plan), on(&[(1, "0"), (2, "1")]));
         assert_eq!(reserved(&plan), [(3, 100, vec![0])]);
         assert_eq!(plan.reservations[0].waits_for, [JobId(1)]);
-        // Until 110 the first node would not be free beside job 3; until 100 it is.
+        // Job 4 runs until 110 s and would delay job 3 on node 0, so it goes to node 1. Job 5 ends by 100 s and may use node
+        // 0.
         site.submit(4, 10, 100, gpu_nodes(1, 3));
         site.submit(5, 10, 90, gpu_nodes(1, 3));
         site.submit(6, 10, 10, gpu_nodes(1, 1));
         let plan = site.pass(10);
         assert_eq!(starts(&plan), on(&[(4, "1"), (5, "0")]), "{policy}");
         assert!(plan.starts.iter().all(|start| start.backfilled));
-        // With job 4 the second node is full until 110; with job 5 the first one until 100, and then it has 2 left.
+        // Both nodes are now full. Job 6 is planned on node 0 at 100 s, where job 3 leaves 2 GPUs free.
         assert_eq!(reserved(&plan), [(3, 100, vec![0]), (6, 100, vec![0])]);
         assert_eq!(site.scheduler.wake_at(&site.cluster, at(10)), Some(at(100)));
     }
 }
 
-/// Processors: 6 of 10 until 100 and 2 until 10. Job 3 wants 8: at 100. Jobs 4 and 5 follow it. Then job 1 ends at 20.
+/// Job 3 needs 8 of 10 CPUs, so it is planned for job 1's time limit at 100 s, and job 4 after it. Both move earlier when job
+/// 1 ends at 20 s.
 #[test]
 fn jobs_move_up_in_queue_order() {
     let mut site = Site::named(processors(10), "conservative");
@@ -113,7 +115,7 @@ fn jobs_move_up_in_queue_order() {
     assert_eq!(times(&plan), [(4, 70)]);
 }
 
-/// When job 1 ends at 20, job 3 starts, and job 4 behind it can use what that was to hold.
+/// When job 1 ends early at 20 s, job 3 starts 20 s ahead of its reservation, so job 4's reservation moves 20 s earlier too.
 #[test]
 fn a_job_that_moves_up_makes_room_for_later_jobs() {
     for policy in ["conservative", "conservative-replan", "conservative-machine"] {
@@ -130,7 +132,7 @@ fn a_job_that_moves_up_makes_room_for_later_jobs() {
     }
 }
 
-/// Compression (rule 6) keeps a reservation that replanning (rule 7) breaks.
+/// When job 1 ends early, `conservative` only moves reservations earlier, but `conservative-replan` delays job 4.
 #[test]
 fn replanning_may_delay_a_reservation() {
     let of = |policy| {
@@ -146,13 +148,13 @@ fn replanning_may_delay_a_reservation() {
         site.end(1);
         times(&site.pass(25))
     };
-    // In its turn job 2 finds job 4 in its way; that moves up afterwards, and starts.
+    // Job 2 is moved first, but only to the end of job 4's reservation at 33 s. Job 4 is moved next, and starts at once.
     assert_eq!(of("conservative"), [(2, 33)]);
     assert_eq!(of("conservative-replan"), [(2, 28), (4, 73)]);
 }
 
-/// Job 2 is longer than job 3. By arrival it is first to move up, by length job 3 is. Neither order takes a reservation away from
-/// anybody when job 3 arrives.
+/// When job 1 ends early, job 2 moves up first in FIFO order, and job 3 in shortest-first order. In both orders, job 2 keeps
+/// its reservation when job 3 is submitted.
 #[test]
 fn the_queue_order_decides_which_job_moves_up_first() {
     let of = |order| {
@@ -174,8 +176,7 @@ fn the_queue_order_decides_which_job_moves_up_first() {
     assert_eq!(of(Order::Shortest), (on(&[(3, "0")]), vec![(2, 40)]));
 }
 
-/// flux-sched issue 572: 4 nodes; jobs of 4, 3 and 3 nodes, four of 2 and ten of 1, which all run equally long. With limits that
-/// let them backfill, 28 node-slots are 7 waves.
+/// flux-sched issue 572: jobs with equal runtimes request 28 nodes in total, so backfill can run them on 4 nodes in 7 waves.
 #[test]
 fn seven_waves() {
     let mut jobs: Vec<Job> = Vec::new();
@@ -231,9 +232,9 @@ fn a_job_that_needs_down_nodes_blocks_no_other() {
         site.cluster.set_available(NodeId(2), true);
         let plan = site.pass(10);
         let (job_3, others) = match policy {
-            // Job 1 comes first, and would have to wait for job 3.
+            // Replanning in queue order reserves all nodes for job 1 at 50 s, so job 3 can't start now without delaying it.
             "conservative-replan" => (vec![], vec![(1, 50), (3, 150)]),
-            // Job 3 was here before the nodes for job 1 were.
+            // Job 3 already has a reservation, so it moves onto the resumed node before job 1 is planned.
             _ => (on(&[(3, "2")]), vec![(1, 60)]),
         };
         assert_eq!((starts(&plan), times(&plan)), (job_3, others), "{policy}");
@@ -266,7 +267,7 @@ fn a_plan_that_is_not_carried_out_is_made_again() {
     assert_eq!((starts(&first), times(&first)), (on(&[(1, "0")]), vec![(2, 100)]));
     let second = site.pass(30);
     assert_eq!((starts(&second), times(&second)), (on(&[(1, "0")]), vec![(2, 130)]));
-    // It runs past its limit: it may end any moment.
+    // Job 1 runs past its time limit, so each pass expects it to end one second later.
     assert_eq!(times(&site.pass(130)), [(2, 131)]);
     assert_eq!(times(&site.pass(131)), [(2, 132)]);
     site.end(1);
@@ -288,7 +289,7 @@ fn aggregate_reservations_keep_their_times_when_assigned_to_nodes() {
     let pair = switchyard_model::Shape::Nodes { nodes: 1, per_node: Resources::cpus(2) };
     site.submit(4, 10, 100, pair);
     let plan = site.pass(10);
-    // The second node has 2 left, but job 3 is to have all of it from 100 on.
+    // Node 1 has 2 free CPUs, but job 4 would run past 100 s, when the whole node is reserved for job 3.
     assert_eq!(starts(&plan), []);
     assert_eq!(reserved(&plan), [(2, 100, vec![0]), (3, 100, vec![0, 1]), (4, 150, vec![0])]);
     site.submit(5, 20, 80, pair);

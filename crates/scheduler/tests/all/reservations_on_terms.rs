@@ -11,7 +11,7 @@ use switchyard_scheduler::{Cluster, Plan, Policy, Scheduler};
 
 const ALL: [&str; 3] = ["conservative", "conservative-replan", "conservative-machine"];
 
-/// Submits these at once, and plans.
+/// Submits `jobs` at time 0 and returns the plan of the first scheduling pass.
 fn plan(policy: &str, cluster: &mut Cluster, jobs: &[Arc<JobSpec>]) -> Plan {
     for job in jobs {
         cluster.submit(Arc::clone(job), at(0)).unwrap();
@@ -31,8 +31,8 @@ fn licensed(count: u32) -> JobConstraints {
     }
 }
 
-/// aws-eda-slurm-cluster issue 60: job 2 waits for both licenses until 100. Job 3 would take one of them
-/// beyond that, and waits; job 4 gives it back in time, and job 5 wants none.
+/// aws-eda-slurm-cluster issue 60: both licenses are reserved for job 2 at 100 s. Job 3 would still hold a license then, so it
+/// stays pending. Job 4 releases its license in time, and job 5 needs none.
 #[test]
 fn licenses_are_reserved() {
     for policy in ALL {
@@ -52,7 +52,7 @@ fn licenses_are_reserved() {
     }
 }
 
-/// Both nodes are out for maintenance from 100 to 200. What ends by then may start; what doesn't is not planned into it.
+/// Both nodes are reserved for maintenance from 100 s to 200 s. Jobs 1 and 2 end by 100 s, and job 3 is planned for 200 s.
 #[test]
 fn no_job_is_planned_into_maintenance() {
     for policy in ALL {
@@ -76,7 +76,7 @@ fn no_job_is_planned_into_maintenance() {
     }
 }
 
-/// Job 2 wants its node for itself: it waits for all of the first node, and then has it to the end.
+/// The exclusive job 2 reserves the whole node from 100 s to 150 s. Job 3 ends by 100 s and starts, but job 4 has to wait.
 #[test]
 fn exclusive_nodes_are_reserved_whole() {
     for policy in ALL {
@@ -93,7 +93,7 @@ fn exclusive_nodes_are_reserved_whole() {
     }
 }
 
-/// Jobs of the partition "left" have the first node only, however empty the second is.
+/// Jobs in the partition "left" can only use node 0, even while node 1 is idle.
 #[test]
 fn partitions_are_planned_on_their_nodes() {
     for policy in ALL {
@@ -115,7 +115,7 @@ fn partitions_are_planned_on_their_nodes() {
     }
 }
 
-/// Tasks that may be on one node only wait for one that is empty enough, and don't take pieces of two.
+/// With `MaxNodes=1`, job 3 waits until one node has room for all six tasks, although they would fit across two nodes now.
 #[test]
 fn a_partition_may_allow_few_nodes() {
     for policy in ALL {
@@ -130,7 +130,7 @@ fn a_partition_may_allow_few_nodes() {
     }
 }
 
-/// 4 GPUs are free on each node, but no domain, which is a node, has 6 until 100.
+/// Each node is one NVSwitch domain. The nodes have 4 and 3 GPUs free, so job 3 can't get 6 in one domain until 100 s.
 #[test]
 fn a_single_domain_is_reserved() {
     for policy in ALL {

@@ -203,7 +203,7 @@ fn captures_and_new_functions_stay_within_the_limits() {
 
 #[test]
 fn allowing_a_missing_key_costs_no_operations() {
-    // The most that fitted before a key could be missing.
+    // 1,469 iterations is the most that fit within the operation limit before scripts were allowed to read missing map keys.
     for (count, fits) in [(1469, true), (1470, false)] {
         let code =
             format!("fn priority(job) {{ let m = #{{ x: 1 }}; for i in 0..{count} {{ m.x ?? 1; }} 0 }}");

@@ -54,8 +54,7 @@ fn workload_and_schedule_of_seed_5() {
     assert_eq!(of_metrics.map(f64::to_bits), of_summary.map(f64::to_bits));
 }
 
-/// Whole-node jobs leave no node partly used. So definition C is 0 at the node level, and node utilization
-/// equals CPU utilization.
+/// Whole-node jobs leave no node partly used, so node-level fragmentation is 0, and node utilization equals CPU utilization.
 #[test]
 fn whole_node_jobs_on_equal_nodes_fragment_no_node() {
     let (fleet, jobs, run) = replayed();

@@ -135,7 +135,7 @@ fn published_means() {
     assert_eq!(means(&classic, &given)[1], "539.4");
 }
 
-/// How many of the jobs that a cycle planned started later than they were first planned to.
+/// Over ten seeds: how many jobs started later than backfill first planned, and how many had a planned start.
 fn missed(policy: &Policy, limits: &LimitModel) -> (usize, usize) {
     let fleet = Arc::new(FleetSpec::seed_lab().build().unwrap());
     let (mut planned, mut late) = (0, 0);

@@ -47,8 +47,8 @@ fn licensed(count: u32) -> JobConstraints {
     }
 }
 
-/// Job 3 wants both nodes for itself, and has them when job 1 is gone at 400; that job 2 leaves room beside it doesn't help. Job 4
-/// would stay in its way, job 5 doesn't.
+/// The exclusive job 3 needs both nodes idle, so it starts when job 1 ends at 400 s, although enough CPUs are free earlier.
+/// Job 4 would delay job 3 and has to wait, but the shorter job 5 is backfilled.
 #[test]
 fn an_exclusive_job_waits_for_idle_nodes() {
     let alone = JobConstraints { exclusive: true, ..JobConstraints::default() };
@@ -75,8 +75,8 @@ fn a_job_that_lacks_a_license_is_skipped() {
     assert_eq!(starts(&site, "bf_licenses", &jobs), [0, 100, 2]);
 }
 
-/// Job 2 wants both licenses and can have them at 100. Job 3 takes the free one for longer, unless cycles
-/// plan licenses, too: then it waits, and only job 4, which is through by then, gets it.
+/// Job 2 needs both licenses, and job 1 holds one until 100 s. By default, job 3 takes the free license and delays job 2. With
+/// `bf_licenses`, backfill reserves the licenses for job 2, so only job 4, which ends by 100 s, starts ahead of it.
 #[test]
 fn cycles_plan_licenses_when_configured_to() {
     let site = Site { licences: [("matlab".into(), 2)].into(), ..Site::default() };
@@ -90,8 +90,9 @@ fn cycles_plan_licenses_when_configured_to() {
     assert_eq!(starts(&site, "bf_resolution=1,bf_licenses", &jobs), [0, 100, 150, 30]);
 }
 
-/// The second node is out for maintenance from 500 to 1000. Job 2 needs both for 600 s and is not planned into that. Job 3 may
-/// use the first one meanwhile; job 4 would stay too long. Main passes would skip job 2, so that job 4 goes first.
+/// Node 1 is reserved for maintenance from 500 s to 1000 s. Job 2 needs both nodes for 600 s, so backfill plans it after the
+/// maintenance, and starts job 3 but not job 4, which would delay it. If the main scheduler is enabled, it skips job 2 and
+/// starts job 4 anyway.
 #[test]
 fn no_job_is_planned_into_maintenance() {
     let maintenance = AdvanceReservation {
@@ -113,7 +114,7 @@ fn no_job_is_planned_into_maintenance() {
     assert_eq!(starts(&site, "", &jobs), [0, 1350, 100, 400]);
 }
 
-/// Job 3 may have one node only. So it is planned for 100, when the first has room for all of it; job 4 goes to the second one.
+/// With `MaxNodes=1`, job 3 is planned for 100 s, when node 0 has room for all six tasks. Job 4 is backfilled on node 1.
 #[test]
 fn planning_respects_the_node_limit_of_a_job() {
     let few = Partition { max_nodes: Some(1), ..Partition::new("few", None) };

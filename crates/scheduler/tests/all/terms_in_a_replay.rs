@@ -18,7 +18,7 @@ fn run(policy: &str, nodes: u32, site: Site, jobs: &[Job]) -> Run {
     replay(Arc::new(fleet), jobs, &Policy::named(policy).unwrap(), options).unwrap()
 }
 
-/// Job, start and when it was eligible, in seconds.
+/// Each attempt's job ID, start time and eligible time, in seconds.
 fn spans(run: &Run) -> Vec<(u64, u64, u64)> {
     let secs = |time: switchyard_model::SimTime| time.as_micros() / 1_000_000;
     run.spans.iter().map(|span| (span.job.0, secs(span.start), secs(span.eligible))).collect()
@@ -111,8 +111,8 @@ fn jobs_of_a_higher_partition_tier_go_first() {
     }
 }
 
-/// An exclusive job holds its whole node, and the first node that fits exceeds its user's limit. Once another
-/// job takes that node, a smaller one is chosen, although nothing has ended.
+/// The exclusive job 3 would get the whole 16-CPU node, which exceeds its QOS limit of 8 CPUs. Once job 4 takes that node, job
+/// 3 starts on an 8-CPU node, although no job has ended.
 #[test]
 fn a_job_meets_its_limit_once_larger_nodes_are_taken() {
     let cpus = |cpus| Resources { cpus, gpus: 0, memory_mib: 0 };
@@ -155,7 +155,8 @@ fn exclusive_jobs_never_share_nodes() {
     ];
     for policy in ["easy", "easy-machine"] {
         let run = run(policy, 2, Site::default(), &jobs);
-        // 3 fills the node of 1; 4 waits for it until 20, and 5, which fits beside 1 from 10 on, is gone by then.
+        // Jobs 1 and 3 fill node 0, and the exclusive job 4 waits until that node is idle at 20 s. Job 5 is backfilled there
+        // when job 3 ends at 10 s.
         let rows: Vec<_> = run.spans.iter().map(|span| (span.job.0, span.placement.to_string())).collect();
         let on = |job, node: &str| (job, node.to_owned());
         assert_eq!(rows, [on(1, "0"), on(2, "1"), on(3, "0"), on(5, "0"), on(4, "0")], "{policy}");
@@ -177,8 +178,8 @@ fn exclusive_jobs_never_share_nodes() {
     assert_eq!(told(&plan, 3), ["Needs 1 node exclusively; none are idle.", evidence, "Resources"]);
 }
 
-/// The array of tasks 2 and 3 runs one at once. Job 1 has three of four nodes until 50, when task 2 takes two. Job 4 fits beside that
-/// from the beginning, and job 5 from 50 on: nothing is kept for task 3, which has to wait for task 2 anyway.
+/// Jobs 2 and 3 are tasks of an array that may run one task at a time. Task 2 starts when job 1 ends at 50 s. Task 3 has to
+/// wait for task 2, so it doesn't keep job 4 from starting at once, or job 5 at 50 s.
 #[test]
 fn a_throttled_task_blocks_no_other_job() {
     let task = |index| {
@@ -217,8 +218,8 @@ fn a_job_held_by_a_limit_blocks_no_other() {
     }
 }
 
-/// Jobs 2 to 4 are each first in line for their own nodes, and need licenses. Job 2 gets all three at 11, and
-/// job 3 after it. Job 5 needs two, which are free once job 3 ends.
+/// Jobs in three partitions share three licenses. All three licenses are reserved for job 2 at 11 s, and then for job 3. Job 5
+/// needs two licenses, so it is planned for the end of job 3.
 #[test]
 fn blocked_jobs_do_not_reserve_the_same_licenses() {
     let left = |name, nodes: &[u32]| Partition::new(name, Some(nodes.iter().copied().map(NodeId).collect()));
@@ -294,8 +295,8 @@ fn a_first_job_throttled_by_a_backfilled_task_blocks_no_other_job() {
     }
 }
 
-/// Task 2 of the array is planned for 100, when job 1 leaves all of the node. Task 3 has ended by then, and starts at once; task 4 would
-/// run beside task 2, and waits for its end.
+/// The array may run one task at a time, and task 2 is planned for 100 s, when job 1 frees the node. Task 3 ends by then, so
+/// it is backfilled. Task 4 would overlap task 2, so it waits until task 2 ends.
 #[test]
 fn a_throttled_task_backfills_if_it_ends_before_the_reserved_task_starts() {
     let task = |index| {

@@ -112,7 +112,8 @@ impl GapView {
             queue: Vec::new(),
             resize: None,
         };
-        // When each node is free by the time limits, and until when it is held by a job that wasn't backfilled.
+        // For each node: when it becomes idle if running jobs reach their time limits, and when its last job that wasn't
+        // backfilled ends.
         let (mut free_at, mut held_until) = (vec![now; count], vec![0.0; count]);
         for attempt in (0..world.attempts().len()).filter_map(|index| world.attempts().get(index)) {
             let Some(job) = world.cluster_state().job(attempt.job) else { continue };

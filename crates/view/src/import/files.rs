@@ -36,7 +36,7 @@ pub struct FilesView {
     pub offers: Vec<FleetOffer>,
     /// The question about the cluster's real size, if the likeliest offer is a guessed cluster.
     pub size: Option<SizeQuestion>,
-    /// Advice to show when there are no offers.
+    /// Advice to show when no cluster can be suggested for the imported files.
     pub hint: &'static str,
     /// Whether the New cluster form can use any of the files.
     pub can_plan: bool,

@@ -262,7 +262,7 @@ impl JobChanges<'_> {
         let mut intervals =
             [None, Some(900), Some(3_600), Some(14_400)].map(|secs| secs.map(SimDuration::from_secs));
         if !intervals.contains(&reliability.checkpoint) {
-            // Another interval takes the place of the nearest longer one, so that the order holds.
+            // A custom checkpoint interval replaces the next longer preset, or the longest preset, so the choices stay sorted.
             let place = intervals.iter().position(|usual| *usual > reliability.checkpoint).unwrap_or(3);
             intervals[place] = reliability.checkpoint;
         }

@@ -83,7 +83,7 @@ pub enum TransformError {
         /// The partitions that have jobs.
         known: String,
     },
-    /// The shake is malformed.
+    /// The random jitter for submit times isn't written as `SECONDS` or `SECONDS:SEED`.
     #[error("expected SECONDS or SECONDS:SEED, such as 300:7; found \"{found}\"")]
     Shake {
         /// The text that was given.

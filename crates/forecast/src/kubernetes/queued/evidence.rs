@@ -84,7 +84,7 @@ impl<'a> QueuedCluster<'a> {
         kinds.any(|kind| matches!(kind, "Configuration" | "SchedulerConfiguration"))
     }
 
-    /// The queues that come from manifests, so that the cluster's messages may be about other settings.
+    /// The queues that come from manifests instead of the live cluster. The scheduler's messages may predate their settings.
     fn edited_queues(self) -> Vec<&'a Value> {
         let is_edited = |object: &&Value| {
             matches!(object["kind"].as_str(), Some("Queue" | "ClusterQueue" | "Cohort"))

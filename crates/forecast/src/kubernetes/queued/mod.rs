@@ -47,7 +47,7 @@ use run::{Run, SEARCH_WORK};
 pub use report::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub(crate) use run::JobRecord;
 
-/// What the scheduler makes of the dump as it is.
+/// The result of running the queue scheduler on the unchanged dump, without any job ending.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Assessment {
     /// Why each job with pending pods is waiting.
@@ -185,7 +185,7 @@ impl<'a> QueuedCluster<'a> {
         self.steps(job).last().map_or(StepKind::Wait, |step| step.kind)
     }
 
-    /// Whether Volcano or KAI starts a job with its minimum, but leaves some of its other pods pending.
+    /// Whether Volcano or KAI starts a job with its minimum number of pods, but leaves some of its other pods pending.
     fn starts_in_part(self, job: JobId) -> bool {
         let is_start = |step: &Step| step.kind == StepKind::Start;
         self.kind() != Kind::Kueue

@@ -42,7 +42,8 @@ impl QueuedCluster<'_> {
         }
     }
 
-    /// Why no node would take one of a job's pods. The scheduler's own steps name taints and selectors, and know a flavor's.
+    /// Why no node could run one of the job's pods. Taints and node selectors are left to the scheduler's explanation, which
+    /// also covers those of a ResourceFlavor.
     pub(super) fn misfit(self, queued: &QueuedJob) -> Option<String> {
         let diagnoses = queued.pods.iter().map(|&pod| &self.pods.state.pods[pod].diagnosis);
         diagnoses
@@ -80,7 +81,8 @@ impl QueuedCluster<'_> {
         })
     }
 
-    /// Anti-affinity works both ways, and the models of Volcano and KAI ignore it. A job's own rules are among its caveats.
+    /// Warns about pending jobs that another pod's required anti-affinity matches, which the Volcano and KAI models ignore. A
+    /// job's own affinity rules are reported separately.
     pub(super) fn add_anti_affinity_of_others(self, found: &mut Found) {
         if self.kind() == Kind::Kueue {
             return;

@@ -11,26 +11,26 @@ use super::run::{Run, SEARCH_WORK};
 use crate::LiveCluster;
 use crate::change::Case;
 
-/// How many running jobs are tried one by one.
+/// How many running jobs are tested individually for whether ending them lets the pending job start.
 const TRIED_ALONE: usize = 32;
-/// A longer list of jobs that must all end isn't worth shortening.
+/// The maximum number of running jobs that are ended together in the search for a minimal set of blockers.
 const SHORTENED_MAX: usize = 16;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Prerequisites {
-    /// It starts without any job ending.
+    /// The pending job starts without any job ending.
     None,
     /// The end of any one of these jobs is enough.
     Any(Vec<JobId>),
-    /// It starts once all of these have ended.
+    /// The pending job starts once all of these running jobs have ended.
     All(Vec<JobId>),
     /// More running jobs have to end than are worth naming.
     Many,
-    /// It doesn't start even if all running jobs end.
+    /// The pending job doesn't start even if all running jobs end.
     NotEnough,
 }
 
-/// Ends jobs in copies of a cluster, until that has taken too long.
+/// Tests whether `job` starts when given jobs are ended in a copy of the cluster, within a work budget.
 struct Trials<'a> {
     live: &'a LiveCluster,
     before: Run<'a>,
@@ -101,7 +101,7 @@ impl<'a> QueuedCluster<'a> {
         Prerequisites::All(needed)
     }
 
-    /// The jobs that hold resources without running, if fewer running jobs would have to end without them.
+    /// The stalled jobs, which hold resources without running, whose removal would let `job` start sooner.
     pub(super) fn stalled_obstacles(self, job: JobId) -> Option<Vec<JobId>> {
         let stalled =
             self.state.jobs.iter().map(|queued| &queued.job).filter(|other| other.stalled.is_some());

@@ -35,7 +35,7 @@ pub struct QueueChart {
     pub queues: Vec<QueueStatus>,
     /// The scheduler's reasoning about each job with pending pods.
     pub steps: BTreeMap<JobId, Vec<Step>>,
-    /// The evictions that led here from the moment of the dump, oldest first.
+    /// The evictions between the time of the dump and this state, oldest first.
     pub evictions: Vec<Eviction>,
 }
 
@@ -67,7 +67,7 @@ pub struct Eviction {
 }
 
 impl Eviction {
-    /// The `pods` are sorted.
+    /// `pods` are the evicted pods, and must be sorted by job.
     pub(super) fn new(job: JobId, pods: &[PodKey], cause: Cause, steps: Vec<Step>) -> Self {
         let mut victims: Vec<JobId> = pods.iter().map(|pod| pod.job).collect();
         victims.dedup();
@@ -127,7 +127,7 @@ pub struct TeamCosts {
 /// What a change costs one team. Each pair has the value without the change, then with it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TeamCost {
-    /// The name of its queue.
+    /// The name of the team's queue.
     pub team: Arc<str>,
     /// Pending jobs that start before any job ends.
     pub started: [usize; 2],
@@ -140,7 +140,7 @@ pub struct TeamCost {
     pub lost_usd: Option<[f64; 2]>,
     /// Preemptions in the whole forecast, as a mean over its runs.
     pub mean_preemptions: [f64; 2],
-    /// The mean remaining wait of its jobs, including running ones that are preempted.
+    /// The mean remaining wait of the team's jobs, including running jobs that are preempted.
     pub mean_wait_secs: [u64; 2],
 }
 
@@ -155,7 +155,7 @@ impl TeamCost {
         ("change in wait", "Compared with the unchanged cluster, using the same runtimes"),
     ];
 
-    /// A row of a table. A value is followed by the one without the change, unless that is zero or the same.
+    /// The team's table row. A value is followed by its baseline, as in `3 (was 1)`, unless the baseline is zero or the same.
     pub fn cells(&self) -> [String; 6] {
         let pair = |[before, after]: [String; 2]| {
             if before == after || before == "0" { after } else { format!("{after} (was {before})") }

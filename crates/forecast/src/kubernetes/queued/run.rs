@@ -29,13 +29,13 @@ pub(super) const SEARCH_WORK: u64 = 100_000;
 /// What happened to one job in a run.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct JobRecord {
-    /// How long it waited after the moment of the dump, including after evictions. `None` if it is still waiting.
+    /// How long the job waited after the time of the dump, including after evictions. `None` if it is still pending.
     pub(super) wait: Option<SimDuration>,
     pub(super) preemptions: u32,
     pub(super) lost_gpu_secs: f64,
 }
 
-/// What is going to end.
+/// The job or pod that a scheduled end event refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum End {
     Job(JobId),
@@ -47,10 +47,10 @@ pub(super) enum End {
 
 #[derive(Clone)]
 struct Tracked {
-    /// The index of its first pod in the dump.
+    /// The index of the job's first pod in the dump.
     first_pod: usize,
     runtime: Option<SimDuration>,
-    /// When it got all the pods that it needs, if it still has them.
+    /// When the job reached its minimum number of bound pods, or `None` while it has fewer.
     started: Option<SimTime>,
     waiting_since: SimTime,
     waited: SimDuration,
@@ -70,7 +70,7 @@ pub(super) struct Run<'a> {
     /// Whether jobs never end by themselves, so that the run shows what happens right away.
     is_frozen: bool,
     jobs: BTreeMap<JobId, Tracked>,
-    /// The jobs that the run is waiting for.
+    /// The pending jobs that must start before the simulation is done.
     awaited: BTreeSet<JobId>,
     target: Option<JobId>,
     lifecycle: Lifecycle<End>,
@@ -90,7 +90,7 @@ pub(super) struct Run<'a> {
 }
 
 impl<'a> Run<'a> {
-    /// A run that hasn't begun. `drawn` has its runtimes; without them, no job ends by itself.
+    /// Sets up a simulation. `drawn` has the jobs with their sampled runtimes. If it is `None`, no job ends by itself.
     pub(super) fn new(
         QueuedCluster { live, pods, state }: QueuedCluster<'a>,
         (case, kind): (&Case, Kind),
@@ -139,7 +139,7 @@ impl<'a> Run<'a> {
                 job.prepare_for_other_scheduler();
             }
             let id = job.id;
-            // A job whose queue is missing stays pending, and the reader has said why.
+            // A job whose queue is missing stays pending. Its reason was recorded when the dump was read.
             if !case.cancelled.contains(&id) && !held.contains(&id) && run.scheduler.add_job(job, now).is_ok()
             {
                 run.track(live, queued, runtimes.get(&id).copied());
@@ -251,7 +251,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// A gang can evict in several steps, one for each of its pods. Those are shown as one.
+    /// Records an eviction. Consecutive evictions for the same job are merged, because a gang may preempt once per pod.
     fn note_eviction(&mut self, eviction: Eviction) {
         match self.explained_evictions.last_mut() {
             _ if eviction.steps.is_empty() => {}

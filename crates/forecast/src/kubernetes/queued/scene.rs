@@ -18,7 +18,7 @@ impl QueuedCluster<'_> {
         let QueuedCluster { live, pods, state } = self;
         let listed: BTreeMap<&str, &Node> =
             pods.state.nodes.iter().map(|one| (&*one.node.name, &one.node)).collect_tree();
-        // A node that has pods but isn't listed has an unknown size, and takes no more.
+        // A node that has pods but isn't listed has an unknown capacity, so it accepts no new pods.
         let unlisted = |name: &str| Node { max_pods: 0, ..Node::new(name, Amounts::default()) };
         let nodes = live
             .fleet

@@ -50,7 +50,7 @@ impl QueuedCluster<'_> {
         self.job(job)?.blocked.clone()
     }
 
-    /// `2 × 8 GPUs`, `0.5 GPUs, 4 h`.
+    /// Formats a job's size and any deadline, as in `2 × 8 GPUs` or `0.5 GPUs, 4 h`.
     pub(crate) fn request(self, spec: &JobSpec) -> Option<String> {
         let QueuedJob { job, lacks_deadline, .. } = self.job(spec.id)?;
         let gpus: Vec<u64> =
@@ -198,7 +198,7 @@ impl QueuedCluster<'_> {
         })
     }
 
-    /// When the job lost its last start, on the snapshot's clock.
+    /// When the job was last evicted, on the snapshot's clock.
     fn evicted_at(self, queued: &QueuedJob) -> Option<SimTime> {
         let since_zero = queued.eviction.as_ref()?.at.since(SimTime::from_secs(self.live.clock.unix_start));
         Some((SimTime::ZERO + since_zero).min(self.live.initial.at))
@@ -361,7 +361,7 @@ impl QueuedCluster<'_> {
         )
     }
 
-    /// Where the spread of times comes from, if that is a guess.
+    /// A warning that start times are guesses, if any of them depends on a job without a deadline.
     pub(crate) fn spread(findings: &Findings<'_>) -> Option<String> {
         findings.queue.iter().any(|one| Self::is_guessed(findings, one.spec.id)).then(|| {
             "Start times and waits are guesses, because the dump doesn't say when jobs end. A job without a deadline \

@@ -36,12 +36,12 @@ fn the_quick_start() {
     assert_eq!(fragmented, ["2000.00", "2000.00", "1333.33", "1333.33", "1000.00", "1000.00"]);
     assert_eq!(run.end.cpu_milli, (52_000, 128_000)); // 40.6 %
     assert_eq!(run.end.gpu_milli, (4_500, 6_000)); // 75 %
-    // The half goes where two whole GPUs stay together on both nodes.
+    // The half-GPU pod goes to node 1, so that both nodes still have room for a two-GPU pod.
     assert_eq!(run.outcomes[0].unwrap().node, 1);
     assert_eq!(run.outcomes[2].unwrap(), PodPlacement { node: 0, gpus: GpuSet(0b11) });
 }
 
-/// Nodes with 4, 4 and 2 GPUs, pods with 2, 4 and 4: the pod of two belongs on the node with two.
+/// The nodes have 4, 4 and 2 GPUs, and the pods request 2, 4 and 4. All fit only if the first pod goes to the small node.
 #[test]
 fn packing_leaves_room_for_the_last_pod_and_random_placement_does_not() {
     let nodes = [node("a", 64, 4), node("b", 64, 4), node("c", 64, 2)];
@@ -69,7 +69,7 @@ fn packing_leaves_room_for_the_last_pod_and_random_placement_does_not() {
             }
         }
     }
-    // A third of the draws takes the small node.
+    // Random placement puts the first pod on the small node for about a third of the seeds.
     assert!(all > 10 && stranded > 25, "{all} {stranded}");
 }
 
@@ -91,7 +91,7 @@ fn packing_packs_and_does_not_spread() {
     }
 }
 
-/// Node `a` is short of CPU, node `b` of GPU. What packs the scarce resource puts a GPU pod on `b`.
+/// Node `a` has CPUs in use, and node `b` has GPUs in use. Each packing policy puts the next GPU pod on `b`.
 #[test]
 fn the_scarce_resource_counts() {
     let nodes = [node("a", 64, 8), node("b", 64, 8)];
@@ -108,7 +108,7 @@ fn the_scarce_resource_counts() {
     }
 }
 
-/// A part of a GPU goes to the fullest GPU that still has it, whole ones to the first free ones.
+/// A fractional request goes to the fullest GPU that has room for it. Requests for whole GPUs get the first free GPUs.
 #[test]
 fn gpus_of_a_node() {
     let nodes = [node("a", 64, 4)];
@@ -128,7 +128,7 @@ fn gpus_of_a_node() {
     }
 }
 
-/// Clustering: parts of GPUs go together, whole ones elsewhere, although the first node has room for all.
+/// The clustering policy groups pods with the same kind of GPU request on a node, while packing fills the first node.
 #[test]
 fn kinds_of_pods_stay_together() {
     let nodes = [node("a", 64, 4), node("b", 64, 4), node("c", 64, 4)];

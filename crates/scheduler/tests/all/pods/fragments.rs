@@ -1,4 +1,4 @@
-//! F(n) by hand: each class of the definition, and the fixtures of the original's own tests.
+//! Tests the FGD paper's node fragmentation measure F(n), on worked examples and on fixtures from the authors' simulator.
 
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ fn each_class() {
     assert_eq!(verdict(&pod("p", 1, 2, 300), &room(8, &[1000, 100])), Verdict::LacksGpu);
 }
 
-/// One pod of each class on the node above, where 1800 are free: 200 of them are too little for the pod that fits.
+/// One pod of each class, on a node with 1,800 milli-GPUs free. Even the pod that fits can't use the GPU with only 200 free.
 #[test]
 fn fragmented_gpus_for_each_class() {
     let typical = TypicalPods::of(&[
@@ -55,10 +55,10 @@ fn fragmented_gpus_for_each_class() {
     assert_eq!(typical.fragments(&room(8, &[0, 0])), Fragments::default());
 }
 
-/// The published value for a node with 2700 free and too few CPUs for any of the shapes.
+/// The FGD simulator's expected fragmentation for a node with 2,700 milli-GPUs free and too few CPUs for the pod.
 #[test]
 fn the_published_fixture() {
-    // The original takes a share of 0.0933 for this one shape; here it is the only one.
+    // The FGD simulator gives this pod shape a weight of 0.0933. Here it has a weight of 1, so the result is scaled.
     let typical = TypicalPods::of(&[pod("p", 6, 1, 465)]);
     let node = room(1, &[200, 1000, 1000, 500]);
     let lost = typical.fragments(&node).fragmented();
@@ -75,10 +75,10 @@ fn shapes_are_typical_until_they_make_up_95_percent() {
     let cpus = |pods: Vec<PodRecord>| -> Vec<(u64, u64)> {
         TypicalPods::of(&pods).shapes().map(|(shape, count)| (shape.cpu_milli / 1000, count)).collect()
     };
-    // 60 + 35 are 95 of 100.
+    // The two most frequent shapes cover 95 of the 100 pods, so the third is dropped.
     assert_eq!(cpus(many(5, 1).chain(many(60, 2)).chain(many(35, 3)).collect()), [(2, 60), (3, 35)]);
     assert_eq!(cpus(many(6, 1).chain(many(60, 2)).chain(many(34, 3)).collect()), [(2, 60), (3, 34), (1, 6)]);
-    // The larger one first among equally frequent ones.
+    // Equally frequent shapes are sorted largest first.
     assert_eq!(cpus(many(1, 1).chain(many(1, 4)).chain(many(1, 2)).collect()), [(4, 1), (2, 1), (1, 1)]);
     assert_eq!(cpus(Vec::new()), []);
 }

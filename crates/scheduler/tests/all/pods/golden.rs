@@ -63,7 +63,8 @@ impl Golden {
         Arc::new(TypicalPods::of(&self.pods))
     }
 
-    /// Follows the published placements: each must be among the best, with the same GPUs. Returns which node was preferred to which.
+    /// Replays the published placements, and asserts that each is among the policy's best choices. Returns the ties between
+    /// nodes as (chosen, not chosen).
     fn follow(&self, policy: &str) -> BTreeSet<(u32, u32)> {
         let named = PodPolicy::named(policy).unwrap();
         let mut cluster = PodCluster::new(&self.nodes, self.typical(), named, Ties::AsGiven, 0);
@@ -125,7 +126,7 @@ fn every_pod_gets_the_published_node_and_gpus() {
     }
 }
 
-/// Scheduled pods, GPU, CPU and fragmented share of the idle GPU in percent.
+/// Each row has the number of scheduled pods, then the percentages of GPUs allocated, CPUs allocated and idle GPUs fragmented.
 #[test]
 #[ignore = "needs golden/fgd_sub_*"]
 fn the_final_result_is_within_half_a_point_of_the_published_one() {

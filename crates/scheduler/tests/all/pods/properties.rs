@@ -40,7 +40,7 @@ fn pods() -> impl Strategy<Value = Vec<PodRecord>> {
             )
         },
     );
-    // Few different ones, so that shapes occur again.
+    // Pick from only six distinct pods, so that pod shapes repeat.
     let picks = prop::collection::vec(0usize..6, 0..60);
     (prop::collection::vec(pod, 6), picks)
         .prop_map(|(pods, picks)| picks.into_iter().map(|pick| pods[pick].clone()).collect())
@@ -53,7 +53,7 @@ fn policy() -> impl Strategy<Value = PodPolicy> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
-    /// No GPU, no node gives more than it has, and pods get what they ask for, of a model that will do.
+    /// No GPU or node is overcommitted, and each placed pod gets the GPUs that it requests, of a model that it accepts.
     #[test]
     fn nothing_is_allocated_twice(nodes in nodes(), pods in pods(), policy in policy(), seed in 0u64..5) {
         let run = run_pods(&nodes, &pods, policy, &PodOptions { seed, ..PodOptions::default() });
@@ -78,7 +78,7 @@ proptest! {
         prop_assert_eq!(run.end.gpu_milli.0, run.end.gpu_milli.1 - used);
     }
 
-    /// The sum that is kept up to date is the sum over all nodes, and its parts are the free GPU.
+    /// The cluster's cached fragmentation equals the sum over all nodes, and its categories add up to the free GPU capacity.
     #[test]
     fn fragments_add_up_to_the_free_gpus(nodes in nodes(), pods in pods(), policy in policy()) {
         let typical = Arc::new(TypicalPods::of(&pods));

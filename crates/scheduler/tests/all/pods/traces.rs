@@ -20,7 +20,7 @@ pub(crate) fn trace(nodes: &str, pods: &str) -> (Vec<PodNode>, Vec<PodRecord>) {
     (read_nodes(nodes, &trace_bytes(nodes)).unwrap().0, read_pods(pods, &trace_bytes(pods)).unwrap().0)
 }
 
-/// What a cluster of `nodes` has.
+/// The total GPU capacity of `nodes`, in milli-GPUs.
 pub(crate) fn capacity(nodes: &[PodNode]) -> u64 {
     nodes.iter().map(PodNode::total_gpu_milli).sum()
 }

@@ -21,7 +21,7 @@ pub(crate) struct Case {
     pub(crate) jobs: Vec<Job>,
 }
 
-/// A line for each node, partition and job: what proptest prints is read by people.
+/// Prints one line for each node, partition and job, so that proptest's failure output is readable.
 impl fmt::Debug for Case {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for node in self.fleet.nodes() {
@@ -58,8 +58,8 @@ pub(crate) fn cases() -> impl Strategy<Value = Case> {
     })
 }
 
-/// Cases in which a head's reservation is guaranteed: no job becomes eligible ahead of it, and no limit
-/// blocks it.
+/// Cases in which the first pending job's reservation is guaranteed: no job becomes eligible ahead of it, and no limit blocks
+/// it.
 pub(crate) fn simple_cases() -> impl Strategy<Value = Case> {
     fleets().prop_flat_map(|fleet| {
         let nodes = fleet.nodes().len() as u32;
@@ -143,7 +143,7 @@ fn limits() -> impl Strategy<Value = Limits> {
             let wall = wall.map(SimDuration::from_secs);
             Limits { jobs, jobs_per_user, running, running_per_user, per_job, wall }
         })
-        // Nested by value, the trees of five of these overflow a test's stack.
+        // A site uses this strategy five times, and without boxing, proptest's value trees overflow the stack.
         .boxed()
 }
 

@@ -79,7 +79,8 @@ fn a_job_that_can_never_run_says_why_and_blocks_no_other() {
     }
 }
 
-/// Jobs 1 and 2 take three nodes of each block. Job 3 waits for the first block, so job 4 may only have the other free node.
+/// Jobs 1 and 2 each take three nodes of a four-node block. The first block is reserved for job 3, so job 4 can only be
+/// backfilled on the free node of the second block.
 #[test]
 fn backfill_keeps_the_block_that_is_reserved() {
     for policy in policies(PlacementRule::Block).filter(Policy::has_backfill) {
@@ -91,7 +92,7 @@ fn backfill_keeps_the_block_that_is_reserved() {
     }
 }
 
-/// Jobs 1 and 2 leave one node free under each of two leaves.
+/// Jobs 1 and 2 leave one node free under each of two leaf switches. Job 3 requests two nodes with `--switches=1`.
 #[test]
 fn a_job_waits_for_its_switches_until_its_time_or_the_maximum_is_up() {
     let start = |policy: &Policy, wait: Option<u64>, others_end: u64| {

@@ -1,6 +1,6 @@
-//! Options that decide with whom a job shares nodes, and where and for how long it may run.
+//! Job options that control node sharing, and where and for how long a job may run.
 //!
-//! The cases that name a recording are that situation on Slurm 26.05.3, with times rounded to minutes.
+//! A test that names a recording reproduces a scenario recorded on Slurm 26.05.3, with times rounded to minutes.
 
 use switchyard_model::{
     AdvanceReservation, JobConstraints, JobId, JobOption, JobSpec, NodeId, Partition, Resources, Shape,

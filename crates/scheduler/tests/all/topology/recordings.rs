@@ -128,11 +128,11 @@ impl Decision {
         }
     }
 
-    /// What Slurm did, in the words of [`Self::simulated`].
+    /// Slurm's recorded decision, in the same format as [`Self::simulated`].
     fn recorded(&self) -> String {
         let said = self.reason.as_ref().or(self.message.as_ref());
         let detail = said.cloned().or_else(|| Some(hosts(self.nodelist.as_ref()?).join(","))).unwrap();
-        // Switchyard has had its own codes for too few nodes since before it knew topologies.
+        // Switchyard reports different reason codes than Slurm when there are too few nodes, so translate Slurm's.
         let detail = match detail.as_str() {
             "PartitionNodeLimit" => "BadConstraints",
             drained if drained.starts_with("Nodes required for job are DOWN") => "ReqNodeNotAvail",
