@@ -15,7 +15,7 @@ impl Skipped {
         Self { name: name.to_owned(), reason: reason.to_owned() }
     }
 
-    /// Reads `test kth::head_easy ... ignored, needs a.swf`.
+    /// Reads `test kth::log_prefix_easy ... ignored, needs a.swf`.
     pub(crate) fn by_cargo(line: &str) -> Option<Self> {
         let (name, reason) = line.strip_prefix("test ")?.split_once(" ... ignored")?;
         Some(Self {

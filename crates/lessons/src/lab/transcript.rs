@@ -139,7 +139,7 @@ impl Transcript {
                 }
                 Move::Press(LabIntent::Answer(number)) => Some(*number),
                 Move::Wait(at) | Move::Act(Intervention { at, .. }) => {
-                    // A free step can last longer than `make` simulates at once.
+                    // A step with `"free": true` can need more events than `Player::make` allows for one move.
                     if player.world.run_until(*at, budget) == Progress::OutOfBudget {
                         return Err(TOO_LONG.to_owned());
                     }

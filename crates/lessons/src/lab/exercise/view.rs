@@ -3,7 +3,7 @@
 use switchyard_actions::intent::{BoardIntent, LabIntent};
 
 use super::problem::{Handle, Positions};
-use super::{Exercise, Lane, Mode, Picture, ROUNDS, Strip, WINS_TO_PASS};
+use super::{BarKind, Exercise, Lane, Mode, Picture, ROUNDS, Strip, WINS_TO_PASS};
 use crate::lab::{Adjustment, BoardContent, BoardView, Control, LabView, Phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +27,7 @@ pub struct LastRound {
     pub headline: String,
     /// One lane of its result.
     pub strip: Strip,
+    pub averages: Vec<(BarKind, [String; 3])>,
 }
 
 /// A number that the student is given.
@@ -88,7 +89,11 @@ impl Exercise {
         let (result, (strip, lane)) = (self.last_result.as_ref()?, self.problem().key_lane());
         let strip = &result.strips[strip];
         let lanes = vec![Lane { handle: None, weight: 1, ..strip.lanes[lane].clone() }];
-        Some(LastRound { headline: result.verdict.0.clone(), strip: Strip { lanes, ..strip.clone() } })
+        Some(LastRound {
+            headline: result.verdict.0.clone(),
+            averages: result.averages.clone(),
+            strip: Strip { lanes, ..strip.clone() },
+        })
     }
 
     fn round_view(&self, round: usize) -> RoundView {

@@ -95,20 +95,24 @@ fn check(name: &str, result: Option<&(bool, String)>) -> Element {
 
 /// This table is also the legend of the bars.
 fn averages(view: &ExerciseView) -> Option<Element> {
-    let rows = view.picture.averages.iter().map(|(kind, [name, own, best])| {
+    let (title, averages) = match &view.last_round {
+        Some(last) if view.picture.averages.is_empty() => ("Last round", &last.averages),
+        _ => ("On average", &view.picture.averages),
+    };
+    let rows = averages.iter().map(|(kind, [name, own, best])| {
         let name = group("th", [text("i", "").set("data-bar", kind_name(*kind)), text("span", name)]);
         group("tr", [name, text("td", own), text("td.good", best)])
     });
-    let headings = group("tr", ["On average", "You", "Best"].map(|heading| text("th", heading)));
-    (!view.picture.averages.is_empty()).then(|| group("table", [headings]).with(rows))
+    let headings = group("tr", [title, "You", "Best"].map(|heading| text("th", heading)));
+    (!averages.is_empty()).then(|| group("table", [headings]).with(rows))
 }
 
 fn strip(ui: &Ui, view: &ExerciseView, strip: &Strip) -> Element {
     let ticks = group("div.ticks", strip.ticks.iter().map(|(at, label)| text("span", label).set("--x", at)));
     let axis = group("div.time-axis", [text("p", strip.axis), ticks]).set("aria-hidden", true);
     let guides = group("div.guides", strip.guides.iter().map(|at| text("i", "").set("--x", at)));
-    let deadline = strip.deadline.map(|at| text("i.good", "").set("--x", at));
-    group("div.lanes", [guides.with(deadline)])
+    let deadline = strip.deadline.map(|at| text("i.good", "Goal").set("--x", at));
+    group("div.lanes", [guides.with(deadline).set("aria-hidden", true)])
         .with(strip.lanes.iter().map(|one| lane(ui, view, one, strip.span)))
         .with((!strip.ticks.is_empty()).then_some(axis))
         .set("--columns", strip.span)
