@@ -183,6 +183,11 @@ test('attempts merge in any order, and nothing replaces or precedes the first on
   assert.deepEqual(mergeAttempts(many, 3, [['t70']]).slice(47).map(({ time }) => time), [60, 70, 79]);
 });
 
+test('returning to an earlier attempt leaves its rounds first', () => {
+  const attempts = ['s115.1', 's115.1,s113.5', 's115.2,s113.9', 's115.1,s113.5,n', 's115.1,s113.5,n,n'].map((path, time) => ({ moves: path.split(','), time, hasEnded: false }));
+  for (const order of [attempts, [...attempts].reverse()]) assert.deepEqual(mergeAttempts(order, 3).map(({ time }) => time), [1, 2, 4]);
+});
+
 test('a zip over the limits is refused, and a damaged one or a large file is only listed', async () => {
   const list = (/** @type {Uint8Array} */ bytes) => listUploads([{ name: 'week.zip', file: new Blob([new Uint8Array(bytes)]) }], listZip);
   await assert.rejects(list(zipOf(Object.fromEntries(Array.from({ length: 2001 }, (_, index) => [index, ''])))), /up to 2,000 files/);

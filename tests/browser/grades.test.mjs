@@ -82,7 +82,7 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
     await visited.untilText(new RegExp(`Round ${round} of 3`), CAPTION);
     const [eviction, load] = (await page.locator('.givens b').allTextContents()).map((text) => Number.parseInt(text, 10));
     await reloadAt('inference', 'rounds');
-    await sees('Graded: one try at each round');
+    await sees(`first try at each round (${round - 1} won`);
     await visited.act({ lab: { board: { drag: [0, [eviction + load, 0]] } } });
     await click('Run it');
     await click(round === 1 ? 'Next round' : 'Test yourself');
@@ -147,7 +147,7 @@ test('a frame warns about Safari, and a damaged attempt continues from its last 
   });
   const visited = await host.embedded();
   const dialog = visited.frame.locator('dialog');
-  for (const text of ['erases the work in this frame', 'can’t be replayed', 'Your score: 1 of 2']) await dialog.getByText(text).first().waitFor();
+  for (const text of ['erase the work in this frame', 'can’t be replayed', 'Your score: 1 of 2']) await dialog.getByText(text).first().waitFor();
   await Promise.all([host.page.waitForEvent('download'), dialog.getByText('Download a backup', { exact: true }).click()]);
   for (const name of ['Back', 'Continue: Backfill']) await dialog.getByRole('button', { name, exact: true }).click();
   await visited.until('the stored step', ({ lab }) => lab?.step === step);

@@ -7,7 +7,7 @@ use switchyard_link::{Base, Link};
 
 #[derive(Debug, Serialize)]
 pub struct Handout {
-    /// A step's `board`. That of Raft has no goal yet.
+    /// A step's `board`. A Raft board has no goal yet.
     pub board: Value,
     /// If the times of the jobs were rounded up, the step in minutes.
     pub rounded_to: Option<u32>,

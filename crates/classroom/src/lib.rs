@@ -52,7 +52,7 @@ pub use handout::Handout;
 pub use recording::{Listed, Recorded, Recording, Stop, check_start};
 pub use replays::Replays;
 pub use roster::Column;
-pub use score::{Kind, Standing};
+pub use score::{GradedStep, Kind, Standing};
 
 /// Said wherever submissions are written or checked.
 pub const DISCLAIMER: &str =

@@ -5,7 +5,7 @@
 //! Version 1 also grades predictions, and scores the latest script on hidden seeds.
 
 use serde::{Deserialize, Serialize};
-use switchyard_lessons::lab::{GoalResult, Phrase, Phrases, Question};
+use switchyard_lessons::lab::{GoalResult, Phrase, Phrases, Question, Transcript};
 
 use crate::hand_in::{Solution, Work};
 use crate::replays::{Grades, Replayed, Replays};
@@ -96,7 +96,7 @@ impl LabScore {
             lab.lab.challenge_steps().map(|step| (step, best(step).map(|(_, grade)| grade.is_met))),
         );
         let mut goals = Vec::new();
-        for (goal, number) in graded_goals(lab, version).iter().zip(1..) {
+        for (goal, number) in graded_goals(lab, version).iter().zip(responses.len() + 1..) {
             let text = format!("Goal {number} ({})", if goal.has_rounds { "rounds" } else { "puzzle" });
             let is_met = goal.is_tried.then_some(goal.met_in.is_some());
             goals.push(format!(
@@ -105,21 +105,21 @@ impl LabScore {
             ));
             responses.push(Response {
                 mistake: goal.mistake.map(str::to_owned),
-                is_lost: goal.is_lost,
+                is_lost: goal.is_lost(),
                 ..Response::for_goal(goal.step, text, is_met)
             });
         }
         let possible = responses.len() + usize::from(lab.lab.has_closing_question());
+        let is_complete = |attempt: &Transcript| {
+            // Where finishing earns the point, it takes an answer to every question.
+            let mut required =
+                attempt.questions.iter().filter(|question| question.is_closing || possible == 0);
+            // A graded goal may have been met in another attempt.
+            let has_skipped = attempt.skips_goal && goals.is_empty();
+            attempt.is_finished && !has_skipped && required.all(|question| question.chosen.is_some())
+        };
         let is_finished = responses.iter().all(|goal| goal.earns_point() || goal.is_lost)
-            && lab.attempts.iter().any(|attempt| {
-                // Where finishing earns the point, it takes an answer to every question.
-                let mut required =
-                    attempt.questions.iter().filter(|question| question.is_closing || possible == 0);
-                attempt.is_finished
-                    // A graded goal may have been met in another attempt.
-&& (!attempt.skips_goal || !goals.is_empty())
-                    && required.all(|question| question.chosen.is_some())
-            });
+            && lab.attempts.iter().any(is_complete);
         responses.extend(
             lab.first_answers().iter().map(|question| Response::for_question(question, question.is_closing)),
         );
@@ -215,12 +215,22 @@ pub struct Standing {
     pub ended: Vec<bool>,
     /// For each attempt, how many of its moves can be replayed. The others don't count.
     pub valid_moves: Vec<usize>,
-    /// The indexes of the attempts that earned a goal's point.
+    /// The indexes of the attempts that decided a goal's point.
     pub winners: Vec<usize>,
-    /// The steps that are worth a point, each with the key of the phrase that says how it is graded.
-    pub graded: Vec<(String, &'static str)>,
+    /// The steps that are worth a point.
+    pub graded: Vec<GradedStep>,
     /// The best script for each challenge.
     pub scripts: Vec<Solution>,
+}
+
+#[derive(Debug, Serialize)]
+pub struct GradedStep {
+    step: String,
+    /// The key of the phrase that says how it is graded.
+    phrase: &'static str,
+    /// These two count its graded rounds, if it has any.
+    won: usize,
+    missed: usize,
 }
 
 impl Replays {
@@ -231,21 +241,30 @@ impl Replays {
             .salvage(&mut work)
             .map_err(|problem| format!("The work can't be scored because {problem}."))?;
         let score = LabScore::of(&lab, version);
-        let goals = score.responses.iter().filter(|response| response.kind == Kind::Goal);
+        let goals = score
+            .responses
+            .iter()
+            .filter(|response| response.kind == Kind::Goal && !response.step.is_empty());
         let question = lab.lab.graded_steps().last().filter(|_| lab.lab.has_closing_question());
         let results = graded_goals(&lab, version);
-        let rule = |goal: &Response| match results
-            .iter()
-            .any(|result| result.step == goal.step && result.has_rounds)
-        {
-            _ if goal.earns_point() => Phrase::PointEarned,
-            true if goal.is_lost => Phrase::RoundsOver,
-            true => Phrase::GradedRounds,
-            false => Phrase::GradedGoal,
-        };
+        let goals = goals.map(|goal| {
+            let rounds = results.iter().find(|result| result.step == goal.step && result.has_rounds);
+            let phrase = match rounds {
+                _ if goal.earns_point() => Phrase::PointEarned,
+                Some(_) if goal.is_lost => Phrase::RoundsOver,
+                Some(_) => Phrase::GradedRounds,
+                None => Phrase::GradedGoal,
+            };
+            (goal.step.as_str(), phrase, rounds.map_or([0, 0], GoalResult::tally))
+        });
         let graded = goals
-            .map(|goal| (goal.step.clone(), rule(goal).key()))
-            .chain(question.map(|step| (step.to_owned(), Phrase::GradedQuestion.key())))
+            .chain(question.map(|step| (step, Phrase::GradedQuestion, [0, 0])))
+            .map(|(step, phrase, [won, missed])| GradedStep {
+                step: step.to_owned(),
+                phrase: phrase.key(),
+                won,
+                missed,
+            })
             .collect();
         Ok(Standing {
             points: score.points(),
@@ -264,7 +283,7 @@ impl Replays {
             },
             ended: lab.attempts.iter().map(|attempt| attempt.is_finished).collect(),
             valid_moves: work.attempts.iter().map(Vec::len).collect(),
-            winners: results.iter().filter_map(|goal| goal.met_in).collect(),
+            winners: results.iter().flat_map(GoalResult::deciding_attempts).collect(),
             graded,
             scripts: lab.best.into_iter().map(|(solution, _)| solution).collect(),
         })

@@ -10,13 +10,13 @@ import { attempt, button, buttons, field, hint, linkField, MAIN, pick, showDialo
 /** @param {Lab} [recorded] starts out checked */
 export function assign(recorded) {
   /** @type {Lab[]} */
-  const earlier = load('sessionStorage', 'own-labs') ?? [];
-  // An edited lab replaces its earlier version, which would look the same in the list.
-  const own = earlier.filter((lab) => lab.title !== recorded?.title);
+  const own = load('sessionStorage', 'own-labs') ?? [];
   /** @type {Map<HTMLInputElement, { name: string } | { file: string }>} */
   const choices = new Map();
   /** @type {Map<string, HTMLElement>} */
   const groups = new Map();
+  /** @type {string[]} */
+  const titles = [];
   const list = make('div', { className: 'chapters' });
   const title = make('input', { maxLength: 100, placeholder: 'Week 3: Scheduling' });
 
@@ -25,8 +25,11 @@ export function assign(recorded) {
     const group = groups.get(chapter) ?? list.appendChild(make('fieldset', {}, make('legend', {}, chapter)));
     const box = make('input', { type: 'checkbox', checked });
     groups.set(chapter, group);
+    // Versions of one lab, or several handouts, may have the same title.
+    titles.push(`${chapter} ${label}`);
+    const count = titles.filter((other) => other === titles.at(-1)).length;
     choices.set(box, lab);
-    group.append(make('label', {}, box, label));
+    group.append(make('label', {}, box, count > 1 ? `${label} (${count})` : label));
   }
 
   /** @param {Lab} lab */

@@ -8,6 +8,10 @@ const MOST_ATTEMPTS = 50;
 
 /** As in crates/lessons/src/lab/adjustment.rs. */
 const FIRST_BOARD_MOVE = 110;
+const RUN_MOVE = 's113.';
+
+/** @param {Attempt} attempt */
+const hasRun = ({ moves }) => moves.some((move) => move.startsWith(RUN_MOVE));
 
 /** The app drops or reorders the moves of a tuning or a slider, but not those of a board. @param {string} move */
 const isSetting = (move) => move.startsWith('s') && Number.parseInt(move.slice(1), 10) < FIRST_BOARD_MOVE;
@@ -28,20 +32,26 @@ function continues({ moves }, other) {
  * Drops each attempt that another one continues. Going back and choosing differently makes a separate attempt.
  * @param {Attempt[]} attempts
  * @param {number} version of the assignment
- * @param {string[][]} winners the moves that have earned a goal's point
+ * @param {string[][]} winners the moves that have decided a goal's point
  */
 export function mergeAttempts(attempts, version, winners = []) {
   /** Its closing answer counts, so nothing may replace it. @param {Attempt} attempt */
   const isFinal = (attempt) => version > 1 && attempt.hasEnded;
+  /**
+   * Whether a third attempt ran an exercise between these two. Merging them would then change which try came first.
+   * @param {Attempt} one @param {Attempt} other
+   */
+  const isInterrupted = (one, other) => version > 2 && hasRun(other)
+    && attempts.some((third) => other.time < third.time && third.time < one.time && hasRun(third) && !continues(one, third));
   /** @param {Attempt} one @param {Attempt} other */
   const covers = (one, other) => {
     if (String(one.moves) === String(other.moves)) return one.time <= other.time;
-    if (isFinal(other) || !continues(one, other)) return false;
+    if (isFinal(other) || !continues(one, other) || isInterrupted(one, other)) return false;
     return one.time >= other.time || (way(one.moves).startsWith(way(other.moves)) && !continues(other, one));
   };
   /** @type {Attempt[]} */
   const kept = [];
-  for (const attempt of attempts) {
+  for (const attempt of version > 2 ? [...attempts].sort((one, other) => one.time - other.time) : attempts) {
     if (kept.some((other) => covers(other, attempt))) continue;
     const index = kept.findIndex((other) => covers(attempt, other));
     kept[index < 0 ? kept.length : index] = attempt;

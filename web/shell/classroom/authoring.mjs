@@ -57,3 +57,9 @@ export function showResult(lab, edit) {
   const { shown, copy } = linkField(lab.link);
   showDialog(lab.title, hint('To play the lab, open its link or drop its file on the page.'), shown, buttons(copy, button('Share as assignment', () => assign(lab)), ...others));
 }
+
+/** @param {Lab} lab */
+export function previewLink({ link }) {
+  if (!link) throw new Error('This lab is too large for a link. To preview it, download it and drop the file on the page.');
+  return link;
+}

@@ -1,5 +1,5 @@
 // Keeps the students who share a browser apart. A profile is a suffix of their storage keys.
-// The first student's is empty, so work from before there were profiles belongs to that student.
+// In assignments before version 3, the first student's is empty, so work from before there were profiles belongs to that student.
 
 import { keep, load } from './service.mjs';
 

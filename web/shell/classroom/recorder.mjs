@@ -3,7 +3,7 @@
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
 import { options } from '../options.mjs';
-import { editPhrases, showResult, stepRow } from './authoring.mjs';
+import { editPhrases, previewLink, showResult, stepRow } from './authoring.mjs';
 import { editLab } from './editor/main.mjs';
 import { ask, keep, load } from './service.mjs';
 import { counted } from './summary.mjs';
@@ -215,11 +215,7 @@ async function review() {
     own.title = title.value.trim() || own.title;
     update();
   };
-  const preview = async () => {
-    const { lab } = await build();
-    if (!lab.link) throw new Error('This lab is too large for a link. To preview it, download it and drop the file on the page.');
-    goTo(lab.link, own.returnsTo ?? await pausedLink());
-  };
+  const preview = async () => goTo(previewLink((await build()).lab), own.returnsTo ?? await pausedLink());
   function stop() {
     recording = null;
     closeDialog();

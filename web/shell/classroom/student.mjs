@@ -6,7 +6,7 @@ import { make } from '../make.mjs';
 import { notify } from '../notice.mjs';
 import { options, setOptions } from '../options.mjs';
 import { assignmentIn, carry } from './address.mjs';
-import { bestScript } from './attempts.mjs';
+import { bestScript, leadsTo } from './attempts.mjs';
 import { identityFields, showStudents } from './identity.mjs';
 import { phrase, usePhrasesOf } from './phrases.mjs';
 import { profileFor, setProfile, storedProfiles } from './profiles.mjs';
@@ -32,6 +32,10 @@ let isAtEnd = false;
 let previousFile;
 /** The step of the previous move. */
 let currentStep = '';
+/** The attempt up to the previous move. @type {string[]} */
+let previousMoves = [];
+/** Whether the browser has gone to another address since then. */
+let hasNavigated = false;
 /** Updates the list of labs, if it is open. */
 let redraw = () => {};
 
@@ -43,6 +47,7 @@ export function watchAssignments() {
   if (assignmentIn(location.hash) || options.framed) follow();
   else open(load('sessionStorage', 'assignment') ?? '', false);
   addEventListener('hashchange', follow);
+  addEventListener('hashchange', () => { hasNavigated = true; });
   addEventListener('storage', ({ key }) => {
     if (!current || key !== `switchyard-${current.key}`) return;
     // Two tabs can write at the same moment, and then the one that lost writes again.
@@ -75,7 +80,8 @@ async function open(link, showsLabs, chosen) {
       showBar('Assignment', make('p', {}, make('b', { className: 'warning' }, phrase('not_saved')), ` ${contents.title}`), button(phrase('choose_student'), choose, MAIN), closeButton());
       return choose();
     }
-    const profile = chosen ?? own ?? latest?.profile ?? '';
+    // Scripts are stored by profile, so the first students of two assignments must not share one.
+    const profile = chosen ?? own ?? latest?.profile ?? (contents.version > 2 ? `#${assignment.slice(-16)}` : '');
     const work = current ?? await Work.open(assignment, profile);
     if (wanted !== assignment) return;
     current ??= work;
@@ -148,7 +154,8 @@ export function played(file, moves, step, hasEnded) {
   if (wanted && !current) early.push([file, moves, step, hasEnded]);
   if (!current) return;
   const lab = moves.length <= MOST_MOVES ? labOf(file) : undefined;
-  const hasJustOpened = previousFile !== (lab?.file ?? '');
+  const hasJustOpened = previousFile !== (lab?.file ?? '') || (hasNavigated && !leadsTo(moves.slice(0, -1), previousMoves));
+  [previousMoves, hasNavigated] = [moves, false];
   // A bookmark or the browser's Back button can lead into the previous student's attempt.
   if (lab && hasJustOpened && current.isSomeoneElses(lab, moves)) {
     leaveLab();
@@ -182,8 +189,8 @@ function updateBar() {
   const hasMore = isAtEnd && work.labs.some((lab) => !lab.standing?.ended.includes(true));
   const show = button(isDone ? phrase('submit_work') : hasMore ? phrase('choose_next_lab') : phrase('show_assignment'), showLabs, isDone || isAtEnd ? MAIN : {});
   const warning = work.isStored ? '' : make('b', { className: 'warning' }, ` ${phrase('not_saved')}`);
-  const rule = work.version > 1 && labOf(previousFile ?? '')?.standing?.graded.find(([step]) => step === currentStep)?.[1];
-  const graded = rule ? make('b', { className: 'warning' }, `${phrase(rule)} `) : '';
+  const rule = work.version > 1 && labOf(previousFile ?? '')?.standing?.graded.find(({ step }) => step === currentStep);
+  const graded = rule ? make('b', { className: 'warning' }, `${phrase(rule.phrase, rule)} `) : '';
   const name = work.student.name && ` (${work.student.name})`;
   showBar('Assignment', make('p', {}, graded, make('b', {}, phrase('labs_finished', { count: finished, total: work.labs.length })), warning, ` ${work.title}${name}`), show, closeButton());
 }
@@ -192,7 +199,8 @@ function updateBar() {
 function row(work, lab) {
   const { attempts, standing, title } = lab;
   const isFinished = work.isFinished(lab);
-  const open = isFinished || attempts.at(-1)?.hasEnded ? undefined : attempts.at(-1);
+  const last = attempts.at(-1);
+  const open = last && !isFinished && !last.hasEnded && last.moves.length < MOST_MOVES ? last : undefined;
   function start() {
     const moves = open?.moves.slice(0, lab.damaged?.get(String(open.moves))) ?? [];
     const problem = window.wasmBindings.switchyard_open_link(`${lab.link}${moves.length > 0 ? `&path=${moves.map(encodeURIComponent).join(',')}` : ''}`);

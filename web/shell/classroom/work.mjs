@@ -8,9 +8,9 @@ import { ask, fetchLab, keep, load } from './service.mjs';
 /** @import { Lab } from './service.mjs' */
 /**
  * @typedef {{ points: number, possible: number, is_finished: boolean, remark: string, ended: boolean[], scripts: Solution[],
- *   valid_moves: number[], winners: number[], graded: [string, string][] }} Standing see crates/classroom/src/score.rs
+ *   valid_moves: number[], winners: number[], graded: { step: string, phrase: string }[] }} Standing see crates/classroom/src/score.rs
  */
-/** @typedef {Lab & { attempts: Attempt[], scripts: Solution[], standing?: Standing, winners?: string[][], damaged?: Map<string, number> }} LabWork `damaged` has the number of valid moves of each attempt that can't be replayed. */
+/** @typedef {Lab & { attempts: Attempt[], scripts: Solution[], standing?: Standing, scored?: string, winners?: string[][], damaged?: Map<string, number> }} LabWork `damaged` has the number of valid moves of each attempt that can't be replayed. */
 /** @typedef {{ file: string, attempts: string[][], times?: number[], scripts?: Solution[], ended?: boolean[] }} Saved as in a submission */
 
 /** @param {LabWork} lab @returns {Saved} */
@@ -140,13 +140,14 @@ export class Work {
   async score() {
     for (const lab of this.labs) {
       const sent = saved(lab);
+      if (lab.standing && lab.scored === JSON.stringify(sent)) continue;
       const standing = await score(sent, this.version);
       lab.winners = standing.winners.map((index) => sent.attempts[index]);
       lab.damaged = new Map(standing.valid_moves.flatMap((valid, index) => (valid < sent.attempts[index].length ? [[String(sent.attempts[index]), valid]] : [])));
       for (const one of sent.scripts ?? []) this.#missed.set(lab.link + scriptKey(one), true);
       for (const one of standing.scripts) this.#missed.set(lab.link + scriptKey(one), one.missed);
       this.#merge(lab, { file: lab.file, attempts: [] });
-      lab.standing = standing;
+      [lab.standing, lab.scored] = [standing, JSON.stringify(sent)];
     }
   }
 

@@ -28,13 +28,9 @@ pub struct Progress {
 
 impl Progress {
     pub fn to_json(&self) -> String {
-        json!({
-        "notes": self.notes.to_json(),
-        "step": self.step,
-        "cause": self.cause.map(Component::name),
-        "confidence": self.confidence,
-        })
-        .to_string()
+        let (notes, cause) = (self.notes.to_json(), self.cause.map(Component::name));
+        json!({ "notes": notes, "step": self.step, "cause": cause, "confidence": self.confidence })
+            .to_string()
     }
 }
 

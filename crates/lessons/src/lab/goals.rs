@@ -1,6 +1,6 @@
 //! The goals that earn points in an assignment, and a student's tries at them.
 //!
-//! Submissions are scored by these rules, so counting another kind of existing step needs a new version of their format.
+//! Submissions are scored by these rules, so a change to the points of any released lab needs a new submission version.
 
 use super::exercise::{ExerciseSpec, ROUNDS, WINS_TO_PASS};
 use super::{Adjustment, Lab, Move, Player, Transcript};
@@ -27,12 +27,30 @@ pub struct GoalResult<'a> {
     pub step: &'a str,
     pub has_rounds: bool,
     pub is_tried: bool,
-    /// Whether the student has missed so many rounds that they can't pass anymore.
-    pub is_lost: bool,
+    /// The first try at each round: the index of its attempt, and whether it won.
+    rounds: [Option<(usize, bool)>; ROUNDS],
     /// The index of the first attempt that met it.
     pub met_in: Option<usize>,
     /// The first board that missed it before then.
     pub mistake: Option<&'a str>,
+}
+
+impl GoalResult<'_> {
+    /// How many of the graded rounds the student has won, and how many they have missed.
+    pub fn tally(&self) -> [usize; 2] {
+        [true, false]
+            .map(|wanted| self.rounds.iter().flatten().filter(|(_, is_won)| *is_won == wanted).count())
+    }
+
+    /// Whether the student has missed so many rounds that they can't pass anymore.
+    pub fn is_lost(&self) -> bool {
+        self.tally()[1] > ROUNDS - WINS_TO_PASS
+    }
+
+    /// The indexes of the attempts that the result depends on.
+    pub fn deciding_attempts(&self) -> impl Iterator<Item = usize> {
+        self.rounds.iter().flatten().map(|(attempt, _)| *attempt).chain(self.met_in)
+    }
 }
 
 impl Lab {
@@ -51,7 +69,7 @@ impl Lab {
 }
 
 fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {
-    let (mut result, mut rounds) = (GoalResult::default(), [None; ROUNDS]);
+    let mut result = GoalResult::default();
     for (index, attempt) in attempts.iter().enumerate() {
         for one in attempt.tries.iter().filter(|one| one.step == step) {
             result.is_tried = true;
@@ -63,10 +81,8 @@ fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {
                 }
                 &TryKind::Round(round) => {
                     // Only the first try at each round counts, because guessing would pass sooner or later.
-                    rounds[round].get_or_insert(one.is_won);
-                    let count = |is_won| rounds.iter().filter(|result| **result == Some(is_won)).count();
-                    result.is_lost = count(false) > ROUNDS - WINS_TO_PASS;
-                    count(true) >= WINS_TO_PASS
+                    result.rounds[round].get_or_insert((index, one.is_won));
+                    result.tally()[0] >= WINS_TO_PASS
                 }
             };
             if is_met {

@@ -48,7 +48,7 @@ phrases! {
     LabsFinished: "labs_finished", "{count} of {total} finished";
     GradedQuestion: "graded_question", "Graded: first answer counts.";
     GradedGoal: "graded_goal", "Graded: best try counts.";
-    GradedRounds: "graded_rounds", "Graded: one try at each round.";
+    GradedRounds: "graded_rounds", "Graded: first try at each round ({won} won, {missed} missed).";
     RoundsOver: "rounds_over", "Your graded rounds are over. You can keep practicing.";
     PointEarned: "point_earned", "You earned this point.";
     QuestionRules: "question_rules", "Predictions aren’t graded. Your first answer to each closing question counts.";
@@ -56,7 +56,7 @@ phrases! {
     Points: "points", "{points} of {possible}";
     YourScore: "your_score", "Your score: {points} of {possible}";
     GoalOpen: "goal_open", "Goal {number} isn't met yet.";
-    RoundsMissed: "rounds_missed", "You missed two of the three graded rounds.";
+    RoundsMissed: "rounds_missed", "You needed to win two of the three graded rounds.";
     QuestionMissed: "question_missed", "Your first answer to the closing question was incorrect.";
     QuestionSkipped: "question_skipped", "You skipped the closing question the first time.";
     StepSkipped: "step_skipped", "You skipped a challenge or a question.";
@@ -93,7 +93,7 @@ phrases! {
     CopyText: "copy_text", "Copy text";
     SavedHere: "saved_here", "Your work is saved in this browser, which may clear it. To be safe, download your submission when you stop, and resume from it later.";
     StorageBlocked: "storage_blocked", "Your work can’t be saved here, because storage is blocked. Before you close or reload this page, click Link to my work.";
-    FrameWarning: "frame_warning", "Safari, and any browser on an iPhone or iPad, erases the work in this frame when it quits. Use a separate tab, or download a backup when you stop.";
+    FrameWarning: "frame_warning", "Safari and all iPhone and iPad browsers erase the work in this frame when you quit them. Use a separate tab, or download a backup when you stop.";
     SeparateTab: "separate_tab", "Use a separate tab";
     DownloadBackup: "download_backup", "Download a backup";
     WorkLink: "work_link", "Link to my work";
@@ -158,7 +158,9 @@ impl TryFrom<BTreeMap<String, String>> for Phrases {
     fn try_from(written: BTreeMap<String, String>) -> Result<Self, String> {
         let check = |(key, text): (String, String)| {
             let Some(phrase) = Phrase::with_key(&key) else {
-                return Err(format!("unknown phrase \"{key}\"; Translate in the lab editor lists the keys"));
+                return Err(format!(
+                    "unknown phrase \"{key}\"; to see the keys, choose Translate in the lab editor"
+                ));
             };
             if text.trim().is_empty() || text.chars().count() > MOST_CHARACTERS {
                 return Err(format!("the phrase \"{key}\" must have 1 to {MOST_CHARACTERS} characters"));

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::{Intent, LabIntent};
 
+use super::board::Board;
 use super::{Lab, Move, Player, StepError};
 
 impl Lab {
@@ -11,6 +12,13 @@ impl Lab {
     /// of each step on the way.
     pub fn rehearse(self) -> Result<Vec<String>, StepError> {
         let mut player = Player::new(Arc::new(self), None).map_err(StepError::Invalid)?;
+        // The way through the lab may not pass these boards.
+        for step in &player.lab.steps {
+            if let Some(board) = step.board.as_ref().filter(|board| board.stands_alone()) {
+                Board::new(board, 0, 0, &player.world)
+                    .map_err(|problem| StepError::Invalid(step.error(&problem)))?;
+            }
+        }
         let mut texts = Vec::new();
         for _ in 0..4 * player.lab.steps.len() {
             while !player.prepare()? {}

@@ -2,7 +2,7 @@
 
 import { whenReady } from '../../loading.mjs';
 import { make } from '../../make.mjs';
-import { editPhrases, showForm, showResult, stepRow } from '../authoring.mjs';
+import { editPhrases, previewLink, showForm, showResult, stepRow } from '../authoring.mjs';
 import { ask, fetchLab } from '../service.mjs';
 import { isAssigned } from '../student.mjs';
 import { attempt, button, buttons, closeDialog, confirmDialog, field, hint, MAIN, pick, QUIET, say, showBar, showDialog } from '../widgets.mjs';
@@ -21,10 +21,15 @@ export function editLab(file) {
   return attempt(async () => {
     if (draft && (!file || file === fileOf(draft))) return showSteps();
     if (!file) return showLabs();
-    if (isAssigned(file)) throw new Error('The editor shows a lab’s answers, so close the assignment first.');
     showDialog('Edit a lab', hint('Opening the lab…'));
-    begin(await parse(new Blob([file])));
+    await open([new Blob([file])]);
   });
+}
+
+/** @param {Blob[]} files */
+async function open([file]) {
+  if (isAssigned(await file.text())) showDialog('Edit a lab', hint('The editor shows a lab’s answers, so close the assignment first.'));
+  else begin(await parse(file));
 }
 
 /** Adds the scene's state to the lab that is being edited, or else makes a lab of it. */
@@ -50,7 +55,6 @@ async function showLabs() {
   /** @type {{ name: string, title: string, edition?: number }[]} */
   const labs = await (await fetchLab('index')).json();
   const choice = make('select', { ariaLabel: 'Lab' }, ...labs.map(({ name, title, edition }) => new Option(title, edition ? `${name}.${edition}` : name)));
-  const open = async (/** @type {Blob[]} */ [file]) => begin(await parse(file));
   showDialog(
     'Edit a lab',
     hint('Reword or translate a lab, change its questions, and add exercises of your own.'),
@@ -115,8 +119,7 @@ function goTo(link, isSettingUp = false) {
 
 /** @param {LabFile} lab @param {string} [step] */
 async function preview(lab, step) {
-  const { link } = await publish(lab);
-  if (!link) throw new Error('This lab is too large for a link. To preview it, download it and drop the file on the page.');
+  const link = previewLink(await publish(lab));
   goTo(step ? `${link}&step=${encodeURIComponent(step)}` : link);
 }
 
@@ -125,7 +128,7 @@ function describe(step) {
   if (hasOwnGoal(step)) return `A graded ${step.board?.raft ? 'Raft' : 'scheduling'} exercise`;
   if (step.exercise) return { rounds: 'Three graded rounds', practice: 'Practice' }[step.exercise.mode] ?? '';
   if (step.challenge) return 'A graded scheduler challenge';
-  if (step.board) return 'A board';
+  if (step.board) return 'A puzzle';
   if (step.goal_met !== undefined) return `Shown if the goal ${step.goal_met ? 'is' : 'isn’t'} met`;
   if (step.answers) return 'A prediction, which isn’t graded';
   return step.run ? 'Students watch the run' : '';

@@ -48,7 +48,7 @@ export function addStep(lab, step) {
   const id = unusedId(lab);
   const last = lab.steps[lab.steps.length - 1];
   const isSummary = !lab.question || lab.measured || last.id === 'end';
-  if (isSummary) redirect(lab, last.id, id);
+  redirect(lab, isSummary ? last.id : 'question', id);
   lab.steps.splice(lab.steps.length - (isSummary ? 1 : 0), 0, { ...step, id });
 }
 

@@ -122,7 +122,7 @@ pub(super) struct Board {
 }
 
 impl Board {
-    fn new(spec: &BoardSpec, step: usize, seed: u64, world: &World) -> Result<Self, String> {
+    pub(super) fn new(spec: &BoardSpec, step: usize, seed: u64, world: &World) -> Result<Self, String> {
         let kind = match spec {
             BoardSpec::Schedule(jobs) => Kind::Schedule(Arc::new(Puzzle::new(jobs, &board_fleet(world)?)?)),
             BoardSpec::Table(table) => Kind::Schedule(Arc::new(table.puzzle()?)),

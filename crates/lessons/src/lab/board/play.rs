@@ -172,7 +172,10 @@ impl Player {
         if let Some(Held { piece, is_dragged: false, .. }) = board.held {
             let place =
                 Control::staying(&format!("Place job {}", piece + 1), LabIntent::Board(BoardIntent::Drop));
-            view.buttons = vec![Control::staying("Cancel", LabIntent::Board(BoardIntent::Cancel))];
+            view.buttons = vec![Control {
+                leads_on: false,
+                ..Control::saying(Phrase::Cancel, LabIntent::Board(BoardIntent::Cancel))
+            }];
             view.buttons.extend(
                 (place_of(&board.choices, piece) > 0)
                     .then(|| Control::staying("Return to queue", place_piece(piece, 0))),
@@ -192,7 +195,11 @@ impl Player {
             }
             view.buttons.insert(
                 0,
-                Control { is_main: true, ..Control::staying("Try again", Adjustment::StartOver.intent()) },
+                Control {
+                    is_main: true,
+                    leads_on: false,
+                    ..Control::saying(Phrase::TryAgain, Adjustment::StartOver.intent())
+                },
             );
         }
         if self.round_seed().is_some() {

@@ -212,5 +212,6 @@ pub(super) fn summary(choices: &[Choice]) -> Vec<String> {
         .copied()
         .filter_map(decode)
         .filter(|step| !matches!(step, Move::Deliver(_) | Move::DeliverAll));
-    moves.take(6).map(|step| step.to_string().replace(':', " ")).collect()
+    let words: Vec<_> = moves.take(6).map(|step| step.to_string().replace(':', " ")).collect();
+    if words.is_empty() { vec!["only delivered messages".to_owned()] } else { words }
 }
