@@ -141,7 +141,9 @@ pub(super) fn refresh(
                         return TabView::Inference(InferenceView::of(world, newest, outlook).map(Box::new));
                     }
                     if tab == Tab::Automation {
-                        return TabView::Automation(AutomationView::of(world, baseline.view()));
+                        // A lab injects its fault in the same action that starts a daemon, so its baseline has neither.
+                        let baseline = baseline.view().filter(|_| labs.view().is_none());
+                        return TabView::Automation(AutomationView::of(world, baseline));
                     }
                     let mut view = TabView::of(
                         tab,

@@ -203,9 +203,10 @@ fn row(world: &World, replica: &Replica, leader: Option<&Status>, first: u64, la
             term: entry.term,
             word: word(entry),
             safety: match () {
+                // With a rule turned off, even a committed entry may be on no disk.
+                () if index > status.durable_index => Safety::Volatile,
                 () if index <= status.commit => Safety::Committed,
-                () if index <= status.durable_index => Safety::Durable,
-                () => Safety::Volatile,
+                () => Safety::Durable,
             },
         },
     };

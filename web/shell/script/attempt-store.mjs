@@ -19,10 +19,10 @@ const MOST_CHALLENGES = 12;
 /** An embedded page leaves nothing behind once its tab is closed. */
 const storage = options.framed ? 'sessionStorage' : 'localStorage';
 
-/** @type {Work[] | undefined} All work, if the browser has refused to store it. */
-let unsaved;
+/** @type {Map<string, Work[] | undefined>} Each profile's work, if the browser has refused to store it. */
+const unsaved = new Map();
 
-export const isSaved = () => !unsaved;
+export const isSaved = () => !unsaved.get(activeProfile());
 
 /** @param {Attempt} attempt */
 function isAttempt(attempt) {
@@ -32,7 +32,7 @@ function isAttempt(attempt) {
 
 /** Reads the storage each time, because another tab may have added to it. @returns {Work[]} */
 function allWork() {
-  const all = unsaved ?? load(storage, NAME + activeProfile());
+  const all = unsaved.get(activeProfile()) ?? load(storage, NAME + activeProfile());
   const isValid = (/** @type {Work} */ work) => Array.isArray(work?.attempts) && work.attempts.every(isAttempt)
     && Array.isArray(work.drafts) && work.drafts.every((draft) => typeof draft === 'string');
   return Array.isArray(all) ? all.filter(isValid) : [];
@@ -41,7 +41,7 @@ function allWork() {
 /** @param {Work} work */
 function save(work) {
   const all = [...allWork().filter(({ lab, step }) => lab !== work.lab || step !== work.step), work].slice(-MOST_CHALLENGES);
-  unsaved = keep(storage, NAME + activeProfile(), all) ? undefined : all;
+  unsaved.set(activeProfile(), keep(storage, NAME + activeProfile(), all) ? undefined : all);
 }
 
 /** @param {Key} key @returns {Work} */

@@ -287,6 +287,7 @@ impl Player {
     }
 
     /// Counts the steps that wait for the visitor, except for those that lead back to another try, and the closing reply.
+    /// The count follows the path that was taken, so that it never goes down when a lab replays a part.
     fn step_number(&self) -> (usize, usize) {
         let is_counted = |&index: &usize| {
             let step = &self.lab.steps[index];
@@ -294,7 +295,12 @@ impl Player {
                 step.buttons.iter().any(|button| self.target_of(button).is_some_and(|target| target < index));
             index == 0 || step.run.is_none() && !leads_back && self.lab.question_index() != Some(index - 1)
         };
-        ((0..=self.index).filter(is_counted).count(), (0..self.lab.steps.len()).filter(is_counted).count())
+        let counted = || (0..self.lab.steps.len()).filter(is_counted);
+        let is_visited = |index: &usize| self.visits[*index] > 0;
+        (
+            counted().filter(is_visited).count(),
+            counted().filter(|index| is_visited(index) || *index > self.index).count(),
+        )
     }
 
     /// The index of the step that a button names with `then`.
