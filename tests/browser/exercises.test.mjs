@@ -70,7 +70,7 @@ test('the rule passes the rounds on a phone, despite double-clicks and reloads',
     await visited.untilText(/ready just in time/, CAPTION);
     if (round < 3) await page.getByRole('button', { name: 'Next round' }).dblclick({ delay: 60 });
   }
-  await visited.untilText(/You passed, with 3 wins/, CAPTION);
+  await visited.untilText(/You have won 3 of 3 rounds/, CAPTION);
   assertNoErrors(visited);
 });
 

@@ -96,8 +96,8 @@ impl LabScore {
             lab.lab.challenge_steps().map(|step| (step, best(step).map(|(_, grade)| grade.is_met))),
         );
         let mut goals = Vec::new();
-        for (goal, number) in graded_goals(lab, version).iter().zip(responses.len() + 1..) {
-            let text = format!("Goal {number} ({})", if goal.has_rounds { "rounds" } else { "puzzle" });
+        for goal in graded_goals(lab, version) {
+            let text = goal.name.clone();
             let is_met = goal.is_tried.then_some(goal.met_in.is_some());
             goals.push(format!(
                 "{text}: {}",
@@ -177,9 +177,8 @@ impl LabScore {
 
     /// Tells the student where points were lost.
     fn remark(&self, phrases: &Phrases) -> String {
-        // The goals come first, so a response's position is its goal's number.
-        let missed = self.responses.iter().zip(1..).filter(|(response, _)| !response.earns_point());
-        let remarks = missed.filter_map(|(response, number): (_, u32)| {
+        let missed = self.responses.iter().filter(|response| !response.earns_point());
+        let remarks = missed.filter_map(|response| {
             let phrase = match (response.kind, response.chosen) {
                 (Kind::Question, None) => Phrase::QuestionSkipped,
                 (Kind::Question, Some(_)) => Phrase::QuestionMissed,
@@ -187,7 +186,7 @@ impl LabScore {
                 (Kind::Goal, _) if !response.step.is_empty() => Phrase::GoalOpen,
                 _ => return None,
             };
-            Some(phrases.get(phrase).replace("{number}", &number.to_string()))
+            Some(phrases.get(phrase).replace("{goal}", &response.text))
         });
         remarks.collect::<Vec<_>>().join(" ")
     }

@@ -34,7 +34,7 @@ export function showForm(title, ...contents) {
 /** @param {Record<string, string>} phrases @param {(phrases: Record<string, string>) => unknown} save @param {() => unknown} cancel */
 export async function editPhrases(phrases, save, cancel) {
   const rows = (await listPhrases()).map(([key, english, isForAssignments]) => {
-    const input = make('input', { name: key, placeholder: key, maxLength: 300, dir: 'auto', value: phrases[key] ?? '' });
+    const input = make('input', { name: key, placeholder: `Key: ${key}`, maxLength: 300, dir: 'auto', value: phrases[key] ?? '' });
     const shown = field(english, input);
     shown.classList.toggle('long', english.length > 40);
     return { input, shown, isForAssignments };
@@ -43,7 +43,7 @@ export async function editPhrases(phrases, save, cancel) {
   const typed = () => Object.fromEntries(rows.map(({ input }) => [input.name, input.value.trim()]).filter(([, text]) => text));
   showForm(
     'Translate',
-    hint('The page adds these phrases to a lab. Any that you leave empty stay in English. Keep the names in braces, such as {count}.'),
+    hint('Translate the lab’s buttons and messages, keeping any names in braces. Whatever the scene, diagrams and boards say stays in English, and so do empty fields.'),
     group(false),
     make('details', {}, make('summary', {}, 'The assignment’s bar and dialogs'), group(true)),
     buttons(button('Save phrases', () => save(typed()), MAIN), button('Cancel', cancel)),

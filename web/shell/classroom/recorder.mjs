@@ -180,10 +180,10 @@ function editWatching(stop, index) {
 
 /** @param {Stop} stop that the action leads to @param {number} index */
 function editTask(stop, index) {
-  const text = make('input', { maxLength: 40, dir: 'auto', placeholder: 'Kill the leader', value: stop.task ?? '' });
+  const text = make('input', { maxLength: 40, dir: 'auto',  value: stop.task ?? '' });
   const save = () => change(withStop(index, { ...stop, task: text.value }));
   const about = hint('The lab waits until students take this action, with a button or in the scene. If you leave it empty, they only watch.');
-  showDialog('The student does this', field('What to do', text), about, buttons(button('Save step', save, MAIN)));
+  showDialog('The student does this', field('Instruction, such as “Kill the leader”', text), about, buttons(button('Save step', save, MAIN)));
 }
 
 /** Every step that students will see. @param {Recording} own @param {Listed[]} steps */

@@ -61,7 +61,10 @@ fn a_pair_shares_its_points_and_wrong_boards_are_grouped() {
     assert_eq!(mistakes, [("cut A–B", 3), ("no moves", 1)]);
 
     let row = checked(&[pair("b").write(&mut Replays::default()).unwrap().as_bytes()]).rows().remove(0);
-    assert_eq!((&*row.name, &*row.results), ("a and Bo", "Goal 1 (puzzle): met; Goal 2 (rounds): not tried"));
+    assert_eq!(
+        (&*row.name, &*row.results),
+        ("a and Bo", "Make job 1 run twice by cutting one link: met; Set both deadlines: not tried")
+    );
     assert!(pair(" A").write(&mut Replays::default()).is_err());
 }
 

@@ -92,6 +92,11 @@ impl Text {
         self.fill(Facts { world, visits: 1 })
     }
 
+    /// The text with an ellipsis in place of each metric.
+    pub(super) fn without_values(&self) -> String {
+        self.parts.iter().fold(String::new(), |text, (before, _)| text + before + "…") + &self.end
+    }
+
     pub(super) fn says_yes(&self) -> bool {
         switchyard_incident::says_yes(self.parts.first().map_or(&self.end, |(before, _)| before))
     }

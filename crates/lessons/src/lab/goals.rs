@@ -3,7 +3,8 @@
 //! Submissions are scored by these rules, so a change to the points of any released lab needs a new submission version.
 
 use super::exercise::{ExerciseSpec, ROUNDS, WINS_TO_PASS};
-use super::{Adjustment, Lab, Move, Player, Transcript};
+use super::file::Step;
+use super::{Adjustment, Lab, LabView, Move, Player, Transcript};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Try {
@@ -25,6 +26,8 @@ pub(super) enum TryKind {
 #[derive(Debug, Default)]
 pub struct GoalResult<'a> {
     pub step: &'a str,
+    /// The step's headline, without its final punctuation.
+    pub name: String,
     pub has_rounds: bool,
     pub is_tried: bool,
     /// The first try at each round: the index of its attempt, and whether it won.
@@ -62,10 +65,20 @@ impl Lab {
             let is_goal = has_rounds
                 || step.has_own_goal()
                 || step.board.is_some() && later.any(|step| step.goal_met == Some(true));
-            is_goal.then(|| GoalResult { step: &step.id, has_rounds, ..result_of(index, attempts) })
+            is_goal.then(|| GoalResult {
+                step: &step.id,
+                name: name_of(step),
+                has_rounds,
+                ..result_of(index, attempts)
+            })
         });
         goals.collect()
     }
+}
+
+fn name_of(step: &Step) -> String {
+    let view = LabView { text: step.text.without_values(), ..LabView::default() };
+    view.caption().0.trim_end_matches(['.', '?', '!', '。']).to_owned()
 }
 
 fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {

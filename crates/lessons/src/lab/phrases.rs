@@ -41,7 +41,7 @@ phrases! {
     GoalMet: "goal_met", "Goal met.";
     RunIt: "run_it", "Run it";
     NextRound: "next_round", "Next round";
-    NewNumbers: "new_numbers", "Try new numbers";
+    NewNumbers: "new_numbers", "Practice on new numbers";
     SkipPractice: "skip_practice", "Skip the practice";
 
     // The rest are for an assignment's bar and dialogs. `web/shell/classroom/` looks them up by key.
@@ -52,10 +52,10 @@ phrases! {
     RoundsOver: "rounds_over", "Your graded rounds are over. You can keep practicing.";
     PointEarned: "point_earned", "You earned this point.";
     QuestionRules: "question_rules", "Predictions aren’t graded. Your first answer to each closing question counts.";
-    GoalRules: "goal_rules", "Each goal is also worth a point. You can retry a puzzle or a script, but only your first try at each round counts.";
+    GoalRules: "goal_rules", "Each goal is also worth a point. Your best try counts, except that each round is graded on your first try.";
     Points: "points", "{points} of {possible}";
     YourScore: "your_score", "Your score: {points} of {possible}";
-    GoalOpen: "goal_open", "Goal {number} isn't met yet.";
+    GoalOpen: "goal_open", "Not met yet: {goal}.";
     RoundsMissed: "rounds_missed", "You needed to win two of the three graded rounds.";
     QuestionMissed: "question_missed", "Your first answer to the closing question was incorrect.";
     QuestionSkipped: "question_skipped", "You skipped the closing question the first time.";

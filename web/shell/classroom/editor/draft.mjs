@@ -15,11 +15,17 @@ export function setDraft(lab) {
   if (!options.framed) keep('sessionStorage', 'draft', lab);
 }
 
-/** One line for each step or other key. @param {LabFile} lab */
+/** One line for each key of the lab or of a step. @param {LabFile} lab */
 export function fileOf(lab) {
-  const steps = `[\n    ${lab.steps.map((step) => JSON.stringify(step)).join(',\n    ')}\n  ]`;
-  const entries = Object.entries(lab).filter(([, value]) => value !== undefined);
-  return `{\n${entries.map(([key, value]) => `  ${JSON.stringify(key)}: ${key === 'steps' ? steps : JSON.stringify(value)}`).join(',\n')}\n}\n`;
+  /** @type {(object: object, indent: string) => string} */
+  const block = (object, indent) => {
+    const lines = Object.entries(object).filter(([, value]) => value !== undefined).map(([key, value]) => {
+      const text = value === lab.steps ? `[\n${lab.steps.map((step) => block(step, '    ')).join(',\n')}\n  ]` : JSON.stringify(value);
+      return `${indent}  ${JSON.stringify(key)}: ${text}`;
+    });
+    return `${indent}{\n${lines.join(',\n')}\n${indent}}`;
+  };
+  return `${block(lab, '')}\n`;
 }
 
 /** The worker reads it first, because it knows every encoding and explains mistakes. @param {Blob} file @returns {Promise<LabFile>} */

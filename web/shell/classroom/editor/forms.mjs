@@ -71,7 +71,7 @@ export async function showStep(original, { title, label = 'Save step', note, sav
     goalFields,
     note ? hint(note) : '',
     field('Text', text),
-    hint('The first sentence becomes the headline.'),
+    hint('The first sentence becomes the headline. Names in braces, such as {time}, are replaced by their values, so don’t translate them.'),
     ...answerFields(step.answers ?? [], 'checkbox'),
     ...otherTexts(step),
     buttons(button(label, submit, MAIN), button('Cancel', cancel)),

@@ -47,12 +47,12 @@ export async function tableGoal(board) {
   const goal = make('input', { inputMode: 'decimal', value: String(board.goal) });
   goal.oninput = () => { board.goal = Number(goal.value.trim().replace(',', '.') || Number.NaN); };
   const waits = best < fcfs
-    ? `The mean wait is ${fcfs} under FCFS, ${backfill} with backfill, and ${best} in the best schedule that Switchyard found.`
+    ? `The mean wait is ${fcfs} under FCFS, ${backfill} under backfill with exact time limits, and ${best} in the best schedule that Switchyard found.`
     : 'Switchyard found nothing better than FCFS for these jobs, so students will have nothing to improve.';
   return {
     fields: [
-      field('Mean wait to reach, in minutes', goal),
-      hint(`${waits} Students can move every job, but can’t preempt one. For an exercise on round robin, turn on Hide answers and choose Share instead.`),
+      field('Target mean wait, in minutes', goal),
+      hint(`${waits} Students see the jobs numbered in order of arrival, and can’t preempt them. For an exercise on round robin, turn on Hide answers and choose Share instead.`),
     ],
     sentence: () => `Get the mean wait down to ${board.goal || 0} min. Drag the jobs onto the nodes. No job can start before it arrives.`,
     check() {

@@ -70,7 +70,7 @@ async function showLabs() {
 /** @param {LabFile} lab */
 function begin(lab) {
   function replace() {
-    scrolled = 0;
+    place = { top: 0, label: '' };
     setDraft(lab);
     showSteps();
   }
@@ -160,14 +160,14 @@ function editQuestion() {
 
 /** @param {LabFile} lab */
 function editFile(lab) {
-  const text = make('textarea', { className: 'link', rows: 20, spellcheck: false, value: fileOf(lab) });
+  const text = make('textarea', { className: 'link file', rows: 20, spellcheck: false, value: fileOf(lab) });
   text.setSelectionRange(0, 0);
   const about = hint('Here you can change the cluster, the jobs and anything else. “Write a lab” in the manual explains each key.');
   showForm('Edit the file', about, field('Lab file', text), buttons(button('Save file', async () => save(await parse(new Blob([text.value])), true), MAIN), button('Cancel', showSteps))).className = 'widest';
 }
 
-/** How far the list was scrolled, so that it returns to the step that was just edited. */
-let scrolled = 0;
+/** The list returns to where it was scrolled, and to the button that was last used. */
+let place = { top: 0, label: '' };
 
 function showSteps() {
   const lab = draft;
@@ -197,8 +197,10 @@ function showSteps() {
       button('Edit the file', () => editFile(lab), QUIET),
     ),
     buttons(button('Get file and link', async () => showResult(await publish(lab), showSteps), MAIN), button('Preview', () => preview(lab)), button('Stop editing', discard)),
-    hint('Your draft lasts until you close this tab. To keep it, get its file or link.'),
+    hint('The list includes steps that students only watch or may not reach. Steps that depend on the run can only be moved or deleted in the file. Your draft lasts until you close this tab. To keep it, get its file or link.'),
   ).className = 'wide editor';
-  list.scrollTop = scrolled;
-  list.onscroll = () => { scrolled = list.scrollTop; };
+  list.scrollTop = place.top;
+  [...list.querySelectorAll('button')].find(({ ariaLabel }) => ariaLabel === place.label)?.focus({ preventScroll: true });
+  list.onscroll = () => { place.top = list.scrollTop; };
+  list.onclick = ({ target }) => { place.label = Object(target).ariaLabel ?? ''; };
 }

@@ -73,6 +73,8 @@ pub(super) struct Exercise {
     is_complete: bool,
     /// Whether the student pressed Run it without moving anything.
     needs_answer: bool,
+    /// Whether these rounds follow a finished set, so that an assignment no longer grades them.
+    is_retry: bool,
 }
 
 impl Exercise {
@@ -96,6 +98,7 @@ impl Exercise {
             held: None,
             is_complete: is_solved,
             needs_answer: false,
+            is_retry: false,
         }
     }
 
@@ -145,7 +148,11 @@ impl Exercise {
                 self.earlier_positions.clear();
             }
             Adjustment::NewRounds(seed) if has_rounds => {
-                *self = Exercise { is_complete: self.is_complete, ..Exercise::new(self.spec, seed) };
+                *self = Exercise {
+                    is_complete: self.is_complete,
+                    is_retry: self.is_retry || self.answers.len() == ROUNDS,
+                    ..Exercise::new(self.spec, seed)
+                };
             }
             _ => return false,
         }

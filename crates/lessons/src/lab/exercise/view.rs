@@ -77,9 +77,10 @@ impl Exercise {
         match (self.spec.mode, self.wins()) {
             (Mode::Practice, _) => "Practice: try as often as you like".to_owned(),
             (Mode::Solution, _) => "The rule at work".to_owned(),
-            (Mode::Rounds, wins @ WINS_TO_PASS..) => format!("You passed, with {wins} wins"),
+            (Mode::Rounds, wins) if self.is_retry => format!("Practice: you have won {wins} of {ROUNDS}"),
+            (Mode::Rounds, wins @ WINS_TO_PASS..) => format!("You have won {wins} of {ROUNDS} rounds"),
             (Mode::Rounds, wins) if self.answers.len() == ROUNDS => {
-                format!("You won {wins}, and need {WINS_TO_PASS} to pass")
+                format!("You won {wins}, but passing takes {WINS_TO_PASS}")
             }
             (Mode::Rounds, _) => format!("Win {WINS_TO_PASS} of {ROUNDS} rounds to pass"),
         }
@@ -103,7 +104,10 @@ impl Exercise {
             handles => handles[0].text(first),
         };
         let result = self.answers.get(round - 1).map(|answer| {
-            (problem.wins(*answer), format!("You: {}. Rule: {}.", text(*answer), text(problem.solution())))
+            (
+                problem.wins(*answer),
+                format!("You: {}. By the rule: {}.", text(*answer), text(problem.solution())),
+            )
         });
         RoundView { is_current: round == self.round, result }
     }
@@ -120,7 +124,8 @@ impl Exercise {
         } else if self.needs_answer {
             view.lead_with(Some(&"Drag a handle to your answer first.".to_owned()));
         } else if self.spec.mode == Mode::Rounds {
-            view.lead_with(Some(&format!("Round {} of {ROUNDS}: new numbers, and one try.", self.round)));
+            let name = if self.is_retry { "Practice round" } else { "Round" };
+            view.lead_with(Some(&format!("{name} {} of {ROUNDS}: new numbers, and one try.", self.round)));
         }
     }
 
@@ -140,6 +145,12 @@ impl Exercise {
             } else {
                 Control::saying(Phrase::SkipChallenge, LabIntent::Next)
             }];
+        } else if !is_practice
+            && !is_over
+            && view.buttons.iter().any(|button| button.phrase == Some(Phrase::Next))
+        {
+            // Next would be mistaken for Next round.
+            view.buttons = vec![Control::saying(Phrase::SkipAhead, LabIntent::Next)];
         }
         let own = if is_practice || !self.has_run {
             Control::saying(Phrase::RunIt, LabIntent::Board(BoardIntent::Drop))
