@@ -60,7 +60,7 @@ pub(super) struct Exercise {
     answers: Vec<Positions>,
     /// Moving a handle isn't recorded. Only running an answer is.
     positions: Positions,
-    /// What Undo returns to, latest last.
+    /// The positions before each drag since the last run, for Undo.
     earlier_positions: Vec<Positions>,
     /// The handle that is being moved. All of that movement is one step for Undo.
     held: Option<usize>,
@@ -133,7 +133,7 @@ impl Exercise {
         match adjustment {
             Adjustment::Run(answer) if !self.is_locked() && self.problem().allows(answer) => {
                 (self.positions, self.has_run, self.result) = (answer, true, None);
-                self.held = None;
+                (self.held, self.earlier_positions) = (None, Vec::new());
                 self.is_complete |= if has_rounds {
                     self.answers.push(answer);
                     self.round == ROUNDS || self.wins() >= WINS_TO_PASS
@@ -145,7 +145,6 @@ impl Exercise {
                 self.round += 1;
                 (self.positions, self.has_run, self.last_result) =
                     (self.problem().start(), false, self.result.take());
-                self.earlier_positions.clear();
             }
             Adjustment::NewRounds(seed) if has_rounds => {
                 *self = Exercise {
