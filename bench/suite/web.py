@@ -114,11 +114,8 @@ def frames() -> Table:
 
 
 def drawing() -> Table:
-    earlier = os.environ.get("EARLIER_SITE")
-    if not earlier:
-        raise Missing("Run `cargo xtask build` at b441148a, and set EARLIER_SITE to its `dist`.")
     levels = ["Full", "No reflections", "No halos", "Density 1.5", "Lowest"]
-    table = Table("Scene", "`b441148a`", *levels)
-    for name, *cells in parse(in_browser("drawing", earlier)):
+    table = Table("Scene", *levels)
+    for name, *cells in parse(in_browser("drawing")):
         table.add(name, cells)
     return table

@@ -1,5 +1,5 @@
-// Times a drawn frame at each quality level, next to an earlier release, for docs/evidence/performance.md.
-// node tests/browser/tools/drawing.mjs FOLDER     FOLDER is the built site of that release.
+// Times a drawn frame at each quality level, for docs/evidence/performance.md.
+// node tests/browser/tools/drawing.mjs
 
 import { launch } from '../harness/browser.mjs';
 import { allowSkippingTime } from '../harness/clock.mjs';
@@ -22,15 +22,14 @@ function timeDrawing() {
   return performance.now() - begun;
 }
 
-if (!process.argv[2]) throw new Error('Name the folder of the site to compare with.');
-const [earlier, current] = [await serveSite({ folder: process.argv[2] }), await serveSite()];
+const site = await serveSite();
 const browser = await launch();
-console.log('| Scene | Earlier release | Full | No reflections | No halos | Density 1.5 | Lowest |\n|---|--:|--:|--:|--:|--:|--:|');
+console.log('| Scene | Full | No reflections | No halos | Density 1.5 | Lowest |\n|---|--:|--:|--:|--:|--:|');
 for (const [name, nodes, deviceScaleFactor] of SCENES) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, deviceScaleFactor, colorScheme: 'dark', reducedMotion: 'reduce' });
   await context.addInitScript(allowSkippingTime);
   const medians = [];
-  for (const { site, level } of [{ site: earlier, level: 4 }, ...LEVELS.map((level) => ({ site: current, level }))]) {
+  for (const level of LEVELS) {
     const page = await context.newPage();
     await page.addInitScript(deferDrawing, level);
     await page.goto(`${site.address}#v=1&hardware=dgx-h100&nodes=${nodes}&t=1200&paused=1`);
@@ -47,5 +46,4 @@ for (const [name, nodes, deviceScaleFactor] of SCENES) {
   await context.close();
 }
 await browser.close();
-earlier.stop();
-current.stop();
+site.stop();

@@ -7,7 +7,7 @@ use super::files::File;
 const BUDGETS: [(&str, usize); 8] = [
     ("ARCHITECTURE.md", 1_900),
     ("docs/open/", 3_575),
-    ("docs/teach/", 9_150),
+    ("docs/teach/", 9_075),
     ("docs/embed/", 8_350),
     ("docs/cluster/", 8_000),
     ("docs/models/", 6_375),
