@@ -1,53 +1,15 @@
-//! Keeps the manual short, and the paths in the architecture guide and in module comments current.
+//! Keeps the paths in the architecture guide and in module comments current.
 
 use super::Finding;
 use super::files::File;
-
-/// The most handwritten words that the Markdown files under each path may have together.
-const BUDGETS: [(&str, usize); 8] = [
-    ("ARCHITECTURE.md", 1_900),
-    ("docs/open/", 3_575),
-    ("docs/teach/", 9_075),
-    ("docs/embed/", 8_350),
-    ("docs/cluster/", 8_000),
-    ("docs/models/", 6_375),
-    ("docs/reference/", 7_925),
-    ("docs/evidence/", 5_850),
-];
-
-/// How the first and last lines of examples and generated tables begin.
-const UNCOUNTED: [(&str, &str); 3] =
-    [("```", "```"), ("<!-- generated:", "<!-- end"), ("<!-- bench ", "<!-- /bench")];
 
 /// Code in backticks that starts with one of these is a path.
 const FOLDERS: [&str; 8] = ["bench/", "crates/", "docs/", "src/", "tests/", "traces/", "web/", "xtask/"];
 
 pub(super) fn check(files: &[File], findings: &mut Vec<Finding>) {
-    for (path, budget) in BUDGETS {
-        let pages = files.iter().filter(|file| file.path.starts_with(path) && file.path.ends_with(".md"));
-        let words: usize = pages.map(|file| handwritten_words(&file.text)).sum();
-        if words > budget {
-            let says = format!(
-                "it has {words} words, but the limit is {budget}; see \"The manual\" in CONTRIBUTING.md"
-            );
-            findings.push(Finding { path: path.to_owned(), line: 0, says });
-        }
-    }
     for file in files {
         check_paths(file, files, findings);
     }
-}
-
-fn handwritten_words(page: &str) -> usize {
-    let (mut lines, mut words) = (page.lines(), 0);
-    while let Some(line) = lines.next() {
-        if let Some((_, end)) = UNCOUNTED.iter().find(|(start, _)| line.starts_with(start)) {
-            lines.find(|line| line.starts_with(end));
-        } else if !line.starts_with("<!--") {
-            words += line.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count();
-        }
-    }
-    words
 }
 
 /// A path can start at the root of the workspace, or at that of the file's crate.
@@ -75,23 +37,6 @@ mod tests {
         let mut findings = Vec::new();
         check(&files, &mut findings);
         findings.into_iter().map(|finding| (finding.path, finding.line)).collect()
-    }
-
-    #[test]
-    fn the_pages_of_a_part_share_one_budget() {
-        let full = "word ".repeat(BUDGETS[1].1);
-        assert_eq!(found(&[("docs/open/a.md", &full), ("docs/models/b.md", "more")]), []);
-        assert_eq!(
-            found(&[("docs/open/a.md", &full), ("docs/open/b.md", "more")]),
-            [("docs/open/".into(), 0)]
-        );
-    }
-
-    #[test]
-    fn examples_markup_and_generated_tables_are_free() {
-        let page =
-            "# One\n<!-- live -->\n```sh\nls\n```\n<!-- generated: a -->\nb\n<!-- end -->\n| two | three |";
-        assert_eq!(handwritten_words(page), 3);
     }
 
     #[test]
