@@ -13,3 +13,18 @@ fn a_submission_of_version_2_keeps_its_grade() {
     let [old, new] = [include_str!("files/grades-2.csv"), &csv].map(|table| table.replace(' ', "_"));
     assert_eq!(difference(&old, &new), None);
 }
+
+#[test]
+fn a_submission_of_version_3_keeps_its_grades_in_every_format() {
+    let mut book = Gradebook::default();
+    book.add(Checker::default().check("hand-in-3.txt", Ok(include_bytes!("files/hand-in-3.txt"))));
+    for (format, recorded) in [
+        (Format::Csv, include_str!("files/grades-3.csv")),
+        (Format::Canvas, include_str!("files/grades-3-canvas.csv")),
+        (Format::Moodle, include_str!("files/grades-3-moodle.csv")),
+    ] {
+        let csv = book.classes()[0].export(format, None).unwrap().csv;
+        let [old, new] = [recorded, &csv].map(|table| table.replace(' ', "_"));
+        assert_eq!(difference(&old, &new), None);
+    }
+}

@@ -107,3 +107,13 @@ test('a scheduler suspends jobs, chooses nodes and sets timers', BUILT, async ()
   const { jobs } = await replay({ trace, nodes: 1, cpus: 8, gpus: 1, scheduler });
   assert.deepEqual(jobs.map((job) => job.start_s), [0, 240, 420, 120, 360]);
 });
+
+// The test below, and the calls with priorities.csv in library.json, have the results of the command at commit e6a25588.
+
+test('a scheduler sees the IDs of the input table', BUILT, async () => {
+  const { file, replay } = await library();
+  /** @type {Api.Priority} */
+  const scheduler = (job) => Number(job.input_id === 'P3');
+  const { jobs } = await replay({ trace: file(join(HERE, 'files/priorities.csv')), policy: 'fcfs', scheduler });
+  assert.deepEqual(jobs.map((job) => job.start_s), [0, 17, 8, 21, 26]);
+});

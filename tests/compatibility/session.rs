@@ -86,3 +86,5 @@ sessions!(flags_082562b9 failures queues what_if);
 sessions!(settings_replay settings_compare settings_sweep settings_run settings_what_if);
 // Recorded from commit 913973ea.
 sessions!(results_913973ea formats_913973ea classroom);
+// Recorded from commit e6a25588.
+sessions!(results_e6a25588 formats_e6a25588 classroom_e6a25588);

@@ -131,3 +131,13 @@ def test_a_replay_keeps_its_charts_and_series() -> None:
     replay = switchyard.replay(trace, nodes=1, cpus=8)
     assert_contains(replay.series, {"time_s": [0, 10, 20, 50], "pending_jobs": [0, 1, 1, 1]})
     assert_contains(replay.plot("gantt"), {"title": "<text>", "svg": "<text>", "html": "<text>"})
+
+
+def test_a_scheduler_sees_the_ids_of_the_input_table() -> None:
+    """The starts are those of the command at commit e6a25588."""
+    result = switchyard.replay(
+        HERE / "files/priorities.csv",
+        policy="fcfs",
+        scheduler=lambda job: int(job.input_id == "P3"),
+    )
+    assert result.jobs["start_s"] == [0, 17, 8, 21, 26]
