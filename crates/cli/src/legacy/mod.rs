@@ -53,7 +53,8 @@ pub(crate) struct ComparisonArgs {
     json: bool,
     #[arg(long)]
     html: Option<PathBuf>,
-    #[arg(short, long)]
+    /// Save the results of checking submissions as CSV
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
     #[arg(long, conflicts_with_all = ["json", "html"])]
     shard: Option<Shard>,
