@@ -17,18 +17,31 @@ class State(TypedDict):
     """The main numbers of a `Cluster` at one moment."""
 
     simulated_s: float
+    """The simulated time, in seconds."""
     policy: str
+    """The policy in force."""
     leader: str | None
+    """The letter of the replica that leads, if any does."""
     pending: int
+    """The number of pending jobs."""
     running: int
+    """The number of running jobs."""
     finished: int
+    """The number of jobs that have ended, with any outcome."""
     requeued: int
+    """How many times a job was requeued."""
     backfilled: int
+    """How many starts were backfills."""
     mean_wait_per_start_s: float | None
+    """The mean time from submission to start, over all starts so far."""
     served_share: float | None
+    """The share of the services' demand that has been served, if there are services."""
     done: bool
+    """Whether no job is left that can run."""
     violations: list[str]
+    """A sentence for each violation of an invariant."""
     digest: str
+    """A hash of everything that has happened. It is the same on every platform."""
 
 
 class Cluster(Plotted):
@@ -58,7 +71,10 @@ class Cluster(Plotted):
             self._native.advance(to_json(duration))
 
     def finish(self) -> None:
-        """Run until all jobs have ended, or nothing makes progress any more."""
+        """Run until all jobs have ended, or nothing makes progress any more.
+
+        It stops earlier at `stop_after`, or at the scenario's `until`.
+        """
         with using(self._scheduler):
             self._native.finish()
 

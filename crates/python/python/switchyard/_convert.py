@@ -22,8 +22,11 @@ class DataFrame(Protocol):
 
 
 FilePath: TypeAlias = str | os.PathLike[str]
+"""The path of a file."""
 Paths: TypeAlias = FilePath | Iterable[FilePath]
+"""One or more paths."""
 Trace: TypeAlias = Paths | DataFrame | Mapping[str, Iterable[Any]] | Iterable[Mapping[str, Any]]
+"""Jobs as files, a DataFrame, a dict of columns, or a list of rows."""
 
 
 def to_json(value: object) -> str:

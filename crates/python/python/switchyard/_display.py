@@ -15,6 +15,7 @@ from ._convert import FilePath, Table
 ChartName: TypeAlias = Literal[
     "timeline", "utilization", "queue", "gantt", "nodes", "waits", "search"
 ]
+"""A chart that `plot` can draw."""
 
 
 @dataclass(frozen=True)
@@ -153,6 +154,8 @@ class Reported(Plotted):
     @cached_property
     def series(self) -> Table:
         """The queue and the utilization over time, with a row for each change.
+
+        The values hold for `duration_s`, so weight a mean by that column.
 
         A comparison or a What if has them for its first workload, with a `policy` column.
         """

@@ -123,6 +123,7 @@ class Node:
     def __deepcopy__(self, _memo: object, /) -> Node: ...
 
 _Nodes: TypeAlias = Node | int | Iterable[Node | int]
+"""A node, its ID, or several of those."""
 
 @final
 class ClusterView:
