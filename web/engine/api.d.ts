@@ -17,6 +17,7 @@ export function cluster(settings: Settings & { scenario?: InputFile | object }):
 /** Fetches a file from a URL, or in Node.js, reads it from a path. */
 export function file(location: string | URL): Promise<FileContents>;
 
+/** A file in memory. Other files refer to it by its name. */
 export interface FileContents {
   name: string;
   contents: string | Uint8Array | ArrayBuffer;
@@ -40,16 +41,19 @@ interface CommonSettings {
   [setting: string]: unknown;
 }
 
+/** The settings of a single run. */
 export interface Settings extends CommonSettings {
   /** Replaces parts of the policy. */
   scheduler?: Priority | Scheduler;
 }
 
+/** The settings of `whatIf`, which describe the baseline. */
 export interface WhatIfSettings extends Settings {
   /** One or more of `KEY=VALUE`, such as `'nodes=+8'`. A file that a change names must be among `files`. */
   changes: string | string[];
 }
 
+/** The settings of `compare`. */
 export interface CompareSettings extends CommonSettings {
   /** Their names, with the baseline first. */
   policies?: string | string[];
@@ -75,7 +79,7 @@ export interface EngineError extends Error {
 /** Orders the queue, highest first. In an array, each item breaks the ties of those before it. */
 export type Priority = (job: Job) => number | readonly (number | boolean)[];
 
-/** A run is only reproducible if these functions depend on nothing but their arguments. */
+/** Up to three functions that replace parts of a policy. A run is only reproducible if these functions depend on nothing but their arguments. */
 export interface Scheduler {
   priority?: Priority;
   /** Places each job on the nodes with the highest scores. */
@@ -90,18 +94,31 @@ export interface Scheduler {
 
 /** A pending or running job. Its resources are totals over all its nodes. */
 export interface Job {
+  /** The job's ID. */
   id: number;
+  /** Its GPUs, on all nodes together. */
   gpus: number;
+  /** Its CPUs, on all nodes together. */
   cpus: number;
+  /** Its memory in GiB, on all nodes together. */
   memory_gib: number;
+  /** The fewest nodes that it fits on, or the nodes that it runs on. */
   nodes: number;
+  /** How long it has been pending, or was pending before it started. */
   pending_minutes: number;
+  /** Its time limit. */
   limit_minutes: number;
+  /** How much of its time limit is left. */
   remaining_minutes: number;
+  /** The account that submitted it. */
   team: string;
+  /** The user who submitted it. */
   user: string;
+  /** The attempt number, starting at 1. */
   attempt: number;
+  /** When it was submitted, on the clock of `ClusterView.now_minutes`. */
   submit_minutes: number;
+  /** Whether it is running. */
   is_running: boolean;
   /** How long it has been running since the scheduler last started it. */
   running_minutes: number;
@@ -109,7 +126,9 @@ export interface Job {
   attained_minutes: number;
   /** Its attained service: `attained_minutes` times its GPUs. */
   attained_gpu_minutes: number;
+  /** The name of its QOS, or an empty string. */
   qos: string;
+  /** The name of its partition, or an empty string. */
   partition: string;
   /** Its own ID in the input table, or `id` if it has none. */
   input_id: number | string;
@@ -117,31 +136,42 @@ export interface Job {
   columns: Record<string, number | string | boolean | null>;
 }
 
+/** The unused resources of a node or of the cluster. */
 interface Idle {
+  /** The GPUs that no job uses. */
   readonly idle_gpus: number;
+  /** The CPUs that no job uses. */
   readonly idle_cpus: number;
+  /** The memory that no job uses, in GiB. */
   readonly idle_memory_gib: number;
 }
 
 /** A node that is in service. */
 export interface Node extends Idle {
+  /** Its position in the cluster, starting at 0. */
   id: number;
+  /** The position of its rack, starting at 0. */
   rack: number;
+  /** All of its GPUs. */
   gpus: number;
+  /** All of its CPUs. */
   cpus: number;
+  /** All of its memory, in GiB. */
   memory_gib: number;
 }
 
 /** A node, its ID, or several of those. */
 export type Nodes = Node | number | readonly (Node | number)[];
 
-/** It is only valid during one call of `schedule`. */
+/** The queue, the running jobs and the nodes. It is only valid during one call of `schedule`. */
 export interface ClusterView extends Idle {
   /** The jobs that could start, in queue order. */
   readonly pending: Job[];
   /** The running jobs, starting with the one that reaches its time limit first. */
   readonly running: Job[];
+  /** The nodes that are in service. */
   readonly nodes: Node[];
+  /** The simulated time. */
   readonly now_minutes: number;
   /** The nodes that a job runs on. */
   nodes_of(job: Job): Node[];
@@ -157,6 +187,7 @@ export interface ClusterView extends Idle {
   wake_in(minutes: number): void;
 }
 
+/** Every result has notes. */
 interface WithNotes {
   /** What was assumed, skipped or ignored. */
   notes: string[];
@@ -165,11 +196,13 @@ interface WithNotes {
 /** Every metric that applies, by its ID, such as `mean_pending_s`. */
 export type Metrics = Record<string, number>;
 
+/** The result of `jobs`. */
 export interface Jobs extends WithNotes {
   /** One row for each job, with times in seconds. */
   table: ({ job_id: number; submit: number; runtime: number; limit: number | null; gpus: number; cpus: number } & Record<string, unknown>)[];
 }
 
+/** The columns that a replay and a live cluster have for each job. */
 interface JobRow {
   job_id: number;
   attempt: number;
@@ -184,14 +217,18 @@ interface JobRow {
   state: 'pending' | 'running' | 'completed' | 'timed_out' | 'failed' | 'node_failed' | 'preempted' | 'canceled';
 }
 
+/** The result of `replay`. */
 export interface Replay extends WithNotes {
+  /** The name of the policy, with its modifiers. */
   policy: string;
   metrics: Metrics;
   /** One row for each attempt of a job. Only the jobs of a kubectl dump have names. */
   jobs: (JobRow & { name?: string; nodes: number; start_s: number; wait_s: number; node_list: string })[];
+  /** One row for each job that never started. The metrics leave these jobs out. */
   neverStarted: { job_id: number; reason: string }[];
 }
 
+/** The result of `whatIf`. */
 export interface WhatIf extends WithNotes {
   /** The answer, followed by any reasons not to take it at face value. */
   headline: string;
@@ -208,6 +245,7 @@ export interface WhatIf extends WithNotes {
   }[];
 }
 
+/** The result of `compare`. */
 export interface Comparison extends WithNotes {
   /** One row for each metric and policy. The paired `difference` from the first policy has a 95% interval from `low` to `high`. */
   summary: {
@@ -224,6 +262,7 @@ export interface Comparison extends WithNotes {
   runs: ({ policy: string; seed: number | null; slice: number | null } & Metrics)[];
 }
 
+/** The result of `forecast`. */
 export interface Forecast extends WithNotes {
   /** One row for each pending job, with ISO 8601 times in the cluster's time zone. */
   jobs: {
@@ -243,19 +282,31 @@ export interface Forecast extends WithNotes {
   details: Record<string, unknown>;
 }
 
+/** The main numbers of a `Cluster` at one moment. */
 export interface State {
+  /** The simulated time, in seconds. */
   simulated_s: number;
+  /** The policy in force. */
   policy: string;
+  /** The letter of the replica that leads, if any does. */
   leader: string | null;
+  /** The number of pending jobs. */
   pending: number;
+  /** The number of running jobs. */
   running: number;
+  /** The number of jobs that have ended, with any outcome. */
   finished: number;
+  /** How many times a job was requeued. */
   requeued: number;
+  /** How many starts were backfills. */
   backfilled: number;
+  /** The mean time from submission to start, over all starts so far. */
   mean_wait_per_start_s: number | null;
   /** The share of the services' demand that has been served, if there are services. */
   served_share: number | null;
+  /** Whether no job is left that can run. */
   done: boolean;
+  /** A sentence for each violation of an invariant. */
   violations: string[];
   /** A hash of everything that has happened. It is the same on every platform. */
   digest: string;
@@ -271,6 +322,7 @@ export interface Cluster extends WithNotes {
   inject(action: string | object): void;
   /** A cluster that continues independently from this moment. */
   copy(): Cluster;
+  /** The time, the leader, the counts of jobs, and the digest. */
   state(): State;
   /** One row for each accepted job. A pending job has a `reason`. */
   jobs(): (JobRow & { start_s: number | null; node_list: string | null; reason: string | null })[];

@@ -1,6 +1,6 @@
 //! Formats a link as readable keys, plus one compressed key for values that are long or need escaping.
 //!
-//! The manual lists the keys that people write by hand. The page also writes these, which are just as stable:
+//! Besides the keys that people write by hand, the page writes these, which are just as stable:
 //!
 //! - **`end`:** The latest time reached, if `t` is earlier.
 //! - **`event`:** The count of events and interventions, if paused between two in the same microsecond.

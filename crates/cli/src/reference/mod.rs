@@ -1,11 +1,13 @@
 //! Tests that keep the manual's tables equal to the code. With `UPDATE_DOCS=1` they rewrite the tables.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, clippy::expect_used)]
 
 mod catalogs;
 mod command_line;
+mod comments;
 mod json;
 mod schemas;
 
+use std::sync::{Mutex, PoisonError};
 use std::{env, fs};
 
 use switchyard_actions::keymap;
@@ -17,9 +19,21 @@ use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
 use switchyard_workload::kubernetes::{KNOWN_SETTINGS, KnownSettings};
 
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
+/// Several tests can read and rewrite the same page.
+static FILES: Mutex<()> = Mutex::new(());
+
+/// Reads a file of the repository.
+fn text_of(path: &str) -> String {
+    let _lock = FILES.lock().unwrap_or_else(PoisonError::into_inner);
+    fs::read_to_string(format!("{ROOT}/{path}")).expect(path).replace("\r\n", "\n")
+}
+
 /// Asserts that the text between `<!-- generated: NAME -->` and `<!-- end -->` is up to date.
 fn assert_current(page: &str, parts: &[(&str, String)]) {
-    let path = format!("{}/../../docs/{page}", env!("CARGO_MANIFEST_DIR"));
+    let _lock = FILES.lock().unwrap_or_else(PoisonError::into_inner);
+    let path = format!("{ROOT}/docs/{page}");
     let old = fs::read_to_string(&path).unwrap().replace("\r\n", "\n");
     let new = parts.iter().fold(old.clone(), |page, (name, text)| {
         let (open, close) = (format!("<!-- generated: {name} -->"), "<!-- end -->");

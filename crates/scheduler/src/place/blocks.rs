@@ -2,6 +2,12 @@
 //!
 //! These rules reproduce recordings of Slurm 26.05. The last section lists the ones that are assumed.
 //!
+//! In Rust, set an option with `terms.set_option(JobOption::SEGMENT, 8)`, and read it from `terms.extras().options`.
+//! Set a cluster's topology with `FleetSpec::set_topology` once its classes are in place, and read it from
+//! `Fleet::topology`.
+//!
+//! # Rules
+//!
 //! 1. The job needs a block of the smallest size that holds it, or the whole cluster if no size does. Larger blocks are
 //!    aligned runs of base blocks: with `BlockSizes=18,36,72`, a job of 19 nodes waits when only the second and third
 //!    blocks are free.
@@ -15,10 +21,6 @@
 //! 6. With `--consolidate-segments`, the first segment chooses a block that is large enough for the whole job. If the
 //!    other segments don't fit there, the next block is tried. Together with `--spread-segments`, each segment counts
 //!    as whole base blocks.
-//!
-//! In Rust, set an option with `terms.set_option(JobOption::SEGMENT, 8)`, and read it from `terms.extras().options`.
-//! Set a cluster's topology with `FleetSpec::set_topology` once its classes are in place, and read it from
-//! `Fleet::topology`.
 //!
 //! # Rules that no recording confirms
 //!

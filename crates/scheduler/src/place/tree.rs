@@ -2,6 +2,8 @@
 //!
 //! These rules reproduce recordings of Slurm 26.05. `blocks.rs` lists the ones that are assumed.
 //!
+//! # Rules
+//!
 //! Slurm picks one leaf switch at a time, and takes its free nodes. It may therefore cross spines even though one spine
 //! could hold the whole job. For each pick, it goes through the leaves in order, and keeps the best so far:
 //!

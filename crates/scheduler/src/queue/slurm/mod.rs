@@ -7,7 +7,7 @@
 //!
 //! Both preempt: a main pass for the job at which it stops, and a cycle for every job that it plans.
 //!
-//! If the timers fire about every second, events don't trigger a pass. See [`SlurmParams::ticks`].
+//! If the timers fire about every second, events don't trigger a pass.
 //!
 //! Timers are aligned to the first submission. Within one instant, the order is job ends, submissions, the main pass
 //! and the cycle. If a preemption frees nodes immediately, the cycle waits for the main pass that this triggers.
