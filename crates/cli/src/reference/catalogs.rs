@@ -1,9 +1,11 @@
-//! The manual's tables of named policies and hardware presets.
+//! The manual's tables of named policies, hardware presets, scenes and labs.
 
+use serde_json::Value;
+use switchyard_actions::scenes::Scene;
 use switchyard_fabric::Hardware;
 use switchyard_scheduler::NamedPolicy;
 
-use super::{assert_current, table};
+use super::{assert_current, table, text_of};
 use crate::options::policy::{discipline_rows, order_rows, placement_rows};
 
 #[test]
@@ -62,4 +64,31 @@ fn hardware_presets() {
         text += &format!("| {label} | {} |\n", cells.join(" | "));
     }
     assert_current("models/hardware.md", &[("presets", text)]);
+}
+
+#[test]
+fn every_scene_is_listed() {
+    let page = text_of("docs/open/page.md");
+    for scene in Scene::ALL {
+        let link = format!("[{}](../../index.html#{})", scene.title(), scene.link());
+        assert!(page.contains(&link), "add {link} to docs/open/page.md");
+    }
+}
+
+#[test]
+fn the_course_and_its_electives() {
+    let labs: Vec<Value> = serde_json::from_str(&text_of("traces/labs/index.json")).unwrap();
+    let (page, mut electives) = (text_of("docs/teach/course.md"), Vec::new());
+    for lab in labs.iter().filter(|lab| lab["chapter"].is_string()) {
+        let [name, title, chapter, about] =
+            ["name", "title", "chapter", "about"].map(|key| lab[key].as_str().unwrap());
+        let edition = lab.get("edition").map(|edition| format!(".{edition}")).unwrap_or_default();
+        let link = format!("[{title}](../../index.html#v=1&lab={name}{edition})");
+        if lab["elective"] == true {
+            electives.push([chapter.to_owned(), link, about.to_owned()]);
+        } else {
+            assert!(page.contains(&link), "add {link} to docs/teach/course.md");
+        }
+    }
+    assert_current("teach/course.md", &[("electives", table(["Chapter", "Lab", "Question"], electives))]);
 }
