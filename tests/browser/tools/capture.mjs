@@ -91,7 +91,7 @@ const PICTURES = {
     await visited.untilText(/How Kueue decided/, 'Forecast panel');
   },
   'what-if.webp': async (visited) => {
-    await openLink(visited, 'v=1&hardware=dgx-h100&nodes=64&load=90&workload=training&failure_rate=6.5&checkpoint=4h&what_if=checkpoint:best');
+    await openLink(visited, 'v=1&hardware=dgx-h100&nodes=64&load=90&workload=training&failure_rate=6.5&checkpoint=4h&nic_failover=off&what_if=checkpoint:best');
     await visited.until('the answer', ({ planner }) => planner?.stage === 'done', 600_000);
   },
   'inference.webp': async (visited) => {

@@ -11,7 +11,7 @@ const SCENES = [
   { name: 'Hall', scene: 'llama3', move: { edit_setting: { key: 'checkpoint', value: '10min' } }, answer: 'lost \\(estimate\\): \\d' },
   { name: 'Inference, as advised', scene: 'inference', move: { edit_service: 'chat:early=45min' }, answer: 'Cost to training today: \\d' },
   // The page hasn't replayed this step in the background yet.
-  { name: 'Inference, unprepared step', scene: 'inference', move: { edit_service: 'chat:early=30min' }, answer: 'Cost to training today: \\d' },
+  { name: 'Inference, another value', scene: 'inference', move: { edit_service: 'chat:early=30min' }, answer: 'Cost to training today: \\d' },
 ];
 
 /**
