@@ -4,6 +4,7 @@ use std::fmt::Display;
 use std::io::BufRead;
 use std::path::Path;
 
+use switchyard_scheduler::Policy;
 use switchyard_workload::{Keep, ReadError, ReadOptions, Report, SkipReason, Workload, read_keeping};
 
 use crate::options::FormatArgs;
@@ -32,10 +33,36 @@ pub fn report_jobs(name: &str, workload: &Workload, report: &mut Report, session
     let table = workload.input_table();
     if session.has_schedulers() && !table.names().is_empty() {
         report.unmodelled.retain(|column| !table.names().contains(&column.field));
-        report.notes.push(format!("Extra columns for your scheduler: {}.", table.names().join(", ")));
+        report.notes.push(format!("Extra columns for the scheduler: {}.", table.names().join(", ")));
+        for column in table.names() {
+            let is_mostly_numbers = table.non_numbers(column).nth(workload.jobs.len() / 2).is_none();
+            if let Some((line, cell)) = table.non_numbers(column).next().filter(|_| is_mostly_numbers) {
+                let cell = excerpt(cell);
+                report
+                    .notes
+                    .push(format!("The column {column} isn't numeric, because line {line} has {cell:?}."));
+            }
+        }
     }
     session.say(format!("{name}: {report}"));
     warn_of_dropped_jobs(name, report, session);
+}
+
+/// Refuses jobs whose priority column has a cell that the policy can't rank. Other policies accept any text there.
+pub fn check_priorities(workload: &Workload, policy: &Policy) -> Result<(), Error> {
+    let table = workload.input_table();
+    let Some(column) = policy.textbook().and_then(|policy| policy.column(table.names())) else {
+        return Ok(());
+    };
+    let Some((line, cell)) = table.non_numbers(column).min() else { return Ok(()) };
+    let problem =
+        format!("line {line}: expected a number in the column {column}, but found {:?}", excerpt(cell));
+    Err(Error::invalid(Path::new(&*workload.name), &problem))
+}
+
+/// The start of a cell, for a message.
+fn excerpt(cell: &str) -> &str {
+    &cell[..cell.floor_char_boundary(60)]
 }
 
 pub(crate) fn warn_of_dropped_jobs(name: &str, report: &Report, session: &Session) {

@@ -67,6 +67,9 @@ pub struct InputRows {
     pub hidden: Vec<String>,
     pub has_decimal_commas: bool,
     pub utc_offset: Option<i32>,
+    /// The line of each row in its file. Empty if no columns are stored.
+    #[serde(default)]
+    pub lines: Vec<u64>,
     text: String,
     /// Each row's position in the table, and where it ends in `text`.
     rows: Vec<(u64, usize)>,
@@ -199,6 +202,18 @@ impl InputTable {
     /// A job's ID in the table.
     pub fn id(&self, job: JobId) -> ColumnValue<'_> {
         self.value(job, 0)
+    }
+
+    /// The line and text of each job's cell in the column `name` that is neither a number nor empty.
+    #[doc(hidden)]
+    pub fn non_numbers(&self, name: &str) -> impl Iterator<Item = (u64, &str)> {
+        let column = self.names().iter().position(|own| own == name);
+        self.0.as_deref().zip(column).into_iter().flat_map(|(Indexed { rows, jobs }, column)| {
+            jobs.iter().filter_map(move |&(_, row)| {
+                let cell = rows.cells(row).nth(column + 1)?;
+                (!is_missing(cell) && rows.float(cell).is_none()).then_some((*rows.lines.get(row)?, cell))
+            })
+        })
     }
 
     /// A job's extra columns.

@@ -59,7 +59,7 @@ pub fn read(
             sheet.check(&row)?;
         }
         let wrong = |column: usize, expected: &str| {
-            let (name, found) = (shown(layout.name(column)), shown(row.get(column)));
+            let (name, found) = (shown(layout.name(column)), shown(row.as_written(column)));
             format!("line {}: {name} must be {expected}, found \"{found}\"", row.line)
         };
         let time = |column: usize| {
@@ -75,9 +75,10 @@ pub fn read(
             match sheet::moment(row.get(column)) {
                 Some(at) if Service::is_date(at) && Service::is_date(first_submit) => Ok((at, true)),
                 Some(at) if Service::is_date(at) => Err(format!(
-                    "line {}: the faults have dates, but the jobs don't; use the columns start_day and end_day, in days since \
-                     the first submission",
-                    row.line
+                    "line {}: the faults have dates, but the jobs don't; instead of \"{}\", use the columns start_day and \
+                     end_day, in days since the first submission",
+                    row.line,
+                    shown(row.as_written(column))
                 )),
                 Some(at) if has_unit => Ok((at, false)),
                 _ => Err(wrong(

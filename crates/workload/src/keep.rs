@@ -93,12 +93,16 @@ impl Keeper {
 
     /// Builds the table. `jobs` must have their final IDs.
     pub(crate) fn finish(self, jobs: &[Row]) -> InputTable {
-        let Keeper { rows: Some(rows), lines, .. } = self else { return InputTable::NONE };
+        let Keeper { rows: Some(mut rows), lines, .. } = self else { return InputTable::NONE };
         let row_of = |job: &Row| match job.place {
             Place::Line(line) => Some((job.spec.id, lines.binary_search(&line).ok()?)),
             _ => None,
         };
-        rows.finish(jobs.iter().filter_map(row_of).collect())
+        let jobs = jobs.iter().filter_map(row_of).collect();
+        if !rows.names.is_empty() {
+            rows.lines = lines;
+        }
+        rows.finish(jobs)
     }
 }
 

@@ -28,6 +28,13 @@ impl Split {
         Some(Split::Widths(std::iter::once(0).chain(later).collect()))
     }
 
+    /// Whether this would split a Markdown row at the tabs that only pad its bars.
+    pub(crate) fn is_padding_in(&self, line: &str) -> bool {
+        *self == Split::At(b'\t')
+            && line.contains('|')
+            && !line.split('|').any(|cell| cell.trim().contains('\t'))
+    }
+
     pub(crate) fn cells(&self, line: &str) -> Cells {
         let mut cells = Cells::default();
         cells.parse(&unwrapped(line), self);

@@ -80,13 +80,21 @@ impl Layout {
     /// A layout whose header starts after `at` lines and is `height` lines long, possibly 0.
     pub(crate) fn new(head: &str, at: usize, height: usize, split: Split, names: Vec<String>) -> Layout {
         let header = head.lines().nth(at).filter(|_| height > 0).unwrap_or("");
-        let rows = head.lines().skip(at + height).filter(|line| line.contains(char::is_alphanumeric));
+        let rows = (1..)
+            .zip(head.lines())
+            .skip(at + height)
+            .filter(|(_, text)| text.contains(char::is_alphanumeric));
+        let cells = |(line, text)| {
+            let mut row = split.cells(text);
+            row.line = line;
+            row
+        };
         Layout {
             line: at as u64 + 1,
             above: (at + height) as u64,
             header: header.to_owned(),
             names,
-            sample: rows.take(SAMPLE_ROWS).map(|line| split.cells(line)).collect(),
+            sample: rows.take(SAMPLE_ROWS).map(cells).collect(),
             padding: padding(header, &split),
             titles: head.lines().take(at).map(heading::key).filter(|key| !key.is_empty()).collect(),
             split,
@@ -182,7 +190,7 @@ fn header(
         height += 1;
         upper = split.cells(&lines.get(at..at + height)?.join("\n"));
     }
-    if !(2..=COLUMNS_MAX).contains(&upper.len()) {
+    if !(2..=COLUMNS_MAX).contains(&upper.len()) || split.is_padding_in(first) {
         return None;
     }
     let owned = |row: &Cells| row.iter().map(str::to_owned).collect::<Vec<_>>();

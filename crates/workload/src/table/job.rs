@@ -46,7 +46,8 @@ impl TableRow<'_> {
     }
 
     fn wrong(&self, meaning: Meaning, expected: &'static str) -> ReadError {
-        self.wrong_value(meaning, expected, self.text(meaning))
+        let written = self.columns.place(meaning).map(|place| self.fields.as_written(place));
+        self.wrong_value(meaning, expected, written.unwrap_or_else(|| self.text(meaning)))
     }
 
     fn wrong_value(&self, meaning: Meaning, expected: &'static str, found: &str) -> ReadError {

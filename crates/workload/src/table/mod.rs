@@ -2,7 +2,7 @@
 //!
 //! # Columns
 //!
-//! - `crates/workload/src/table/names.rs` lists all names. If standard names cover the submit time, runtime and size,
+//! - Each field has standard names and common ones. If standard names cover the submit time, runtime and size,
 //!   common names count only for processors, GPUs and memory. The report suggests the rest, including an ambiguous
 //!   `cpu` or `gpu`.
 //! - Next to a node count, an amount is per job if either name is a common one (`node_num,gpu_num`). So are `num_gpus`
@@ -208,7 +208,14 @@ impl Table {
                     self.unnumbered.push(self.rows.len());
                 }
                 self.keeper.look_at(columns.layout, fields, columns.place(Meaning::Submit));
-                self.keeper.add(line, fields.position, |place| fields.as_written(place));
+                let priority = columns.place(Meaning::Priority).filter(|_| columns.is_textbook);
+                let number = priority.and_then(|place| textbook::without_remark(fields.get(place)));
+                if number.is_some() {
+                    self.reader.notes.add(textbook::REMARK_NOTE, line, row.text(Meaning::Priority));
+                }
+                self.keeper.add(line, fields.position, |place| {
+                    number.filter(|_| priority == Some(place)).unwrap_or_else(|| fields.as_written(place))
+                });
                 self.rows.push(job);
             }
         }

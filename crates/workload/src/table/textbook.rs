@@ -58,3 +58,19 @@ impl Textbook {
 pub(super) fn process_number(id: &str) -> &str {
     id.trim_matches('*').trim_start_matches(['P', 'p', 'J', 'T'])
 }
+
+/// The note for a priority that was read [`without_remark`].
+pub(super) const REMARK_NOTE: &str = "the remark next to the priority is ignored; the priority policy runs the lowest number first, \
+    unless you set first=highest";
+
+/// The number in a priority such as `1 (highest)`, `5 - low` or `**2**`. `None` if the cell has no remark, or a second number.
+pub(super) fn without_remark(cell: &str) -> Option<&str> {
+    let start = cell.find(|letter: char| letter.is_ascii_digit())?;
+    let end = cell.rfind(|letter: char| letter.is_ascii_digit())? + 1;
+    let before = cell[..start].strip_suffix('-').unwrap_or(&cell[..start]);
+    let (number, after) = (&cell[before.len()..end], &cell[end..]);
+    // A letter that touches the number may be a mistyped digit.
+    let is_apart = (before.is_empty() || before.ends_with([' ', '(', '[', '*']))
+        && (after.is_empty() || after.starts_with([' ', '(', ')', '[', ']', '*', '-', '=', ':']));
+    (is_apart && number != cell && number.parse::<f64>().is_ok()).then_some(number)
+}
