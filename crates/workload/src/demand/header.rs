@@ -85,13 +85,22 @@ impl Header {
         let lines: Vec<(usize, &str)> = lines.take(TITLE_LINES_MAX).collect();
         let with = |index: usize, split: Split| {
             let (&(at, first), &(_, second)) = (lines.get(index)?, lines.get(index + 1)?);
+            if split.is_padding_in(first) {
+                return None;
+            }
             let (first, second) = (split.cells(first), split.cells(second));
             let is_in = |row: &Cells, column| is_plainly_time(row.get(column));
             let time = (0..first.len()).find(|&column| is_in(&first, column) && is_in(&second, column))?;
-            let above = index
-                .checked_sub(1)
-                .and_then(|above| lines.get(above))
-                .map(|(at, line)| (*at, split.cells(line)));
+            let above = |up| lines.get(index.checked_sub(up)?).map(|(at, line)| (*at, split.cells(line)));
+            let has_only = |row: &Cells, is: fn(&str) -> bool| {
+                row.len() == first.len() && (0..row.len()).all(|column| column == time || is(row.get(column)))
+            };
+            // One of the first rows may have an invalid time, which doesn't make it the header.
+            let above = (1..=3)
+                .filter_map(above)
+                .find(|(_, row)| !has_only(row, |cell| number::any(cell).is_some()))
+                .filter(|(_, row)| has_only(row, |cell| cell.contains(char::is_alphabetic)))
+                .or_else(|| above(1));
             let (at, height, mut names) = match above.filter(|(_, names)| names.len() == first.len()) {
                 Some((at, names)) => (at, 1, names.iter().map(str::to_owned).collect()),
                 None => (at, 0, vec!["value".to_owned(); first.len()]),
@@ -227,10 +236,12 @@ pub(super) fn is_date(micros: u64) -> bool {
 fn why_not(head: &str) -> String {
     if let Some(layout) = Layout::find(head, None, &is_header) {
         let column = (0..layout.names.len()).filter_map(|at| Some((rank(layout.name(at))?, at))).min();
-        return match layout.sample.first().zip(column) {
+        let wrong = column.and_then(|(_, column)| layout.sample.iter().find(|row| !is_time(row.get(column))));
+        return match wrong.or(layout.sample.first()).zip(column) {
             None => "the file has no rows below its header".to_owned(),
             Some((row, (_, column))) => format!(
-                "expected times such as 2026-03-10 07:30, 07:30 or 90min in the column {}, but found \"{}\"",
+                "line {}: expected times such as 2026-03-10 07:30, 07:30 or 90min in the column {}, but found \"{}\"",
+                row.line,
                 shown(layout.name(column)),
                 shown(row.get(column))
             ),

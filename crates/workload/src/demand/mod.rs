@@ -22,6 +22,7 @@
 //!   no samples.
 //! - **Several metrics, such as requests and latency:** The one that names requests or a total. If that is unclear,
 //!   rename one to `requests`.
+//! - **A table for a forecasting model, such as `ds,y,is_holiday`:** The target. Flags, lags and other features are left out.
 //! - **A counter, such as `requests_total`:** Its increase per second.
 //! - **The rate of a histogram's `_count`:** Requests, whatever the histogram measures.
 //! - **A series for each finish reason, such as `stop`, `length` and `abort`:** Their sum.
@@ -40,6 +41,7 @@ mod curve;
 mod exports;
 mod header;
 mod names;
+mod related;
 mod request_log;
 mod rows;
 mod series;

@@ -26,7 +26,7 @@ const VERSIONS: &str = "desired current ready available running success successf
 const TOTALS: &str = "total sum all overall";
 
 /// The words of a name in lower case, without the labels in braces that Prometheus adds.
-fn words(name: &str) -> Vec<String> {
+pub(super) fn words(name: &str) -> Vec<String> {
     let (mut text, mut is_label, mut before) = (String::new(), false, ' ');
     for letter in name.chars() {
         is_label = letter == '{' || is_label && before != '}';
@@ -98,7 +98,10 @@ pub(super) fn is_label(name: &str) -> bool {
 
 /// Whether the column says what the value in each row measures.
 pub(super) fn names_metrics(name: &str) -> bool {
-    is_among(&key(name), "name metric metricname field measurement statistic stat series label query")
+    is_among(
+        &key(name),
+        "name metric metricname field measurement statistic stat series label query variable measure kpi",
+    )
 }
 
 /// Whether only a log with one row per request has such a column.
@@ -126,7 +129,7 @@ pub(super) fn is_total(label: &str) -> bool {
 }
 
 /// Whether the series are one metric, split by the reason for which its requests ended.
-fn are_finish_reasons(metrics: &[&str]) -> bool {
+pub(super) fn are_finish_reasons(metrics: &[&str]) -> bool {
     let all: Vec<Vec<String>> = metrics.iter().map(|name| words(name)).collect();
     let is_shared = |word: &&String| all.iter().all(|words| words.contains(word));
     let own = |words: &Vec<String>| words.iter().filter(|word| !is_shared(word)).cloned().collect::<String>();
@@ -165,6 +168,10 @@ pub(super) fn choose<'a>(metrics: &[&'a str]) -> Result<Vec<&'a str>, String> {
     prefer(&|name| !is_unrelated(name));
     prefer(&|name| is_demand(name) && histogram_count(name).is_none());
     prefer(&is_demand);
+    // Forecasting libraries call their target `y`.
+    if !metrics.contains(&"x") {
+        prefer(&|name| name == "y");
+    }
     if metrics.iter().filter(|name| statistics.iter().any(|words| has_word(name, words))).count() > 1 {
         statistics.iter().for_each(|words| prefer(&|name| has_word(name, words)));
     }
@@ -188,13 +195,18 @@ pub(super) fn choose<'a>(metrics: &[&'a str]) -> Result<Vec<&'a str>, String> {
             .collect_tree()
     };
     if chosen.iter().map(markers).collect_tree::<BTreeSet<_>>().len() > 1 {
-        return Err(format!(
-            "{} seem to measure different things; keep only the one to use, or rename it to requests or replicas (series with the \
-             same name are added up)",
-            listed(&chosen)
-        ));
+        return Err(differing(&chosen));
     }
     Ok(chosen)
+}
+
+/// The error for metrics that can't be added up.
+pub(super) fn differing(metrics: &[&str]) -> String {
+    format!(
+        "{} seem to measure different things; keep only the one to use, or rename it to requests or replicas (series with the \
+         same name are added up)",
+        listed(metrics)
+    )
 }
 
 /// Formats a shortened list, such as `"a", "b", "c" and 2 more`.

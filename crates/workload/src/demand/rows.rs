@@ -38,6 +38,8 @@ pub(super) struct Table {
     pub(super) columns: Vec<Column>,
     /// The names of the columns of text.
     pub(super) label_names: Vec<String>,
+    /// Where a column that could have had the demand has text instead.
+    pub(super) first_text: Option<String>,
     /// Each combination of label values, with its rows. It is empty if there are too many.
     pub(super) groups: BTreeMap<Vec<String>, Vec<usize>>,
 }
@@ -81,6 +83,14 @@ impl Table {
                     problem: None,
                 });
             } else {
+                let is_text =
+                    |row: &&Cells| !amount::is_gap(row.get(place)) && !amount::is_quantity(row.get(place));
+                if let Some(row) = layout.sample.iter().find(is_text).filter(|_| !names::is_label(name)) {
+                    let (cell, name) = (shown(row.get(place)), shown(name));
+                    table
+                        .first_text
+                        .get_or_insert(format!("line {} has \"{cell}\" in the column {name}", row.line));
+                }
                 labels.push(place);
                 table.label_names.push(name.clone());
             }
@@ -96,7 +106,7 @@ impl Table {
             let at = sheet::moment(time).or_else(|| header::offset(time)).ok_or_else(|| {
                 format!(
                     "line {line}: expected a time such as 2026-03-10 07:30, 07:30 or 90min, but found \"{}\"",
-                    shown(time)
+                    shown(row.as_written(header.time))
                 )
             })?;
             if table.times.len() * layout.names.len() > MAX_CELLS {
@@ -186,7 +196,7 @@ impl Column {
                 "line {}: expected {expected} in the column {}, but found \"{}\"",
                 row.line,
                 shown(&self.name),
-                shown(cell)
+                shown(row.as_written(self.place))
             )
         });
     }

@@ -6,6 +6,7 @@ use switchyard_model::{CollectTree, SharedSort};
 
 use super::header::is_date;
 use super::names::{self, listed};
+use super::related::{self, Values};
 use super::rows::{Column, Table};
 use super::{HOUR, MINUTE, PER_SECOND, REPLICAS, SECOND, Sample, curve, usual_step};
 use crate::sheet::heading::{is_among, key};
@@ -31,14 +32,19 @@ pub(super) fn total(
     notes: &mut Vec<String>,
 ) -> Result<(Vec<Sample>, String), String> {
     if table.columns.is_empty() {
-        return Err(
-            "found times, but no column of numbers; add a column named requests or replicas".to_owned()
-        );
+        let example = table.first_text.as_ref().map(|text| format!(" ({text})")).unwrap_or_default();
+        return Err(format!(
+            "found times, but no column of numbers{example}; add a column named requests or replicas"
+        ));
     }
     let mut all = split(table)?;
     let metrics: BTreeSet<String> = all.iter().map(|series| series.metric.clone()).collect_tree();
     let metrics: Vec<&str> = metrics.iter().map(String::as_str).collect();
-    let chosen = names::choose(&metrics)?;
+    let mut columns: BTreeMap<&str, Values> = BTreeMap::new();
+    for Series { metric, column, samples, .. } in &all {
+        columns.entry(metric).or_default().add(samples, column.per.is_some());
+    }
+    let chosen = related::series_among(&names::choose(&metrics)?, &columns)?;
     let is_chosen: BTreeSet<&str> = chosen.iter().copied().collect_tree();
     let ignored: Vec<&str> = metrics.iter().copied().filter(|metric| !is_chosen.contains(metric)).collect();
     if !ignored.is_empty() {

@@ -216,3 +216,20 @@ fn a_gap_in_cloudwatchs_counts_is_zero() {
     );
     assert!(!points("HealthyHostCount").contains(":0"));
 }
+
+#[test]
+fn unrelated_columns_are_never_added_up() {
+    let table = |names: &str| hourly(&format!("ds,{names}"), &[(0, "100,60,1"), (12, "400,70,0")]);
+    for names in ["y,restarts,is_holiday", "y,foo,bar", "load,restarts,promo", "rps,rps_lag1,weekend"] {
+        check(&table(names), HALF_DAYS, "and not from");
+    }
+    for names in ["load,temp,is_holiday", "visitors,orders,open", "pod_load,pod_age,pod_up", "foo,bar,baz"] {
+        assert!(applied(&table(names)).unwrap_err().contains("measure different things"), "{names}");
+    }
+    for names in
+        ["pod1,pod2,pod3", "us,eu,apac", "chat,api,embeddings", "orders-7f9,promo-b21,price-api", "/a,/b,/c"]
+    {
+        check(&table(names), "0s:161/12h:470", "sum of 3 series");
+    }
+    check(&hourly("time,paris,tokyo", &[(0, "70,30"), (12, "100,300")]), HALF_DAYS, "sum of 2 series");
+}
