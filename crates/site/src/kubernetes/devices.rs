@@ -7,7 +7,9 @@ use switchyard_kube::CLAIM_PREFIX;
 use switchyard_model::{CollectTree, NamedResources};
 
 use super::spec::namespace;
+use super::{Catalog, ListedPod};
 use crate::parse::json::{at, list, plain, text};
+use crate::parse::shown;
 
 /// Where a pod's resource claim is described, by name within the pod's namespace.
 #[derive(Clone, Debug)]
@@ -15,6 +17,19 @@ pub(super) struct Claim {
     template: String,
     /// The claim that the pod names, or that was made for it from the template.
     pub(super) name: String,
+    /// Whether the dump says what it requests.
+    pub(super) is_described: bool,
+}
+
+impl Claim {
+    /// The kinds of objects that it would take to count its devices.
+    pub(super) const fn lacking_kinds(&self) -> &'static str {
+        if self.is_described {
+            "resourceslices,deviceclasses"
+        } else {
+            "resourceslices,deviceclasses,resourceclaims,resourceclaimtemplates"
+        }
+    }
 }
 
 pub(super) fn claims_of(pod: &Value) -> Vec<Claim> {
@@ -25,6 +40,7 @@ pub(super) fn claims_of(pod: &Value) -> Vec<Claim> {
         Claim {
             template: text(source, "resourceClaimTemplateName"),
             name: text(made.unwrap_or(source), "resourceClaimName"),
+            is_described: false,
         }
     };
     list(pod, "spec.resourceClaims").iter().map(claim).collect()
@@ -104,11 +120,40 @@ impl Devices {
         self.classes.get(class).cloned().or_else(|| self.drivers.contains_key(class).then(of_driver))
     }
 
-    pub(super) fn count(&self, namespace: &str, claim: &Claim) -> Counted {
+    /// What a claim or its template requests, if the dump has either.
+    pub(super) fn described(&self, namespace: &str, claim: &Claim) -> Option<&Requests> {
         let key = |name: &str| (namespace.to_owned(), name.to_owned());
+        self.claims.get(&key(&claim.name)).or_else(|| self.templates.get(&key(&claim.template)))
+    }
+
+    /// Names a claim, template or class that a pod needs, if the dump lists its kind but doesn't have it.
+    pub(super) fn blocker(&self, pod: &ListedPod, catalog: &Catalog) -> Option<String> {
+        pod.claims.iter().find_map(|claim| {
+            let (kind, resource, name): (_, _, &str) = match self.described(&pod.namespace, claim) {
+                Some(requests) => {
+                    let (class, _) =
+                        requests.as_ref()?.iter().find(|(class, _)| self.traits_of(class).is_none())?;
+                    ("DeviceClass", "deviceclasses", class)
+                }
+                None if claim.name.is_empty() => {
+                    ("ResourceClaimTemplate", "resourceclaimtemplates", &claim.template)
+                }
+                None => ("ResourceClaim", "resourceclaims", &claim.name),
+            };
+            catalog.lists(resource).then(|| {
+                format!(
+                    "It needs the {kind} {}, which doesn't exist. Create it, or correct the name.",
+                    shown(name)
+                )
+            })
+        })
+    }
+
+    /// A dump without ResourceSlices may just have left them out. `has_no_devices` says that the cluster seems to have none.
+    pub(super) fn count(&self, namespace: &str, claim: &Claim, has_no_devices: bool) -> Counted {
         let described =
-            self.claims.get(&key(&claim.name)).or_else(|| self.templates.get(&key(&claim.template)));
-        let Some(requests) = described.filter(|_| !self.drivers.is_empty()) else { return Counted::Missing };
+            self.described(namespace, claim).filter(|_| has_no_devices || !self.drivers.is_empty());
+        let Some(requests) = described else { return Counted::Missing };
         let Some(requests) = requests else { return Counted::Unmodeled };
         for (class, _) in requests.iter() {
             let Some(traits) = self.traits_of(class) else { return Counted::Missing };

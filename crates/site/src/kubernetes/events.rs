@@ -34,6 +34,8 @@ pub(super) struct Event {
     pub(super) reason: String,
     pub(super) message: String,
     pub(super) is_warning: bool,
+    /// Whether a scheduler chose a node for the pod, but couldn't bind it.
+    pub(super) is_binding_failure: bool,
     pub(super) origin: Origin,
     /// When it was last seen.
     pub(super) time: Option<SimTime>,
@@ -56,7 +58,7 @@ impl Event {
             {
                 Origin::Autoscaler
             }
-            "FailedScheduling" => Origin::Scheduler,
+            "FailedScheduling" | "Unschedulable" => Origin::Scheduler,
             _ => Origin::Other,
         };
         Event {
@@ -65,6 +67,7 @@ impl Event {
             message,
             origin,
             is_warning: event["type"] == "Warning" || reason.starts_with("Failed"),
+            is_binding_failure: matches!(&*reason, "BindingError" | "FailedBinding"),
             reason,
             time: times.iter().filter_map(|path| stamp(&text(event, path))).max(),
         }
@@ -114,7 +117,24 @@ impl EventLog {
                 },
                 message,
                 is_warning: true,
+                is_binding_failure: name == "PodBound",
                 origin: Origin::Condition,
+                time: None,
+            });
+        }
+    }
+
+    /// Records one of KAI's BindRequests as a warning about its pod, if it has failed.
+    pub(super) fn add_bind_request(&mut self, request: &Value) {
+        if request["status"]["phase"] == "Failed" {
+            self.add(Event {
+                kind: "Pod".to_owned(),
+                subject: (namespace(request), text(request, "spec.podName")),
+                reason: "a failed BindRequest".to_owned(),
+                message: text(request, "status.reason"),
+                is_warning: true,
+                is_binding_failure: true,
+                origin: Origin::Other,
                 time: None,
             });
         }

@@ -13,7 +13,7 @@ use super::events::{Event, EventLog, Origin};
 use super::object::KUEUE_PREFIX;
 use super::resources::{is_accelerator, is_gpu_share};
 use super::spec::{namespace, selector};
-use super::{Caveat, ListedNode, ListedPod};
+use super::{Catalog, Caveat, ListedNode, ListedPod};
 use crate::parse::json::{at, list, text};
 use crate::parse::stamp;
 
@@ -26,7 +26,8 @@ type Key = (String, String);
 /// Collects the objects that say more about nodes and pods, such as devices and volumes, and applies them.
 #[derive(Debug, Default)]
 pub(crate) struct Inventory {
-    devices: Devices,
+    pub(super) catalog: Catalog,
+    pub(super) devices: Devices,
     pub(super) storage: Storage,
     /// The node affinity of each volume.
     volumes: BTreeMap<String, Vec<Selector>>,
@@ -80,6 +81,7 @@ impl Inventory {
                 let value = text(object, "value").parse().unwrap_or(0);
                 self.priorities.insert(key.1, (value, object["preemptionPolicy"] != "Never"));
             }
+            Some("BindRequest") => self.events.add_bind_request(object),
             Some("Event") => self.add_event(object),
             _ => return self.devices.add(object),
         }
@@ -89,7 +91,7 @@ impl Inventory {
     fn add_event(&mut self, object: &Value) {
         let event = Event::read(object);
         self.latest = self.latest.max(event.time);
-        if event.is_warning || event.origin == Origin::Autoscaler || event.kind == "PersistentVolumeClaim" {
+        if event.is_warning || event.origin != Origin::Other || event.kind == "PersistentVolumeClaim" {
             self.events.add(event);
         }
     }
@@ -103,8 +105,8 @@ impl Inventory {
                 *users.entry((pod.namespace.clone(), claim.name.clone())).or_default() += 1;
             }
         }
+        let has_allocations = pods.iter().any(|pod| !pod.claims.is_empty() && !pod.node.is_empty());
         for pod in &mut pods {
-            self.resolve_claims(pod, &users);
             self.resolve_volumes(pod);
             let key = |name: &str| (pod.namespace.clone(), name.to_owned());
             if let Some(&(secs, job_start)) =
@@ -121,6 +123,12 @@ impl Inventory {
             {
                 pod.message.clone_from(&event.message);
             }
+            let is_refused = pod.message.contains("allocate all claims");
+            self.resolve_claims(
+                pod,
+                &users,
+                is_refused && !has_allocations && self.catalog.lists("deviceclasses"),
+            );
             if let Some(&(value, preempts)) =
                 pod.priority_class.as_ref().and_then(|class| self.priorities.get(class))
             {
@@ -129,10 +137,11 @@ impl Inventory {
         }
     }
 
-    fn resolve_claims(&self, pod: &mut ListedPod, users: &BTreeMap<Key, usize>) {
-        for claim in std::mem::take(&mut pod.claims) {
+    fn resolve_claims(&self, pod: &mut ListedPod, users: &BTreeMap<Key, usize>, has_no_devices: bool) {
+        for mut claim in std::mem::take(&mut pod.claims) {
+            claim.is_described = self.devices.described(&pod.namespace, &claim).is_some();
             let is_shared = users.get(&(pod.namespace.clone(), claim.name.clone())) > Some(&1);
-            let counted = self.devices.count(&pod.namespace, &claim);
+            let counted = self.devices.count(&pod.namespace, &claim, has_no_devices);
             pod.diagnosis.has_uncounted_claims |= is_shared || !matches!(counted, Counted::Exactly(_));
             match counted {
                 _ if is_shared => {

@@ -55,6 +55,7 @@
 //! On GKE, EKS and AKS, which are recognized by their node labels, a new pod tolerates the taints that are named
 //! after the resources that it requests, such as `nvidia.com/gpu`.
 
+mod catalog;
 mod conditions;
 mod configuration;
 mod devices;
@@ -73,6 +74,7 @@ mod spec;
 mod state;
 pub mod yaml;
 
+pub use catalog::{Catalog, CatalogEntry, Phase};
 pub use configuration::read_scheduler_configuration;
 pub use diagnosis::Diagnosis;
 pub use dump::{Dump, History, PastJob, PastPod, PastQueues};

@@ -9,7 +9,7 @@ use switchyard_model::{CollectTree, NamedResources, SimTime};
 
 use super::KubernetesError;
 use super::devices::{Claim, claims_of};
-use super::diagnosis::{Diagnosis, Startup, StorageRequest, VolumeClaim};
+use super::diagnosis::{Diagnosis, Startup, StorageRequest, VolumeClaim, cards};
 use super::groups::{JobName, Membership};
 use super::quotas::QuotaTraits;
 use super::resources::{allocatable, is_gpu_share, requests, unhealthy_devices};
@@ -29,7 +29,7 @@ const GANG_KEYS: [&str; 8] = [
     "gang.scheduling.koordinator.sh/name",
 ];
 /// Labels and annotations that name the job that a pod belongs to.
-const JOB_KEYS: [&str; 8] = [
+pub(super) const JOB_KEYS: [&str; 8] = [
     "jobset.sigs.k8s.io/jobset-name",
     "training.kubeflow.org/job-name",
     "ray.io/cluster",
@@ -131,6 +131,8 @@ pub struct ListedNode {
     pub(super) exhausted: Vec<String>,
     /// The devices in its capacity that aren't allocatable.
     pub(super) unhealthy: NamedResources,
+    /// How many physical cards are behind each of its vGPU resources.
+    pub(super) cards: NamedResources,
 }
 
 /// A pod and what has happened to it.
@@ -168,6 +170,8 @@ pub struct ListedPod {
     pub(super) job: Option<JobName>,
     /// Whether it asks KAI for part of a GPU.
     pub(super) has_gpu_fraction: bool,
+    /// The largest request of any of its containers for a resource that may count vGPUs.
+    pub(super) cards: Option<(&'static str, u64)>,
     /// Its resource claims and volume claims that the dump's other objects haven't resolved yet.
     pub(super) claims: Vec<Claim>,
     pub(super) volumes: Vec<VolumeClaim>,
@@ -233,6 +237,7 @@ impl Object {
                     .is_none_or(|ready| ready["status"] == "True" || ready["status"] == true),
                 is_cordoned: at(object, "spec.unschedulable") == true,
                 unhealthy: unhealthy_devices(object),
+                cards: cards::of_node(object),
                 exhausted: (at(object, "status.allocatable").as_object().into_iter().flatten())
                     .filter(|(_, amount)| **amount == "0" || **amount == 0)
                     .map(|(name, _)| name.clone())
@@ -285,7 +290,7 @@ impl ListedPod {
             (
                 !self.claims.is_empty(),
                 "resource claims",
-                "resourceslices,deviceclasses,resourceclaims,resourceclaimtemplates",
+                self.claims.first().map_or("", Claim::lacking_kinds),
             ),
             (!self.volumes.is_empty(), "persistent volumes", "pvc,pv"),
             (self.priority_class.is_some(), "priority classes", "priorityclasses"),
@@ -378,6 +383,7 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
         has_gpu_fraction: ["gpu-fraction", "gpu-memory"]
             .iter()
             .any(|key| at(pod, "metadata.annotations").get(key).is_some()),
+        cards: cards::of_pod(spec),
         claims: claims_of(pod),
         volumes,
         volume_affinity: Vec::new(),

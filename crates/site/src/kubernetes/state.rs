@@ -13,8 +13,8 @@ use super::configuration::{has_profile, profile_of};
 use super::diagnosis::autoscaling;
 use super::events::Event;
 use super::{
-    Assembly, Caveat, DEFAULT_SCHEDULER, Diagnosis, Inventory, KubernetesError, ListedNode, ListedPod,
-    QueueState, Quota,
+    Assembly, Catalog, Caveat, DEFAULT_SCHEDULER, Diagnosis, Inventory, KubernetesError, ListedNode,
+    ListedPod, QueueState, Quota,
 };
 use crate::parse::shown;
 
@@ -52,6 +52,10 @@ pub struct ClusterState {
     /// that of its controller, and its [problem](Diagnosis::startup_problem).
     #[serde(default)]
     pub stuck_pods: Vec<(String, String, Arc<str>)>,
+    /// What the files contain. It is only needed while they are being read.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub catalog: Catalog,
 }
 
 /// A node.
@@ -211,7 +215,11 @@ impl ClusterState {
                 is_replaced: !pod.owner.0.is_empty(),
                 lacks_deadline: pod.deadline_secs.is_none() && !pod.is_service && !pod.is_terminating,
                 gates: pod.gates.clone(),
-                message: if node.is_none() { pod.message.clone() } else { String::new() },
+                message: if node.is_none() && pod.reason != "SchedulingGated" {
+                    pod.message.clone()
+                } else {
+                    String::new()
+                },
                 container_problem: pod.container_problem.clone(),
                 is_scaling_up: autoscaling::decision(pod, &inventory.events)
                     .is_some_and(Event::announces_node),

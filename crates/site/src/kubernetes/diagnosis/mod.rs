@@ -12,6 +12,7 @@
 
 mod admission;
 pub(super) mod autoscaling;
+pub(super) mod cards;
 mod claims;
 mod nodes;
 mod startup;
@@ -114,7 +115,12 @@ pub(super) fn add_implied_tolerations(
 }
 
 /// Finds the blockers and startup problems. This comes before the inventory turns volumes into node affinity.
-pub(super) fn find_blockers(pods: &mut [ListedPod], inventory: &Inventory, profiles: &dyn Fn(&str) -> bool) {
+pub(super) fn find_blockers(
+    nodes: &BTreeMap<Arc<str>, ListedNode>,
+    pods: &mut [ListedPod],
+    inventory: &Inventory,
+    profiles: &dyn Fn(&str) -> bool,
+) {
     let users = claims::users(pods);
     let has_worked = |pod: &&ListedPod| !pod.node.is_empty() || !pod.message.is_empty();
     let schedulers: BTreeSet<String> =
@@ -136,7 +142,12 @@ pub(super) fn find_blockers(pods: &mut [ListedPod], inventory: &Inventory, profi
         let all = own.into_iter().chain(warnings::of_autoscaler(pod, events));
         pod.diagnosis.warning = all.reduce(|first, second| format!("{first} {second}")).map(Arc::from);
         pod.diagnosis.may_get_node = autoscaling::decision(pod, events).map(Event::announces_node);
-        let blocker = pod.rejection.clone().or_else(|| inventory.storage.blocker(pod, &inventory.events));
+        let blocker = pod
+            .rejection
+            .clone()
+            .or_else(|| inventory.storage.blocker(pod, &inventory.events))
+            .or_else(|| inventory.devices.blocker(pod, &inventory.catalog))
+            .or_else(|| cards::blocker(pod, nodes).filter(|_| pod.diagnosis.may_get_node != Some(true)));
         pod.diagnosis.blocker = blocker.map(Arc::from);
         pod.caveats.extend(inventory.storage.contention(pod, &users));
         let mut own = events.about("Pod", (&pod.namespace, &pod.name), pod.created);

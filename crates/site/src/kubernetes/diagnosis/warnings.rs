@@ -28,7 +28,12 @@ pub(super) fn of_pod(pod: &ListedPod, events: &EventLog) -> Option<String> {
         .claims
         .iter()
         .flat_map(|claim| events.about("ResourceClaim", (&pod.namespace, &claim.name), pod.created));
-    let own = most_informative(own).map(|event| format!("Kubernetes reports {}.", event.quoted()));
+    let own = most_informative(own).map(|event| match pod.queue_manager {
+        Some(scheduler @ ("KAI" | "Volcano")) if event.is_binding_failure && pod.node.is_empty() => {
+            format!("{scheduler} failed to bind the pod to its node, and reports {}.", event.quoted())
+        }
+        _ => format!("Kubernetes reports {}.", event.quoted()),
+    });
     own.or_else(|| most_informative(of_claims.filter(is_current)).map(about_other))
 }
 

@@ -3,7 +3,7 @@
 //! `Dump::state` is the cluster at the time of the dump, which forecasts and the scene start from. [`Dump::history`] has the
 //! jobs that ran up to then, which a replay submits again.
 //!
-//! A replay assumes the following:
+//! # What a replay assumes
 //!
 //! - Pods created within a minute form a gang if they share a Workload, a PodGroup, a pod-group label (coscheduling in
 //!   any release, Volcano, Kueue, KAI, Koordinator), JobSet, Kubeflow job, Ray cluster or Indexed Job. The gang runs as
@@ -122,6 +122,7 @@ impl Dump {
     pub(crate) fn add(&mut self, object: &Value, line: u64) -> Result<bool, KubernetesError> {
         let named = self.groups.named(object);
         let object = named.as_ref().unwrap_or(object);
+        self.inventory.catalog.add(object);
         let is_setting = self.add_setting(object, line)?;
         Ok(self.add_listed(object, line)? || is_setting)
     }
@@ -240,17 +241,20 @@ impl Dump {
         // Kueue checks a flavor's own taints before the pods exist.
         let has_implied_tolerations = !assembly.as_ref().is_some_and(Assembly::checks_taints_itself)
             && diagnosis::add_implied_tolerations(&nodes, &mut pods);
-        diagnosis::find_blockers(&mut pods, &self.inventory, &is_profile);
+        diagnosis::find_blockers(&nodes, &mut pods, &self.inventory, &is_profile);
         diagnosis::check_admission(&mut pods, &self.inventory, &self.groups);
         let quotas = diagnosis::apply_quotas(&mut pods, &self.groups, assembly.as_ref());
-        assembly.iter_mut().for_each(|assembly| assembly.apply_blockers(&pods));
+        if let Some(assembly) = &mut assembly {
+            assembly.apply_blockers(&pods);
+            assembly.apply_events(&self.inventory.events);
+        }
         self.inventory.resolve(pods.iter_mut().filter(|pod| !pod.is_superseded));
         self.inventory.complete(&mut nodes, pods.iter());
         diagnosis::find_misfits(&nodes, &mut pods, &self.inventory.events);
         let cluster =
             ClusterState::of(&nodes, &pods, assembly.as_ref(), budgets, &self.inventory, configuration)?;
         Ok(State {
-            cluster: ClusterState { quotas, ..cluster },
+            cluster: ClusterState { quotas, catalog: self.inventory.catalog, ..cluster },
             has_implied_tolerations,
             nodes,
             node_sources: node_sources.into_values().collect(),

@@ -9,6 +9,7 @@ use switchyard_model::{CollectTree, JobId, NamedResources, SharedSort, SimTime};
 use switchyard_queues::{Job, Kind, Pod, QueueError, QueueScheduler, Queues};
 
 use super::{Assembly, Group, PastEviction};
+use crate::kubernetes::events::{EventLog, Origin};
 use crate::kubernetes::resources::is_accelerator;
 use crate::kubernetes::{Caveat, ClusterState, KubernetesError, ListedPod};
 
@@ -110,6 +111,22 @@ fn rules_about_other_pods(spec: &PodSpec) -> impl Iterator<Item = &'static str> 
 impl Assembly {
     pub(in crate::kubernetes) const fn project(&self) -> &'static str {
         self.kind.project()
+    }
+
+    /// Takes the scheduler's message from an event, for each job whose status has none.
+    pub(in crate::kubernetes) fn apply_events(&mut self, events: &EventLog) {
+        let kind = if self.kind == Kind::Kueue { "Workload" } else { "PodGroup" };
+        for group in
+            self.groups.iter_mut().filter(|group| group.message.is_empty() && group.job.admission.is_none())
+        {
+            let since =
+                group.eviction.as_ref().map(|eviction| eviction.at).max(group.started).max(group.created);
+            let all = events.about(kind, (&group.key.0, &group.key.1), since);
+            let refusals = all.filter(|event| event.origin == Origin::Scheduler || event.reason == "Pending");
+            if let Some(latest) = refusals.max_by_key(|event| event.time) {
+                group.message.clone_from(&latest.message);
+            }
+        }
     }
 
     /// Those of these node label keys that a flavor, a topology or the scheduler may read.

@@ -256,7 +256,7 @@ fn not_offered(resource: &str, nodes: &[Candidate<'_>], is_explained: bool) -> S
         offered.filter(|name| is_accelerator(name)).map(|name| resource_name(name)).collect_tree();
     let others: Vec<String> = others.into_iter().collect();
     let hint = if resource.starts_with(CLAIM_PREFIX) {
-        " Check the claim's deviceClassName and the driver's ResourceSlices.".to_owned()
+        " No ResourceSlice in the dump has a device of that class, so check that its DRA driver is running and has found the devices.".to_owned()
     } else if !resource.contains('/') || is_explained && others.is_empty() && unhealthy.is_empty() {
         String::new()
     } else if !others.is_empty()
