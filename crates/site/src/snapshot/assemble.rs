@@ -9,11 +9,13 @@ use switchyard_model::{
 };
 
 use super::assumptions::Assumptions;
+use super::background::Background;
 use super::blocking_limits::BlockingLimits;
 use super::cautions;
 use super::clock::Clock;
 use super::coverage::{self, Coverage};
 use super::dependencies::{self, Planned};
+use super::edits::{Edits, SnapshotSource};
 use super::gres::Ledger;
 use super::input::{Input, Kind};
 use super::jobs::Planner;
@@ -41,19 +43,33 @@ pub(super) fn snapshot(
 ) -> Result<ClusterSnapshot> {
     let assumptions = &mut Assumptions::default();
     let names = files.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
-    let refuse = |problem: &dyn std::fmt::Display| SnapshotError(format!("{names}: {problem}"));
     let mut input = Input::read(files, assumptions)?;
     let (history, pods) = (input.history.take(), input.pods.take());
     let conf = options.conf.as_ref().filter(|_| !input.kubernetes);
     if let Some(conf) = conf.filter(|_| options.site.is_some()) {
         input.add_configured(conf);
     }
+    let source = SnapshotSource { names, input, configured: configured.cloned(), options: options.clone() };
+    let snapshot = derive(&source, &Edits::default(), assumptions)?;
+    let source = (!snapshot.kubernetes).then(|| Arc::new(source));
+    Ok(ClusterSnapshot { history, pods, source, ..snapshot })
+}
+
+/// The steps that follow parsing.
+pub(super) fn derive(
+    source: &SnapshotSource,
+    edits: &Edits,
+    assumptions: &mut Assumptions,
+) -> Result<ClusterSnapshot> {
+    let SnapshotSource { names, input, configured, options } = source;
+    let (configured, conf) = (configured.as_ref(), options.conf.as_ref().filter(|_| !input.kubernetes));
+    let refuse = |problem: &dyn std::fmt::Display| SnapshotError(format!("{names}: {problem}"));
     let kill_wait = conf.and_then(|conf| conf.setting("KillWait")).map(|setting| &*setting.value);
     let kill_wait = kill_wait.unwrap_or(input.settings.get("KillWait")).parse::<u16>().ok();
     let built = configured.map(FleetSpec::build).transpose().map_err(|error| refuse(&error))?;
-    let rows = readable::rows(&input, assumptions)?;
+    let rows = readable::rows(input, assumptions)?;
     let queue = Queue::of(rows, false, assumptions)?;
-    let clock = Clock::of(&input, &queue, options, assumptions)?;
+    let clock = Clock::of(input, &queue, options, assumptions)?;
     let started: Vec<&Row<'_>> = queue
         .entries
         .iter()
@@ -61,9 +77,9 @@ pub(super) fn snapshot(
         .filter(|row| row.state == State::Running)
         .collect();
     let records: Vec<_> = started.iter().map(|row| row.record).collect();
-    let mut nodes = Nodes::read(&input, built.as_ref(), &records, assumptions)?;
+    let mut nodes = Nodes::read(input, built.as_ref(), &records, assumptions)?;
     if built.is_none() && !input.names_nodes() {
-        assume_nodes(&input, &queue, &mut nodes, assumptions)?;
+        assume_nodes(input, &queue, &mut nodes, assumptions)?;
     }
     if nodes.all.is_empty() || !input.has_queue && input.all(Kind::Node).is_empty() {
         return Err(refuse(
@@ -73,10 +89,10 @@ pub(super) fn snapshot(
     if !input.has_queue {
         assumptions.say(cautions::NO_JOBS);
     }
-    sharing::oversubscribe((&input, &queue), options.site.as_ref(), &mut nodes, assumptions)?;
+    sharing::oversubscribe((input, &queue), options.site.as_ref(), &mut nodes, assumptions)?;
     let mut allocations = allocations(&queue, &started, &mut nodes, &clock, assumptions)?;
-    sharing::check_exclusive((&input, &queue), &allocations, &nodes.all, assumptions);
-    sharing::block(&input, &mut allocations, &mut nodes, assumptions)?;
+    sharing::check_exclusive((input, &queue), &allocations, &nodes.all, assumptions);
+    sharing::block(input, &mut allocations, &mut nodes, assumptions)?;
 
     let named =
         input.all(Kind::Moment).iter().chain(input.all(Kind::Job)).map(|record| record.get("Cluster"));
@@ -87,26 +103,26 @@ pub(super) fn snapshot(
     let name = named.find(|name| !name.is_empty()).unwrap_or("cluster");
     let none = Site::default();
     let configured_site = options.site.as_ref().unwrap_or(&none);
-    let partitions = site::partitions(&input, &queue, &mut nodes, configured_site, assumptions)?;
-    configuration::tell_not_modelled(&input, &partitions, assumptions);
+    let partitions = site::partitions(input, &queue, &mut nodes, configured_site, assumptions)?;
+    configuration::tell_not_modelled(input, &partitions, assumptions);
     let mut seen = site::laid_over(&none, &partitions, &none);
-    seen.reservations = site::reservations(&input, &queue, &mut nodes, &clock, assumptions)?;
-    site::add_licences(&input, &queue, &mut seen, assumptions)?;
-    let mut limits = LimitReader::new(&input, assumptions);
+    seen.reservations = site::reservations(input, &queue, &mut nodes, &clock, assumptions)?;
+    site::add_licences(input, &queue, &mut seen, assumptions)?;
+    let mut limits = LimitReader::new(input, assumptions);
     limits.add_qos(&partitions, &nodes.all, &mut seen)?;
     limits.add_associations(name, &mut seen)?;
     limits.finish(&queue, &mut seen);
-    let topologies = Topologies::of(&input, options, (&nodes.all, &partitions), assumptions);
-    let configuration = configuration::files(&input, &nodes.all, &partitions, topologies.printed.as_ref());
-    options::name_unmodeled(&input, &partitions, &topologies, assumptions);
+    let topologies = Topologies::of(input, options, (&nodes.all, &partitions), assumptions);
+    let configuration = configuration::files(input, &nodes.all, &partitions, topologies.printed.as_ref());
+    options::name_unmodeled(input, &partitions, &topologies, assumptions);
     if conf.is_none() {
-        options::name_unknown_preemption(&input, &partitions, assumptions);
+        options::name_unknown_preemption(input, &partitions, assumptions);
     }
 
     let site = &site::laid_over(&seen, &partitions, configured_site);
     let is_configured = built.is_some();
     if !input.kubernetes && !nodes.is_placeholder {
-        let (input, queue, partitions) = (&input, &queue, &partitions[..]);
+        let (queue, partitions) = (&queue, &partitions[..]);
         Coverage {
             input,
             queue,
@@ -118,15 +134,21 @@ pub(super) fn snapshot(
         }
         .check(assumptions);
     }
+
+    // Everything above is observed, and everything below follows from the edited jobs and nodes.
+    edits.apply_to_nodes(&mut nodes.all);
+    let records = edits.records(&queue, input);
+    let edited = edits.queue(&queue, &records)?;
+    let queue = edited.as_ref().unwrap_or(&queue);
     let (pools, offers) = (Pools::of(&site.partitions, &nodes.all), Offers::of(&nodes.all));
     let placements: Vec<Placement> = allocations.iter().map(Allocation::placement).collect();
-    let gres = Ledger::of(&queue, placements.iter(), &mut nodes.all, assumptions);
-    let options = Options::of(&input, &partitions, site, clock.simulated(clock.now), &topologies);
+    let gres = Ledger::of(queue, placements.iter(), &mut nodes.all, assumptions);
+    let options = Options::of(input, &partitions, site, clock.simulated(clock.now), &topologies);
     let mut planner =
-        Planner { input: &input, clock, site, nodes: &mut nodes, pools, offers, options, gres, assumptions };
+        Planner { input, clock, site, nodes: &mut nodes, pools, offers, options, gres, assumptions };
     let mut initial = InitialState::default();
-    let mut jobs = plan(&queue, &allocations, &mut planner, &mut initial)?;
-    dependencies::resolve(&queue, &mut jobs, assumptions)?;
+    let mut jobs = plan(queue, &allocations, &mut planner, &mut initial)?;
+    let dependencies = dependencies::resolve(queue, &mut jobs, assumptions)?;
     admit(&mut jobs, site, &mut seen, assumptions);
     initial.at = clock.simulated(clock.now);
     initial.held = jobs.iter().filter(|job| job.held).map(|job| job.spec.id).collect();
@@ -148,9 +170,11 @@ pub(super) fn snapshot(
         configuration,
         node_choice: topologies.node_choice,
         has_no_nodes: nodes.is_placeholder,
-        history,
+        history: None,
         kubernetes: input.kubernetes,
-        pods,
+        pods: None,
+        source: None,
+        background: Background { dependencies, ..Background::of(input, (queue, &jobs), &nodes, &clock) },
         assumptions: Vec::new(),
         cautions: Vec::new(),
         gaps: Vec::new(),
@@ -159,7 +183,7 @@ pub(super) fn snapshot(
         lists_nodes: is_configured
             || input.kubernetes
             || nodes.is_placeholder
-            || coverage::lists_nodes(&input),
+            || coverage::lists_nodes(input),
         lists_submit_times: input.kubernetes
             || queue.rows.iter().all(|row| row.state != State::Waiting || row.record.has("SubmitTime")),
         lists_qos: !input.all(Kind::Qos).is_empty(),
@@ -175,10 +199,10 @@ pub(super) fn snapshot(
             .any(|row| row.record.says("JobState", "COMPLETING") || row.state_name == "COMPLETING"),
         partitions: Vec::new(),
     };
-    add_jobs(&mut snapshot, jobs, &queue, &clock, BlockingLimits::new(&input, site, &partitions, name))?;
+    add_jobs(&mut snapshot, jobs, queue, &clock, BlockingLimits::new(input, site, &partitions, name))?;
     snapshot.partitions = partitions;
     input.exact.apply_to_jobs(&mut snapshot, &own, assumptions);
-    snapshot.gaps = assumptions.gaps.resolve(&snapshot, &queue, (&own, site));
+    snapshot.gaps = assumptions.gaps.resolve(&snapshot, queue, (&own, site));
     snapshot.assumptions = assumptions.sentences();
     snapshot.cautions = assumptions.cautions();
     Ok(snapshot)
@@ -217,6 +241,11 @@ fn assume_nodes(
             );
             nodes.add(node, row.record)?;
         }
+    }
+    // A cluster needs a node even if all the listed jobs have ended.
+    if nodes.all.is_empty() && !queue.ended.is_empty() && !input.kubernetes {
+        let size = [Some(1), Some(0), Some(AMPLE_MIB)];
+        nodes.add(Node { name: "assumed-1".into(), size, ..Node::default() }, &input.settings)?;
     }
     Ok(())
 }
@@ -289,7 +318,7 @@ fn plan(
     for allocation in allocations {
         let placement = allocation.placement();
         let job = match allocation.row.zip(entries.next()) {
-            Some((row, entry)) => planner.running(row, entry, &placement)?,
+            Some((_, entry)) => planner.running(&queue.rows[entry.row], entry, &placement)?,
             None => {
                 last += 1;
                 planner.hidden(JobId(last), &placement)
@@ -380,6 +409,7 @@ fn add_jobs<'a>(
             reported.reason = row.record.get("Reason").into();
             reported.partitions = row.record.get("Partition").into();
             reported.priority = row.priority;
+            reported.has_new_limit = row.record.has("HasNewLimit");
             // For a range of array tasks, Slurm's estimate applies to the first one.
             let first = place == 0 || queue.entries[place - 1].row != entry.row;
             reported.expected_start =

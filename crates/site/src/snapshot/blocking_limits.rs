@@ -30,6 +30,10 @@ pub struct BlockingLimit {
     pub command: Option<&'static str>,
     /// Whether the job alone breaks it, so that waiting doesn't help.
     pub is_permanent: bool,
+    /// Whether the files have its value.
+    pub has_value: bool,
+    /// Whether the job's time limit counts toward it.
+    pub is_about_time: bool,
 }
 
 pub(super) struct BlockingLimits<'a> {
@@ -94,12 +98,23 @@ impl<'a> BlockingLimits<'a> {
             Holder::Association => (self.association_value(job, &limit), "sacctmgr -P show assoc tree"),
             Holder::Partition => (self.partition_value(job, &limit), "scontrol show partition"),
         };
-        // The files have the partition's settings, and none of them is the cause.
-        let is_listed =
-            limit.holder == Holder::Partition && self.partition(job).is_some_and(|one| one.has("Nodes"));
+        // The command's output wouldn't add anything if the files already have it.
+        let is_listed = match limit.holder {
+            Holder::Qos => self.input.could_show(Kind::Qos, &limit.keys),
+            Holder::Association => self.input.could_show(Kind::Association, &limit.keys),
+            Holder::Partition => job
+                .get("Partition")
+                .split(',')
+                .all(|name| self.partition_named(name).is_some_and(|one| one.has("Nodes"))),
+        };
         let sentence = format!("Slurm reports {}, so {}.", shown(reason), limit.meaning);
         Some(BlockingLimit {
             command: (value.is_none() && !is_listed).then_some(command),
+            has_value: value.is_some(),
+            is_about_time: limit
+                .keys
+                .iter()
+                .any(|key| ["Time", "Wall", "Mins"].iter().any(|word| key.contains(word))),
             sentence: value.map_or_else(|| sentence.clone(), |value| format!("{sentence} {value}.")).into(),
             // A job with several partitions has one reason, which may come from any of them.
             is_permanent: limit.is_permanent && !job.get("Partition").contains(','),
@@ -107,7 +122,11 @@ impl<'a> BlockingLimits<'a> {
     }
 
     fn partition(&self, job: &Record) -> Option<&'a Record> {
-        let name = &self.site.partitions[site::find(&self.site.partitions, job.get("Partition"))?].name;
+        self.partition_named(job.get("Partition"))
+    }
+
+    fn partition_named(&self, name: &str) -> Option<&'a Record> {
+        let name = &self.site.partitions[site::find(&self.site.partitions, name)?].name;
         self.partitions.iter().map(|seen| &seen.record).find(|record| record.get("PartitionName") == &**name)
     }
 
@@ -206,7 +225,13 @@ impl<'a> BlockingLimits<'a> {
                 "Requests {asked} {noun}{plural}, but QOS \"{}\" has MinTRES={name}{least}.",
                 shown(qos)
             );
-            Some(BlockingLimit { sentence: sentence.into(), command: None, is_permanent: true })
+            Some(BlockingLimit {
+                sentence: sentence.into(),
+                command: None,
+                is_permanent: true,
+                has_value: true,
+                is_about_time: false,
+            })
         })
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{
-    CollectTree, Dependency, DependencyKind, JobOption, JobSpec, SharedSort, SimDuration, SimTime,
+    CollectTree, Dependency, DependencyKind, JobId, JobOption, JobSpec, SharedSort, SimDuration, SimTime,
 };
 
 use super::Result;
@@ -28,8 +28,20 @@ pub(super) struct Planned {
     pub(super) partition_limit: Option<std::sync::Arc<str>>,
 }
 
+/// What the jobs' specs can't say about their dependencies.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct DependencyNotes {
+    /// The jobs with a dependency that can never be satisfied, such as `afterok:9`.
+    pub failed: BTreeMap<JobId, String>,
+    /// Each job with an array that it has an `afternotok` dependency on. Its spec lists every task, but one failure is enough.
+    pub any_failure: BTreeSet<(JobId, JobId)>,
+}
+
 /// One condition of a job.
 struct Condition<'a> {
+    /// Its type and target as written, such as `afterok` and `9`.
+    text: (&'a str, &'a str),
     kind: DependencyKind,
     jobs: &'a [usize],
     delay: SimDuration,
@@ -38,17 +50,29 @@ struct Condition<'a> {
     hidden: bool,
 }
 
-pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut Assumptions) -> Result<()> {
+pub(super) fn resolve(
+    queue: &Queue<'_>,
+    jobs: &mut [Planned],
+    assumptions: &mut Assumptions,
+) -> Result<DependencyNotes> {
+    let mut notes = DependencyNotes::default();
     if !queue.rows.iter().any(|row| row.record.has("Dependency") || row.label.contains('+')) {
-        return Ok(());
+        return Ok(notes);
     }
     let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (place, entry) in queue.entries.iter().enumerate().filter(|&(place, _)| !jobs[place].left_out) {
-        let whole = entry.label.split(['_', '+']).next().unwrap_or_default();
-        let mut names = vec![&*entry.label, whole, queue.rows[entry.row].record.get("JobId")];
-        names.dedup();
-        names.into_iter().for_each(|name| by_name.entry(name).or_default().push(place));
+        for name in names_of(queue, entry.row, &entry.label) {
+            by_name.entry(name).or_default().push(place);
+        }
     }
+    let canceled =
+        queue.entries.iter().filter(|entry| entry.is_canceled).map(|entry| (entry.row, &entry.label));
+    let ended = queue.ended.iter().map(|(row, label)| (*row, label));
+    let failures = ended.clone().filter(|(row, _)| queue.rows[*row].has_failed()).chain(canceled);
+    let failures: BTreeSet<&str> =
+        failures.flat_map(|(row, label)| names_of(queue, row, label)).collect_tree();
+    let successes = ended.filter(|(row, _)| queue.rows[*row].state_name == "COMPLETED");
+    let successes: BTreeSet<&str> = successes.map(|(_, label)| &**label).collect_tree();
     let called = |name: &str| by_name.get(name).map_or(&[][..], Vec::as_slice);
     // Include jobs that have just ended, because Slurm calls a dependency unfulfilled until it next checks it.
     let names = queue
@@ -57,7 +81,8 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
         .flat_map(|row| [&*row.label, row.record.get("JobId"), row.record.get("ArrayJobId")]);
     let listed: BTreeSet<&str> = names.collect_tree();
     let (mut namesakes, mut count) = (BTreeMap::<_, Vec<usize>>::new(), 0);
-    let mut order: Vec<_> = queue.entries.iter().enumerate().collect();
+    let mut order: Vec<_> =
+        queue.entries.iter().enumerate().filter(|(_, entry)| !entry.is_canceled).collect();
     order.shared_sort_by_key(|&(place, entry)| {
         (jobs[place].start.is_none(), entry.array.map_or(entry.id, |task| task.array))
     });
@@ -90,13 +115,23 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
             for target in targets.split(':') {
                 let (target, delay) = target.split_once('+').unwrap_or((target, "0"));
                 let target = target.trim_end_matches("_*");
-                let jobs = match (word, entry.array) {
-                    ("singleton", _) => &before[..],
-                    ("aftercorr", Some(task)) => called(&format!("{target}_{}", task.index)),
-                    _ => called(target),
+                let task = entry
+                    .array
+                    .filter(|_| word == "aftercorr")
+                    .map(|task| format!("{target}_{}", task.index));
+                let name = task.as_deref().unwrap_or(target);
+                let jobs = if word == "singleton" { &before[..] } else { called(name) };
+                let has_failure = failures.contains(name);
+                let failed = status.starts_with("failed")
+                    || kind == DependencyKind::AfterOk && has_failure
+                    || kind == DependencyKind::AfterNotOk && successes.contains(name);
+                // Once one task of an array has failed, the others only have to end.
+                let kind = if kind == DependencyKind::AfterNotOk && has_failure {
+                    DependencyKind::AfterAny
+                } else {
+                    kind
                 };
-                let failed = status.starts_with("failed");
-                let is_absent = jobs.is_empty() && !failed && word != "singleton";
+                let is_absent = jobs.is_empty() && !failed && !has_failure && word != "singleton";
                 let hidden = is_absent && status.starts_with("unfulfilled") && !listed.contains(target);
                 if is_absent && !hidden {
                     assumptions.about_job(
@@ -105,7 +140,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
                     );
                 }
                 let delay = SimDuration::from_secs(values::seconds(delay).unwrap_or(0).min(values::YEAR));
-                conditions.push(Condition { kind, jobs, delay, failed, hidden });
+                conditions.push(Condition { text: (word, target), kind, jobs, delay, failed, hidden });
             }
         }
         if text.contains('?') {
@@ -121,6 +156,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
         {
             let jobs = called(&format!("{leader}+0"));
             conditions.push(Condition {
+                text: ("after", leader),
                 kind: DependencyKind::After,
                 jobs,
                 delay: SimDuration::ZERO,
@@ -129,6 +165,12 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
             });
         }
         for mut condition in conditions {
+            let (word, target) = condition.text;
+            if condition.failed {
+                notes.failed.insert(entry.id, crate::parse::shown(&format!("{word}:{target}")));
+            } else if let (DependencyKind::AfterNotOk, [first, _, ..]) = (condition.kind, condition.jobs) {
+                notes.any_failure.extend(queue.entries[*first].array.map(|task| (entry.id, task.array)));
+            }
             if condition.hidden {
                 assumptions
                     .about_job("Jobs that depend on an unlisted job are treated as held", &entry.label);
@@ -154,7 +196,16 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
             }
         }
     }
-    Ok(())
+    Ok(notes)
+}
+
+/// The IDs by which a dependency can name a job.
+fn names_of<'a>(queue: &'a Queue<'_>, row: usize, label: &'a str) -> Vec<&'a str> {
+    let whole = label.split(['_', '+']).next().unwrap_or_default();
+    let mut names = vec![label, whole, queue.rows[row].record.get("JobId")];
+    names.dedup();
+    names.retain(|name| !name.is_empty());
+    names
 }
 
 /// A sort key for how soon the condition will be met, assuming that no job fails.
@@ -164,7 +215,8 @@ fn met(condition: &Condition<'_>, jobs: &[Planned]) -> (bool, bool, bool, SimTim
         (Some(start), DependencyKind::After) => start + condition.delay,
         (Some(start), _) => start + jobs[other].spec.limit,
     };
-    let unlikely = condition.kind == DependencyKind::AfterNotOk && !condition.jobs.is_empty();
+    let unlikely = condition.kind == DependencyKind::AfterNotOk && !condition.jobs.is_empty()
+        || condition.jobs.iter().any(|&other| jobs[other].held);
     (condition.failed, condition.hidden, unlikely, condition.jobs.last().map_or(SimTime::ZERO, moment))
 }
 

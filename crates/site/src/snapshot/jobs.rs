@@ -15,6 +15,7 @@ use super::input::Input;
 use super::nodes::Nodes;
 use super::options::{self, Options};
 use super::queue::{Entry, Row, State};
+use super::reason_codes::ReasonKind;
 use super::request::{CPUS, GPUS, MEMORY, amounts, resources};
 use super::running::UNACCOUNTED;
 use super::values::{DAY, UNLIMITED, YEAR};
@@ -148,20 +149,25 @@ impl Planner<'_> {
             spec.terms.gpu_models.clear();
         }
         let left_out = placement.0.is_empty();
-        if left_out {
+        if left_out && !row.record.has("NodeList") {
+            let sentence = "Running jobs that show Prolog in place of their nodes are left out";
+            self.assumptions.about_job(sentence, &row.label);
+            self.assumptions.missing(Affects::All, sentence, "scontrol show job");
+        } else if left_out {
             self.assumptions
                 .about_job("Running jobs are skipped if their nodes have no CPUs left for them", &row.label);
         } else {
             self.gres.give((row, placement), &mut spec, &self.nodes.all, self.assumptions);
             self.options.set_lasting(row, &mut spec);
-            self.pools.add_running(pool, &spec, SimDuration::from_secs(limit - elapsed));
+            let left = if entry.is_canceled { 0 } else { limit - elapsed };
+            self.pools.add_running(pool, &spec, SimDuration::from_secs(left));
         }
         Ok(Planned {
             spec,
             start: Some(self.clock.simulated(start)),
             held: false,
             limit_given: own == Some(limit),
-            left_out,
+            left_out: left_out || entry.is_canceled,
             partition_limit: None,
         })
     }
@@ -234,7 +240,8 @@ impl Planner<'_> {
         let partition_limit = self.apply_partition_limits(row, &mut choices).filter(|_| !held);
         let mut jobs = Vec::with_capacity(entries.len());
         for entry in entries {
-            let chosen = self.pools.choose(&choices).map_or(&spec, |chosen| &chosen.spec);
+            let open = if entry.is_canceled { &[] } else { &choices[..] };
+            let chosen = self.pools.choose(open).map_or(&spec, |chosen| &chosen.spec);
             let mut spec = JobSpec { id: entry.id, ..chosen.clone() };
             spec.terms.array = entry.array;
             if record.has("Partition") && choices.len() > 1 {
@@ -250,9 +257,9 @@ impl Planner<'_> {
             jobs.push(Planned {
                 spec,
                 start: None,
-                held,
+                held: held && !entry.is_canceled,
                 limit_given,
-                left_out: false,
+                left_out: entry.is_canceled,
                 partition_limit: partition_limit.clone(),
             });
         }
@@ -309,8 +316,7 @@ impl Planner<'_> {
                 "Jobs whose dependency can never be satisfied stay held"
             }
             () if by_priority
-                || reason.contains("held")
-                || reason.starts_with("jobhold")
+                || ReasonKind::of(row.record.get("Reason")) == ReasonKind::Hold
                 || row.record.get("Hold") == "1"
                 || matches!(row.state_name, "REQUEUE_HOLD" | "RESV_DEL_HOLD" | "SPECIAL_EXIT") =>
             {
@@ -354,7 +360,9 @@ impl Planner<'_> {
             if options::time_min(record).is_some_and(|least| least <= most) {
                 limit = limit.min(most);
             }
-            let is_exempt = !several && matches!(record.get("Reason"), "Priority" | "Resources")
+            let is_exempt = !several
+                && !record.has("IsExtended")
+                && matches!(record.get("Reason"), "Priority" | "Resources")
                 || self.has_qos_flag(row, "PartitionTimeLimit");
             if limit > most && is_exempt {
                 self.assumptions.about_job(

@@ -6,6 +6,8 @@
 //! the files have it. A job that breaks a minimum, or a limit per job or per node, will not start unless something
 //! changes. Behind any other limit that the simulation doesn't reproduce, it has no reliable start time.
 
+use super::reason_codes;
+
 /// Where a limit is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Holder {
@@ -24,6 +26,7 @@ pub(super) struct LimitReason {
     pub(super) tres: Option<&'static str>,
     /// What the reason means, as a clause.
     pub(super) meaning: String,
+    pub(super) next_step: &'static str,
     /// Whether the job alone breaks the limit, so that waiting doesn't help.
     pub(super) is_permanent: bool,
 }
@@ -41,39 +44,35 @@ const RESOURCES: [(&str, &str, &str); 9] = [
     ("unknown", "", "a resource"),
 ];
 
-const OF_PARTITIONS: [(&str, &str, &str); 6] = [
-    ("PartitionTimeLimit", "MaxTime", "the job's time limit is longer than its partition allows"),
-    (
-        "PartitionNodeLimit",
-        "MinNodes MaxNodes",
-        "the job requests more or fewer nodes than its partition allows or has in service",
-    ),
-    ("PartitionDown", "State", "the job's partition is down"),
-    ("PartitionInactive", "State", "the job's partition is inactive"),
-    ("PartitionConfig", "", "the job requests something that its partition doesn't have or allow"),
-    (
-        "MaxMemPerLimit",
-        "MaxMemPerNode MaxMemPerCPU",
-        "the job requests more memory than its partition allows",
-    ),
+/// The reasons about a partition's limits, with their settings.
+const OF_PARTITIONS: [(&str, &str); 6] = [
+    ("PartitionTimeLimit", "MaxTime"),
+    ("PartitionNodeLimit", "MinNodes MaxNodes"),
+    ("PartitionDown", "State"),
+    ("PartitionInactive", "State"),
+    ("PartitionConfig", ""),
+    ("MaxMemPerLimit", "MaxMemPerNode MaxMemPerCPU"),
 ];
 
 impl LimitReason {
     /// Decodes a pending reason. Returns `None` if the reason isn't about a limit.
     pub(super) fn of(reason: &str) -> Option<LimitReason> {
-        if let Some((_, keys, meaning)) = OF_PARTITIONS.iter().find(|(name, ..)| *name == reason) {
-            let (keys, meaning) =
-                (keys.split_whitespace().map(String::from).collect(), (*meaning).to_owned());
+        let listed = reason_codes::entry(reason);
+        if let Some(&(names, _, meaning, next_step)) = listed
+            && let Some((_, keys)) = OF_PARTITIONS.iter().find(|(name, _)| names.contains(name))
+        {
+            let (keys, meaning) = (keys.split_whitespace().map(String::from).collect(), meaning.to_owned());
             return Some(LimitReason {
                 holder: Holder::Partition,
                 keys,
                 tres: None,
                 meaning,
+                next_step,
                 is_permanent: true,
             });
         }
         let (holder, owner, rest) = match (reason.strip_prefix("QOS"), reason.strip_prefix("Assoc")) {
-            (Some(rest), _) if rest != "NotAllowed" && !rest.starts_with([' ', '_']) => {
+            (Some(rest), _) if !rest.starts_with("Not") && !rest.starts_with([' ', '_']) => {
                 (Holder::Qos, "QOS", rest)
             }
             (_, Some(rest)) => (Holder::Association, "account or user", rest),
@@ -84,7 +83,9 @@ impl LimitReason {
             holder,
             keys: Vec::new(),
             tres: None,
-            meaning: format!("a limit of its {owner} blocks the job"),
+            meaning: listed
+                .map_or_else(|| format!("a limit of its {owner} blocks the job"), |entry| entry.2.to_owned()),
+            next_step: "Wait for other jobs under that limit to end. If the job alone exceeds it, request less or ask an operator to raise it.",
             is_permanent: false,
         };
         limit.decode(&rest.to_ascii_lowercase(), owner);
@@ -101,6 +102,7 @@ impl LimitReason {
             (self.keys, self.tres) = (vec!["MinTRES".to_owned(), "MinTRESPerJob".to_owned()], Some(tres));
             self.meaning = format!("the job is below its QOS's minimum request for {noun} (MinTRES)");
             self.is_permanent = true;
+            self.next_step = "Resubmit it with at least that minimum, or use another QOS or partition.";
             return Some(());
         }
         // The setting's suffix as Slurm prints it and as one sets it, and our words for it.
@@ -128,6 +130,20 @@ impl LimitReason {
         self.meaning =
             format!("the job would exceed its {owner}'s limit on {what} {scope} ({})", self.keys[0]);
         self.is_permanent = matches!(long, "PerJob" | "PerNode");
+        self.next_step = match (setting, self.is_permanent) {
+            ("Wall", true) => "It needs a time limit within that maximum, or another QOS or account.",
+            ("TRESMins", true) => {
+                "It needs a shorter time limit or a smaller request, or another QOS or account."
+            }
+            (_, true) => "Resubmit it with a request within that limit, or use another QOS or account.",
+            ("Wall" | "TRESMins", false) => {
+                "Past jobs count toward that limit, so ask an operator for a larger allocation, or request less."
+            }
+            ("Jobs" | "Submit", false) => {
+                "Wait for other jobs under that limit to end, or cancel some of them."
+            }
+            _ => self.next_step,
+        };
         Some(())
     }
 }

@@ -30,8 +30,8 @@
 //!   `MaxMemPerLimit`.
 //!
 //! The QOS flag `PartitionMinNodes` lifts `MinNodes`. With `PartitionTimeLimit`, or if Slurm reports `Priority` or
-//! `Resources`, a longer time limit is capped at `MaxTime`. `AllowGroups` and `RootOnly` only affect which partitions a
-//! remedy may suggest.
+//! `Resources`, a longer time limit is capped at `MaxTime`. All of these, and `RootOnly`, apply to a job that an edit
+//! moves. `AllowGroups` only affects which partitions a remedy may suggest.
 //!
 //! # Partial pastes
 //!
@@ -52,12 +52,14 @@
 mod access;
 mod assemble;
 mod assumptions;
+mod background;
 mod blocking_limits;
 mod cautions;
 mod clock;
 mod configuration;
 mod coverage;
 mod dependencies;
+mod edits;
 mod exact;
 mod fleet;
 mod gaps;
@@ -74,6 +76,8 @@ mod options;
 mod partition_limits;
 mod queue;
 mod readable;
+mod reason_codes;
+mod reason_table;
 mod record;
 mod request;
 mod running;
@@ -90,10 +94,14 @@ use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimDuration, SimTime
 use thiserror::Error;
 
 pub use access::PartitionAccess;
+pub use background::{Background, NodeOutage, SkippedJob};
 pub use blocking_limits::BlockingLimit;
 pub use cautions::is_caution;
+pub use dependencies::DependencyNotes;
+pub use edits::{Edits, JobEdit, SnapshotSource};
 pub use gaps::{Gap, GapKind};
 pub use input::part_of;
+pub use reason_codes::{ReasonHelp, ReasonKind};
 
 /// The shell script that writes a whole snapshot into one file.
 pub const SCRIPT: &str = include_str!("switchyard-snapshot.sh");
@@ -203,6 +211,8 @@ pub struct ReportedJob {
     pub blocking_limit: Option<BlockingLimit>,
     /// Whether the files say how many CPUs or GPUs it requests; otherwise that is assumed.
     pub size_given: bool,
+    /// Whether an edit has changed its time limit.
+    pub has_new_limit: bool,
 }
 
 /// A cluster's state at one time, from which a simulation can start.
@@ -261,6 +271,10 @@ pub struct ClusterSnapshot {
     pub has_completing_jobs: bool,
     /// `KillWait`, if the files have it.
     pub kill_wait: Option<SimDuration>,
+    /// The facts that only matter for explanations and what-ifs.
+    pub background: Background,
+    /// The parsed files of a Slurm cluster, from which an edited snapshot can be derived.
+    pub source: Option<Arc<SnapshotSource>>,
     partitions: Vec<site::SeenPartition>,
 }
 

@@ -46,7 +46,12 @@ pub(super) struct Node {
     pub(super) threads: Option<u64>,
     pub(super) load: Load,
     pub(super) service: Service,
+    /// Why it is out of service, or else its state.
     pub(super) reason: Arc<str>,
+    /// Whether the files give a reason.
+    pub(super) has_reason: bool,
+    /// How it is out of service, such as `draining`, if its state says.
+    pub(super) outage: Option<&'static str>,
     pub(super) models: Vec<Arc<str>>,
     pub(super) features: Vec<Arc<str>>,
     pub(super) partitions: Vec<Arc<str>>,
@@ -117,6 +122,7 @@ impl Node {
                 .count("ThreadsPerCore")?
                 .filter(|&threads| threads > 1 && total == cores.checked_mul(threads)),
             reason: record.get("Reason").into(),
+            has_reason: record.has("Reason"),
             by_model: if gres.models.len() > 1 { gres.by_model } else { NamedResources::new() },
             models: gres.models,
             used_by_model: used.by_model,
@@ -155,6 +161,13 @@ impl Node {
             () => Service::Up,
         };
         self.is_blocked = is("block");
+        self.outage = match () {
+            () if is("down") => Some("down"),
+            () if is("drng draining") || is("drain") && is("alloc mix comp") => Some("draining"),
+            () if is("drain") => Some("drained"),
+            () if silent && !asleep => Some("not responding"),
+            () => reserved.then_some("reserved"),
+        };
         if reserved {
             assumptions.missing(
                 Affects::Node(&self.name),
@@ -194,8 +207,14 @@ impl Node {
             self.load = other.load;
         }
         if !other.reason.is_empty() && self.service == Service::Up {
-            (self.service, self.reason) = (other.service, Arc::clone(&other.reason));
+            (self.service, self.reason, self.has_reason) =
+                (other.service, Arc::clone(&other.reason), other.has_reason);
         }
+        // `sinfo` has no reasons by default, and `sinfo -R` truncates them.
+        if other.has_reason && (!self.has_reason || other.reason.starts_with(&*self.reason)) {
+            (self.reason, self.has_reason) = (Arc::clone(&other.reason), true);
+        }
+        self.outage = self.outage.or(other.outage);
     }
 }
 

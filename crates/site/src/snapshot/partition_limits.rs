@@ -19,7 +19,7 @@ use crate::parse::shown;
 /// What a job's pending reason says about Slurm's checks of the partition's limits.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Verdict {
-    /// One of the checks failed.
+    /// One of the checks failed, or an edit has moved the job, so that every rule counts.
     Refused,
     /// Slurm hasn't run the checks yet, so only what the files show beyond doubt counts.
     Unchecked,
@@ -104,7 +104,16 @@ impl Planner<'_> {
         if is_empty || self.nodes.is_placeholder {
             return Some(format!("Partition \"{name}\" has no nodes at the moment."));
         }
-        let verdict = Verdict::of(row.record.get("Reason"));
+        let is_moved = row.record.has("IsMoved");
+        let closed = [("RootOnly", "YES"), ("State", "DRAIN"), ("State", "INACTIVE")].into_iter().find(
+            |&(key, value)| {
+                is_moved && record.says(key, value) && (key != "RootOnly" || &*spec.user != "root")
+            },
+        );
+        if let Some((key, value)) = closed {
+            return Some(format!("Partition \"{name}\" has {key}={value}, so it doesn't accept the job."));
+        }
+        let verdict = if is_moved { Verdict::Refused } else { Verdict::of(row.record.get("Reason")) };
         // A job with several partitions has only one reason, which may come from any of them.
         if verdict == Verdict::Passed && !row.record.get("Partition").contains(',') {
             return None;
@@ -119,7 +128,7 @@ impl Planner<'_> {
     fn too_few_nodes(&self, row: &Row<'_>, record: &Record) -> Option<(String, String)> {
         let least = limit(record, "MinNodes").filter(|_| !self.has_qos_flag(row, "PartitionMinNodes"))?;
         // Without `--nodes`, Slurm raises the node count to the minimum. Only its reason tells the two apart.
-        let is_reported = row.record.get("Reason") == "PartitionNodeLimit";
+        let is_reported = row.record.get("Reason") == "PartitionNodeLimit" || row.record.has("IsMoved");
         let most = if is_reported { Some(row.request.nodes) } else { most_nodes(row) };
         most.filter(|most| *most < least)
             .map(|most| (format!("Requests {}", counted(most, "node")), format!("has MinNodes={least}")))

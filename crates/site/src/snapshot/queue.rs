@@ -55,7 +55,7 @@ pub(super) fn state(word: &str) -> Option<(State, &'static str)> {
 }
 
 /// A job, or the tasks of an array that wait together.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Row<'a> {
     pub(super) record: &'a Record,
     pub(super) label: String,
@@ -72,19 +72,23 @@ pub(super) struct Row<'a> {
 }
 
 /// One job.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Entry {
     pub(super) row: usize,
     pub(super) id: JobId,
     pub(super) label: Arc<str>,
     pub(super) array: Option<ArrayTask>,
+    /// Whether an edit cancels it.
+    pub(super) is_canceled: bool,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Queue<'a> {
     pub(super) rows: Vec<Row<'a>>,
     /// The jobs. Those from one row are adjacent.
     pub(super) entries: Vec<Entry>,
+    /// The row and label of each job that has no entry because it has ended.
+    pub(super) ended: Vec<(usize, Arc<str>)>,
     /// The highest job ID in use.
     pub(super) last: u64,
 }
@@ -145,6 +149,14 @@ impl<'a> Row<'a> {
                 .unwrap_or(0),
             label,
         })
+    }
+
+    /// Whether the job has ended without success. A job that is still completing doesn't show its outcome.
+    pub(super) fn has_failed(&self) -> bool {
+        matches!(
+            self.state_name,
+            "CANCELLED" | "FAILED" | "TIMEOUT" | "NODE_FAIL" | "BOOT_FAIL" | "DEADLINE" | "OUT_OF_MEMORY"
+        )
     }
 
     pub(super) fn check_tasks(&self) -> Result<()> {
@@ -238,6 +250,7 @@ impl<'a> Queue<'a> {
             }
         }
         let (mut labels, mut numbers, mut entries) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        let mut ended = Vec::new();
         let mut order: Vec<_> = rows.iter().enumerate().collect();
         order.shared_sort_by_key(|(_, row)| (row.state == State::Waiting, Reverse(row.record.len())));
         for (place, row) in order {
@@ -252,6 +265,7 @@ impl<'a> Queue<'a> {
                     assumptions.about_job("Jobs that are listed more than once are counted once", &label);
                 } else if row.state == State::Ended && !keep_ended {
                     assumptions.about_job("Jobs that have ended or are completing are skipped", &label);
+                    ended.push((place, label.into()));
                 } else {
                     let array = row.array.map(|array| ArrayTask {
                         array: JobId(array),
@@ -259,7 +273,7 @@ impl<'a> Queue<'a> {
                         throttle,
                     });
                     let id = JobId(number.take().unwrap_or(UNLIMITED));
-                    entries.push(Entry { row: place, id, label: label.into(), array });
+                    entries.push(Entry { row: place, id, label: label.into(), array, is_canceled: false });
                 }
             }
         }
@@ -268,6 +282,6 @@ impl<'a> Queue<'a> {
             last += 1;
             entry.id = JobId(last);
         }
-        Ok(Queue { rows, entries, last })
+        Ok(Queue { rows, entries, ended, last })
     }
 }

@@ -18,6 +18,7 @@ pub(super) fn rows<'a>(input: &'a Input, assumptions: &mut Assumptions) -> Resul
     let (mut rows, mut unreadable) = (Vec::new(), Vec::new());
     for record in records {
         match Row::read(record, assumptions).and_then(checked) {
+            Ok(row) if row.state == State::Running && record.get("Reason") == "Prolog" => rows.push(row),
             Ok(row) if row.state == State::Running && !record.has("NodeList") => {
                 let error = record
                     .error("the nodes of this running job aren't listed; add %N or %R to the squeue format");

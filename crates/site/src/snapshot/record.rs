@@ -32,6 +32,14 @@ impl Record {
         self.fields.push([from as u32, (from + key.len()) as u32, self.text.len() as u32]);
     }
 
+    /// Replaces a value. An empty one removes the key.
+    pub(super) fn set(&mut self, key: &str, value: &str) {
+        let mut fields = std::mem::take(&mut self.fields);
+        fields.retain(|&[from, middle, _]| !self.part(from, middle).eq_ignore_ascii_case(key));
+        self.fields = fields;
+        self.add(key, value);
+    }
+
     /// Fills in missing keys from another record of the same object.
     pub(super) fn complete(&mut self, other: &Record) {
         for (key, value) in other.pairs() {

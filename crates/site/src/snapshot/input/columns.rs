@@ -1,5 +1,6 @@
 //! The tables of `squeue`, `sinfo` and `sacctmgr`, by their headers.
 
+use super::headings::{self, Heading, SINFO, SQUEUE};
 use super::text::IGNORED;
 use super::{Input, Kind, paste};
 use crate::snapshot::assumptions::Assumptions;
@@ -7,22 +8,6 @@ use crate::snapshot::gaps::Affects;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Result, queue, values};
 
-/// Headings and their keys. A heading may be cut off at its column's width.
-const SQUEUE: &str = "JOBID=JobId ARRAY_JOB_ID=ArrayJobId ARRAY_TASK_ID=ArrayTaskId PARTITION=Partition NAME=JobName \
-    USER=UserId ACCOUNT=Account QOS=QOS ST=JobState STATE=JobState TIME=RunTime TIME_LIMIT=TimeLimit TIMELIMIT=TimeLimit \
-    TIME_LEFT=TimeLeft SUBMIT_TIME=SubmitTime START_TIME=StartTime END_TIME=EndTime ELIGIBLE_TIME=EligibleTime \
-    NODES=NumNodes CPUS=NumCPUs TASKS=NumTasks CPUS_PER_TASK=CPUs/Task MIN_CPUS=MinCPUsNode MIN_MEMORY=MinMemory \
-    NODELIST(REASON)=NodesOrReason NODELIST=NodeList REASON=Reason PRIORITY=Priority NICE=Nice DEPENDENCY=Dependency \
-    FEATURES=Features RESERVATION=Reservation LICENSES=Licenses OVER_SUBSCRIBE=OverSubscribe REQ_NODES=ReqNodeList \
-    EXC_NODES=ExcNodeList SCHEDNODES=SchedNodeList TRES_PER_NODE=TresPerNode GRES=TresPerNode TRES_PER_JOB=TresPerJob \
-    TRES_PER_TASK=TresPerTask TRES_PER_SOCKET=TresPerSocket TRES_ALLOC=TRES TRES=TRES CPUS_PER_TRES=CpusPerTres \
-    MEM_PER_TRES=MemPerTres EXCLUSIVE=Exclusive MIN_TIME=TimeMin TIME_MIN=TimeMin THREADS_PER_CORE=ReqB:S:C:T \
-    SEGMENT_SIZE=SegmentSize CONTIGUOUS=Contiguous COMMENT=Text COMMAND=Text WORK_DIR=Text";
-const SINFO: &str = "NODELIST=NodeName HOSTNAMES=NodeHostName NODES=NumNodes PARTITION=Partitions AVAIL=Available \
-    TIMELIMIT=MaxTime DEFAULTTIME=DefaultTime PRIO_TIER=PriorityTier PRIO_JOB_FACTOR=PriorityJobFactor \
-    OVERSUBSCRIBE=OverSubscribe STATE=State STATECOMPLETE=State CPUS=CPUTot CPUS(A/I/O/T)=CPUStates MEMORY=RealMemory \
-    ALLOCMEM=AllocMem GRES=Gres GRES_USED=GresUsed AVAIL_FEATURES=AvailableFeatures FEATURES=AvailableFeatures \
-    ACTIVE_FEATURES=ActiveFeatures REASON=Reason TIMESTAMP=ReasonTime NODES(A/I/O/T)=NodeCounts NODES(A/I)=NodeCounts";
 const COUNTS: &str = "CPUS(A/I/O/T) NODES(A/I/O/T) NODES(A/I)";
 /// Headings, any of which identifies a table of associations.
 const OF_ASSOCIATIONS: &str = "Share GrpTRES GrpJobs GrpTRESRunMins GrpWall GrpSubmit MaxJobs MaxSubmit MaxTRES MaxTRESMins \
@@ -110,10 +95,10 @@ impl Header {
         let separator = ['|', ';', ',', '\t'].into_iter().find(is_separator).unwrap_or(' ');
         let expanded = paste::expand_tabs(line);
         let headings = match separator {
-            ' ' => words(&expanded),
-            _ => line.split(separator).map(|heading| (0, heading.trim().trim_matches('"'))).collect(),
+            ' ' => headings::separate(line, &words(&expanded)),
+            _ => line.split(separator).map(|heading| (heading.trim().trim_matches('"'), (0, 0))).collect(),
         };
-        let has = |any: &str| any.split(' ').any(|name| headings.iter().any(|&(_, heading)| heading == name));
+        let has = |any: &str| any.split(' ').any(|name| headings.iter().any(|&(heading, _)| heading == name));
         let of_queue = has("ST NODELIST(REASON) TIME_LEFT")
             || has("STATE")
                 && (separator == ' '
@@ -126,7 +111,7 @@ impl Header {
             () if has("JOBID") && has("PRIORITY") && has("SITE AGE FAIRSHARE JOBSIZE") => {
                 (Kind::Priority, SQUEUE)
             }
-            () if has("JOBID") => return None,
+            () if has("JOBID STEPID") => return None,
             () if has("NODELIST HOSTNAMES") && (has("STATE PARTITION CPUS GRES REASON") || has(COUNTS)) => {
                 (Kind::Node, SINFO)
             }
@@ -135,13 +120,13 @@ impl Header {
             () if has("Name") && has(OF_QOS) => (Kind::Qos, ""),
             () => return None,
         };
-        let column = |&(from, heading): &(usize, &str)| {
+        let column = |&(heading, span): &Heading<'_>| {
             let known = || keys.split(' ').filter_map(|pair| pair.split_once('='));
             let whole = known().find(|(name, _)| *name == heading);
             let found =
                 whole.or_else(|| known().find(|(name, _)| heading.len() > 2 && name.starts_with(heading)));
             let key = if keys.is_empty() { heading } else { found.unwrap_or_default().1 };
-            Column { key: key.to_owned(), span: (from, from + heading.len()) }
+            Column { key: key.to_owned(), span }
         };
         Some(Header { kind, separator, columns: headings.iter().map(column).collect() })
     }
@@ -210,6 +195,14 @@ impl Header {
 
     pub(super) const fn column_count(&self) -> usize {
         self.columns.len()
+    }
+
+    pub(super) fn keys(&self) -> impl Iterator<Item = &str> {
+        self.columns.iter().map(|column| &*column.key)
+    }
+
+    pub(super) fn has_touching_columns(&self) -> bool {
+        self.columns.windows(2).any(|pair| pair[0].span.1 == pair[1].span.0)
     }
 
     pub(super) fn unknown_columns(&self) -> usize {
@@ -307,7 +300,14 @@ impl Header {
         }
         let words = words(line);
         let mut plain: Vec<&str> = words.iter().map(|&(_, word)| word).collect();
-        self.sliced(line).or_else(|| self.aligned(&words)).or_else(|| self.joined(&plain)).or_else(|| {
+        // A row with a word for each column has only been pushed aside by a long value.
+        let is_short = plain.iter().take_while(|word| !word.starts_with('(')).count()
+            + usize::from(line.contains(" ("))
+            < self.columns.len();
+        let separated =
+            || [false, true].into_iter().filter(|_| is_short).find_map(|right| self.separated(&words, right));
+        let touching = self.sliced(line).or_else(separated);
+        touching.or_else(|| self.aligned(&words)).or_else(|| self.joined(&plain)).or_else(|| {
             // Without widths, an empty value leaves two blanks, or nothing at the end.
             plain.push("");
             self.joined(&line.split(' ').collect::<Vec<_>>()).or_else(|| self.joined(&plain))
@@ -318,7 +318,7 @@ impl Header {
     fn sliced(&self, line: &str) -> Option<Vec<String>> {
         let starts: Vec<usize> = self.columns.iter().map(|column| column.span.0).collect();
         let is_blank = |place: usize| line.as_bytes().get(place).is_none_or(u8::is_ascii_whitespace);
-        let is_padded = self.columns.windows(2).any(|pair| pair[0].span.1 + 1 < pair[1].span.0);
+        let is_padded = self.columns.windows(2).any(|pair| pair[0].span.1 + 1 != pair[1].span.0);
         let runs_on = starts.iter().any(|&start| start > 0 && !is_blank(start - 1) && !is_blank(start));
         if starts.first() != Some(&0) || !is_padded || !runs_on {
             return None;
@@ -334,6 +334,25 @@ impl Header {
             column.key.is_empty() || column.may_hold(' ') || !field.trim().contains(' ')
         };
         self.columns.iter().zip(&fields).all(is_one_value).then(|| self.checked(fields))?
+    }
+
+    /// Splits the words that reach under two headings, if every value then lines up with its own.
+    fn separated(&self, words: &[(usize, &str)], is_right_aligned: bool) -> Option<Vec<String>> {
+        let (mut words, mut rest, mut parts, mut has_cut) = (words.iter().copied(), None, Vec::new(), false);
+        for (index, Column { span, .. }) in self.columns.iter().enumerate() {
+            let (from, mut word) = rest.take().or_else(|| words.next())?;
+            if let Some(next) = self.columns.get(index + 1).filter(|next| next.span.0 < from + word.len()) {
+                let cut = if is_right_aligned { span.1 } else { next.span.0 };
+                let (own, after) = word.split_at_checked(cut.checked_sub(from)?)?;
+                (word, rest, has_cut) = (own, Some((cut, after)), true);
+            }
+            if from != span.0 && from + word.len() != span.1 {
+                return None;
+            }
+            parts.push(word);
+        }
+        parts.extend(words.map(|(_, word)| word));
+        has_cut.then(|| self.joined(&parts))?
     }
 
     /// Splits a row by aligning its words with the headings.

@@ -21,7 +21,7 @@ const JOB: &str = "JobId=job_id ArrayJobId=array_job_id ArrayTaskId=array_task_s
     TresPerTask=tres_per_task CpusPerTres=cpus_per_tres MemPerTres=memory_per_tres Cluster=cluster \
     TimeMin=time_minimum ReqB:S:C:T=threads_per_core NtasksPerCore=tasks_per_core SegmentSize=segment_size \
     Contiguous=contiguous Deadline=deadline BurstBuffer=burst_buffer MinTmpDiskNode=minimum_tmp_disk_per_node \
-    ReqCores=cores_per_socket";
+    ReqCores=cores_per_socket SLUID=step_id.sluid ExitCode=exit_code.return_code";
 const NODE: &str = "NodeName=name CPUTot=cpus CPUEfctv=effective_cpus CPUAlloc=alloc_cpus RealMemory=real_memory \
     MemSpecLimit=specialized_memory AllocMem=alloc_memory Sockets=sockets CoresPerSocket=cores ThreadsPerCore=threads \
     Gres=gres GresUsed=gres_used CfgTRES=tres AllocTRES=tres_used AvailableFeatures=features Partitions=partitions \

@@ -2,6 +2,7 @@
 
 mod columns;
 mod count;
+mod headings;
 mod json;
 mod kubernetes;
 mod limits;
@@ -80,6 +81,10 @@ pub(super) struct Input {
     bundle: Option<Arc<str>>,
     /// The lines that look like jobs, but aren't part of a list.
     unread: Vec<Record>,
+    /// The lists that `scontrol` said are empty.
+    empty_lists: Vec<Part>,
+    /// The columns of the tables of limits. Records leave out empty values.
+    limit_columns: Vec<(Kind, String)>,
 }
 
 impl Input {
@@ -188,6 +193,28 @@ impl Input {
     /// Whether any list has a place for the names of nodes, even if it is empty.
     pub(super) fn names_nodes(&self) -> bool {
         !self.all(Kind::Node).is_empty() || self.all(Kind::Partition).iter().any(|one| !one.has("OmitsNodes"))
+    }
+
+    /// Whether the list of QOS or associations would show a setting with one of these names, if it were set.
+    pub(super) fn could_show(&self, kind: Kind, keys: &[String]) -> bool {
+        let mut columns = self.limit_columns.iter().filter(|column| column.0 == kind);
+        !self.all(kind).is_empty() && (keys.is_empty() || columns.any(|(_, name)| keys.contains(name)))
+    }
+
+    /// Commands whose whole output is known to be in the files.
+    pub(super) fn given_commands(&self) -> Vec<&'static str> {
+        let has = |kind: Kind| !self.all(kind).is_empty() || self.empty_lists.contains(&kind.part());
+        let has_nodes = has(Kind::Node) && self.all(Kind::Node).iter().all(|node| node.has("CPUAlloc"));
+        let commands = [
+            ("scontrol show licenses", has(Kind::Licence)),
+            ("scontrol show reservation", has(Kind::Reservation) || self.is_bundle()),
+            ("scontrol show node", has_nodes),
+            ("scontrol -d show node", self.is_bundle()),
+            ("scontrol show job", self.is_bundle()),
+            ("scontrol -a show job", self.is_bundle()),
+            ("scontrol -a -d show job", self.is_bundle()),
+        ];
+        commands.into_iter().filter(|(_, is_given)| *is_given).map(|(command, _)| command).collect()
     }
 
     /// Whether the snapshot script wrote the files.

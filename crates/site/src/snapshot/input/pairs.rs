@@ -80,6 +80,8 @@ pub(super) fn add(kind: Kind, line: &str, record: &mut Record) -> Result<()> {
             _ if in_free_text && !key.contains("Tres") && !AFTER_FREE_TEXT.contains(&key) => {}
             "JobName" | "Name" => {
                 let (name, after) = from_value.split_at(end_of_name(from_value));
+                let unique_id = name.split_once(" SLUID=").and_then(|(_, rest)| rest.split(' ').next());
+                record.add("SLUID", unique_id.unwrap_or_default());
                 let name = name.split(" HetJobIdSet=").next().unwrap_or(name);
                 record.add("JobName", name.split(" SLUID=").next().unwrap_or(name));
                 rest = after;

@@ -111,6 +111,7 @@ pub(super) fn read(
         let line = spaced.as_deref().unwrap_or(whole).trim();
         let mut record = Record::new(file, number);
         let following = lines.peek().map_or("", |(_, next)| next);
+        input.empty_lists.extend(empty(line));
         let next = if let Some(rest) = line.strip_prefix(BUNDLE) {
             unfinished = Some(record.error("this snapshot is missing its last line, [end]; copy it again"));
             begin_bundle(rest, record, input)?;
@@ -154,6 +155,10 @@ pub(super) fn read(
         } else if let Some(mut header) = Header::of(whole) {
             header.measure(whole, following, &record)?;
             input.has_queue |= header.kind == Kind::Job;
+            // Without `-P`, sacctmgr truncates values.
+            if header.kind.part() == Part::Limits && !header.is_ruled() {
+                input.limit_columns.extend(header.keys().map(|key| (header.kind, key.to_owned())));
+            }
             Open::Table(header)
         } else if let Some(stamp) = date(line) {
             record.add("Time", &stamp);

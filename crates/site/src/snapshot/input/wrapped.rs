@@ -62,7 +62,7 @@ fn join_header(line: &str, next: &str) -> Option<(String, Header, Wrap)> {
             let joined = [line, gap, next].concat();
             queue_header(&joined).map(|header| (joined, header, wrap))
         })
-        .min_by_key(|(_, header, _)| header.unknown_columns())
+        .min_by_key(|(_, header, _)| (header.unknown_columns(), header.has_touching_columns()))
 }
 
 fn join_row(line: &str, next: &str, header: &Header, wrap: Wrap) -> Option<String> {
