@@ -8,9 +8,10 @@ use switchyard_model::{CollectTree, JobId, JobSpec, SimTime};
 use super::backtest::{CalibratedRange, Calibration};
 use super::budget::HORIZON;
 use super::forecaster::Queued;
-use super::kubernetes::{QueueReport, QueuedCluster, TeamCosts, with_warnings};
+use super::kubernetes::{QueueReport, QueuedCluster, TeamCosts, with_message, with_warnings};
 use super::play::{Played, starts};
 use super::range::{mean, shifts};
+use super::slurm::diagnosis;
 use super::words::{pending_reason, request};
 use super::{
     Change, LiveCluster, Question, Range, Unknown, UnknownKind, effect, evidence, sentences, starved,
@@ -127,10 +128,11 @@ impl<'a> Findings<'a> {
         let text = question.find.trim();
         let by_id: BTreeSet<JobId> = live.find(text).into_iter().collect();
         let is_user = live.jobs.iter().any(|job| &*job.spec.user == text);
+        let is_id = !by_id.is_empty() || live.ended_job(text).is_some();
         let part = text.to_ascii_lowercase();
         let is_found = |(_, Queued { spec, .. }): &(usize, &Queued)| match live.reported(spec.id) {
             _ if text.is_empty() => true,
-            _ if !by_id.is_empty() => by_id.contains(&spec.id),
+            _ if is_id => by_id.contains(&spec.id),
             Some(said) if !is_user => {
                 let mut texts = [&said.id, &said.name, &spec.user, &spec.account]
                     .into_iter()
@@ -175,6 +177,7 @@ impl<'a> Findings<'a> {
         let (evidence, is_never) = (&self.live.evidence, range.about == super::Start::Never);
         match self.unknowns_of(job).first().map(|unknown| unknown.kind) {
             Some(UnknownKind::Incomplete) => Range::UNKNOWN,
+            _ if runs.first().is_some_and(|run| run.undecided.contains(&job)) => Range::UNKNOWN,
             _ if evidence.is_dump_without_nodes() => Range::UNKNOWN,
             // The simulation never starts the job only because the files don't say when its reported pending reason clears.
             Some(UnknownKind::Reason) if is_never && !evidence.is_kubernetes => Range::UNKNOWN,
@@ -185,6 +188,8 @@ impl<'a> Findings<'a> {
             }
             // A what-if has released a stuck job, but the files show too little of the cluster to give it a start time.
             None if !is_never && evidence.is_incomplete(job) => Range::UNKNOWN,
+            // A gated pod only starts in a what-if that has released it.
+            _ if self.live.pods.as_ref().is_some_and(|pods| pods.is_gated(job)) => range,
             _ if self.is_unexplained(job) => range.or_later(),
             _ => range,
         }
@@ -247,7 +252,11 @@ impl<'a> Findings<'a> {
                 .unwrap_or_else(|| request(self.live, spec, self.live.evidence.is_incomplete(spec.id))),
             why: {
                 let (reason, evidence) = pending_reason(self.live, queued, self.unknowns_of(spec.id));
-                format!("{reason} {evidence}").trim_end().to_owned()
+                diagnosis::with_root_cause(
+                    self.live,
+                    queued,
+                    format!("{reason} {evidence}").trim_end().to_owned(),
+                )
             },
             unknowns: self.unknowns_of(spec.id).to_vec(),
             start: self.range(spec.id),
@@ -264,7 +273,7 @@ impl<'a> Findings<'a> {
             job: self.focus.map(|one| one.spec.id),
             headline: with_warnings(self, sentences::headline(self)),
             unknowns: self.all_unknowns(),
-            why: sentences::reason(self),
+            why: with_message(self, sentences::reason(self)),
             spread: sentences::spread(self),
             calibration: sentences::calibration(self),
             scored_forecasts: self.calibration.map(|calibration| calibration.scored),

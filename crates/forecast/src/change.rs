@@ -6,15 +6,17 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    CollectTree, DependencyKind, InitialState, Job, JobId, JobOption, JobSpec, NodeId, SimDuration, Truth,
+    CollectTree, DependencyKind, InitialState, Job, JobId, JobSpec, NodeId, Oracle, SimDuration, Truth,
     UnavailableNode,
 };
 use switchyard_scheduler::Policy;
 use switchyard_settings::duration::parse_time_limit;
 use switchyard_settings::{OF_CONF, modify_policy};
 use switchyard_workload::slurm_conf::expand_hosts;
+use switchyard_workload::snapshot::{Edits, JobEdit};
 
 use super::kubernetes::QueuedCluster;
+use super::slurm::ids;
 use super::{LiveCluster, NowError};
 
 /// A change's argument is truncated to this many characters for display.
@@ -68,7 +70,14 @@ pub struct Change(pub ChangeKind, pub String);
 impl Change {
     /// Checks that the change can be applied to this cluster.
     pub fn check(&self, live: &LiveCluster) -> Result<(), NowError> {
-        Case::of(live, std::slice::from_ref(self)).map(drop)
+        Case::requested(live, std::slice::from_ref(self)).map(drop)
+    }
+
+    /// Like [`check`](Self::check), but accepts any change to jobs or nodes. The page calls this, which keeps its module small.
+    pub fn check_setting(&self, live: &LiveCluster) -> Result<(), NowError> {
+        let mut case = Case::unchanged(live);
+        case.apply_setting(live, self.0, self.1.trim()).map_err(NowError)?;
+        case.check_reclaim(live)
     }
 }
 
@@ -100,44 +109,68 @@ impl fmt::Display for Change {
 /// A scenario to simulate: the snapshot with zero or more what-if changes applied.
 pub(super) struct Case {
     /// The changed job specs, in the order of the cluster's jobs.
-    specs: Vec<Arc<JobSpec>>,
+    pub(super) specs: Vec<Arc<JobSpec>>,
     pub(super) cancelled: BTreeSet<JobId>,
     pub(super) initial: InitialState,
     pub(super) policy: Policy,
     /// Overrides whether queues take back their quota.
     pub(super) reclaim: Option<bool>,
+    /// The changes to jobs and nodes.
+    pub(super) edits: Edits,
+    /// Why the changed cluster blocks a job, where the simulation only sees a hold.
+    pub(super) causes: BTreeMap<JobId, String>,
+    /// The jobs that the changes may have freed from a limit whose value is unknown.
+    pub(super) undecided: BTreeSet<JobId>,
+    /// Each job with an array in which one failed task satisfies its `afternotok` dependency.
+    pub(super) any_failure: BTreeSet<(JobId, JobId)>,
 }
 
 impl Case {
     pub(super) fn of(live: &LiveCluster, changes: &[Change]) -> Result<Case, NowError> {
-        let mut case = Case {
+        let mut case = Case::requested(live, changes)?;
+        case.edits.canceled.clone_from(&case.cancelled);
+        if let Some(files) = live.slurm.as_ref().filter(|_| case.edits != Edits::default()) {
+            files.derive(live, &mut case)?;
+        }
+        Ok(case)
+    }
+
+    /// Applies the changes to the jobs and nodes that they name, without their consequences for a Slurm queue.
+    pub(super) fn requested(live: &LiveCluster, changes: &[Change]) -> Result<Case, NowError> {
+        let mut case = Case::unchanged(live);
+        for Change(kind, text) in changes {
+            case.apply(live, *kind, text.trim()).map_err(NowError)?;
+        }
+        case.check_reclaim(live)?;
+        let Case { cancelled, initial, .. } = &mut case;
+        initial.running.retain(|one| !cancelled.contains(&one.job));
+        initial.held.retain(|job| !cancelled.contains(job));
+        Ok(case)
+    }
+
+    fn unchanged(live: &LiveCluster) -> Case {
+        Case {
             specs: live.jobs.iter().map(|job| Arc::clone(&job.spec)).collect(),
             cancelled: BTreeSet::new(),
             initial: InitialState::clone(&live.initial),
             policy: live.policy.clone(),
             reclaim: None,
-        };
-        for Change(kind, text) in changes {
-            case.apply(live, *kind, text.trim()).map_err(NowError)?;
+            edits: Edits::default(),
+            causes: BTreeMap::new(),
+            undecided: BTreeSet::new(),
+            any_failure: BTreeSet::new(),
         }
-        if case.reclaim.is_some()
-            && QueuedCluster::of(live).and_then(|cluster| cluster.kind_in(&case)).is_none()
+    }
+
+    fn check_reclaim(&self, live: &LiveCluster) -> Result<(), NowError> {
+        if self.reclaim.is_some()
+            && QueuedCluster::of(live).and_then(|cluster| cluster.kind_in(self)).is_none()
         {
             return Err(NowError::of(
                 "only Kueue, Volcano and KAI reclaim quota; use a dump that has their queues, and one of their policies",
             ));
         }
-        let Case { specs, cancelled, initial, .. } = &mut case;
-        initial.running.retain(|one| !cancelled.contains(&one.job));
-        initial.held.retain(|job| !cancelled.contains(job));
-        for spec in
-            specs.iter_mut().filter(|spec| spec.terms.after.iter().any(|on| cancelled.contains(&on.job)))
-        {
-            // A canceled job satisfies every kind of dependency except `afterok`.
-            let after = &mut Arc::make_mut(spec).terms.after;
-            after.retain(|on| on.kind == DependencyKind::AfterOk || !cancelled.contains(&on.job));
-        }
-        Ok(case)
+        Ok(())
     }
 
     /// The jobs that were given top priority.
@@ -149,27 +182,57 @@ impl Case {
     /// job that would run to its original time limit runs to its new limit, and a job that a shorter limit cuts off fails.
     pub(super) fn jobs(&self, live: &LiveCluster, seed: u64, run: usize) -> Vec<Job> {
         let drawn = |(spec, was): (&Arc<JobSpec>, &Job)| {
-            let runtime = live.runtime(&was.spec, seed, run);
+            // A limit that comes from the job's partition changes with the partition, and cuts nothing off.
+            let has_new_limit = self.edits.jobs.get(&spec.id).is_some_and(|edit| edit.limit.is_some());
+            let was = if has_new_limit { &was.spec } else { spec };
+            let runtime = live.runtime(was, seed, run);
             let truth = if runtime > spec.limit {
                 Truth::failing(spec.limit)
             } else {
-                Truth::new(if runtime == was.spec.limit { spec.limit } else { runtime })
+                Truth::new(if runtime == was.limit { spec.limit } else { runtime })
             };
             Job { spec: Arc::clone(spec), truth }
         };
-        self.specs
+        let mut jobs: Vec<Job> = self
+            .specs
             .iter()
             .zip(&live.jobs)
             .filter(|(spec, _)| !self.cancelled.contains(&spec.id))
             .map(drawn)
-            .collect()
+            .collect();
+        if !self.any_failure.is_empty() {
+            self.accept_any_failure(&mut jobs);
+        }
+        jobs
+    }
+
+    /// If a task times out, an `afternotok` dependency on its array only needs the other tasks to end.
+    fn accept_any_failure(&self, jobs: &mut [Job]) {
+        let array_of = |job: &Job| Some(job.spec.terms.array?.array);
+        let failing: BTreeSet<JobId> =
+            jobs.iter().filter(|job| Oracle::new().fails(&job.truth)).filter_map(array_of).collect_tree();
+        let arrays: BTreeMap<JobId, JobId> = jobs
+            .iter()
+            .filter_map(|job| Some((job.spec.id, array_of(job).filter(|array| failing.contains(array))?)))
+            .collect_tree();
+        for Job { spec, .. } in jobs.iter_mut().filter(|job| !job.spec.terms.after.is_empty()) {
+            let JobSpec { id, terms, .. } = Arc::make_mut(spec);
+            for on in terms.after.iter_mut().filter(|on| on.kind == DependencyKind::AfterNotOk) {
+                if arrays.get(&on.job).is_some_and(|array| self.any_failure.contains(&(*id, *array))) {
+                    on.kind = DependencyKind::AfterAny;
+                }
+            }
+        }
     }
 
     fn apply(&mut self, live: &LiveCluster, kind: ChangeKind, text: &str) -> Result<(), String> {
         match kind {
-            ChangeKind::Resume if text == "all" => self.initial.unavailable.clear(),
+            ChangeKind::Resume if text == "all" => {
+                self.edits.in_service.extend(self.initial.unavailable.drain(..).map(|out| (out.node, true)));
+            }
             ChangeKind::Drain | ChangeKind::Resume => {
                 let nodes = nodes(live, text)?;
+                self.edits.in_service.extend(nodes.iter().map(|node| (*node, kind == ChangeKind::Resume)));
                 self.initial.unavailable.retain(|out| !nodes.contains(&out.node));
                 let drained = nodes.into_iter().filter(|_| kind == ChangeKind::Drain);
                 self.initial.unavailable.extend(drained.map(|node| UnavailableNode {
@@ -181,6 +244,7 @@ impl Case {
             ChangeKind::Cancel => self.cancelled.extend(jobs(live, text)?),
             ChangeKind::Hold | ChangeKind::Release => {
                 let jobs = waiting(live, text)?;
+                self.update(&jobs, &|edit| edit.is_held = Some(kind == ChangeKind::Hold));
                 self.initial.held.retain(|job| !jobs.contains(job));
                 self.initial.held.extend(jobs.into_iter().filter(|_| kind == ChangeKind::Hold));
             }
@@ -194,7 +258,9 @@ impl Case {
                         "expected a job and a time limit of at most one year, such as 4711=2:00:00; found \"{text}\""
                     ));
                 };
-                self.edit(&jobs(live, ids)?, |spec| spec.limit = limit);
+                let jobs = jobs(live, ids)?;
+                self.update(&jobs, &|edit| edit.limit = Some(limit));
+                self.edit(&jobs, |spec| spec.limit = limit);
             }
             ChangeKind::Move => {
                 let names: Vec<&str> = live.site.partitions.iter().map(|one| &*one.name).collect();
@@ -205,17 +271,28 @@ impl Case {
                         names.join(", ")
                     ));
                 };
-                self.edit(&waiting(live, ids)?, |spec| {
-                    spec.terms.partition = Some(name.trim().into());
-                    spec.terms.set_option(JobOption::MORE_PARTITIONS, None);
-                });
+                self.update(&waiting(live, ids)?, &|edit| edit.partition = Some(name.trim().into()));
             }
+            ChangeKind::Policy | ChangeKind::Reclaim => self.apply_setting(live, kind, text)?,
+        }
+        Ok(())
+    }
+
+    fn apply_setting(&mut self, live: &LiveCluster, kind: ChangeKind, text: &str) -> Result<(), String> {
+        match kind {
             ChangeKind::Policy => self.set_policy(live, text).map_err(|error| error.0)?,
             ChangeKind::Reclaim if text.eq_ignore_ascii_case("on") => self.reclaim = Some(true),
             ChangeKind::Reclaim if text.eq_ignore_ascii_case("off") => self.reclaim = Some(false),
             ChangeKind::Reclaim => return Err(format!("expected on or off; found \"{text}\"")),
+            _ => {}
         }
         Ok(())
+    }
+
+    fn update(&mut self, jobs: &BTreeSet<JobId>, update: &dyn Fn(&mut JobEdit)) {
+        for job in jobs {
+            update(self.edits.jobs.entry(*job).or_default());
+        }
     }
 
     fn edit(&mut self, jobs: &BTreeSet<JobId>, edit: impl Fn(&mut JobSpec)) {
@@ -267,7 +344,7 @@ fn nodes(live: &LiveCluster, list: &str) -> Result<BTreeSet<NodeId>, String> {
 }
 
 fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
-    let mut unseen: BTreeSet<&str> = ids.split([',', ' ']).filter(|id| !id.is_empty()).collect_tree();
+    let mut unseen: BTreeSet<&str> = ids::split(ids).collect_tree();
     let (wanted, mut jobs) = (unseen.clone(), BTreeSet::new());
     for one in &live.reported {
         for id in one.id.split(['_', '+']).take(1).chain([&*one.id]).filter(|id| wanted.contains(id)) {
@@ -277,11 +354,15 @@ fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
     }
     // A pod name may omit its namespace. Under Kueue, Volcano or KAI, it selects the job that the pod belongs to.
     unseen.retain(|id| {
-        let named = if live.evidence.is_kubernetes { live.find(id) } else { Vec::new() };
-        jobs.extend(named.first().filter(|_| named.len() == 1));
-        named.len() != 1
+        let named = live.find(id);
+        let is_found = named.len() == 1 || !live.evidence.is_kubernetes && !named.is_empty();
+        jobs.extend(named.into_iter().filter(|_| is_found));
+        !is_found
     });
     match unseen.first().copied().or(jobs.is_empty().then_some(ids)) {
+        Some(id) if live.ended_job(id).is_some() => {
+            Err(format!("job {id} has ended or isn't simulated; choose another job"))
+        }
         Some(id) => Err(format!(
             "job \"{id}\" is not in the snapshot; use the job IDs that {} shows",
             live.list_command()

@@ -16,6 +16,8 @@ use super::backtest::JobLog;
 use super::evidence::Evidence;
 use super::kubernetes::{DumpedQueues, Pods, QueuedCluster};
 use super::runtimes::{LimitUse, UNLIMITED};
+use super::slurm::ids::Selector;
+use super::slurm::{SlurmFiles, diagnosis};
 use super::words::{counted, grouped};
 
 /// Why the files can't be used or a question can't be answered, and how to fix it.
@@ -73,6 +75,8 @@ pub struct LiveCluster {
     /// The past jobs, for a Slurm snapshot with a history. It is left out of the JSON, because the worker that
     /// forecasts reads the files itself.
     pub(super) log: Option<Arc<JobLog>>,
+    /// The files of a Slurm cluster. They are left out of the JSON for the same reason.
+    pub(super) slurm: Option<Arc<SlurmFiles>>,
 }
 
 /// The partition that a job goes to, if the site has it.
@@ -93,10 +97,14 @@ impl LiveCluster {
 
     /// The job with this id, or all tasks of the array or parts of the heterogeneous job.
     pub fn find(&self, id: &str) -> Vec<JobId> {
+        if !self.evidence.is_kubernetes {
+            let selector = Selector::new(self, id);
+            return self.reported.iter().filter(|one| selector.matches(&one.id)).map(|one| one.job).collect();
+        }
         let is_meant = |one: &&Reported| {
             one.id.strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with(['_', '+']))
         };
-        let is_pod_name = |one: &&Reported| self.evidence.is_kubernetes && *one.name == *id;
+        let is_pod_name = |one: &&Reported| *one.name == *id;
         let mut found: Vec<JobId> =
             self.reported.iter().filter(|one| is_meant(one) || is_pod_name(one)).map(|one| one.job).collect();
         if found.is_empty() {
@@ -105,12 +113,15 @@ impl LiveCluster {
         if found.is_empty() {
             found = crate::kubernetes::jobs_of_manifest(self, id);
         }
+        if found.is_empty() {
+            found = self.evidence.names.jobs(id);
+        }
         found
     }
 
     /// Describes the problem of a failed or stuck pod, given the name of the pod or its controller.
     pub fn stuck_pod(&self, name: &str) -> Option<String> {
-        self.evidence.stuck_pods.about(name)
+        Some(self.evidence.names.unsimulated(self, name)?.sentence)
     }
 
     /// Sentences about the jobs in the files that couldn't be read.
@@ -234,6 +245,7 @@ impl LiveCluster {
             evidence,
             pods,
             log: None,
+            slurm: None,
         })
     }
 
@@ -247,6 +259,9 @@ impl LiveCluster {
 
     /// Whether a job that counts as held has a hold that `scontrol release` lifts.
     pub(super) fn is_releasable(&self, job: JobId) -> bool {
+        if !self.evidence.is_kubernetes {
+            return diagnosis::has_hold(self, job);
+        }
         let reason = self.reported_reason(job).to_ascii_lowercase();
         self.evidence.refusal(job).is_none()
             && (reason.is_empty() || reason.contains("held") || reason.contains("hold"))

@@ -9,6 +9,7 @@ use super::budget::HORIZON;
 use super::change::Case;
 use super::play::Played;
 use super::range::mean;
+use super::slurm::diagnosis;
 use super::words::{counted, grouped, shift, span};
 use super::{Change, ChangeKind, Line, LiveCluster, Range, Start};
 
@@ -29,7 +30,8 @@ pub(super) struct Effect {
 impl Effect {
     pub(super) fn of(findings: &Findings<'_>, changes: &[Change], runs: &[Played]) -> Effect {
         let mut effect = Effect::default();
-        let cancelled = Case::of(findings.live, changes).map(|case| case.cancelled).unwrap_or_default();
+        let cancelled =
+            Case::requested(findings.live, changes).map(|case| case.cancelled).unwrap_or_default();
         for job in findings.queue.iter().map(|one| one.spec.id).filter(|job| !cancelled.contains(job)) {
             let (range, shift) = findings.beside(runs, job);
             match (shift, findings.range(job).about, range.about) {
@@ -37,7 +39,7 @@ impl Effect {
                     effect.shifts.push(shift);
                     effect.worst = effect.worst.max(Some((shift, job)));
                 }
-                (_, Start::Never, Start::Never) | (_, Start::Unknown, _) => {}
+                (_, Start::Never, Start::Never) | (_, Start::Unknown, _) | (_, _, Start::Unknown) => {}
                 (_, Start::Never, _) => effect.freed += 1,
                 (_, _, Start::Never) => effect.stuck.push(job),
                 _ if range.latest == Start::Never && findings.range(job).latest != Start::Never => {
@@ -109,14 +111,19 @@ pub(super) fn what_if(findings: &Findings<'_>, changes: &[Change], runs: &[Playe
         Some(job) => {
             let moved =
                 findings.shifts(runs, job).map(|shifts| format!(": {}", paired(&shifts))).unwrap_or_default();
+            let range = findings.beside(runs, job).0;
+            let cause =
+                (range.about == Start::Never).then(|| diagnosis::after_changes(live, changes, job)).flatten();
+            let cause = cause.map(|cause| format!(" {cause}")).unwrap_or_default();
             (
-                format!("With {with}, it {}{moved}.", findings.beside(runs, job).0.sentence(live)),
+                format!("With {with}, it {}{moved}.{cause}", range.sentence(live)),
                 format!("Across the whole queue, {}: {}", effect.average(live), effect.detail(live)),
             )
         }
         None => (format!("With {with}, {}.", effect.average(live)), effect.detail(live)),
     };
     let detail = detail
+        + &restricted(findings, changes, runs).unwrap_or_default()
         + &timed_out(findings, changes).unwrap_or_default()
         + &emptied(findings, changes).unwrap_or_default();
     Line { words, detail, secs: (!effect.shifts.is_empty()).then(|| mean(&effect.shifts)), ..Line::default() }
@@ -132,10 +139,29 @@ fn named(live: &LiveCluster, jobs: &[JobId]) -> String {
     }
 }
 
+/// Warns if a job starts in a partition that may be closed to it. No file says who is in the groups of `AllowGroups`.
+fn restricted(
+    Findings { live, queue, .. }: &Findings<'_>,
+    changes: &[Change],
+    runs: &[Played],
+) -> Option<String> {
+    changes.iter().find(|change| change.0 == ChangeKind::Move)?;
+    let edits = Case::requested(live, changes).ok()?.edits.jobs;
+    queue.iter().find_map(|one| {
+        runs.first()?.start(one.spec.id).at()?;
+        let name = edits.get(&one.spec.id)?.partition.as_ref()?;
+        live.evidence.access.iter().find(|access| access.refuses(name, &one.spec, &live.site))?;
+        Some(format!(
+            " Partition {name} restricts access, and this assumes that {} may use it.",
+            one.spec.user
+        ))
+    })
+}
+
 /// The jobs that a shorter limit cuts off, and in how many runs.
 fn timed_out(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Change]) -> Option<String> {
     changes.iter().find(|change| change.0 == ChangeKind::Limit)?;
-    let case = Case::of(live, changes).ok()?;
+    let case = Case::requested(live, changes).ok()?;
     let cut_in = |run| -> Vec<JobId> {
         let jobs = case.jobs(live, question.seed, run);
         jobs.iter().filter(|job| Oracle::new().fails(&job.truth)).map(|job| job.spec.id).collect()
@@ -152,7 +178,7 @@ fn timed_out(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Ch
 
 /// When the last job leaves the nodes that the changes drain.
 fn emptied(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Change]) -> Option<String> {
-    let case = Case::of(live, changes).ok()?;
+    let case = Case::requested(live, changes).ok()?;
     let mut is_drained = vec![false; live.fleet.nodes().len()];
     for (nodes, drained) in [(&case.initial.unavailable, true), (&live.initial.unavailable, false)] {
         for out in nodes {

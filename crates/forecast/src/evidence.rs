@@ -18,9 +18,11 @@ use switchyard_workload::snapshot::{BlockingLimit, ClusterSnapshot, GapKind, Par
 
 use super::cluster::partition_of;
 use super::forecaster::Queued;
-use super::kubernetes::StuckPods;
+use super::kubernetes::{DumpNames, StuckPods};
 use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
+use super::slurm::diagnosis;
+use super::slurm::obstacle::Obstacle;
 use super::{LiveCluster, Start};
 
 /// After a job has been eligible for this long, the scheduler is assumed to have considered it. In Slurm, that is several
@@ -125,6 +127,9 @@ pub(super) struct Evidence {
     /// The assumptions that make the whole forecast unreliable.
     pub(super) cautions: Vec<String>,
     pub(super) stuck_pods: StuckPods,
+    /// The objects of a Kubernetes dump. Only the worker that reads the files looks them up.
+    #[serde(skip)]
+    pub(super) names: Arc<DumpNames>,
     /// The number of placeholder jobs, which hold the resources allocated to jobs that the files don't list.
     pub(super) placeholders: usize,
     /// The pending jobs whose CPUs and GPUs are assumed, sorted.
@@ -166,6 +171,7 @@ impl Evidence {
             has_no_nodes: snapshot.has_no_nodes,
             lacks_nodes: snapshot.pods.as_ref().map_or(!snapshot.lists_nodes, |state| state.nodes.is_empty()),
             stuck_pods: StuckPods::default(),
+            names: Arc::default(),
             lacks_jobs: !snapshot.lists_jobs && !snapshot.kubernetes,
             unread_jobs: snapshot.unread_jobs.clone(),
             cautions: snapshot.cautions.clone(),
@@ -276,52 +282,6 @@ impl Evidence {
     }
 }
 
-/// Slurm's pending reasons, grouped by what would explain them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Obstacle {
-    /// The scheduler hasn't looked at the job yet.
-    None,
-    Held,
-    Priority,
-    Resources,
-    Licenses,
-    Limit,
-    Partition,
-    /// A dependency, begin time or array throttle.
-    OwnCondition,
-    /// Nodes that the job needs are out of service or reserved.
-    Nodes,
-    Reservation,
-    Topology,
-    /// The job can never run as it was submitted.
-    Invalid,
-    Other,
-}
-
-impl Obstacle {
-    pub(super) fn of(reason: &str) -> Obstacle {
-        let starts = |words: &[&str]| words.iter().any(|word| reason.starts_with(word));
-        let lowercase = reason.to_ascii_lowercase();
-        match () {
-            () if reason.is_empty() || starts(&["Prolog", "Cleaning", "SchedDefer"]) => Obstacle::None,
-            () if lowercase.contains("held") || lowercase.contains("hold") => Obstacle::Held,
-            () if starts(&["Priority"]) => Obstacle::Priority,
-            () if starts(&["Resources"]) => Obstacle::Resources,
-            () if starts(&["Licenses"]) => Obstacle::Licenses,
-            () if starts(&["Invalid", "Account", "QOSNotAllowed", "BadConstraints", "DependencyNever"]) => {
-                Obstacle::Invalid
-            }
-            () if starts(&["QOS", "Assoc", "Max"]) => Obstacle::Limit,
-            () if starts(&["Partition"]) => Obstacle::Partition,
-            () if starts(&["Dependency", "BeginTime", "JobArrayTask"]) => Obstacle::OwnCondition,
-            () if starts(&["ReqNodeNot", "Nodes", "NodeDown"]) => Obstacle::Nodes,
-            () if starts(&["Reservation"]) => Obstacle::Reservation,
-            () if lowercase.contains("topo") => Obstacle::Topology,
-            () => Obstacle::Other,
-        }
-    }
-}
-
 /// Everything that the forecast for a job doesn't know, most important first. `by_limits` is its start if all jobs run to their
 /// time limits.
 pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) -> Vec<Unknown> {
@@ -351,6 +311,10 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
         all.extend(check(live, queued, starts_at_once(live, by_limits)));
     }
     all.shared_sort_by_key(|unknown| unknown.kind);
+    let given = live.slurm.as_ref().map_or(&[][..], |files| &files.background.given_commands);
+    for unknown in &mut all {
+        unknown.command.take_if(|command| given.contains(&command.as_str()));
+    }
     // Don't suggest a command for the unexplained pending reason if another warning says more precisely what is missing. A
     // command that lists volumes is kept if the other warnings only ask for different output.
     let asks_for_volumes =
@@ -373,6 +337,7 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
 fn is_stuck(live: &LiveCluster, Queued { spec, reason }: &Queued) -> bool {
     let is_over_limit = |reason: &Reason| matches!(reason, Reason::Limit { .. }) && is_permanent(reason);
     matches!(Obstacle::of(live.reported_reason(spec.id)), Obstacle::Held | Obstacle::Invalid)
+        || *reason == Some(Reason::Held) && diagnosis::needs_action(live, spec.id)
         || live.evidence.refusal(spec.id).is_some()
         || live.evidence.limit(spec.id).is_some_and(|limit| limit.is_permanent)
         || reason.as_ref().is_some_and(is_over_limit) && live.reported_reason(spec.id).is_empty()
@@ -456,8 +421,7 @@ pub(super) fn unexplained(live: &LiveCluster, job: JobId) -> Unknown {
     }
     let sentence = match reported.trim_end_matches('.') {
         "" => "Slurm hasn't started the job, although these files show nothing blocking it.".to_owned(),
-        // scontrol prints underscores in place of spaces.
-        reported => format!("Slurm reports {}, which these files don't explain.", reported.replace('_', " ")),
+        reported => format!("{} These files don't show when that will change.", diagnosis::quote(reported)),
     };
     Unknown::new(UnknownKind::Reason, sentence, live.evidence.command_for(reported))
 }

@@ -94,6 +94,11 @@ pub(super) fn pending_jobs(live: &LiveCluster) -> Result<Vec<Queued>, NowError> 
         all.filter_map(|(job, reason)| Some(Queued { spec: Arc::clone(specs.get(&job)?), reason })).collect();
     let held: Vec<Queued> = queue.extract_if(.., |one| one.reason == Some(Reason::Held)).collect();
     queue.extend(held);
+    // The scheduler names a dependency or begin time first, but a hold outlasts those.
+    let held: BTreeSet<&JobId> = live.initial.held.iter().collect_tree();
+    for one in queue.iter_mut().filter(|one| held.contains(&one.spec.id)) {
+        one.reason = Some(Reason::Held);
+    }
     Ok(queue)
 }
 

@@ -22,6 +22,7 @@ mod remedies;
 mod runtimes;
 mod scene;
 mod sentences;
+mod slurm;
 mod starved;
 #[cfg(test)]
 mod tests;
@@ -49,4 +50,5 @@ pub use evidence::{Unknown, UnknownKind};
 pub use forecaster::{Forecaster, Question, Step};
 pub use kubernetes::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub use range::{Range, Start};
+pub use slurm::ended::EndedJob;
 pub use words::{LIMIT_BASED_START, NO_NEW_JOBS, shift};

@@ -14,6 +14,8 @@ use super::{LiveCluster, NowError, Start, kubernetes};
 pub(super) struct Played {
     pub(super) starts: BTreeMap<JobId, SimTime>,
     never: BTreeSet<JobId>,
+    /// The jobs for which the files don't show whether they can start.
+    pub(super) undecided: BTreeSet<JobId>,
     /// The time when the run was cut short, if jobs that might still start were left.
     pub(super) stopped: Option<SimTime>,
     /// The time from which the run skipped scheduling passes to stay within its work budget.
@@ -59,6 +61,7 @@ pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet
     }
     let jobs = case.jobs(live, 0, 0);
     let mut never = case.cancelled.clone();
+    never.extend(&case.initial.held);
     for waiting in live.resume(&jobs, &case.policy.backfill_off(), &case.initial)?.explain().waiting {
         let is_final = match &waiting.reason {
             Reason::Limit { excess, .. } => excess.asked > excess.most,
@@ -102,7 +105,7 @@ pub(super) fn play(
     let mut replay = live.resume(&case.jobs(live, seed, run), &case.policy, &case.initial)?;
     let is_awaited = |job: &JobId| !never.contains(job) && target.is_none_or(|target| target == *job);
     let mut awaited: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_awaited).collect();
-    let mut played = Played { never: never.clone(), ..Played::default() };
+    let mut played = Played { never: never.clone(), undecided: case.undecided.clone(), ..Played::default() };
     let running = replay.spans().len();
     let mut seen = running;
     replay.set_throttle(budget.throttle());

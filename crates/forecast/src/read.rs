@@ -18,6 +18,7 @@ use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload
 use super::backtest::JobLog;
 use super::evidence::Evidence;
 use super::runtimes::{LimitUse, is_telling};
+use super::slurm::{Accounting, SlurmFiles, outages};
 use super::words::counted;
 use super::{LiveCluster, NowError, Reported, kubernetes, order, unseen_limits};
 
@@ -50,6 +51,7 @@ impl LiveCluster {
             let is_part = head.is_ok_and(|head| part_of(&head).is_some());
             if !is_part && matches!(kind_of(name, bytes), Ok(FileKind::Jobs(_))) {
                 history.add(name, bytes).map_err(NowError::of)?;
+                history.accounting.add(str::from_utf8(bytes).unwrap_or_default());
             } else {
                 let texts = if is_part { &mut parts } else { &mut others };
                 texts.push((name.to_owned(), text_of(name, bytes).map_err(NowError::of)?));
@@ -57,6 +59,9 @@ impl LiveCluster {
         }
         let names: Vec<String> = files.iter().map(|file| file.0.to_owned()).collect();
         let Some((name, _)) = parts.first() else {
+            if let Some(problem) = others.iter().find_map(|(name, text)| unknown_header(name, text)) {
+                return Err(problem);
+            }
             return Err(NowError(format!(
                 "no snapshot found in {}; provide the output of the snapshot script, or of `squeue --json` \
                  and `scontrol show node`",
@@ -86,6 +91,9 @@ impl LiveCluster {
             .map_err(NowError::of)?;
         if conf.conf.is_none() {
             conf = over(conf, SiteFiles::read(&borrowed(&snapshot.configuration)).map_err(NowError::of)?);
+        }
+        for (_, text) in parts.iter().filter(|_| !snapshot.kubernetes) {
+            history.accounting.add(text);
         }
         if let Some((name, text)) = &snapshot.history {
             if !history.ended.is_empty() {
@@ -122,6 +130,7 @@ impl LiveCluster {
             Some(NodeChoice::BySwitches) => policy.placement = PlacementRule::Tree,
             _ => {}
         }
+        let slurm = SlurmFiles::of(&snapshot, &site, history.accounting).map(Arc::new);
         let (reported, evidence) = (reported(&snapshot), Evidence::of(&snapshot));
         let clock = LocalClock::new(snapshot.unix_start, snapshot.utc_offset.unwrap_or(0));
         let mut initial = snapshot.initial;
@@ -150,6 +159,7 @@ impl LiveCluster {
             evidence,
             pods: None,
             log: None,
+            slurm,
         };
         // Build the job log first, because the limits and priorities inferred below don't apply to past jobs.
         if !history.workloads.is_empty() && !live.evidence.is_kubernetes {
@@ -159,6 +169,7 @@ impl LiveCluster {
         order::keep_reported(&mut live, &snapshot.reported)?;
         live.assumptions
             .extend([snapshot.assumptions, history.notes, fitted.notes, site_notes, conf.notes].concat());
+        live.assumptions.extend(outages::with_reasons(&live));
         let drawn =
             |job: &Job| Job { spec: Arc::clone(&job.spec), truth: Truth::new(live.runtime(&job.spec, 0, 1)) };
         live.jobs = live.jobs.iter().map(drawn).collect();
@@ -177,6 +188,16 @@ fn drop_unmatched_selectors(jobs: &mut [Job], fleet: &Fleet) {
     for job in jobs {
         Arc::make_mut(&mut job.spec).terms.retain_features(|feature| offered.contains(&**feature));
     }
+}
+
+/// The error for a table of jobs whose header isn't that of a queue.
+fn unknown_header(name: &str, text: &str) -> Option<NowError> {
+    let (number, line) = (1..).zip(text.lines()).find(|(_, line)| line.contains("JOBID"))?;
+    let found = line.split_whitespace().collect::<Vec<_>>().join(" ").replace(char::is_control, "");
+    Some(NowError(format!(
+        "no snapshot found in {name}: the header on line {number} needs JOBID and either ST or STATE, as in \
+         `squeue --long`; found \"{found:.120}\""
+    )))
 }
 
 fn borrowed(files: &[(String, String)]) -> Vec<(&str, &str)> {
@@ -239,6 +260,7 @@ fn reported(snapshot: &ClusterSnapshot) -> Vec<Reported> {
 #[derive(Default)]
 struct History {
     workloads: Vec<Workload>,
+    accounting: Accounting,
     /// Ended jobs with their runtimes.
     ended: Vec<(Arc<JobSpec>, SimDuration)>,
     notes: Vec<String>,

@@ -5,12 +5,12 @@
 //!
 //! | for | remedies tried |
 //! |---|---|
-//! | one job | two shorter limits, two other partitions that are open to the job, top priority, releasing a hold |
+//! | one job | two shorter limits, the longest that its partitions and QOS allow, two other partitions that are open to the job, top priority, releasing a hold |
 //! | the queue | shortest limit first |
 //! | both | resuming nodes, turning on reclaim, backfill, a `bf_window` covering the longest limit, twice the `bf_max_job_test`, no `bf_max_job_user` |
 
 use switchyard_format::capital;
-use switchyard_model::{Destination, JobOption, SharedSort, SimDuration, SimTime};
+use switchyard_model::{Destination, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
@@ -21,6 +21,7 @@ use super::play::Played;
 use super::range::mean;
 use super::read::KUBERNETES;
 use super::runtimes::UNLIMITED;
+use super::slurm::{diagnosis, outages, requested_partitions, time_limits};
 use super::{Change, ChangeKind, Line, Start};
 
 /// The smallest gain worth reporting, in seconds.
@@ -28,8 +29,8 @@ const WORTHWHILE: i64 = 120;
 /// The number of other partitions to try.
 const PARTITIONS: usize = 2;
 const BY_OPERATOR: &str = "This requires an operator.";
-const BY_PRIORITY_CLASS: &str = "Recreate the pod with a higher PriorityClass.";
-const BY_JOB_PRIORITY: &str = "Resubmit the job with a higher priority class.";
+const BY_PRIORITY_CLASS: &str = "Recreate the pod with the highest PriorityClass. This assumes that the class has preemptionPolicy: Never.";
+const BY_JOB_PRIORITY: &str = "Resubmit the job with a priority class that is higher than every other job's.";
 const BY_RECLAIM: &str = "This preempts other teams' jobs and requires an operator.";
 const BY_CONF: &str = "Set this in SchedulerParameters.";
 
@@ -51,7 +52,9 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
         return Vec::new();
     }
     let is_releasable = |job| live.is_releasable(job) && live.queue_manager().is_none();
-    if focus.is_some_and(|one| one.reason == Some(Reason::Held) && !is_releasable(one.spec.id)) {
+    let blocked = focus.filter(|one| one.reason == Some(Reason::Held) && !is_releasable(one.spec.id));
+    if blocked.is_some_and(|one| live.evidence.is_kubernetes || live.evidence.refusal(one.spec.id).is_none())
+    {
         return Vec::new();
     }
     // Suggest no remedy if the simulation can't reproduce the job's pending reason.
@@ -63,11 +66,15 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
         return Vec::new();
     }
     let mut all = focus.map(|one| for_job(findings, one)).unwrap_or_default();
+    if blocked.is_some() {
+        return all;
+    }
     let out = &live.initial.unavailable;
     if !out.is_empty() {
         let names: Vec<&str> = out.iter().filter_map(|one| Some(&*live.fleet.node(one.node)?.name)).collect();
         let list = if names.len() > 3 { "all".to_owned() } else { names.join(",") };
-        all.push(candidate(ChangeKind::Resume, list, BY_OPERATOR));
+        let reasons = outages::with_reasons(live).map(|reasons| reasons + " ").unwrap_or_default();
+        all.push(candidate(ChangeKind::Resume, list, &(reasons + BY_OPERATOR)));
     }
     if let Some(params) = live.policy.discipline.slurm_params() {
         let longest = live.jobs.iter().map(|job| minutes(job.spec.limit)).max().unwrap_or(0).min(43_200);
@@ -136,13 +143,19 @@ pub(super) fn not_tried(skipped: &[Candidate]) -> Option<Line> {
 
 fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Candidate> {
     let (site, id) = (&findings.live.site, findings.live.label(spec.id));
-    if *reason == Some(Reason::Held) {
+    let is_held = *reason == Some(Reason::Held);
+    let held = if is_held {
+        Some(spec.id).filter(|job| findings.live.is_releasable(*job))
+    } else {
+        diagnosis::held_predecessor(findings.live, spec)
+    };
+    if let Some(id) = held.map(|job| findings.live.label(job)) {
         let how = format!("The user or operator who held the job can run: scontrol release {id}");
         return vec![candidate(ChangeKind::Release, id, &how)];
     }
     let asked = minutes(spec.limit);
     let mut limits = match reason {
-        Some(Reason::PartitionTimeLimit { most, .. }) => vec![minutes(*most)],
+        Some(Reason::PartitionTimeLimit { .. } | Reason::Held) => Vec::new(),
         // Leave a margin, so that the job still fits at the next backfill cycle.
         Some(Reason::WouldDelayReservation { left, .. }) => {
             vec![asked / 2, minutes(*left).saturating_sub(2) / 5 * 5]
@@ -154,20 +167,28 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
         _ => vec![asked / 2, asked / 4],
     };
     limits.dedup();
+    limits.retain(|limit| (5..asked).contains(limit));
+    if findings.live.slurm.is_some() {
+        for limit in time_limits::allowed(findings.live, spec) {
+            if !limits.contains(&limit) {
+                limits.push(limit);
+            }
+        }
+    }
     let mut all = Vec::new();
-    for limit in limits.into_iter().filter(|limit| (5..asked).contains(limit)) {
+    for limit in limits {
         let time = SimTime::from_secs(limit * 60);
         let how = format!("If that is enough time, run: scontrol update job={id} TimeLimit={time}");
         all.push(candidate(ChangeKind::Limit, format!("{id}={time}"), &how));
     }
     let (own, (_, each)) = (site.destination(&spec.terms), spec.shape.parts());
-    let more = spec.terms.option(JobOption::MORE_PARTITIONS).unwrap_or_default();
+    let requested = requested_partitions(findings.live, spec);
     let others = site.partitions.iter().enumerate().filter(|(place, other)| {
         let suits = |node: &_| {
             findings.live.fleet.node(*node).is_some_and(|node| (node.capacity.gpus > 0) == (each.gpus > 0))
         };
         own != Destination::Partition(*place)
-            && more.split(',').all(|name| *name != *other.name)
+            && !requested.contains(&&*other.name)
             && !other.down
             && !findings.live.evidence.access.iter().any(|access| access.refuses(&other.name, spec, site))
             && other.max_time.is_none_or(|most| spec.limit <= most)
@@ -185,7 +206,7 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
         None if findings.live.evidence.is_kubernetes => BY_PRIORITY_CLASS,
         None => BY_OPERATOR,
     };
-    all.push(candidate(ChangeKind::Top, id, how));
+    all.extend((!is_held).then(|| candidate(ChangeKind::Top, id, how)));
     all
 }
 
@@ -196,9 +217,16 @@ const fn minutes(duration: SimDuration) -> u64 {
 /// One line for each change that helps, best first, and then one line for all that don't.
 pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])]) -> Vec<Line> {
     let (mut lines, mut useless) = (Vec::<Line>::new(), Vec::new());
+    let mut hidden = String::new();
     for (Candidate { change, how, .. }, runs) in tried {
         let Some((secs, gain, detail)) = gain(findings, change, runs) else {
             useless.push(change.to_string());
+            // A hold hides whatever else blocks the job.
+            if let Some(one) = findings.focus.filter(|_| change.0 == ChangeKind::Release) {
+                let cause =
+                    diagnosis::after_changes(findings.live, std::slice::from_ref(change), one.spec.id);
+                hidden.extend(cause.map(|cause| format!(" A release alone isn't enough. {cause}")));
+            }
             continue;
         };
         let (words, detail) = (format!("With {change}, {gain}."), format!("{detail}{how}"));
@@ -212,7 +240,11 @@ pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])])
         } else {
             "These changes did not help:"
         };
-        lines.push(Line { words: words.to_owned(), detail: useless.join("; ") + ".", ..Line::default() });
+        lines.push(Line {
+            words: words.to_owned(),
+            detail: useless.join("; ") + "." + &hidden,
+            ..Line::default()
+        });
     }
     lines
 }

@@ -8,6 +8,7 @@ use super::forecaster::Queued;
 use super::kubernetes::QueuedCluster;
 use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
+use super::slurm::diagnosis;
 use super::words::{
     LIMIT_BASED_START, NO_NEW_JOBS, counted, grouped, pending_reason, reported_reason, span, why,
 };
@@ -45,18 +46,23 @@ fn times(findings: &Findings<'_>) -> String {
         return headline;
     }
     let text = question.find.trim();
-    if let Some(Queued { spec, .. }) = findings.focus {
+    if let Some(queued @ Queued { spec, .. }) = findings.focus {
         let id = live.label(spec.id);
         let subject = match (question.job, findings.found.len()) {
             (Some(_), _) => format!("Job {id}"),
             (None, 1) => format!("Your job {id}"),
             (None, found) => format!("Your job {id} (the first of {})", grouped(found)),
         };
-        return of_job(findings, &subject, spec);
+        let text = of_job(findings, &subject, spec);
+        let is_stuck = findings.range(spec.id).about == Start::Never;
+        return if is_stuck { diagnosis::with_root_cause(live, queued, text) } else { text };
     }
     if let Some(words) = question.job.or(live.find(text).first().copied()).and_then(|job| runs(findings, job))
     {
         return words;
+    }
+    if let Some(job) = live.ended_job(text) {
+        return job.sentence;
     }
     if !text.is_empty() {
         return format!("No pending job matches \"{text}\".");
@@ -186,24 +192,35 @@ pub(super) fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: Jo
         return Some(problem);
     }
     if spec.limit >= UNLIMITED || live.pods.as_ref().is_some_and(|pods| pods.lacks_deadline(job)) {
-        return Some(format!(
-            "Job {} has been running since {} and has no time limit.",
-            live.label(job),
-            live.time(start)
-        ));
+        return Some(
+            format!(
+                "Job {} has been running since {} and has no time limit.",
+                live.label(job),
+                live.time(start)
+            ) + diagnosis::of_running(live, job),
+        );
     }
     let ends: Vec<Start> =
         (0..runs.len()).map(|run| Start::At(start + live.runtime(spec, question.seed, run))).collect();
     let end = Range::of(&ends);
     let (about, latest) = (end.about.words(live), end.latest_words(live));
-    Some(format!(
-        "Job {} has been running since {}. It should end around {about} (by {latest} if it runs to its time limit).",
-        live.label(job),
-        live.time(start)
-    ))
+    Some(
+        format!(
+            "Job {} has been running since {}. It should end around {about} (by {latest} if it runs to its time limit).",
+            live.label(job),
+            live.time(start)
+        ) + diagnosis::of_running(live, job),
+    )
 }
 
+/// Why the selected job is pending, and what its user can do.
 pub(super) fn reason(findings: &Findings<'_>) -> String {
+    let Some(queued @ Queued { spec, .. }) = findings.focus else { return String::new() };
+    let text = diagnosis::with_root_cause(findings.live, queued, cause_and_place(findings));
+    diagnosis::with_next_step(findings.live, spec.id, findings.range(spec.id).about, text)
+}
+
+fn cause_and_place(findings: &Findings<'_>) -> String {
     let Some(queued @ Queued { spec, reason }) = findings.focus else { return String::new() };
     let live = findings.live;
     if let Some(comparison) = QueuedCluster::of(live).and_then(|cluster| cluster.comparison(spec)) {
@@ -229,8 +246,14 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
         _ if !live.evidence.is_kubernetes && (reason.is_none() || live.evidence.limit(spec.id).is_some()) => {
             reported_reason(live, spec.id)
         }
+        _ if !live.evidence.is_kubernetes => format!(
+            "{} The simulation finds a different obstacle. {simulated}",
+            reported_reason(live, spec.id)
+        ),
         _ => format!("The simulation can't reproduce the reported reason. {simulated}"),
     };
+    let is_quoted = findings.is_unexplained(spec.id)
+        || *reason == Some(Reason::Held) && live.evidence.refusal(spec.id).is_none();
     let pending = if live.evidence.lacks_submit_times {
         String::new()
     } else {
@@ -247,7 +270,12 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     if let Some(said) = live.reported(spec.id).filter(|said| !text.contains(&*said.reason)) {
         let expected =
             said.expected_start.map(|at| format!(", expected start {}", live.time(at))).unwrap_or_default();
-        text += &format!(" The cluster reported: {}{expected}.", said.reason.trim_end_matches('.'));
+        let is_same = reason.as_ref().is_some_and(|reason| reason.slurm_code() == &*said.reason);
+        if live.evidence.is_kubernetes || is_same || matches!(&*said.reason, "Priority" | "Resources") {
+            text += &format!(" The cluster reported: {}{expected}.", said.reason.trim_end_matches('.'));
+        } else if !is_quoted {
+            text += &format!(" {}{}", diagnosis::quote(&said.reason), estimate(live, spec.id));
+        }
     }
     text
 }
@@ -363,7 +391,8 @@ pub(super) fn cautions(
     let is_relevant = if live.evidence.is_kubernetes {
         shows_times(findings)
     } else {
-        findings.focus.is_none() || !has_no_times(findings)
+        (findings.focus.is_none() || !has_no_times(findings))
+            && live.ended_job(findings.question.find.trim()).is_none()
     };
     let of_files = live.evidence.cautions.iter().filter(|_| is_relevant).cloned();
     doubts.into_iter().chain(of_files).chain(stopped).collect()

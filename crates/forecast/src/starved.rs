@@ -11,6 +11,7 @@ use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
 use super::forecaster::Queued;
+use super::slurm::diagnosis;
 use super::words::{counted, grouped, size, span, why};
 use super::{Line, Start};
 
@@ -69,7 +70,12 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
                 live.label(spec.id),
                 spec.user
             ),
-            detail: why(live, spec.id, reason.as_ref(), false),
+            detail: diagnosis::with_next_step(
+                live,
+                spec.id,
+                Start::Never,
+                diagnosis::with_root_cause(live, longest, why(live, spec.id, reason.as_ref(), false)),
+            ),
             job: Some(spec.id),
             secs,
             change: None,

@@ -200,7 +200,7 @@ fn a_limit_inferred_from_a_pending_reason_is_enforced() {
 fn a_reason_that_the_files_do_not_explain_replaces_the_start_time() {
     let with = |reason| cluster(&[job(2, "bob", 1, 1, &format!("Priority=5 Reason={reason}"))], Some(100));
     let told = answer(&with("Licenses"), "2", &[]);
-    insta::assert_snapshot!(told.headline, @"Your job 2 has no reliable start time. Slurm reports Licenses, which these files don't explain. Add the output of `scontrol show licenses`. The jobs currently running on its eligible nodes will end by 14:00.");
+    insta::assert_snapshot!(told.headline, @"Your job 2 has no reliable start time. Slurm reports Licenses, so it is waiting for a license. These files don't show when that will change. Add the output of `scontrol show licenses`. The jobs currently running on its eligible nodes will end by 14:00.");
     assert_eq!((told.unknowns[0].kind, told.rows[0].start.latest.at()), (UnknownKind::Reason, None));
     assert!(told.remedies.iter().all(|line| line.change.is_none()));
     for reason in

@@ -388,7 +388,7 @@ fn a_full_cluster_does_not_explain_every_reason() {
     let lines =
         |reason| [node("n1", ""), running(1, 15, "NumCPUs=8"), pending(9, &format!("Reason={reason}"))];
     for reason in ["Reservation", "JobArrayTaskLimit", "ReqNodeNotAvail,_UnavailableNodes:n7"] {
-        warns(&lines(reason), "which these files don't explain");
+        warns(&lines(reason), "don't show when that will change");
         warns(&lines(reason), "is not expected to start before 15:00");
     }
     for reason in

@@ -39,7 +39,7 @@ fn headline(paste: &str) -> String {
 fn one_s_own_job_alone_gets_no_start_time() {
     let (live, answer) = forecast(&format!("{SQUEUE}{}", my_job("Priority")), &[]);
     insta::assert_snapshot!(answer.headline, @"Your job 7 has no reliable start time. Slurm reports Priority, so other jobs are ahead of it. These files don't list the cluster's nodes. Add the output of `scontrol -a -d show job; scontrol show node`.");
-    assert_eq!(answer.why, "Slurm reports Priority, so other jobs are ahead of it.");
+    assert_eq!(answer.rows[0].why, "Slurm reports Priority, so other jobs are ahead of it.");
     assert_eq!((answer.rows[0].start, &*answer.rows[0].asks), (Range::UNKNOWN, "1 node"));
     assert!(live.summary().ends_with("no list of nodes, 0 jobs running, 1 pending"));
     assert!(answer.remedies.is_empty() && answer.starved.is_empty() && answer.spread.is_empty());

@@ -7,10 +7,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Association, Job, JobId, JobSpec, Limits, Qos, Shape, Site};
+use switchyard_model::{Association, Job, JobId, JobOption, JobSpec, Limits, Qos, Shape, Site};
 use switchyard_scheduler::{Limited, Reason};
+use switchyard_workload::snapshot::ReasonKind;
 
-use super::evidence::{Obstacle, is_permanent, unexplained};
+use super::evidence::{is_permanent, unexplained};
+use super::slurm::obstacle::Obstacle;
+use super::slurm::{diagnosis, requested_partitions};
 use super::words::counted;
 use super::{LiveCluster, NowError, Unknown, UnknownKind};
 
@@ -110,7 +113,12 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
                 Obstacle::Limit | Obstacle::Partition | Obstacle::Invalid
             )
     };
-    let mut barred: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_barred).collect();
+    let mut barred: BTreeSet<JobId> = live
+        .waiting()
+        .filter(|spec| !has_another_partition(live, spec))
+        .map(|spec| spec.id)
+        .filter(is_barred)
+        .collect();
     if barred.is_empty() || live.evidence.is_kubernetes {
         return Ok(());
     }
@@ -169,7 +177,8 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
     live.assumptions.append(&mut notes);
     for (reason, jobs) in guessed {
         let sentence = format!(
-            "Slurm reports {reason}, a limit that isn't in these files, so it is assumed to equal current usage."
+            "{} That limit isn't in these files, so it is assumed to equal current usage.",
+            diagnosis::quote(&reason)
         );
         let unknown = Unknown::new(UnknownKind::Missing, sentence, live.evidence.command_for(&reason));
         live.evidence.add(unknown, jobs);
@@ -177,6 +186,18 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
     report(live, unexplained_jobs);
     hold(live, barred);
     Ok(())
+}
+
+/// Whether the job's reason can come from a partition that has been ruled out, while another one remains. Slurm reports
+/// only one reason for all of a job's partitions.
+fn has_another_partition(live: &LiveCluster, spec: &JobSpec) -> bool {
+    let requested = requested_partitions(live, spec).len();
+    let others =
+        || spec.terms.option(JobOption::MORE_PARTITIONS).unwrap_or_default().split_terminator(',').count();
+    requested > 1
+        && requested > 1 + others()
+        && live.evidence.refusal(spec.id).is_none()
+        && matches!(ReasonKind::of(live.reported_reason(spec.id)), ReasonKind::Partition | ReasonKind::Access)
 }
 
 /// The current usage of the QOS or account `holder`, by user for a per-user limit. Also returns the lowest limit that allows
@@ -217,6 +238,8 @@ fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<
             "PartitionInactive" => code == "PartitionDown",
             // No node of the partition is large enough, or has what the job asks for.
             "PartitionConfig" => code == "BadConstraints",
+            // Slurm also reports this if too few of the nodes are in service.
+            "PartitionNodeLimit" if matches!(waiting.reason, Reason::NodesUnavailable { .. }) => true,
             reported => code == reported,
         };
         // If the job's request alone exceeds the reported limit, a temporary reason such as a dependency doesn't explain it.

@@ -7,6 +7,7 @@ use switchyard_scheduler::{Reason, Wording};
 use super::forecaster::Queued;
 use super::kubernetes::QueuedCluster;
 use super::runtimes::UNLIMITED;
+use super::slurm::diagnosis;
 use super::{LiveCluster, Unknown, UnknownKind};
 
 /// What every view calls a job's start if all jobs run to their time limits. The median of the sampled runs is "expected".
@@ -117,6 +118,7 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     if *reason == Reason::Held {
         return match (live.evidence.limit(job), live.reported_reason(job)) {
             (Some(limit), _) => limit.words(),
+            _ if !live.evidence.is_kubernetes => diagnosis::of_held(live, job),
             (None, "") => "Held.".to_owned(),
             (None, said) => format!("Blocked: {said}."),
         };
@@ -132,10 +134,10 @@ pub(super) fn reported_reason(live: &LiveCluster, job: JobId) -> String {
         return limit.words();
     }
     match live.reported_reason(job).trim_end_matches('.') {
-        "" => "These files give no reason why it is pending.".to_owned(),
-        "Priority" => "Slurm reports Priority, so other jobs are ahead of it.".to_owned(),
-        "Resources" => "Slurm reports Resources, so it is waiting for nodes to become free.".to_owned(),
-        // scontrol prints underscores in place of spaces.
-        reason => format!("Slurm reports {}.", reason.replace('_', " ")),
+        _ if diagnosis::is_suspended(live, job) => "It is suspended.".to_owned(),
+"" if !live.evidence.is_kubernetes => "These files give no reason why it is pending. If Slurm shows None, the scheduler hasn't examined \
+             the job yet, so check again in a minute.".to_owned(),
+"" => "These files give no reason why it is pending.".to_owned(),
+reason => diagnosis::quote(reason),
     }
 }

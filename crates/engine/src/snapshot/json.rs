@@ -45,6 +45,16 @@ pub fn forecast(live: &LiveCluster, question: &Question, answer: &Answer) -> Val
         "remedies": remedies.collect::<Value>(),
         "assumptions": live.assumptions,
     });
+    if let Some(job) = live.ended_job(question.find.trim()) {
+        page["ended_job"] = json!({ "id": job.id, "state": job.state });
+    }
+    let outages = live
+        .outages()
+        .map(|(node, outage)| json!({ "name": node.name, "state": outage.state, "reason": outage.reason }));
+    let outages: Vec<Value> = outages.collect();
+    if !outages.is_empty() {
+        page["unavailable_nodes"] = outages.into();
+    }
     add_queues(live, answer, &mut page);
     page
 }
@@ -97,6 +107,7 @@ pub fn job(live: &LiveCluster, row: &Row) -> Value {
         "user": row.user,
         "place": row.place,
         "why": row.why,
+        "next_step": live.next_step(row.job, row.start.about),
         "reported_reason": reported.map(|reported| &reported.reason),
         "reported_start": reported.and_then(|reported| reported.expected_start).map(|at| live.clock.iso(at)),
         "start": range(live, &row.start),

@@ -103,10 +103,10 @@ fn take_conf<'a>(
     Some(path)
 }
 
-/// The jobs that an ID or a name stands for. There is at least one.
+/// The jobs that an ID or a name stands for. There is at least one, unless the job has ended.
 pub fn find_job(live: &LiveCluster, id: &str) -> Result<Vec<JobId>, String> {
     let found = live.find(id);
-    if found.is_empty() {
+    if found.is_empty() && live.ended_job(id).is_none() {
         if let Some(problem) = live.stuck_pod(id) {
             return Err(format!("there is no start time to forecast, because {problem}"));
         }

@@ -98,6 +98,7 @@ pub(super) fn rebuild(log: &JobLog, at: SimTime) -> Past<'_> {
         evidence: Evidence::default(),
         pods: None,
         log: None,
+        slurm: None,
     };
     Past { live, pending, unplaced }
 }

@@ -20,13 +20,18 @@ pub(super) fn page(args: &ExplainArgs) -> Result<String, Failure> {
         );
     }
     let live = Arc::new(snapshot::read_files(&args.input.trace, files, &args.input.slurm, None, &session)?);
-    let found = snapshot::find_job(&live, &args.job).map_err(Failure::Question)?[0];
+    let found = snapshot::find_job(&live, &args.job).map_err(Failure::Question)?.first().copied();
     let question = Question { find: args.job.clone(), rows: usize::MAX, ..Question::default() };
     let answer = Forecaster::new(Arc::clone(&live))?.answer(&question)?;
     // For a job array, this is the task that starts first.
     let row = answer.rows.iter().find(|row| Some(row.job) == answer.job);
-    let name = live.label(row.map_or(found, |row| row.job));
-    let state = if row.is_some() || live.is_starting(found) { "pending" } else { "running" };
+    let ended = live.ended_job(&args.job);
+    let name = row.map(|row| row.job).or(found).map(|job| live.label(job)).unwrap_or_default();
+    let (name, state) = match &ended {
+        Some(job) => (job.id.clone(), &*job.state),
+        None if row.is_some() || found.is_some_and(|job| live.is_starting(job)) => (name, "pending"),
+        None => (name, "running"),
+    };
     Ok(if args.json {
         as_json(&live, (&name, state), &answer, row)
     } else {
