@@ -30,6 +30,7 @@ use thiserror::Error;
 
 use crate::HardwareSpec;
 use crate::document::excerpt;
+use crate::routes::{Rank, by_domain};
 
 /// The latency of launching any collective, in seconds.
 const LAUNCH: f64 = 8e-6;
@@ -157,6 +158,13 @@ pub(crate) struct Group {
 }
 
 impl Group {
+    pub(crate) fn of(members: &[Rank]) -> Group {
+        let sizes = by_domain(members).map(|domain| domain.len() as u32);
+        let (domains, fewest) =
+            sizes.fold((0, u32::MAX), |(count, least), size| (count + 1, least.min(size)));
+        Group { gpus: members.len() as u32, domains, fewest }
+    }
+
     /// GPUs spread evenly over as few domains as possible.
     pub(crate) fn packed(gpus: u32, per_domain: u32) -> Group {
         let domains = gpus.div_ceil(per_domain.max(1)).max(1);

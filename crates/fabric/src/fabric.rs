@@ -125,8 +125,8 @@ impl Fabric {
         let slices = self.smallest_instance(placement);
         let model = profile.map(|profile| {
             // NCCL doesn't run on MIG instances, so such a job only computes.
-            let mut work = Work::new(&profile, if slices.is_some() { 1 } else { ranks.len() as u32 });
-            let best = work.best_step(self.hardware(), gpus_per_node);
+            let members = ranks.get(..1).filter(|_| slices.is_some()).unwrap_or(&ranks);
+            let (mut work, best) = Work::placed(self.hardware(), &profile, members, gpus_per_node);
             if let Some(slices) = slices.filter(|_| spec.terms.gpu_models.is_empty()) {
                 // The job didn't ask for an instance, so its runtime is that on a whole GPU.
                 work.compute *= f64::from(self.hardware().mig_slices()) / f64::from(slices);

@@ -71,10 +71,7 @@ impl Phase {
         let mut phase =
             Phase { exchange, groups: Vec::new(), interconnect: Slowest::NONE, links: Vec::new() };
         exchange.for_each_group(ranks, |members| {
-            let sizes = by_domain(members).map(|domain| domain.len() as u32);
-            let (domains, fewest) =
-                sizes.fold((0, u32::MAX), |(count, least), size| (count + 1, least.min(size)));
-            let group = Group { gpus: members.len() as u32, domains, fewest };
+            let group = Group::of(members);
             if !phase.groups.contains(&group) {
                 phase.groups.push(group);
             }
@@ -83,10 +80,10 @@ impl Phase {
                     network.find_slow_nvlinks(domain, &mut phase.interconnect);
                 }
             }
-            if domains > 1 && tracking.nics {
+            if group.domains > 1 && tracking.nics {
                 network.route_nics(members, ranks, &mut phase.links);
             }
-            if domains > 1 && tracking.uplinks {
+            if group.domains > 1 && tracking.uplinks {
                 network.route_uplinks(exchange.collective, members, ranks, &mut phase.links);
             }
         });

@@ -3,6 +3,7 @@
 use switchyard_model::{Parallelism, Profile, Rate};
 
 use crate::collective::{Cost, Group};
+use crate::routes::{Rank, by_domain};
 use crate::{Collective, HardwareSpec};
 
 /// The time of one training step, in seconds.
@@ -37,7 +38,21 @@ impl Step {
 impl HardwareSpec {
     /// The step of a job in its best placement. Its computing time is the profile's, whatever the GPU.
     pub fn best_step(&self, profile: &Profile, gpus: u32) -> Step {
-        Work::new(profile, gpus).best_step(self, self.node.gpus)
+        Work::new(profile, gpus, self.group_size(profile, gpus)).best_step(self, self.node.gpus)
+    }
+
+    /// How many of a job's GPUs share one copy of the model: the largest divisor that its profile allows.
+    ///
+    /// Where a domain has several nodes, tensor-parallel groups take whole nodes or divide one evenly. Schedulers place
+    /// nodes, so they couldn't keep a group of five or seven GPUs within a rack.
+    pub fn group_size(&self, profile: &Profile, gpus: u32) -> u32 {
+        let follows_nodes = profile.parallelism() == Parallelism::Tensor
+            && self.interconnect.nodes > 1
+            && gpus > profile.group();
+        let is_aligned =
+            |size: u32| size.is_multiple_of(self.node.gpus) || self.node.gpus.is_multiple_of(size);
+        let mut sizes = (1..=profile.group().min(gpus)).rev();
+        sizes.find(|&size| gpus.is_multiple_of(size) && (!follows_nodes || is_aligned(size))).unwrap_or(1)
     }
 }
 
@@ -53,6 +68,14 @@ pub(crate) struct Exchange {
     pub(crate) stride: u32,
 }
 
+impl Exchange {
+    fn healthy_seconds(&self, spec: &HardwareSpec, group: Group, gpus_per_node: u32) -> f64 {
+        self.count
+            * Cost::new(spec, self.collective, self.bytes, group, spec.healthy_speeds(gpus_per_node))
+                .seconds()
+    }
+}
+
 /// A profile applied to a number of GPUs.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Work {
@@ -62,8 +85,36 @@ pub(crate) struct Work {
 }
 
 impl Work {
-    pub(crate) fn new(profile: &Profile, gpus: u32) -> Work {
-        let size = (1..=profile.group().min(gpus)).rev().find(|&size| gpus.is_multiple_of(size)).unwrap_or(1);
+    /// The work of a job on these GPUs, and its step in the best placement.
+    ///
+    /// No placement beats one that spans as few domains as the job can, so its groups must cost nothing extra there.
+    pub(crate) fn placed(
+        spec: &HardwareSpec,
+        profile: &Profile,
+        ranks: &[Rank],
+        gpus_per_node: u32,
+    ) -> (Work, Step) {
+        let (gpus, per_domain) = (ranks.len() as u32, (gpus_per_node * spec.interconnect.nodes).max(1));
+        let is_compact = by_domain(ranks).count() as u32 == gpus.div_ceil(per_domain);
+        let mut size = spec.group_size(profile, gpus);
+        if is_compact && size <= per_domain {
+            let fits =
+                |size: &u32| by_domain(ranks).all(|domain| (domain.len() as u32).is_multiple_of(*size));
+            size = (1..=size).rev().find(fits).unwrap_or(1);
+        }
+        let work = Work::new(profile, gpus, size);
+        let [mut blocking, overlapped] = work.packed_seconds(spec, gpus_per_node);
+        if let Some(inside) = work.exchanges[0].filter(|_| is_compact && size > per_domain) {
+            // A group that is larger than a domain can't always be spread evenly.
+            inside.for_each_group(ranks, |members| {
+                blocking = blocking.max(inside.healthy_seconds(spec, Group::of(members), gpus_per_node));
+            });
+        }
+        (work, Step::new(work.compute, blocking, overlapped))
+    }
+
+    /// The work of a job whose groups have `size` GPUs each.
+    fn new(profile: &Profile, gpus: u32, size: u32) -> Work {
         let collective = match profile.parallelism() {
             Parallelism::Expert => Collective::AllToAll,
             _ => Collective::AllReduce,
@@ -87,15 +138,22 @@ impl Work {
     }
 
     /// The step on healthy nodes of `gpus_per_node`, in as few domains as possible, with a non-blocking network.
-    pub(crate) fn best_step(&self, spec: &HardwareSpec, gpus_per_node: u32) -> Step {
-        let per_domain = gpus_per_node * spec.interconnect.nodes;
-        let [blocking, overlapped] = self.exchanges.map(|exchange| {
-            exchange.map_or(0.0, |Exchange { collective, bytes, count, size, stride }| {
-                let group = Group::packed(size, per_domain / stride);
-                count
-                    * Cost::new(spec, collective, bytes, group, spec.healthy_speeds(gpus_per_node)).seconds()
-            })
-        });
+    fn best_step(&self, spec: &HardwareSpec, gpus_per_node: u32) -> Step {
+        let [blocking, overlapped] = self.packed_seconds(spec, gpus_per_node);
         Step::new(self.compute, blocking, overlapped)
+    }
+
+    /// The time of each exchange, if its groups are spread evenly over as few domains as possible.
+    fn packed_seconds(&self, spec: &HardwareSpec, gpus_per_node: u32) -> [f64; 2] {
+        let per_domain = gpus_per_node * spec.interconnect.nodes;
+        self.exchanges.map(|exchange| {
+            exchange.map_or(0.0, |exchange| {
+                exchange.healthy_seconds(
+                    spec,
+                    Group::packed(exchange.size, per_domain / exchange.stride),
+                    gpus_per_node,
+                )
+            })
+        })
     }
 }

@@ -80,8 +80,7 @@ pub(super) fn keep_groups(cluster: &mut Cluster, workload: &mut Workload) -> boo
     let group_nodes = |job: &Job| {
         let profile = cluster.conditions.profiles.of(job)?;
         let Shape::Nodes { nodes, per_node } = job.spec.shape else { return None };
-        let gpus = job.spec.shape.total().gpus;
-        let group = (1..=profile.group().min(gpus)).rev().find(|size| gpus.is_multiple_of(*size))?;
+        let group = cluster.conditions.hardware.as_ref()?.group_size(&profile, job.spec.shape.total().gpus);
         let size = group.checked_div(per_node.gpus).filter(|size| *size > 1)?;
         let groups = in_service / per_domain * (per_domain / size) + in_service % per_domain / size;
         let fits = group.is_multiple_of(per_node.gpus) && nodes <= groups * size;
