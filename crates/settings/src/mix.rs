@@ -236,7 +236,7 @@ impl Mix {
         let drawn = yard((total + YARD_BURST + 1) as u32, seed);
         let free_nodes = pool.nodes.saturating_sub(self.training_nodes(pool));
         let largest = (free_nodes / 2).max(1) * pool.units_per_node();
-        let size = |job: &Job| self.kind.size(job.spec.shape.total().gpus).min(largest);
+        let size = |job: &Job| pool.rounded_up(self.kind.size(job.spec.shape.total().gpus).min(largest));
         let runtime = |job: &Job| Oracle::new().runtime(&job.truth);
         let work = |job: &Job, time: SimDuration| f64::from(size(job)) * time.as_secs_f64();
 

@@ -93,6 +93,11 @@ impl Pool {
         self.max_time.map_or(time, |most| most.min(time))
     }
 
+    /// How many units a job gets from [`shape`](Self::shape) if it asks for this many.
+    pub const fn rounded_up(&self, units: u32) -> u32 {
+        if units > self.units_per_node() { units.next_multiple_of(self.units_per_node()) } else { units }
+    }
+
     /// A job of this many GPUs, with their share of the node's CPUs and memory. One that spans nodes takes whole ones.
     pub fn shape(&self, units: u32) -> Shape {
         let per_node = self.units_per_node();
