@@ -4,6 +4,8 @@
 //! rest into their racks. Heartbeats are slower than usual, because each choice replays several hours. Links name this run, so
 //! the file must not change.
 
+use std::ops::RangeInclusive;
+
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_model::JobId;
 use switchyard_sim::{Scenario, WorkloadSource};
@@ -14,14 +16,14 @@ use crate::intent::Intent;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RackJob {
     pub nodes: u32,
-    /// The number of equal segments that the job is split into. Slurm keeps each segment within a rack.
+    /// 1 keeps the job in one rack. 2 splits it into segments, each of which Slurm keeps within a rack.
     pub racks: u32,
 }
 
 impl RackJob {
     pub const ID: JobId = JobId(15);
     pub const FIRST: RackJob = RackJob { nodes: 16, racks: 1 };
-    pub const SIZES: [u32; 3] = [12, 14, 16];
+    pub const SIZES: RangeInclusive<u32> = 2..=18;
     /// The keys of the two choices, in links and in [`Intent::EditSetting`].
     pub const NODES_KEY: &str = "job_nodes";
     pub const RACKS_KEY: &str = "job_racks";
@@ -38,6 +40,11 @@ impl RackJob {
         (plain == *own).then_some(job)
     }
 
+    /// Whether it can be split in two. Segments are equal, so an odd number of nodes is split into single ones instead.
+    pub const fn has_halves(self) -> bool {
+        self.nodes.is_multiple_of(2)
+    }
+
     /// The scene's run with these choices.
     pub fn source(self) -> Option<RunSource> {
         Some(self.applied_to(Scenario::from_json(include_str!("nvl72.json")).ok()?))
@@ -48,7 +55,11 @@ impl RackJob {
         if let WorkloadSource::DetailedJobs(jobs) = scenario.jobs_mut()
             && let Some(job) = jobs.last_mut()
         {
-            (job.nodes, job.segment) = (self.nodes, (self.racks > 1).then(|| self.nodes / self.racks));
+            let segment = if self.has_halves() { self.nodes / 2 } else { 1 };
+            (job.nodes, job.segment) = (self.nodes, (self.racks > 1).then_some(segment));
+            // The experts are spread over all of the job's GPUs, but the usual profile has groups of at most 64.
+            let profile = if self.nodes > 16 { "mixture-of-experts:group=72" } else { "mixture-of-experts" };
+            job.profile = Some(profile.into());
         }
         RunSource::new(scenario, JobSource::Scenario)
     }
@@ -62,7 +73,7 @@ impl RackJob {
             (Self::NODES_KEY, Ok(nodes)) if Self::SIZES.contains(&nodes) => Ok(RackJob { nodes, ..self }),
             (Self::RACKS_KEY, Ok(racks @ (1 | 2))) => Ok(RackJob { racks, ..self }),
             _ => {
-                Err("in this scene, job_nodes must be 12, 14 or 16, and job_racks must be 1 or 2".to_owned())
+                Err("in this scene, job_nodes must be from 2 to 18, and job_racks must be 1 or 2".to_owned())
             }
         }
     }

@@ -372,9 +372,9 @@ fn the_past_of_a_late_start_is_computed_in_slices() {
 
 #[test]
 fn the_nvl72_scene_rejects_a_job_that_it_does_not_offer() {
-    for keys in ["job_racks=0", "job_racks=3", "job_nodes=13", "job_nodes=x"] {
+    for keys in ["job_racks=0", "job_racks=3", "job_nodes=19", "job_nodes=x"] {
         let error = Link::read(&format!("v=1&scene=nvl72&{keys}")).unwrap_err().to_string();
-        assert!(error.contains("job_nodes must be 12, 14 or 16"), "{error}");
+        assert!(error.contains("job_nodes must be from 2 to 18"), "{error}");
     }
 }
 

@@ -5,7 +5,6 @@ use switchyard_drawing::{Bar, BarStyle, Canvas, Color, Dash, Label, Rect, point}
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Stretch, StretchKind};
 
-use super::PLACEMENTS;
 use super::trials::{Trial, minutes};
 use crate::scenes::{StripChart, StripPlaces};
 
@@ -15,6 +14,7 @@ const SHORTEST: SimDuration = SimDuration::from_secs(106 * 60);
 #[derive(Debug)]
 pub(super) struct RaceChart {
     pub now: SimTime,
+    pub names: [&'static str; 2],
     /// The row of the run that is shown. The other one is a prediction.
     pub chosen: usize,
     pub results: Option<[Trial; 2]>,
@@ -33,7 +33,7 @@ impl StripChart for RaceChart {
             plot.left + plot.width * at.since(begin).as_secs_f64() / end.since(begin).as_secs_f64()
         };
         let pitch = plot.height / 2.0;
-        for (index, name) in PLACEMENTS.into_iter().enumerate() {
+        for (index, name) in self.names.into_iter().enumerate() {
             let row = Rect::new(plot.left, plot.top + pitch * index as f64, plot.width, pitch)
                 .inset(0.0, 0.12 * pitch);
             let (y, color) =
@@ -72,7 +72,11 @@ impl StripChart for RaceChart {
         if let Some([one, two]) = &self.results
             && let (Some(first), true) = (one.end.min(two.end), one.total() != two.total())
         {
-            let text = if one.end < two.end { "Waiting wins" } else { "Splitting wins" };
+            let text = match one.end < two.end {
+                true if one.wait() == 0 => "One rack wins",
+                true => "Waiting wins",
+                false => "Splitting wins",
+            };
             canvas.line("first", &vertical(first)).stroke(Color::Good, 1.5, 1.0).dash(Dash::Dashed);
             canvas.label("first", above(first).bold(text, Color::Good));
         }
@@ -81,7 +85,7 @@ impl StripChart for RaceChart {
 
     fn description(&self) -> String {
         let mut text = "Your job with each placement.".to_owned();
-        for (trial, name) in self.results.iter().flatten().zip(PLACEMENTS) {
+        for (trial, name) in self.results.iter().flatten().zip(self.names) {
             text += &format!(" {name}:");
             visible(trial).for_each(|stretch| text += &format!(" {}.", labels(trial, stretch)[0]));
         }

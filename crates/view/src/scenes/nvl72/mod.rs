@@ -22,7 +22,9 @@ use super::{Button, ButtonIcon, Choice, Run, SceneControl, SceneModel, SceneView
 use crate::captions::Caption;
 use crate::situation::Situation;
 
-const PLACEMENTS: [&str; 2] = ["One rack", "Two racks"];
+const fn placements(job: RackJob) -> [&'static str; 2] {
+    ["One rack", if job.has_halves() { "Two racks" } else { "Any racks" }]
+}
 
 #[derive(Debug, Default)]
 pub(super) struct Nvl72 {
@@ -66,13 +68,18 @@ impl SceneModel for Nvl72 {
         let results =
             self.trials.as_ref().filter(|trials| trials.are_for(run, job)).and_then(Trials::results);
         let (racks, chosen) = (racks(world), job.racks as usize - 1);
-        let chart = Arc::new(chart::RaceChart { now: world.now(), chosen, results: results.cloned() });
+        let chart = Arc::new(chart::RaceChart {
+            now: world.now(),
+            names: placements(job),
+            chosen,
+            results: results.cloned(),
+        });
         SceneView {
             name: Some("NVL72 racks"),
             caption: unless_upstaged(words::caption(world, job, &racks), world, now, story, |command| {
                 matches!(command, Command::SetPolicy(_) | Command::Repair(_))
             }),
-            lead: Some(words::lead(world, chosen, results)),
+            lead: Some(words::lead(world, job, results)),
             strip: Some(Strip { chart, height: 136.0, period: None, steppers: Vec::new() }),
             controls: controls(job, &racks),
             hides_scheduler: true,
@@ -107,12 +114,13 @@ fn racks(world: &World) -> Vec<RackUse> {
 }
 
 fn controls(job: RackJob, racks: &[RackUse]) -> Vec<SceneControl> {
-    let about = "Replays the run with your job kept in one rack, or split in half with Slurm's --segment.";
+    let about =
+        "Replays the run with your job kept in one rack, or split across racks with Slurm's --segment.";
     let placement = Choice::new("Placement", about, vec![1, 2], job.racks, &|racks| {
-        (PLACEMENTS[racks as usize - 1].to_owned(), RackJob::edit(RackJob::RACKS_KEY, racks))
+        (placements(job)[racks as usize - 1].to_owned(), RackJob::edit(RackJob::RACKS_KEY, racks))
     });
     let about = "Replays the run with a job of this size. A smaller job finds room in one rack sooner.";
-    let size = Choice::new("Job size", about, RackJob::SIZES.into(), job.nodes, &|nodes| {
+    let size = Choice::new("Job size", about, RackJob::SIZES.collect(), job.nodes, &|nodes| {
         (counted(nodes.into(), "node"), RackJob::edit(RackJob::NODES_KEY, nodes))
     });
     let mut controls =

@@ -74,7 +74,11 @@ fn pending(job: RackJob, racks: &[RackUse]) -> (String, &'static str) {
 fn running(world: &World, job: RackJob, racks: &[RackUse]) -> (String, &'static str) {
     let count = racks.iter().filter(|rack| rack.yours > 0).count();
     if count == 1 {
-        return ("Your job is running in one rack.".to_owned(), "All of its traffic stays on NVLink.");
+        let body = match job.racks {
+            1 => "All of its traffic stays on NVLink.",
+            _ => "One rack had room for all of it, so there was no need to split it.",
+        };
+        return ("Your job is running in one rack.".to_owned(), body);
     }
     let traffic = world.fabric().and_then(|fabric| fabric.traffic(RackJob::ID));
     let longer = traffic.map(|traffic| 100.0 * (traffic.repaired.total() / traffic.best.total() - 1.0));
@@ -83,13 +87,17 @@ fn running(world: &World, job: RackJob, racks: &[RackUse]) -> (String, &'static 
         None => format!("Your job spans {count} racks."),
     };
     let body = match count > job.racks as usize {
+        true if job.racks > 1 && !job.has_halves() => {
+            "It can't be split in half, so its nodes can be in any rack."
+        }
         true => "The scheduler that placed it ignores racks, unlike Slurm with block topology.",
         false => "It didn't have to wait for one rack, but traffic between racks can't use NVLink.",
     };
     (title, body)
 }
 
-pub(super) fn lead(world: &World, chosen: usize, results: Option<&[Trial; 2]>) -> Lead {
+pub(super) fn lead(world: &World, job: RackJob, results: Option<&[Trial; 2]>) -> Lead {
+    let chosen = job.racks as usize - 1;
     let number = Cost {
         label: "Time to finish",
         value: "…".to_owned(),
@@ -117,14 +125,20 @@ pub(super) fn lead(world: &World, chosen: usize, results: Option<&[Trial; 2]>) -
     } else {
         (number.value, number.detail) = ("–".to_owned(), "It doesn't finish in this run".to_owned());
     }
-    lead.prediction = prediction(own, &results[1 - chosen], 2 - chosen);
+    lead.prediction = prediction(own, &results[1 - chosen], RackJob { racks: 3 - job.racks, ..job });
     lead
 }
 
-/// Compares with the `other` placement, which asks for this many `racks`.
-fn prediction(own: &Trial, other: &Trial, racks: usize) -> Option<Prediction> {
+/// Compares with the `other` placement, which is that of `job`.
+fn prediction(own: &Trial, other: &Trial, job: RackJob) -> Option<Prediction> {
     let (before, after) = (own.total()?, other.total()?);
-    if before == after || other.racks != racks {
+    let place = match (job.racks, other.racks) {
+        (1, 1) => "In one rack".to_owned(),
+        (2, 2) => "On two racks".to_owned(),
+        (2, racks @ 3..) if !job.has_halves() => format!("On {racks} racks"),
+        _ => return None,
+    };
+    if before == after {
         return None;
     }
     let (held, would_hold) = (before.saturating_sub(own.wait()), after.saturating_sub(other.wait()));
@@ -136,11 +150,10 @@ fn prediction(own: &Trial, other: &Trial, racks: usize) -> Option<Prediction> {
         false if other.wait() < own.wait() => format!("But its wait would be {in_queue} min shorter."),
         _ => String::new(),
     };
-    let place = if racks == 1 { "In one rack" } else { "On two racks" };
     let direction = if after < before { "sooner" } else { "later" };
     Some(Prediction {
         text: format!("{place}, it would finish {} min {direction}.", after.abs_diff(before)),
         drawback,
-        intent: RackJob::edit(RackJob::RACKS_KEY, racks as u32),
+        intent: RackJob::edit(RackJob::RACKS_KEY, job.racks),
     })
 }
