@@ -15,6 +15,7 @@ use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
 use switchyard_inputs::pool;
 use switchyard_inputs::site_files::weighs_qos;
 use switchyard_inputs::values::file_named;
+use switchyard_model::DemandCurve;
 use switchyard_settings::{Variant, table};
 
 use crate::exit::Exit;
@@ -31,6 +32,8 @@ use crate::{paths, show};
 const SAME_RUNTIMES: &str = "Varying the hardware has no effect on how fast jobs compute: they keep their runtimes, apart from \
     placement slowdowns. `compare --what-if hardware=...` scales them by peak TFLOP/s instead, so its results differ. To use \
     the same speeds in both, give your measured speedup, as in --speedup dgx-b200:1.8.";
+const OTHER_DEMAND: &str = "The built-in day peaks at a service's max, so varying max also varies its demand. To keep the demand the \
+    same, give the service a peak, as in peak=20.";
 const LOOPS: &str = "In some runs, jobs evicted each other in a loop; see the eviction_loops column. Use replay to see which jobs.";
 
 /// Results go to standard output or to --output, everything else to standard error.
@@ -154,6 +157,9 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     {
         show::say(SAME_RUNTIMES);
     }
+    if runs.array_windows().any(|[(one, _), (other, _)]| has_other_demand(one, other)) {
+        show::say(OTHER_DEMAND);
+    }
     let plan = Plan::new(&experiments, &args.vary, &points, args.metrics, calibration);
     if let Some(submit) = args.spread.submit {
         show::result(&submit::page(args, submit, &plan))?;
@@ -244,4 +250,10 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
         ));
     }
     Ok(())
+}
+
+/// Whether a service's demand differs between two runs only because its maximum does.
+fn has_other_demand(one: &ResolvedRun, other: &ResolvedRun) -> bool {
+    let mut pairs = one.cluster.conditions.services.iter().zip(&other.cluster.conditions.services);
+    pairs.any(|(one, other)| one.max != other.max && one.demand == DemandCurve::Day && one.peak.is_none())
 }
