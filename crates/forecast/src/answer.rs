@@ -128,7 +128,7 @@ impl<'a> Findings<'a> {
         let text = question.find.trim();
         let by_id: BTreeSet<JobId> = live.find(text).into_iter().collect();
         let is_user = live.jobs.iter().any(|job| &*job.spec.user == text);
-        let is_id = !by_id.is_empty() || live.ended_job(text).is_some();
+        let is_id = !by_id.is_empty() || !is_user && live.ended_job(text).is_some();
         let part = text.to_ascii_lowercase();
         let is_found = |(_, Queued { spec, .. }): &(usize, &Queued)| match live.reported(spec.id) {
             _ if text.is_empty() => true,

@@ -355,11 +355,19 @@ fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
     // A pod name may omit its namespace. Under Kueue, Volcano or KAI, it selects the job that the pod belongs to.
     unseen.retain(|id| {
         let named = live.find(id);
-        let is_found = named.len() == 1 || !live.evidence.is_kubernetes && !named.is_empty();
+        let namespace = |job: &JobId| Some(live.reported(*job)?.id.split_once('/')?.0);
+        let is_found =
+            named.first().is_some_and(|first| named.iter().all(|job| namespace(job) == namespace(first)));
         jobs.extend(named.into_iter().filter(|_| is_found));
         !is_found
     });
     match unseen.first().copied().or(jobs.is_empty().then_some(ids)) {
+        Some(id) if live.evidence.is_kubernetes && live.find(id).len() > 1 => {
+            Err(format!("several namespaces have a job named {id}; write it as NAMESPACE/NAME"))
+        }
+        Some(id) if live.evidence.is_kubernetes && live.ended_job(id).is_some() => Err(format!(
+            "{id} isn't one of the forecast's jobs, so it can't be changed; use --job to see its state"
+        )),
         Some(id) if live.ended_job(id).is_some() => {
             Err(format!("job {id} has ended or isn't simulated; choose another job"))
         }

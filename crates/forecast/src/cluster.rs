@@ -119,11 +119,6 @@ impl LiveCluster {
         found
     }
 
-    /// Describes the problem of a failed or stuck pod, given the name of the pod or its controller.
-    pub fn stuck_pod(&self, name: &str) -> Option<String> {
-        Some(self.evidence.names.unsimulated(self, name)?.sentence)
-    }
-
     /// Sentences about the jobs in the files that couldn't be read.
     pub fn unread_jobs(&self) -> &[String] {
         &self.evidence.unread_jobs

@@ -107,9 +107,6 @@ fn take_conf<'a>(
 pub fn find_job(live: &LiveCluster, id: &str) -> Result<Vec<JobId>, String> {
     let found = live.find(id);
     if found.is_empty() && live.ended_job(id).is_none() {
-        if let Some(problem) = live.stuck_pod(id) {
-            return Err(format!("there is no start time to forecast, because {problem}"));
-        }
         if let Some(unread) = live.unread_jobs().first() {
             return Err(format!("job {id} not found in {}. {unread}", live.name));
         }

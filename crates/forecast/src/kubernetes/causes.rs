@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{CollectTree, JobId};
+use switchyard_model::{CollectTree, JobId, SharedSort};
 use switchyard_scheduler::Reason;
-use switchyard_workload::kubernetes::{Caveat, PodState};
+use switchyard_workload::kubernetes::Caveat;
 
+use super::Pods;
+use super::diagnosis::{Cause, Diagnosis};
 use super::evidence::describe_command;
-use super::{Pods, is_named};
 use crate::answer::Findings;
 use crate::forecaster::Queued;
 use crate::range::AT_ONCE;
@@ -19,7 +20,7 @@ use crate::{LiveCluster, Start};
 /// The pods that were given a node, but aren't running.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct StuckPods {
-    /// Each stuck pod's name, its controller's name, and a phrase that describes its problem.
+    /// Each stuck pod's name, its controller's name, and a phrase that describes its problem, sorted.
     all: Vec<(String, String, Arc<str>)>,
     /// For each job with a stuck pod, that pod's index in `all`, and whether it has never started.
     jobs: BTreeMap<JobId, (usize, bool)>,
@@ -27,7 +28,8 @@ pub(crate) struct StuckPods {
 
 impl StuckPods {
     pub(super) fn of(live: &LiveCluster, pods: &Pods) -> StuckPods {
-        let all = pods.state.stuck_pods.clone();
+        let mut all = pods.state.stuck_pods.clone();
+        all.shared_sort_by(|one, other| one.0.cmp(&other.0));
         let indexes: BTreeMap<&str, usize> =
             all.iter().enumerate().map(|(index, one)| (&*one.0, index)).collect_tree();
         // If the dump has no node list, `pods` omits the bound pods, so match them to the snapshot's jobs by name.
@@ -69,32 +71,22 @@ impl StuckPods {
         Some(format!("{subject} {problem}{waited} Run `{}` for details.", describe_command(pod)))
     }
 
-    /// What happened to the pod, or a pod of the controller, that has this name.
-    pub(crate) fn about(&self, name: &str) -> Option<String> {
-        let (pod, _, problem) =
-            self.all.iter().find(|(pod, controller, _)| is_named(pod, name) || is_named(controller, name))?;
-        Some(format!("pod {pod} {}", problem.trim_end_matches('.')))
-    }
-}
-
-/// The pods of a job.
-fn pods_of(pods: &Pods, job: JobId) -> Vec<&PodState> {
-    match pods.queued_jobs.get(&job).zip(pods.state.queued.as_ref()) {
-        Some((&index, queued)) => queued.jobs[index].pods.iter().map(|&pod| &pods.state.pods[pod]).collect(),
-        None => pods
-            .pending_pod(job)
-            .or_else(|| Some(pods.all().find(|(_, own)| *own == Some(job))?.0))
-            .into_iter()
-            .collect(),
+    /// The words that follow the name of a stuck pod.
+    pub(super) fn problem(&self, pod: &str) -> Option<&str> {
+        let index = self.all.binary_search_by_key(&pod, |(label, ..)| label).ok()?;
+        Some(&self.all[index].2)
     }
 }
 
 /// What the cluster itself reports about a pending job, and about the nodes that it is waiting for.
 pub(super) fn warnings(findings: &Findings<'_>, job: JobId) -> Option<String> {
-    let (live, pods) = (findings.live, pods_of(findings.live.pods.as_ref()?, job));
+    let live = findings.live;
+    let Diagnosis { pods, warning, .. } = Diagnosis::of(live.pods.as_ref()?, job);
     let is_waiting =
         findings.is_unexplained(job) || findings.range(job).about.bound() > live.initial.at + AT_ONCE;
-    let own = pods.iter().find_map(|pod| pod.diagnosis.warning.as_deref());
+    // A warning that is the job's pending reason is quoted there.
+    let own = warning
+        .filter(|warning| !findings.unknowns_of(job).iter().any(|one| one.sentence.starts_with(warning)));
     let mut waiting =
         pods.iter().filter(|pod| is_waiting && pod.diagnosis.blocker.is_none() && pod.gates.is_empty());
     joined([own, waiting.find_map(|pod| pod.diagnosis.node_warning.as_deref())])
@@ -110,7 +102,7 @@ pub(super) fn of_running_job(findings: &Findings<'_>) -> Option<String> {
     let Findings { live, question, focus: None, .. } = findings else { return None };
     let pods = live.pods.as_ref()?;
     let job = question.job.or(live.find(question.find.trim()).first().copied())?;
-    pods_of(pods, job).iter().find_map(|pod| pod.diagnosis.warning.as_deref()).map(str::to_owned)
+    Diagnosis::of(pods, job).warning.map(str::to_owned)
 }
 
 /// What keeps a pending pod outside all queues from starting, if it isn't just waiting for room.
@@ -131,6 +123,25 @@ fn cause(findings: &Findings<'_>, queued: &Queued) -> Option<String> {
         .or_else(|| of_model.filter(|_| is_never).map(ToString::to_string))
 }
 
+/// The affinity or spread rule that limits a pod outside all queues, if it fits on no node right now.
+fn rule_about_other_pods(findings: &Findings<'_>, queued: &Queued) -> Option<String> {
+    let pods =
+        findings.live.pods.as_ref().filter(|_| matches!(queued.reason, Some(Reason::PodsPending { .. })))?;
+    pods.pending_pod(queued.spec.id)?;
+    Diagnosis::of(pods, queued.spec.id).rule_about_other_pods()
+}
+
+/// Adds the scheduler's own message to the reason of the selected pod, unless the model has the same words.
+pub(crate) fn with_message(findings: &Findings<'_>, reason: String) -> String {
+    let Some((pods, job)) = findings.live.pods.as_deref().zip(findings.focus.map(|one| one.spec.id)) else {
+        return reason;
+    };
+    if pods.pending_pod(job).is_none_or(|pod| reason.contains(&pod.message)) {
+        return reason;
+    }
+    [vec![reason], Diagnosis::of(pods, job).quotes(None)].concat().join(" ")
+}
+
 /// The headline for the selected pod, if the dump shows what blocks it or lists no nodes. `unknowns` is the text of the
 /// warnings about missing facts, and may be empty.
 pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: &str) -> Option<String> {
@@ -143,12 +154,12 @@ pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: 
     let is_waiting = range.about.bound() > live.initial.at + AT_ONCE;
     let idle_nodes = pod.diagnosis.idle_nodes.as_deref().filter(|_| is_waiting).map(str::to_owned);
     let cause = cause(findings, queued).or(idle_nodes);
-    let Some(cause) = joined([warnings(findings, job).as_deref(), cause.as_deref()]) else {
+    let diagnosis = Diagnosis::of(live.pods.as_ref()?, job);
+    let rule = rule_about_other_pods(findings, queued);
+    let Some(cause) = joined([warnings(findings, job).as_deref(), rule.as_deref(), cause.as_deref()]) else {
         // An unmodeled obstacle needn't clear when other pods end, so don't quote their end times.
-        return pod
-            .caveats
-            .iter()
-            .any(Caveat::is_obstacle)
+        let has_warning = diagnosis.warning.is_some() && diagnosis.cause(findings, job) == Cause::Reported;
+        return (has_warning || pod.caveats.iter().any(Caveat::is_obstacle))
             .then(|| format!("{subject} has no reliable start time. {unknowns}"));
     };
     let start = range.sentence(live);
@@ -167,6 +178,7 @@ pub(super) fn of_queue(findings: &Findings<'_>) -> Vec<String> {
     let with_cause = findings.queue.iter().find(|one| cause(findings, one).is_some());
     let held_back = with_cause.into_iter().chain(findings.queue).find_map(|one| {
         let cause = joined([warnings(findings, one.spec.id).as_deref(), cause(findings, one).as_deref()])?;
+        let cause = joined([rule_about_other_pods(findings, one).as_deref(), Some(&cause)])?;
         let is_never = findings.range(one.spec.id).about == Start::Never;
         Some(format!(
             "Job {} {}. {cause}",

@@ -5,9 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{CollectTree, JobId, NamedResources, SharedSort};
 use switchyard_queues::Kind;
-use switchyard_workload::kubernetes::{Caveat, PodState, SUSPENDED, dump_command};
+use switchyard_workload::kubernetes::{Catalog, Caveat, PodState, SUSPENDED, dump_command};
 
 use super::Pods;
+use super::diagnosis::Diagnosis;
+use super::messages::quoted;
 use super::play::removal;
 use crate::evidence::EXAMINED;
 use crate::play::Played;
@@ -15,12 +17,12 @@ use crate::range::AT_ONCE;
 use crate::words::counted;
 use crate::{LiveCluster, Unknown, UnknownKind};
 
+/// Only asked for if the dump shows that some nodes are missing.
 const GET_NODES: &str = "kubectl get nodes -o json";
-const GET_ALL: &str = "kubectl get nodes,pods -A -o json";
+/// Only asked for if the dump has the pods of a single namespace.
+const GET_OTHER_PODS: &str = "kubectl get pods --all-namespaces -o json";
 pub(super) const GET_EVENTS: &str = "kubectl get events -A -o json";
 pub(super) const GET_VOLUMES: &str = "kubectl get pvc,pv,storageclasses -A -o json";
-/// A reported message is cut to this length.
-const QUOTED_CHARS: usize = 200;
 
 /// What is unknown, and for which pending pods.
 #[derive(Default)]
@@ -98,7 +100,19 @@ pub(super) fn unknowns(
         about_obstacles(live, pods, outcome, &mut found);
         about_nodes(live, pods, &mut found);
     }
-    found.0.into_iter().filter(|(_, jobs)| !jobs.is_empty()).collect()
+    let all = found.0.into_iter().filter(|(_, jobs)| !jobs.is_empty());
+    all.map(|(unknown, jobs)| (without_given(unknown, &pods.state.catalog), jobs)).collect()
+}
+
+/// Narrows a request for `kubectl get TYPES -A` to the resource types that the dump doesn't have.
+fn without_given(mut unknown: Unknown, catalog: &Catalog) -> Unknown {
+    let words: Vec<&str> = unknown.command.iter().flat_map(|command| command.split(' ')).collect();
+    if let ["kubectl", "get", resources, "-A", ..] = words[..] {
+        let missing: Vec<&str> = resources.split(',').filter(|resource| !catalog.lists(resource)).collect();
+        unknown.command =
+            (!missing.is_empty()).then(|| format!("kubectl get {} -A -o json", missing.join(",")));
+    }
+    unknown
 }
 
 pub(super) fn describe_command(label: &str) -> String {
@@ -116,7 +130,8 @@ pub(super) fn other_schedulers(pods: &Pods) -> Option<Unknown> {
         }
         None => (format!("This cluster uses {names}, whose queues, quotas and gangs are not modeled."), ""),
     };
-    (!others.is_empty()).then(|| Unknown::new(UnknownKind::Unmodeled, sentence, command))
+    (!others.is_empty())
+        .then(|| without_given(Unknown::new(UnknownKind::Unmodeled, sentence, command), &pods.state.catalog))
 }
 
 fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
@@ -154,6 +169,8 @@ fn about_pod(pod: &PodState, job: JobId, found: &mut Found) {
 /// Compares each pod's `FailedScheduling` message with the model's.
 fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mut Found) {
     let (state, messages) = (&pods.state, pods.messages(live));
+    let mut namespaces = state.pods.iter().map(|pod| pod.label.split('/').next());
+    let has_one_namespace = namespaces.next().is_some_and(|first| namespaces.all(|other| other == first));
     let submitted: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec.submit)).collect_tree();
     for (pod, job) in
         pods.pending().filter(|(pod, _)| pod.gates.is_empty() && pod.diagnosis.blocker.is_none())
@@ -182,27 +199,37 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
             found.add(UnknownKind::Missing, sentence, GET_NODES, [job]);
         }
         let is_dump_partial = reported.nodes > Some(state.nodes.len()) && modeled.is_some();
-        if let Some((kind, (_, words))) =
-            unexplained.first().filter(|_| !is_dump_partial && pod.nominated.is_none())
+        let diagnosis = Diagnosis::of(pods, job);
+        let fits = modeled.is_none() && pod.nominated.is_none();
+        let is_overlooked = fits && !pod.is_uncreated && !pod.caveats.iter().any(Caveat::is_obstacle);
+        if let Some(((kind, (_, words)), message)) = unexplained
+            .first()
+            .zip(diagnosis.messages.first())
+            .filter(|_| !is_dump_partial && pod.nominated.is_none())
         {
-            let sentence =
-                format!("The scheduler reports \"{}\", which this dump doesn't explain.", quoted(words));
-            found.add(UnknownKind::Reason, sentence, command_for(kind), [job]);
-        } else if modeled.is_none() && pod.nominated.is_none() && !reason.is_empty() {
+            let mut sentence = message.unsimulated(words);
+            if *kind == "claims"
+                && state.catalog.lists("deviceclasses")
+                && !state.catalog.lists("resourceslices")
+            {
+                sentence += " No ResourceSlice in the dump offers any device, so check that the DRA driver is running.";
+            }
+            let command = if has_one_namespace && depends_on_other_pods(kind) {
+                sentence += " The dump only has the pods of one namespace.";
+                GET_OTHER_PODS
+            } else {
+                command_for(kind)
+            };
+            found.add(UnknownKind::Reason, sentence, command, [job]);
+        } else if let Some(warning) = diagnosis.unsimulated_warning().filter(|_| is_overlooked) {
+            found.add(UnknownKind::Reason, warning, "", [job]);
+        } else if fits && !reason.is_empty() {
             let sentence =
                 format!("Kubernetes reports {}, but the pod fits on a node in this dump.", quoted(reason));
-            let command = if pod.message.is_empty() { GET_EVENTS } else { GET_ALL };
-            found.add(UnknownKind::Reason, sentence, command, [job]);
-        } else if modeled.is_none()
-            && pod.nominated.is_none()
-            && !pod.is_uncreated
-            && !pod.caveats.iter().any(Caveat::is_obstacle)
-            && (pod.diagnosis.warning.is_some()
-                || submitted.get(&job).is_some_and(|at| *at + EXAMINED < live.initial.at))
-        {
+            found.add(UnknownKind::Reason, sentence, GET_EVENTS, [job]);
+        } else if is_overlooked && submitted.get(&job).is_some_and(|at| *at + EXAMINED < live.initial.at) {
             let sentence = "The pod fits on a node, but no scheduler has placed it.";
-            let command = if pod.diagnosis.warning.is_some() { "" } else { GET_EVENTS };
-            found.add(UnknownKind::Reason, sentence.to_owned(), command, [job]);
+            found.add(UnknownKind::Reason, sentence.to_owned(), GET_EVENTS, [job]);
         } else if is_soon
             && outcome.preemptors.contains(&job)
             && pod.nominated.is_none()
@@ -233,9 +260,9 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     let state = &pods.state;
     let mut used = vec![(Amounts::default(), NamedResources::new()); state.nodes.len()];
     // The first example of each problem, and the nodes that have it.
-    let mut problems: BTreeMap<(UnknownKind, &str), (String, &str, BTreeSet<u32>)> = BTreeMap::new();
-    let mut note = |problem, sentence, command, node| {
-        problems.entry(problem).or_insert((sentence, command, BTreeSet::new())).2.insert(node);
+    let mut problems: BTreeMap<(UnknownKind, &str), (String, BTreeSet<u32>)> = BTreeMap::new();
+    let mut note = |problem, sentence, node| {
+        problems.entry(problem).or_insert((sentence, BTreeSet::new())).1.insert(node);
     };
     for (pod, node) in state.pods.iter().filter_map(|pod| Some((pod, pod.node?))) {
         let (amounts, extended) = &mut used[node as usize];
@@ -246,7 +273,7 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
                 "The pod {} is stuck terminating, and holds its resources until it is gone.",
                 pod.label
             );
-            note((UnknownKind::Missing, "stuck"), sentence, "", node);
+            note((UnknownKind::Missing, "stuck"), sentence, node);
         }
     }
     for ((listed, (amounts, extended)), place) in state.nodes.iter().zip(&used).zip(0..) {
@@ -255,10 +282,10 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
                 "The pods on node {} request more than the node's allocatable resources.",
                 listed.node.name
             );
-            note((UnknownKind::Allocation, "over"), sentence, GET_ALL, place);
+            note((UnknownKind::Allocation, "over"), sentence, place);
         }
     }
-    for ((kind, _), (sentence, command, nodes)) in problems {
+    for ((kind, _), (sentence, nodes)) in problems {
         let accepts = |spec: &PodSpec| {
             nodes.iter().any(|&place| spec.accepts(place, &state.nodes[place as usize].node))
         };
@@ -266,7 +293,7 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
         found.add(
             kind,
             sentence,
-            command,
+            "",
             pods.pending().filter(|(pod, _)| is_affected[pod.spec]).map(|(_, job)| job),
         );
     }
@@ -346,20 +373,18 @@ fn is_modeled(kind: &str) -> bool {
         || KINDS.iter().any(|(_, known)| *known == kind)
 }
 
+fn depends_on_other_pods(kind: &str) -> bool {
+    kind.starts_with("Insufficient ") || matches!(kind, "Too many pods" | "pod affinity" | "ports")
+}
+
 fn command_for(kind: &str) -> &'static str {
     match kind.to_ascii_lowercase() {
         words if words.contains("volume") => GET_VOLUMES,
         words if words.contains("claim") => {
             "kubectl get resourceslices,deviceclasses,resourceclaims -A -o json"
         }
-        _ if is_modeled(kind) => GET_ALL,
         _ => "",
     }
-}
-
-pub(super) fn quoted(text: &str) -> String {
-    let short: String = text.chars().filter(|letter| !letter.is_control()).take(QUOTED_CHARS).collect();
-    if text.chars().count() > QUOTED_CHARS { short + "…" } else { short }
 }
 
 #[cfg(test)]

@@ -9,8 +9,8 @@
 //! - **What must end first:** Running jobs are ended in a copy of the cluster: the 32 likeliest one at a time, and then
 //!   up to 16 together. Other pending jobs compete for the room.
 //! - **The scheduler's own message:** It is quoted, and checked against the model for each job. If the model starts a
-//!   job that the real scheduler refused, or the message names an obstacle that the model doesn't know, the reason is
-//!   reported as unknown and there is no start time. The check is skipped for a job that only waits for terminating
+//!   job that the real scheduler refused, or the message names an obstacle that the model doesn't know, that message
+//!   is the reason and there is no start time. The check is skipped for a job that only waits for terminating
 //!   pods, or whose queue a manifest may have changed.
 //! - **An earlier eviction:** Its time, and the job that needed the room, come from a Workload's `Evicted` condition or
 //!   a PodGroup's `Evict` event. The time pending counts from then.
@@ -36,10 +36,16 @@
 //!   runtime so far.
 
 mod causes;
+mod diagnosis;
 mod evidence;
+mod messages;
+mod names;
+mod neighbors;
 mod play;
 mod queued;
 mod quotas;
+#[cfg(test)]
+mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -48,7 +54,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_kube::{KubeScheduler, PodSpec, Profile};
 use switchyard_model::{CollectTree, Job, JobId, Resources, SharedSort};
 use switchyard_scheduler::Reason;
-use switchyard_workload::kubernetes::{ClusterState, PodState, SUSPENDED};
+use switchyard_workload::kubernetes::{Caveat, ClusterState, PodState, SUSPENDED};
 
 use super::answer::Findings;
 use super::change::Case;
@@ -59,7 +65,8 @@ use super::{LiveCluster, NowError};
 
 use play::profile_for;
 
-pub(super) use causes::{StuckPods, headline_of_pod};
+pub(super) use causes::{StuckPods, headline_of_pod, with_message};
+pub(super) use names::DumpNames;
 
 pub use queued::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub(super) use queued::{JobRecord, QueuedCluster};
@@ -101,6 +108,12 @@ impl Pods {
                 && pod.diagnosis.blocker.is_none()
                 && pod.gates.is_empty()
         })
+    }
+
+    /// Whether a pending pod has no obstacle other than its scheduling gates, which a release removes.
+    pub(crate) fn is_gated(&self, job: JobId) -> bool {
+        self.pending_pod(job)
+            .is_some_and(|pod| !pod.gates.is_empty() && !pod.caveats.iter().any(Caveat::is_obstacle))
     }
 
     fn pending(&self) -> impl Iterator<Item = (&PodState, JobId)> {
@@ -177,6 +190,7 @@ pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<
         .collect_tree();
     let mut pods = Pods { state, jobs, pending_pods, preemptors, queued_jobs, assessment };
     live.evidence.stuck_pods = StuckPods::of(live, &pods);
+    live.evidence.names = Arc::new(DumpNames::take(live, &mut pods));
     let has_nodes = !pods.state.nodes.is_empty();
 
     let assumptions = match QueuedCluster::with(live, &pods) {

@@ -39,6 +39,9 @@ impl LiveCluster {
     /// The job with this ID, if the files list it and the forecast doesn't simulate it. Of several, one that didn't
     /// complete is preferred.
     pub fn ended_job(&self, id: &str) -> Option<EndedJob> {
+        if self.evidence.is_kubernetes && self.find(id).is_empty() {
+            return self.evidence.names.unsimulated(self, id);
+        }
         let files = self.slurm.as_ref().filter(|_| !id.is_empty() && self.find(id).is_empty())?;
         let (selector, no_details) = (Selector::new(self, id), SkippedJob::default());
         let listed = files.background.skipped_jobs.iter().filter(|job| selector.matches(&job.id));

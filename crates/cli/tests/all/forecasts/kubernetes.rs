@@ -207,7 +207,7 @@ fn a_local_volume_ties_a_pod_to_its_node() {
 fn the_headline_says_where_the_scheduler_and_the_model_disagree() {
     let (n1, next) = (|| node("n1", gpus(1)), || pending("next", gpus(1)));
     let full = "0/1 nodes are available: 1 Insufficient nvidia.com/gpu.";
-    let words = ["no reliable start", "Insufficient nvidia.com/gpu", "kubectl get nodes,pods -A"];
+    let words = ["no reliable start", "Insufficient nvidia.com/gpu", "kubectl get pods --all-namespaces"];
     assert_admits(&[n1(), unschedulable(next(), full)], &words);
     let event = json!({"kind": "Event", "reason": "FailedScheduling", "message": full, "involvedObject": {"name": "next", "namespace": "ml"}});
     assert_admits(&[n1(), next(), event], &words);

@@ -228,14 +228,14 @@ fn the_schedulers_message_counts_despite_an_unrelated_terminating_pod() {
     let limit_range =
         train("resources didn't satisfy LimitRange constraints: requests must not be above the max");
     assert_stuck(&kueue(&[leaving(json!({"cpu": 1})), limit_range]), &["Kueue refuses it", "LimitRange"]);
-    assert_stuck(&kueue(&[leaving(json!({"cpu": 1})), train(NO_QUOTA)]), &["unknown reason", NO_QUOTA]);
+    assert_stuck(&kueue(&[leaving(json!({"cpu": 1})), train(NO_QUOTA)]), &["no reliable start", NO_QUOTA]);
     // This pod does explain the wait, because the other node is full.
     let full =
         [running("other", "n1", 18, gpus(8)), leaving(gpus(8)), train("topology doesn't allow to fit")];
-    assert!(!kueue(&full).contains("unknown reason"));
+    assert!(!kueue(&full).contains("no reliable start"));
     // The model also keeps this job pending, but not for this reason.
     let items = [&first(gpus(8))[..], &[train("DeviceClass gpu.example.com is not mapped")]].concat();
-    assert_stuck(&kueue(&items), &["unknown reason", "DeviceClass"]);
+    assert_stuck(&kueue(&items), &["no reliable start", "DeviceClass"]);
 }
 
 #[test]

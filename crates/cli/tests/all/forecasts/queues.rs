@@ -124,7 +124,10 @@ fn a_message_that_the_model_does_not_explain_is_in_the_headline() {
     let roomy = KUEUE
         .replace("nominalQuota: 8", "nominalQuota: 16")
         .replace("nvidia.com/gpu: 8, pods", "nvidia.com/gpu: 16, pods");
-    assert_says(&[&saved(&roomy), "--job", "ocean"], &["unknown reason", "which this dump doesn't explain"]);
+    assert_says(
+        &[&saved(&roomy), "--job", "ocean"],
+        &["no reliable start", "doesn't run into that obstacle"],
+    );
 }
 
 fn volcano(configuration: &str, more: &[Value]) -> [String; 2] {

@@ -261,7 +261,9 @@ fn a_pod_that_has_a_node_but_has_not_started_is_not_running() {
         &dump(&[g1(), with(running("train", "g1", 18, gpus(1)), rejected)]),
     ]);
     assert!(
-        said.err.contains("has failed with reason UnexpectedAdmissionError: \"no devices\""),
+        said.out
+            .replace('\n', " ")
+            .contains("has failed with reason UnexpectedAdmissionError: \"no devices\""),
         "{}",
         said.err
     );

@@ -4,32 +4,15 @@ use serde_json::Value;
 use switchyard_format::listed;
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Kind, StepKind};
-use switchyard_workload::kubernetes::{QueuedJob, dump_command};
+use switchyard_workload::kubernetes::QueuedJob;
 
-use super::super::evidence::{Found, GET_EVENTS, GET_VOLUMES, quoted};
+use super::super::diagnosis::{Diagnosis, Message};
+use super::super::evidence::{Found, GET_EVENTS, GET_VOLUMES};
+use super::super::messages::{is_final, is_routine, names_only_other_filters, quoted, reported_obstacle};
 use super::QueuedCluster;
 use crate::UnknownKind;
 use crate::evidence::EXAMINED;
 use crate::play::Played;
-
-/// What kind of obstacle a scheduler's message names, if that is clear.
-pub(super) fn reported_obstacle(message: &str) -> Option<StepKind> {
-    let message = message.to_ascii_lowercase();
-    let has = |words: &[&str]| words.iter().any(|word| message.contains(word));
-    if has(&["quota", "overused", "overlimit", "capability"]) {
-        Some(StepKind::NoQuota)
-    } else if has(&["nodes are", "no nodes", "node(s)", "topology", "resource in cluster is"]) {
-        Some(StepKind::NoRoom)
-    } else {
-        None
-    }
-}
-
-/// Whether a scheduler's message is about a volume or a claim for one.
-pub(super) fn is_about_volume(message: &str) -> bool {
-    let message = message.to_ascii_lowercase();
-    ["persistentvolume", "volume node affinity", "volume zone"].iter().any(|word| message.contains(word))
-}
 
 /// The command that prints the scheduler's configuration, with the names of a default installation.
 const fn configuration_command(kind: Kind) -> &'static str {
@@ -40,36 +23,13 @@ const fn configuration_command(kind: Kind) -> &'static str {
     }
 }
 
-/// Whether one of Kueue's messages says that the job wouldn't be admitted even if its queue were empty.
-fn is_final(message: &str) -> bool {
-    let has = |words: &[&str]| words.iter().any(|word| message.contains(word));
-    has(&["unavailable in ClusterQueue"])
-        || has(&["maximum capacity", "untolerated taint", "doesn't match node affinity"])
-            && has(&["couldn't assign flavors"])
-            && !has(&["insufficient unused quota", "borrowing limit", "topology", "preempt"])
-}
-
-/// Whether a message only says that a job is waiting its turn, or was evicted.
-fn is_routine(message: &str) -> bool {
-    let words = [
-        "preempt",
-        "reclaim",
-        "evict",
-        "podsready",
-        "deactivated",
-        "no longer fits",
-        "not ready",
-        "gang",
-        "resources",
-        "insufficient",
-        "couldn't assign flavors",
-        "backoff",
-        "requeue",
-        "admissioncheck",
-        "is stopped",
-    ];
-    let message = message.to_ascii_lowercase();
-    message.is_empty() || words.iter().any(|word| message.contains(word))
+/// The command that lists the scheduler's jobs.
+const fn jobs_command(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Kueue => "kubectl get workloads -A -o json",
+        Kind::Kai => "kubectl get podgroups.scheduling.run.ai -A -o json",
+        _ => "kubectl get podgroups.scheduling.volcano.sh -A -o json",
+    }
 }
 
 /// Whether a change to a queue object can matter to the jobs in the queue `name`.
@@ -128,7 +88,7 @@ impl<'a> QueuedCluster<'a> {
         if let Some(pod) = self.pods.state.pods.iter().find(|pod| pod.is_stray) {
             let sentence =
                 format!("Pods such as {} use {name}, but the dump doesn't have their jobs.", pod.label);
-            found.add(UnknownKind::Allocation, sentence, dump_command(self.kind()), all());
+            found.add(UnknownKind::Allocation, sentence, jobs_command(self.kind()), all());
         }
         // An unmodeled setting may protect a running job from preemption.
         let running = self.state.jobs.iter().filter(|queued| queued.job.bindings().next().is_some());
@@ -173,11 +133,17 @@ impl<'a> QueuedCluster<'a> {
                 );
                 found.add(UnknownKind::Unmodeled, sentence, "", [id]);
             }
-            if !edited.iter().any(|queue| may_affect(queue, &queued.job.queue)) {
-                if at_once.starts.contains_key(&id) {
-                    self.explain_early_start(id, queued, found);
-                } else {
-                    self.compare_reasons(queued, by_deadlines.starts.contains_key(&id), found);
+            let diagnosis = Diagnosis::of(self.pods, id);
+            let is_current = !edited.iter().any(|queue| may_affect(queue, &queued.job.queue));
+            let warning = diagnosis
+                .unsimulated_warning()
+                .filter(|_| diagnosis.messages.iter().all(Message::is_general) && !queued.lacks_pods);
+            match (at_once.starts.contains_key(&id), warning) {
+                (true, Some(warning)) => found.add(UnknownKind::Reason, warning, "", [id]),
+                _ if !is_current => {}
+                (true, None) => self.explain_early_start(queued, &diagnosis, found),
+                (false, _) => {
+                    self.compare_reasons(queued, &diagnosis, by_deadlines.starts.contains_key(&id), found)
                 }
             }
             if by_deadlines.guessed.contains_key(&id) {
@@ -187,11 +153,21 @@ impl<'a> QueuedCluster<'a> {
     }
 
     /// For a job that the model also keeps pending, notes any other obstacle that the real scheduler reports.
-    fn compare_reasons(self, queued: &QueuedJob, starts_later: bool, found: &mut Found) {
-        let (name, id, message) = (self.kind().project(), queued.job.id, &queued.message);
-        let reported = reported_obstacle(message);
-        if starts_later && (is_final(message) || reported.is_none() && !is_routine(message)) {
-            self.explain_early_start(id, queued, found);
+    fn compare_reasons(
+        self,
+        queued: &QueuedJob,
+        diagnosis: &Diagnosis<'_>,
+        starts_later: bool,
+        found: &mut Found,
+    ) {
+        let Some(message) = diagnosis.messages.first().map(|message| message.text) else { return };
+        let (name, id, reported) = (self.kind().project(), queued.job.id, reported_obstacle(message));
+        if starts_later
+            && (is_final(message)
+                || names_only_other_filters(message)
+                || reported.is_none() && !is_routine(message))
+        {
+            self.explain_early_start(queued, diagnosis, found);
         } else if reported == Some(StepKind::NoQuota) && self.verdict(id) == StepKind::NoRoom {
             let sentence = format!("{name} reports a different reason: \"{}\".", quoted(message));
             found.add(UnknownKind::Missing, sentence, "", [id]);
@@ -199,11 +175,12 @@ impl<'a> QueuedCluster<'a> {
     }
 
     /// Adds a caveat for a job that the model starts at once, but that the real scheduler has left pending.
-    fn explain_early_start(self, id: JobId, queued: &QueuedJob, found: &mut Found) {
+    fn explain_early_start(self, queued: &QueuedJob, diagnosis: &Diagnosis<'_>, found: &mut Found) {
+        let id = queued.job.id;
         let (name, zero) = (self.kind().project(), SimTime::from_secs(self.live.clock.unix_start));
         let job = queued.job_at(zero, self.live.initial.at);
-        let sentence = if !queued.message.is_empty() {
-            format!("{name} reports \"{}\", which this dump doesn't explain.", quoted(&queued.message))
+        let sentence = if let Some(message) = diagnosis.messages.first() {
+            message.unsimulated(message.text)
         } else if job.created + EXAMINED < self.live.initial.at
             && job.admission.is_none()
             && job.kueue.requeue_at.is_none()
@@ -219,10 +196,10 @@ impl<'a> QueuedCluster<'a> {
         } else {
             return;
         };
-        let command = if is_about_volume(&queued.message) {
+        let command = if diagnosis.is_about_volume() {
             GET_VOLUMES
         } else if self.has_configuration() {
-            dump_command(self.kind())
+            if diagnosis.has_reports() { "" } else { GET_EVENTS }
         } else {
             configuration_command(self.kind())
         };

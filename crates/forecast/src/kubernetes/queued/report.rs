@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_format::listed;
 use switchyard_model::{CollectTree, JobId, Price, SimTime, dollars, with_cost};
-use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
+use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step, StepKind};
 use switchyard_workload::kubernetes::QueuedJob;
 
 use super::QueuedCluster;
@@ -224,7 +224,16 @@ impl QueuedCluster<'_> {
         what_ifs: &[(&[Change], &[Played])],
     ) -> Option<QueueReport> {
         let case = Case::of(self.live, &[]).ok()?;
-        let now = self.chart()?;
+        let mut now = self.chart()?;
+        for (&id, steps) in now.steps.iter_mut().filter(|(id, _)| findings.is_unexplained(**id)) {
+            let Some((queued, unknown)) = self.job(id).zip(findings.unknowns_of(id).first()) else {
+                continue;
+            };
+            if matches!(self.verdict(id), StepKind::Start | StepKind::Evict) {
+                let predicate = "only starts in the simulation, and is still pending in the cluster.";
+                steps.push(Step::about(StepKind::Wait, &queued.job, predicate, unknown.sentence.clone()));
+            }
+        }
         let costs = |(changes, runs): &(&[Change], &[Played])| {
             let before = self.settled((&case, self.kind())).ok()?.outcome;
             let changed = Case::of(self.live, changes).ok()?;

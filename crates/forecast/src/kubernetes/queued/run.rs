@@ -139,6 +139,12 @@ impl<'a> Run<'a> {
                 job.prepare_for_other_scheduler();
             }
             let id = job.id;
+            // Releasing a job doesn't fix what blocks its pods.
+            if queued.blocked.is_some()
+                && queued.pods.iter().any(|&pod| pods.state.pods[pod].diagnosis.blocker.is_some())
+            {
+                continue;
+            }
             // A job whose queue is missing stays pending. Its reason was recorded when the dump was read.
             if !case.cancelled.contains(&id) && !held.contains(&id) && run.scheduler.add_job(job, now).is_ok()
             {
@@ -164,7 +170,10 @@ impl<'a> Run<'a> {
                     self.lifecycle.finish_at(End::OtherPod(index), end);
                 }
                 canceled.extend(is_canceled.then_some(index));
-            } else if !is_canceled && id.is_some_and(|id| !case.initial.held.contains(&id)) {
+            } else if !is_canceled
+                && pod.diagnosis.blocker.is_none()
+                && id.is_some_and(|id| !case.initial.held.contains(&id))
+            {
                 self.pending_pods.push((index, runtime));
                 self.awaited.extend(id);
             }

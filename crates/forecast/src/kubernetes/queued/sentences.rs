@@ -1,25 +1,22 @@
 //! Says why jobs are pending under Kueue, Volcano or KAI. The reason comes first, because the times are often guesses.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_format::{NAMED, listed};
-use switchyard_model::{JobId, JobSpec, SimTime};
+use switchyard_model::{CollectTree, JobId, JobSpec, SimTime};
 use switchyard_queues::kai::Portion;
 use switchyard_queues::{StepKind, Verdict};
-use switchyard_workload::kubernetes::{Caveat, QueuedJob};
+use switchyard_workload::kubernetes::QueuedJob;
 
 use super::QueuedCluster;
-use super::evidence::{is_about_volume, reported_obstacle};
 use super::prerequisites::Prerequisites;
 use crate::answer::Findings;
 use crate::kubernetes::causes;
+use crate::kubernetes::diagnosis::{Cause, Diagnosis};
 use crate::range::AT_ONCE;
 use crate::runtimes::UNLIMITED;
 use crate::words::{counted, grouped, span};
 use crate::{Start, Unknown, UnknownKind, sentences};
-
-/// The scheduler's own message is cut to this length.
-const MESSAGE_CHARS: usize = 400;
 
 const fn is_stuck(queued: &QueuedJob) -> bool {
     queued.blocked.is_some() || queued.job.stalled.is_some()
@@ -128,20 +125,23 @@ impl QueuedCluster<'_> {
         findings.unknowns_of(job).iter().any(|unknown| unknown.is_guessed_start)
     }
 
-    /// Whether only the scheduler's own message explains why a job is pending, and that is about a volume.
-    fn awaits_volume(self, findings: &Findings<'_>, job: JobId) -> bool {
-        findings.is_unexplained(job) && self.job(job).is_some_and(|queued| is_about_volume(&queued.message))
-    }
-
     fn of_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> String {
         let (id, name, range) = (queued.job.id, &queued.job.name, findings.range(queued.job.id));
         let is_stuck = is_stuck(queued);
+        let diagnosis = Diagnosis::of(self.pods, id);
+        let cause = diagnosis.cause(findings, id);
         let mut sentences = match self.verdict(id) {
-            _ if self.awaits_volume(findings, id) => vec![format!("Job {name} is waiting for a volume.")],
-            _ if findings.is_unexplained(id) && queued.caveats.iter().any(Caveat::is_obstacle) => {
-                vec![format!("Job {name} has no reliable start time.")]
+            _ if cause == Cause::Volume => vec![format!("Job {name} is waiting for a volume.")],
+            _ if cause == Cause::Reported => {
+                let lead = format!("Job {name} has no reliable start time.");
+                [lead]
+                    .into_iter()
+                    .chain(is_stuck.then(|| self.obstacle(queued)))
+                    .chain(self.misfit(queued))
+                    .chain(diagnosis.rule_about_other_pods())
+                    .collect()
             }
-            _ if findings.is_unexplained(id) => vec![format!("Job {name} is pending for an unknown reason.")],
+            _ if cause == Cause::Unknown => vec![format!("Job {name} is pending for an unknown reason.")],
             _ if is_stuck => vec![format!("Job {name} can't start."), self.obstacle(queued)],
             StepKind::Start if self.starts_in_part(id) => vec![
                 format!(
@@ -161,10 +161,19 @@ impl QueuedCluster<'_> {
                     .into_iter()
                     .chain(misfit)
                     .chain(self.contested_ports(queued))
+                    .chain(diagnosis.rule_about_other_pods())
                     .collect()
             }
             _ => vec![format!("Job {name} is pending."), self.obstacle(queued)],
         };
+        // Quota alone wouldn't help a pod that no node can run.
+        if cause == Cause::Simulated
+            && !is_stuck
+            && range.about == Start::Never
+            && self.verdict(id) != StepKind::NoRoom
+        {
+            sentences.extend(self.misfit(queued));
+        }
         sentences.splice(1..1, causes::warnings(findings, id));
         if !findings.is_unexplained(id) && !is_stuck && self.verdict(id) != StepKind::Start {
             sentences.extend(self.what_must_end(findings, id, "It"));
@@ -234,6 +243,7 @@ impl QueuedCluster<'_> {
                 job.pods.len(),
                 self.obstacle(queued)
             );
+            text = [vec![text], Diagnosis::of(self.pods, job.id).quotes(None)].concat().join(" ");
         }
         for caveat in queued.caveats.iter().filter(|caveat| caveat.is_unknown_setting()) {
             text += &format!(" It uses {}, which the forecast doesn't model.", caveat.what);
@@ -266,9 +276,12 @@ impl QueuedCluster<'_> {
 
     fn of_queue(self, findings: &Findings<'_>) -> String {
         let jobs = || findings.queue.iter().map(|one| one.spec.id);
+        let causes: BTreeMap<JobId, Cause> =
+            jobs().map(|job| (job, Diagnosis::of(self.pods, job).cause(findings, job))).collect_tree();
         let state = |job: JobId| match self.verdict(job) {
-            _ if self.awaits_volume(findings, job) => 4,
-            _ if findings.is_unexplained(job) => 6,
+            _ if causes[&job] == Cause::Volume => 4,
+            _ if causes[&job] == Cause::Reported => 6,
+            _ if causes[&job] == Cause::Unknown => 7,
             _ if self.job(job).is_some_and(is_stuck) => 3,
             StepKind::NoQuota => 0,
             StepKind::NoRoom => 1,
@@ -283,6 +296,7 @@ impl QueuedCluster<'_> {
             "unable to start",
             "waiting for a volume",
             "waiting for another reason",
+            "held back by something that isn't simulated",
             "pending for an unknown reason",
         ];
         let counts = states
@@ -340,19 +354,11 @@ impl QueuedCluster<'_> {
     pub(crate) fn comparison(self, spec: &JobSpec) -> Option<String> {
         let (queued, name) = (self.job(spec.id)?, self.kind().project());
         let waited = span(self.live.initial.at.since(self.evicted_at(queued).unwrap_or(spec.submit)));
-        let own = self.verdict(spec.id);
-        let verb = match reported_obstacle(&queued.message) {
-            Some(reported) if reported == own => "reports the same reason",
-            Some(_) if matches!(own, StepKind::NoQuota | StepKind::NoRoom) => "reports a different reason",
-            _ => "reports",
-        };
-        let mut message: String =
-            queued.message.chars().filter(|letter| !letter.is_control()).take(MESSAGE_CHARS).collect();
-        message.push_str(if queued.message.chars().count() > MESSAGE_CHARS { "…" } else { "" });
-        let reported = match message.trim_end_matches('.') {
-            "" if is_stuck(queued) => String::new(),
-            "" => format!("The dump has no message from {name} about it."),
-            message => format!("{name} {verb}: \"{message}\"."),
+        let diagnosis = Diagnosis::of(self.pods, spec.id);
+        let reported = if diagnosis.has_reports() || is_stuck(queued) {
+            diagnosis.quotes(Some(self.verdict(spec.id))).join(" ")
+        } else {
+            format!("The dump has no message from {name} about it.")
         };
         Some(
             format!("It has been pending in the queue {} for {waited}. {reported}", queued.job.queue)
