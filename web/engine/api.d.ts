@@ -223,7 +223,7 @@ export interface Replay extends WithNotes {
   policy: string;
   metrics: Metrics;
   /** One row for each attempt of a job. Only the jobs of a kubectl dump have names. */
-  jobs: (JobRow & { name?: string; nodes: number; start_s: number; wait_s: number; node_list: string })[];
+  jobs: (JobRow & { name?: string; nodes: number; start_s: number; wait_s: number; response_s: number | null; node_list: string })[];
   /** One row for each job that never started. The metrics leave these jobs out. */
   neverStarted: { job_id: number; reason: string }[];
 }

@@ -10,6 +10,7 @@ use crate::docs::{root, text_of};
 /// Commands, with the schema's definitions that their output contains and the JSON pointer to each.
 const OUTPUTS: &[(&str, &[(&str, &str)])] = &[
     ("now snapshot.txt --draws 1 --no-remedies", &[("now", ""), ("now_job", "/jobs/0")]),
+    ("now snapshot.txt --draws 1 --no-remedies --job 4423", &[("now", "")]),
     ("now kueue-dump.yaml --draws 1 --no-remedies", &[("now", ""), ("now_job", "/jobs/0")]),
     ("now --backtest history.txt --moments 5 --draws 1", &[("backtest", ""), ("score", "/forecast")]),
     (
