@@ -71,6 +71,14 @@ pub fn released(trials: &[&Trial], slowdown: SlowdownRule) -> Vec<Quantity> {
     keys.into_iter().map(quantity).collect()
 }
 
+/// The groups of a comparison's rows, oldest first. A list that was released without a group keeps its other rows in place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RowGroup {
+    General,
+    Completion,
+    Response,
+}
+
 /// The rows that follow the `released` ones, without the metrics that those already show.
 pub fn additional(released: &[Quantity]) -> Vec<Quantity> {
     let is_missing = |metric: &Metric| released.iter().all(|quantity| quantity.metric() != Some(*metric));
@@ -141,9 +149,15 @@ impl Quantity {
         if let Value::Registry(metric) = self.value { Some(metric) } else { None }
     }
 
-    /// Whether it is a completion time. Lists that were released without those keep their other rows in place.
-    pub const fn is_completion_time(&self) -> bool {
-        matches!(self.metric(), Some(Metric::MeanCompletion | Metric::P95Completion | Metric::P99Completion))
+    /// The group of rows that it belongs to.
+    pub const fn group(&self) -> RowGroup {
+        match self.metric() {
+            Some(Metric::MeanCompletion | Metric::P95Completion | Metric::P99Completion) => {
+                RowGroup::Completion
+            }
+            Some(Metric::MeanResponse) => RowGroup::Response,
+            _ => RowGroup::General,
+        }
     }
 
     /// The entry of the registry next to which it is listed.

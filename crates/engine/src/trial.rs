@@ -38,6 +38,8 @@ pub struct Trial {
     pub all_attempts: Summary,
     /// The jobs' completion times, or `None` if no job finished.
     pub completion: Option<CompletionTimes>,
+    /// The mean time to a job's first start, or `None` if no job started.
+    pub mean_response_secs: Option<f64>,
     pub allocated: Shares,
     /// The allocated share of the resource that the ledger covers.
     pub utilization: f64,
@@ -262,6 +264,7 @@ impl Trial {
             last_attempts,
             all_attempts,
             completion: CompletionTimes::of(run),
+            mean_response_secs: run.mean_response_secs(),
             allocated,
             utilization: allocated.gpus.unwrap_or(allocated.cpus),
             down_hours: 0.0,

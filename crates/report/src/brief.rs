@@ -193,11 +193,9 @@ fn metrics(policies: &[&[Trial]]) -> Rows {
     let mut rows: Rows = never_started(policies).into_iter().chain(wait(ReleasedKey::MEAN_WAIT)).collect();
     rows.extend(waits_by_size(policies));
     rows.extend([ReleasedKey::P95_WAIT, ReleasedKey::MAX_WAIT].into_iter().filter_map(wait));
-    let tail = all().any(|trial| trial.takes_turns).then_some(Metric::P95Completion);
-    for completion in std::iter::once(Metric::MeanCompletion).chain(tail) {
-        rows.extend(row(completion.name(), policies, |trials| {
-            mean(trials, &|trial| completion.of(trial)).map(rounded)
-        }));
+    let tail = all().any(|trial| trial.takes_turns).then_some([Metric::P95Completion, Metric::MeanResponse]);
+    for time in std::iter::once(Metric::MeanCompletion).chain(tail.into_iter().flatten()) {
+        rows.extend(row(time.name(), policies, |trials| mean(trials, &|trial| time.of(trial)).map(rounded)));
     }
     let is_cpu_bound =
         all().any(|trial| trial.allocated.gpus.is_none_or(|gpus| trial.allocated.cpus > 2.0 * gpus));

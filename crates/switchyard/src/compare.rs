@@ -128,7 +128,7 @@ pub(crate) fn replicates(options: &mut Options, input: &InputArgs) -> Result<Rep
 fn summary(comparison: &comparison::Comparison<'_>) -> Table {
     let mut rows: Vec<(&str, &str, &Row)> = Vec::new();
     let mut shown = comparison.shown();
-    shown.sort_by_key(|compared| compared.quantity.is_completion_time());
+    shown.sort_by_key(|compared| compared.quantity.group());
     for compared in shown {
         let metric = compared.quantity.metric().map_or(&*compared.quantity.key, |metric| metric.id());
         rows.extend(comparison.names().zip(&compared.rows).map(|(policy, row)| (metric, policy, row)));

@@ -102,6 +102,7 @@ impl Replay {
             self.single.instance.workload.jobs.iter().map(|job| (job.spec.id, &job.spec)).collect();
         let origin = self.single.instance.workload.origin.since(SimTime::ZERO);
         let seconds = |at: SimTime| Value::from((at != SimTime::MAX).then(|| (at + origin).as_secs_f64()));
+        let responses = BTreeMap::from_iter(self.replayed.run.response_times());
         let mut table = Table::default();
         let mut add = |name, value: &dyn Fn(&&Span) -> Value| table.add(name, &spans, value);
         add("job_id", &|span| span.job.0.into());
@@ -122,6 +123,7 @@ impl Replay {
         add("backfilled", &|span| span.backfilled.into());
         add("state", &|span| if span.end == SimTime::MAX { "running" } else { state(span.outcome) }.into());
         add("node_list", &|span| span.placement.to_string().into());
+        add("response_s", &|span| responses.get(&span.job).map(|time| time.as_secs_f64()).into());
         self.origin.add_keys(&mut table, &spans, &|span| span.job);
         self.origin.add_dates(&mut table, "submitted_at", &spans, &|span| Some(span.submit));
         self.origin.add_dates(&mut table, "started_at", &spans, &|span| Some(span.start));

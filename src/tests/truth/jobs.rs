@@ -118,7 +118,7 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
         false => text.parse().is_ok_and(|shown| is_near(shown, real)),
     };
     let are_rows_true = jobs.iter().enumerate().all(|(row, job)| {
-        let [wait, total] = view.answers(Some(row));
+        let [wait, total, _] = view.answers(Some(row));
         is_shown(&wait, own[row], job.ended_at) && is_shown(&total, turnaround(job), job.ended_at)
     });
     let last_end = jobs.iter().map(|job| job.ended_at).max().unwrap();

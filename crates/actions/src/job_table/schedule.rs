@@ -29,6 +29,8 @@ pub struct Schedule {
     pub turnarounds: Vec<Minutes>,
     /// Each job's turnaround minus its runtime.
     pub waits: Vec<Minutes>,
+    /// Each job's first start minus its arrival.
+    pub responses: Vec<Minutes>,
     /// The times at which a job arrives, starts or stops, in order.
     pub events: Vec<Minutes>,
 }
@@ -40,6 +42,10 @@ impl Schedule {
 
     pub fn mean_wait(&self) -> Minutes {
         mean(&self.waits)
+    }
+
+    pub fn mean_response(&self) -> Minutes {
+        mean(&self.responses)
     }
 
     pub fn mean_turnaround(&self) -> Minutes {
@@ -79,7 +85,9 @@ impl JobTable {
         for (index, row) in self.rows.iter().enumerate() {
             let end = turns.iter().rfind(|turn| turn.job == index)?.end;
             let turnaround = end.0.checked_sub(row.arrival.0)?;
-            schedule.starts.push(turns.iter().find(|turn| turn.job == index)?.start);
+            let start = turns.iter().find(|turn| turn.job == index)?.start;
+            schedule.starts.push(start);
+            schedule.responses.push(Minutes(start.0.checked_sub(row.arrival.0)?));
             schedule.ends.push(end);
             schedule.turnarounds.push(Minutes(turnaround));
             schedule.waits.push(Minutes(turnaround.checked_sub(row.runtime.0)?));

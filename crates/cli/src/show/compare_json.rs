@@ -7,6 +7,7 @@ use serde::Serialize;
 use switchyard_engine::comparison::{Compared, Comparison, Row};
 use switchyard_engine::digest;
 use switchyard_engine::metric::{Meaning, Metric};
+use switchyard_engine::quantity::RowGroup;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::trial::{MainMetrics, Trial};
@@ -51,6 +52,8 @@ pub(crate) struct Page<'a> {
     additional_figures: Vec<Quantity<'a>>,
     /// Like `figures`: the mean completion time, and its 95th and 99th percentiles.
     completion_figures: Vec<Quantity<'a>>,
+    /// Like `figures`: the mean response time.
+    response_figures: Vec<Quantity<'a>>,
     /// What the keys of `runs` mean, as in `replay`.
     #[schemars(with = "serde_json::Value")]
     definitions: BTreeMap<&'static str, Meaning>,
@@ -160,9 +163,8 @@ pub(crate) fn object<'a>(
     let runs = comparison.names().zip(*trials).flat_map(|(name, of_policy)| {
         design.replicates.iter().zip(of_policy).map(|(replicate, trial)| run(name, replicate, trial))
     });
-    let added = |is_completion: bool| {
-        let rows =
-            additional.iter().filter(|compared| compared.quantity.is_completion_time() == is_completion);
+    let added = |group: RowGroup| {
+        let rows = additional.iter().filter(|compared| compared.quantity.group() == group);
         rows.map(|compared| quantity(comparison, compared)).collect()
     };
     Page {
@@ -181,8 +183,9 @@ pub(crate) fn object<'a>(
         interval_rule: INTERVAL_RULE,
         sign_test_rule: SIGN_TEST_RULE,
         figures: figures.iter().chain(metrics).map(|compared| quantity(comparison, compared)).collect(),
-        additional_figures: added(false),
-        completion_figures: added(true),
+        additional_figures: added(RowGroup::General),
+        completion_figures: added(RowGroup::Completion),
+        response_figures: added(RowGroup::Response),
         definitions: Trial::meanings(&trials.iter().flatten().collect::<Vec<_>>()),
         runs: runs.collect(),
         recorded: recorded.map(Check::json),

@@ -107,6 +107,9 @@ metrics! {
     P99Completion: "p99_completion_s", "99th percentile completion time", Seconds, Lower, [Export 18, ReplayTable 6, Comparison 10, Sweep 3],
         "For 99% of the jobs that finished, the time from submission to the last end is this long or less.",
         |trial| Some(trial.completion?.p99_secs);
+    MeanResponse: "mean_response_s", "mean response time", Seconds, Lower, [Export 19, ReplayTable 7, Comparison 11, Sweep 4],
+        "The mean time from a job's submission to its first start, for the jobs that started.",
+        |trial| trial.mean_response_secs;
     Slowdown: "slowdown_last_attempt", "bounded slowdown", Ratio, Lower, [Export 9],
         "The mean of a finished job's time from submission to end, divided by the runtime of its last attempt or by the slowdown threshold, whichever is longer.",
         |trial| Some(trial.last_attempts.mean_bounded_slowdown);

@@ -50,11 +50,12 @@ pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policie
         .with([
             heading("th.wait", "Wait").set("title", "Turnaround minus runtime"),
             heading("th.turnaround", "Turnaround").set("title", "End minus arrival"),
+            heading("th.response", "Response").set("title", "First start minus arrival"),
             text("td.remove", ""),
         ]);
     let answers = |job| {
-        let [wait, turnaround] = view.answers(job);
-        [text("td.wait", wait), text("td.turnaround", turnaround)]
+        let [wait, turnaround, response] = view.answers(job);
+        [text("td.wait", wait), text("td.turnaround", turnaround), text("td.response", response)]
     };
     let rows = table.rows.iter().enumerate().map(|(job, row)| {
         let (name, fill) = (letter(job), UiColours::of(ui).account(color(job)));

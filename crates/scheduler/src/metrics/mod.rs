@@ -15,6 +15,7 @@ mod horizon;
 mod ledger;
 mod paired;
 mod report;
+mod response;
 mod rows;
 mod series;
 mod serving;

@@ -70,12 +70,17 @@ impl TableView {
         self.reveals(self.solved.schedule.end())
     }
 
-    /// The wait and the turnaround of a job, or else their means. Each is a question mark while it is hidden.
-    pub fn answers(&self, job: Option<usize>) -> [String; 2] {
+    /// The wait, turnaround and response time of a job, or else their means. Each is a question mark while it is hidden.
+    pub fn answers(&self, job: Option<usize>) -> [String; 3] {
         let schedule = &self.solved.schedule;
         let (known_at, times) = match job {
-            Some(job) => (schedule.ends[job], [schedule.waits[job], schedule.turnarounds[job]]),
-            None => (schedule.end(), [schedule.mean_wait(), schedule.mean_turnaround()]),
+            Some(job) => (
+                schedule.ends[job],
+                [schedule.waits[job], schedule.turnarounds[job], schedule.responses[job]],
+            ),
+            None => {
+                (schedule.end(), [schedule.mean_wait(), schedule.mean_turnaround(), schedule.mean_response()])
+            }
         };
         times.map(|time| if self.reveals(known_at) { time.to_string() } else { "?".to_owned() })
     }

@@ -20,11 +20,11 @@ impl Slide {
     fn draw_rows(&self, canvas: &mut Canvas, jobs: Range<usize>, line: Rect) {
         let table = &self.0.solved.table;
         let columns = table.columns();
-        let pitch = (line.width - 60.0) / (columns.len() + 2) as f64;
+        let pitch = (line.width - 60.0) / (columns.len() + 3) as f64;
         let x = |column: usize| line.left + 40.0 + pitch * (column + 1) as f64;
         let size = (0.65 * line.height).min(24.0);
         for (index, title) in
-            columns.iter().map(|column| column.title()).chain(["Wait", "Turnaround"]).enumerate()
+            columns.iter().map(|column| column.title()).chain(["Wait", "Turnaround", "Response"]).enumerate()
         {
             canvas.label(
                 "heading",
@@ -57,7 +57,8 @@ impl Slide {
 
 impl StripChart for Slide {
     fn draw(&self, canvas: &mut Canvas) -> StripPlaces {
-        let (room, table, [wait, turnaround]) = (canvas.bounds, &self.0.solved.table, self.0.answers(None));
+        let (room, table, [wait, turnaround, _]) =
+            (canvas.bounds, &self.0.solved.table, self.0.answers(None));
         let title = format!("{} on {}", table.rule.title(), counted(table.nodes.into(), "node"));
         canvas.title(point(room.left, room.top + 18.0), 30.0, &title);
         let means = format!("Mean wait: {wait} min. Mean turnaround: {turnaround} min.");

@@ -128,7 +128,7 @@ fn event(Solved { table, schedule, .. }: &Solved, at: Minutes) -> String {
 }
 
 pub(super) fn lead(view: &TableView) -> Lead {
-    let [value, _] = view.answers(None);
+    let [value, ..] = view.answers(None);
     let about =
         "A job's turnaround is its end minus its arrival. Its wait is its turnaround minus its runtime.";
     let number = Cost {
