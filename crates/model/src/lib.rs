@@ -98,7 +98,7 @@ mod time;
 mod topology;
 mod truth;
 
-pub use checkpoints::{AttemptTime, Stretch, StretchKind};
+pub use checkpoints::{AttemptTime, CheckpointTimer, Stretch, StretchKind};
 pub use compat::JobOption;
 pub use constraints::{ArrayTask, Dependency, DependencyKind, JobConstraints, LicenceAsk};
 pub use deprecated::*;

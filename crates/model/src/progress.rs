@@ -1,7 +1,7 @@
 //! A running job's progress, speed and expected end.
 
 use crate::checkpoints::Rhythm;
-use crate::{AttemptTime, PerMille, SimDuration, SimTime, Stretch};
+use crate::{AttemptTime, CheckpointTimer, PerMille, SimDuration, SimTime, Stretch};
 
 const MILLION: u32 = 1_000_000;
 
@@ -99,6 +99,18 @@ impl Progress {
     pub const fn with_restart(mut self, time: SimDuration) -> Self {
         self.rhythm.restart = time;
         self
+    }
+
+    /// Makes a new attempt continue the restart and the checkpoint cycle of one that was suspended.
+    #[must_use]
+    pub const fn with_timer(mut self, timer: CheckpointTimer) -> Self {
+        (self.rhythm.restart, self.rhythm.phase) = (timer.restart_left, timer.phase);
+        self
+    }
+
+    /// What the next attempt [continues from](Self::with_timer) if this one is suspended at `now`.
+    pub fn timer_at(&self, now: SimTime) -> CheckpointTimer {
+        self.rhythm.timer_at(now)
     }
 
     /// Moves the whole attempt `time` later, checkpoints included.

@@ -20,7 +20,10 @@ impl SimContext {
     pub(crate) fn rhythm(&self, part: Part, start: SimTime) -> Progress {
         let needs_restart = self.recorder.cluster_state().needs_restart(part.job, part.attempt);
         match self.progress.settings(part.job) {
-            Some(settings) => settings.progress(start, SimDuration::MAX, SimDuration::ZERO, needs_restart),
+            Some(settings) => self.progress.continued(
+                part,
+                settings.progress(start, SimDuration::MAX, SimDuration::ZERO, needs_restart),
+            ),
             None => Progress::new(start, SimDuration::MAX),
         }
     }
@@ -37,6 +40,9 @@ impl SimContext {
         let terms = self.recorder.cluster_state().preemption(part.job, part.attempt);
         let on_preemption =
             terms.filter(|terms| terms.requeue_delay.is_some() && terms.at <= stopped).and_then(|terms| {
+                if terms.is_suspension() {
+                    return Some(terms.at);
+                }
                 let kept = terms.checkpoint.of(rhythm.time_spent(terms.at).unsaved);
                 (!kept.is_zero()).then(|| last_checkpoint(terms.at).unwrap_or(rhythm.resumes_at()) + kept)
             });

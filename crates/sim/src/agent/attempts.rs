@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use imbl::OrdMap;
 use switchyard_model::{
-    FailureCause, JobId, Oracle, Progress, Rate, Reliability, SimDuration, SimTime, Truth,
+    CheckpointTimer, FailureCause, JobId, Oracle, Progress, Rate, Reliability, SimDuration, SimTime, Truth,
 };
 
 use crate::cluster_state::{ClusterState, Entry, JobRecord};
@@ -64,6 +64,8 @@ pub(crate) struct AttemptProgress {
     own_settings: OrdMap<JobId, Arc<Reliability>>,
     /// When attempts lost their first process. The control plane learns of that later, but no more work is saved.
     stops: OrdMap<Part, SimTime>,
+    /// Where the attempts that follow a suspension took up their job's checkpoint cycle.
+    timers: OrdMap<Part, CheckpointTimer>,
 }
 
 impl AttemptProgress {
@@ -97,6 +99,11 @@ impl AttemptProgress {
             progress.lose(since.since(start));
         }
         progress
+    }
+
+    /// Makes the new `progress` of an attempt continue its job's checkpoint cycle, if it follows a suspension.
+    pub(crate) fn continued(&self, part: Part, progress: Progress) -> Progress {
+        self.timers.get(&part).map_or(progress, |timer| progress.with_timer(*timer))
     }
 
     /// The work that silent faults have cost an attempt.
@@ -212,7 +219,13 @@ impl AttemptProgress {
                             saved.unwrap_or_default(),
                             state.needs_restart(job, attempt),
                         );
-                        self.attempts.remove(&previous);
+                        if let Some(earlier) = self.attempts.remove(&previous)
+                            && let Some(terms) = state.preemption(job, previous.attempt)
+                            && state.was_suspended(job, previous.attempt)
+                        {
+                            self.timers.insert(Part { job, attempt }, earlier.progress.timer_at(terms.at));
+                        }
+                        let progress = self.continued(Part { job, attempt }, progress);
                         Attempt { unlaunched: placement.0.len(), ..Attempt::new(at, progress) }
                     }
                     (None, Some(saved)) => Attempt::nominal(at, truth, saved),

@@ -1,8 +1,8 @@
 //! A script that is set during a run goes through the log like any policy.
 
-use switchyard_model::{JobId, NodeId, Outcome, SimTime};
+use switchyard_model::{JobId, NodeId, Outcome, Reliability, SimDuration, SimTime};
 use switchyard_scheduler::Script;
-use switchyard_sim::{Command, JobState, World};
+use switchyard_sim::{Command, JobState, Scenario, World};
 
 use crate::harness::{assert_sound, job, pass, world};
 
@@ -97,4 +97,20 @@ fn preemptive_scripts_keep_the_invariants_while_nodes_and_leaders_fail() {
         assert!(world.is_done() && world.script_error().is_none(), "{}, seed {seed}", example.name);
         assert_sound(&world);
     }
+}
+
+/// Each job writes three checkpoints, although no turn of 10 min is as long as the interval.
+#[test]
+fn round_robin_pays_for_its_checkpoints() {
+    let mut reliability = Reliability::default();
+    (reliability.checkpoint, reliability.checkpoint_write) =
+        (Some(SimDuration::from_secs(1_000)), SimDuration::from_secs(300));
+    let scenario = Scenario { policy: "rr".into(), ..Scenario::yard(1) }.with_reliability(reliability);
+    let fleet = switchyard_model::Fleet::clone(busy().fleet());
+    let mut world =
+        World::new(&scenario, fleet, vec![job(1, 10, 3_500, 3_500, 4), job(2, 20, 3_500, 3_500, 4)]).unwrap();
+    pass(&mut world, 9_000);
+    let end = world.cluster_state().job(JobId(2)).unwrap().ended_at.as_secs_f64();
+    assert!((end - (10.0 + 2.0 * (3_500.0 + 900.0))).abs() < 10.0, "{end}");
+    assert_sound(&world);
 }
