@@ -352,7 +352,7 @@ fn sentence_about_jobs(world: &World, event: &Event) -> String {
 
 fn preempted(names: &Names, job: JobId, terms: &Preempted) -> String {
     if terms.is_suspension() {
-        return format!("{} is being suspended by your scheduler. It keeps its work.", names.job_title(job));
+        return format!("{} is being suspended by the scheduler. It keeps its work.", names.job_title(job));
     }
     let other = match terms.preemptor(job) {
         Preemptor::Scheduler => "your scheduler".to_owned(),

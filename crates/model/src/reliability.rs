@@ -245,9 +245,13 @@ impl Reliability {
     /// The job as the scheduler should see it: with a [padded limit](Self::padded_limit), so that backfill allows for the writes.
     ///
     /// The padding stops at any maximum of `site` that the original limit respects, so it never gets a job rejected.
+    /// A job gets none if it would no longer fit into its advance reservation.
     pub fn planned(&self, site: &Site, mut spec: Arc<JobSpec>) -> Arc<JobSpec> {
         let padded = self.padded_limit(spec.limit);
-        if padded > spec.limit {
+        let reservation =
+            site.reservations.iter().find(|one| spec.terms.reservation.as_ref() == Some(&one.name));
+        let fits = reservation.is_none_or(|one| one.start.max(spec.submit) + padded <= one.deadline());
+        if padded > spec.limit && fits {
             let partitions = site.partitions.iter().map(|partition| partition.max_time);
             let qos = site.qos.iter().map(|qos| qos.limits.wall);
             let associations = site.associations.iter().map(|association| association.limits.wall);

@@ -1,4 +1,5 @@
-//! Measures how each policy scales, by running the same load for ten times as long.
+//! Measures how each policy scales, by running the same load for ten times as long. In `long_queue`, jobs arrive
+//! faster than they finish, so the queue gets ten times as long too. That should take at most 15 times the time.
 //!
 //! `cargo bench -p switchyard-scheduler --bench growth`
 #![allow(missing_docs, clippy::unwrap_used)]
@@ -8,6 +9,7 @@ mod common;
 use std::sync::Arc;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
+use switchyard_model::{FleetSpec, Resources};
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 
 /// The number of jobs in the shorter of the two runs.
@@ -31,5 +33,27 @@ fn growth(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, growth);
+fn long_queue(criterion: &mut Criterion) {
+    let fleet = Arc::new(FleetSpec::uniform("one", 1, Resources::cpus(1)).build().unwrap());
+    let mut group = criterion.benchmark_group("long_queue");
+    group.sample_size(10);
+    for policy in ["fcfs", "srtf", "rr", "priority"] {
+        let named = Policy::named(policy).unwrap();
+        for jobs in [JOBS, 10 * JOBS] {
+            group.throughput(Throughput::Elements(jobs));
+            group.bench_with_input(
+                BenchmarkId::new(policy, jobs),
+                &common::overload(jobs),
+                |bencher, workload| {
+                    bencher.iter(|| {
+                        replay(Arc::clone(&fleet), workload, &named, ReplayOptions::default()).unwrap()
+                    });
+                },
+            );
+        }
+    }
+    group.finish();
+}
+
+criterion_group!(benches, growth, long_queue);
 criterion_main!(benches);

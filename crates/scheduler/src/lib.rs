@@ -54,11 +54,12 @@ mod request;
 mod scheduler;
 mod settings;
 mod shape_memo;
+mod spares;
 mod timetable;
 mod usage;
 mod work;
 
-pub use cluster::{Cluster, ClusterError, Machines, NodeSet, NodeState, Pending, Running};
+pub use cluster::{Cluster, ClusterError, Machines, NodeSet, NodeState, Pending, Running, cap_limits};
 pub use custom::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView, Script, Textbook};
 pub use limits::{Excess, LimitScope, Limited};
 pub use metrics::{P95_RULE, SlowdownRule, Summary, SummaryOptions, UtilisationOf};
@@ -82,8 +83,9 @@ pub use reason::{
     LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage, TopologyProblem, Wording,
 };
 pub use replay::{
-    Conditions, EvictionLoop, Forecast, Overrun, PartFault, Progress, ReplayError, ReplayOptions, Run,
-    Snapshot, Span, StepwiseReplay, Stopped, abort_cause, replay, replay_until, replay_with_ledger,
+    Advice, Conditions, EvictionLoop, Forecast, Overrun, PartFault, Progress, Proposal, ReplayError,
+    ReplayOptions, Run, Snapshot, Span, StepwiseReplay, Stopped, abort_cause, replay, replay_until,
+    replay_with_ledger,
 };
 pub use request::Request;
 pub use scheduler::Scheduler;

@@ -53,7 +53,7 @@ impl Scheduler {
             forecasts: true,
             room: FreeCapacity::for_policy(&policy),
             queue_tracker: QueueTracker::default(),
-            ranker: Ranker::new(&policy.order),
+            ranker: Ranker::new(&policy),
             discipline_state: DisciplineState::new(&policy.discipline),
             booked: BookedBackfill::default(),
             planned: Vec::new(),
@@ -128,7 +128,7 @@ impl Scheduler {
 
     /// Switches to another policy. Account usage is kept if the new order uses it.
     pub fn set_policy(&mut self, policy: Policy) {
-        self.ranker.set_order(&policy.order);
+        self.ranker.set_order(&policy);
         let before = std::mem::replace(&mut self.discipline_state, DisciplineState::new(&policy.discipline));
         before.bound_pods().for_each(|(job, pods)| self.restore_pods(job, pods));
         let admissions = before.quotas().into_iter().flat_map(Quotas::admissions);

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use switchyard_format::{described, grouped};
+use switchyard_format::{counted, described, grouped};
 use switchyard_model::{Fleet, Job, Oracle, SimDuration, Site, Truth};
+use switchyard_scheduler::cap_limits;
 use switchyard_workload::{
     LimitModel, LoadScale, Report, Shake, TransformError, Workload, fit_terms, limit_by_partition,
     pack_on_fewest_nodes, scale_to,
@@ -63,12 +64,19 @@ impl JobChanges {
             )),
         }
         notes.extend(memory_note(&workload, fleet));
+        let originals: Vec<SimDuration> = workload.jobs.iter().map(|job| job.spec.limit).collect();
         self.limits.apply(&mut workload);
         if let Some(speedup) = self.speedup {
             let max_time = Pool::of(fleet, site).max_time;
             for job in workload.jobs.iter_mut().filter(|job| job.spec.shape.total().gpus > 0) {
                 stretch(job, 1.0 / speedup, max_time);
             }
+        }
+        if self.limits != LimitModel::AsGiven || self.speedup.is_some_and(|speedup| speedup < 1.0) {
+            let capped = cap_limits(&mut workload.jobs, &originals, fleet, site);
+            notes.extend((capped > 0).then(|| {
+                format!("Capped the time limit of {} at what the site allows.", counted(capped, "job"))
+            }));
         }
         Ok((workload, notes))
     }

@@ -60,7 +60,7 @@ impl From<SetupError> for Error {
         let kind = match (&error, error.cause()) {
             (SetupError::Open { source, .. }, _) => ErrorKind::Io(source.kind()),
             (SetupError::NoReaders, _) => ErrorKind::NoReaders,
-            (SetupError::Replay(ReplayError::Custom(_)), _) => ErrorKind::Scheduler,
+            (SetupError::Replay(ReplayError::Custom(error)), _) if !error.is_built_in => ErrorKind::Scheduler,
             (_, Cause::Input) => ErrorKind::Input,
             (_, Cause::Usage) => ErrorKind::Setting,
             (_, Cause::Interrupted) => ErrorKind::Interrupted,

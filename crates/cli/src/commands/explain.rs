@@ -8,11 +8,11 @@ use std::sync::Arc;
 
 use clap::{Arg, ArgGroup};
 use switchyard_engine::RunRequest;
-use switchyard_engine::resolve::SingleRun;
+use switchyard_engine::resolve::{Instance, SingleRun};
 use switchyard_inputs::options::InputArgs;
-use switchyard_model::{Job, JobId, SimTime};
+use switchyard_model::{Job, JobId, JobSpec, SimTime};
 use switchyard_scheduler::custom::with_script_notes;
-use switchyard_scheduler::{Snapshot, StepwiseReplay};
+use switchyard_scheduler::{Progress, Proposal, ReplayError, ReplayOptions, Snapshot, StepwiseReplay};
 use switchyard_settings::duration;
 use switchyard_workload::Workload;
 
@@ -93,6 +93,8 @@ pub(crate) struct Explanation<'a> {
     pub(crate) single: &'a SingleRun,
     pub(crate) job: &'a Job,
     pub(crate) snapshot: &'a Snapshot,
+    /// What would start the job, if it is pending.
+    pub(crate) advice: Option<String>,
 }
 
 pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
@@ -133,36 +135,42 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     }
     let at = moment(point, &single.instance.workload)?;
     let job = find(&single, &args.job)?;
-    let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
-    let take_snapshot = || {
-        with_replay_bar(workload.jobs.len(), |tell| {
-            let options = single.run.options(&single.instance, Some(tell));
-            match &single.conditions() {
-                Some(conditions) => {
-                    StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?
-                        .snapshot(at)
-                }
-                None => {
-                    let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
-                    replay.set_queues(
-                        Arc::clone(&single.run.cluster.conditions.queues),
-                        single.instance.seed,
-                    )?;
-                    replay.snapshot(at)
-                }
-            }
-        })
-    };
+    let Instance { workload, policy, site, .. } = &single.instance;
+    let given = Proposal::new(JobSpec::clone(&job.spec), policy.clone(), Arc::clone(site));
+    let take_snapshot =
+        || with_replay_bar(workload.jobs.len(), |tell| begin(&single, &given, Some(tell))?.snapshot(at));
     let (snapshot, script_notes) = with_script_notes(take_snapshot);
     let snapshot = snapshot?;
     session.say_all(script_notes);
-    let explanation = Explanation { single: &single, job, snapshot: &snapshot };
+    let advice =
+        snapshot.advice(&given, &|proposal| begin(&single, proposal, None).ok()).map(|advice| advice.text);
+    let explanation = Explanation { single: &single, job, snapshot: &snapshot, advice };
     show::result(&if args.json {
         explanation_json::page(&explanation)
     } else {
         explanation::page(&explanation)
     })?;
     Ok(Exit::Ok)
+}
+
+/// Sets up the run's replay with the job, the policy and the site of `proposal`.
+fn begin<'a>(
+    single: &SingleRun,
+    proposal: &Proposal,
+    progress: Option<&'a mut dyn FnMut(Progress)>,
+) -> Result<StepwiseReplay<'a>, ReplayError> {
+    let (fleet, mut jobs) = (Arc::clone(&single.run.fleet), single.instance.workload.jobs.clone());
+    if let Some(job) = jobs.iter_mut().find(|job| job.spec.id == proposal.job.id) {
+        job.spec = Arc::new(proposal.job.clone());
+    }
+    let options =
+        ReplayOptions { site: Arc::clone(&proposal.site), ..single.run.options(&single.instance, progress) };
+    if let Some(conditions) = &single.conditions() {
+        return StepwiseReplay::under(fleet, &jobs, &proposal.policy, options, conditions);
+    }
+    let mut replay = StepwiseReplay::new(fleet, &jobs, &proposal.policy, options)?;
+    replay.set_queues(Arc::clone(&single.run.cluster.conditions.queues), single.instance.seed)?;
+    Ok(replay)
 }
 
 /// Converts a point to simulation time, which starts at the first submission.

@@ -97,7 +97,7 @@ impl Explanation<'_> {
         if let Some(waiting) = self.waiting() {
             rows.push(("reason", waiting.reason.to_string()));
             rows.push(("evidence", waiting.reason.evidence()));
-            rows.push(("would start it", waiting.reason.remedy()));
+            rows.extend(self.advice.clone().map(|advice| ("would start it", advice)));
             rows.push(("Slurm's code", waiting.reason.slurm_code().to_owned()));
             match waiting.expected {
                 Some(at) => {

@@ -99,7 +99,7 @@ pub(crate) fn page(explanation: &Explanation<'_>) -> String {
 }
 
 fn told<'a>(explanation: &Explanation<'a>) -> Told<'a> {
-    let Explanation { single, job, snapshot } = *explanation;
+    let Explanation { single, job, snapshot, .. } = *explanation;
     let (spec, own) =
         (&job.spec, |at: SimTime| at.as_secs_f64() + single.instance.workload.origin.as_secs_f64());
     let id = spec.id;
@@ -141,7 +141,7 @@ fn told<'a>(explanation: &Explanation<'a>) -> Told<'a> {
     if let Some(waiting) = explanation.waiting() {
         told.reason = Some(waiting.reason.to_string());
         told.evidence = Some(waiting.reason.evidence());
-        told.would_start_it = Some(waiting.reason.remedy());
+        told.would_start_it.clone_from(&explanation.advice);
         told.slurm_code = Some(waiting.reason.slurm_code());
         told.predicted_start_s = waiting.expected.map(own);
     }

@@ -162,3 +162,25 @@ fn mistakes_get_an_error_message() {
     assert!(said(&["1", "--at", "noon"]).contains("expected seconds on the trace's clock"));
     assert!(said(&["1"]).contains("--at <TIME>"));
 }
+
+/// Slurm rounds job 2's reservation down to 3,600 s. With checkpoints, 50 min of work take 58 min, and 51 min take 61.
+#[test]
+fn the_advised_time_limit_allows_for_rounding_and_checkpoints() {
+    let checkpoints = ["--policy=easy", "--checkpoint=10min", "--checkpoint-write=2min"];
+    for (first, flags) in [(3_650, &["--policy=slurm"][..]), (3_600, &checkpoints)] {
+        let explain = |limit: u32| {
+            let rows = format!(
+                "submit,runtime,limit,procs\n0,{first},{first},1\n0,3600,3600,2\n600,600,{limit},1\n"
+            );
+            figures(
+                &[&["explain", "3", &file("explain-limit.csv", &rows), "--procs=2", "--at=600"], flags]
+                    .concat(),
+            )
+        };
+        assert!(
+            explain(3_600)["would_start_it"].as_str().unwrap().contains("of 50 min or less"),
+            "{flags:?}"
+        );
+        assert_eq!(explain(3_000)["start_s"], 600.0, "{flags:?}");
+    }
+}

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    Fleet, FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth,
+    Fleet, FleetSpec, Job, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
 
 /// A portable pseudorandom generator (Knuth's MMIX).
@@ -42,6 +42,19 @@ pub(crate) fn steady(jobs: u64) -> Vec<Job> {
         let shape = Shape::Nodes { nodes, per_node };
         let spec = JobSpec::new(JobId(id), SimTime::from_secs(submit), SimDuration::from_secs(limit), shape);
         Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(runtime)) }
+    };
+    (1..=jobs).map(job).collect()
+}
+
+/// Loads one CPU to 300%: a job of up to an hour, with one of five priorities, arrives every ten minutes.
+pub(crate) fn overload(jobs: u64) -> Vec<Job> {
+    let mut dice = Dice::new(7);
+    let job = |id| {
+        let runtime = SimDuration::from_secs(dice.below(3600) + 1);
+        let shape = Shape::Tasks { tasks: 1, per_task: Resources::cpus(1) };
+        let mut spec = JobSpec::new(JobId(id), SimTime::from_secs(600 * id), runtime, shape);
+        spec.qos = PerMille(dice.below(5) as u16);
+        Job { spec: Arc::new(spec), truth: Truth::new(runtime) }
     };
     (1..=jobs).map(job).collect()
 }

@@ -4,6 +4,7 @@
 //! state. It holds time limits but never true runtimes, so a running job is expected to end at its start plus its
 //! limit.
 
+mod admission;
 mod broken;
 mod dependencies;
 mod error;
@@ -28,13 +29,15 @@ use std::sync::Arc;
 use slab::Slab;
 use switchyard_model::{
     Destination, Fleet, GpuSet, JobConstraints, JobExtras, JobId, JobSpec, Names, NodeId, NodeShare, Outcome,
-    Placement, QosTable, Resources, SimTime, Site,
+    Placement, QosTable, Resources, SimDuration, SimTime, Site,
 };
 use switchyard_queues::Queues;
 
 use crate::Request;
 use crate::limits::CapTable;
 
+pub use admission::cap_limits;
+pub(crate) use admission::reservation_deadline;
 pub(crate) use broken::without;
 pub(crate) use dependencies::Met;
 use dependencies::Past;
@@ -87,6 +90,8 @@ pub struct Cluster {
     pub(crate) names: Names,
     /// The Unix time that corresponds to simulated time zero, if known.
     pub(crate) unix_start: Option<u64>,
+    /// The time limits that jobs asked for, if the driver has raised them.
+    pub(crate) requested_limits: Arc<BTreeMap<JobId, SimDuration>>,
     nodes: Vec<NodeState>,
     /// Sum of `free` over available nodes.
     free: Resources,
@@ -153,6 +158,7 @@ impl Cluster {
             seed: 0,
             names: Names::default(),
             unix_start: None,
+            requested_limits: Arc::default(),
             unavailable: 0,
             broken: Arc::default(),
             queue: BTreeMap::new(),
@@ -370,6 +376,12 @@ impl Cluster {
         let request = request_of(spec, &machines, rules::is_exclusive(spec, at));
         let caps = self.caps.caps((&self.site, &self.fleet), spec, extras, partition);
         let rules = Rules::of(&self.site, spec, &request, &machines, caps);
+        // The site can't reject a job for a time limit that it didn't ask for.
+        if rules.as_ref().is_some_and(|rules| rules.never.is_some())
+            && let Some(&limit) = self.requested_limits.get(&spec.id).filter(|limit| **limit < spec.limit)
+        {
+            return self.measure(&JobSpec { limit, ..spec.clone() }, extras);
+        }
         (request, machines, rules)
     }
 

@@ -7,7 +7,9 @@ use std::collections::BTreeMap;
 use switchyard_model::{JobId, SimDuration};
 
 use super::CustomError;
-use crate::{Cluster, Running};
+use super::decisions::{Holder, Status};
+use super::turn_limit::most_turns;
+use crate::Cluster;
 
 /// The budget of operations for the `schedule` calls that a scheduler's own wake-ups and preemptions trigger, and how
 /// much of it each arrival or end of a job restores.
@@ -22,6 +24,8 @@ const FRUITLESS_PREEMPTIONS: u32 = 20;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Allowance {
+    /// For a textbook policy, which uses no operations: its calls since a job last arrived or ended.
+    turns: Option<u64>,
     spent: i64,
     /// The number of pending and running jobs, and the sum of their IDs.
     census: (usize, u64),
@@ -30,13 +34,20 @@ pub(super) struct Allowance {
 }
 
 impl Allowance {
+    pub(super) fn of_textbook() -> Allowance {
+        Allowance { turns: Some(0), ..Allowance::default() }
+    }
+
     /// Returns whether a job has arrived or ended since the last pass, and refills the operation budget if so.
     pub(super) fn refill(&mut self, cluster: &Cluster) -> bool {
         let jobs = cluster.pending().map(|job| job.spec.id).chain(cluster.running().map(|job| job.spec.id));
-        let census = jobs.fold((0, 0), |(count, sum), job| (count + 1, job.0.wrapping_add(sum)));
+        // A textbook policy's pass must not walk the queue, so only the number of its jobs counts.
+        let sum = if self.turns.is_some() { 0 } else { jobs.fold(0, |sum, job| job.0.wrapping_add(sum)) };
+        let census = (cluster.waiting() + cluster.running().len(), sum);
         if std::mem::replace(&mut self.census, census) == census {
             return false;
         }
+        self.turns = self.turns.and(Some(0));
         self.spent = (self.spent - REFILL).max(0);
         if self.preempted.len() > 2 * census.0 {
             self.preempted
@@ -55,16 +66,33 @@ impl Allowance {
     pub(super) fn pay<'a>(
         &mut self,
         operations: i64,
-        victims: impl Iterator<Item = &'a Running>,
+        victims: impl Iterator<Item = &'a Holder>,
     ) -> Result<(), CustomError> {
-        self.spent += operations.max(CALL);
+        match &mut self.turns {
+            Some(turns) => *turns += 1,
+            None => self.spent += operations.max(CALL),
+        }
+        // The turns were counted before the run, but a job that is slowed down or stalled needs more.
+        if self.turns > Some(2 * most_turns(self.census.0)) {
+            return Err(CustomError::new(
+                "round robin takes too many turns without finishing a job; use a longer quantum",
+            ));
+        }
         let is_spent = self.spent > RESERVE;
-        for victim in victims {
-            let (saved, count) = self.preempted.entry(victim.spec.id).or_default();
-            *count = if *saved == victim.history.saved { *count + 1 } else { 1 };
-            *saved = victim.history.saved;
+        for Holder { id, job, status, .. } in victims {
+            // A suspended job also gets ahead in turns that it spends on a restart or a checkpoint write.
+            let progress =
+                if matches!(status, Status::Suspended) { job.history.ran } else { job.history.saved };
+            let (saved, count) = self.preempted.entry(*id).or_default();
+            *count = if *saved == progress { *count + 1 } else { 1 };
+            *saved = progress;
             if *count >= FRUITLESS_PREEMPTIONS {
-                return Err(preempts_forever(victim.spec.id, *count));
+                return Err(match self.turns {
+                    Some(_) => {
+                        CustomError::new(format!("the policy keeps suspending job {id} before it can run"))
+                    }
+                    None => preempts_forever(*id, *count),
+                });
             }
         }
         if !is_spent {

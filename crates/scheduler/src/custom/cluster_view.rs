@@ -35,8 +35,10 @@ pub struct ClusterView {
     pub(super) holders: Vec<Holder>,
     /// The running jobs, built on demand from `holders`.
     pub(super) running: OnceLock<Vec<JobView>>,
-    /// The order in which round robin runs jobs. It is kept between calls of `schedule`.
+    /// The order in which round robin runs the jobs that it has seen before.
     pub(super) turns: Vec<JobId>,
+    /// The jobs that round robin has sent to the back of the queue in this call, in order.
+    pub(super) sent_to_back: Vec<JobId>,
     pub(super) wake_at: Option<SimTime>,
     /// How many times a job has been stopped in this call.
     pub(super) stops: usize,

@@ -51,9 +51,11 @@ mod columns;
 mod decisions;
 mod order;
 mod pass;
+mod ready_queue;
 mod runner;
 mod script;
 mod textbook;
+mod turn_limit;
 mod views;
 
 use std::fmt;
@@ -163,12 +165,22 @@ pub struct CustomError {
     /// The last lines that the script printed, if the run was [collecting them](with_script_notes).
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub printed: String,
+    /// Whether it comes from a [`Textbook`] policy, and not from the user's code.
+    #[serde(skip)]
+    pub is_built_in: bool,
 }
 
 impl CustomError {
     /// An error without a position.
     pub fn new(message: impl Into<String>) -> CustomError {
-        CustomError { message: message.into(), line: None, column: None, job: None, printed: String::new() }
+        CustomError {
+            message: message.into(),
+            line: None,
+            column: None,
+            job: None,
+            printed: String::new(),
+            is_built_in: false,
+        }
     }
 
     /// The error, followed by what the script printed before it.

@@ -63,7 +63,7 @@ impl CustomOrder {
             Code::Textbook(textbook) => Arc::new(*textbook),
             Code::Native(scheduler) => Arc::clone(scheduler),
         };
-        Runner::new(scheduler, self.table.clone())
+        Runner::new(scheduler, self.table.clone(), self.textbook().is_some())
     }
 }
 

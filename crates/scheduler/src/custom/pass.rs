@@ -11,9 +11,11 @@ use switchyard_model::{
 
 use super::allowance::Allowance;
 use super::decisions::{Holder, Status, cap_of};
+use super::ready_queue::{ReadyQueue, fingerprint};
 use super::{ClusterView, CustomError, CustomOrder, Runner};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
+use crate::pass::ranking::Key;
 use crate::preempt::Rights;
 use crate::{Pending, Preemption, Reason, Running};
 
@@ -30,8 +32,8 @@ pub(crate) struct CustomPass {
     last_seen: Option<Outline>,
     /// For each job that kept running because one call stopped and restarted it, the time of that call.
     resumed: BTreeMap<JobId, SimTime>,
-    /// The order in which round robin runs jobs. Queue order alone can't distinguish jobs that were suspended at the same time.
-    turns: Vec<JobId>,
+    /// The queue of a textbook policy. Any other scheduler sees all pending jobs in every call.
+    ready: Option<ReadyQueue>,
     wake_at: Option<SimTime>,
     /// The time of the last pass, if another is due at once.
     again_at: Option<SimTime>,
@@ -48,12 +50,13 @@ struct Leaving {
     returns: Option<Pending>,
 }
 
-/// The pending jobs, the running jobs and the idle resources of a view.
-type Outline = (Vec<JobId>, BTreeSet<JobId>, Resources);
+/// The [`fingerprint`] of the pending jobs, the running jobs and the idle resources of a view.
+type Outline = (u64, BTreeSet<JobId>, Resources);
 
-fn outline(view: &ClusterView) -> Outline {
+/// `behind` is the fingerprint of the pending jobs that the view leaves out.
+fn outline(view: &ClusterView, behind: u64) -> Outline {
     let running = view.holders.iter().filter(|holder| holder.is_running()).map(|holder| holder.id);
-    (view.pending.keys().copied().collect(), running.collect(), view.room.free())
+    (fingerprint(view.pending.keys().copied()).wrapping_add(behind), running.collect(), view.room.free())
 }
 
 impl CustomPass {
@@ -74,14 +77,26 @@ impl CustomPass {
     pub(crate) fn run<'a>(&mut self, pass: &mut Pass<'a>) {
         if self.runner.is_none() {
             self.runner = pass.policy.order.custom().map(CustomOrder::runner);
+            if pass.policy.textbook().is_some() {
+                (self.ready, self.allowance) = (Some(ReadyQueue::default()), Allowance::of_textbook());
+            }
         }
-        let mut queue = queue_of(pass);
-        if !self.turns.is_empty() {
-            let places: BTreeMap<JobId, usize> = self.turns.iter().copied().zip(0..).collect_tree();
-            queue.shared_sort_by_key(|job| places.get(&job.spec.id).copied().unwrap_or(usize::MAX));
+        let mut queue = Vec::new();
+        if pass.explains || self.ready.is_none() {
+            let all = pass.ranking.entries().filter_map(|entry| Some((entry.key, pass.job_of(entry)?)));
+            queue = self.in_order(pass, all.collect());
         }
-        let eligible: Vec<_> =
-            queue.iter().copied().filter(|job| pass.out_of_the_plan(job).is_none()).collect();
+        let eligible = match &mut self.ready {
+            Some(ready) => {
+                ready.follow(pass);
+                let front = ready.front(pass, self.deferred.iter().map(|(job, _)| *job)).into_iter();
+                self.in_order(
+                    pass,
+                    front.filter_map(|key| Some((key, pass.cluster.pending_job(key.job)?))).collect(),
+                )
+            }
+            None => queue.iter().copied().filter(|job| pass.out_of_the_plan(job).is_none()).collect(),
+        };
         let head = if self.decide(pass, &eligible).is_some() {
             None
         } else {
@@ -93,19 +108,42 @@ impl CustomPass {
         }
     }
 
+    /// Puts jobs that are sorted by key in queue order. As in textbooks, a job that arrives just as another is preempted
+    /// goes first.
+    fn in_order<'a>(&self, pass: &Pass<'_>, mut queue: Vec<(Key, &'a Pending)>) -> Vec<&'a Pending> {
+        // The priority of a textbook policy leaves no ties.
+        if pass.policy.textbook().is_none() || !pass.policy.hooks().priority {
+            for tied in
+                queue.chunk_by_mut(|(key, _), (next, _)| key.ties_with(*next)).filter(|tied| tied.len() > 1)
+            {
+                tied.shared_sort_by_key(|(_, job)| job.attempt > 1 && job.submitted > job.spec.submit);
+            }
+            if let Some(ready) = &self.ready {
+                queue.shared_sort_by_cached_key(|(key, _)| ready.turn(key.job));
+            }
+        }
+        queue.into_iter().map(|(_, job)| job).collect()
+    }
+
     /// Calls the scheduler if there is a reason to, and adds its decisions to the pass. Returns `None` if it has failed.
     fn decide<'a>(&mut self, pass: &mut Pass<'a>, eligible: &[&'a Pending]) -> Option<()> {
+        self.again_at = None;
         let is_woken = self.wake_at.take_if(|at| *at <= pass.now).is_some();
         let (last_seen, is_event) = (self.last_seen.take(), self.allowance.refill(pass.cluster));
         if eligible.is_empty() && !is_woken && last_seen.is_none() {
             return Some(());
         }
+        let behind = self.ready.as_ref().map_or(0, |ready| ready.behind(eligible));
         let had_deferred = !self.deferred.is_empty();
         let runner = self.runner.clone().filter(|runner| runner.error().is_none())?;
         let result = self.view(pass, eligible, &runner).and_then(|mut view| {
             if is_woken
-                || !view.queue.is_empty() && last_seen.as_ref().is_none_or(|last| *last != outline(&view))
+                || !view.queue.is_empty()
+                    && last_seen.as_ref().is_none_or(|last| *last != outline(&view, behind))
             {
+                if let Some(ready) = &mut self.ready {
+                    view.turns = ready.begin_turns(&view);
+                }
                 runner.try_schedule(&mut view)?;
                 self.set_timer(&view, !is_event && (is_woken || last_seen.is_some()))?;
             }
@@ -116,10 +154,18 @@ impl CustomPass {
         let is_refused = !self.start(pass, eligible, &view);
         // If a site limit blocked a deferred start, run another pass so that the scheduler can reuse the freed resources.
         self.again_at = (is_refused && had_deferred).then_some(pass.now);
-        self.last_seen = (!self.leaving.is_empty() || self.again_at.is_some()).then(|| outline(&view));
+        self.last_seen =
+            (!self.leaving.is_empty() || self.again_at.is_some()).then(|| outline(&view, behind));
         let resumed = view.holders.iter().filter(|holder| holder.since > holder.job.start);
         self.resumed = resumed.map(|holder| (holder.id, holder.since)).collect_tree();
-        self.turns = view.turns;
+        if let Some(ready) = &mut self.ready {
+            view.sent_to_back.iter().for_each(|&job| ready.send_to_back(job));
+            // If site limits block the chosen jobs even on an idle cluster, they must not hold up the others.
+            if is_refused && pass.starts.is_empty() && pass.cluster.running().len() == 0 {
+                ready.blocked.extend(view.holders.iter().map(|holder| holder.id));
+                (self.wake_at, self.again_at) = (None, Some(pass.now));
+            }
+        }
         Some(())
     }
 
@@ -140,7 +186,6 @@ impl CustomPass {
         let since = |job: &Running| self.resumed.get(&job.spec.id).map_or(job.start, |&at| at.max(job.start));
         let holders = staying.map(|job| Holder::new(job.clone(), since(job), Status::Running)).collect();
         let mut view = ClusterView::new(pass, eligible, holders, runner);
-        view.turns = std::mem::take(&mut self.turns);
         for (&id, leaving) in &self.leaving {
             pass.cluster.running_job(id).into_iter().for_each(|job| view.release(job));
             leaving.returns.clone().map_or(Ok(()), |job| view.enqueue(job))?;
@@ -164,7 +209,7 @@ impl CustomPass {
         if is_self_caused && is_idle {
             may_wake &= self.allowance.pay_while_idle(operations);
         } else if is_self_caused {
-            self.allowance.pay(operations, view.victims().map(|holder| &holder.job))?;
+            self.allowance.pay(operations, view.victims())?;
         }
         self.wake_at = view.wake_at.or(self.wake_at).filter(|at| may_wake && *at < SimTime::MAX);
         Ok(())
@@ -222,16 +267,6 @@ impl CustomPass {
         }
         is_accepted
     }
-}
-
-/// The pending jobs in queue order. As in textbooks, a job that arrives just as another is preempted goes first.
-fn queue_of<'a>(pass: &Pass<'a>) -> Vec<&'a Pending> {
-    let mut queue: Vec<_> =
-        pass.ranking.entries().filter_map(|entry| Some((entry.key, pass.job_of(entry)?))).collect();
-    for tied in queue.chunk_by_mut(|(key, _), (next, _)| key.ties_with(*next)).filter(|tied| tied.len() > 1) {
-        tied.shared_sort_by_key(|(_, job)| job.attempt > 1 && job.submitted > job.spec.submit);
-    }
-    queue.into_iter().map(|(_, job)| job).collect()
 }
 
 /// Without a working scheduler, jobs start in queue order until one doesn't fit. Returns that job.

@@ -16,12 +16,13 @@ pub(crate) struct Runner {
     scheduler: Arc<dyn CustomScheduler>,
     pub(crate) hooks: Hooks,
     pub(super) table: InputTable,
+    is_built_in: bool,
     error: OnceLock<CustomError>,
 }
 
 impl Runner {
-    pub(super) fn new(scheduler: Arc<dyn CustomScheduler>, table: InputTable) -> Runner {
-        Runner { hooks: scheduler.hooks(), scheduler, table, error: OnceLock::new() }
+    pub(super) fn new(scheduler: Arc<dyn CustomScheduler>, table: InputTable, is_built_in: bool) -> Runner {
+        Runner { hooks: scheduler.hooks(), scheduler, table, is_built_in, error: OnceLock::new() }
     }
 
     pub(crate) fn error(&self) -> Option<&CustomError> {
@@ -58,7 +59,11 @@ impl Runner {
         if self.error().is_some() {
             return None;
         }
-        call().map_err(|error| self.error.set(CustomError { printed: last_lines(), ..error })).ok()
+        call()
+            .map_err(|error| {
+                self.error.set(CustomError { printed: last_lines(), is_built_in: self.is_built_in, ..error })
+            })
+            .ok()
     }
 }
 

@@ -159,7 +159,8 @@ fn take_turns(cluster: &mut ClusterView, quantum_minutes: f64) -> Result<(), Cus
             break;
         }
     }
-    cluster.turns = turns;
+    let kept = cluster.turns.iter().filter(|job| !over.contains(job)).count();
+    cluster.sent_to_back = turns.split_off(kept);
     let longest = cluster.running().iter().map(|job| job.running_minutes).reduce(f64::max);
     longest.map_or(Ok(()), |used| cluster.wake_in(quantum_minutes - used))
 }
@@ -168,7 +169,7 @@ impl CustomScheduler for Textbook {
     fn hooks(&self) -> Hooks {
         let ordered = Hooks { priority_is_fixed: true, ..Hooks::PRIORITY };
         match *self {
-            Textbook::ShortestRemaining => Hooks { schedule: true, ..Hooks::PRIORITY },
+            Textbook::ShortestRemaining => Hooks { schedule: true, ..ordered },
             Textbook::RoundRobin { .. } => Hooks::SCHEDULE,
             Textbook::Priority { preemptive, .. } => Hooks { schedule: preemptive, ..ordered },
         }

@@ -1,6 +1,7 @@
 //! Ranks jobs by a custom scheduler's `priority`.
 //!
 //! A rank holds one number. If priorities have several, each pass sorts the queue, and a job's position becomes its rank.
+//! The textbook policies avoid that sort, because the queue's own keys can break their ties.
 
 use std::cmp::Ordering;
 

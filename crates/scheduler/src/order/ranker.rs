@@ -11,8 +11,8 @@ use super::score::{changes_with_time, score};
 use super::shares::Place;
 use super::{Multifactor, Order, PriorityBreakdown, ShareRow};
 use crate::custom::CustomOrder;
-use crate::pass::ranking::Rank;
-use crate::{Cluster, CustomError, Pending, Running, Start, Usage};
+use crate::pass::ranking::{Key, Rank};
+use crate::{Cluster, CustomError, Discipline, Pending, Policy, Running, Start, Usage};
 
 /// The priority factors that don't change while a job is pending.
 #[derive(Clone, Copy, Debug, Default)]
@@ -36,10 +36,20 @@ pub(crate) struct Ranker {
     ticked: bool,
     /// The custom scheduler, if it has a `priority`.
     custom: Option<CustomRanks>,
+    /// Whether a textbook policy's priority and the first submit time make up a key that never has to be recomputed.
+    has_textbook_keys: bool,
+}
+
+/// Backfill is left out, because its reservations depend on when the queue is sorted again.
+fn has_textbook_keys(policy: &Policy) -> bool {
+    policy.textbook().is_some()
+        && policy.hooks().priority
+        && matches!(policy.discipline, Discipline::Strict | Discipline::Custom)
 }
 
 impl Ranker {
-    pub(crate) fn new(order: &Order) -> Ranker {
+    pub(crate) fn new(policy: &Policy) -> Ranker {
+        let order = &policy.order;
         let half_life = order.multifactor().map_or(SimDuration::ZERO, |rules| rules.half_life);
         let mut scale = Scale::default();
         scale.options = order.options();
@@ -50,6 +60,7 @@ impl Ranker {
             newcomers: BTreeMap::new(),
             statics: Vec::new(),
             ticked: false,
+            has_textbook_keys: has_textbook_keys(policy),
             custom: order
                 .custom()
                 .map(CustomOrder::runner)
@@ -76,7 +87,9 @@ impl Ranker {
     }
 
     /// Changes the order. Usage is kept if both orders are multifactor.
-    pub(crate) fn set_order(&mut self, order: &Order) {
+    pub(crate) fn set_order(&mut self, policy: &Policy) {
+        let order = &policy.order;
+        self.has_textbook_keys = has_textbook_keys(policy);
         if self.order == *order {
             return;
         }
@@ -86,7 +99,7 @@ impl Ranker {
                 self.books.go_by(rules, order.options(), self.scale.site());
                 self.order = order.clone();
             }
-            _ => *self = Ranker::new(order),
+            _ => *self = Ranker::new(policy),
         }
     }
 
@@ -143,7 +156,7 @@ impl Ranker {
     }
 
     /// Registers a newly pending job, and returns its initial sort key in the queue.
-    pub(crate) fn arrived(&mut self, cluster: &Cluster, job: &Pending, now: SimTime) -> Rank {
+    pub(crate) fn arrived(&mut self, cluster: &Cluster, job: &Pending, now: SimTime) -> Key {
         self.look_at(cluster);
         self.catch_up_before(now);
         if let Some(rules) = self.order.multifactor() {
@@ -157,7 +170,11 @@ impl Ranker {
         if let Some(custom) = &mut self.custom {
             custom.update(job, now);
         }
-        self.rank(job.spec.id, job, now)
+        let mut key = Key::new(self.rank(job.spec.id, job, now), job);
+        if self.has_textbook_keys {
+            key.submitted = job.spec.submit;
+        }
+        key
     }
 
     fn note_static_factors(&mut self, cluster: &Cluster, job: &Pending) {
@@ -172,7 +189,8 @@ impl Ranker {
     pub(crate) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         self.look_at(cluster);
         if let Some(custom) = &mut self.custom {
-            return custom.begin_pass(cluster, now);
+            let stays_sorted = self.has_textbook_keys && custom.error().is_none();
+            return !stays_sorted && custom.begin_pass(cluster, now);
         }
         let Some(rules) = self.order.multifactor() else { return changes_with_time(&self.order) };
         if rules.calc_period.is_zero() {

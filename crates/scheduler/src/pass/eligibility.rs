@@ -56,6 +56,14 @@ pub(crate) enum Ineligible {
 }
 
 impl Pass<'_> {
+    /// Whether [`Pass::out_of_the_plan`] may change its answer although neither the job nor the nodes in service do.
+    pub(crate) fn eligibility_varies(&self, job: &Pending) -> bool {
+        let varies = |rules: &Rules| {
+            rules.after || rules.array.is_some() || rules.reservation.is_some() || !rules.caps.is_empty()
+        };
+        job.not_before > self.now || job.rules.as_deref().is_some_and(varies)
+    }
+
     /// Why a job couldn't start now even if other jobs ended. Like [`Pass::out_of_the_plan`], but also
     /// considers advance reservations on the nodes it needs.
     pub(crate) fn ineligible_now(&mut self, job: &Pending) -> Option<PassOutcome> {

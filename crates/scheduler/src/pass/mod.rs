@@ -117,7 +117,10 @@ impl<'a> Pass<'a> {
 
     /// The pending job with this queue key.
     pub(crate) fn job(&self, key: Key) -> Option<&'a Pending> {
-        self.cluster.pending_at(key.submitted, key.job)
+        // Under a textbook policy, a requeued job's key keeps its first submit time.
+        self.cluster
+            .pending_at(key.submitted, key.job)
+            .or_else(|| self.policy.textbook().and_then(|_| self.cluster.pending_job(key.job)))
     }
 
     /// The pending job for this queue entry.

@@ -217,7 +217,7 @@ impl QueueTracker {
         let mut previous = None;
         // Handle arrivals after departures, because a new job may have the handle of one that has left.
         for pending in touched.iter().filter_map(|&(job, _)| cluster.pending_job(job)) {
-            let key = Key::new(ranker.arrived(cluster, pending, now), pending);
+            let key = ranker.arrived(cluster, pending, now);
             known.insert(pending.spec.id, Known::Pending(pending.handle));
             keys.resize(keys.len().max(pending.handle.index() + 1), key);
             keys[pending.handle.index()] = key;

@@ -80,7 +80,7 @@ impl Discipline {
             Discipline::Queues(_) => {
                 "Queues share the cluster by quota, and all pods of a job are bound together."
             }
-            Discipline::Custom => "Your scheduler decides which jobs start.",
+            Discipline::Custom => "The scheduler's own rule decides which jobs start.",
             Discipline::FirstFit(_) => "Every five seconds, each pod is bound to the first node that fits.",
             Discipline::Kubernetes(_) | Discipline::KubeScheduler(_) => {
                 "kube-scheduler: each pod of a job is bound independently, as soon as it fits."

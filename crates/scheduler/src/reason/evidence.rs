@@ -69,7 +69,7 @@ impl Reason {
                 PassingBy::MovingUp => MOVING_UP,
             }
             .to_owned(),
-            Reason::NotChosen => "The schedule function runs again when a job arrives or ends.".to_owned(),
+            Reason::NotChosen => "The scheduler decides again when a job arrives or ends, or when its timer expires.".to_owned(),
             Reason::NotReached { passing } => match passing {
                 PassingBy::MovingUp => MOVING_UP,
                 PassingBy::Nobody | PassingBy::Backfill | PassingBy::Cycle => {

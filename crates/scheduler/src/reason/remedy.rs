@@ -10,7 +10,8 @@ use crate::amount::counted;
 const NEVER: &str = "Waiting will not help. The job's request or the cluster has to change.";
 
 impl Reason {
-    /// What has to happen before the job starts, as a sentence; and what its owner could change, where that helps.
+    /// What has to happen before the job starts, as a sentence. [`Snapshot::advice`](crate::Snapshot::advice) adds the
+    /// changes that a replay has shown to help.
     pub fn remedy(&self) -> String {
         self.remedy_in(&Wording::default())
     }
@@ -37,15 +38,9 @@ impl Reason {
             Reason::Licences { name, .. } => {
                 format!("Running jobs have to finish and release their \"{name}\" licenses.")
             }
-            Reason::WouldDelayReservation { head, left, .. } => {
-                format!(
-                    "{head} has to start first. With a time limit of {left} or less, this job could start now.", head = wording.names.job_title(*head))
-            }
-            Reason::BehindHead { head, passing: PassingBy::Nobody } => {
-                format!("{head} has to start first.", head = wording.names.job_title(*head))
-            }
-            Reason::BehindHead { head, passing: PassingBy::Backfill } => {
-                format!("{head} has to start first. With backfill, this job could go ahead of it.", head = wording.names.job_title(*head))
+            Reason::WouldDelayReservation { head, .. }
+            | Reason::BehindHead { head, passing: PassingBy::Nobody | PassingBy::Backfill } => {
+                format!("{} has to start first.", wording.names.job_title(*head))
             }
             Reason::BehindHead { head, passing: PassingBy::Cycle } => {
                 format!("A backfill cycle has to reach it, or {head} has to start.", head = wording.names.job_phrase(*head))
@@ -55,14 +50,13 @@ impl Reason {
                 "A running job has to finish before reservations can move earlier.".to_owned()
             }
             Reason::NotReached { .. } => "A scheduling pass or backfill cycle has to reach it.".to_owned(),
-            Reason::NotChosen => "Your scheduler has to start it.".to_owned(),
+            Reason::NotChosen => "The scheduler has to start it.".to_owned(),
             Reason::NodesUnavailable { unavailable: 0, .. } => {
                 "The broken GPUs have to be reset, or their nodes restarted.".to_owned()
             }
             Reason::NodesUnavailable { .. } => "Nodes have to return to service.".to_owned(),
             Reason::ReservedNodes { reservation, end, .. } => {
-                format!(
-                    "Reservation \"{reservation}\" ends at {end}. A time limit short enough for the job to end before the reservation begins would also help.", end = wording.time(*end))
+                format!("Reservation \"{reservation}\" ends at {}.", wording.time(*end))
             }
             Reason::Topology(problem) => problem.remedy(wording),
             Reason::Queued { kind: StepKind::NoQuota, .. } => {
@@ -82,13 +76,13 @@ impl Reason {
             Reason::Dependency { on, kind, .. } => format!("Job {on} has to {}.", required(*kind), on = wording.job(*on)),
             Reason::ArrayTaskLimit { array, .. } => format!("A running task of array {array} has to finish.", array = wording.job(*array)),
             Reason::PartitionDown { partition } => {
-                format!("Bring partition \"{partition}\" up, or use another partition.")
+                format!("Bring partition \"{partition}\" up.")
             }
             Reason::PartitionTimeLimit { most, .. } => {
-                format!("Request at most {most}, or use another partition.")
+                format!("Request at most {most}.")
             }
             Reason::PartitionNodeLimit { most, .. } => {
-                format!("Request at most {}, or use another partition.", counted(*most, "node"))
+                format!("Request at most {}.", counted(*most, "node"))
             }
             Reason::Limit { excess, .. } if excess.asked > excess.most => {
                 format!("Request at most {}.", amount(excess.limited, excess.most))
@@ -97,7 +91,7 @@ impl Reason {
             Reason::Reservation { name, problem: ReservationProblem::Ahead { start } } => {
                 format!("Reservation \"{name}\" begins at {start}.", start = wording.time(*start))
             }
-            Reason::Reservation { .. } => "Use another reservation, or submit without one.".to_owned(),
+            Reason::Reservation { .. } => "Submit it without the reservation.".to_owned(),
             Reason::UnknownPartition { .. } => "Use another partition.".to_owned(),
             Reason::DependencyNeverSatisfied { .. }
             | Reason::NeverFits { .. }

@@ -66,7 +66,7 @@ impl Reason {
                 write!(f, "Queued behind {head}.", head = wording.names.job_phrase(*head))
             }
             Reason::NotReached { .. } => write!(f, "Fits, but the scheduler has not reached it yet."),
-            Reason::NotChosen => write!(f, "Fits, but your scheduler didn't start it."),
+            Reason::NotChosen => write!(f, "Fits, but the scheduler didn't start it."),
             Reason::NodesUnavailable { ask, unavailable: 0, broken_gpus, .. } => {
                 write!(f, "Needs {}; {} broken.", pieces(ask), gpus_are(*broken_gpus))
             }

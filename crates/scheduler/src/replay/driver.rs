@@ -81,9 +81,15 @@ impl Driver {
         options: &ReplayOptions<'_>,
     ) -> Result<Self, ReplayError> {
         policy.order.custom().map_or(Ok(()), CustomOrder::begin_replay).map_err(ReplayError::Custom)?;
+        let mut requested_limits = BTreeMap::new();
         let plan = |job: &Job| {
             let spec = options.site.with_limit(Arc::clone(&job.spec));
-            options.overrun.plan(Job { spec, truth: job.truth })
+            let requested = spec.limit;
+            let planned = options.overrun.plan(Job { spec, truth: job.truth }, &options.site);
+            if planned.spec.limit > requested {
+                requested_limits.insert(planned.spec.id, requested);
+            }
+            planned
         };
         let mut jobs: Vec<Planned> = jobs.iter().map(plan).collect();
         jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
@@ -94,6 +100,7 @@ impl Driver {
         }
         let mut cluster = Cluster::with_site(fleet, Arc::clone(&options.site));
         cluster.unix_start = options.unix_start;
+        cluster.requested_limits = Arc::new(requested_limits);
         let scheduler = Scheduler::without_reasons(policy.clone());
         Ok(Driver::of(scheduler, cluster, jobs, index.into_iter().collect()))
     }
@@ -158,7 +165,11 @@ impl Driver {
         self.scale_down()?;
         self.cluster.follow_outages(now);
         self.change_hardware()?;
+        let first_new = self.submitted;
         self.submit_jobs()?;
+        for spare in self.activate_spares(first_new) {
+            self.set_in_service(spare, true);
+        }
         while self.pass()? || (self.follow_fabric()? && self.stopped().is_none()) {}
         Ok(true)
     }
@@ -278,6 +289,8 @@ impl Driver {
             Some(environment) => {
                 let tier = || self.cluster.fleet().tier(&placement);
                 let progress = environment.start(planned, attempt, &placement, tier, now);
+                let timer = planned.timer.filter(|_| planned.is_suspended);
+                let progress = timer.map_or(progress, |timer| progress.with_timer(timer));
                 self.progress.insert(job, progress);
                 progress
             }

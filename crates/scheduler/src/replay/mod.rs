@@ -12,6 +12,7 @@
 //! told about restarts or slowdowns, and treats a job that is overdue as about to end. Such a job can delay a
 //! reservation, and end later than `explain` says.
 
+mod advice;
 mod conditions;
 mod driver;
 mod environment;
@@ -25,6 +26,7 @@ mod resume;
 mod run;
 mod services;
 mod snapshot;
+mod spares;
 mod stepwise;
 mod stopping;
 
@@ -39,6 +41,7 @@ use thiserror::Error;
 use crate::metrics::UsageLedger;
 use crate::{ClusterError, CustomError, Policy};
 
+pub use advice::{Advice, Proposal};
 pub use conditions::{Conditions, PartFault, Stopped};
 use driver::Driver;
 pub use environment::abort_cause;
@@ -121,8 +124,8 @@ pub enum ReplayError {
     /// A service is invalid, or can't run on the cluster.
     #[error(transparent)]
     Service(#[from] ServiceError),
-    /// A custom scheduler failed.
-    #[error("your scheduler failed: {}", .0.with_output())]
+    /// A custom scheduler failed, or a textbook policy can't run these jobs.
+    #[error("{}{}", if .0.is_built_in { "" } else { "your scheduler failed: " }, .0.with_output())]
     Custom(CustomError),
 }
 

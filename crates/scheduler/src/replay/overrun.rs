@@ -3,7 +3,11 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Job, JobSpec, Oracle, Outcome, Progress, Rate, SimDuration, SimTime};
+use switchyard_model::{
+    CheckpointTimer, Job, JobSpec, Oracle, Outcome, Progress, Rate, SimDuration, SimTime, Site,
+};
+
+use crate::cluster::reservation_deadline;
 
 /// The rule for jobs whose true runtime exceeds their time limit. Simulators differ in this, and so do their results.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -13,6 +17,7 @@ pub enum Overrun {
     #[default]
     Kill,
     /// The time limit is raised to the runtime, so the job completes and the scheduler plans with the longer time.
+    /// A site that admits the requested limit still admits the job.
     Extend,
     /// The scheduler plans with the longer of the runtime and the time limit, but the job is still stopped at its
     /// limit, as in the simulator pyss. A runtime of 0 becomes 1 s.
@@ -40,6 +45,8 @@ pub(super) struct Planned {
     pub(super) interrupted_at: SimTime,
     /// Whether the job's last attempt was suspended, so that the next one needs no restart.
     pub(super) is_suspended: bool,
+    /// Where that suspension stopped the job's checkpoint cycle.
+    pub(super) timer: Option<CheckpointTimer>,
 }
 
 impl Planned {
@@ -56,6 +63,7 @@ impl Planned {
             limits_work: false,
             interrupted_at: SimTime::ZERO,
             is_suspended: false,
+            timer: None,
         }
     }
 
@@ -88,14 +96,16 @@ impl Planned {
 }
 
 impl Overrun {
-    pub(super) fn plan(self, job: Job) -> Planned {
+    pub(super) fn plan(self, job: Job, site: &Site) -> Planned {
         let Job { mut spec, truth } = job;
         let runtime = match Oracle::new().runtime(&truth) {
             SimDuration::ZERO if self == Overrun::Both => SimDuration::from_secs(1),
             runtime => runtime,
         };
         let limit = if self == Overrun::Extend { SimDuration::MAX } else { spec.limit };
-        if self != Overrun::Kill && runtime > spec.limit {
+        // A job only starts in an advance reservation if its limit fits, so it keeps that limit and becomes overdue.
+        if self != Overrun::Kill && runtime > spec.limit && reservation_deadline(site, &spec) == SimTime::MAX
+        {
             Arc::make_mut(&mut spec).limit = runtime;
         }
         Planned { fails: Oracle::new().fails(&truth), limit, ..Planned::unlimited(spec, runtime) }
@@ -119,7 +129,7 @@ mod tests {
             terms: JobConstraints::default(),
         };
         let job = Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(runtime)) };
-        let planned = rule.plan(job);
+        let planned = rule.plan(job, &Site::default());
         let (end, outcome) =
             planned.ending(&planned.progress(SimTime::ZERO), planned.deadline(SimTime::ZERO));
         (planned.spec.limit.as_micros() / 1_000_000, end.as_micros() / 1_000_000, outcome)

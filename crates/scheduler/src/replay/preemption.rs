@@ -53,7 +53,7 @@ impl Driver {
         self.note_service_eviction(job, live);
         let saved = self.close_attempt(job, live, FailureCause::Other, false);
         self.live.remove(&job);
-        self.progress.remove(&job);
+        let progress = self.progress.remove(&job);
         let Some(&Span { start, outcome, preempted_at, .. }) = self.spans.get(live.span) else {
             return Err(self.impossible(ClusterError::NotRunning { job }));
         };
@@ -72,6 +72,7 @@ impl Driver {
             }
             planned.checkpoint = saved;
             planned.is_suspended = live.is_suspended;
+            planned.timer = progress.filter(|_| live.is_suspended).map(|progress| progress.timer_at(now));
             let kept = if live.is_suspended { ALL } else { rules.checkpoint };
             planned.time_used += kept.of(preempted_at.unwrap_or(now).since(start));
         }

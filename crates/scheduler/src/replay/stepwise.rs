@@ -26,8 +26,18 @@ impl<'a> StepwiseReplay<'a> {
     /// Creates a replay that hasn't processed any events yet.
     ///
     /// # Errors
-    /// When two jobs have the same ID, or the policy runs each pod independently.
+    /// When two jobs have the same ID, the policy runs each pod independently, or it needs [too many turns](Policy::check_turns).
     pub fn new(
+        fleet: Arc<Fleet>,
+        jobs: &[Job],
+        policy: &Policy,
+        options: ReplayOptions<'a>,
+    ) -> Result<Self, ReplayError> {
+        policy.check_turns(jobs, options.overrun, None).map_err(ReplayError::Custom)?;
+        Self::with_any_turns(fleet, jobs, policy, options)
+    }
+
+    fn with_any_turns(
         fleet: Arc<Fleet>,
         jobs: &[Job],
         policy: &Policy,
@@ -52,6 +62,7 @@ impl<'a> StepwiseReplay<'a> {
         mut options: ReplayOptions<'a>,
         conditions: &Conditions,
     ) -> Result<Self, ReplayError> {
+        policy.check_turns(jobs, options.overrun, conditions.until).map_err(ReplayError::Custom)?;
         let mut jobs = Cow::Borrowed(jobs);
         let mut services = None;
         if !conditions.services.is_empty() {
@@ -67,7 +78,7 @@ impl<'a> StepwiseReplay<'a> {
             jobs.to_mut().extend(plan.replicas().iter().map(|replica| replica.job.clone()));
             services = Some(Services::new(Arc::new(plan)));
         }
-        let mut replay = Self::new(fleet, &jobs, policy, options)?;
+        let mut replay = Self::with_any_turns(fleet, &jobs, policy, options)?;
         replay.driver.services = services;
         replay.driver.set_conditions(&jobs, conditions)?;
         Ok(replay)

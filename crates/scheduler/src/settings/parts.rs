@@ -97,7 +97,7 @@ impl Order {
             Order::Multifactor(_) | Order::MultifactorWith(..) => {
                 "Slurm's multifactor priority: age, fair share, size, partition, QOS, resources, nice."
             }
-            Order::Custom(_) => "Your scheduler's priority, highest first.",
+            Order::Custom(_) => "The scheduler's own priority, highest first.",
         }
     }
 }

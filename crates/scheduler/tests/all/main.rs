@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod advance_reservations;
+mod advice;
 mod conditions;
 mod eviction_loops;
 mod forecasts;

@@ -3,12 +3,14 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{FleetSpec, Outcome, PerMille, Resources};
-use switchyard_scheduler::{Policy, ReplayOptions, SettingError, replay};
+use proptest::prelude::*;
+use switchyard_model::{FleetSpec, Outcome, PerMille, Resources, SimDuration, SimTime};
+use switchyard_scheduler::{Conditions, Policy, ReplayOptions, SettingError, StepwiseReplay, replay};
 
-use crate::harness::{gpu_nodes, job};
+use crate::harness::{gpu_cluster, gpu_nodes, job, tasks};
+use crate::random_sites::cases;
 
-fn policy(text: &str) -> Result<Policy, SettingError> {
+pub(crate) fn policy(text: &str) -> Result<Policy, SettingError> {
     let mut parts = text.split('+');
     let mut policy = Policy::named(parts.next().unwrap()).unwrap();
     for (key, value) in parts.map(|part| part.split_once('=').unwrap()) {
@@ -92,5 +94,68 @@ fn parameters_are_checked_and_stored() {
     }
     for name in ["fcfs+quantum=2", "rr+first=lowest"] {
         assert!(matches!(policy(name), Err(SettingError::NoPart { .. })), "{name}");
+    }
+}
+
+/// Job 1 asks for one CPU, but gets a whole node, whose eight GPUs exceed its limit.
+#[test]
+fn a_job_that_a_limit_always_blocks_holds_up_no_other() {
+    let site = r#"{"qos": [{"name": "small", "limits": {"running": {"gpus": 4}}}]}"#;
+    let mut jobs = [job(1, 0, 5, 5, tasks(1)), job(2, 0, 9, 9, tasks(1))];
+    let terms = &mut Arc::make_mut(&mut jobs[0].spec).terms;
+    (terms.qos, terms.exclusive) = (Some("small".into()), true);
+    for name in ["srtf", "rr"] {
+        let options =
+            ReplayOptions { site: Arc::new(serde_json::from_str(site).unwrap()), ..ReplayOptions::default() };
+        let run = replay(Arc::clone(gpu_cluster(1).fleet()), &jobs, &policy(name).unwrap(), options).unwrap();
+        assert_eq!(
+            Vec::from_iter(run.spans.iter().map(|span| (span.job.0, span.start))),
+            [(2, SimTime::ZERO)]
+        );
+    }
+}
+
+proptest! {
+    /// As a custom scheduler, the same rule sees the whole queue in every call.
+    #[test]
+    fn the_front_of_the_queue_is_enough(
+        mut case in cases(),
+        name in prop::sample::select(&["srtf", "priority", "priority+preemptive=yes"][..]),
+    ) {
+        for job in &mut case.jobs {
+            Arc::make_mut(&mut job.spec).qos = PerMille(job.spec.id.0 as u16 % 3);
+        }
+// Unlike a custom scheduler, a built-in policy skips a job whose placement alone exceeds a limit.
+let site = Arc::make_mut(&mut case.site);
+for limits in site.qos.iter_mut().map(|qos| &mut qos.limits).chain(site.associations.iter_mut().map(|one| &mut one.limits)) {
+    (limits.running, limits.running_per_user, limits.per_job) = (None, None, None);
+}
+site.partitions.iter_mut().for_each(|partition| partition.max_nodes = None);
+let built_in = policy(name).unwrap();
+        let custom = built_in.clone().with_custom(Arc::new(built_in.textbook().unwrap()));
+        let [own, expected] = [built_in, custom].map(|policy| {
+            let options = ReplayOptions { site: Arc::clone(&case.site), ..ReplayOptions::default() };
+            replay(Arc::clone(&case.fleet), &case.jobs, &policy, options).unwrap().spans
+        });
+        prop_assert_eq!(own, expected);
+    }
+
+    /// A turn may be shorter than a write, or end in the middle of one.
+    #[test]
+    fn suspended_jobs_write_as_many_checkpoints_as_others(
+        runtimes in prop::collection::vec(1u64..100, 2..4),
+        (quantum, interval, write) in (1u64..40, 10u64..60, 1u64..40),
+    ) {
+        let jobs: Vec<_> = (0..).zip(runtimes).map(|(id, secs)| job(id, 7 * id, secs, secs, gpu_nodes(1, 8))).collect();
+        let mut conditions = Conditions::default();
+        conditions.reliability.checkpoint = Some(SimDuration::from_secs(interval));
+        conditions.reliability.checkpoint_write = SimDuration::from_secs(write);
+        let [fcfs, srtf, rr] = ["fcfs", "srtf", &format!("rr+quantum={quantum}")].map(|name| {
+            let (fleet, policy) = (Arc::clone(gpu_cluster(1).fleet()), policy(name).unwrap());
+            let mut replay = StepwiseReplay::under(fleet, &jobs, &policy, ReplayOptions::default(), &conditions).unwrap();
+            while replay.advance(SimTime::MAX).unwrap() {}
+            (*replay.goodput().unwrap().time(), replay.spans().last().unwrap().end)
+        });
+        prop_assert_eq!([srtf, rr], [fcfs; 2]);
     }
 }

@@ -99,6 +99,12 @@ impl World {
         let mut jobs = jobs;
         jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
         environment.fill_limits(&mut jobs);
+        let turns = policies.in_force(policies.first()).check_turns(
+            &jobs,
+            switchyard_scheduler::Overrun::Kill,
+            scenario.until,
+        );
+        turns.map_err(|error| ScenarioError::field("policy", &error))?;
         let plan = service_plan(scenario, &fleet, &mut environment, &mut jobs)?;
         let model_replicas = plan.iter().flat_map(|plan| plan.replicas()).map(|replica| &replica.job);
         let truths = jobs.iter().chain(model_replicas).map(|job| (job.spec.id, job.truth)).collect();

@@ -122,6 +122,8 @@ impl World {
         let mut workload = Workload::new("", self.given.to_vec());
         model.apply(&mut workload);
         self.context.environment.fill_limits(&mut workload.jobs);
+        let originals: Vec<_> = self.given.iter().map(|job| job.spec.limit).collect();
+        switchyard_scheduler::cap_limits(&mut workload.jobs, &originals, self.fleet(), self.site());
         (self.limits, self.jobs) = (model, Arc::new(workload.jobs));
         let mut places = BTreeMap::new();
         for (place, job) in self.jobs.iter().take(self.submitted as usize).enumerate() {
