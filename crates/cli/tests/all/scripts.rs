@@ -232,3 +232,34 @@ fn textbook_policies_need_no_script() {
     let compared = switchyard(&["compare", &ranked, "--policies=fcfs,priority"]).out;
     assert!(compared.contains("under priority: 4 s"), "{compared}");
 }
+
+/// The jobs first start at 0, 2 and 4 s.
+#[test]
+fn response_time_ends_at_the_first_start() {
+    let table = file("textbook-response.csv", "Process,Burst Time\nP1,7\nP2,5\nP3,6\n");
+    assert_eq!(figures(&["replay", &table, "--policy=rr+quantum=2s"])["mean_response_s"], 2.0);
+}
+
+#[test]
+fn the_advised_quantum_makes_jobs_take_turns_in_any_unit() {
+    for unit in ["ms", "s", "min"] {
+        let table = file("textbook-unit.csv", &format!("Process,Burst Time ({unit})\nP1,6\nP2,3\n"));
+        let advice = format!("quantum=2{unit}");
+        let notes = switchyard(&["replay", &table, "--policy=rr"]).err;
+        assert!(notes.contains(&advice), "{notes}");
+        assert_eq!(figures(&["replay", &table, "--policy=rr", "--param", &advice])["preemptions"], 3);
+        let notes = switchyard(&["replay", &table, "--policy=rr+quantum=2"]).err;
+        assert_eq!(notes.contains(&advice), unit != "s", "{notes}");
+    }
+}
+
+#[test]
+fn a_quantum_with_too_many_turns_is_refused() {
+    let table = file("textbook-days.csv", "Process,Burst Time\nP1,86400\nP2,86400\n");
+    let said = switchyard(&["replay", &table, "--policy=rr+quantum=1ms"]);
+    assert!(
+        said.code == 2 && said.err.contains("quantum=0.2s") && !said.err.contains("your scheduler"),
+        "{}",
+        said.err
+    );
+}

@@ -79,7 +79,7 @@ impl ResolvedRun {
             let note = give_rights(&mut site, &workload.jobs, &policy);
             notes.extend(note.filter(|_| self.cluster.conditions.services.is_empty()));
         }
-        notes.extend(super::policy::textbook_note(&policy, &workload).map(str::to_owned));
+        notes.extend(super::textbook::notes(&policy, &workload));
         let policy = policy.with_input_table(workload.input_table());
         Ok(Instance { workload, site: Arc::new(site), policy, seed: self.seed_of(replicate), notes })
     }
@@ -150,6 +150,17 @@ impl ResolvedRun {
         progress: Option<&mut dyn FnMut(Progress)>,
         warn: Option<fn(&str)>,
     ) -> Result<Replayed, Error> {
+        self.replay_with(instance, self.conditions(instance).as_ref(), progress, warn)
+    }
+
+    /// Like [`replay`](Self::replay), under other conditions.
+    pub(crate) fn replay_with(
+        &self,
+        instance: &Instance,
+        conditions: Option<&Conditions>,
+        progress: Option<&mut dyn FnMut(Progress)>,
+        warn: Option<fn(&str)>,
+    ) -> Result<Replayed, Error> {
         let Instance { workload, policy, seed, .. } = instance;
         let (options, queues) = (self.options(instance, progress), &self.cluster.conditions.queues);
         if let Some(initial) =
@@ -160,8 +171,7 @@ impl ResolvedRun {
             replay.set_queues(Arc::clone(queues), *seed)?;
             return Ok(Replayed::to_end(replay)?);
         }
-        let conditions = self.conditions(instance);
-        let under = conditions.as_ref().map_or(Under::Queues(queues, *seed), Under::Conditions);
+        let under = conditions.map_or(Under::Queues(queues, *seed), Under::Conditions);
         let observer = Observer { should_stop: &*self.should_stop, warn };
         Ok(replay_unless(&self.fleet, workload, self.pods(), policy, options, under, observer)?)
     }

@@ -7,6 +7,7 @@ mod live;
 mod nodes;
 mod policy;
 mod services;
+mod textbook;
 mod workloads;
 
 use std::sync::Arc;

@@ -2,11 +2,10 @@
 
 use switchyard_inputs::options::InputArgs;
 use switchyard_inputs::{Error, Session, refuse};
-use switchyard_scheduler::{Policy, Textbook};
+use switchyard_scheduler::Policy;
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{CONFIGURED_POLICY, Defaults, Group, OF_CONF, PolicySpec, RunSpec, Variant, table};
 use switchyard_sim::WorkloadSource;
-use switchyard_workload::Workload;
 
 use super::Inputs;
 use crate::RunRequest;
@@ -71,28 +70,6 @@ impl RunRequest {
             variant.notes.extend(inputs.apply_scheduler_config(&mut variant.policy, self, session)?);
         }
         Ok(variant)
-    }
-}
-
-/// Warns when a textbook policy is just FCFS for these jobs.
-pub(super) fn textbook_note(policy: &Policy, workload: &Workload) -> Option<&'static str> {
-    let jobs = &workload.jobs;
-    match policy.textbook()? {
-        Textbook::RoundRobin { quantum, .. } if jobs.iter().all(|job| job.spec.limit <= quantum) => Some(
-            "Every job ends within one turn, so round robin is the same as fcfs. Set a shorter turn, as in --param quantum=2s.",
-        ),
-        policy @ Textbook::Priority { .. }
-            if policy.column(workload.input_table().names()).is_none()
-                && jobs.windows(2).all(|pair| pair[0].spec.qos == pair[1].spec.qos) =>
-        {
-            Some("The jobs have no priority column, so they run in order of arrival.")
-        }
-        policy @ Textbook::Priority { .. } if policy.column(workload.input_table().names()).is_none() => {
-            Some(
-                "These jobs are ranked by QOS factor, where higher is more important. The lowest runs first unless you set --param first=highest.",
-            )
-        }
-        _ => None,
     }
 }
 
