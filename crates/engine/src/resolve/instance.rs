@@ -80,6 +80,7 @@ impl ResolvedRun {
             notes.extend(note.filter(|_| self.cluster.conditions.services.is_empty()));
         }
         notes.extend(super::textbook::notes(&policy, &workload));
+        switchyard_inputs::load::check_priorities(&workload, &policy)?;
         let policy = policy.with_input_table(workload.input_table());
         Ok(Instance { workload, site: Arc::new(site), policy, seed: self.seed_of(replicate), notes })
     }
