@@ -10,14 +10,18 @@ use crate::{CollectTree, NodeId};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SparePool {
     standby: BTreeSet<NodeId>,
-    /// The number of failed nodes for which there was no spare.
-    missing: u32,
+    failed: BTreeSet<NodeId>,
+    /// The number of nodes that are in service at the start.
+    regular: u32,
+    /// How many nodes short of that the cluster is. It is negative while extra spares are in service.
+    missing: i32,
 }
 
 impl SparePool {
     /// Sets aside the last `spares` of `nodes` nodes.
     pub fn new(nodes: u32, spares: u32) -> Self {
-        SparePool { standby: (nodes.saturating_sub(spares)..nodes).map(NodeId).collect_tree(), missing: 0 }
+        let regular = nodes.saturating_sub(spares);
+        SparePool { standby: (regular..nodes).map(NodeId).collect_tree(), regular, ..SparePool::default() }
     }
 
     /// The healthy spares.
@@ -30,23 +34,61 @@ impl SparePool {
         self.standby.contains(&node)
     }
 
+    /// Whether this node was in service at the start.
+    #[doc(hidden)]
+    pub const fn is_regular(&self, node: NodeId) -> bool {
+        node.0 < self.regular
+    }
+
+    /// Whether this node has failed and isn't repaired yet.
+    #[doc(hidden)]
+    pub fn has_failed(&self, node: NodeId) -> bool {
+        self.failed.contains(&node)
+    }
+
     /// Notes that a healthy node has failed, and returns the spare that enters service in its place.
     pub fn fail(&mut self, node: NodeId) -> Option<NodeId> {
+        self.failed.insert(node);
         if self.standby.remove(&node) {
             return None;
         }
-        let replacement = self.standby.pop_first();
-        self.missing += u32::from(replacement.is_none());
+        let replacement = if self.missing < 0 { None } else { self.standby.pop_first() };
+        self.missing += i32::from(replacement.is_none());
         replacement
     }
 
     /// Notes that a failed node is repaired. Returns `true` if it enters service, and `false` if it becomes a spare.
     pub fn repair(&mut self, node: NodeId) -> bool {
-        if self.missing == 0 {
+        self.failed.remove(&node);
+        if self.missing <= 0 {
             self.standby.insert(node);
             return false;
         }
         self.missing -= 1;
         true
+    }
+
+    /// Puts an extra spare into service. It counts as the replacement for the next node that fails.
+    #[doc(hidden)]
+    pub fn activate(&mut self, spare: NodeId) {
+        self.missing -= i32::from(self.standby.remove(&spare));
+    }
+
+    /// Activates and returns the spares that a job needs, given a test of whether it `fits` with some extra nodes, which are
+    /// in ascending order. It activates none if even all of them aren't enough.
+    #[doc(hidden)]
+    pub fn activate_until(&mut self, fits: &mut dyn FnMut(&[NodeId]) -> bool) -> Vec<NodeId> {
+        let mut needed: Vec<NodeId> = self.standby().collect();
+        if !fits(&needed) {
+            return Vec::new();
+        }
+        for index in (0..needed.len()).rev() {
+            let spare = needed.remove(index);
+            if !fits(&needed) {
+                needed.insert(index, spare);
+            }
+        }
+        needed.iter().for_each(|spare| self.activate(*spare));
+        needed
     }
 }

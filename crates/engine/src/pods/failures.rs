@@ -52,6 +52,8 @@ pub(super) struct Failures<'a> {
     interrupted: BTreeMap<PodKey, History>,
     /// A scheduler for the nodes that are in service at the start, without any pods.
     healthy: KubeScheduler,
+    /// The same for the nodes that are in service now, if there are spares.
+    current: Option<KubeScheduler>,
     /// When a pod last left its node.
     last_end: SimTime,
     log: FailureLog,
@@ -62,6 +64,18 @@ pub(super) fn out_of_service(node: &Node) -> Node {
     Node { unschedulable: true, max_pods: 0, ..node.clone() }
 }
 
+fn set_in_service(idle: &mut KubeScheduler, trace: &PodTrace, id: NodeId, is_in_service: bool) {
+    let node = &trace.nodes[id.index()];
+    idle.update_node(id.0, if is_in_service { node.clone() } else { out_of_service(node) }, SimTime::ZERO);
+}
+
+/// Whether a pod fits on an idle cluster. With `are_gangs`, a job's first pod stands for all of them, and the others never fit.
+fn fits(idle: &KubeScheduler, trace: &PodTrace, pod: PodKey, are_gangs: bool) -> bool {
+    let pods = &trace.jobs[pod.job].pods;
+    let together = if are_gangs { &pods[..] } else { &pods[pod.pod..=pod.pod] };
+    (!are_gangs || pod.pod == 0) && idle.has_room_for(together.iter().map(|spec| &**spec))
+}
+
 impl<'a> Failures<'a> {
     pub(super) fn new(trace: &'a PodTrace, Conditions { reliability, seed, .. }: &'a Conditions) -> Self {
         let count = trace.nodes.len() as u32;
@@ -69,12 +83,14 @@ impl<'a> Failures<'a> {
         let node = |(id, node): (u32, &Node)| {
             if spares.is_standby(NodeId(id)) { out_of_service(node) } else { node.clone() }
         };
+        let idle = || KubeScheduler::new(Profile::default(), (0..).zip(&trace.nodes).map(node).collect());
         Failures {
             trace,
             reliability,
             source: FailureSource::new(reliability, *seed, count),
             out_since: spares.standby().map(|node| (node, SimTime::ZERO)).collect_tree(),
-            healthy: KubeScheduler::new(Profile::default(), (0..).zip(&trace.nodes).map(node).collect()),
+            healthy: idle(),
+            current: (reliability.spares > 0).then(idle),
             spares,
             working: BTreeMap::new(),
             interrupted: BTreeMap::new(),
@@ -101,6 +117,9 @@ impl<'a> Failures<'a> {
                     self.stop(now, stopped);
                 }
                 self.out_since.entry(node).or_insert(now);
+                if let Some(current) = &mut self.current {
+                    set_in_service(current, self.trace, node, false);
+                }
                 let spare = self.spares.fail(node);
                 if let Some(spare) = spare {
                     self.end_outage(spare, now);
@@ -123,6 +142,40 @@ impl<'a> Failures<'a> {
 
     fn end_outage(&mut self, node: NodeId, now: SimTime) {
         self.log.outages.extend(self.out_since.remove(&node).map(|since| (node, since, now)));
+        if let Some(current) = &mut self.current {
+            set_in_service(current, self.trace, node, true);
+        }
+    }
+
+    /// Activates and returns the extra spares that pending pods need, because the nodes that suit them are down or set aside.
+    pub(super) fn activate_spares(
+        &mut self,
+        pending: impl Iterator<Item = PodKey>,
+        are_gangs: bool,
+        now: SimTime,
+    ) -> Vec<NodeId> {
+        let (trace, mut activated, mut last_job) = (self.trace, Vec::new(), None);
+        // Even if its pods can take turns, a job gets the spares to run all of them at once.
+        let needs = pending.flat_map(|pod| {
+            let whole =
+                (last_job.replace(pod.job) != Some(pod.job)).then_some((PodKey { pod: 0, ..pod }, true));
+            whole.into_iter().chain((!are_gangs).then_some((pod, false)))
+        });
+        for (pod, is_whole_job) in needs {
+            let Some(current) = &mut self.current else { break };
+            if fits(current, trace, pod, is_whole_job) || !fits(&self.healthy, trace, pod, is_whole_job) {
+                continue;
+            }
+            let needed = self.spares.activate_until(&mut |extra| {
+                extra.iter().for_each(|node| set_in_service(current, trace, *node, true));
+                let has_room = fits(current, trace, pod, is_whole_job);
+                extra.iter().for_each(|node| set_in_service(current, trace, *node, false));
+                has_room
+            });
+            needed.iter().for_each(|spare| self.end_outage(*spare, now));
+            activated.extend(needed);
+        }
+        activated
     }
 
     /// Starts an attempt from the pod's last checkpoint.
@@ -164,12 +217,8 @@ impl<'a> Failures<'a> {
         are_gangs: bool,
         now: SimTime,
     ) -> bool {
-        let fits = |pod: &PodKey| {
-            let pods = &self.trace.jobs[pod.job].pods;
-            let together = if are_gangs { &pods[..] } else { &pods[pod.pod..=pod.pod] };
-            (!are_gangs || pod.pod == 0) && self.healthy.has_room_for(together.iter().map(|spec| &**spec))
-        };
-        let Some(job) = pending.find(fits).map(|pod| &self.trace.jobs[pod.job].job.spec) else {
+        let could_start = |pod: &PodKey| fits(&self.healthy, self.trace, *pod, are_gangs);
+        let Some(job) = pending.find(could_start).map(|pod| &self.trace.jobs[pod.job].job.spec) else {
             return false;
         };
         let down = (self.out_since.len() - self.spares.standby().len()) as u32;

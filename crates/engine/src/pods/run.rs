@@ -178,6 +178,7 @@ impl<S: PodScheduler> Simulation for Run<'_, S> {
             }
             Subject::Nodes => self.change_nodes(now),
         }
+        self.activate_spares(subject, now);
         self.plan_node_changes(now);
     }
 }
@@ -194,6 +195,21 @@ impl<S: PodScheduler> Run<'_, S> {
         {
             Some(at) => lifecycle.set_timer(Subject::Nodes, at),
             None => lifecycle.cancel(Subject::Nodes),
+        }
+    }
+
+    /// A new job may need extra spares, and so may any pending one after the nodes have changed.
+    fn activate_spares(&mut self, subject: Subject, now: SimTime) {
+        let Pods { pending, failures: Some(failures), .. } = &mut self.pods else { return };
+        let affected = match subject {
+            Subject::New(pod) if pod.pod == 0 => pending.range(pod..=pod),
+            Subject::Nodes => pending.range(..),
+            _ => return,
+        };
+        for spare in
+            failures.activate_spares(affected.map(|(pod, _)| *pod), self.scheduler.restarts_whole_jobs(), now)
+        {
+            self.scheduler.set_in_service(spare.0, true, now);
         }
     }
 

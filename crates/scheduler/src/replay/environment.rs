@@ -140,15 +140,16 @@ impl Driver {
             if let NodeEvent::Failed { node, cause, .. } = event {
                 environment.tally.node_failures += 1;
                 environment.down.insert(node);
-                if let Some(spare) = environment.spares.fail(node) {
-                    self.set_in_service(spare, true);
-                }
+                self.update_spares(node);
                 self.jobs_on(node).into_iter().try_for_each(|job| self.interrupt(job, cause))?;
                 self.set_in_service(node, false);
             } else if let NodeEvent::Repaired { node } = event {
                 environment.down.remove(&node);
-                let is_needed = environment.spares.repair(node);
-                self.set_in_service(node, is_needed);
+                if !self.cluster.broken(node).is_empty() {
+                    // It can't become a spare, but its other GPUs can take jobs.
+                    self.set_in_service(node, true);
+                }
+                self.update_spares(node);
             }
         }
         while let Some(environment) = &mut self.environment
@@ -162,6 +163,7 @@ impl Driver {
             self.follow_fabric()?;
             for (node, gpus) in unusable {
                 self.change_node(node, |driver| driver.cluster.set_broken(node, gpus));
+                self.update_spares(node);
             }
         }
         Ok(())
@@ -190,7 +192,7 @@ impl Driver {
         jobs
     }
 
-    fn set_in_service(&mut self, node: NodeId, available: bool) {
+    pub(super) fn set_in_service(&mut self, node: NodeId, available: bool) {
         self.change_node(node, |driver| driver.cluster.set_available(node, available));
     }
 

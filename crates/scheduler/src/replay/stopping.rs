@@ -53,6 +53,10 @@ impl Driver {
         let is_endless = environment.reliability.failure_rate > 0.0;
         let is_idle =
             self.live.is_empty() && self.submitted == self.jobs.len() && self.next_scaling().is_none();
+        let has_spares = environment.reliability.spares > 0;
+        if is_idle && due.is_none() && has_spares && self.recall_repaired_nodes()? {
+            return Ok(Some(self.now));
+        }
         if is_idle && change.is_none() && self.cluster.broken_in_service() == 0 {
             return Ok(due);
         }
@@ -129,6 +133,18 @@ impl Driver {
             environment.awaits_repair = Some((stamp, job));
         }
         Ok(job)
+    }
+
+    /// Returns the repaired nodes to service if a job is stuck without them, and returns whether there were any. This covers
+    /// the rules that [`Scheduler::activate_spares`] doesn't know, such as a reservation's nodes or Kueue's flavors.
+    fn recall_repaired_nodes(&mut self) -> Result<bool, ReplayError> {
+        let is_stuck = self.job_awaiting_repair()?.is_some();
+        let Some(environment) = self.environment.as_mut().filter(|_| is_stuck) else { return Ok(false) };
+        let pool = &mut environment.spares;
+        let repaired: Vec<NodeId> = pool.standby().filter(|node| pool.is_regular(*node)).collect();
+        repaired.iter().for_each(|node| pool.activate(*node));
+        repaired.iter().for_each(|node| self.set_in_service(*node, true));
+        Ok(!repaired.is_empty())
     }
 
     /// Prepares for reporting the final pending reasons. If the replay stopped early, running attempts are canceled.

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use imbl::OrdMap;
 use switchyard_fabric::Fabric;
 use switchyard_model::{
-    CollectTree, FailureCause, FailureSource, NodeEvent, NodeId, Reliability, SimTime, SparePool,
+    CollectTree, FailureCause, FailureSource, NodeEvent, NodeId, Reliability, ReplicaId, SimTime, SparePool,
 };
 use switchyard_scheduler::metrics::Goodput;
 
@@ -17,6 +17,7 @@ use super::World;
 use crate::agent::Agent;
 use crate::cluster_state::{NodeReason, Op, Order};
 use crate::context::ScheduledEvent;
+use crate::control::Replica;
 use crate::endpoint::Endpoint;
 use crate::event::Event;
 
@@ -143,7 +144,6 @@ impl World {
         let Some(failures) = &mut self.failures else { return };
         failures.down.insert(node, failure);
         self.context.goodput.node_failures += 1;
-        let spare = failures.pool.fail(node);
         self.resume_heartbeats(node);
         for (part, _) in self.agents.get(node.index()).into_iter().flat_map(Agent::limits) {
             self.context.progress.blame(part, failure.cause);
@@ -151,9 +151,7 @@ impl World {
         // It may have been killed already.
         drop(self.crash(Endpoint::Node(node)));
         self.context.tell(Event::NodeFailed { node, cause: failure.cause });
-        if let Some(spare) = spare {
-            self.put_into_service(spare);
-        }
+        self.update_spares(node, false);
     }
 
     /// Ends a node's failure, if it has one. Restarting the node manually ends it early.
@@ -163,11 +161,67 @@ impl World {
             return;
         }
         self.context.tell(Event::NodeRepaired(node));
-        if failures.pool.repair(node) {
-            self.put_into_service(node);
-        } else if failures.set_aside.insert(node) {
-            self.login.ask(Op::Drain { node, reason: spare_reason(self.context.now) }, &mut self.context);
+        let feed = self.context.net.hosts().feed(Endpoint::Node(node));
+        self.update_spares(node, feed.is_none_or(|feed| !self.context.dark_feeds.contains(&feed)));
+    }
+
+    /// Gives the nodes that a command has killed, broken or repaired the same spares as a random failure would.
+    pub(super) fn update_all_spares(&mut self) {
+        if self.reliability().is_some_and(|settings| settings.spares > 0) {
+            for index in 0..self.agents.len() {
+                self.update_spares(NodeId(index as u32), self.agents[index].is_up());
+            }
         }
+    }
+
+    /// Replaces a node that is down or has lost a GPU. After its repair, the node becomes a spare unless it is still needed.
+    fn update_spares(&mut self, node: NodeId, is_up: bool) {
+        let (Some(agent), Some(failures)) = (self.agents.get(node.index()), &mut self.failures) else {
+            return;
+        };
+        let (pool, is_healthy) = (&mut failures.pool, is_up && agent.gpus().all().is_empty());
+        if !is_healthy && !pool.has_failed(node) {
+            if let Some(spare) = pool.fail(node) {
+                self.put_into_service(spare);
+            }
+        } else if is_healthy && pool.has_failed(node) {
+            // A node that lost only some of its GPUs may be running jobs on the others.
+            if !pool.repair(node) && agent.running().next().is_some() {
+                pool.activate(node);
+            }
+            if !pool.is_standby(node) {
+                self.put_into_service(node);
+            } else if failures.set_aside.insert(node) {
+                self.login.ask(Op::Drain { node, reason: spare_reason(self.context.now) }, &mut self.context);
+            }
+        }
+    }
+
+    /// Activates any extra spares that the pending jobs need after this replica's scheduling pass.
+    pub(super) fn activate_spares(&mut self, leader: ReplicaId) {
+        let Some(failures) = self.failures.as_deref_mut().filter(|own| own.settings.spares > 0) else {
+            return;
+        };
+        let Some(controller) = self.replicas.get(leader.index()).and_then(Replica::controller) else {
+            return;
+        };
+        let Some(cluster) = controller.cluster() else { return };
+        // The leader's view lags behind the spares that were just resumed, so it only decides for a node that is cut off.
+        let is_in_service = |node: NodeId| {
+            let agent = &self.agents[node.index()];
+            let is_silent = agent.is_fenced() || self.context.paused.contains_key(&Endpoint::Node(node));
+            let is_cut_off = is_silent && cluster.node(node).is_some_and(|state| !state.available);
+            let reason = self.context.recorder.cluster_state().node_reason(node);
+            let is_drained = reason.is_some_and(|reason| *reason != spare_reason(reason.since));
+            agent.is_up() && !is_cut_off && !is_drained && !failures.set_aside.contains(&node)
+        };
+        let needed = controller.scheduler().activate_spares(
+            cluster,
+            &mut cluster.pending(),
+            &mut failures.pool,
+            &is_in_service,
+        );
+        needed.into_iter().for_each(|spare| self.put_into_service(spare));
     }
 
     fn put_into_service(&mut self, node: NodeId) {

@@ -336,6 +336,7 @@ impl World {
         }
         // This comes last because a refused command must leave no trace.
         self.resume_all_heartbeats();
+        self.update_all_spares();
         self.context.checker.disturbed();
         Ok(())
     }
@@ -388,6 +389,7 @@ impl World {
             }
             ScheduledEvent::Pass { replica, epoch } => {
                 self.with_replica(replica, |replica, context| replica.pass(epoch, context));
+                self.activate_spares(replica);
             }
             ScheduledEvent::ReportDue { node, boot } => {
                 self.with_agent(node, |agent, context| agent.report_due(boot, context));
