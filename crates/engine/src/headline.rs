@@ -2,7 +2,7 @@
 //!
 //! They avoid the labels of the text tables, such as "mean wait", because scripts search the output for those.
 
-use switchyard_format::{count, counted};
+use switchyard_format::{count, counted, listed};
 use switchyard_scheduler::metrics::Verdict;
 
 use crate::comparison::{Compared, Comparison};
@@ -69,6 +69,9 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
     let waits = format!("{} on average, and {} at most", rounded(wait), rounded(longest));
     let mut text = match (jobs, unstarted(trials)) {
         (0, _) => format!("Under {name}, no job ran."),
+        _ if none_finished(trials) => {
+            return format!("Under {name}, no job finished before the simulation ended.");
+        }
         (_, 0) if longest <= 0.0 => format!("Under {name}, no job has to wait."),
         (_, 0) => format!("Under {name}, a job waits {waits}."),
         _ => format!("Under {name}, {} didn't start. The others wait {waits}.", unstarted_jobs(trials)),
@@ -85,6 +88,10 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
         text += &format!(" Inference meets {} of its demand.", Metric::Served.text(served));
     }
     text + stopped(trials)
+}
+
+fn none_finished(trials: &[Trial]) -> bool {
+    trials.iter().all(|trial| trial.completion.is_none())
 }
 
 /// Whether any job was preempted. A wait says little about a job that starts many times, so the headline then gives
@@ -115,6 +122,13 @@ impl Comparison<'_> {
         let Some(fullest) = fullest.filter(|_| has_jobs) else {
             return "No job could start on this cluster.".to_owned();
         };
+        let without_finished_jobs: Vec<String> = (0..trials.len())
+            .filter(|policy| none_finished(&trials[*policy]))
+            .map(|policy| titles[policy].clone())
+            .collect();
+        if without_finished_jobs.len() == trials.len() {
+            return "No job finished under any of these policies before the simulation ended.".to_owned();
+        }
         // Leaving jobs out shortens the waits of the rest, so only the policies that start the most jobs are ranked.
         let (ranked, others): (Vec<usize>, Vec<usize>) = (0..trials.len()).partition(|policy| {
             trials[*policy].iter().zip(&trials[fullest]).all(|(own, other)| own.unstarted == other.unstarted)
@@ -127,6 +141,10 @@ impl Comparison<'_> {
             )
         };
         let mut sentences: Vec<String> = others.into_iter().map(unranked).collect();
+        sentences.extend(
+            (!without_finished_jobs.is_empty())
+                .then(|| format!("No job finished under {}.", listed(without_finished_jobs, "or"))),
+        );
         sentences.extend(self.completion_ranking(titles, &ranked));
         sentences.push(
             self.ranking(titles, &ranked).unwrap_or_else(|| of_policy(&titles[fullest], &trials[fullest])),

@@ -5,7 +5,11 @@ use switchyard_inputs::{Session, WarningKind};
 use switchyard_model::{Fleet, Names};
 use switchyard_scheduler::metrics::{CutOff, Resource};
 use switchyard_scheduler::{Reason, Run, Stopped};
+use switchyard_settings::RunSpec;
+use switchyard_workload::LoadScale;
 
+use crate::load::{Load, OVERHEADS, OVERLOAD};
+use crate::remedy;
 use crate::replay::{Replayed, caveat, reservations_caveat};
 use crate::resolve::SingleRun;
 use crate::services::{eviction_advice, size_warning};
@@ -56,18 +60,80 @@ pub fn cut_off(workload: &str, cut_off: &CutOff, fleet: &Fleet) -> Option<String
     })
 }
 
-/// Why a run gave up before its jobs had ended, and what would help.
+/// Why a run gave up before its jobs had ended.
 pub fn given_up(stopped: Option<Stopped>) -> Option<String> {
     let stopped = stopped.filter(|stopped| *stopped != Stopped::Until)?;
-    let advice = match stopped {
-        Stopped::NoProgress { .. } => {
-            " Use a shorter --checkpoint interval, --checkpoint-write time or --restart time."
-        }
-        Stopped::TooFewNodes { .. } => " Add nodes, or use --repair 0 to replace failed nodes immediately.",
+    let limit = match stopped {
         Stopped::TooManyFailures { .. } => " Use a lower --failure-rate or a shorter workload.",
         _ => "",
     };
-    Some(format!("{stopped} The results only cover the run up to that point.{advice}"))
+    Some(format!("{stopped} The results only cover the run up to that point.{limit}"))
+}
+
+/// Like [`given_up`], for one of many runs. Only a single replay looks for a remedy.
+pub fn one_given_up(stopped: Option<Stopped>) -> Option<String> {
+    let hint = if may_have_remedy(&stopped?) {
+        " Use replay to look for settings with which it finishes."
+    } else {
+        ""
+    };
+    Some(given_up(stopped)? + hint)
+}
+
+const fn may_have_remedy(stopped: &Stopped) -> bool {
+    matches!(stopped, Stopped::NoProgress { .. } | Stopped::TooFewNodes { .. })
+}
+
+/// The mildest change of settings with which a run that failures have stopped finishes. Each one is tried in a replay.
+fn remedy_for(single: &SingleRun, stopped: Stopped) -> Option<RunSpec> {
+    let SingleRun { run, instance, .. } = single;
+    let (conditions, nodes) = (single.conditions()?, run.fleet.nodes().len() as u32);
+    let awaits_repairs = matches!(stopped, Stopped::TooFewNodes { .. });
+    remedy::candidates(&conditions.reliability, &instance.workload.jobs, nodes, awaits_repairs)
+        .into_iter()
+        .find(|remedy| {
+            let mut changed = conditions.clone();
+            remedy.apply_to_conditions(&mut changed);
+            run.replay_with(instance, Some(&changed), None, None)
+                .is_ok_and(|replayed| replayed.stopped.is_none())
+        })
+}
+
+fn advice(single: &SingleRun, stopped: Option<Stopped>) -> Option<String> {
+    let stopped = stopped.filter(may_have_remedy)?;
+    Some(remedy_for(single, stopped).map_or(remedy::NONE_HELPS.to_owned(), |remedy| {
+        format!("With --{}, the run finishes.", remedy::assignments(&remedy).join(" --"))
+    }))
+}
+
+/// States the real load if it isn't the one that the settings ask for, or if overheads overload the cluster.
+fn real_load(single: &SingleRun, replayed: &Replayed) -> Option<String> {
+    let (cluster, jobs) = (&single.run.cluster, &single.instance.workload.jobs);
+    let requested = match cluster.job_changes.load {
+        Some(LoadScale::GpuPercent(percent)) => Some(percent),
+        _ => None,
+    };
+    if requested.is_none() && cluster.conditions.is_off() {
+        return None;
+    }
+    let load = match single.run.mix(&mut cluster.job_changes.clone()).ok()? {
+        Some(mix) => Load::of_mix(&mix, &cluster.pool().ok()?, single.instance.seed, jobs, cluster),
+        None => Load::of_trace(jobs, cluster),
+    };
+    let [offered, effective] = load?.in_replay(jobs, cluster, replayed);
+    let [offered_percent, percent] = [offered, effective].map(|share| (100.0 * share).round());
+    let is_overloaded = offered < OVERLOAD && effective >= OVERLOAD;
+    // Services have a note of their own.
+    let differs =
+        cluster.conditions.services.is_empty() && requested.is_some_and(|own| (own - percent).abs() > 2.0);
+    let mut note = format!("With all settings applied, the load is {offered_percent}%.");
+    if percent > offered_percent {
+        note += &format!(" Counting {OVERHEADS}, it is {percent}%.");
+    }
+    if effective >= OVERLOAD {
+        note += " The cluster is overloaded, so waits keep growing the longer it runs.";
+    }
+    (is_overloaded || differs).then_some(note)
 }
 
 /// Reports caveats about the policy of a replay.
@@ -90,6 +156,7 @@ pub fn after_replay(single: &SingleRun, replayed: &Replayed, session: &mut Sessi
                 .warn(WarningKind::NeverStarted, &format!("{} never started. {why}", counted(count, "job")));
         }
         session.say(why);
+        session.say_all(advice(single, replayed.stopped));
     } else if replayed.stopped.is_none() {
         say_never_started(run, &single.names, pods.is_some(), session);
         let has_spares = single.run.cluster.conditions.reliability.spares > 0;
@@ -99,6 +166,7 @@ pub fn after_replay(single: &SingleRun, replayed: &Replayed, session: &mut Sessi
             );
         }
     }
+    session.say_all(real_load(single, replayed));
     say_faults_ran_out(single, run, session);
     if let Some(serving) = &replayed.serving {
         let services = single.run.cluster.conditions.services.iter().zip(&serving.services);

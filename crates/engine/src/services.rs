@@ -80,7 +80,7 @@ pub fn eviction_advice(serving: &Serving, policy: &Policy) -> Option<String> {
     }
     let how = match &policy.discipline {
         Discipline::Queues(_) => {
-            "To let a service take GPUs back, give it a queue of its own with --team, and add --reclaim=on"
+            "To let a service take GPUs back, give it and each account a queue with --team, and add --reclaim=on"
         }
         Discipline::Slurm(_) if policy.preempt.is_some() => return None,
         Discipline::Slurm(_) => "To let a service preempt it, add --preempt=qos",

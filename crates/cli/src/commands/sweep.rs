@@ -216,8 +216,10 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
         let wanted = Wanted { metrics: args.metrics, teams: experiment.run.has_teams, ..Wanted::default() };
         let trial =
             experiment.measure(&experiment.replay(&point.variant, replicate, &plan.calibration)?, wanted);
-        let (row, given_up) =
-            (plan.row(run, &trial), switchyard_engine::notes::given_up(trial.stopped).map(|why| (run, why)));
+        let (row, given_up) = (
+            plan.row(run, &trial),
+            switchyard_engine::notes::one_given_up(trial.stopped).map(|why| (run, why)),
+        );
         let notes = &trial.queue_notes;
         let looping = notes.loops().map(|_| LOOPS.to_owned());
         let notes = [notes.not_modeled(), notes.translation(&point.variant.policy.name), looping];

@@ -29,6 +29,8 @@ pub struct Cluster {
     pub conf_policy: Option<Policy>,
     /// The changes that are still to be made to the jobs.
     pub job_changes: JobChanges,
+    /// The changes that a study's jobs already have.
+    pub applied_changes: JobChanges,
     /// See [`switchyard_settings::Variant::grants_preemption`].
     pub grants_preemption: bool,
     /// The user's measurements. The study's jobs and `job_changes` already include the factor for this cluster's hardware.
@@ -58,6 +60,7 @@ impl Cluster {
             conditions,
             conf_policy: None,
             job_changes: JobChanges::default(),
+            applied_changes: JobChanges::default(),
             grants_preemption: false,
             speedup: Speedup::default(),
             has_default_repair: false,

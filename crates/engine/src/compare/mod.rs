@@ -148,7 +148,7 @@ impl Compare {
         let mut script_notes = runs.trials.iter().flatten().map(|trial| &trial.script_notes);
         session.say_all(script_notes.find(|notes| !notes.is_empty()).cloned().unwrap_or_default());
         say_never_started(&self.experiment, &self.variants, &runs.trials, session);
-        session.say_all(runs.trials.iter().flatten().find_map(|trial| notes::given_up(trial.stopped)));
+        session.say_all(runs.trials.iter().flatten().find_map(|trial| notes::one_given_up(trial.stopped)));
         Ok(runs)
     }
 

@@ -5,7 +5,7 @@ use switchyard_settings::mix::Mix;
 use switchyard_settings::pool::Pool;
 
 use super::{Instance, ResolvedRun};
-use crate::what_if::load::demand;
+use crate::load::demand;
 
 impl ResolvedRun {
     fn services(&self) -> &[Service] {

@@ -56,7 +56,7 @@ fn single_turn(quantum: SimDuration, runtimes: &[SimDuration]) -> Option<String>
             millis @ ..1_000 => format!("{millis}ms"),
             _ => duration::print(shorter),
         };
-        format!(" Set a shorter turn, as in --param quantum={text}.")
+        format!(" Set a shorter quantum, as in --param quantum={text}.")
     });
     Some(format!(
         "Every job ends within one turn of {quantum}, so round robin is the same as fcfs.{}",

@@ -57,6 +57,8 @@ pub struct Answer {
     pub period_s: [f64; 2],
     /// The offered load on each side, as a share of the nodes that aren't spares. `None` if the jobs arrive as one batch.
     pub load: Option<[f64; 2]>,
+    /// The load when checkpoints, repeated work, slowdowns and nodes under repair are counted too.
+    pub effective_load: Option<[f64; 2]>,
     /// [`Metric::Down`] on each side.
     pub down_share: [f64; 2],
     /// How many runs on each side were given up on before their jobs finished.

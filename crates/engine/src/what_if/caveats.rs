@@ -6,18 +6,18 @@ use super::answer::{Answer, mean};
 use super::measure::{Measures, price_of};
 use super::words::{amount, rounded};
 use super::{Jobs, Study};
+use crate::load::{OVERHEADS, OVERLOAD};
 use crate::metric::Metric;
-
-/// The lowest load that is shown as 100%.
-const OVERLOAD: f64 = 0.995;
 
 /// How many of the runs were given up on.
 pub(super) fn stopped(runs: &[Measures]) -> usize {
     runs.iter().filter(|run| run.is_stopped()).count()
 }
 
-fn load(runs: &[Measures]) -> Option<f64> {
-    runs.iter().all(|run| run.load.is_some()).then(|| mean(runs, |run| run.load.unwrap_or_default()))
+/// The mean on each side of the one of [`Measures::load`] that `pick` chooses.
+fn load(sides: [&[Measures]; 2], pick: fn([f64; 2]) -> f64) -> Option<[f64; 2]> {
+    let is_known = sides.into_iter().flatten().all(|run| run.load.is_some());
+    is_known.then(|| sides.map(|runs| mean(runs, |run| pick(run.load.unwrap_or_default()))))
 }
 
 fn percent(share: f64) -> String {
@@ -44,7 +44,8 @@ impl Answer {
     pub(super) fn about(study: &Study, runs: [&[Measures]; 2]) -> Answer {
         let mut answer = Answer {
             period_s: runs.map(|runs| mean(runs, |run| run.period_secs)),
-            load: load(runs[0]).zip(load(runs[1])).map(<[f64; 2]>::from),
+            load: load(runs, |[offered, _]| offered),
+            effective_load: load(runs, |[_, effective]| effective),
             down_share: runs.map(|runs| mean(runs, |run| run.value(Metric::Down))),
             price_usd: price_of(runs[0]),
             stopped_runs: runs.map(stopped),
@@ -82,7 +83,10 @@ impl Answer {
             let period = rounded(run.period_secs);
             caveats.push(format!("Runs were stopped after {period}, before all jobs had finished."));
         }
-        let loads = self.load.unwrap_or_default();
+        let finishes_none =
+            |runs: &[Measures]| runs.iter().all(|run| !run.values.contains_key(&Metric::MeanCompletion));
+        caveats.extend(when(runs.map(finishes_none)).map(|when| format!("{when}, no job finished.")));
+        let loads = self.effective_load.unwrap_or_default();
         let is_overloaded = loads.map(|load| load >= OVERLOAD);
         if let Some(when) = when(is_overloaded) {
             let mut shown: Vec<String> =
@@ -116,10 +120,15 @@ impl Answer {
                 "Mean of {runs} with different seeds, and the same {jobs}{failures} on both sides. Each covers {period}."
             ),
         };
-        if let Some(load) = self.load {
-            method += &format!(" The load is {}.", both(load.map(percent)));
+        if let Some((offered, effective)) = self.load.zip(self.effective_load) {
+            let [offered, effective] = [offered, effective].map(|load| both(load.map(percent)));
+            method += &if offered == effective {
+                format!(" The load is {offered}.")
+            } else {
+                format!(" The load is {effective}. Without {OVERHEADS}, it would be {offered}.")
+            };
         }
-        if self.down_share.iter().any(|share| *share > 0.0) {
+        if self.down_share.iter().any(|share| *share > 0.0) && self.period_s.iter().all(|secs| *secs > 0.0) {
             let shares = both(self.down_share.map(|share| Metric::Down.text(share)));
             method += &format!(" The share of capacity that is under repair or held as spares is {shares}.");
         }

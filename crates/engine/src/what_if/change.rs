@@ -8,14 +8,19 @@
 use std::sync::Arc;
 
 use switchyard_inputs::{Error, refuse};
-use switchyard_model::{Reliability, Service};
+use switchyard_model::{DemandCurve, Reliability, Service};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::quotas::team_names;
 use switchyard_settings::{Group, JobOrigin, Prices, RunSpec, Unused, Usage, Variant, table};
-use switchyard_workload::LimitModel;
+use switchyard_workload::{LimitModel, LoadScale};
 
 use super::question::{Change, Question};
 use crate::cluster::Cluster;
+
+/// Whether a load replaces the baseline's, unlike a factor, which multiplies it.
+pub(super) const fn is_percentage(load: LoadScale) -> bool {
+    !matches!(load, LoadScale::Times(_))
+}
 
 impl Cluster {
     /// Whether the user has measured the speedup of this cluster's hardware or of `other`'s.
@@ -40,6 +45,12 @@ impl Cluster {
         changed.change_queues(&spec)?;
         changed.change_services(change)?;
         spec.apply_to_conditions(&mut changed.conditions);
+        for (before, after) in self.conditions.services.iter().zip(&mut changed.conditions.services) {
+            // The built-in day peaks at the service's maximum, but a new maximum must face the same demand.
+            if after.demand == DemandCurve::Day && after.max != before.max {
+                after.peak.get_or_insert(before.max);
+            }
+        }
         changed
             .conditions
             .reliability
@@ -64,7 +75,18 @@ impl Cluster {
         let [before, after] = [self, &changed].map(|side| side.speedup.on(side.conditions.hardware.as_ref()));
         let speedup = (before != after).then(|| after.unwrap_or(1.0) / before.unwrap_or(1.0));
         changed.job_changes.extend(&JobChanges { speedup, ..spec.job_changes() });
+        changed.skip_applied_changes();
         Ok(changed)
+    }
+
+    /// Drops the changes that the jobs already have, because shaking them twice, for example, gives other jobs.
+    fn skip_applied_changes(&mut self) {
+        let (changes, applied) = (&mut self.job_changes, &self.applied_changes);
+        changes.load.take_if(|load| is_percentage(*load) && Some(*load) == applied.load);
+        changes.shake.take_if(|shake| Some(*shake) == applied.shake);
+        if changes.limits == applied.limits {
+            changes.limits = LimitModel::AsGiven;
+        }
     }
 
     /// `spec` has the settings of all the changes. Those of the policy apply together, as they do on the command line.
@@ -111,6 +133,11 @@ impl Cluster {
             } else {
                 hardware.apply(&self.fleet)
             };
+            // The spares have as many GPUs as before, like the whole cluster.
+            let spare_gpus = self.conditions.reliability.spares * self.pool()?.node.gpus;
+            if self.is_generated() {
+                self.conditions.reliability.spares = spare_gpus / hardware.node.gpus;
+            }
             self.fleet = fleet?;
         }
         if self.conditions.hardware.is_some() && (spec.cpus.is_some() || spec.gpus.is_some()) {

@@ -11,7 +11,7 @@ use super::measure::{Measures, mean_of, price_of, starts_same_jobs};
 use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::amount;
-use super::{Study, failures, services};
+use super::{Study, failures, jobs, services};
 use crate::cluster::Cluster;
 use crate::comparison::ENOUGH;
 use crate::metric::{Metric, Place};
@@ -99,6 +99,10 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let mut worse: Vec<Bar> = Metric::shown_in(Place::WhatIf).into_iter().map(bar).collect();
     // A stopped baseline looks better than it is, so anything would seem worse next to it.
     worse.retain(|bar| bar.is_worse() && !is_side_effect(bar, runs) && stopped(before) == 0);
+    // A training run restarts late in its life, so the time until its last start grows with its length, and isn't a wait.
+    let restarts =
+        before.iter().chain(after).any(|run| run.training.is_some_and(|run| run.interruptions > 0));
+    worse.retain(|own| own.metric != Metric::MaxWait || !restarts || bar(Metric::MaxPending).is_worse());
     // Only the downtime can be compared between runs of different jobs.
     worse.retain(|bar| bar.metric == Metric::Down || starts_same_jobs(before, after));
     let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
@@ -108,7 +112,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let fails = sides.map(|side| side.conditions.reliability.has_failures());
     let (failing, healthy) = (usize::from(fails[1]), usize::from(fails[0]));
     let (finding, detail) = match change {
-        _ if never[1] > never[0] && stopped(before) == 0 => (
+        _ if never[1] > never[0] => (
             format!("{opening}, {} can never start.", counted(amount(never[1]), "job")),
             "The metrics leave out jobs that never start, so they look better than they are.".to_owned(),
         ),
@@ -141,6 +145,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     notes.extend(lost_to_preemption(&bars, runs));
     notes.extend(failures::notes(sides, runs));
     notes.extend(services::notes(sides, runs));
+    notes.extend(jobs::note(study, changed));
     notes.extend(notes_on_models(change, sides, runs));
     let mut answer = Answer {
         detail,
@@ -153,6 +158,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
         teams,
         ..Answer::about(study, runs)
     };
+    answer.caveats.extend(services::caveat(change, &answer.bars, runs));
     answer.caveats.extend(cost_on_other_hardware(sides, runs));
     answer.with_headline(finding)
 }
@@ -186,10 +192,17 @@ fn unfinished(
     let is_training = study.training_time().is_some();
     if stopped(after) > 0 {
         let what = if is_training { "the training run" } else { "the jobs" };
-        (format!("{opening}, {what} may never finish."), failures::remedy(changed, after))
+        let outlook = if failures::reaches_stop_time(changed, after) {
+            "doesn't finish before the stop time"
+        } else {
+            "may never finish"
+        };
+        (format!("{opening}, {what} {outlook}."), failures::why_unfinished(changed, after))
     } else if is_training {
         let time = Metric::TrainingTime.text(mean_of(Metric::TrainingTime, after));
         (format!("{opening}, the training run finishes in {time}."), why_stopped(before))
+    } else if after.iter().any(|run| run.is_cut_off || !run.never_started.is_empty()) {
+        (format!("{opening}, failures no longer stop the run."), why_stopped(before))
     } else {
         (format!("{opening}, all jobs finish."), why_stopped(before))
     }
@@ -265,7 +278,7 @@ fn notes_on_models(change: &Change, sides: [&Cluster; 2], runs: [&[Measures]; 2]
         }
         Change::Hardware(hardware) => notes.push(format!(
             "This assumes that compute scales with peak TFLOP/s, which overstates most real differences. If you have measured the \
-             speedup, set it to a value such as {}:1.5.",
+             speedup, set it to a value such as {}:1.5. That factor is relative to the recorded runtimes, and replaces any other.",
             hardware.name
         )),
         _ => {}

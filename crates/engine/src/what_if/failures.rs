@@ -1,16 +1,18 @@
 //! What failures cost, where the time went, and what to do about runs that don't finish.
 
 use switchyard_format::{count, counted, listed};
-use switchyard_model::with_cost;
+use switchyard_inputs::Error;
+use switchyard_model::{SimTime, with_cost};
 
-use super::Study;
 use super::answer::{cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
 use super::measure::{Measures, mean_of, price_of};
 use super::words::{amount, rounded};
+use super::{Executor, Study};
 use crate::cluster::Cluster;
 use crate::metric::Metric;
+use crate::remedy;
 
 /// The parts of the training time.
 const TRAINING_CAUSES: [Metric; 6] = [
@@ -42,7 +44,7 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measure
     let is_training = study.training_time().is_some();
     if stopped(with) > 0 {
         let what = if is_training { "the training run" } else { "the jobs" };
-        return (format!("Failures keep {what} from finishing."), remedy(failing, with));
+        return (format!("Failures keep {what} from finishing."), why_unfinished(failing, with));
     }
     let extra = |metric| mean_of(metric, with) - mean_of(metric, without);
     let capacity = mean(with, |run| run.capacity_hours).max(f64::MIN_POSITIVE);
@@ -101,19 +103,59 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measure
     )
 }
 
-/// What would let the stopped ones among `runs` finish.
-pub(super) fn remedy(cluster: &Cluster, runs: &[Measures]) -> String {
+/// Why the stopped ones among `runs` didn't finish.
+pub(super) fn why_unfinished(cluster: &Cluster, runs: &[Measures]) -> String {
     let reliability = &cluster.conditions.reliability;
-    let remedy = if !reliability.has_failures() {
-        "The training run is stopped after four times its length, or at the stop time if you set one."
-    } else if runs.iter().any(|run| run.is_stopped() && run.awaits_repairs) {
-        "Too many nodes are under repair for the largest job to restart. Add nodes or hot spares, or shorten the repair time."
+    let cause = if reliability.has_failures() && awaits_repairs(runs) {
+        "Too many nodes are under repair for the largest job to restart."
+    } else if reaches_stop_time(cluster, runs) {
+        "The run reached the stop time that you set."
+    } else if !reliability.has_failures() {
+        "The training run is stopped after four times its length."
     } else if reliability.checkpoint.is_none() {
-        "Without checkpoints, each failure makes a job start over. Set a checkpoint interval."
+        "Without checkpoints, each failure makes a job start over."
     } else {
-        "Too little work is saved between failures. Try another checkpoint interval, faster checkpoint writes or faster restarts."
+        "Too little work is saved between failures."
     };
-    remedy.to_owned()
+    cause.to_owned()
+}
+
+/// Whether it was the user's own stop time that ended a training run.
+pub(super) fn reaches_stop_time(cluster: &Cluster, runs: &[Measures]) -> bool {
+    let stop_secs = cluster.conditions.until.map_or(f64::INFINITY, SimTime::as_secs_f64);
+    runs.iter().any(|run| run.is_cut_off && run.training.is_some_and(|training| training.secs >= stop_secs))
+}
+
+fn awaits_repairs(runs: &[Measures]) -> bool {
+    runs.iter().any(|run| run.is_stopped() && run.awaits_repairs)
+}
+
+impl Study {
+    /// If failures have stopped any of the `runs` on `side`, tries other settings, and names the first with which all finish.
+    pub(super) fn advice(
+        &self,
+        side: &Cluster,
+        runs: &[Measures],
+        executor: Executor<'_>,
+    ) -> Result<Option<String>, Error> {
+        let reliability = &side.conditions.reliability;
+        if stopped(runs) == 0 || !reliability.has_failures() {
+            return Ok(None);
+        }
+        let jobs = self.inputs(side, 0)?.1.jobs;
+        for candidate in remedy::candidates(reliability, &jobs, side.nodes(), awaits_repairs(runs)) {
+            let mut changed = side.clone();
+            candidate.apply_to_conditions(&mut changed.conditions);
+            if stopped(&self.measure(&changed, executor)?) == 0 {
+                return Ok(Some(format!(
+                    "With {}, every run finishes.",
+                    remedy::assignments(&candidate).join(" and ")
+                )));
+            }
+        }
+        // A run may simply be too long for its stop time.
+        Ok((!reaches_stop_time(side, runs)).then(|| remedy::NONE_HELPS.to_owned()))
+    }
 }
 
 /// Caveats about the failures on the two sides.

@@ -14,6 +14,7 @@ use switchyard_settings::mix::TRAINING_JOB;
 use switchyard_workload::Workload;
 
 use crate::cluster::Cluster;
+use crate::load::Load;
 use crate::metric::{Metric, ReleasedKey};
 use crate::recorded::Waits;
 use crate::replay::{Observer, Under, replay_unless};
@@ -51,10 +52,8 @@ pub struct Measures {
     /// The GPU-hours (or CPU-hours) that the cluster has during the run, and those that jobs held.
     pub capacity_hours: f64,
     pub allocated_hours: f64,
-    /// The offered load, unless the jobs arrive as one batch.
-    pub load: Option<f64>,
-    /// The share of all GPUs that model replicas held while the services ran. `load` includes it.
-    pub service_load: f64,
+    /// The offered and the effective load, unless the jobs arrive as one batch.
+    pub load: Option<[f64; 2]>,
     /// The most GPUs that were in use at once.
     pub peak_gpus: u32,
     /// The mean time from a job's submission until its dependencies and begin time let it start.
@@ -133,19 +132,18 @@ impl Measures {
     pub(super) fn of(
         cluster: &Cluster,
         workload: &Workload,
-        seed: u64,
+        load: Option<Load>,
         until: Option<SimTime>,
         wanted: Wanted,
         observer: Observer<'_>,
     ) -> Result<Measures, Error> {
-        let mut conditions = cluster.conditions.clone();
-        (conditions.seed, conditions.until) = (seed, until.or(conditions.until));
+        let conditions = &cluster.conditions;
         let options = ReplayOptions {
             site: Arc::new(cluster.site.clone()),
             unix_start: workload.unix_start,
             ..ReplayOptions::default()
         };
-        let (fleet, under) = (Arc::new(cluster.build()?), Under::Conditions(&conditions));
+        let (fleet, under) = (Arc::new(cluster.build()?), Under::Conditions(conditions));
         let replayed = replay_unless(&fleet, workload, None, &cluster.policy, options, under, observer)?;
         let (run, trial) = (&replayed.run, replayed.trial(SlowdownRule::CLASSICAL));
         // Jobs that were waiting when a replay stopped might still have started.
@@ -182,10 +180,7 @@ impl Measures {
             period_secs: capacity_hours * 3_600.0 / units as f64,
             capacity_hours,
             allocated_hours: replayed.ledger.allocated().as_hours_f64(),
-            load: None,
-            service_load: replayed.serving.as_ref().map_or(0.0, |serving| {
-                (serving.gpu_time.serving + serving.gpu_time.loading).share_of(serving.gpu_time.total())
-            }),
+            load: load.map(|load| load.in_replay(&workload.jobs, cluster, &replayed)),
             peak_gpus: peak_gpus(replayed.occupancy()),
             ineligible_secs: ineligible / first_attempts().count().max(1) as f64,
             keeps_groups: cluster.keeps_groups,

@@ -27,7 +27,6 @@ mod conclusion;
 mod failures;
 mod jobs;
 mod labels;
-pub(crate) mod load;
 mod measure;
 
 pub mod parallel;
@@ -55,19 +54,20 @@ pub use request::WhatIf;
 use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
 use switchyard_inputs::{Error, StopCheck};
 use switchyard_model::{Oracle, SimDuration, SimTime};
-use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::job_changes::{JobChanges, stretch};
 use switchyard_settings::mix::Mix;
 use switchyard_workload::{Shake, Workload};
 pub use teams::TeamChange;
 
 pub use crate::cluster::Cluster;
+use crate::load::Load;
 pub use crate::metric::Metric;
 use crate::recorded::{Ceiling, enforce};
 use crate::replay::{Observer, has_teams};
 
 /// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
 const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
-/// A training run is stopped after this many times its failure-free length.
+/// A training run is stopped after this many times its length.
 const PATIENCE: u64 = 4;
 
 /// How far to jitter a trace's submit times. A full minute would distort a trace that only lasts seconds, such as a textbook's.
@@ -201,7 +201,15 @@ impl Study {
         let both = self.measure_all(&[&self.cluster, &changed], executor)?;
         let runs = [&both[0][..], &both[1]];
         let bottleneck = if is_final { self.bottleneck(change, &changed, runs, executor)? } else { None };
-        Ok(Answer { bottleneck, ..conclusion::of_change(self, change, &changed, runs) })
+        let mut answer = Answer { bottleneck, ..conclusion::of_change(self, change, &changed, runs) };
+        // Give advice for the changed cluster, or for the baseline if the change turns failures off.
+        let side = usize::from(changed.conditions.reliability.has_failures());
+        if is_final
+            && let Some(advice) = self.advice([&self.cluster, &changed][side], runs[side], executor)?
+        {
+            answer.detail = format!("{} {advice}", answer.detail);
+        }
+        Ok(answer)
     }
 
     /// The two clusters that an answer compares, unless it is from a search that found nothing.
@@ -230,7 +238,9 @@ impl Study {
     fn workload(&self, side: &Cluster, run: usize) -> Result<Workload, Error> {
         let seed = self.seeds[run];
         let mut job_changes = side.job_changes.clone();
-        let workload = match side.own_jobs.as_ref().unwrap_or(&self.jobs) {
+        // The other cluster's mix may have another default load, but both sides need the baseline's jobs.
+        let own_jobs = side.own_jobs.as_ref().filter(|jobs| !matches!(jobs, Jobs::Mix(_)));
+        let mut workload = match own_jobs.unwrap_or(&self.jobs) {
             Jobs::Mix(mix) => {
                 let pool = self.cluster.pool()?;
                 mix.take_load(&mut job_changes)
@@ -251,6 +261,14 @@ impl Study {
         if job_changes == JobChanges::default() {
             return Ok(workload);
         }
+        if let Some(speedup) =
+            side.applied_changes.speedup.filter(|_| job_changes.load.is_some_and(change::is_percentage))
+        {
+            // As in the baseline, a load refers to the runtimes before the speedup.
+            let sped_up = workload.jobs.iter_mut().filter(|job| job.spec.shape.total().gpus > 0);
+            sped_up.for_each(|job| stretch(job, speedup, None));
+            job_changes.speedup = Some(speedup * job_changes.speedup.unwrap_or(1.0));
+        }
         let changed = job_changes.apply(workload, &self.cluster.build()?, &self.cluster.site);
         changed.map(|(workload, _)| workload).map_err(Error::from)
     }
@@ -261,7 +279,7 @@ impl Study {
     /// When the jobs can't be generated or changed.
     pub fn inputs(&self, side: &Cluster, run: usize) -> Result<(Cluster, Workload), Error> {
         let mut workload = self.workload(side, run)?;
-        jobs::port(&mut workload, &self.cluster, side)?;
+        jobs::port(&mut workload, &self.cluster, side, matches!(self.jobs, Jobs::Mix(_)))?;
         let mut cluster = side.clone();
         if let Jobs::PerSeed(slices) = &self.jobs {
             shift_downtime(&mut cluster.site, slices[run].origin.since(slices[0].origin));
@@ -280,7 +298,12 @@ impl Study {
         cluster.keeps_groups = side.keeps_groups && assumptions::keep_groups(&mut cluster, &mut workload);
         cluster.conditions.seed = self.seeds[run];
         cluster.conditions.services.iter_mut().for_each(|service| service.set_clock(workload.first_submit()));
-        let patience = self.training_time().map(|time| SimTime::ZERO + time.saturating_mul(PATIENCE));
+        let patience = self.training_time().zip(workload.jobs.first()).map(|(time, job)| {
+            // Slower hardware and slow checkpoints lengthen the run even if nothing fails.
+            let length = time.max(Oracle::new().runtime(&job.truth));
+            let with_writes = cluster.conditions.reliability.padded_limit(length);
+            SimTime::ZERO + length.saturating_mul(PATIENCE).max(with_writes.saturating_mul(2))
+        });
         cluster.conditions.until = patience.into_iter().chain(cluster.conditions.until).min();
         Ok((cluster, workload))
     }
@@ -315,11 +338,14 @@ impl Study {
     fn replay(&self, side: &Cluster, run: usize, wanted: Wanted) -> Result<Measures, Error> {
         let (cluster, workload) = self.inputs(side, run)?;
         let until = self.training_time().and(cluster.conditions.until);
-        let measures =
-            Measures::of(&cluster, &workload, self.seeds[run], until, wanted, self.stop.observer())?;
-        Ok(Measures {
-            load: self.load(side, run, &workload).map(|load| load + measures.service_load),
-            ..measures
-        })
+        let load = self.load(side, run, &workload);
+        Measures::of(&cluster, &workload, load, until, wanted, self.stop.observer())
+    }
+
+    /// The load that one run's `workload` offers on `side`.
+    fn load(&self, side: &Cluster, run: usize, workload: &Workload) -> Option<Load> {
+        let Jobs::Mix(mix) = &self.jobs else { return Load::of_trace(&workload.jobs, side) };
+        let mix = mix.take_load(&mut side.job_changes.clone()).ok()?;
+        Load::of_mix(&mix, &self.cluster.pool().ok()?, self.seeds[run], &workload.jobs, side)
     }
 }

@@ -252,7 +252,8 @@ impl ResolvedRun {
         }
 
         // All other jobs are fitted to the baseline once, so that a change applies on top of that.
-        cluster.job_changes = JobChanges::default();
+        let speedup = cluster.speedup.on(cluster.conditions.hardware.as_ref());
+        cluster.applied_changes = JobChanges { speedup, ..std::mem::take(&mut cluster.job_changes) };
         let variant = self.variant();
         let mut fitted = |replicate: &Replicate| {
             let instance = self.instance(&variant, replicate)?;

@@ -18,7 +18,7 @@ use super::answer::{Answer, Curve, Point, cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
 use super::conclusion::of_change;
-use super::failures::remedy;
+use super::failures::why_unfinished;
 use super::measure::{Measures, applicable, cost_of, mean_of};
 use super::question::Change;
 use super::words::{rounded, with_dollars};
@@ -120,7 +120,10 @@ pub(super) fn fewest_nodes(
                 .to_owned(),
             bottleneck: match stopped(runs) {
                 0 => study.blocking_rule(&study.cluster.resized(most)?, runs, executor)?,
-                _ => Some(remedy(&study.cluster, runs)),
+                _ => {
+                    let advice = study.advice(&study.cluster, runs, executor)?.unwrap_or_default();
+                    Some(format!("{} {advice}", why_unfinished(&study.cluster, runs)).trim_end().to_owned())
+                }
             },
             curve: Some(curve),
             ..Answer::about(study, [&baseline, runs])
@@ -179,12 +182,16 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     let best = (0..tried.len())
         .min_by(|a, b| mean_of(metric, &tried[*a].1).total_cmp(&mean_of(metric, &tried[*b].1)));
     let problem = if awaits_repairs {
-        "no interval helps, because too many nodes are under repair for the largest job to restart; add nodes or hot spares, or \
-         shorten the repair time"
+        "no interval helps, because too many nodes are under repair for the largest job to restart"
     } else {
-        "the jobs don't finish with any interval; lower the failure rate, the write time or the restart time"
+        "the jobs don't finish with any interval from 5 minutes to a day"
     };
-    let Some(best) = best else { return refuse!("{problem}") };
+    let Some(best) = best else {
+        return match study.advice(&study.cluster, &baseline, executor)? {
+            Some(advice) => refuse!("{problem}. {advice}"),
+            None => refuse!("{problem}"),
+        };
+    };
     let (interval, runs) = &tried[best];
     let is_as_good = |(_, other): &&(SimDuration, Vec<Measures>)| !Bar::of(metric, runs, other).is_clear;
     let shortest =

@@ -134,6 +134,18 @@ pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (
     (finding, detail.join(" "))
 }
 
+/// What the headline must add about the services: a fixed split that doesn't hold, or demand that the change leaves unserved.
+pub(super) fn caveat(change: &Change, bars: &[Bar], [_, after]: [&[Measures]; 2]) -> Option<String> {
+    if *change == Change::FixedSplit && mean_of(Metric::GainedByTraining, after) >= 1.0 {
+        return Some(format!(
+            "The split doesn't hold here: training uses {} of the reserved GPUs, because its jobs get them before the replicas do.",
+            counted(amount(mean_of(Metric::GainedByTraining, after)), "GPU-hour")
+        ));
+    }
+    let served = bars.iter().skip(1).find(|bar| bar.metric == Metric::Served && !bar.is_noise)?;
+    (served.values[1] < served.values[0] - 0.01).then(|| format!("{}.", capital(&served.movement())))
+}
+
 /// Caveats about the services on the two sides.
 pub(super) fn notes(sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Vec<String> {
     let has_services = sides.map(|side| !side.conditions.services.is_empty());
@@ -159,7 +171,7 @@ fn without_evictions(cluster: &Cluster, runs: &[Measures]) -> Option<String> {
             return None;
         }
         Some(_) if cluster.reclaims() || cluster.policy.name.starts_with("kai") => return None,
-        Some(_) => "Give the service a team of its own, and turn reclaim on",
+        Some(_) => "Give the service and each account a team, and turn reclaim on",
         None => "Try KAI, or Slurm with preempt=qos",
     };
     Some(format!(
@@ -274,7 +286,7 @@ fn obstacle(
         let healthy = study.measure(&cluster.changed(&Change::FailureRate(0.0))?, executor)?;
         if meets_target(&healthy) {
             return Ok(format!(
-                "Node failures are the cause: without them, {} would be served. Keep spare replicas by raising min and max above the peak demand.",
+                "Node failures are the cause: without them, {} would be served. To keep spare replicas, set peak, and raise min and max above it.",
                 served(&healthy)
             ));
         }

@@ -71,7 +71,7 @@ fn llama_3s_rate_gives_419_interruptions_in_54_days() {
 #[test]
 fn a_run_that_can_never_finish_says_why_and_exits_with_5() {
     let trace = one_job("hopeless", 1_024, 365);
-    for (options, advice) in [("", "--checkpoint"), ("--checkpoint 1h --repair typical", "--repair 0")] {
+    for (options, advice) in [("", "--checkpoint"), ("--checkpoint 1h --repair typical", "--repair=0")] {
         let options = format!("--policy slurm --hardware dgx-h100 --failure-rate 100 {options}");
         let said = switchyard(&args("replay", &trace, &options));
         let last = said.err.split_whitespace().collect::<Vec<_>>().join(" ");

@@ -44,9 +44,7 @@ fn the_load_of_a_mix_follows_the_change() {
     let study = Study::new(plain(4), jobs, vec![1]);
     for (question, expected) in [("load=1.3", 1.04), ("nodes=+4", 0.4), ("speedup=2", 0.4), ("spares=2", 1.6)]
     {
-        let Ok(Question::Change(change)) = question.parse() else { unreachable!() };
-        let side = study.cluster.changed(&change).unwrap();
-        let load = study.load(&side, 0, &study.inputs(&side, 0).unwrap().1).unwrap();
+        let load = ask(&study, question).load.unwrap()[1];
         assert!((load - expected).abs() < 1e-6, "{question}: {load}");
     }
 }
@@ -66,7 +64,7 @@ fn a_job_on_every_node_gets_immediate_replacements_unless_the_user_chose_a_repai
     let waiting = ask(&study, "failure-rate=0");
     assert_eq!(waiting.stopped_runs, [10, 0]);
     insta::assert_snapshot!(waiting.headline, @"Failures keep the training run from finishing. Before the change, every run was stopped early, so those results are incomplete.");
-    assert!(waiting.detail.contains("hot spares") && waiting.causes.is_empty(), "{waiting}");
+    assert!(waiting.detail.contains("With repair=0") && waiting.causes.is_empty(), "{waiting}");
     assert!(try_to_ask(&study, "checkpoint=best").unwrap_err().contains("under repair"));
 
     study.cluster.has_default_repair = true;
