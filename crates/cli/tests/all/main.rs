@@ -1,6 +1,7 @@
 //! Tests of the command. They share one executable, because compiling and linking one for each file takes minutes.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+mod cells;
 mod check;
 mod common;
 mod compare;
@@ -22,6 +23,7 @@ mod inspect;
 mod interruptions;
 mod lab_comparison;
 mod labs;
+mod laws;
 mod library;
 mod manual;
 mod merge;
