@@ -25,7 +25,9 @@ pub(crate) enum Failure {
     WritesInput { option: &'static str, path: PathBuf },
     #[error("{option} needs a file name, because standard output is used for the results")]
     OnlyFiles { option: &'static str },
-    #[error("job {job} not found in {workload}, whose job IDs range from {first} to {last}")]
+    #[error(
+        "job {job} not found in {workload}, whose job IDs range from {first} to {last}; a replay leaves out skipped rows, such as jobs that never ran"
+    )]
     NoJob { job: String, workload: String, first: JobId, last: JobId },
     #[error(
         "the trace has no dates; specify --at in seconds on the trace's clock, or as +SECS after the first submission"

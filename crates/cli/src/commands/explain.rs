@@ -108,6 +108,7 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
         return Ok(Exit::Ok);
     };
     let mut session = crate::session::new();
+    session.keep(switchyard_workload::Keep::Ids);
     let mut single = SingleRun::open(
         RunRequest::new(args.settings.spec_for(args.input.scenario.as_deref())?, args.input.clone()),
         &Ok,
@@ -144,6 +145,11 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     session.say_all(script_notes);
     let advice =
         snapshot.advice(&given, &|proposal| begin(&single, proposal, None).ok()).map(|advice| advice.text);
+    if let spares @ 1.. = single.run.cluster.conditions.reliability.spares {
+        session.say(format!(
+            "Hot spares count as out of service until a node fails, and --spares sets aside {spares}."
+        ));
+    }
     let explanation = Explanation { single: &single, job, snapshot: &snapshot, advice };
     show::result(&if args.json {
         explanation_json::page(&explanation)
@@ -193,15 +199,25 @@ fn moment(point: Point, workload: &Workload) -> Result<SimTime, Failure> {
 }
 
 fn find<'a>(single: &'a SingleRun, name: &str) -> Result<&'a Job, Failure> {
-    let Some((id, task)) = job_number(name) else {
+    let (jobs, table) = (&single.instance.workload.jobs, single.instance.workload.input_table());
+    let has_input_id = |job: &&Job| table.id(job.spec.id).as_str() == Some(name);
+    if job_number(name).is_none()
+        && let Some(job) = jobs.iter().find(has_input_id)
+    {
+        return Ok(job);
+    }
+    // A step, such as `100.batch`, stands for its job.
+    let without_step =
+        name.split_once('.').filter(|_| single.run.pods().is_none()).map_or(name, |(job, _)| job);
+    let Some((id, task)) = job_number(without_step) else {
         return find_by_name(single, name);
     };
-    let jobs = &single.instance.workload.jobs;
     let named = |job: &&Job| match task {
         None => job.spec.id == id,
         Some(index) => job.spec.terms.array.is_some_and(|own| own.array == id && own.index == index),
     };
-    if let Some(job) = jobs.iter().find(named) {
+    let is_in_array = |job: &&Job| task.is_none() && job.spec.terms.array.is_some_and(|own| own.array == id);
+    if let Some(job) = jobs.iter().find(named).or_else(|| jobs.iter().find(is_in_array)) {
         return Ok(job);
     }
     let ids = || jobs.iter().map(|job| job.spec.id);

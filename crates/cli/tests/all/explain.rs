@@ -184,3 +184,22 @@ fn the_advised_time_limit_allows_for_rounding_and_checkpoints() {
         assert_eq!(explain(3_000)["start_s"], 600.0, "{flags:?}");
     }
 }
+
+#[test]
+fn a_job_can_be_named_as_its_file_names_it() {
+    let processes = file("explain-names.csv", "process,arrival,burst\nP7,0,5\nP9,1,3\n");
+    let sacct = file(
+        "explain-steps.txt",
+        "JobID|JobIDRaw|Submit|Start|End|NCPUS|State\n\
+         10_1|11|2026-01-01T00:00:00|2026-01-01T00:00:00|2026-01-01T01:00:00|1|COMPLETED\n",
+    );
+    for (path, name, state) in [
+        (&processes, "P7", "running"),
+        (&processes, "P9", "pending"),
+        (&sacct, "10", "running"),
+        (&sacct, "10_1.batch", "running"),
+    ] {
+        let said = switchyard(&["explain", name, path, "--procs=1", "--policy=fcfs", "--at=+2"]);
+        assert!(said.out.split("\n\n").next().unwrap().contains(state), "{name}: {}{}", said.out, said.err);
+    }
+}
