@@ -23,7 +23,7 @@ const STATISTICS: [&str; 5] =
 /// Series that differ in one of these words are versions of the same thing, so their sum means nothing.
 const VERSIONS: &str = "desired current ready available running success successful served spec status limit capacity \
                         forecast predicted actual previous yesterday ago offset sec second minute hour rate total count";
-const TOTALS: &str = "total sum all overall";
+const TOTALS: &str = "total sum all overall global";
 
 /// The words of a name in lower case, without the labels in braces that Prometheus adds.
 pub(super) fn words(name: &str) -> Vec<String> {

@@ -1,7 +1,7 @@
 //! Tells the series of one metric, which add up to the demand, from columns that only share a table.
 //!
 //! A series is named after its source, such as a pod or a region, while an unrelated column is named after a quantity. If the
-//! names could be either, the columns are added up only if their values are alike.
+//! names could be either, the columns are added up unless one of them is a flag.
 
 use std::collections::BTreeMap;
 
@@ -20,8 +20,9 @@ const QUANTITIES: &str = "load volume throughput concurrency temp humidity rain 
 const SOURCES: &str = "us eu uk emea apac asia europe america americas east west north south central aws gcp azure prod staging dev \
     canary stable blue green web mobile ios android api free paid pro enterprise other others chat code search embed embedding \
     embeddings completion completions responses images rerank vision audio llama mistral qwen gemma deepseek whisper";
-/// Columns with unfamiliar names count as alike if their peaks are within this factor.
-const PEAK_RATIO_MAX: f64 = 10.0;
+/// Words for two views of the same requests.
+const VIEWS: &str = "in out inbound outbound incoming outgoing rx tx sent received";
+const WINDOW_UNITS: &str = "s sec m min h d";
 
 /// What the cells of a metric are like.
 #[derive(Clone, Copy, Default)]
@@ -49,6 +50,9 @@ pub(super) fn series_among<'a>(
     values: &BTreeMap<&str, Values>,
 ) -> Result<Vec<&'a str>, String> {
     let values = |name: &str| values.get(name).copied().unwrap_or_default();
+    if overlap(metrics) {
+        return Err(names::differing(metrics));
+    }
     if names::are_finish_reasons(metrics) || metrics.iter().all(|name| values(name).are_rates) {
         return Ok(metrics.to_vec());
     }
@@ -62,19 +66,38 @@ pub(super) fn series_among<'a>(
 
     let is_source =
         |name: &&str| name.contains('-') || is_instance(name) || has(name, &|word| is_among(word, SOURCES));
-    let are_alike = || {
+    let have_no_flags = || {
         let used = || kept.iter().map(|name| values(name)).filter(|one| one.peak > 0.0);
         let highest = used().map(|one| one.peak).fold(0.0, f64::max);
-        used().all(|one| (one.has_amounts || highest <= 1.0) && one.peak * PEAK_RATIO_MAX >= highest)
+        used().all(|one| one.has_amounts || highest <= 1.0)
     };
     let are_series = match kept.len() {
         0 => return Err(names::differing(metrics)),
         1 => true,
         _ if kept.iter().all(|name| names::is_demand(name)) => true,
         _ if kept.iter().any(|name| has(name, &is_quantity)) => false,
-        count => !shared.is_empty() || kept.iter().all(is_source) || count == metrics.len() && are_alike(),
+        count => {
+            !shared.is_empty() || kept.iter().all(is_source) || count == metrics.len() && have_no_flags()
+        }
     };
     if are_series { Ok(kept) } else { Err(names::differing(&kept)) }
+}
+
+/// Whether the columns count the same requests in different ways, as `rps_1m` and `rps_5m` do, or in different years.
+fn overlap(metrics: &[&str]) -> bool {
+    let is_view = |word: &String| {
+        let unit = word.trim_start_matches(|letter: char| letter.is_ascii_digit());
+        is_among(word, VIEWS)
+            || unit.len() < word.len() && !unit.is_empty() && is_among(unit, WINDOW_UNITS)
+            || word.parse().is_ok_and(|year: u32| (2_000..2_100).contains(&year))
+    };
+    let without_views =
+        |name: &str| -> Vec<String> { words(name).into_iter().filter(|word| !is_view(word)).collect() };
+    let are_views = |[one, other]: &[&str; 2]| {
+        !is_instance(one) && words(one) != words(other) && without_views(one) == without_views(other)
+    };
+    metrics.array_windows().any(are_views)
+        || metrics.len() > 1 && metrics.iter().all(|name| is_among(name, "load1 load5 load15"))
 }
 
 /// The words of a name without their trailing numbers, so that `pod1` and `pod2` share one.

@@ -223,7 +223,15 @@ fn unrelated_columns_are_never_added_up() {
     for names in ["y,restarts,is_holiday", "y,foo,bar", "load,restarts,promo", "rps,rps_lag1,weekend"] {
         check(&table(names), HALF_DAYS, "and not from");
     }
-    for names in ["load,temp,is_holiday", "visitors,orders,open", "pod_load,pod_age,pod_up", "foo,bar,baz"] {
+    for names in [
+        "load,temp,is_holiday",
+        "visitors,orders,open",
+        "pod_load,pod_age,pod_up",
+        "foo,bar,baz",
+        "rps_1m,rps_5m,rps_1h",
+        "load1,load5,load15",
+        "requests_2024,requests_2025,requests_2026",
+    ] {
         assert!(applied(&table(names)).unwrap_err().contains("measure different things"), "{names}");
     }
     for names in
@@ -231,5 +239,5 @@ fn unrelated_columns_are_never_added_up() {
     {
         check(&table(names), "0s:161/12h:470", "sum of 3 series");
     }
-    check(&hourly("time,paris,tokyo", &[(0, "70,30"), (12, "100,300")]), HALF_DAYS, "sum of 2 series");
+    check(&hourly("time,paris,tokyo", &[(0, "97,3"), (12, "395,5")]), HALF_DAYS, "sum of 2 series");
 }
