@@ -98,7 +98,7 @@ impl fmt::Display for Change {
             ChangeKind::Limit => {
                 write!(f, "a time limit of {} for {job}", parse_time_limit(value).unwrap_or_default())
             }
-            ChangeKind::Move => write!(f, "{job} in partition {value}"),
+            ChangeKind::Move => write!(f, "job {job} in partition {value}"),
             ChangeKind::Policy if job.is_empty() || job.contains('+') => write!(f, "the policy {text}"),
             ChangeKind::Policy => f.write_str(&text),
             ChangeKind::Reclaim => write!(f, "reclaim {}", text.to_ascii_lowercase()),
@@ -345,6 +345,11 @@ fn nodes(live: &LiveCluster, list: &str) -> Result<BTreeSet<NodeId>, String> {
 
 fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
     let mut unseen: BTreeSet<&str> = ids::split(ids).collect_tree();
+    // A question may name a step or a truncated list, but a change would then affect more than was asked for.
+    let is_inexact = |id: &&&str| id.contains('.') || id.contains('[') && !id.ends_with(']');
+    if let Some(id) = unseen.iter().find(is_inexact).filter(|_| live.slurm.is_some()) {
+        return Err(format!("{id} is a job step or an incomplete list of tasks; name whole jobs or tasks"));
+    }
     let (wanted, mut jobs) = (unseen.clone(), BTreeSet::new());
     for one in &live.reported {
         for id in one.id.split(['_', '+']).take(1).chain([&*one.id]).filter(|id| wanted.contains(id)) {

@@ -75,6 +75,9 @@ impl Effect {
         };
         match self.freed {
             0 => text,
+            freed if self.shifts.is_empty() && lost.is_empty() => {
+                format!("{} can now start", counted(freed, "job"))
+            }
             freed => format!("{text}, and {} can now start", counted(freed, "job")),
         }
     }
@@ -115,8 +118,11 @@ pub(super) fn what_if(findings: &Findings<'_>, changes: &[Change], runs: &[Playe
             let cause =
                 (range.about == Start::Never).then(|| diagnosis::after_changes(live, changes, job)).flatten();
             let cause = cause.map(|cause| format!(" {cause}")).unwrap_or_default();
+            let is_canceled = range.about == Start::Never
+                && Case::of(live, changes).is_ok_and(|case| case.cancelled.contains(&job));
+            let outcome = if is_canceled { "leaves the queue".to_owned() } else { range.sentence(live) };
             (
-                format!("With {with}, it {}{moved}.{cause}", range.sentence(live)),
+                format!("With {with}, it {outcome}{moved}.{cause}"),
                 format!("Across the whole queue, {}: {}", effect.average(live), effect.detail(live)),
             )
         }

@@ -238,7 +238,7 @@ pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])])
         let words = if is_cut {
             "These changes did not help within the forecast period:"
         } else {
-            "These changes did not help:"
+            "These changes did not help on their own:"
         };
         lines.push(Line {
             words: words.to_owned(),

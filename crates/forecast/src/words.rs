@@ -128,6 +128,8 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     if with_evidence { format!("{sentence} {}", wording.evidence(reason)) } else { sentence }
 }
 
+const NO_REASON: &str = "These files give no reason why it is pending.";
+
 /// Explains the pending reason that Slurm reported, for use when the files are too incomplete to simulate one.
 pub(super) fn reported_reason(live: &LiveCluster, job: JobId) -> String {
     if let Some(limit) = live.evidence.limit(job) {
@@ -135,9 +137,10 @@ pub(super) fn reported_reason(live: &LiveCluster, job: JobId) -> String {
     }
     match live.reported_reason(job).trim_end_matches('.') {
         _ if diagnosis::is_suspended(live, job) => "It is suspended.".to_owned(),
-"" if !live.evidence.is_kubernetes => "These files give no reason why it is pending. If Slurm shows None, the scheduler hasn't examined \
-             the job yet, so check again in a minute.".to_owned(),
-"" => "These files give no reason why it is pending.".to_owned(),
-reason => diagnosis::quote(reason),
+        "" if !live.evidence.is_kubernetes => format!(
+            "{NO_REASON} If Slurm shows None, the scheduler hasn't examined the job yet, so check again in a minute."
+        ),
+        "" => NO_REASON.to_owned(),
+        reason => diagnosis::quote(reason),
     }
 }

@@ -14,7 +14,8 @@ use crate::answer::Findings;
 /// How many different messages are quoted. Each pod of a large job can have its own.
 const QUOTED_MESSAGES: usize = 3;
 /// Follows a report of an obstacle that isn't simulated.
-const UNTIMED: &str = "The simulation doesn't run into that obstacle, so it can't tell when it will clear.";
+const UNTIMED: &str =
+    "The simulation doesn't reproduce this problem, so it can't predict when the job will start.";
 
 /// How much is known about why a job is pending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

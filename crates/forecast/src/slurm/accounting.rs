@@ -22,7 +22,7 @@ impl Accounting {
                 match id.zip(cell("State")) {
                     Some((step, _)) if step.contains('.') => {}
                     Some((id, state)) => {
-                        self.0.extend([id, "|", cell("JobIDRaw").unwrap_or(id), "|", state, "\n"])
+                        self.0.extend([id, "|", cell("JobIDRaw").unwrap_or(id), "|", state, "\n"]);
                     }
                     None if line.contains('|') => {}
                     None => headings.clear(),

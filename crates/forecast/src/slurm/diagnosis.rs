@@ -118,7 +118,11 @@ pub(crate) fn after_changes(live: &LiveCluster, changes: &[Change], job: JobId) 
     let plan =
         live.resume(&case.jobs(live, 0, 0), &case.policy.backfill_off(), &case.initial).ok()?.explain();
     let waiting = plan.waiting.iter().find(|one| one.job == job)?;
-    Some(Wording::new(&live.initial.names, live.initial.at).sentence(&waiting.reason))
+    let sentence = Wording::new(&live.initial.names, live.initial.at).sentence(&waiting.reason);
+    Some(match waiting.reason {
+        Reason::Dependency { .. } => format!("{sentence} That dependency may never be satisfied."),
+        _ => sentence,
+    })
 }
 
 impl LiveCluster {

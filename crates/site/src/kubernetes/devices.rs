@@ -140,7 +140,10 @@ impl Devices {
                 }
                 None => ("ResourceClaim", "resourceclaims", &claim.name),
             };
-            catalog.lists(resource).then(|| {
+            // Claims and templates may have been listed for other namespaces only.
+            let mut listed = self.claims.keys().chain(self.templates.keys());
+            let has_namespace = listed.any(|(namespace, _)| **namespace == *pod.namespace);
+            (has_namespace && catalog.lists(resource)).then(|| {
                 format!(
                     "It needs the {kind} {}, which doesn't exist. Create it, or correct the name.",
                     shown(name)

@@ -94,13 +94,17 @@ use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimDuration, SimTime
 use thiserror::Error;
 
 pub use access::PartitionAccess;
+#[doc(hidden)]
 pub use background::{Background, NodeOutage, SkippedJob};
 pub use blocking_limits::BlockingLimit;
 pub use cautions::is_caution;
+#[doc(hidden)]
 pub use dependencies::DependencyNotes;
+#[doc(hidden)]
 pub use edits::{Edits, JobEdit, SnapshotSource};
 pub use gaps::{Gap, GapKind};
 pub use input::part_of;
+#[doc(hidden)]
 pub use reason_codes::{ReasonHelp, ReasonKind};
 
 /// The shell script that writes a whole snapshot into one file.
@@ -212,6 +216,7 @@ pub struct ReportedJob {
     /// Whether the files say how many CPUs or GPUs it requests; otherwise that is assumed.
     pub size_given: bool,
     /// Whether an edit has changed its time limit.
+    #[doc(hidden)]
     pub has_new_limit: bool,
 }
 
@@ -272,8 +277,10 @@ pub struct ClusterSnapshot {
     /// `KillWait`, if the files have it.
     pub kill_wait: Option<SimDuration>,
     /// The facts that only matter for explanations and what-ifs.
+    #[doc(hidden)]
     pub background: Background,
     /// The parsed files of a Slurm cluster, from which an edited snapshot can be derived.
+    #[doc(hidden)]
     pub source: Option<Arc<SnapshotSource>>,
     partitions: Vec<site::SeenPartition>,
 }

@@ -89,6 +89,10 @@ pub(super) fn entry(reason: &str) -> Option<&'static Entry> {
         for name in entry.0.iter().filter(|name| letters(name).zip(letters(reason)).all(|(a, b)| a == b)) {
             let (whole, given) = (letters(name).count(), letters(reason).count());
             let score = (whole.min(given), whole <= given);
+            // A truncated reason that ends before the comma only names the general code.
+            if name.split_once(',').is_some_and(|(code, _)| given <= letters(code).count()) {
+                continue;
+            }
             if score > best_score {
                 (best, best_score) = (Some(entry), score);
             } else if score == best_score && best != Some(entry) {

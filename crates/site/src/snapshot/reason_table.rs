@@ -112,7 +112,7 @@ pub(super) const REASONS: &[Entry] = &[
         &["ReqNodeNotAvail, Reserved for maintenance"],
         Partition,
         "it can't finish before a maintenance reservation takes its nodes",
-        "Wait until the maintenance is over. To run before it, the job needs a time limit that ends in time.",
+        "Wait until the maintenance is over, or lower the time limit so that the job ends before it begins.",
     ),
     (
         &["ReqNodeNotAvail, May be reserved for other job"],
@@ -123,7 +123,7 @@ pub(super) const REASONS: &[Entry] = &[
     (
         &["Nodes required for job are DOWN"],
         Partition,
-        "the nodes that could run it are out of service, or are being kept for another partition",
+        "the nodes that could run it are out of service or reserved for a higher-priority partition",
         "Wait if the nodes are only busy. If they are out of service, an operator has to repair and resume them.",
     ),
     (
@@ -226,7 +226,7 @@ pub(super) const REASONS: &[Entry] = &[
     (
         &["AssociationJobLimit"],
         Other,
-        "its account or user has as many jobs as it may",
+        "its account or user has reached its job limit",
         "Wait for other jobs under that limit to end, or ask an operator to raise it.",
     ),
     (
@@ -244,7 +244,7 @@ pub(super) const REASONS: &[Entry] = &[
     (
         &["QOSJobLimit"],
         Other,
-        "its QOS has as many jobs as it may",
+        "its QOS has reached its job limit",
         "Wait for other jobs under that limit to end, or ask an operator to raise it.",
     ),
     (
@@ -315,7 +315,7 @@ pub(super) const REASONS: &[Entry] = &[
     (
         &["FedJobLock"],
         Other,
-        "the clusters of the federation are agreeing on which one runs it",
+        "the federated clusters are deciding which one will run it",
         "Wait. If this lasts, check the clusters with `scontrol show federation`.",
     ),
     (

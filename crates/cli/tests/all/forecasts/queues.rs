@@ -126,7 +126,7 @@ fn a_message_that_the_model_does_not_explain_is_in_the_headline() {
         .replace("nvidia.com/gpu: 8, pods", "nvidia.com/gpu: 16, pods");
     assert_says(
         &[&saved(&roomy), "--job", "ocean"],
-        &["no reliable start", "doesn't run into that obstacle"],
+        &["no reliable start", "doesn't reproduce this problem"],
     );
 }
 

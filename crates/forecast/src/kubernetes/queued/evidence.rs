@@ -143,7 +143,7 @@ impl<'a> QueuedCluster<'a> {
                 _ if !is_current => {}
                 (true, None) => self.explain_early_start(queued, &diagnosis, found),
                 (false, _) => {
-                    self.compare_reasons(queued, &diagnosis, by_deadlines.starts.contains_key(&id), found)
+                    self.compare_reasons(queued, &diagnosis, by_deadlines.starts.contains_key(&id), found);
                 }
             }
             if by_deadlines.guessed.contains_key(&id) {
