@@ -26,6 +26,8 @@ const FRUITLESS_PREEMPTIONS: u32 = 20;
 pub(super) struct Allowance {
     /// For a textbook policy, which uses no operations: its calls since a job last arrived or ended.
     turns: Option<u64>,
+    /// How many jobs have arrived, as far as the passes can tell.
+    arrived: usize,
     spent: i64,
     /// The number of pending and running jobs, and the sum of their IDs.
     census: (usize, u64),
@@ -44,6 +46,7 @@ impl Allowance {
         // A textbook policy's pass must not walk the queue, so only the number of its jobs counts.
         let sum = if self.turns.is_some() { 0 } else { jobs.fold(0, |sum, job| job.0.wrapping_add(sum)) };
         let census = (cluster.waiting() + cluster.running().len(), sum);
+        self.arrived += census.0.saturating_sub(self.census.0);
         if std::mem::replace(&mut self.census, census) == census {
             return false;
         }
@@ -73,7 +76,7 @@ impl Allowance {
             None => self.spent += operations.max(CALL),
         }
         // The turns were counted before the run, but a job that is slowed down or stalled needs more.
-        if self.turns > Some(2 * most_turns(self.census.0)) {
+        if self.turns > Some(2 * most_turns(self.arrived)) {
             return Err(CustomError::new(
                 "round robin takes too many turns without finishing a job; use a longer quantum",
             ));
