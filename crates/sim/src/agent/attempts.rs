@@ -222,8 +222,10 @@ impl AttemptProgress {
                         if let Some(earlier) = self.attempts.remove(&previous)
                             && let Some(terms) = state.preemption(job, previous.attempt)
                             && state.was_suspended(job, previous.attempt)
+                            && let timer = earlier.progress.timer_at(terms.at)
+                            && timer != CheckpointTimer::default()
                         {
-                            self.timers.insert(Part { job, attempt }, earlier.progress.timer_at(terms.at));
+                            self.timers.insert(Part { job, attempt }, timer);
                         }
                         let progress = self.continued(Part { job, attempt }, progress);
                         Attempt { unlaunched: placement.0.len(), ..Attempt::new(at, progress) }
