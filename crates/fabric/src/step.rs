@@ -87,7 +87,7 @@ pub(crate) struct Work {
 impl Work {
     /// The work of a job on these GPUs, and its step in the best placement.
     ///
-    /// No placement beats one that spans as few domains as the job can, so its groups must cost nothing extra there.
+    /// A job that spans the fewest possible domains must take its nominal time, so its groups are sized to fit them.
     pub(crate) fn placed(
         spec: &HardwareSpec,
         profile: &Profile,

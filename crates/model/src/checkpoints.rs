@@ -47,6 +47,7 @@ pub struct AttemptTime {
 
 /// Where a suspended job stands in its restart and its checkpoint cycle. Its next attempt continues from there.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[doc(hidden)]
 pub struct CheckpointTimer {
     pub(crate) restart_left: SimDuration,
     pub(crate) phase: SimDuration,

@@ -77,6 +77,7 @@ impl Reason {
                 }
             }
             .to_owned(),
+            Reason::NodesUnavailable { in_service: 0, .. } => "No node that is in service can run it.".to_owned(),
             Reason::NodesUnavailable { in_service, .. } => {
                 format!("Even with no other jobs running, there is room for only {in_service} of its nodes or tasks.")
             }

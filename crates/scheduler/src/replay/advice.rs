@@ -233,7 +233,11 @@ impl Search<'_> {
             .take(MOST_PARTITIONS)
             .find_map(|(name, new)| Some((name, self.replay(&new, SimTime::MAX)?.1?, new)));
         if let Some((name, start, proposal)) = found {
-            self.promise(&format!("It would start as it is in partition \"{name}\"."), proposal, start);
+            self.promise(
+                &format!("It would start in partition \"{name}\" without any other change."),
+                proposal,
+                start,
+            );
         } else if is_only_remedy {
             self.advice.text += " That alone may not be enough.";
         }
