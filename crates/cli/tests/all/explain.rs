@@ -107,16 +107,18 @@ fn the_schedule_matches_replay() {
     }
 }
 
-/// Under FCFS, one CPU is free, which is enough for job 3 but not job 4.
+/// Under FCFS, one CPU is free, which is enough for job 3 but not job 4. Job 3 also has to end within 40 s.
 #[test]
 fn backfill_is_advised_only_where_it_would_help() {
-    let trace = file("explain-order.swf", &QUEUE.replace("10 1 -1 -1 1 20", "10 2 -1 -1 2 20"));
-    let remedy = |job| {
+    let jobs = QUEUE.replace("10 1 -1 -1 1 20", "10 2 -1 -1 2 20");
+    let remedy = |job, limit: u32| {
+        let trace = file("explain-order.swf", &jobs.replace("-1 1 100 ", &format!("-1 1 {limit} ")));
         let args = ["explain", job, "--at", "130", &trace, "--procs", "4", "--policy", "fcfs"];
         figures(&args)["would_start_it"].as_str().unwrap().to_owned()
     };
-    insta::assert_snapshot!(remedy("3"), @"Job 2 has to start first. With backfill, this job could go ahead of it.");
-    insta::assert_snapshot!(remedy("4"), @"Job 2 has to start first.");
+    insta::assert_snapshot!(remedy("3", 30), @"Job 2 has to start first. With backfill, this job could go ahead of it.");
+    insta::assert_snapshot!(remedy("3", 100), @"Job 2 has to start first.");
+    insta::assert_snapshot!(remedy("4", 30), @"Job 2 has to start first.");
 }
 
 #[test]
