@@ -162,7 +162,7 @@ pub fn after_replay(single: &SingleRun, replayed: &Replayed, session: &mut Sessi
         let has_spares = single.run.cluster.conditions.reliability.spares > 0;
         if !run.never_started.is_empty() && has_spares {
             session.say(
-                "Hot spares are taken from the cluster's nodes, and count as out of service until they are needed.".to_owned(),
+                "Hot spares are taken from the cluster's nodes, and count as out of service until they are needed. --scale doesn't allow for them.".to_owned(),
             );
         }
     }

@@ -83,8 +83,13 @@ impl Answer {
             let period = rounded(run.period_secs);
             caveats.push(format!("Runs were stopped after {period}, before all jobs had finished."));
         }
-        let finishes_none =
-            |runs: &[Measures]| runs.iter().all(|run| !run.values.contains_key(&Metric::MeanCompletion));
+        // If a run's only job is stopped, or the change keeps every job from starting, the finding says so already.
+        let is_news =
+            |run: &Measures| run.never_started.len() < run.jobs && (run.jobs > 1 || !run.is_stopped());
+        let finishes_none = |runs: &[Measures]| {
+            runs.iter().all(|run| !run.values.contains_key(&Metric::MeanCompletion))
+                && (runs.iter().any(is_news) || self.never_started[0] > 0)
+        };
         caveats.extend(when(runs.map(finishes_none)).map(|when| format!("{when}, no job finished.")));
         let loads = self.effective_load.unwrap_or_default();
         let is_overloaded = loads.map(|load| load >= OVERLOAD);
