@@ -31,6 +31,8 @@ test('on a phone, the choices in the NVL72 scene and a failure survive a reload'
   await visited.press('Two racks');
   await visited.untilCaption(/spans 2 racks, so each step takes 49% longer/);
   await visited.press('Decrease job size');
+  await visited.untilCaption(/spans 3 racks/);
+  await visited.press('Decrease job size');
   await visited.untilText(/In one rack, it would finish 9 min sooner/);
   await visited.press('Fail an NVSwitch');
   const { digest } = await visited.runTo(1500);

@@ -197,7 +197,7 @@ fn a_job_can_be_named_as_its_file_names_it() {
     );
     for (path, name, state) in [
         (&processes, "P7", "running"),
-        (&processes, "P9", "pending"),
+        (&processes, "P9", "waiting"),
         (&sacct, "10", "running"),
         (&sacct, "10_1.batch", "running"),
     ] {

@@ -295,11 +295,11 @@ fn utilization_names_its_resource() {
     source.scenario.workload = WorkloadSource::Generate { name: "yard".into(), jobs: 20, seed: 1 };
     let single = results(&after(&source, &[ToEnd]));
     let labels: Vec<&str> = single.tables[0].rows.iter().map(|row| &*row[0]).collect();
-    assert_eq!(labels[7..9], ["CPU utilization, %", "GPU utilization, %"]);
+    assert_eq!(labels[8..10], ["CPU utilization, %", "GPU utilization, %"]);
     let several = results(&after(&source, &[Workloads(1), Run]));
-    assert_eq!([&several.tables[6].title, &several.tables[7].title], ["CPU utilization", "GPU utilization"]);
-    assert_eq!(several.tables[8].title, "Fragmentation");
-    let sizes = &several.tables[9].rows;
+    assert_eq!([&several.tables[7].title, &several.tables[8].title], ["CPU utilization", "GPU utilization"]);
+    assert_eq!(several.tables[9].title, "Fragmentation");
+    let sizes = &several.tables[10].rows;
     assert!(sizes.iter().any(|row| row[0] == "1 GPU"), "{sizes:?}");
 }
 

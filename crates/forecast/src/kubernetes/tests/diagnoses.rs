@@ -22,7 +22,7 @@ fn a_reported_cause_is_quoted_and_never_called_unknown() {
     let kinds: [Evidence; 6] = [
         |job, _, text| refuse(job, text),
         |job, _, text| {
-            job.pod["status"]["conditions"] = conditions("PodBound", "False", "BindingError", text)
+            job.pod["status"]["conditions"] = conditions("PodBound", "False", "BindingError", text);
         },
         |_, others, text| others.push(event("FailedScheduling", text)),
         |_, others, text| others.push(event("Unschedulable", text)),
