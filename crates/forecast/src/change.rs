@@ -72,13 +72,6 @@ impl Change {
     pub fn check(&self, live: &LiveCluster) -> Result<(), NowError> {
         Case::requested(live, std::slice::from_ref(self)).map(drop)
     }
-
-    /// Like [`check`](Self::check), but accepts any change to jobs or nodes. The page calls this, which keeps its module small.
-    pub fn check_setting(&self, live: &LiveCluster) -> Result<(), NowError> {
-        let mut case = Case::unchanged(live);
-        case.apply_setting(live, self.0, self.1.trim()).map_err(NowError)?;
-        case.check_reclaim(live)
-    }
 }
 
 impl fmt::Display for Change {
@@ -148,7 +141,8 @@ impl Case {
         Ok(case)
     }
 
-    fn unchanged(live: &LiveCluster) -> Case {
+    /// The snapshot as it is. Unlike [`of`](Self::of), this doesn't link the snapshot reader into the page's module.
+    pub(super) fn unchanged(live: &LiveCluster) -> Case {
         Case {
             specs: live.jobs.iter().map(|job| Arc::clone(&job.spec)).collect(),
             cancelled: BTreeSet::new(),
@@ -273,18 +267,10 @@ impl Case {
                 };
                 self.update(&waiting(live, ids)?, &|edit| edit.partition = Some(name.trim().into()));
             }
-            ChangeKind::Policy | ChangeKind::Reclaim => self.apply_setting(live, kind, text)?,
-        }
-        Ok(())
-    }
-
-    fn apply_setting(&mut self, live: &LiveCluster, kind: ChangeKind, text: &str) -> Result<(), String> {
-        match kind {
             ChangeKind::Policy => self.set_policy(live, text).map_err(|error| error.0)?,
             ChangeKind::Reclaim if text.eq_ignore_ascii_case("on") => self.reclaim = Some(true),
             ChangeKind::Reclaim if text.eq_ignore_ascii_case("off") => self.reclaim = Some(false),
             ChangeKind::Reclaim => return Err(format!("expected on or off; found \"{text}\"")),
-            _ => {}
         }
         Ok(())
     }

@@ -72,7 +72,7 @@ impl LiveCluster {
     /// The start times if every job runs to its time limit. For Slurm jobs, only the first main and backfill passes are
     /// simulated.
     fn early_starts(&self) -> Result<BTreeMap<JobId, SimTime>, NowError> {
-        let case = Case::of(self, &[])?;
+        let case = Case::unchanged(self);
         if self.pods.is_some() {
             return Ok(play(self, (&case, &BTreeSet::new()), (0, 0), Budget::new(self, 1), None)?.starts);
         }

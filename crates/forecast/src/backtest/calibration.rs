@@ -213,7 +213,7 @@ fn forecast(
     if pending.is_empty() {
         return Ok(PastForecasts { jobs: Vec::new(), work });
     }
-    let (queue, case, question) = (pending_jobs(&live)?, Case::of(&live, &[])?, Question::default());
+    let (queue, case, question) = (pending_jobs(&live)?, Case::unchanged(&live), Question::default());
     let never = never_starting(&live, &case)?;
     let runs = [play(&live, (&case, &never), (seed, run), Budget::new(&live, effort), None)?];
     let findings = Findings::new(&live, &queue, &runs, &question);

@@ -200,7 +200,8 @@ pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<
     live.assumptions.extend(assumptions);
     live.evidence.clear();
     let (mut outcome, mut found) = (None, evidence::Found::default());
-    if let Some(case) = Case::of(live, &[]).ok().filter(|_| has_nodes) {
+    if has_nodes {
+        let case = Case::unchanged(live);
         let by_deadlines = play((live, &pods), &case, &case.jobs(live, 0, 0), 1, None)?;
         let assessed = QueuedCluster::with(live, &pods).map(|cluster| cluster.assess(&case)).transpose()?;
         let (assessment, at_once) = assessed.unwrap_or_default();

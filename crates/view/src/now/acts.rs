@@ -26,7 +26,7 @@ pub(super) fn changes(live: &LiveCluster, acts: &[Intervention]) -> (Vec<Change>
     }
     let count = all.len();
     all.retain(|change| {
-        !matches!(change.0, ChangeKind::Policy | ChangeKind::Reclaim) || change.check_setting(live).is_ok()
+        !matches!(change.0, ChangeKind::Policy | ChangeKind::Reclaim) || change.check(live).is_ok()
     });
     left_out |= all.len() < count;
     (all, left_out)

@@ -59,7 +59,7 @@ impl Trials<'_> {
 
 impl<'a> QueuedCluster<'a> {
     fn trials(self, job: JobId) -> Option<Trials<'a>> {
-        let case = Case::of(self.live, &[]).ok()?;
+        let case = Case::unchanged(self.live);
         let before = Run::new(self, (&case, self.kind()), None, Some(job)).ok()?;
         Some(Trials { live: self.live, before, job, work: Cell::new(0) })
     }

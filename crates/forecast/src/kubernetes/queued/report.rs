@@ -198,7 +198,7 @@ fn hours(hours: f64, less_than: &str) -> String {
 impl QueuedCluster<'_> {
     /// The queues at the moment of the dump.
     fn chart(self) -> Option<QueueChart> {
-        let case = Case::of(self.live, &[]).ok()?;
+        let case = Case::unchanged(self.live);
         let run = Run::new(self, (&case, self.kind()), None, None).ok()?;
         Some(QueueChart::of(&run, self.pods.assessment.steps.clone()))
     }
@@ -223,7 +223,7 @@ impl QueuedCluster<'_> {
         findings: &Findings<'_>,
         what_ifs: &[(&[Change], &[Played])],
     ) -> Option<QueueReport> {
-        let case = Case::of(self.live, &[]).ok()?;
+        let case = Case::unchanged(self.live);
         let mut now = self.chart()?;
         for (&id, steps) in now.steps.iter_mut().filter(|(id, _)| findings.is_unexplained(**id)) {
             let Some((queued, unknown)) = self.job(id).zip(findings.unknowns_of(id).first()) else {
