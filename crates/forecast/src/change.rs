@@ -356,14 +356,8 @@ fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
         Some(id) if live.evidence.is_kubernetes && live.find(id).len() > 1 => {
             Err(format!("several namespaces have a job named {id}; write it as NAMESPACE/NAME"))
         }
-        Some(id) if live.evidence.is_kubernetes && live.ended_job(id).is_some() => Err(format!(
-            "{id} isn't one of the forecast's jobs, so it can't be changed; use --job to see its state"
-        )),
-        Some(id) if live.ended_job(id).is_some() => {
-            Err(format!("job {id} has ended or isn't simulated; choose another job"))
-        }
         Some(id) => Err(format!(
-            "job \"{id}\" is not in the snapshot; use the job IDs that {} shows",
+            "job \"{id}\" is not in the snapshot's queue of pending and running jobs; use the job IDs that {} shows",
             live.list_command()
         )),
         None => Ok(jobs),
