@@ -116,8 +116,8 @@ fn under(policy: u64, site: Site) -> Cluster {
 
 /// The jobs with the waits that they have on `cluster`.
 fn log(mut jobs: Workload, cluster: &Cluster) -> Workload {
-    let run =
-        Measures::of(cluster, &jobs, None, None, Wanted { teams: false, waits: true }, Observer::NONE).unwrap();
+    let run = Measures::of(cluster, &jobs, None, None, Wanted { teams: false, waits: true }, Observer::NONE)
+        .unwrap();
     for (job, recorded) in jobs.jobs.iter().zip(&mut jobs.history) {
         recorded.wait = run.waits.iter().find(|(id, _)| *id == job.spec.id).map(|(_, wait)| *wait);
     }
