@@ -124,7 +124,7 @@ pub(super) const REASONS: &[Entry] = &[
         &["Nodes required for job are DOWN"],
         Partition,
         "the nodes that could run it are out of service or reserved for a higher-priority partition",
-        "Wait if the nodes are only busy. If they are out of service, an operator has to repair and resume them.",
+        "An operator has to repair and resume any that are out of service. Reserved ones free up in time.",
     ),
     (
         &["NodeDown"],

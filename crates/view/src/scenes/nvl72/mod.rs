@@ -23,7 +23,7 @@ use crate::captions::Caption;
 use crate::situation::Situation;
 
 const fn placements(job: RackJob) -> [&'static str; 2] {
-    ["One rack", if job.has_halves() { "Two racks" } else { "Any racks" }]
+    ["One rack", if job.has_halves() { "Two racks" } else { "Any rack" }]
 }
 
 #[derive(Debug, Default)]

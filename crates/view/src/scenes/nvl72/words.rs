@@ -88,7 +88,7 @@ fn running(world: &World, job: RackJob, racks: &[RackUse]) -> (String, &'static 
     };
     let body = match count > job.racks as usize {
         true if job.racks > 1 && !job.has_halves() => {
-            "It can't be split in half, so its nodes can be in any rack."
+            "It can't be split evenly, so it takes idle nodes from any rack."
         }
         true => "The scheduler that placed it ignores racks, unlike Slurm with block topology.",
         false => "It didn't have to wait for one rack, but traffic between racks can't use NVLink.",
