@@ -35,13 +35,23 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "drawing": web.drawing,
     "what-if": web.what_if,
     "sliders": partial(web.results_of, "sliders"),
+    "memory": web.memory,
     "submissions": web.submissions,
     "figures": partial(web.results_of, "figures"),
     "hero": web.hero,
     "builds": builds.cold_builds,
 }
 # These take minutes each, so they only run on request.
-SLOW = ["reclaim", "forecast-errors", "frames", "drawing", "submissions", "hero", "builds"]
+SLOW = [
+    "reclaim",
+    "forecast-errors",
+    "frames",
+    "drawing",
+    "memory",
+    "submissions",
+    "hero",
+    "builds",
+]
 USUAL = [name for name in SECTIONS if name not in SLOW]
 
 

@@ -81,6 +81,14 @@ def hero() -> Table:
     return table
 
 
+def memory() -> Table:
+    columns = ["Simulated hours", "Page, MB", "Workers, MB", "Slowest seek, ms", "Slider, ms"]
+    table = Table("Scene", *columns)
+    for name, *cells in parse(in_browser("memory")):
+        table.add(name, cells)
+    return table
+
+
 def what_if() -> Table:
     result = json.loads(in_browser("what-if"))
     table = Table("Measure", "Seconds")

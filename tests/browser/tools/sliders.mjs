@@ -4,6 +4,7 @@
 import { launch } from '../harness/browser.mjs';
 import { deferDrawing } from '../harness/drawing.mjs';
 import { serveSite } from '../harness/server.mjs';
+import { longestFrame } from '../harness/tracing.mjs';
 import { Visit } from '../harness/visit.mjs';
 
 const NOON_MICROS = 43_200e6;
@@ -48,7 +49,10 @@ try {
     await visit.ready();
     await visit.until('noon', (state) => state.now_micros === NOON_MICROS, 300_000);
     await visit.untilText(/ would /);
-    for (const [what, millis] of Object.entries(await page.evaluate(measure, scene))) {
+    /** @type {Record<string, number>} */
+    const times = {};
+    times['longest frame, CPU time'] = await longestFrame(browser, visit, async () => Object.assign(times, await page.evaluate(measure, scene)));
+    for (const [what, millis] of Object.entries(times)) {
       console.log(`| ${scene.name}: ${what} | ${Math.round(millis).toLocaleString('en-US')} ms |`);
     }
     await page.close();
