@@ -206,6 +206,21 @@ impl Canvas {
             .fill(Color::Ink, 1.0);
     }
 
+    /// A straight arrow whose tip is at `to`.
+    pub fn arrow(&mut self, key: &str, from: Point, to: Point, color: Color) {
+        let length = libm::hypot(to.x - from.x, to.y - from.y).max(1.0);
+        let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
+        let behind = |back: f64, side: f64| point(to.x - back * x + side * y, to.y - back * y - side * x);
+        self.line(key, &[from, behind(5.0, 0.0)]).stroke(color, 2.0, 1.0);
+        self.line(&format!("{key}.head"), &[to, behind(8.0, -4.5), behind(8.0, 4.5)]).fill(color, 1.0);
+    }
+
+    /// An outlined box. `tint` is the opacity of its inside.
+    pub fn card(&mut self, key: &str, rect: Rect, color: Color, tint: f64) {
+        let radius = (rect.width.min(rect.height) / 5.0).min(7.0);
+        self.rect(key, rect.inset(0.75, 0.75), radius).fill(color, tint).stroke(color, 1.5, 1.0);
+    }
+
     /// Diagonal lines that fill `rect`.
     pub fn hatch(&mut self, key: &str, rect: Rect, pitch: f64) -> &mut Shape {
         let stroke = |index: u32| {

@@ -19,6 +19,14 @@ pub enum Color {
     Leader,
     Good,
     Warning,
+    /// The page behind a diagram that has no panel.
+    Backdrop,
+    /// Divider lines and empty tracks.
+    Divider,
+    /// The outline of a neutral box.
+    Border,
+    /// Secondary shapes. The contrast is too low for text.
+    Faint,
     /// One of several things that are compared. The colors repeat after [`Color::SERIES`].
     Series(usize),
     /// An account's color in the scene.
@@ -86,6 +94,7 @@ impl Color {
         match self {
             Color::Account(number) => Color::OnAccount(number),
             Color::Term(_) => Color::OnTerm,
+            Color::Backdrop | Color::Divider | Color::Border => Color::Ink,
             _ => Color::Surface,
         }
     }
@@ -115,6 +124,10 @@ impl Color {
             Color::Baseline => ("baseline", palette::INFO),
             Color::Now => ("now", palette::ACCENT),
             Color::Leader => ("leader", palette::ACCENT_TEXT),
+            Color::Backdrop => ("backdrop", palette::BACKGROUND),
+            Color::Divider => ("divider", palette::LINE),
+            Color::Border => ("border", palette::STRONG_LINE),
+            Color::Faint => ("faint", palette::FAINT),
             Color::Good => SERIES[2],
             Color::Warning => SERIES[1],
             Color::Series(index) => SERIES[index % Color::SERIES],

@@ -18,6 +18,26 @@ pub struct Row {
     pub is_down: bool,
 }
 
+impl Row {
+    /// A row of ordinary height.
+    pub fn named(name: &str) -> Row {
+        Row { name: name.to_owned(), weight: 1.0, is_down: false }
+    }
+}
+
+/// Each row with the y values that it covers, and the axis of those values.
+fn stack(rows: Vec<Row>) -> (Vec<(Range<f64>, Row)>, Axis) {
+    let mut total = 0.0;
+    let place = |row: Row| {
+        let top = total;
+        total += row.weight;
+        (top..total, row)
+    };
+    let rows: Vec<_> = rows.into_iter().map(place).collect();
+    let names = rows.iter().map(|(span, row)| (span.start, row.name.clone())).collect();
+    (rows, Axis::linear(total, 0.0, names))
+}
+
 /// The rows and the time axis. Draw it first, and then a [`Bar`] for each job.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Gantt {
@@ -29,15 +49,16 @@ pub struct Gantt {
 impl Gantt {
     /// Fits the rows into `bounds` from top to bottom, together with their names and the time axis.
     pub fn fit(canvas: &Canvas, bounds: Rect, time: Axis, rows: Vec<Row>) -> Gantt {
-        let mut total = 0.0;
-        let stack = |row: Row| {
-            let top = total;
-            total += row.weight;
-            (top..total, row)
-        };
-        let rows: Vec<_> = rows.into_iter().map(stack).collect();
-        let names = rows.iter().map(|(span, row)| (span.start, row.name.clone())).collect();
-        Gantt { plot: Plot::fit(canvas, bounds, time, Axis::linear(total, 0.0, names)), rows }
+        let (rows, names) = stack(rows);
+        Gantt { plot: Plot::fit(canvas, bounds, time, names), rows }
+    }
+
+    /// A chart whose rows fill `area`. Their names and the times are outside it, at this font size.
+    pub fn new(area: Rect, time: Axis, rows: Vec<Row>, font: f64) -> Gantt {
+        let (rows, names) = stack(rows);
+        let mut plot = Plot::new(area, time, names);
+        plot.font = font;
+        Gantt { plot, rows }
     }
 
     /// The y values that these rows cover.
@@ -80,6 +101,8 @@ pub enum BarStyle {
     Solid,
     /// Time that matters less, such as the rest of a time limit.
     Pale,
+    /// Time that a job will or could use: pale, with an outline.
+    Outlined,
     /// A reservation: outlined and lightly hatched.
     Reserved,
     /// Where a job would run: a dashed outline.
@@ -116,6 +139,7 @@ impl Bar {
         match style {
             BarStyle::Solid => shape.fill(color, 1.0),
             BarStyle::Pale | BarStyle::Hatched => shape.fill(color, 0.18),
+            BarStyle::Outlined => shape.fill(color, 0.22).stroke(color, 1.5, 1.0),
             BarStyle::Reserved => shape.fill(Color::Surface, 0.8).stroke(color, 1.5, 1.0),
             BarStyle::Planned => shape.fill(Color::Surface, 0.7).stroke(color, 1.25, 1.0).dash(Dash::Dashed),
         };
@@ -130,14 +154,18 @@ impl Bar {
             .tag(tags);
     }
 
+    /// The color for text on the bar.
+    pub fn ink(&self) -> Color {
+        if self.style == BarStyle::Solid { self.color.contrasting() } else { self.color.readable() }
+    }
+
     /// Writes the first of `texts` that fits inside the bar, and returns its bounds.
     pub fn label(&self, canvas: &mut Canvas, key: &str, texts: &[&str]) -> Option<Rect> {
         let (rect, center) = (self.rect, self.rect.center());
-        let color =
-            if self.style == BarStyle::Solid { self.color.contrasting() } else { self.color.readable() };
+        let color = self.ink();
         texts.iter().find_map(|text| {
             let label = match self.style {
-                BarStyle::Solid | BarStyle::Pale => {
+                BarStyle::Solid | BarStyle::Pale | BarStyle::Outlined => {
                     Label::start(rect.left + (rect.width / 8.0).min(8.0), center.y).bold(text, color)
                 }
                 _ => Label::middle(center.x, center.y).plain(text, color),

@@ -10,6 +10,11 @@ pub struct Point {
 }
 
 impl Point {
+    /// The point at this fraction of the way to `to`.
+    pub const fn lerp(self, to: Point, fraction: f64) -> Point {
+        point(self.x + fraction * (to.x - self.x), self.y + fraction * (to.y - self.y))
+    }
+
     /// An arc around this point that runs clockwise from the top, for this fraction of a turn.
     pub fn arc(self, radius: f64, fraction: f64) -> Vec<Point> {
         let angles = (0..=36).map(|step| std::f64::consts::TAU * fraction * f64::from(step) / 36.0);
@@ -63,6 +68,44 @@ impl Rect {
     /// Moves the left and right edges inward by `x`, and the other two by `y`.
     pub const fn inset(&self, x: f64, y: f64) -> Rect {
         Rect::new(self.left + x, self.top + y, self.width - 2.0 * x, self.height - 2.0 * y)
+    }
+
+    /// The middle part that is at most this wide.
+    pub const fn limit_width(&self, width: f64) -> Rect {
+        self.inset((self.width - width).max(0.0) / 2.0, 0.0)
+    }
+
+    /// The middle part that is at most this high.
+    pub const fn limit_height(&self, height: f64) -> Rect {
+        self.inset(0.0, (self.height - height).max(0.0) / 2.0)
+    }
+
+    /// Removes a column from the left side, and returns it.
+    pub const fn take_left(&mut self, width: f64) -> Rect {
+        let column = Rect::new(self.left, self.top, width.min(self.width), self.height);
+        self.left += column.width;
+        self.width -= column.width;
+        column
+    }
+
+    /// Removes a column from the right side, and returns it.
+    pub const fn take_right(&mut self, width: f64) -> Rect {
+        let rest = self.take_left(self.width - width);
+        std::mem::replace(self, rest)
+    }
+
+    /// Removes a row from the top, and returns it.
+    pub const fn take_top(&mut self, height: f64) -> Rect {
+        let row = Rect::new(self.left, self.top, self.width, height.min(self.height));
+        self.top += row.height;
+        self.height -= row.height;
+        row
+    }
+
+    /// Removes a row from the bottom, and returns it.
+    pub const fn take_bottom(&mut self, height: f64) -> Rect {
+        let rest = self.take_top(self.height - height);
+        std::mem::replace(self, rest)
     }
 
     /// The square that reaches this far from `at` on each side.

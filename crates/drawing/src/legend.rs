@@ -14,6 +14,8 @@ pub enum Swatch {
     Entry(Color, Safety),
     /// The shape of [`Canvas::wedge`].
     Wedge,
+    /// The shape of [`Canvas::cross`].
+    Cross,
 }
 
 /// Draws the items from the top left of `room`, as far as they fit, and returns the height that they take.
@@ -40,6 +42,7 @@ pub fn legend(canvas: &mut Canvas, room: Rect, items: &[(Swatch, &str)]) -> f64 
             Swatch::Entry(color, safety) => {
                 Entry::new(color, Some(safety), Vec::new()).draw(canvas, &key, rect);
             }
+            Swatch::Cross => _ = canvas.cross(&key, rect.center(), 4.0),
             Swatch::Wedge => canvas.wedge(&key, point(rect.center().x, y - 3.0)),
         }
         canvas.label(&key, Label::start(x + sample + 5.0, y).size(size).plain(&name, Color::Ink));

@@ -32,6 +32,7 @@ mod plot;
 pub mod raft;
 mod shape;
 pub mod svg;
+mod text_box;
 
 pub use axis::{Axis, time_step};
 pub use canvas::{Canvas, Label};
@@ -43,3 +44,4 @@ pub use legend::{Swatch, legend};
 pub use line_chart::{Area, Dots, Line, LineChart, steps};
 pub use plot::Plot;
 pub use shape::{Anchor, Dash, Geometry, Shape, Span, outline};
+pub use text_box::Align;

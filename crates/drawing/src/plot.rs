@@ -11,6 +11,8 @@ const X_LABELS: f64 = 22.0;
 pub struct Plot {
     /// Where the data goes.
     pub area: Rect,
+    /// The font size of the tick labels.
+    pub(crate) font: f64,
     x: Axis,
     y: Axis,
 }
@@ -18,14 +20,14 @@ pub struct Plot {
 impl Plot {
     /// A plot whose data fills `area`. The tick labels are outside it.
     pub const fn new(area: Rect, x: Axis, y: Axis) -> Plot {
-        Plot { area, x, y }
+        Plot { area, font: SMALL_TEXT, x, y }
     }
 
     /// A plot that fits into `bounds` together with its tick labels.
     pub fn fit(canvas: &Canvas, bounds: Rect, x: Axis, y: Axis) -> Plot {
         let overhang =
             x.ticks.first().map_or(0.0, |(_, label)| canvas.text_width(label, SMALL_TEXT, false)) / 2.0;
-        let left = bounds.left + (widest_label(canvas, &y) + 10.0).max(overhang);
+        let left = bounds.left + (widest_label(canvas, &y, SMALL_TEXT) + 10.0).max(overhang);
         Plot::new(Rect::between(left, bounds.top, bounds.right(), bounds.bottom() - X_LABELS), x, y)
     }
 
@@ -62,14 +64,19 @@ impl Plot {
 
     /// An empty label below the value `x`. Add it before drawing the chart, and it replaces the tick labels in its way.
     pub fn x_label(&self, x: f64) -> Label {
-        Label::middle(self.x(x), self.area.bottom() + 14.0).nudged()
+        Label::middle(self.x(x), self.area.bottom() + (8.0 + self.font / 2.0)).size(self.font).nudged()
+    }
+
+    /// An empty label above the plot, at the value `x`.
+    pub fn top_label(&self, x: f64) -> Label {
+        Label::middle(self.x(x), self.area.top - 6.0 - self.font / 2.0).size(self.font).nudged()
     }
 
     /// Draws the tick labels of both axes, and a grid line for each tick of the y axis.
     pub fn draw_axes(&self, canvas: &mut Canvas) {
         let across = |y: f64| [point(self.area.left, y), point(self.area.right(), y)];
         canvas.line("y", &across(self.area.bottom())).stroke(Color::Ink, 1.0, 0.3);
-        for (index, (value, text)) in thinned(&self.y, (SMALL_TEXT + 4.0) / self.area.height).enumerate() {
+        for (index, (value, text)) in thinned(&self.y, (self.font + 4.0) / self.area.height).enumerate() {
             let key = format!("y{index}");
             canvas.line(&key, &across(self.y(*value))).stroke(Color::Ink, 1.0, 0.08);
             canvas.label(&key, self.y_label(*value).plain(text, Color::Muted));
@@ -78,11 +85,11 @@ impl Plot {
     }
 
     pub(crate) fn y_label(&self, y: f64) -> Label {
-        Label::end(self.area.left - 8.0, self.y(y))
+        Label::end(self.area.left - 8.0, self.y(y)).size(self.font)
     }
 
     pub(crate) fn draw_x_axis(&self, canvas: &mut Canvas) {
-        let room = (widest_label(canvas, &self.x) + 14.0) / self.area.width;
+        let room = (widest_label(canvas, &self.x, self.font) + 14.0) / self.area.width;
         for (index, (value, text)) in thinned(&self.x, room).enumerate() {
             let (key, x, y) = (format!("x{index}"), self.x(*value), self.area.bottom());
             canvas.line(&key, &[point(x, y + 1.0), point(x, y + 4.0)]).stroke(Color::Ink, 1.0, 0.35);
@@ -91,8 +98,8 @@ impl Plot {
     }
 }
 
-fn widest_label(canvas: &Canvas, axis: &Axis) -> f64 {
-    axis.ticks.iter().map(|(_, label)| canvas.text_width(label, SMALL_TEXT, false)).fold(0.0, f64::max)
+fn widest_label(canvas: &Canvas, axis: &Axis, size: f64) -> f64 {
+    axis.ticks.iter().map(|(_, label)| canvas.text_width(label, size, false)).fold(0.0, f64::max)
 }
 
 /// Every nth tick, for the smallest n that leaves `room` between them. `room` is a fraction of the axis.

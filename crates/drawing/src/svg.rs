@@ -166,6 +166,7 @@ fn style_sheet(theme: Theme, body: &str) -> String {
     let colors = Color::IN_FIGURES.into_iter().chain((0..Color::SERIES).map(Color::Series));
     let colors = colors.chain((1..=Color::TERMS).map(Color::Term)).chain([Color::OnTerm]);
     let colors = colors.chain((0..crate::palette::ACCOUNTS.len() as u8).map(Color::Account));
+    let colors = colors.chain([Color::Backdrop, Color::Divider, Color::Border, Color::Faint]);
     let classes = colors.flat_map(|color| [("fill", color), ("stroke", color)]);
     let used: Vec<_> =
         classes.filter(|(property, color)| body.contains(&format!("{property}-{}", color.name()))).collect();
