@@ -14,6 +14,7 @@
 //!
 //! Add a lab's file to `traces/labs/`, list it in `traces/labs/index.json`, and add its steps to
 //! `tests/browser/harness/labs.mjs`. If it has a board, add moves that win and lose to `crates/lessons/src/testing.rs`.
+//! `crates/lessons/src/lab/activity.rs` defines what a student can do within a step.
 //! Exercises and their rounds are in `crates/lessons/src/lab/exercise/`.
 //! A board's rules are in `crates/lessons/src/lab/board/`, and its HTML in `crates/panels/src/lab/board/`. New terms go
 //! in `traces/labs/glossary.json`, and `UPDATE_DOCS=1 cargo test -p switchyard-lessons glossary` copies them to the

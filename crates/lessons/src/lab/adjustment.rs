@@ -38,6 +38,11 @@ pub enum Adjustment {
 }
 
 impl Adjustment {
+    pub(super) const fn of(intent: &LabIntent) -> Option<Self> {
+        let LabIntent::Set(number, value) = *intent else { return None };
+        Some(Self::decode(number, value))
+    }
+
     pub(super) const fn decode(number: usize, value: usize) -> Self {
         match number {
             SLIDER => Self::Slide(value),
@@ -71,8 +76,8 @@ impl Adjustment {
 
 impl Move {
     pub(super) const fn adjustment(&self) -> Option<Adjustment> {
-        let Move::Press(LabIntent::Set(number, value)) = *self else { return None };
-        Some(Adjustment::decode(number, value))
+        let Move::Press(intent) = self else { return None };
+        Adjustment::of(intent)
     }
 
     pub(super) const fn is_slide(&self) -> bool {

@@ -196,26 +196,19 @@ impl Task {
 impl Lab {
     /// The IDs of the steps that have a challenge.
     pub fn challenge_steps(&self) -> impl Iterator<Item = &str> {
-        self.steps.iter().filter(|step| step.challenge.is_some()).map(|step| &*step.id)
+        self.steps.iter().filter(|step| step.challenge().is_some()).map(|step| &*step.id)
     }
 }
 
 impl Player {
     pub(super) fn task(&self) -> Option<Task> {
         let step = self.step();
-        let challenge = Arc::new(step.challenge.clone()?);
+        let challenge = Arc::clone(step.challenge()?);
         let own = self.scripts.get(self.index)?.as_ref();
         let earlier =
             self.scripts.iter().take(self.index).flatten().last().filter(|_| challenge.keeps_script);
         let script = own.or(earlier).cloned().unwrap_or_else(|| challenge.starter().into());
         Some(Task { step: step.id.clone(), challenge, script, is_own: own.is_some() })
-    }
-
-    /// Stores the visitor's answer to the current challenge, if there is one.
-    pub(super) fn hand_in(&mut self, script: &Arc<str>) {
-        if self.step().challenge.is_some() {
-            self.scripts[self.index] = Some(Arc::clone(script));
-        }
     }
 }
 

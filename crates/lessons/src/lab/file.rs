@@ -11,6 +11,7 @@ use switchyard_model::{RackId, SimDuration, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
 use switchyard_workload::{ReadOptions, read};
 
+use super::activity::Activity;
 use super::board::{BoardSpec, Shown};
 use super::challenge::Challenge;
 use super::diagram::Diagram;
@@ -96,12 +97,12 @@ pub(super) struct Step {
     /// How much time passes after those intents, before the step is shown.
     #[serde(default, with = "scenario_syntax::duration")]
     pub advance: SimDuration,
-    pub board: Option<BoardSpec>,
-    pub exercise: Option<ExerciseSpec>,
+    board: Option<BoardSpec>,
+    exercise: Option<ExerciseSpec>,
     /// Carries out the choices on the latest board, before the intents.
     #[serde(default)]
-    pub apply_board: bool,
-    pub show_board: Option<Shown>,
+    apply_board: bool,
+    show_board: Option<Shown>,
     /// Set if the text is a verdict on an attempt.
     pub goal_met: Option<bool>,
     /// A condition that must hold for the step's text to be true.
@@ -131,12 +132,15 @@ pub(super) struct Step {
     pub rows: Vec<(String, Text)>,
     #[serde(default)]
     pub goals: Vec<(Text, Condition)>,
-    pub tuning: Option<Tuning>,
-    pub challenge: Option<Challenge>,
+    tuning: Option<Tuning>,
+    challenge: Option<Challenge>,
     /// The first condition that holds selects the next step.
     #[serde(default)]
     pub branches: Vec<(Condition, String)>,
     pub then: Option<String>,
+    /// The private fields move here when the file is read.
+    #[serde(skip)]
+    pub activities: Vec<Activity>,
 }
 
 /// How time passes during a step.
@@ -222,11 +226,7 @@ impl Lab {
         }
         let default = lab.diagram.take();
         for step in &mut lab.steps {
-            step.diagram = step
-                .diagram
-                .take()
-                .or_else(|| default.clone())
-                .filter(|one| *one != Diagram::Scene && !step.has_board() && step.show_board.is_none());
+            step.decode(default.as_ref());
         }
         if let Some(mut sweep) = lab.sweep.take() {
             sweep.prepare(&lab).map_err(|problem| format!("sweep: {problem}"))?;
@@ -307,13 +307,14 @@ impl Lab {
             return Err(format!("\"speed\" must be between {SLOWEST} and {FASTEST}"));
         }
         let mut intents = buttons().flat_map(|button| &button.intents).chain(&step.intents);
+        let is_last = index + 1 == self.steps.len();
         let problem = if self.index_of(&step.id) != Some(index) {
             "another step has the same id; step ids must be unique"
         } else if !intents.all(is_allowed) {
             "\"do\" contains an intent that a lab can't send; see docs/teach/labs.md for the allowed intents"
         } else if step.answers.iter().any(|answer| answer.reply.is_none() && answer.then.is_none()) {
             "an answer has no reply; add \"reply\", or use \"then\" to name a step that responds to it"
-        } else if index + 1 == self.steps.len() && (step.run.is_some() || buttons().next().is_some()) {
+        } else if is_last && (step.run.is_some() || buttons().next().is_some()) {
             "the last step can't have \"run\", answers or buttons; add a closing step after it"
         } else if step.start_at.is_some() && step.resume.is_some() {
             "\"start_at\" and \"resume\" can't be used together; remove one"
@@ -323,24 +324,8 @@ impl Lab {
             "\"pauses\" and \"free\" can't be used together; remove one"
         } else if step.columns.is_some() && step.run.is_some() {
             "\"columns\" and \"run\" can't be used together; move the comparison to its own step"
-        } else if step.exercise.is_some_and(|exercise| {
-            step.board.is_some()
-                || step.show_board.is_some()
-                || exercise.has_buttons() && (!step.buttons.is_empty() || index + 1 == self.steps.len())
-        }) {
-            "an \"exercise\" can't share its step with a board, and only a solution can have buttons or come last"
-        } else if step.has_board()
-            && (step.run.is_some()
-                || step.challenge.is_some()
-                || step.tuning.is_some()
-                || !step.answers.is_empty())
-        {
-            "a step with a \"board\" or an \"exercise\" can't have \"run\", \"challenge\", \"tuning\" or answers"
-        } else if step.challenge.is_some() && (step.run.is_some() || index + 1 == self.steps.len()) {
-            "a step with \"challenge\" can't have \"run\" or be the last step"
         } else {
-            step.challenge.as_ref().map_or(Ok(()), |challenge| challenge.check(self))?;
-            return step.tuning.as_ref().map_or(Ok(()), Tuning::check);
+            return step.activities.iter().try_for_each(|activity| activity.check(self, step, is_last));
         };
         Err(problem.to_owned())
     }
@@ -375,6 +360,30 @@ pub(super) fn check_source(source: &RunSource) -> Result<(), String> {
 }
 
 impl Step {
+    /// A step that only shows text and answers.
+    pub(super) fn text_only(id: &str, text: Text, answers: Vec<Button>) -> Step {
+        Step { id: id.to_owned(), text, answers, intents: vec![Intent::CloseDetails], ..Step::default() }
+    }
+
+    /// Turns the keys of the file into activities, in the order in which they are set up and shown.
+    fn decode(&mut self, default_diagram: Option<&Diagram>) {
+        let (applies, shown) = (std::mem::take(&mut self.apply_board), self.show_board.take());
+        let activities = [
+            self.exercise.take().map(Activity::Exercise),
+            self.board.take().map(Activity::Board),
+            (applies || shown.is_some()).then_some(Activity::BoardReview { applies, shown }),
+            self.challenge.take().map(|challenge| Activity::Challenge(challenge.into())),
+            self.tuning.take().map(Activity::Tuning),
+        ];
+        self.activities = activities.into_iter().flatten().collect();
+        let diagram = self.diagram.take().or_else(|| default_diagram.cloned());
+        self.diagram =
+            diagram.filter(|one| *one != Diagram::Scene && !self.has_board() && !self.reviews_board());
+        if self.diagram == Some(Diagram::Slider) {
+            self.activities.push(Activity::Slider);
+        }
+    }
+
     pub(super) fn error(&self, problem: &str) -> String {
         format!("step \"{}\": {problem}", self.id)
     }
@@ -413,15 +422,6 @@ impl Step {
             }
         }
         Ok(())
-    }
-
-    /// Whether the student makes moves within the step that leave the lab's run alone.
-    pub(super) const fn has_board(&self) -> bool {
-        self.board.is_some() || self.exercise.is_some()
-    }
-
-    pub(super) fn has_own_goal(&self) -> bool {
-        self.board.as_ref().is_some_and(BoardSpec::stands_alone)
     }
 
     pub(super) fn is_free(&self) -> bool {

@@ -4,7 +4,7 @@
 
 use super::exercise::{ExerciseSpec, ROUNDS, WINS_TO_PASS};
 use super::file::Step;
-use super::{Adjustment, Lab, LabView, Move, Player, Transcript};
+use super::{Lab, LabView, Move, Player, Transcript};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Try {
@@ -57,18 +57,14 @@ impl GoalResult<'_> {
 }
 
 impl Lab {
-    /// Each set of rounds is a goal. So is each board that has its own, or has a step with `"goal_met": true` before the next board.
+    /// The result of each step that has a scored activity.
     pub fn goal_results<'a>(&'a self, attempts: &'a [Transcript]) -> Vec<GoalResult<'a>> {
         let goals = self.steps.iter().enumerate().filter_map(|(index, step)| {
-            let has_rounds = step.exercise.is_some_and(ExerciseSpec::has_rounds);
-            let mut later = self.steps[index + 1..].iter().take_while(|step| step.board.is_none());
-            let is_goal = has_rounds
-                || step.has_own_goal()
-                || step.board.is_some() && later.any(|step| step.goal_met == Some(true));
+            let is_goal = step.activities.iter().any(|one| one.is_scored(&self.steps[index + 1..]));
             is_goal.then(|| GoalResult {
                 step: &step.id,
                 name: name_of(step),
-                has_rounds,
+                has_rounds: step.exercise().is_some_and(ExerciseSpec::has_rounds),
                 ..result_of(index, attempts)
             })
         });
@@ -109,20 +105,11 @@ fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {
 impl Player {
     /// The try whose result the current step shows, or that the student gives up with the `next` move.
     pub(super) fn judged_try(&self, next: Option<&Move>) -> Option<Try> {
-        if self.step().has_own_goal() {
-            let board = self.board.as_ref().filter(|board| board.is_touched())?;
-            let gives_up = next.and_then(Move::adjustment).is_none_or(|next| next == Adjustment::StartOver);
-            let is_won = board.meets_own_goal();
-            return (is_won || gives_up).then(|| board.as_try(is_won));
-        }
-        let round = self.exercise.as_ref().and_then(|exercise| exercise.judged_round(self.index));
-        round.or_else(|| {
-            Some(
-                self.board
-                    .as_ref()
-                    .filter(|board| !self.lab.steps[board.step].has_own_goal())?
-                    .as_try(self.step().goal_met?),
-            )
+        let step = self.step();
+        step.activities.iter().find_map(|activity| activity.score(self, next)).or_else(|| {
+            // Any step can give the verdict on an earlier board.
+            let board = self.board.as_ref().filter(|board| !self.lab.steps[board.step].has_own_goal())?;
+            Some(board.as_try(step.goal_met?))
         })
     }
 }

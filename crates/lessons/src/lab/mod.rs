@@ -3,6 +3,7 @@
 //! A [`Player`] runs the steps of a [`Lab`] on its own world. A [`Session`] keeps the page's run in sync with
 //! it.
 
+mod activity;
 mod adjustment;
 mod board;
 mod challenge;

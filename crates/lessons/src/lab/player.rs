@@ -182,15 +182,10 @@ impl Player {
                     self.slider = lab.sweep.as_ref().map_or(0, |sweep| value.min(sweep.len() - 1));
                     Ok(())
                 }
-                Adjustment::Tune(setting, option) => {
-                    self.set(setting, option).map_err(|problem| step.error(&problem))
-                }
+                Adjustment::Tune(..) => self.apply(intent).map(drop).map_err(|problem| step.error(&problem)),
                 _ => Ok(()),
             },
-            LabIntent::Script(ref script) => {
-                self.hand_in(script);
-                Ok(())
-            }
+            LabIntent::Script(_) => self.apply(intent).map(drop),
             LabIntent::Next if step.run.is_some() => {
                 self.ahead.get_or_insert_with(|| Lookahead::new(self.world.clone(), self.deadline));
                 while !self.prepare()? {}
@@ -207,17 +202,6 @@ impl Player {
     fn press_button(&mut self, button: &Button) -> Result<(), String> {
         self.carry_out(&button.intents).map_err(|problem| self.step().error(&problem))?;
         if button.stay { Ok(()) } else { self.leave(button.then.as_ref()) }
-    }
-
-    fn set(&mut self, setting: usize, option: usize) -> Result<(), String> {
-        if let (Some(tuning), Some((trial, _))) = (&self.lab.steps[self.index].tuning, &mut self.trials)
-            && tuning.settings.get(setting).is_some_and(|(_, options)| option < options.len())
-        {
-            let mut chosen = trial.chosen.clone();
-            chosen[setting] = option;
-            *trial = tuning.trial(chosen)?;
-        }
-        Ok(())
     }
 
     /// The commands for an intent, or `None` if the page handles it.
@@ -258,7 +242,7 @@ impl Player {
         self.index = index;
         self.pauses.clear();
         self.exercise =
-            self.step().exercise.map(|spec| Exercise::new(spec, self.source.scenario.seed as u32));
+            self.step().exercise().map(|spec| Exercise::new(spec, self.source.scenario.seed as u32));
         self.visits[index] += 1;
         let Some(at) = self.step().start_at else { return self.arrive() };
         self.approach = Some(Lookahead::new(World::clone(&self.beginning), at));
@@ -284,8 +268,8 @@ impl Player {
             // The Charts view compares the run with its baseline. A tab that the step opens itself comes later and wins.
             self.outbox.push(Intent::OpenTab(Tab::Charts));
         }
-        self.outbox.extend(step.challenge.as_ref().map(|_| Intent::OpenTab(Tab::Script)));
-        self.set_up_board(step)?;
+        self.trials = None;
+        step.activities.iter().try_for_each(|activity| activity.set_up(self))?;
         self.carry_out(&step.intents)?;
         let now = now + step.advance;
         if !step.advance.is_zero() {
@@ -317,8 +301,6 @@ impl Player {
             }
             _ => None,
         };
-        let first = step.tuning.as_ref().map(super::tuning::Tuning::first_trial).transpose()?;
-        self.trials = first.map(|first| (first.clone(), first));
         Ok(())
     }
 }

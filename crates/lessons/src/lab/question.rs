@@ -30,14 +30,8 @@ impl Question {
                 "question: exactly one reply must start with \"Yes\", or one answer must have \"correct\": true",
             );
         }
-        let step = |id: &str| Step {
-            id: id.to_owned(),
-            text: self.text.clone(),
-            intents: vec![Intent::CloseDetails],
-            ..Step::default()
-        };
-        let (question, answer) = (step("question"), step("answer"));
-        Ok([Step { answers: self.answers, ..question }, answer])
+        let question = Step::text_only("question", self.text.clone(), self.answers);
+        Ok([question, Step::text_only("answer", self.text, Vec::new())])
     }
 }
 

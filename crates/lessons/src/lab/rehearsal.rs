@@ -14,7 +14,7 @@ impl Lab {
         let mut player = Player::new(Arc::new(self), None).map_err(StepError::Invalid)?;
         // The way through the lab may not pass these boards.
         for step in &player.lab.steps {
-            if let Some(board) = step.board.as_ref().filter(|board| board.stands_alone()) {
+            if let Some(board) = step.board().filter(|board| board.stands_alone()) {
                 Board::new(board, 0, 0, &player.world)
                     .map_err(|problem| StepError::Invalid(step.error(&problem)))?;
             }

@@ -30,10 +30,8 @@ impl Player {
     /// Applies a move and records it.
     pub(super) fn make(&mut self, next: Move) -> Result<(), String> {
         match &next {
-            _ if let Some(adjustment) = next.adjustment()
-                && self.step().has_board() =>
-            {
-                if !self.move_on_board(adjustment)? {
+            Move::Press(intent @ LabIntent::Set(..)) if self.step().has_board() => {
+                if !self.apply(intent)? {
                     return Ok(());
                 }
             }

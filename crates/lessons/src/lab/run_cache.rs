@@ -105,7 +105,7 @@ impl RunCache {
 
     /// Scores a script for the challenge of a step, on the jobs that the lab shows. A script that fails has no grade.
     pub fn grade(&mut self, step: &str, script: &str) -> Option<Grade> {
-        let challenge = self.lab.steps[self.lab.index_of(step)?].challenge.as_ref()?;
+        let challenge = self.lab.steps[self.lab.index_of(step)?].challenge()?;
         let script = Script::compile(script).ok()?;
         let grade = self.grades.entry((step.to_owned(), code_of(script.text()))).or_insert_with(|| {
             let source = self.lab.source();

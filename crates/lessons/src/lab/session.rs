@@ -245,7 +245,7 @@ impl Session {
     /// # Errors
     /// When a step can't be carried out.
     pub fn update(&mut self, page: &World) -> Result<Vec<Effect>, String> {
-        if self.is_ready() && self.player.step().challenge.is_none() && !self.player.step().has_board() {
+        if self.is_ready() && !self.player.step().ignores_scene() {
             self.watch(page)?;
         }
         self.player.update_exercise(&mut self.seen_seed)?;
@@ -278,10 +278,9 @@ impl Session {
             return self.interim.clone();
         }
         let is_live = self.is_ready() && self.player.step().run.is_some();
-        let mut view = self.player.view_of(if is_live { page } else { &self.player.world });
+        let world = if is_live { page } else { &self.player.world };
+        let mut view = self.player.view_of(world, self.player.sweep_view(&self.sweep));
         view.can_go_back = !self.earlier.is_empty();
-        view.sweep = self.player.sweep_view(&self.sweep);
-        self.player.add_tries(&mut view);
         if is_live {
             if let Some((_, text)) = self.player.pauses.iter().rfind(|(at, _)| *at <= page.now()) {
                 view.text.clone_from(text);
@@ -316,8 +315,7 @@ impl Session {
     /// Whether the page has diverged from the lab, with extra actions, missing actions or a different time.
     fn has_left(&self, page: &World) -> bool {
         let (step, world) = (self.player.step(), &self.player.world);
-        // A challenge or a board doesn't depend on the page's run, so the scene is the visitor's to play with.
-        if step.challenge.is_some() || step.has_board() {
+        if step.ignores_scene() {
             return false;
         }
         !self.stray.is_empty()
@@ -352,8 +350,7 @@ impl Session {
     pub(super) fn go_on(&mut self, next: Player) {
         let left = std::mem::replace(&mut self.player, next);
         let sweep = left.sweep_view(&self.sweep);
-        self.interim = LabView { can_go_back: !self.earlier.is_empty(), sweep, ..left.view() };
-        left.add_tries(&mut self.interim);
+        self.interim = LabView { can_go_back: !self.earlier.is_empty(), ..left.view_of(&left.world, sweep) };
         if left.step().run.is_none() && left.visits != self.player.visits {
             if self.earlier.len() == MOST_BACK {
                 self.earlier.remove(0);

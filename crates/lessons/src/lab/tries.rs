@@ -2,14 +2,12 @@
 
 use switchyard_actions::intent::LabIntent;
 
-use super::{Adjustment, Control, Diagram, LabView, Phrase, Player};
+use super::{Adjustment, Control, LabView, Phrase, Player};
 
 impl Player {
     /// Hides the results that the student hasn't tried, and says whether the latest try meets the goal.
     pub(super) fn add_tries(&self, view: &mut LabView) {
-        let (Some(sweep), Some(shown), Some(Diagram::Slider)) =
-            (&self.lab.sweep, &mut view.sweep, &view.diagram)
-        else {
+        let (Some(sweep), Some(shown)) = (&self.lab.sweep, &mut view.sweep) else {
             return;
         };
         let has_made = |adjustment| self.path.iter().any(|one| one.adjustment() == Some(adjustment));

@@ -9,6 +9,7 @@ use switchyard_sim::scenario_syntax;
 use switchyard_workload::{Recipe, fleet_for};
 
 use super::variable::Unit;
+use super::{Adjustment, Control, LabView};
 
 /// Keeps a replay short enough to run between two frames.
 const MOST_JOBS: u32 = 500;
@@ -22,7 +23,7 @@ pub(super) struct Tuning {
     policy: String,
     /// Each setting has a label and options, and each option has a label and `KEY=VALUE` parameters. The
     /// option without parameters is the default.
-    pub settings: Vec<(String, Vec<(String, String)>)>,
+    settings: Vec<(String, Vec<(String, String)>)>,
     #[serde(with = "scenario_syntax::duration")]
     mean_wait_under: SimDuration,
     /// Jobs with at least this many nodes count as large.
@@ -32,7 +33,7 @@ pub(super) struct Tuning {
 /// The selected options and their results.
 #[derive(Clone, Debug)]
 pub(super) struct Trial {
-    pub chosen: Vec<usize>,
+    chosen: Vec<usize>,
     /// Mean waits of all, of small and of large jobs, in microseconds.
     waits: [Option<u64>; 3],
 }
@@ -64,7 +65,18 @@ impl Tuning {
         self.trial(plain.map(Option::unwrap_or_default).collect())
     }
 
-    pub(super) fn trial(&self, chosen: Vec<usize>) -> Result<Trial, String> {
+    /// Reruns the trial with another option, and returns whether that option exists.
+    pub(super) fn choose(&self, trial: &mut Trial, setting: usize, option: usize) -> Result<bool, String> {
+        let exists = self.settings.get(setting).is_some_and(|(_, options)| option < options.len());
+        if exists {
+            let mut chosen = trial.chosen.clone();
+            chosen[setting] = option;
+            *trial = self.trial(chosen)?;
+        }
+        Ok(exists)
+    }
+
+    fn trial(&self, chosen: Vec<usize>) -> Result<Trial, String> {
         let waits = self.waits(&chosen).map_err(|error| error.to_string())?;
         Ok(Trial { chosen, waits })
     }
@@ -94,8 +106,22 @@ impl Tuning {
         (format!("Mean wait under {}", self.mean_wait_under), trial.waits[0].is_some_and(|wait| wait < bound))
     }
 
+    /// Adds the settings and their results to the card.
+    pub(super) fn add_to(&self, now: &Trial, first: &Trial, view: &mut LabView) {
+        for (setting, (label, options)) in self.settings.iter().enumerate() {
+            let controls = options.iter().enumerate().map(|(option, (text, _))| Control {
+                is_main: now.chosen[setting] == option,
+                leads_on: false,
+                ..Control::new(text, Adjustment::Tune(setting, option).intent())
+            });
+            view.settings.push((label.clone(), controls.collect()));
+        }
+        view.columns = vec!["Your settings".to_owned(), "Defaults".to_owned()];
+        view.rows = self.table(now, first);
+    }
+
     /// The mean waits by job size, for the current and the initial settings.
-    pub(super) fn table(&self, now: &Trial, first: &Trial) -> Vec<Vec<String>> {
+    fn table(&self, now: &Trial, first: &Trial) -> Vec<Vec<String>> {
         let labels = [
             "All jobs".to_owned(),
             "Small jobs".to_owned(),

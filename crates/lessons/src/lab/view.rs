@@ -211,10 +211,10 @@ fn is_between_sentences(before: &str, after: &str) -> bool {
 impl Player {
     /// The card at the start of the step. The step must be prepared.
     pub fn view(&self) -> LabView {
-        self.view_of(&self.world)
+        self.view_of(&self.world, None)
     }
 
-    pub(super) fn view_of(&self, world: &World) -> LabView {
+    pub(super) fn view_of(&self, world: &World, sweep: Option<SweepView>) -> LabView {
         let (step, facts) = (self.step(), self.facts(world));
         let control = |button: &Button, intent| Control {
             key: if let [only] = &button.intents[..] { key_for(only) } else { None },
@@ -241,7 +241,7 @@ impl Player {
                 .and_then(|answer| Some((answer.text.fill(facts), answer.reply.as_ref()?.fill(facts)))),
             rows: step.rows.iter().map(|(label, value)| vec![label.clone(), value.fill(facts)]).collect(),
             goals: self.goals(world),
-            task: self.task(),
+            sweep,
             measured: self.lab.measured.as_ref().filter(|_| self.index == self.lab.summary_index()).cloned(),
             reading: if self.is_last() { self.lab.reading.clone() } else { Vec::new() },
             diagram: step.diagram.clone(),
@@ -266,24 +266,18 @@ impl Player {
         }
         self.add_question(facts, &mut view);
         self.add_second_column(&mut view);
-        self.add_tuning(&mut view);
         self.add_way_on(&mut view);
-        self.add_board(world, &mut view);
-        if let Some(exercise) = &self.exercise {
-            exercise.add_to(&mut view);
+        for activity in &step.activities {
+            activity.view(self, world, &mut view);
         }
         view
     }
 
-    /// The goals of the current step, each with whether it is met: those that the lab file lists, then that of a tuning step.
+    /// The goals of the current step, each with whether it is met: those that the lab file lists, then those of its activities.
     fn goals(&self, world: &World) -> Vec<(String, bool)> {
         let (step, facts) = (self.step(), self.facts(world));
-        let mut goals: Vec<_> =
-            step.goals.iter().map(|(text, goal)| (text.fill(facts), goal.holds(facts))).collect();
-        if let (Some(tuning), Some((trial, _))) = (&step.tuning, &self.trials) {
-            goals.push(tuning.goal(trial));
-        }
-        goals
+        let listed = step.goals.iter().map(|(text, goal)| (text.fill(facts), goal.holds(facts)));
+        listed.chain(step.activities.iter().filter_map(|activity| activity.listed_goal(self))).collect()
     }
 
     /// Counts the steps that wait for the visitor, except for those that lead back to another try, and the closing reply.
@@ -327,20 +321,6 @@ impl Player {
         }
     }
 
-    fn add_tuning(&self, view: &mut LabView) {
-        let (Some(tuning), Some((now, first))) = (&self.step().tuning, &self.trials) else { return };
-        for (setting, (label, options)) in tuning.settings.iter().enumerate() {
-            let controls = options.iter().enumerate().map(|(option, (text, _))| Control {
-                is_main: now.chosen[setting] == option,
-                leads_on: false,
-                ..Control::new(text, super::Adjustment::Tune(setting, option).intent())
-            });
-            view.settings.push((label.clone(), controls.collect()));
-        }
-        view.columns = vec!["Your settings".to_owned(), "Defaults".to_owned()];
-        view.rows = tuning.table(now, first);
-    }
-
     /// Ensures that every step except the last has a button to continue.
     fn add_way_on(&self, view: &mut LabView) {
         let step = self.step();
@@ -354,8 +334,7 @@ impl Player {
             _ if ways > 0 || view.is_last => return,
             Some(_) => (Phrase::SkipAhead, false),
             None if !step.answers.is_empty() => (Phrase::SkipQuestion, false),
-            None if step.challenge.is_some() => (Phrase::SkipChallenge, false),
-            None if step.tuning.is_some() && view.goals.iter().any(|(_, is_met)| !is_met) => {
+            None if step.activities.iter().any(|activity| activity.is_unsolved(&view.goals)) => {
                 (Phrase::SkipChallenge, false)
             }
             None if self.index == self.lab.summary_index() => (Phrase::TestYourself, true),

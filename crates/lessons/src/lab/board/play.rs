@@ -4,42 +4,42 @@ use switchyard_actions::intent::{BoardIntent, LabIntent, RaftIntent};
 use switchyard_sim::World;
 
 use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Shown, place_of, place_piece};
-use crate::lab::file::Step;
 use crate::lab::{Adjustment, Control, LabView, Phrase, Player};
 
 impl Player {
     /// A student who returns to a board finds it as they left it.
-    pub(in crate::lab) fn set_up_board(&mut self, step: &Step) -> Result<(), String> {
-        if let Some(spec) = &step.board
-            && self.board.as_ref().is_none_or(|board| board.step != self.index)
-        {
+    pub(in crate::lab) fn open_board(&mut self, spec: &BoardSpec) -> Result<(), String> {
+        if self.board.as_ref().is_none_or(|board| board.step != self.index) {
             self.board = Some(Board::new(spec, self.index, self.source.scenario.seed, &self.world)?);
         }
-        if step.apply_board || step.show_board.is_some() {
-            let board = self
-                .board
-                .as_mut()
-                .ok_or("\"apply_board\" and \"show_board\" need an earlier step with a \"board\"")?;
-            if self.lab.steps[board.step].has_own_goal() {
-                return Err("\"apply_board\" and \"show_board\" can't follow a \"table\" or \"raft\" board"
-                    .to_owned());
-            }
-            (board.held, board.refusal) = (None, None);
-            for command in board.commands().into_iter().filter(|_| step.apply_board) {
-                self.world.apply(command).map_err(|error| error.to_string())?;
-            }
+        Ok(())
+    }
+
+    /// Closes the latest board. If it `applies`, its choices become commands to the world.
+    pub(in crate::lab) fn review_board(&mut self, applies: bool) -> Result<(), String> {
+        let board = self
+            .board
+            .as_mut()
+            .ok_or("\"apply_board\" and \"show_board\" need an earlier step with a \"board\"")?;
+        if self.lab.steps[board.step].has_own_goal() {
+            return Err(
+                "\"apply_board\" and \"show_board\" can't follow a \"table\" or \"raft\" board".to_owned()
+            );
+        }
+        (board.held, board.refusal) = (None, None);
+        for command in board.commands().into_iter().filter(|_| applies) {
+            self.world.apply(command).map_err(|error| error.to_string())?;
         }
         Ok(())
     }
 
     /// Returns whether the move changed the board.
-    pub(in crate::lab) fn move_on_board(&mut self, adjustment: Adjustment) -> Result<bool, String> {
-        if let Some(exercise) = &mut self.exercise {
-            return Ok(exercise.apply(adjustment));
-        }
-        let Some((spec, board)) = self.lab.steps[self.index].board.as_ref().zip(self.board.as_mut()) else {
-            return Ok(false);
-        };
+    pub(in crate::lab) fn move_on_board(
+        &mut self,
+        spec: &BoardSpec,
+        adjustment: Adjustment,
+    ) -> Result<bool, String> {
+        let Some(board) = &mut self.board else { return Ok(false) };
         (board.held, board.refusal) = (None, None);
         Ok(match adjustment {
             Adjustment::Undo => board.rewind(board.choices.len().saturating_sub(1)),
@@ -58,7 +58,7 @@ impl Player {
         if let Some(exercise) = &mut self.exercise {
             return exercise.hold(intent);
         }
-        self.step().board.as_ref()?;
+        self.step().board()?;
         let Board { kind: Kind::Schedule(puzzle), choices, held, refusal, .. } = self.board.as_mut()? else {
             return None;
         };
@@ -107,7 +107,7 @@ impl Player {
 
     /// Selects something on a Raft board, or returns the move to make.
     pub(in crate::lab) fn steer_raft(&mut self, intent: &RaftIntent) -> Option<LabIntent> {
-        self.step().board.as_ref()?;
+        self.step().board()?;
         let Board { kind: Kind::Raft(raft), refusal, .. } = self.board.as_mut()? else { return None };
         *refusal = None;
         raft.steer(intent).map(|(piece, place)| place_piece(piece, place))
@@ -117,14 +117,13 @@ impl Player {
     pub(in crate::lab) fn round_seed(&self) -> Option<u64> {
         self.board
             .as_ref()
-            .filter(|_| matches!(self.step().board, Some(BoardSpec::Round(_))))
+            .filter(|_| matches!(self.step().board(), Some(BoardSpec::Round(_))))
             .map(|board| board.seed)
     }
 
-    pub(in crate::lab) fn add_board(&self, world: &World, view: &mut LabView) {
+    pub(in crate::lab) fn add_board(&self, shown: Shown, world: &World, view: &mut LabView) {
         let (step, Some(board)) = (self.step(), &self.board) else { return };
-        let is_open = step.board.is_some();
-        let Some(shown) = step.show_board.or(is_open.then_some(Shown::Yours)) else { return };
+        let is_open = step.board().is_some();
         let (content, headline, is_finished) = match &board.kind {
             Kind::Schedule(puzzle) if is_open => {
                 let (schedule, headline) = puzzle.open_view(&board.choices, board.held);

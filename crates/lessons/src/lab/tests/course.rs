@@ -1,4 +1,5 @@
 //! The course: its chapters, the closing questions, and the glossary that the page and the manual share.
+#![allow(clippy::disallowed_methods)]
 
 use std::fmt::Write;
 
@@ -98,8 +99,8 @@ fn each_lab_in_the_course_sets_a_goal_within_two_steps() {
         let lab = lab(&latest_edition(&entry.name));
         let has_goal = |step: &file::Step| {
             step.has_board()
-                || step.challenge.is_some()
-                || step.diagram == Some(Diagram::Slider) && lab.sweep.as_ref().unwrap().has_goal()
+                || step.challenge().is_some()
+                || step.has_slider() && lab.sweep.as_ref().unwrap().has_goal()
         };
         assert!(lab.steps[..2].iter().any(has_goal), "{}", entry.name);
     }

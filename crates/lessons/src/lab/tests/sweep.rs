@@ -156,3 +156,17 @@ fn a_curve_grows_from_tries_and_each_try_gets_a_verdict() {
         );
     }
 }
+
+#[test]
+fn a_slider_and_a_tuning_exercise_can_share_a_step() {
+    let step = r#""id": "guess", "tuning": {
+        "generator": "yard", "jobs": 5, "seed": 1, "policy": "easy", "mean_wait_under": "1 h",
+        "large_from_nodes": 2, "settings": [["Order", [["First", ""], ["Second", ""]]]]
+    },"#;
+    let file = with_sweep().replace(r#""id": "guess","#, step);
+    let mut page = Page::of(Arc::new(Lab::read(file.as_bytes()).unwrap()));
+    let view = page.send(&Adjustment::Tune(0, 1).intent()).send(&Adjustment::Slide(2).intent()).view();
+    let sweep = view.sweep.unwrap();
+    assert_eq!((view.settings[0].1[1].is_main, view.goals.len(), sweep.chosen), (true, 1, 2));
+    assert!(sweep.points.iter().any(|point| point.is_hidden));
+}
