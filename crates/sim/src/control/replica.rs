@@ -77,6 +77,10 @@ impl Replica {
         self.epoch == 0
     }
 
+    pub(crate) const fn epoch(&self) -> u32 {
+        self.epoch
+    }
+
     /// The replica's Raft ID.
     pub const fn peer(&self) -> PeerId {
         peer_id(self.id, self.life)

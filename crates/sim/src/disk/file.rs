@@ -29,6 +29,12 @@ impl File {
         self.durable
     }
 
+    /// The size of the pages after the last one that `other` shares.
+    pub(super) fn bytes_not_in(&self, other: &File) -> usize {
+        let last = self.pages.iter().zip(&other.pages).rposition(|(own, other)| Arc::ptr_eq(own, other));
+        PAGE * (self.pages.len() - last.map_or(0, |last| last + 1))
+    }
+
     pub(super) fn append(&mut self, mut bytes: &[u8]) {
         while !bytes.is_empty() {
             if self.len.is_multiple_of(PAGE) {

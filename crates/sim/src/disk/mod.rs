@@ -332,6 +332,11 @@ impl Disk {
         self.busy_until
     }
 
+    /// The bytes of its log that another copy of this disk doesn't share.
+    pub(crate) fn bytes_not_in(&self, other: &Disk) -> usize {
+        self.log.bytes_not_in(&other.log)
+    }
+
     /// The disk's active faults.
     pub fn faults(&self) -> &[DiskFault] {
         &self.faults

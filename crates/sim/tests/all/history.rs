@@ -153,3 +153,58 @@ fn older_copies_are_thinned_out_first() {
     history.keep(5);
     assert_eq!(secs(&history).len(), 5);
 }
+
+fn limited(bytes: usize) -> History {
+    let mut history =
+        History::new("first", start(&scenario(11, 3, 4)), SimDuration::from_secs(1), usize::MAX);
+    history.keep_within(bytes);
+    history
+}
+
+#[test]
+fn a_memory_limit_spaces_copies_evenly_and_counts_what_they_no_longer_share() {
+    let mut history = limited(usize::MAX);
+    history.run_until(SimTime::from_secs(END), u64::MAX);
+    let dense = history.weight() / history.copies();
+    history.keep_within(3_000_000);
+    assert!((2_500_000..=3_000_000).contains(&history.weight()), "{}", history.weight());
+    assert!(history.weight() / history.copies() > dense + dense / 20);
+    assert!(history.widest_gap() <= SimDuration::from_secs(2 * END / (history.copies() as u64 - 2)));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(6))]
+
+    #[test]
+    fn replacing_old_branches_keeps_the_past_of_the_others(
+        moves in prop::collection::vec((0..8_usize, 0..4_u64, any::<bool>()), 40),
+    ) {
+        let mut history = limited(4_000_000);
+        let start = history.world().clone();
+        for (step, (branch, secs_back, undoes)) in moves.into_iter().enumerate() {
+            history.switch_to(branch);
+            history.run_until(history.world().now() + SimDuration::from_secs(3), u64::MAX);
+            let (done, name) = (history.world().interventions().to_vec(), step.to_string());
+            if undoes && let Some((_, kept)) = done.split_last() {
+                prop_assert!(history.branch_before(&name, kept.len()));
+                prop_assert_eq!(history.world().interventions(), kept);
+            } else {
+                let at = SimTime::from_micros(history.world().now().as_micros() - secs_back * 1_000_000);
+                history.branch(&name, at, Command::SetBackfill(step % 2 == 0)).unwrap();
+            }
+            prop_assert_eq!(history.branches()[history.current()].name(), name);
+        }
+        prop_assert_eq!((history.branches().len(), history.branches()[0].name()), (8, "first"));
+        for branch in 0..8 {
+            history.switch_to(branch);
+            let (mut expected, mut done) = (start.clone(), history.world().interventions().iter().peekable());
+            for at in (0..).map(SimTime::from_secs).take_while(|at| *at <= history.world().now()) {
+                expected.run_until(at, u64::MAX);
+                while let Some(action) = done.next_if(|action| action.at == at) {
+                    expected.apply(action.command.clone()).unwrap();
+                }
+                prop_assert_eq!(history.at(at).digest(), expected.digest(), "branch {} at {:?}", branch, at);
+            }
+        }
+    }
+}

@@ -3,21 +3,24 @@
 //! Copies include the commands that were applied, so a replay repeats them and reaches the same digest. Applying a
 //! command in the past starts a new branch, and leaves the original timeline unchanged.
 
+mod limit;
+
 use std::sync::Arc;
 
 use switchyard_model::{Price, SimDuration, SimTime};
 
-use crate::command::{Command, CommandError};
+use crate::command::{Command, CommandError, Intervention};
 use crate::world::{Progress, World};
 
 /// A run with its past, and the branches that fork from it.
 #[derive(Clone, Debug)]
 pub struct History {
-    /// In the order in which they began; never empty.
+    /// Never empty.
     branches: Vec<Branch>,
     current: usize,
     interval: SimDuration,
     most: usize,
+    max_bytes: Option<usize>,
 }
 
 /// One timeline of a run.
@@ -26,9 +29,35 @@ pub struct Branch {
     name: Arc<str>,
     left: Option<ForkPoint>,
     /// Saved copies of the world, oldest first. The first is the start of the branch, and is never dropped.
-    copies: Vec<World>,
+    copies: Vec<Checkpoint>,
     /// The branch's latest state.
     world: World,
+    /// Higher for a branch that was current more recently.
+    last_used: u64,
+}
+
+/// A saved copy of the world.
+#[derive(Clone, Debug)]
+struct Checkpoint {
+    world: World,
+    /// The approximate bytes that it doesn't share with the next copy.
+    weight: usize,
+}
+
+impl Checkpoint {
+    fn new(world: World) -> Self {
+        Checkpoint { weight: world.weight(), world }
+    }
+
+    fn now(&self) -> SimTime {
+        self.world.now()
+    }
+
+    /// Whether a run with these interventions passes through this copy on its way to `time`.
+    fn leads_to(&self, done: &[Intervention], time: SimTime) -> bool {
+        let own = self.world.interventions();
+        self.now() <= done.get(own.len()).map_or(time, |next| next.at) && done.starts_with(own)
+    }
 }
 
 /// The point at which a branch forked from its parent.
@@ -58,7 +87,7 @@ impl Branch {
 
     /// The times of the branch's stored copies, in order.
     pub fn copies(&self) -> impl ExactSizeIterator<Item = SimTime> {
-        self.copies.iter().map(World::now)
+        self.copies.iter().map(Checkpoint::now)
     }
 
     fn at(&self, time: SimTime) -> World {
@@ -66,20 +95,9 @@ impl Branch {
             return self.world.clone();
         }
         let earlier = self.copies.partition_point(|copy| copy.now() <= time);
-        let mut past = self.copies.get(earlier.saturating_sub(1)).unwrap_or(&self.world).clone();
+        let mut past = self.copies[earlier.saturating_sub(1)].world.clone();
         past.replay(self.world.interventions(), time);
         past
-    }
-
-    /// The copy that is cheapest to drop, and its cost: the gap that it would leave, relative to its age.
-    fn most_dispensable(&self) -> Option<(u64, usize)> {
-        let missed = |(before, around): (usize, &[World])| {
-            let [previous, copy, next] = around else { return None };
-            let gap = next.now().since(previous.now()).as_micros();
-            let ago = self.world.now().since(copy.now()).as_micros();
-            Some((gap.saturating_mul(1 << 20) / ago.max(1), before + 1))
-        };
-        self.copies.windows(3).enumerate().filter_map(missed).min()
     }
 }
 
@@ -87,12 +105,13 @@ impl History {
     /// Starts recording the history of `world`. It stores a copy every `interval`, and thins out older copies to keep
     /// at most `most`. `docs/evidence/performance.md` gives the memory cost of a copy.
     pub fn new(name: &str, world: World, interval: SimDuration, most: usize) -> Self {
-        let first = Branch { name: name.into(), left: None, copies: vec![world.clone()], world };
+        let copies = vec![Checkpoint::new(world.clone())];
+        let first = Branch { name: name.into(), left: None, copies, world, last_used: 0 };
         let interval = interval.max(SimDuration::from_micros(1));
-        History { branches: vec![first], current: 0, interval, most }
+        History { branches: vec![first], current: 0, interval, most, max_bytes: None }
     }
 
-    /// All branches, in the order in which they began.
+    /// All branches, in the order in which they began, unless a [memory limit](Self::keep_within) has replaced some.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
@@ -107,10 +126,17 @@ impl History {
         &self.branches[self.current].world
     }
 
+    /// The world that the history began with.
+    pub fn start(&self) -> &World {
+        &self.branches[0].copies[0].world
+    }
+
     /// Makes the branch at this index current. Returns `false` if there is none.
     pub const fn switch_to(&mut self, branch: usize) -> bool {
         let exists = branch < self.branches.len();
         if exists {
+            let branches = self.branches.as_mut_slice();
+            branches[branch].last_used = branches[self.current].last_used + 1;
             self.current = branch;
         }
         exists
@@ -125,7 +151,8 @@ impl History {
     /// Changes the price of a GPU-hour at every time and in every branch.
     pub fn set_price(&mut self, price: Option<Price>) {
         for Branch { copies, world, .. } in &mut self.branches {
-            copies.iter_mut().chain([world]).for_each(|world| world.set_price(price));
+            let worlds = copies.iter_mut().map(|copy| &mut copy.world).chain([world]);
+            worlds.for_each(|world| world.set_price(price));
         }
     }
 
@@ -153,7 +180,9 @@ impl History {
             }
             left = left.saturating_sub(world.steps() - steps);
             if world.now() >= due {
-                copies.push(world.clone());
+                let previous = copies.len() - 1;
+                copies.push(Checkpoint::new(world.clone()));
+                self.branches[self.current].weigh(previous);
                 self.thin_out();
             }
             if until <= due {
@@ -194,7 +223,7 @@ impl History {
         let before = SimTime::from_micros(time.as_micros().saturating_sub(1));
         let branch = &self.branches[self.branch_at(before)];
         let earlier = branch.copies.partition_point(|copy| copy.now() <= before);
-        branch.copies.get(earlier.saturating_sub(1)).unwrap_or(&branch.world).now()
+        branch.copies[earlier.saturating_sub(1)].now()
     }
 
     /// Sets the interval between future copies. Fast runs need them less often.
@@ -230,11 +259,9 @@ impl History {
         let parent = |branch: &&Branch| self.branches.get(branch.left?.branch);
         let mut copies = std::iter::successors(self.branches.get(self.current), parent)
             .flat_map(|branch| branch.copies.iter().rev());
-        let Some((left_out, copy)) = done.get(n).zip(copies.find(|copy| copy.interventions().len() <= n))
-        else {
-            return false;
-        };
-        let mut world = copy.clone();
+        let Some(left_out) = done.get(n) else { return false };
+        let Some(copy) = copies.find(|copy| copy.leads_to(&done[..n], left_out.at)) else { return false };
+        let mut world = copy.world.clone();
         world.replay(&done[..n], left_out.at);
         self.add_branch(name, world.clone(), world);
         true
@@ -242,18 +269,10 @@ impl History {
 
     fn add_branch(&mut self, name: &str, first: World, world: World) {
         let left = Some(ForkPoint { branch: self.branch_at(first.now()), at: first.now() });
+        let (copies, last_used) = (vec![Checkpoint::new(first)], self.branches[self.current].last_used + 1);
         self.current = self.branches.len();
-        self.branches.push(Branch { name: name.into(), left, copies: vec![first], world });
+        self.branches.push(Branch { name: name.into(), left, copies, world, last_used });
+        self.replace_old_branch();
         self.thin_out();
-    }
-
-    fn thin_out(&mut self) {
-        while self.copies() > self.most {
-            let least = |(place, branch): (usize, &Branch)| Some((branch.most_dispensable()?, place));
-            let Some(((_, copy), branch)) = self.branches.iter().enumerate().filter_map(least).min() else {
-                return;
-            };
-            self.branches[branch].copies.remove(copy);
-        }
     }
 }
