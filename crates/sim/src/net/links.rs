@@ -9,10 +9,10 @@ use switchyard_model::{NodeId, ReplicaId, SimTime, stream};
 use crate::endpoint::Endpoint;
 
 /// One direction between two endpoints.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct LinkState {
     /// A random stream per link, so that links don't affect each other. It is small because there are many.
-    pub chance: Xoshiro128PlusPlus,
+    chance: Option<Xoshiro128PlusPlus>,
     /// An index into the network's list of link conditions.
     pub conditions: u16,
     /// Kinds of messages that are held back, one bit each.
@@ -26,6 +26,18 @@ pub(super) struct LinkState {
     pub last_arrival: SimTime,
 }
 
+impl LinkState {
+    /// Its random stream. Seeding all links of a large cluster would stall a frame, so each is seeded on first use.
+    pub(super) fn chance(&mut self, seed: u64, from: Endpoint, to: Endpoint) -> &mut Xoshiro128PlusPlus {
+        self.chance.get_or_insert_with(|| link_stream(seed, from, to))
+    }
+}
+
+#[cold]
+fn link_stream(seed: u64, from: Endpoint, to: Endpoint) -> Xoshiro128PlusPlus {
+    Xoshiro128PlusPlus::seed_from_u64(stream(seed, &format!("link {from} > {to}")).next_u64())
+}
+
 /// The state of every link.
 #[derive(Clone, Debug)]
 pub(super) struct Links {
@@ -37,30 +49,10 @@ pub(super) struct Links {
 }
 
 impl Links {
-    pub(super) fn new(seed: u64, replicas: u32, nodes: u32) -> Self {
-        let mut links = Links {
-            replicas: replicas as usize,
-            ends: replicas as usize + nodes as usize + 1,
-            rows: vec![Arc::default(); 2 * replicas as usize],
-        };
-        let mut rows = std::mem::take(&mut links.rows);
-        links.each(|from, to| {
-            let seed = stream(seed, &format!("link {from} > {to}")).next_u64();
-            let row = links.link(from, to).and_then(|(row, _)| rows.get_mut(row));
-            row.into_iter().for_each(|row| {
-                Arc::make_mut(row).push(LinkState {
-                    chance: Xoshiro128PlusPlus::seed_from_u64(seed),
-                    conditions: 0,
-                    held: 0,
-                    cut: false,
-                    flying: 0,
-                    clogged_until: SimTime::ZERO,
-                    last_arrival: SimTime::ZERO,
-                });
-            });
-        });
-        links.rows = rows;
-        links
+    pub(super) fn new(replicas: u32, nodes: u32) -> Self {
+        let (replicas, others) = (replicas as usize, nodes as usize + 1);
+        let pair = [replicas + others, others].map(|len| Arc::new(vec![LinkState::default(); len]));
+        Links { replicas, ends: replicas + others, rows: (0..replicas).flat_map(|_| pair.clone()).collect() }
     }
 
     /// All endpoints: the replicas, the nodes and the login host.
@@ -128,7 +120,7 @@ mod tests {
 
     #[test]
     fn each_link_has_a_unique_index() {
-        let mut links = Links::new(1, 3, 4);
+        let mut links = Links::new(3, 4);
         let mut seen = 0;
         links.each_mut(|_, _, state| {
             seen += 1;

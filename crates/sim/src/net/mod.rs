@@ -31,6 +31,7 @@ use crate::wire::Wire;
 #[derive(Clone, Debug)]
 pub struct Network {
     links: Links,
+    seed: u64,
     /// Each set of conditions that some link has; the first is the usual one.
     all_conditions: Vec<LinkConditions>,
     cuts: Cuts,
@@ -66,7 +67,8 @@ pub(crate) enum Landed {
 impl Network {
     pub(crate) fn new(seed: u64, replicas: u32, fleet: Arc<Fleet>, timing: &Timing) -> Self {
         Network {
-            links: Links::new(seed, replicas, fleet.nodes().len() as u32),
+            seed,
+            links: Links::new(replicas, fleet.nodes().len() as u32),
             all_conditions: vec![timing.conditions()],
             cuts: Cuts::default(),
             hosts: Hosts::new(fleet, replicas),
@@ -107,7 +109,7 @@ impl Network {
         let Some(conditions) = self.all_conditions.get(usize::from(link.conditions)) else {
             return lost(in_flight);
         };
-        let delivery = conditions.roll(&mut link.chance);
+        let delivery = conditions.roll(link.chance(self.seed, from, to));
         if let Some(length) = delivery.clogs_for {
             link.clogged_until = link.clogged_until.max(now + length);
         }
