@@ -13,7 +13,7 @@ useBrowser();
 const inRepository = (/** @type {string} */ path) => new URL(`../../${path}`, import.meta.url);
 
 test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns a point', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&lab=checkpoints.3', settings: {} });
+  const visited = await visitReady(t, { hash: 'v=1&lab=checkpoints.3' });
   const { page } = visited;
   const { click, field, sees, copied, reach } = user(visited);
   await reach('try');

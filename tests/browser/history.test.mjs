@@ -26,8 +26,7 @@ async function arrive(visited, title, address) {
 const go = ({ page }, by) => page.evaluate((by) => history.go(by), by);
 
 test('Back leads from a lab to Learn, and on to the run as it was left', async (t) => {
-  // With settings, the tab has its own list of started labs.
-  const visited = await visitReady(t, { settings: {} });
+  const visited = await visitReady(t);
   await visited.act('pause');
   await visited.act('kill_node');
   const { digest } = await visited.runTo(900);

@@ -29,8 +29,7 @@ for (const [device, settings] of /** @type {const} */ ([['desktop', {}], ['phone
 }
 
 test('Learn suggests where to start, remembers finished labs, and has a glossary', async (t) => {
-  // With settings, the tab has its own storage.
-  const visited = await visitReady(t, { settings: {} });
+  const visited = await visitReady(t);
   await visited.press('Learn');
   await visited.untilText(/Start here\sBackfill/);
   await visited.press('Glossary');

@@ -27,7 +27,7 @@ async function run(visited, script) {
 }
 
 test('the editor behaves like a text field, and keeps its text', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
+  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
   const { page } = visited;
   const [editor, keys] = [editorOf(visited), page.keyboard];
   await visited.act({ script: 'edit' });
@@ -65,7 +65,7 @@ test('the editor behaves like a text field, and keeps its text', async (t) => {
 });
 
 test('a script drives the scene, travels in a link, and gives the digest of the command', async (t) => {
-  const visited = await visitReady(t, { hash: OPEN, settings: {} });
+  const visited = await visitReady(t, { hash: OPEN });
   await run(visited, SHORTEST);
   await visited.untilCaption(/^Your scheduler .* the mean wait/);
   assert.match(await visited.page.getByRole('table', { name: 'Scoreboard' }).innerText(), /Same 2,000 jobs.*Yours.*\d+ min.*FCFS.*EASY.*Slurm/s);
@@ -84,14 +84,14 @@ test('a script drives the scene, travels in a link, and gives the digest of the 
   const link = await visited.page.evaluate(() => window.wasmBindings.switchyard_link());
   await visited.press('Pending');
   await visited.untilText(/priority -\d+/i);
-  const other = await visitReady(t, { hash: link, settings: {} });
+  const other = await visitReady(t, { hash: link });
   assert.equal(await editorOf(other).inputValue(), SHORTEST);
   await other.until('the same run', (state) => state.digest === digest);
   assertNoErrors(visited);
 });
 
 test('errors appear under their line, and the last script that worked keeps running', async (t) => {
-  const visited = await visitReady(t, { hash: OPEN, settings: {} });
+  const visited = await visitReady(t, { hash: OPEN });
   const { page } = visited;
   await run(visited, SHORTEST);
   const { policy_asked: working } = await visited.untilCaption(/^Your scheduler/);
@@ -122,7 +122,7 @@ test('on a phone, the editor fills the screen while it is being typed in', async
 });
 
 test('attempts are plotted, restored without losing the draft, followed, and kept across a reload', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&lab=own-scheduler&step=starvation', settings: {} });
+  const visited = await visitReady(t, { hash: 'v=1&lab=own-scheduler&step=starvation' });
   const { page } = visited;
   const [points, row] = [page.locator('.plot .dot:not(.hollow)'), (/** @type {RegExp} */ name) => page.getByRole('button', { name })];
   await visited.untilCaption(/^Goal: keep the longest wait within 3 hours/);
@@ -162,7 +162,7 @@ test('attempts are plotted, restored without losing the draft, followed, and kep
 });
 
 test('a student hands in a script, and the gradebook scores it', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
+  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
   const { page } = visited;
   const click = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true }).click();
   await visited.act({ teach: 'assign' });

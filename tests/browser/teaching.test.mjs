@@ -8,7 +8,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 test('an assigned lab ends with the way to the submission, not to the next lab of the course', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
+  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
   const { page } = visited;
   await visited.act({ teach: 'assign' });
   await page.locator('#classroom').getByLabel('MIG', { exact: true }).check();

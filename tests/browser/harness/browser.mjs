@@ -4,15 +4,15 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { after } from 'node:test';
 import { chromium } from 'playwright-core';
+import { newContext, openTab, TOUCH_SCREEN } from './contexts.mjs';
 import { serveSite } from './server.mjs';
 
 /** @import { TestContext } from 'node:test' */
 /** @import { Browser, BrowserContextOptions } from 'playwright-core' */
 
-/** The longest wait for anything; only a failing test reaches it. Set BROWSER_TIMEOUT_MS to see failures sooner. */
-export const TIMEOUT_MS = Number(process.env.BROWSER_TIMEOUT_MS) || 120_000;
+export { TIMEOUT_MS } from './contexts.mjs';
 /** @satisfies {BrowserContextOptions} */
-export const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, isMobile: true, hasTouch: true };
+export const PHONE = { viewport: { width: 390, height: 844 }, ...TOUCH_SCREEN };
 
 const FLAGS = [
   // SwiftShader is for WebGL alone: the rest of the page is composed faster without it.
@@ -26,8 +26,6 @@ const PROGRAMS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrom
 let shared;
 /** @type {ReturnType<typeof serveSite> | undefined} */
 let site;
-/** @type {ReturnType<typeof newContext> | undefined} */
-let usualContext;
 let inUse = false;
 
 function findChromium() {
@@ -61,52 +59,22 @@ export function useBrowser() {
 }
 
 function sharedBrowser() {
-  shared ??= launch();
+  // A context's tabs share one process, and so their compiled code. Copying that to the code cache would be wasted work.
+  shared ??= launch(['--renderer-process-limit=1', '--js-flags=--wasm-caching-threshold=2000000000 --wasm-caching-hard-threshold=2000000000']);
   return shared;
 }
 
 /**
- * A fresh tab that nothing was loaded into, closed when test `t` ends.
+ * A blank tab with its own storage, closed when test `t` ends.
  * @param {TestContext} t
  * @param {BrowserContextOptions} [settings]
  * @param {string[]} [flags] with these, the tab gets a separate browser
  */
-export async function newTab(t, settings, flags) {
-  if (!settings && !flags) {
-    usualContext ??= openUsualContext();
-    const page = await (await usualContext).newPage();
-    t.after(() => page.close());
-    return page;
-  }
-  const browser = await (flags ? launch(flags) : sharedBrowser());
-  if (flags) t.after(() => browser.close());
-  const context = await newContext(browser, settings);
-  if (!flags) t.after(() => context.close());
-  return context.newPage();
-}
-
-/** Tabs without settings share a context. Each has its own sessionStorage, but they share the list of finished labs. */
-async function openUsualContext() {
-  const context = await newContext(await sharedBrowser());
-  // An empty tab keeps the window open: a new window costs a second of processor time.
-  await context.newPage();
-  return context;
-}
-
-/**
- * @param {Browser} browser
- * @param {BrowserContextOptions} [settings]
- */
-async function newContext(browser, settings) {
-  const context = await browser.newContext({
-    viewport: { width: 1280, height: 720 },
-    colorScheme: 'dark',
-    ...settings,
-  });
-  context.setDefaultTimeout(TIMEOUT_MS);
-  // Playwright's own `serviceWorkers: 'block'` throws in sandboxed frames.
-  if (settings?.serviceWorkers !== 'allow') await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
-  return context;
+export async function newTab(t, settings = {}, flags) {
+  if (!flags) return openTab(t, await sharedBrowser(), await siteAddress(), settings);
+  const browser = await launch(flags);
+  t.after(() => browser.close());
+  return (await newContext(browser, settings)).newPage();
 }
 
 export async function siteAddress() {
