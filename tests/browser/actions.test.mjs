@@ -48,7 +48,7 @@ test('every action shows its cost and can be undone', async (t) => {
     // Both the hours and the minutes are rounded to tenths.
     assert.ok(Math.abs((Number(gpus) * Number(minutes)) / 60 - Number(hours)) < 0.1, 'GPUs times minutes gives the GPU-hours');
     await visited.settle();
-    await visited.shot('node-killed');
+    await visited.keepPicture('node-killed');
     await assertUndone(START);
   });
 

@@ -27,12 +27,12 @@ async function busyYard(t, settings) {
 test('killing the leader by key: jobs run on, another replica leads, starts resume, nothing is lost or run again', async (t) => {
   const visited = await busyYard(t);
   const before = await visited.until('a leader', (state) => state.leader !== null);
-  await visited.shot('busy');
+  await visited.keepPicture('busy');
   await visited.key('k');
   const dead = await visited.until('the leader is down', (state) => state.replicas.some((replica) => replica.name === before.leader && !replica.up));
   assert.ok(dead.busy > 0, 'jobs run on');
   await visited.frames(4);
-  await visited.shot('leader-lost');
+  await visited.keepPicture('leader-lost');
   const after = await visited.until('a new leader', (state) => state.leader !== null && state.leader !== before.leader);
   assert.ok(after.term && before.term && after.term > before.term);
   assert.ok(after.busy > 0);
@@ -56,7 +56,7 @@ test('a cut: the minority commits nothing, its rack fences itself, and after hea
   await visited.act({ set_speed: 1 });
   await visited.until('a leader on the other side', (state) => state.leader !== null && state.leader !== before.leader);
   await visited.frames(6);
-  await visited.shot('partition');
+  await visited.keepPicture('partition');
   await visited.act({ set_speed: 60 });
   const fenced = await visited.until('the cut rack fences itself', (state) => state.nodes.slice(0, 4).every((node) => node.fenced));
   const old = fenced.replicas.find((replica) => replica.name === before.leader);
@@ -64,7 +64,7 @@ test('a cut: the minority commits nothing, its rack fences itself, and after hea
   assert.ok(old && atTheCut);
   assert.equal(old.commit, atTheCut.commit, 'the old leader has committed nothing more');
   assert.ok(Math.max(...fenced.replicas.map((replica) => replica.commit)) > old.commit, 'the majority has');
-  await visited.shot('fenced');
+  await visited.keepPicture('fenced');
   await visited.key('h');
   await visited.until('healed', (state) => state.partitions === 0);
   await visited.until('all logs agree', (state) => new Set(state.replicas.map((replica) => replica.applied)).size === 1 && state.nodes.every((node) => node.state === 'up'));
@@ -84,7 +84,7 @@ test('backfill goes off and on by key, through the control plane', async (t) => 
   await visited.until('hours pass without it', (state) => state.now_micros >= later);
   await visited.act({ open_tab: 'queue' });
   await visited.frames(3);
-  await visited.shot('backfill-off');
+  await visited.keepPicture('backfill-off');
   await visited.key('b');
   const on = await visited.until('backfill is on', (state) => state.backfill);
   await visited.page.evaluate((at) => window.wasmBindings.switchyard_seek(at), on.now_micros + 12 * 3600 * SECOND);
@@ -101,7 +101,7 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
   await visited.until('a refusal', (state) => state.notice.includes('n06 is already down'));
   await visited.act({ set_speed: 300 });
   await visited.until('the control plane knows', (state) => state.nodes[5].state === 'down');
-  await visited.shot('node-down');
+  await visited.keepPicture('node-down');
   await visited.act({ restart: { node: 5 } });
   await visited.until('it is back', (state) => state.nodes[5].up && state.nodes[5].state === 'up');
   await visited.act('heal');
@@ -124,7 +124,7 @@ test('selecting a node explains it, panels keep their clicks', async (t) => {
   const { selected: found } = await visited.untilCaption(/\bn\d\d\b/);
   assert.notEqual(found, null, 'something in the middle of the scene can be selected');
   assert.match(await visited.text('What is happening'), /\nOpen node\n.+\nMore info$/s);
-  await visited.shot('selected');
+  await visited.keepPicture('selected');
   // The caption and the metrics lie over the scene, and a click on them must not reach it.
   for (const [x, y] of [[220, 20], [1150, 560]]) await visited.click(x, y);
   assert.deepEqual((await visited.state()).selected, found);
@@ -139,7 +139,7 @@ test('the page draws on a phone and in an embedded frame without errors', async 
   for (const [name, settings] of Object.entries({ phone: PHONE, embedded: { viewport: { width: 800, height: 450 } } })) {
     const visited = await busyYard(t, settings);
     await visited.frames(3);
-    await visited.shot(name);
+    await visited.keepPicture(name);
     assertNoErrors(visited);
     await visited.page.close();
   }

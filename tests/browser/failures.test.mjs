@@ -39,7 +39,7 @@ test('without WebGL2 the page says so and starts nothing', async (t) => {
   assert.match(title, /needs WebGL2/);
   await visited.page.waitForTimeout(500);
   assert.equal(await visited.page.evaluate(() => typeof window.wasmBindings), 'undefined');
-  await visited.shot('failure-no-webgl2');
+  await visited.keepPicture('failure-no-webgl2');
   const [essay] = await Promise.all([visited.page.waitForEvent('popup'), visited.page.getByRole('link', { name: /^Why is my GPU job/ }).click()]);
   await essay.getByRole('heading', { name: /^Why is my GPU job/ }).waitFor();
   await essay.close();
@@ -60,7 +60,7 @@ test('a panic gives a page with a report that can be copied', async (t) => {
   await visited.page.click('#copy-report');
   await visited.page.waitForFunction(() => document.getElementById('copy-report')?.textContent === 'Copied');
   assert.equal(await visited.page.evaluate(() => navigator.clipboard.readText()), report);
-  await visited.shot('failure-panic');
+  await visited.keepPicture('failure-panic');
 });
 
 test('a failure in a frame leaves the focus with the host', async (t) => {

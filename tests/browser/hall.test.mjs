@@ -34,12 +34,12 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
   await visited.settle();
   await visited.untilNote(/^One training run/);
   await visited.untilText(/The failure rate is Llama 3's\. Other settings are our assumptions/);
-  await visited.shot('hall');
+  await visited.keepPicture('hall');
 
   for (const node of [345, 1900, 1901]) await visited.act({ kill: { node } });
   const far = await pin(visited, 'n0346');
   await pin(visited, '2 nodes');
-  await visited.shot('hall-failures');
+  await visited.keepPicture('hall-failures');
 
   await visited.press('Pod 2');
   await visited.page.mouse.move(0, 0);
@@ -47,7 +47,7 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
   assert.notEqual(await camera(visited), null);
   const near = await pin(visited, 'n0346');
   assert.ok(Math.abs(near[2] - near[0] - (far[2] - far[0])) < 1, 'a pin keeps its size');
-  await visited.shot('hall-pod');
+  await visited.keepPicture('hall-pod');
 
   await visited.key('Escape');
   await visited.settle();
@@ -55,11 +55,11 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
 
   await visited.act('show_next_down');
   await visited.settle();
-  await visited.shot('hall-node');
+  await visited.keepPicture('hall-node');
   await visited.act({ open_node: 100 });
   await visited.settle();
   await visited.until('the parts are named', (now) => now.captions.labels.includes('GPU 0'));
-  await visited.shot('hall-open-node');
+  await visited.keepPicture('hall-open-node');
   assertNoErrors(visited);
 });
 
@@ -88,11 +88,11 @@ test('the hall numbers its failures, and its controls replay them', async (t) =>
 test('on a phone, a tap on distant racks zooms in on their pod', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&nodes=2048&i=20:crash_node:n1400&t=30&paused=1', settings: PHONE });
   const [left, , , bottom] = await pin(visited, 'n1401');
-  await visited.shot('hall-phone');
+  await visited.keepPicture('hall-phone');
   await visited.tap(left + 11, bottom - 5);
   await visited.settle();
   assert.match((await camera(visited)) ?? '', /^-?\d/);
-  await visited.shot('hall-phone-pod');
+  await visited.keepPicture('hall-phone-pod');
   assertNoErrors(visited);
 });
 

@@ -36,14 +36,14 @@ test('a visitor opens a node, reads what an NVSwitch does, breaks one, and is to
   await visited.untilCaption(/talk through its NVSwitches/);
   const labels = await partLabels(visited);
   assert.equal([...labels.keys()].filter((text) => /^GPU \d$/.test(text)).length, 8);
-  await visited.shot('node-open');
+  await visited.keepPicture('node-open');
 
   await visited.click(...middle(labels.get('NVSwitch 2')));
   await visited.untilCaption(/NVSwitch 2 on n\d+ connects 8 GPUs to each other/);
   await visited.press('Fail NVSwitch');
   await visited.runTo(Math.ceil((await visited.state()).now_micros / 1e6) + 30);
   await visited.untilCaption(/NVSwitch 2 on n\d+ failed, so .* aborted\..* lost [\d.]+ GPU-hours/);
-  await visited.shot('nvswitch-failed');
+  await visited.keepPicture('nvswitch-failed');
 
   await visited.press('Cluster');
   await visited.until('the node is closed', (now) => now.hardware.open === null && now.selected === null);
@@ -80,7 +80,7 @@ test('a job with a slow NIC shows its traffic, its bottleneck and its time per s
   assert.equal(state.hardware.network?.flows, 32);
   await visited.untilNote(/Bottleneck: NIC 5 on n03/);
   await visited.untilText(/Now, 4 nodes × 8 GPUs: 0\.599 s.*Best placement, 4 nodes × 8 GPUs: 0\.507 s/);
-  await visited.shot('traffic');
+  await visited.keepPicture('traffic');
   assertNoErrors(visited);
 });
 
@@ -100,7 +100,7 @@ test('with reduced motion on a phone, the whole node is in view at once and its 
       assert.ok(other[2] <= left || right <= other[0] || other[3] <= top || bottom <= other[1], 'two labels overlap');
     }
   }
-  await visited.shot('node-open-phone');
+  await visited.keepPicture('node-open-phone');
   assertNoErrors(visited);
 });
 
@@ -127,6 +127,6 @@ test('a phone in landscape labels the scene, says Tap, and names the fences when
   for (const replica of [0, 1, 2]) await visited.act({ kill: { replica } });
   await visited.runTo(Math.ceil((await visited.state()).now_micros / 1e6) + 400);
   await label('Fenced');
-  await visited.shot('fences-landscape');
+  await visited.keepPicture('fences-landscape');
   assertNoErrors(visited);
 });

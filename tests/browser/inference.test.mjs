@@ -36,7 +36,7 @@ test('the example is short in the morning, and scaling up early fixes that at th
   await visited.untilNote(/nodes? loading/);
   await visited.untilText(/Short by up to \d+/);
   await visited.settle();
-  await visited.shot('inference');
+  await visited.keepPicture('inference');
 
   await visited.press(/^Scaling up 45 min early/);
   await visited.untilText(/Cost to training today: \d+ GPU-hours/);

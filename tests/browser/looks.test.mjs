@@ -1,8 +1,8 @@
-// The page at the sizes and densities and in the themes that people see it in. The pictures go to artefacts/, to be looked at.
+// The page at the sizes and densities and in the themes that people see it in. With PICTURES=1, pictures go to artefacts/.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { useBrowser } from './harness/browser.mjs';
+import { PHONE, useBrowser } from './harness/browser.mjs';
 import { IS_RELEASE } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -17,11 +17,11 @@ const THEMES = /** @type {const} */ (['dark', 'light']);
 for (const [index, [width, height, density]] of SCREENS.entries()) {
   for (const colorScheme of IS_RELEASE ? THEMES : [THEMES[index % THEMES.length]]) {
     test(`${width} x ${height} at density ${density}, ${colorScheme}`, async (t) => {
-      const device = { deviceScaleFactor: density, isMobile: density === 3, hasTouch: density === 3 };
+      const device = density === 3 ? PHONE : {};
       const visited = await visitReady(t, { settings: { ...device, viewport: { width, height }, colorScheme } });
       const state = await visited.pauseAt(BUSY);
       await visited.settle();
-      await visited.shot(`yard-${width}-${colorScheme}-${density}x`);
+      await visited.keepPicture(`yard-${width}-${colorScheme}-${density}x`);
       assert.deepEqual(await visited.page.$eval('canvas', (canvas) => [canvas.width, canvas.height]), [width * density, height * density]);
       assert.ok(state.pending > 0 && state.running > 0);
       assertNoErrors(visited);

@@ -153,7 +153,7 @@ test('an answer is preliminary until all runs are in, and Cancel ends all worker
   // Each run is one replay for each side.
   await release(5);
   await visited.untilText(/Preliminary answer, based on 2 of 10 runs/);
-  await visited.shot('what-if-preliminary');
+  await visited.keepPicture('what-if-preliminary');
   assert.equal(visited.page.workers().length, 4);
   await visited.press('Cancel');
   await visited.until('no workers', ({ planner }) => planner?.stage === 'canceled' && !planner.preliminary && visited.page.workers().length === 0);
@@ -176,7 +176,7 @@ test('a price can be entered without restarting the run, and goes into its link'
   const { digest } = await visited.until('the first hour', (state) => state.now_micros === 3600e6);
   await visited.fill('Price in dollars per GPU-hour', '2.5');
   await visited.untilText(/Where 32\.0 GPU-hours \(\$80\.00\) went/);
-  await visited.shot('price-ledger');
+  await visited.keepPicture('price-ledger');
   assert.equal((await visited.state()).digest, digest);
   const link = await linkOf(visited);
   assert.match(link, /&price=2\.50&/);
@@ -192,11 +192,11 @@ test('a service can be added, compared with a fixed split, and scaled up early',
   const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=8&workload=training&run_nodes=2&run_days=2&load=90&price=2&what_if=nodes:9' });
   await visited.press('Inference: Service');
   assert.match((await answerTo(visited, 'split=fixed')).words, /^With sharing instead of a fixed split, /);
-  await visited.shot('what-if-fixed-split');
+  await visited.keepPicture('what-if-fixed-split');
   await visited.fill('Service', 'chat:gpus=8,max=3,load=20min,demand=0h:1/8h:3/20h:1');
   await visited.press('Scale up early');
   assert.match((await answerTo(visited, 'early=best')).words, /^Scale up \d+ min early to serve 99\.9% of demand\./);
-  await visited.shot('what-if-scale-up');
+  await visited.keepPicture('what-if-scale-up');
   await visited.press(/^Use \d+ min$/);
   assert.match((await answerTo(visited, 'early=best')).command, /--service \S*,early=\d+min,/);
   assertNoErrors(visited);

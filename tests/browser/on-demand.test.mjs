@@ -49,7 +49,7 @@ test('a slow download shows progress, and after a failure, Try again continues t
   await page.evaluate((trace) => window.wasmBindings.switchyard_open_file('one.csv', new TextEncoder().encode(trace)), TRACE);
   await visited.act({ run_imported: { fleet: 'derived' } });
   await failure(visited).getByText(/Check your connection/).waitFor();
-  await visited.shot('engine-failure');
+  await visited.keepPicture('engine-failure');
   assert.equal((await visited.state()).reading, 0, 'a script can tell that the file is still being read');
 
   // Some hosts answer a missing file with their front page.

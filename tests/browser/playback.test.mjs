@@ -63,7 +63,7 @@ test('without a majority the caption promises no election, and jobs run until th
   const split = await visited.untilCaption(/^There is no quorum, so no new job can start\..* no side has that many\..* stop by 00:1[45]/);
   assert.ok(split.busy > 0);
   await visited.settle();
-  await visited.shot('no-majority');
+  await visited.keepPicture('no-majority');
   await visited.act('play');
   assert.equal((await visited.seek(910)).busy, 0);
   await visited.key('h');
@@ -85,7 +85,7 @@ test('the end tells what came out, and the same jobs run again without backfill'
   await visited.until('the second end', (state) => state.done && !state.backfill);
   await visited.untilCaption(/Mean wait was 1 min 3\d s, .* You turned backfill off\. In the previous run, mean wait was 3\d s/);
   await visited.settle();
-  await visited.shot('end-phone');
+  await visited.keepPicture('end-phone');
   await visited.tap(...(await visited.locate('Rerun with backfill')));
   await visited.until('the run starts again with backfill', (state) => state.backfill);
   assertNoErrors(visited);

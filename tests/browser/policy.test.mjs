@@ -30,7 +30,7 @@ test('a policy that is asked for counts once it is committed, and the live regio
   assert.equal(asked.policy, 'easy-machine', 'time stands still: nobody can have committed it');
   assert.equal(asked.backfill, true);
   await visited.frames(6);
-  await visited.shot('policy-asked');
+  await visited.keepPicture('policy-asked');
   await visited.act('toggle_backfill');
   const off = await visited.until('without backfill it is another one', (state) => state.policy_asked === 'fcfs');
   assert.equal(off.backfill, true, 'the switch stands as it is committed');
@@ -55,7 +55,7 @@ test('the keyboard opens the list, walks it and chooses', async (t) => {
   const before = await visited.state();
   await visited.key('s');
   await visited.frames(4);
-  await visited.shot('policy-list');
+  await visited.keepPicture('policy-list');
   await visited.key('Escape');
   await visited.key('s');
   await visited.frames(4);

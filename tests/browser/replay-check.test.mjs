@@ -38,7 +38,7 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   await visited.press("Run on the trace's cluster");
   assert.equal((await untilFit(visited, 'good')).playing, false);
   await visited.untilText(/Can you trust a what-if\?\nProbably\./, 'Replay check');
-  await visited.shot('replay-check');
+  await visited.keepPicture('replay-check');
 
   await visited.press('Inferred outages');
   await visited.untilText(/For 20 h, nothing was running/);
@@ -82,7 +82,7 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   assert.equal(asked.replay_check, null);
   assert.match(asked.planner?.command ?? '', / --calibrate$/);
   await visited.untilText(/The trace recorded a mean wait of 47 min, and the baseline is a good fit/);
-  await visited.shot('what-if-recorded');
+  await visited.keepPicture('what-if-recorded');
   await assertLaidOut(visited);
 
   await visited.act({ show_replay_check: true });

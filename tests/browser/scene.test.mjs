@@ -21,7 +21,7 @@ test('a right click on a rack offers to kill it, and Escape puts the menu away',
   };
   await visited.act({ set_speed: 0.01 });
   await ask();
-  await visited.shot('menu');
+  await visited.keepPicture('menu');
   await visited.key('Escape');
   await visited.frames(4);
   assert.equal((await visited.state()).selected, null);
@@ -38,7 +38,7 @@ test('a key opens the menu, arrows walk it, and Enter does the command', async (
   await visited.key('a');
   await visited.frames(4);
   await visited.key('ArrowDown');
-  await visited.shot('menu-by-key');
+  await visited.keepPicture('menu-by-key');
   await visited.key('ArrowUp');
   await visited.key('Enter');
   const state = await visited.until('the node is down', (now) => now.nodes.some((node) => !node.up));
@@ -59,11 +59,11 @@ test('a line drawn between racks cuts the network there', async (t) => {
   await visited.frames(2);
   await mouse.move(560, 480);
   await visited.frames(2);
-  await visited.shot('pen');
+  await visited.keepPicture('pen');
   await mouse.up();
   await visited.until('the cut', (state) => state.partitions === 1);
   await visited.frames(4);
-  await visited.shot('drawn-cut');
+  await visited.keepPicture('drawn-cut');
   await visited.key('h');
   await visited.until('healed', (state) => state.partitions === 0);
   assertNoErrors(visited);
@@ -82,7 +82,7 @@ test('with Shift several are selected, and P cuts them off together', async (t) 
   const second = (await visited.state()).selected;
   assert.notDeepEqual(first, second);
   await visited.frames(4);
-  await visited.shot('two-selected');
+  await visited.keepPicture('two-selected');
   await visited.key('p');
   await visited.until('the cut', (state) => state.partitions === 1);
   await page.waitForFunction(() => /n\d+ and n\d+/.test(document.getElementById('live')?.textContent ?? ''));

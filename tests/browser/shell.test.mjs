@@ -89,7 +89,7 @@ test('a dropped file reaches the app with name and bytes, under a veil while it 
     document.body.dispatchEvent(new DragEvent('dragenter', { bubbles: true, cancelable: true, dataTransfer }));
   });
   assert.ok(await page.isVisible('#drop-veil'));
-  await visited.shot('drop-veil');
+  await visited.keepPicture('drop-veil');
   await visited.dropBytes('trace.swf', '; a trace\n1 0');
   await page.waitForFunction(() => window.got.length > 0);
   assert.deepEqual(await got(visited), [{ name: 'trace.swf', text: '; a trace\n1 0', array: true }]);

@@ -11,7 +11,7 @@ test('the page loads without errors and becomes ready', async (t) => {
   const visited = await visitReady(t);
   await visited.page.waitForSelector('#curtain', { state: 'hidden' });
   await visited.frames(3);
-  await visited.shot('ready');
+  await visited.keepPicture('ready');
   assertNoErrors(visited);
 });
 
@@ -39,6 +39,6 @@ test('while the module arrives, poster, title and true progress are there', asyn
   await page.evaluate(() => document.fonts.ready);
   await page.evaluate(() => window.switchyardShell.loading.progress({ current: 6e6, total: 24e6 }));
   assert.equal(await page.textContent('#progress-text'), 'Loading 6.0 of 24.0 MB');
-  await visited.shot('loading');
+  await visited.keepPicture('loading');
   assertNoErrors(visited);
 });

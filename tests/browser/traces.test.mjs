@@ -18,20 +18,20 @@ for (const [file, jobs, skipped] of /** @type {const} */ ([['KTH-SP2-1996-head10
     const read = await visited.until('the report', (state) => state.import !== null);
     assert.ok(read.import?.Read, JSON.stringify(read.import));
     await visited.frames(3);
-    await visited.shot(`import-${jobs}`);
+    await visited.keepPicture(`import-${jobs}`);
     if (skipped > 0) assert.match(JSON.stringify(read.import), new RegExp(`"${skipped}"`));
     await visited.act({ run_imported: { fleet: 'derived' } });
     const started = await visited.until('the run', (state) => state.scenario === file);
     assert.equal(started.jobs, jobs);
     await visited.act({ set_speed: 3600 });
     await visited.until('jobs run', (state) => state.running > 0);
-    await visited.shot(`playing-${jobs}`);
+    await visited.keepPicture(`playing-${jobs}`);
     await visited.page.evaluate((end) => window.wasmBindings.switchyard_seek(end), FOR_EVER);
     const done = await visited.until('the end', (state) => state.done, PLAY_MS);
     assert.equal(done.finished, jobs);
     assert.deepEqual(done.violations, []);
     await visited.frames(3);
-    await visited.shot(`played-${jobs}`);
+    await visited.keepPicture(`played-${jobs}`);
     assertNoErrors(visited);
   });
 }
@@ -44,7 +44,7 @@ test('bad files are answered with file, line, what was expected and what stood t
   assert.match(state.notice, /bad\.swf, line 3/);
   assert.match(state.notice, /ten/);
   await visited.frames(3);
-  await visited.shot('import-failed');
+  await visited.keepPicture('import-failed');
   for (const [name, bytes] of [['empty.swf', ''], ['noise.bin', '\x00\x01\x02\xff'.repeat(500)], ['text.txt', 'hello\nworld\n']]) {
     await visited.dropBytes(name, Buffer.from(bytes, 'latin1'));
     await visited.until(`an answer to ${name}`, (state) => state.notice.includes(name));

@@ -7,6 +7,7 @@ import { newTab, siteAddress, TIMEOUT_MS } from './browser.mjs';
 import { allowSkippingTime } from './clock.mjs';
 import { deferDrawing } from './drawing.mjs';
 import { prepareHeroWorkers } from './hero.mjs';
+import { IS_RELEASE } from './published.mjs';
 
 /** @import { TestContext } from 'node:test' */
 /** @import { BrowserContextOptions, CDPSession, Frame, Page } from 'playwright-core' */
@@ -409,6 +410,14 @@ export class Visit {
     const png = await this.#screenshot();
     await writeFile(new URL(`${name}.png`, ARTEFACTS), png);
     return png;
+  }
+
+  /**
+   * Takes a `shot` that is only there to be looked at. That costs seconds, so it happens only in the release check, or with PICTURES=1.
+   * @param {string} name
+   */
+  async keepPicture(name) {
+    await (IS_RELEASE || process.env.PICTURES ? this.shot(name) : this.frames(2));
   }
 
   async #screenshot() {
