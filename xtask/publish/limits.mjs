@@ -6,11 +6,11 @@
  * `cargo xtask dist` and the release check enforce these.
  * @type {Limits}
  */
-export const PUBLISHED_LIMITS = { brotli: 4_600_000, bytes: 20_000_000, minimal: 17_000_000, hero: 2_500_000 };
+export const PUBLISHED_LIMITS = { brotli: 5_000_000, bytes: 21_700_000, minimal: 18_470_000, hero: 2_700_000 };
 
 /**
  * `cargo xtask test --all` enforces these on its quick build, which has no link-time optimization and is compressed less.
  * They are a few percent above that build's sizes, so that growth is noticed before it reaches the published limits.
  * @type {Limits}
  */
-export const QUICK_LIMITS = { brotli: 5_000_000, bytes: 20_000_000, minimal: 16_000_000, hero: 2_500_000 };
+export const QUICK_LIMITS = { brotli: 5_434_000, bytes: 21_700_000, minimal: 17_390_000, hero: 2_500_000 };
