@@ -10,8 +10,6 @@ pub(crate) struct Functions<'a> {
     pub(crate) imported: u32,
     /// The size of the module's data section.
     pub(crate) data_bytes: usize,
-    /// The type index of each function that isn't imported.
-    pub(crate) types: Vec<u32>,
     bodies: Vec<FunctionBody<'a>>,
     names: BTreeMap<u32, &'a str>,
 }
@@ -25,9 +23,6 @@ impl<'a> Functions<'a> {
                     for import in section.into_imports() {
                         all.imported += u32::from(matches!(import?.ty, TypeRef::Func(_)));
                     }
-                }
-                Payload::FunctionSection(section) => {
-                    all.types = section.into_iter().collect::<Result<_, _>>()?;
                 }
                 Payload::CodeSectionEntry(body) => all.bodies.push(body),
                 Payload::DataSection(section) => all.data_bytes = section.range().len(),

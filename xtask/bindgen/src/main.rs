@@ -8,7 +8,6 @@
     reason = "a build tool talks to the person who started it"
 )]
 
-mod duplicates;
 mod functions;
 mod order;
 mod sizes;

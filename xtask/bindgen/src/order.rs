@@ -1,4 +1,4 @@
-//! Makes the download smaller: removes a module's duplicate functions, and sorts the rest so that similar ones are neighbors.
+//! Sorts a module's functions so that similar ones are neighbors, which saves 7% of a compressed first visit.
 //!
 //! wasm-bindgen sorts them by size. Sorting by name brings together the copies of each generic function, and the
 //! implementations of each trait method.
@@ -7,32 +7,24 @@ use std::convert::Infallible;
 
 use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module, NameMap, NameSection};
-use wasmparser::{CodeSectionReader, FunctionSectionReader, NameSectionReader, Parser};
+use wasmparser::{
+    CodeSectionReader, FunctionBody, FunctionSectionReader, NameSectionReader, Operator, Parser,
+};
 
-use crate::duplicates::{Code, originals};
 use crate::functions::Functions;
 
-/// Returns the sorted module. Only our own functions keep their names, which are for stack traces. There, a removed
-/// function appears under the name of the one that replaced it.
+/// Returns the sorted module. Only our own functions keep their names, which are for stack traces.
 pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     let functions = Functions::of(module)?;
-    let mut code = Vec::new();
-    for ((_, body), &type_index) in functions.defined().zip(&functions.types) {
-        code.push(Code::read(module, type_index, body)?);
-    }
-    let originals = originals(functions.imported, &code);
     let mut keys = Vec::new();
     for (position, (name, body)) in functions.defined().enumerate() {
-        let index = functions.imported as usize + position;
-        if originals[index] as usize == index {
-            let (name, Code { opcodes, bytes, .. }) = (without_hash(name), &code[position]);
-            keys.push((family(name), opcodes, bytes, name, body.as_bytes(), position));
-        }
+        let name = without_hash(name);
+        keys.push((family(name), shape(module, body)?, name, body.as_bytes(), position));
     }
     keys.sort_unstable();
 
     let order: Vec<usize> = keys.iter().map(|&(.., index)| index).collect();
-    let mut new_indexes = originals.clone();
+    let mut new_indexes: Vec<u32> = (0..).take(functions.imported as usize + keys.len()).collect();
     let mut names = NameMap::new();
     for (new, &(.., name, _, old)) in (functions.imported..).zip(&keys) {
         new_indexes[functions.imported as usize + old] = new;
@@ -40,10 +32,26 @@ pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
             names.append(new, name);
         }
     }
-    let new_indexes = originals.iter().map(|&original| new_indexes[original as usize]).collect();
     let mut sorted = Module::new();
     Renumbering { order, new_indexes, names }.parse_core_module(&mut sorted, Parser::new(0), module)?;
     Ok(sorted.finish())
+}
+
+/// The first byte of each instruction, and the whole code without the operands of its calls.
+fn shape(module: &[u8], body: &FunctionBody<'_>) -> wasmparser::Result<(Vec<u8>, Vec<u8>)> {
+    let (mut opcodes, mut bytes) = (Vec::new(), Vec::new());
+    let mut copied = body.range().start;
+    let mut reader = body.get_operators_reader()?;
+    while !reader.eof() {
+        let (operator, offset) = reader.read_with_offset()?;
+        opcodes.push(module[offset]);
+        if let Operator::Call { .. } = operator {
+            bytes.extend_from_slice(&module[copied..=offset]);
+            copied = reader.original_position();
+        }
+    }
+    bytes.extend_from_slice(&module[copied..body.range().end]);
+    Ok((opcodes, bytes))
 }
 
 /// The name without the type that implements the trait, or that is dropped.
@@ -62,7 +70,7 @@ fn without_hash(name: &str) -> &str {
 }
 
 struct Renumbering {
-    /// The old position of each function that is kept, in the new order.
+    /// The old position of each function, in the new order.
     order: Vec<usize>,
     /// By old index, including imported functions.
     new_indexes: Vec<u32>,
@@ -111,24 +119,6 @@ impl Reencode for Renumbering {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-
-    #[test]
-    fn an_export_moves_from_a_duplicate_to_its_original() {
-        let start: &[u8] = b"\0asm\x01\0\0\0\x01\x05\x01\x60\0\x01\x7f";
-        let module: [&[u8]; 4] = [
-            start,
-            b"\x03\x04\x03\0\0\0",      // three functions
-            b"\x07\x05\x01\x01f\0\x02", // of which the last is exported
-            b"\x0a\x10\x03\x04\0\x41\x07\x0b\x04\0\x41\x08\x0b\x04\0\x41\x07\x0b", // return 7, 8 and 7
-        ];
-        let folded: [&[u8]; 4] = [
-            start,
-            b"\x03\x03\x02\0\0",
-            b"\x07\x05\x01\x01f\0\0",
-            b"\x0a\x0b\x02\x04\0\x41\x07\x0b\x04\0\x41\x08\x0b",
-        ];
-        assert_eq!(sort_functions(&module.concat()).unwrap(), folded.concat());
-    }
 
     #[test]
     fn calls_and_exports_follow_the_functions_that_move() {
