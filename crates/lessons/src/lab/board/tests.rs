@@ -171,7 +171,7 @@ fn a_job_is_accepted_only_with_a_leader_and_lost_only_without_a_reply() {
     {
         let mut player = start.clone();
         for link in (0..10).filter(|link| cuts & (1 << link) != 0) {
-            player.move_on_board(crate::lab::Adjustment::Place(link, 1)).unwrap();
+            player.apply(&place_piece(link, 1)).unwrap();
         }
         player.press(&LabIntent::Press(0)).unwrap();
         while player.step().run.is_some() {
