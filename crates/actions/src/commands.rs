@@ -5,7 +5,7 @@
 use switchyard_model::{Fleet, Names};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{
-    Command, DetailedJob, DiskFault, End, Endpoint, ExtendedCommand, Intervention, Link, MessageClass,
+    Command, DecodedCommand, DetailedJob, DiskFault, End, Endpoint, Intervention, Link, MessageClass,
     MessageFilter, Order, Topology, World,
 };
 
@@ -42,12 +42,21 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
     use Thing::{Node, Replica};
 
     let row = |mark, target, label: &str, predicate| CommandRow { mark, target, label: label.to_owned(), predicate };
-    match command {
-        _ if let Some(ExtendedCommand::SetArrivalRate(percent)) = command.as_extended() => row(Switch, None, "Change the load", match percent {
+    let command = match command.decode() {
+        DecodedCommand::ArrivalRate(percent) => return row(Switch, None, "Change the load", match percent {
             100 => "restored the original load.".to_owned(),
             ..100 => format!("made jobs arrive {}% less often than usual.", 100 - percent),
             _ => format!("made jobs arrive {}% more often than usual.", percent - 100),
         }),
+        DecodedCommand::TimeLimits(model) => return row(Switch, None, "Change time limits", match (model, model.strip_prefix("padded:")) {
+            ("exact", _) => "set the time limits to the actual runtimes.".to_owned(),
+            ("as-given", _) => "restored the original time limits.".to_owned(),
+            (_, Some(factor)) => format!("set the time limits to {factor} times the runtime."),
+            _ => format!("set the time limits using the {model} model."),
+        }),
+        DecodedCommand::Plain(command) => command,
+    };
+    match command {
         Command::BreakDisk { replica, fault } => row(Cross, Some(Replica(*replica)), &disk_fault(*fault),
             format!("injected a disk fault: the disk of replica {} {fault}.", replica.letter())),
         Command::MendDisk(id) => row(Mended, Some(Replica(*id)), "Repair disk",
@@ -94,7 +103,7 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
             format!("asked replica {} how many jobs have been accepted.", at.letter())),
         Command::SetBackfill(on) => row(Switch, None, "Toggle backfill",
             format!("turned backfill {}.", if *on { "on" } else { "off" })),
-        Command::SetPolicy(name) => row(Switch, None, policy_title(name),
+        Command::SetPolicy(name) => row(Switch, None, &policy_title(name),
             format!("changed the scheduling policy to {}.", policy_title(name))),
         Command::SetScript(_) => row(Switch, None, "Run your scheduler",
             "switched to your own scheduler.".to_owned()),
@@ -102,12 +111,6 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
             "changed the queues.".to_owned()),
         Command::SetReclaim(on) => row(Switch, None, "Toggle reclaim",
             format!("turned reclaim {}.", if *on { "on" } else { "off" })),
-        Command::SetLimits(model) => row(Switch, None, "Change time limits", match (&**model, model.strip_prefix("padded:")) {
-            ("exact", _) => "set the time limits to the actual runtimes.".to_owned(),
-            ("as-given", _) => "restored the original time limits.".to_owned(),
-            (_, Some(factor)) => format!("set the time limits to {factor} times the runtime."),
-            _ => format!("set the time limits using the {model} model."),
-        }),
         Command::Submit { nodes, limit, .. } => row(Mark::Job, None, "Submit a job",
             format!("submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
         Command::SubmitJob(job) => row(Mark::Job, None, "Submit a job",

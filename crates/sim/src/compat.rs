@@ -1,10 +1,10 @@
-//! Encodes and decodes what the released [`Scenario`] has no field for, and the released [`Command`] no variant.
+//! Encodes and decodes what the released [`Scenario`] has no field for, and the released `Command` no variant.
 //!
 //! A new field would break the struct literals in other people's code, so the environment and the hardware settings are stored
 //! as wrappers around `Scenario::workload`: `InEnvironment` on the outside, then `OnHardware`, then the source of the jobs.
 //! This is the only module that knows that. A [`World`](crate::World) copies the parts into its own fields when it is created.
-//!
-//! An [`ExtendedCommand`] is stored as JSON in `Command::SetLimits`. No name of a limit model is valid JSON, so the two can't be confused.
+
+mod command;
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{InputTable, Price, Reliability, Service};
 use switchyard_queues::Queues;
 
-use crate::{Command, Environment, ExtendedCommand, Scenario, WorkloadSource};
+use crate::{Environment, Scenario, WorkloadSource};
 
 /// The `hardware`, `profiles`, `nic_failover`, `reliability`, `queues` and `services` of a [`Scenario`], which has a getter and a setter for each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,22 +25,6 @@ pub struct HardwareSettings {
     pub(crate) queues: Option<Arc<Queues>>,
     pub(crate) services: Vec<Service>,
     pub(crate) input_table: InputTable,
-}
-
-impl From<ExtendedCommand> for Command {
-    fn from(command: ExtendedCommand) -> Self {
-        let json = serde_json::to_string(&command);
-        debug_assert!(json.is_ok(), "{json:?}");
-        Command::SetLimits(json.unwrap_or_default().into())
-    }
-}
-
-impl Command {
-    /// The extended command that this one carries. Check for that before matching on the variants.
-    pub fn as_extended(&self) -> Option<ExtendedCommand> {
-        let Command::SetLimits(json) = self else { return None };
-        serde_json::from_str(json).ok()
-    }
 }
 
 impl WorkloadSource {

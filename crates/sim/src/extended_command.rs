@@ -1,17 +1,12 @@
-//! The commands that [`Command`] has no variant for, and how files spell both kinds alike.
+//! The commands that [`Command`] has no variant for, and the decoded form that Switchyard's own code matches on.
 //!
 //! # Adding a command to the world
 //!
-//! Add the variant and its name to this file, and the name to the aliases in `crates/sim/src/command.rs`.
-//! Check it and apply it in `crates/sim/src/world/extended.rs`, word it in
-//! `crates/actions/src/commands.rs`, and list it in `docs/scenario.schema.json`. Histories, links, undo and the baseline
-//! need no change.
+//! Add a variant to both enums in this file, its name to `crates/sim/src/compat/command.rs`, and the name to the aliases in
+//! `crates/sim/src/command.rs`. The compiler then lists the matches that must handle it, such as those in
+//! `crates/sim/src/world/mod.rs` and `crates/actions/src/commands.rs`. Then regenerate the manual's tables and schemas.
 
-use std::fmt;
-
-use serde::de::value::{EnumAccessDeserializer, StringDeserializer};
-use serde::de::{DeserializeSeed, EnumAccess, Visitor};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 
 use crate::Command;
 
@@ -20,65 +15,22 @@ use crate::Command;
 /// Convert it with `into` to use it wherever a [`Command`] goes, and get it back with [`Command::as_extended`]. A program that
 /// records a world's interventions and replays them therefore gets the same run, even if it doesn't know this type.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
 pub enum ExtendedCommand {
     /// The remaining jobs arrive at this percentage of the workload's own rate, from 10 to 1,000.
-    SetArrivalRate(u32),
+    SetArrivalRate(#[cfg_attr(feature = "schemars", schemars(range(min = 10, max = 1_000)))] u32),
 }
 
-/// The name of each [`ExtendedCommand`] in files.
-const NAMES: &[&str] = &["set_arrival_rate"];
-
-impl Serialize for Command {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self.as_extended() {
-            Some(extended) => extended.serialize(serializer),
-            // This is the derived function, which `remote = "Self"` makes inherent.
-            None => Command::serialize(self, serializer),
-        }
-    }
-}
-
-impl<'de> Deserialize<'de> for Command {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_enum("Command", NAMES, EitherKind)
-    }
-}
-
-/// Reads a command's name, and leaves the rest to the type that has it.
-struct EitherKind;
-
-impl<'de> Visitor<'de> for EitherKind {
-    type Value = Command;
-
-    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str("enum Command")
-    }
-
-    fn visit_enum<A: EnumAccess<'de>>(self, access: A) -> Result<Command, A::Error> {
-        let (name, fields): (String, _) = access.variant()?;
-        let is_extended = NAMES.contains(&name.as_str());
-        let whole = EnumAccessDeserializer::new(NamedVariant::<A> { name, fields });
-        if is_extended {
-            ExtendedCommand::deserialize(whole).map(Command::from)
-        } else {
-            Command::deserialize(whole)
-        }
-    }
-}
-
-/// A variant whose name has already been read.
-struct NamedVariant<'de, A: EnumAccess<'de>> {
-    name: String,
-    fields: A::Variant,
-}
-
-impl<'de, A: EnumAccess<'de>> EnumAccess<'de> for NamedVariant<'de, A> {
-    type Error = A::Error;
-    type Variant = A::Variant;
-
-    fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, A::Variant), A::Error> {
-        Ok((seed.deserialize(StringDeserializer::new(self.name))?, self.fields))
-    }
+/// What a [`Command`] means, from [`Command::decode`]. This type is internal, so it can be matched exhaustively and still grow.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DecodedCommand<'a> {
+    /// Sets the time limits with the model of this name.
+    TimeLimits(&'a str),
+    /// Sets the arrival rate, in percent.
+    ArrivalRate(u32),
+    /// Any other command. Its variant has only one meaning.
+    Plain(&'a Command),
 }

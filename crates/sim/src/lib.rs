@@ -61,6 +61,9 @@ mod record;
 mod sabotage;
 mod scenario;
 pub mod scenario_syntax;
+#[cfg(feature = "schemars")]
+#[doc(hidden)]
+pub mod schema;
 pub mod search;
 mod services;
 mod state_machine;
@@ -92,7 +95,7 @@ pub use endpoint::Endpoint;
 pub use environment::Environment;
 pub use event::{Event, Record};
 pub use expect::{Expectation, Expected, Unmet};
-pub use extended_command::ExtendedCommand;
+pub use extended_command::{DecodedCommand, ExtendedCommand};
 pub use history::{Branch, ForkPoint, History};
 pub use hosts::Hosts;
 pub use net::{Flight, LinkConditions, LinkParameter, MessageClass, MessageFilter, Network, Topology};

@@ -10,6 +10,7 @@ const ENGINES: &[&str] = &["scheduler", "kube", "queues", "pods", "sim"];
 /// The crates that a rule applies to.
 #[derive(Clone, Copy)]
 enum Scope {
+    AllCratesAndApp,
     AllCrates,
     Only(&'static [&'static str]),
 }
@@ -22,6 +23,11 @@ struct Rule {
 }
 
 const RULES: &[Rule] = &[
+    Rule {
+        scope: Scope::AllCratesAndApp,
+        patterns: &["Command::SetLimits", ".as_extended()"],
+        advice: "`SetLimits` also carries other commands; match on `decode()`, or call `Command::time_limits`",
+    },
     Rule {
         scope: Scope::AllCrates,
         patterns: &[
@@ -78,14 +84,16 @@ const RULES: &[Rule] = &[
 ];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
-    let Some(library) = file.library() else { return };
+    let library = file.library();
+    let is_app = file.path.starts_with("src/") && !file.path.starts_with("src/tests/");
     let is_compat = file.path.split('/').any(|part| part == "compat" || part == "compat.rs");
     if !file.path.ends_with(".rs") || is_compat || is_test_file(&file.path) {
         return;
     }
     let applies = |rule: &&Rule| match rule.scope {
-        Scope::AllCrates => true,
-        Scope::Only(libraries) => libraries.contains(&library),
+        Scope::AllCratesAndApp => is_app || library.is_some(),
+        Scope::AllCrates => library.is_some(),
+        Scope::Only(libraries) => library.is_some_and(|name| libraries.contains(&name)),
     };
     for (number, code) in joined_lines(&file.text) {
         for rule in RULES.iter().filter(applies) {
@@ -124,6 +132,15 @@ mod tests {
         let mut findings = Vec::new();
         check(&File::new(path, text), &mut findings);
         findings.iter().map(|finding| finding.line).collect()
+    }
+
+    #[test]
+    fn commands_are_decoded_before_they_are_matched() {
+        let text = "Command::SetLimits(_) => 1,\nOp::SetLimits(_) => 2,\ncommand.as_extended();\n";
+        for path in ["crates/link/src/origin.rs", "src/driver/new_run.rs"] {
+            assert_eq!(found(path, text), [1, 3], "{path}");
+        }
+        assert_eq!(found("crates/sim/src/compat/command.rs", text), [0; 0]);
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 use switchyard_model::{Fleet, JobId, Names, Price, SimDuration, SimTime};
-use switchyard_sim::{Command, Intervention};
+use switchyard_sim::{Command, DecodedCommand, Intervention};
 
 use super::{Course, Difference};
 use crate::baseline::tally_rows;
@@ -201,7 +201,7 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         commands.iter().all(|command| describe_command(fleet, &Names::default(), command).mark == mark)
     };
     match commands[..] {
-        [only] if matches!(only.as_extended(), Some(switchyard_sim::ExtendedCommand::SetArrivalRate(_))) => {
+        [only] if matches!(only.decode(), DecodedCommand::ArrivalRate(_)) => {
             ["with the new load", "with the old load"].map(str::to_owned)
         }
         [Command::SetBackfill(true)] => with("backfill"),

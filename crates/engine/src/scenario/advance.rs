@@ -1,7 +1,7 @@
 //! Runs a world until a given time, or until nothing is left to do.
 
 use switchyard_model::{Oracle, SimDuration, SimTime};
-use switchyard_sim::{Agent, Command, Order, Scenario, World};
+use switchyard_sim::{Agent, Command, DecodedCommand, Order, Scenario, World};
 
 /// Without `--until`, a run ends at most this long (plus the longest time limit) after the last submission.
 /// Otherwise a job that never fits would keep it going forever.
@@ -74,13 +74,18 @@ fn run_until_done<E>(world: &mut World, planned: SimTime, watch: Watch<'_, E>) -
 
 /// An upper bound on any job's runtime: the longest time limit, including those that interventions set.
 fn longest_run(world: &World) -> SimDuration {
-    let given = world.interventions().iter().chain(world.planned()).filter_map(|one| match one.command {
-        Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }) => Some(limit),
-        Command::SubmitJob(ref job) => Some(job.limit),
-        // Every time limit model lets jobs run to completion.
-        Command::SetLimits(_) => world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max(),
-        _ => None,
-    });
+    let given =
+        world.interventions().iter().chain(world.planned()).filter_map(|one| match one.command.decode() {
+            DecodedCommand::Plain(
+                Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }),
+            ) => Some(*limit),
+            DecodedCommand::Plain(Command::SubmitJob(job)) => Some(job.limit),
+            // Every time limit model lets jobs run to completion.
+            DecodedCommand::TimeLimits(_) => {
+                world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max()
+            }
+            DecodedCommand::ArrivalRate(_) | DecodedCommand::Plain(_) => None,
+        });
     world.jobs().iter().map(|job| job.spec.limit).chain(given).max().unwrap_or_default()
 }
 

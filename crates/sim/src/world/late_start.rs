@@ -23,8 +23,9 @@ use switchyard_scheduler::{ReplayError, StepwiseReplay};
 
 use super::World;
 use super::past::entries_of;
+use crate::DecodedCommand;
 use crate::cluster_state::{Applied, Entry, JobState, NodeReason, NodeState};
-use crate::command::{Command, Intervention};
+use crate::command::Intervention;
 use crate::control::launch_order;
 use crate::event_queue::EventQueue;
 use crate::record::Usage;
@@ -184,7 +185,8 @@ impl World {
     /// later starts match the replay.
     ///
     /// # Errors
-    /// When the scenario is invalid, or plans or expects anything before `moment` other than time limits at 0.
+    /// When the scenario is invalid, or plans or expects anything before `moment` other than time limits or an
+    /// arrival rate at 0.
     pub fn starting_at(
         scenario: &Scenario,
         fleet: Fleet,
@@ -200,10 +202,12 @@ impl World {
     }
 
     fn begin_replay(&mut self, moment: SimTime) -> Result<StepwiseReplay<'static>, ScenarioError> {
-        while let Some(Intervention { at: SimTime::ZERO, command: Command::SetLimits(_) }) =
-            self.planned.front()
-        {
-            self.carry_out_planned();
+        // These commands only rewrite the jobs, so the replay sees their whole effect.
+        while let Some(Intervention { at: SimTime::ZERO, command }) = self.planned.front() {
+            match command.decode() {
+                DecodedCommand::TimeLimits(_) | DecodedCommand::ArrivalRate(_) => self.carry_out_planned(),
+                DecodedCommand::Plain(_) => break,
+            }
         }
         let first = [self.planned.front().map(|one| one.at), self.expected.front().and_then(|one| one.by)];
         if first.into_iter().flatten().any(|at| at < moment) {

@@ -3,8 +3,8 @@
 //! A run is determined by its version, scenario, seed and interventions, and not by how it is divided into steps. A
 //! command takes effect after all other events at its time, whether it comes from a user or a file.
 
+mod arrival_rate;
 mod commands;
-mod extended;
 mod failures;
 mod fingerprint;
 mod forecast;
@@ -43,6 +43,7 @@ pub use self::late_start::LateStart;
 pub use self::progress_strip::{ProgressStrip, Stretch, StretchKind};
 pub use self::stalls::{Stall, StallCause, StuckUnits};
 use self::workload::limit_model;
+use crate::DecodedCommand;
 use crate::agent::Agent;
 use crate::client::Login;
 use crate::cluster_state::{NodeReason, Op, Order, OrderError, check_limit};
@@ -207,11 +208,15 @@ impl World {
     }
 
     /// Checks that the command's targets exist.
-    fn check_targets(&self, command: &Command) -> Result<(), CommandError> {
+    fn check_targets(&self, command: DecodedCommand<'_>) -> Result<(), CommandError> {
+        let command = match command {
+            DecodedCommand::TimeLimits(model) => return limit_model(model).map(drop),
+            DecodedCommand::ArrivalRate(percent) => return arrival_rate::check(percent),
+            DecodedCommand::Plain(command) => command,
+        };
         let hosts = self.context.net.hosts();
         let (racks, feeds) = (hosts.racks(), hosts.feeds());
         match command {
-            _ if let Some(command) = command.as_extended() => extended::check(&command)?,
             Command::FailLeaf(rack) | Command::RestoreLeaf(rack) if rack.0 >= racks => {
                 return Err(CommandError::NoSuchRack { rack: *rack, racks });
             }
@@ -250,7 +255,6 @@ impl World {
             Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
             Command::SetPolicy(_) | Command::SetQueues(_) => self.check_queue_change(command)?,
             Command::SetScript(text) => self.policy_for_script(text).map(drop)?,
-            Command::SetLimits(model) => limit_model(model).map(drop)?,
             Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
             Command::SubmitJob(job) => self.job_for(job).map(drop)?,
             Command::CreateReservation(reservation) => requests::check_reservation(reservation)?,
@@ -284,11 +288,24 @@ impl World {
 
     /// Carries out a command without a record of it.
     fn execute(&mut self, command: &Command) -> Result<(), CommandError> {
+        let command = command.decode();
         self.check_targets(command)?;
+        match command {
+            DecodedCommand::TimeLimits(model) => self.set_limits(limit_model(model)?),
+            DecodedCommand::ArrivalRate(percent) => self.set_arrival_rate(percent),
+            DecodedCommand::Plain(command) => self.execute_plain(command)?,
+        }
+        // This comes last because a refused command must leave no trace.
+        self.resume_all_heartbeats();
+        self.update_all_spares();
+        self.context.checker.disturbed();
+        Ok(())
+    }
+
+    fn execute_plain(&mut self, command: &Command) -> Result<(), CommandError> {
         self.check_request(command)?;
         let context = &mut self.context;
         match command {
-            _ if let Some(command) = command.as_extended() => self.execute_extended(&command),
             Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
             Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), context),
             Command::SetScript(text) => self.set_script(text)?,
@@ -309,7 +326,6 @@ impl World {
                 let reason = NodeReason { text: Arc::clone(reason), since: context.now, down: *down };
                 self.login.ask(Op::Drain { node: *node, reason }, context);
             }
-            Command::SetLimits(model) => self.set_limits(limit_model(model)?),
             &Command::Submit { nodes, runs, limit } => {
                 let job = HandJob { at: self.now(), nodes, runs, limit };
                 self.add_job(self.queued_job_for(&job.into())?);
@@ -334,10 +350,6 @@ impl World {
             Command::SetReclaim(on) => self.login.ask(Op::SetReclaim(*on), context),
             command => self.disturb(command)?,
         }
-        // This comes last because a refused command must leave no trace.
-        self.resume_all_heartbeats();
-        self.update_all_spares();
-        self.context.checker.disturbed();
         Ok(())
     }
 

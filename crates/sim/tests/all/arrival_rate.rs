@@ -4,14 +4,38 @@ use switchyard_model::SimTime;
 use switchyard_sim::{Command, ExtendedCommand, Scenario, World};
 
 /// Jobs arrive at 100, 300, 500 and 700 seconds.
-fn world(interventions: &str) -> World {
+fn scenario(interventions: &str) -> Scenario {
     let jobs = [100, 300, 500, 700]
         .map(|at| format!(r#"{{"at": "{at} s", "nodes": 1, "runs": "10 s", "limit": "1 min"}}"#))
         .join(",");
     let text = format!(
         r#"{{"version": 1, "name": "rate", "seed": 1, "policy": "fcfs", "workload": {{"jobs": [{jobs}]}}, "interventions": [{interventions}]}}"#
     );
-    World::from_scenario(&Scenario::from_json(&text).unwrap(), None).unwrap().0
+    Scenario::from_json(&text).unwrap()
+}
+
+fn world(interventions: &str) -> World {
+    World::from_scenario(&scenario(interventions), None).unwrap().0
+}
+
+#[test]
+fn a_late_start_follows_a_rate_that_is_set_at_zero() {
+    let plain = world("");
+    let start = |intervention| {
+        World::starting_at(
+            &scenario(intervention),
+            plain.fleet().clone(),
+            plain.jobs().to_vec(),
+            SimTime::from_secs(200),
+        )
+    };
+    let mut world = start(r#"{"at": 0, "do": {"set_arrival_rate": 200}}"#).unwrap();
+    world.run_until(SimTime::from_secs(1_000), u64::MAX);
+    let starts: Vec<_> =
+        world.cluster_state().jobs().values().map(|job| job.started_at.as_micros() / 1_000_000).collect();
+    assert_eq!(starts, [50, 150, 250, 350]);
+    assert!(world.violations().is_empty() && world.is_done());
+    assert!(start(r#"{"at": "1 s", "do": {"set_arrival_rate": 200}}"#).is_err());
 }
 
 #[test]

@@ -6,7 +6,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
 use switchyard_engine::compare::scoreboard::{BASELINE, LongestWait, RIVALS, Scores};
 use switchyard_format::{amount, rounded};
-use switchyard_sim::{Command, World};
+use switchyard_sim::{Command, DecodedCommand, World};
 
 use super::{Failure, Purpose, ScriptState, Stage};
 use crate::captions::{Caption, Offer, Topic};
@@ -20,11 +20,10 @@ const HOUR: f64 = 3_600.0;
 impl ScriptState {
     /// The caption, unless the visitor has since done something that has its own story.
     pub fn caption(&self, world: &World, is_open: bool, is_playing: bool) -> Option<Caption> {
-        let is_latest = match world.interventions().last().map(|act| &act.command) {
-            None | Some(Command::SetScript(_)) => true,
-            Some(command) if command.as_extended().is_some() => false,
-            Some(Command::SetBackfill(_) | Command::SetLimits(_)) => is_open,
-            Some(_) => false,
+        let is_latest = match world.interventions().last().map(|act| act.command.decode()) {
+            None | Some(DecodedCommand::Plain(Command::SetScript(_))) => true,
+            Some(DecodedCommand::Plain(Command::SetBackfill(_)) | DecodedCommand::TimeLimits(_)) => is_open,
+            Some(DecodedCommand::Plain(_) | DecodedCommand::ArrivalRate(_)) => false,
         };
         if let Some(failure) = &self.failure {
             let matters = is_open && (is_latest || failure.stage != Stage::Replay);

@@ -1,16 +1,16 @@
-//! Checks and applies the [`ExtendedCommand`]s.
+//! Checks and applies a change to the rate at which jobs arrive.
 
 use std::sync::Arc;
 
 use switchyard_model::SimDuration;
 
 use super::World;
-use crate::{CommandError, ExtendedCommand};
+use crate::CommandError;
 
-pub(super) fn check(command: &ExtendedCommand) -> Result<(), CommandError> {
-    match command {
-        ExtendedCommand::SetArrivalRate(10..=1_000) => Ok(()),
-        ExtendedCommand::SetArrivalRate(percent) => Err(CommandError::Workload(format!(
+pub(super) fn check(percent: u32) -> Result<(), CommandError> {
+    match percent {
+        10..=1_000 => Ok(()),
+        _ => Err(CommandError::Workload(format!(
             "the arrival rate must be from 10 to 1,000 percent, not {percent}"
         ))),
     }
@@ -22,14 +22,8 @@ impl World {
         self.arrival_rate
     }
 
-    pub(super) fn execute_extended(&mut self, command: &ExtendedCommand) {
-        match *command {
-            ExtendedCommand::SetArrivalRate(percent) => self.set_arrival_rate(percent),
-        }
-    }
-
     /// Stretches or compresses the time until each arrival. The jobs stay the same, so a baseline can still be compared.
-    fn set_arrival_rate(&mut self, percent: u32) {
+    pub(super) fn set_arrival_rate(&mut self, percent: u32) {
         let (now, before) = (self.now(), std::mem::replace(&mut self.arrival_rate, percent));
         for jobs in [&mut self.jobs, &mut self.given] {
             for job in Arc::make_mut(jobs).iter_mut().skip(self.submitted as usize) {
