@@ -26,43 +26,23 @@ pub const EXPECTED: &str = "The start time if every job runs to its time limit a
 pub const EASY: &str =
     "Later jobs may start early as long as they don't delay the reservation of the first job in the queue.";
 
-/// Display titles and descriptions of the built-in policies.
-#[rustfmt::skip]
-const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len() + Policy::QUEUE_NAMES.len() + 1] = [
-    ("fcfs", "FCFS", None),
-    ("sjf", "Shortest job first", None),
-    ("easy", "EASY (aggregate)", Some("Backfill that reserves enough resources for the first job, but not specific nodes.")),
-    ("easy-machine", "EASY backfill", Some(EASY)),
-    ("easy-aggregate", "EASY (strict)", Some("Like EASY (aggregate), but a long job may start only if it leaves enough resources free right now for the first job in the queue.")),
-    ("conservative", "Conservative", Some("Every job gets a reservation. A job may start early only if it delays none of them.")),
-    ("conservative-replan", "Conservative, replanned", Some("Every job gets a reservation, and all reservations are recomputed after each event.")),
-    ("conservative-machine", "Conservative (per node)", Some("Like Conservative, but each reservation is for specific nodes.")),
-    ("slurm", "Slurm backfill", Some("Jobs start in strict order after each event, and a backfill cycle runs periodically.")),
-    ("seed-lab-v01-off", "Simple priority (strict)", Some("The simpler priority formula of slurm-scheduler-lab 0.1, without backfill.")),
-    ("seed-lab-v01", "Simple priority (EASY)", Some("The simpler priority formula of slurm-scheduler-lab 0.1, with backfill.")),
-    ("seed-lab-off", "Multifactor (strict)", Some("Jobs are ordered by age, fair share, size and QOS, without backfill.")),
-    ("seed-lab-easy", "Multifactor (EASY)", Some("Jobs are ordered by age, fair share, size and QOS, with EASY backfill.")),
-    ("seed-lab", "Multifactor (Slurm)", Some("Jobs are ordered by age, fair share, size and QOS, with Slurm's backfill.")),
-    ("kubernetes", "Kubernetes", Some("Each pod goes to the node with the most free CPU and memory. Scoring ignores GPUs, and nothing is reserved.")),
-    ("kubernetes-pack", "Kubernetes, bin packing", Some("Each pod goes to the fullest node that has room, based mainly on GPU allocation. Nothing is reserved.")),
-    ("slurm-block", "Slurm, block topology", None),
-    ("slurm-tree", "Slurm, tree topology", None),
-    ("kueue", "Kueue", Some("A job waits until its queue has enough quota. Then kube-scheduler places its pods one at a time.")),
-    ("volcano", "Volcano", Some("All pods of a job start together or not at all, and are spread across nodes.")),
-    ("volcano-binpack", "Volcano, bin packing", Some("Like Volcano, but each pod goes to the node with the most GPUs in use.")),
-    ("kai", "KAI", Some("All pods of a job start together and are packed tightly. Running jobs may be moved or evicted to make room.")),
-    ("kube-scheduler", "kube-scheduler", Some("Each pod is bound as soon as it fits. Compare lets it start at once, but in the scene it waits for the rest of its job.")),
-];
-
-/// The row for a policy, by any of its names.
-fn title_row(name: &str) -> Option<&'static (&'static str, &'static str, Option<&'static str>)> {
-    let policy = NamedPolicy::find(name)?;
-    TITLES.iter().find(|row| row.0 == policy.name || policy.aliases.contains(&row.0))
+/// A policy's display title. The terminal and the command line use its exact name.
+pub fn policy_title(name: &str) -> String {
+    if name.contains("+script=") {
+        return "Your scheduler".to_owned();
+    }
+    match catalog_entry(name).and_then(|(entry, parameters)| Some((entry.title()?, parameters))) {
+        Some((title, "")) => title.to_owned(),
+        Some((title, parameters)) => format!("{title} ({})", parameters.replace('+', ", ")),
+        None => name.to_owned(),
+    }
 }
 
-/// A policy's display title. The terminal and the command line use its exact name.
-pub fn policy_title(name: &str) -> &str {
-    if name.contains("+script=") { "Your scheduler" } else { title_row(name).map_or(name, |row| row.1) }
+/// A policy's catalog entry, and the parameters in its name. Only a textbook policy may have any, as in `rr+quantum=2s`.
+fn catalog_entry(name: &str) -> Option<(&'static NamedPolicy, &str)> {
+    let (base, parameters) = name.split_once('+').unwrap_or((name, ""));
+    let entry = NamedPolicy::find(base)?;
+    (parameters.is_empty() || entry.policy().textbook().is_some()).then_some((entry, parameters))
 }
 
 /// An option for setting the time limits of all pending and future jobs.
@@ -90,7 +70,7 @@ impl LimitChoice {
     ];
 
     pub fn intent(&self) -> Intent {
-        Intent::Do(Command::SetLimits(self.model.into()))
+        Intent::Do(Command::time_limits(self.model))
     }
 }
 
@@ -161,7 +141,7 @@ impl PolicyView {
     /// A short status that names the active policy and any pending change.
     pub fn state(&self) -> String {
         match &self.asked {
-            None => policy_title(&self.name).to_owned(),
+            None => policy_title(&self.name),
             Some((asked, _)) => format!("{}, switching to {}", policy_title(&self.name), policy_title(asked)),
         }
     }
@@ -186,11 +166,8 @@ pub fn policy_asked(world: &World) -> Policy {
 }
 
 fn meaning(policy: &Policy) -> String {
-    let plain = title_row(&policy.name).and_then(|row| row.2);
-    let published = match plain.unwrap_or_else(|| Policy::meaning(&policy.name)) {
-        "" => own_meaning(policy),
-        published => published.to_owned(),
-    };
+    let published = NamedPolicy::find(&policy.name)
+        .map_or_else(|| own_meaning(policy), |entry| entry.summary().to_owned());
     match policy.charge() {
         Some(Charge::AtDispatch) => format!("{published} {CHARGED_AT_THE_END}"),
         _ => published,
@@ -202,6 +179,7 @@ fn own_meaning(policy: &Policy) -> String {
     let order = policy.order.name();
     match policy.has_backfill() {
         _ if policy.script().is_some() => "Your script, which is under Details > Jobs > Script.".to_owned(),
+        _ if policy.textbook().is_some() => format!("Defined by this scenario: {order} order."),
         _ if policy.discipline.queue_kind().is_some() => {
             format!("Defined by this scenario: {}.", kubernetes::scheduler_name(policy))
         }
@@ -299,7 +277,7 @@ mod tests {
         let view = PolicyView::of(&world(2, vec![], 30));
         let names: Vec<&str> = view.choices.iter().map(|choice| &*choice.name).collect();
         assert_eq!(names, Policy::all_names().chain(["kube-scheduler"]).collect::<Vec<_>>());
-        assert!(TITLES.iter().map(|row| row.0).eq(names));
+        assert!(view.choices.iter().any(|choice| choice.meaning == EASY));
         assert!(view.choices.iter().all(|choice| choice.meaning.ends_with('.')));
         assert!(view.choices.iter().all(|choice| choice.in_force == (&*choice.name == "easy-machine")));
         let of = |name: &str| &view.choices.iter().find(|choice| &*choice.name == name).unwrap().meaning;
@@ -310,6 +288,18 @@ mod tests {
     #[test]
     fn a_policy_has_one_title_under_all_its_names() {
         assert_eq!(["multifactor-easy", "seed-lab-easy"].map(policy_title), ["Multifactor (EASY)"; 2]);
+        assert_eq!(["rr", "round-robin"].map(policy_title), ["Round robin"; 2]);
+    }
+
+    #[test]
+    fn round_robin_is_not_presented_as_a_script() {
+        assert_eq!(policy_title("rr+quantum=2s"), "Round robin (quantum=2s)");
+        let mut world = world(1, vec![], 30);
+        world.apply(Command::SetPolicy("rr".into())).unwrap();
+        pass(&mut world, 1);
+        let view = PolicyView::of(&world);
+        assert_eq!(view.state(), "Round robin");
+        assert!(view.systems.iter().any(|system| system.is_chosen));
     }
 
     #[test]

@@ -87,7 +87,7 @@ fn words(ui: &Ui, choice: &PolicyChoice, width: f32) -> LayoutJob {
     let colours = UiColours::of(ui);
     let format = |font_id, color| TextFormat { font_id, color, ..TextFormat::default() };
     let mut job = LayoutJob { wrap: TextWrapping::wrap_at_width(width), ..LayoutJob::default() };
-    job.append(policy_title(&choice.name), 0.0, format(strong_font(13.0), colours.text));
+    job.append(&policy_title(&choice.name), 0.0, format(strong_font(13.0), colours.text));
     job.append("\n", 0.0, format(medium_font(12.0), colours.muted));
     job.append(&choice.meaning, 0.0, format(medium_font(12.0), colours.muted));
     job

@@ -1,9 +1,7 @@
 //! Every policy that has a name. To add one, add an entry here.
 //!
-//! To offer it on the page, list it in `crates/scheduler/src/policy.rs` and give it a title in
-//! `crates/actions/src/policy.rs`. A new order, backfill rule or placement goes in `crates/scheduler/src/order/`,
-//! `crates/scheduler/src/queue/` or `crates/scheduler/src/place/`, and in `docs/scenario.schema.json`. Then regenerate
-//! the manual's tables.
+//! `listed_as` offers it in the page's menu. A new order, backfill rule or placement goes in `crates/scheduler/src/order/`,
+//! `crates/scheduler/src/queue/` or `crates/scheduler/src/place/`. Then regenerate the manual's tables and schemas.
 
 use switchyard_kube::Profile;
 use switchyard_queues::Kind;
@@ -23,6 +21,11 @@ pub struct NamedPolicy {
     pub sentence: &'static str,
     /// A beginner's explanation of the policy. Empty if `sentence` is enough.
     meaning: &'static str,
+    title: Option<&'static str>,
+    /// The name that the page's menu selects it by, if it is listed there. This may be an alias, because digests depend on it.
+    listed_as: Option<&'static str>,
+    /// The page's description, where it differs from `meaning`.
+    summary: Option<&'static str>,
     parts: fn() -> (Order, Discipline),
     placement: PlacementRule,
 }
@@ -31,54 +34,86 @@ pub struct NamedPolicy {
 static CATALOG: &[NamedPolicy] = &[
     named(&["fcfs"], || fifo(Discipline::Strict),
         "First come, first served, without backfill.",
-        "First come, first served. Jobs start strictly in the order they were submitted."),
+        "First come, first served. Jobs start strictly in the order they were submitted.")
+        .titled("FCFS").listed_as("fcfs"),
     named(&["sjf"], || (Order::Shortest, Discipline::Strict),
         "Shortest time limit first, without backfill.",
-        "The job with the shortest time limit goes first. There is no backfill."),
+        "The job with the shortest time limit goes first. There is no backfill.")
+        .titled("Shortest job first").listed_as("sjf"),
     named(&["easy"], || fifo(Discipline::EasyCount),
         "EASY backfill based on total free resources.",
-        "The first job in the queue gets a reservation. Other jobs may start early if they leave enough resources for it."),
+        "The first job in the queue gets a reservation. Other jobs may start early if they leave enough resources for it.")
+        .titled("EASY (aggregate)").listed_as("easy")
+        .summarized("Backfill that reserves enough resources for the first job, but not specific nodes."),
     named(&["easy-machine"], || fifo(Discipline::EasyMachine),
         "EASY backfill that reserves specific nodes for the first job in the queue.",
-        "The first job in the queue reserves specific nodes. Other jobs may start early if they don't delay it."),
+        "The first job in the queue reserves specific nodes. Other jobs may start early if they don't delay it.")
+        .titled("EASY backfill").listed_as("easy-machine")
+        .summarized("Later jobs may start early as long as they don't delay the reservation of the first job in the queue."),
     named(&["easy-aggregate"], || fifo(Discipline::EasyAggregate),
         "EASY backfill with an aggregate shadow time.",
-        "EASY backfill as in slurm-scheduler-lab 0.1. Long jobs may only start if they leave enough resources free right now for the first job in the queue."),
+        "EASY backfill as in slurm-scheduler-lab 0.1. Long jobs may only start if they leave enough resources free right now for the first job in the queue.")
+        .titled("EASY (strict)").listed_as("easy-aggregate")
+        .summarized("Like EASY (aggregate), but a long job may start only if it leaves enough resources free right now for the first job in the queue."),
     named(&["conservative"], || fifo(Discipline::Conservative),
         "Conservative backfill: every job has a reservation.",
-        "Every job has a reservation that no other job may delay. Reservations move earlier when resources free up."),
+        "Every job has a reservation that no other job may delay. Reservations move earlier when resources free up.")
+        .titled("Conservative").listed_as("conservative")
+        .summarized("Every job gets a reservation. A job may start early only if it delays none of them."),
     named(&["conservative-replan"], || fifo(Discipline::ConservativeReplan),
         "Conservative backfill that recomputes all reservations at every event.",
-        "Every job has a reservation. All reservations are recomputed in queue order at every event."),
+        "Every job has a reservation. All reservations are recomputed in queue order at every event.")
+        .titled("Conservative, replanned").listed_as("conservative-replan")
+        .summarized("Every job gets a reservation, and all reservations are recomputed after each event."),
     named(&["conservative-machine"], || fifo(Discipline::ConservativeMachine),
         "Conservative backfill that always reserves specific nodes.",
-        "Like conservative backfill, but every reservation is for specific nodes."),
+        "Like conservative backfill, but every reservation is for specific nodes.")
+        .titled("Conservative (per node)").listed_as("conservative-machine")
+        .summarized("Like Conservative, but each reservation is for specific nodes."),
     named(&["slurm"], || fifo(Discipline::Slurm(SlurmParams::default())),
         "Slurm's main and backfill schedulers with default settings, in submission order.",
-        "Slurm runs a strict scheduling pass at every event, plus a periodic backfill cycle that plans the whole queue."),
+        "Slurm runs a strict scheduling pass at every event, plus a periodic backfill cycle that plans the whole queue.")
+        .titled("Slurm backfill").listed_as("slurm")
+        .summarized("Jobs start in strict order after each event, and a backfill cycle runs periodically."),
     named(&["multifactor-v01-strict", "seed-lab-v01-off"], || multifactor_v01(Discipline::Strict),
         "The simpler priority formula of slurm-scheduler-lab 0.1, without backfill.",
-        "Priority by age, usage, size and QOS, as in slurm-scheduler-lab 0.1, without backfill."),
+        "Priority by age, usage, size and QOS, as in slurm-scheduler-lab 0.1, without backfill.")
+        .titled("Simple priority (strict)").listed_as("seed-lab-v01-off")
+        .summarized("The simpler priority formula of slurm-scheduler-lab 0.1, without backfill."),
     named(&["multifactor-v01-easy", "seed-lab-v01"], || multifactor_v01(Discipline::EasyAggregate),
         "The simpler priority formula of slurm-scheduler-lab 0.1, with EASY backfill.",
-        "Priority by age, usage, size and QOS, as in slurm-scheduler-lab 0.1, with backfill."),
+        "Priority by age, usage, size and QOS, as in slurm-scheduler-lab 0.1, with backfill.")
+        .titled("Simple priority (EASY)").listed_as("seed-lab-v01")
+        .summarized("The simpler priority formula of slurm-scheduler-lab 0.1, with backfill."),
     named(&["multifactor-strict", "seed-lab-off"], || multifactor(Discipline::Strict),
         "Multifactor priority without backfill.",
-        "Multifactor priority with the weights of slurm-scheduler-lab, without backfill."),
+        "Multifactor priority with the weights of slurm-scheduler-lab, without backfill.")
+        .titled("Multifactor (strict)").listed_as("seed-lab-off")
+        .summarized("Jobs are ordered by age, fair share, size and QOS, without backfill."),
     named(&["multifactor-easy", "seed-lab-easy"], || multifactor(Discipline::EasyAggregate),
         "Multifactor priority with EASY backfill.",
-        "Multifactor priority with the weights of slurm-scheduler-lab, and EASY backfill."),
+        "Multifactor priority with the weights of slurm-scheduler-lab, and EASY backfill.")
+        .titled("Multifactor (EASY)").listed_as("seed-lab-easy")
+        .summarized("Jobs are ordered by age, fair share, size and QOS, with EASY backfill."),
     named(&["multifactor-slurm", "seed-lab", "S0"], || multifactor(Discipline::Slurm(SlurmParams { plan_on: PlanOn::Lowest, ..SlurmParams::default() })),
         "Multifactor priority with Slurm's backfill.",
-        "Multifactor priority with the weights of slurm-scheduler-lab, and Slurm's backfill."),
+        "Multifactor priority with the weights of slurm-scheduler-lab, and Slurm's backfill.")
+        .titled("Multifactor (Slurm)").listed_as("seed-lab")
+        .summarized("Jobs are ordered by age, fair share, size and QOS, with Slurm's backfill."),
     named(&["kubernetes"], || fifo(Discipline::Kubernetes(Profile::default())),
         "kube-scheduler with default settings, for jobs that can't make progress until all their pods are bound.",
-        "Each pod goes to the least allocated node as soon as it fits. A job starts once all its pods are bound."),
+        "Each pod goes to the least allocated node as soon as it fits. A job starts once all its pods are bound.")
+        .titled("Kubernetes").listed_as("kubernetes")
+        .summarized("Each pod goes to the node with the most free CPU and memory. Scoring ignores GPUs, and nothing is reserved."),
     named(&["kubernetes-pack"], || fifo(Discipline::Kubernetes(Profile::bin_packing())),
         "kube-scheduler with bin packing (MostAllocated), for jobs that can't make progress until all their pods are bound.",
-        "Like the default kube-scheduler, but each pod goes to the node with the most GPUs in use."),
+        "Like the default kube-scheduler, but each pod goes to the node with the most GPUs in use.")
+        .titled("Kubernetes, bin packing").listed_as("kubernetes-pack")
+        .summarized("Each pod goes to the fullest node that has room, based mainly on GPU allocation. Nothing is reserved."),
     named(&["kube-scheduler", "K0"], || fifo(Discipline::KubeScheduler(Profile::default())),
-        "kube-scheduler 1.34 with default settings. Each pod starts running as soon as it is bound.", ""),
+        "kube-scheduler 1.34 with default settings. Each pod starts running as soon as it is bound.", "")
+        .titled("kube-scheduler").listed_as("kube-scheduler")
+        .summarized("Each pod is bound as soon as it fits. Compare lets it start at once, but in the scene it waits for the rest of its job."),
     named(&["kube-scheduler-pack", "K0-pack"], || fifo(Discipline::KubeScheduler(Profile::bin_packing())),
         "kube-scheduler with bin packing (MostAllocated). Each pod starts running as soon as it is bound.", ""),
     named(&["first-fit-fifo", "D-fifo"], || fifo(Discipline::first_fit(PodOrder::Fifo)),
@@ -91,28 +126,41 @@ static CATALOG: &[NamedPolicy] = &[
         "Baseline for pods: the highest priority first, preempting lower-priority jobs.", ""),
     slurm_with(&["slurm-block"], PlacementRule::Block,
         "Slurm with topology/block: a job, or each of its segments, has to fit in one block.",
-        "Slurm keeps each job inside one block, such as an NVL72 rack, even if it has to wait. With --segment, only each segment has to fit."),
+        "Slurm keeps each job inside one block, such as an NVL72 rack, even if it has to wait. With --segment, only each segment has to fit.")
+        .titled("Slurm, block topology").listed_as("slurm-block"),
     slurm_with(&["slurm-tree"], PlacementRule::Tree,
         "Slurm with topology/tree: a job is placed on a small number of leaf switches, and can use --switches to wait for such a placement.",
-        "Slurm tries to minimize the number of leaf switches that a job spans, but starts it even if it is scattered. With --switches, it waits a while for a compact placement."),
+        "Slurm tries to minimize the number of leaf switches that a job spans, but starts it even if it is scattered. With --switches, it waits a while for a compact placement.")
+        .titled("Slurm, tree topology").listed_as("slurm-tree"),
     named(&["kueue", "K1"], || fifo(Discipline::Queues(Kind::Kueue)),
         "Kueue 0.19 in front of kube-scheduler: jobs are admitted by quota, and then their pods are bound one by one.",
-        "Kueue admits a job when its queue has enough quota. kube-scheduler then has to find a node for each pod."),
+        "Kueue admits a job when its queue has enough quota. kube-scheduler then has to find a node for each pod.")
+        .titled("Kueue").listed_as("kueue")
+        .summarized("A job waits until its queue has enough quota. Then kube-scheduler places its pods one at a time."),
     named(&["volcano", "K2"], || fifo(Discipline::Queues(Kind::Volcano)),
         "Volcano 1.15 with its stock configuration: gang scheduling that spreads pods.",
-        "Volcano binds all pods of a job together or not at all, and spreads them over the nodes."),
+        "Volcano binds all pods of a job together or not at all, and spreads them over the nodes.")
+        .titled("Volcano").listed_as("volcano")
+        .summarized("All pods of a job start together or not at all, and are spread across nodes."),
     named(&["volcano-binpack", "K3"], || fifo(Discipline::Queues(Kind::VolcanoBinpack)),
         "Volcano 1.15 with a binpack plugin that counts GPUs.",
-        "Like Volcano, but each pod goes to the node with the most GPUs in use."),
+        "Like Volcano, but each pod goes to the node with the most GPUs in use.")
+        .titled("Volcano, bin packing").listed_as("volcano-binpack")
+        .summarized("Like Volcano, but each pod goes to the node with the most GPUs in use."),
     named(&["kai", "K4"], || fifo(Discipline::Queues(Kind::Kai)),
         "KAI Scheduler 0.17 with default settings: gang scheduling with bin packing, consolidation and preemption.",
-        "KAI binds all pods of a job together and packs them. It moves or preempts low-priority jobs to make room."),
+        "KAI binds all pods of a job together and packs them. It moves or preempts low-priority jobs to make room.")
+        .titled("KAI").listed_as("kai")
+        .summarized("All pods of a job start together and are packed tightly. Running jobs may be moved or evicted to make room."),
     named(&["srtf"], || textbook(Textbook::ShortestRemaining, Discipline::Custom),
-        "Shortest remaining time first, by time limit. Suspending a job costs nothing.", ""),
+        "Shortest remaining time first, by time limit. Suspending a job costs nothing.", "")
+        .titled("Shortest remaining time first"),
     named(&["rr", "round-robin"], || textbook(Textbook::ROUND_ROBIN, Discipline::Custom),
-        "Round robin, with a default quantum of 10 minutes.", ""),
+        "Round robin, with a default quantum of 10 minutes.", "")
+        .titled("Round robin"),
     named(&["priority"], || textbook(Textbook::PRIORITY, Discipline::Strict),
-        "The lowest number in the priority column first.", ""),
+        "The lowest number in the priority column first.", "")
+        .titled("Priority"),
 ];
 
 const fn named(
@@ -126,6 +174,9 @@ const fn named(
         aliases: names.split_at(1).1,
         sentence,
         meaning,
+        title: None,
+        listed_as: None,
+        summary: None,
         parts,
         placement: PlacementRule::FirstFit,
     }
@@ -160,6 +211,18 @@ fn multifactor_v01(discipline: Discipline) -> (Order, Discipline) {
 }
 
 impl NamedPolicy {
+    const fn titled(self, title: &'static str) -> NamedPolicy {
+        NamedPolicy { title: Some(title), ..self }
+    }
+
+    const fn listed_as(self, name: &'static str) -> NamedPolicy {
+        NamedPolicy { listed_as: Some(name), ..self }
+    }
+
+    const fn summarized(self, summary: &'static str) -> NamedPolicy {
+        NamedPolicy { summary: Some(summary), ..self }
+    }
+
     /// Every named policy.
     pub fn all() -> impl Iterator<Item = &'static NamedPolicy> + Clone {
         CATALOG.iter()
@@ -168,6 +231,25 @@ impl NamedPolicy {
     /// Looks up a policy by name or alias.
     pub fn find(name: &str) -> Option<&'static NamedPolicy> {
         NamedPolicy::all().find(|entry| entry.name == name || entry.aliases.contains(&name))
+    }
+
+    /// The names of the policies in the page's menu. Those that schedule single pods come last.
+    pub fn listed() -> impl Iterator<Item = &'static str> {
+        [false, true].into_iter().flat_map(|is_per_pod| {
+            NamedPolicy::all().filter_map(move |entry| {
+                entry.listed_as.filter(|_| (entry.parts)().1.is_per_pod() == is_per_pod)
+            })
+        })
+    }
+
+    /// What the page calls the policy, or `None` if it goes by its name.
+    pub const fn title(&self) -> Option<&'static str> {
+        self.title
+    }
+
+    /// How the page describes the policy.
+    pub fn summary(&self) -> &'static str {
+        self.summary.unwrap_or_else(|| Policy::meaning(self.name))
     }
 
     /// The policy, under its descriptive name.
@@ -200,6 +282,10 @@ mod tests {
         for entry in NamedPolicy::all() {
             for name in entry.aliases.iter().chain([&entry.name]) {
                 assert_eq!(Policy::named(name).unwrap(), Policy { name: (*name).into(), ..entry.policy() });
+            }
+            if let Some(name) = entry.listed_as {
+                assert_eq!(NamedPolicy::find(name).unwrap().name, entry.name);
+                assert!(entry.title.is_some(), "{name}");
             }
             let meaning = Policy::meaning(entry.name);
             assert!(entry.sentence.ends_with('.') && meaning.ends_with('.'), "{}", entry.name);

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{InputTable, SimDuration};
-use switchyard_scheduler::{CustomError, PlacementRule, Policy, Preempt, Script};
+use switchyard_scheduler::{CustomError, NamedPolicy, PlacementRule, Policy, Preempt, Script};
 use thiserror::Error;
 
 use crate::cluster_state::Op;
@@ -172,9 +172,7 @@ pub(crate) fn preemption_rules(policy: &Policy) -> Preempt {
 }
 
 fn names(own: &[Policy]) -> impl Iterator<Item = &str> {
-    let published = Policy::all_names()
-        .chain(["kube-scheduler"])
-        .filter(|name| own.iter().all(|policy| &*policy.name != *name));
+    let published = NamedPolicy::listed().filter(|name| own.iter().all(|policy| &*policy.name != *name));
     published.map(|name| -> &str { name }).chain(own.iter().map(|policy| &*policy.name))
 }
 

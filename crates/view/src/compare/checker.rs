@@ -28,7 +28,7 @@ pub struct Checker {
 impl Checker {
     pub fn new(subject: Subject) -> Checker {
         Checker {
-            title: switchyard_actions::policy::policy_title(&subject.source().scenario.policy).to_owned(),
+            title: switchyard_actions::policy::policy_title(&subject.source().scenario.policy),
             subject,
             plain: None,
         }

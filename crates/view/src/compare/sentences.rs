@@ -168,7 +168,7 @@ pub(super) fn titles(plan: &Plan) -> Vec<String> {
         let said = limits != LimitModel::AsGiven;
         match LimitChoice::ALL.iter().find(|choice| said && choice.model == limits.to_string()) {
             Some(choice) => format!("{} · limits {}", policy_title(policy), choice.title.to_lowercase()),
-            None => policy_title(policy).to_owned(),
+            None => policy_title(policy),
         }
     };
     plan.variants().into_iter().map(title).collect()

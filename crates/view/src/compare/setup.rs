@@ -83,14 +83,14 @@ impl Setup {
             let about = Policy::sentence(name).unwrap_or("As defined in the file you opened.");
             let chosen = plan.policies.iter().any(|other| other == name);
             MenuItem::new(
-                policy_title(name),
+                &policy_title(name),
                 &format!("{name}: {about}"),
                 chosen,
                 CompareIntent::TogglePolicy(name.to_owned()),
             )
         });
         let against = plan.policies.iter().enumerate().map(|(place, name)| {
-            MenuItem::new(policy_title(name), "", place == 0, CompareIntent::Against(name.clone()))
+            MenuItem::new(&policy_title(name), "", place == 0, CompareIntent::Against(name.clone()))
         });
         let limits = LimitChoice::ALL.iter().map(|choice| {
             let name = choice.model.to_owned();

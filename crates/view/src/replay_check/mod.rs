@@ -95,7 +95,7 @@ impl Results {
         let guessed = if check.is_guess { "a guessed cluster of " } else { "" };
         let scheduler = match &*source.scenario.policy {
             switchyard_settings::OF_CONF => "your slurm.conf",
-            name => policy_title(name),
+            name => &policy_title(name),
         };
         Results {
             headline: check.headline(),
