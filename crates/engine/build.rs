@@ -1,4 +1,5 @@
 //! Adds the commit to the version, so that a result names the build that produced it.
+#![allow(clippy::disallowed_methods)]
 
 use std::path::Path;
 use std::process::Command;

@@ -1,4 +1,5 @@
 //! Lists the files in `incidents/`, so that new ones are built in automatically.
+#![allow(clippy::disallowed_methods)]
 
 use std::path::Path;
 use std::{env, fs, io};

@@ -1,5 +1,6 @@
 //! Writes 200 submissions into a folder, for the benchmarks. Each student plays four labs with random choices, and a third of
 //! them play a lab twice. With `--scripts`, the last lab is Write a scheduler.
+#![allow(clippy::disallowed_methods)]
 #![allow(clippy::print_stderr, reason = "a benchmark talks to the person who started it")]
 
 use std::error::Error;

@@ -1,4 +1,5 @@
 //! A page of plain data that plays labs, and the built-in incidents, for the tests of this crate and of those above it.
+#![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::sync::Arc;

@@ -1,4 +1,5 @@
 //! A link to a run of dropped files opens once the receiver has dropped the same files.
+#![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::intent::FleetChoice;

@@ -1,4 +1,5 @@
 //! Tests that a link from any point in a lab opens the same card and run.
+#![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_actions::intent::{BoardIntent, LabIntent};

@@ -1,4 +1,5 @@
 //! `measure [ROUNDS]` times the cases natively: the best of a few runs of each, as `what<TAB>workload<TAB>milliseconds<TAB>checksum` lines.
+#![allow(clippy::disallowed_methods, clippy::disallowed_types)]
 #![allow(clippy::print_stdout)]
 
 mod cases;

@@ -1,6 +1,7 @@
 //! Measures the memory used by clones of the world, keeping one per simulated minute for a day.
 //!
 //! `cargo run --release -p switchyard-sim --example snapshots [simulated hours] [nodes]`
+#![allow(clippy::disallowed_methods, clippy::disallowed_types)]
 #![allow(clippy::unwrap_used, clippy::print_stdout, unsafe_code)]
 
 use std::alloc::{GlobalAlloc, Layout, System};

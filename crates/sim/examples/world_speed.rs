@@ -1,6 +1,7 @@
 //! How many events a second the world processes: 5 replicas, 64 nodes, jobs flowing.
 //!
 //! `cargo run --release -p switchyard-sim --example world_speed [simulated hours]`
+#![allow(clippy::disallowed_methods, clippy::disallowed_types)]
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
 use std::time::Instant;

@@ -1,6 +1,7 @@
 //! What the page's run on 16,384 GPUs of DGX H100 costs: simulating it, and building its scene.
 //!
 //! `cargo run --release -p switchyard-view --example large_cluster [simulated minutes]`
+#![allow(clippy::disallowed_methods, clippy::disallowed_types)]
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
 use std::hint::black_box;

@@ -2,6 +2,7 @@
 //! late in a long run.
 //!
 //! `cargo run --release -p switchyard-view --example refresh_cost [jobs]`
+#![allow(clippy::disallowed_methods, clippy::disallowed_types)]
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
 use std::hint::black_box;

@@ -1,5 +1,6 @@
 //! `fuzz SECONDS [SEED [PARSER]]` feeds mutated files to each parser. Any panic is a bug. `fuzz seeds FOLDER`
 //! writes the unmodified files as `cargo fuzz` corpora, one folder per parser.
+#![allow(clippy::disallowed_methods, clippy::disallowed_types)]
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
 use std::path::Path;

@@ -2,6 +2,7 @@
 //!
 //! The dump is synthetic `sacct --parsable2` output with the recommended columns. Every tenth job has a step.
 //! Memory is the process's peak according to Linux, compared with the size of the jobs themselves.
+#![allow(clippy::disallowed_methods, clippy::disallowed_types)]
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
 use std::fs::File;

@@ -6,19 +6,6 @@ use super::files::File;
 /// Maximum file length. A longer file should be split.
 const MOST_LINES: usize = 500;
 
-/// The crates whose results may differ between machines. All others must give the same bits everywhere.
-const NONDETERMINISTIC: [&str; 6] = ["inputs", "cli", "hero", "panels", "worker", "python"];
-
-/// What deterministic crates may not name, and why.
-const BANNED: [(&str, &str); 6] = [
-    ("HashMap", "its iteration order is nondeterministic; use BTreeMap"),
-    ("HashSet", "its iteration order is nondeterministic; use BTreeSet"),
-    ("std::time", "deterministic crates can't read the wall clock; use model::SimTime"),
-    ("std::thread", "deterministic crates can't use threads"),
-    ("std::fs", "deterministic crates can't access files; take bytes or strings"),
-    ("std::env", "deterministic crates can't read the environment; take a parameter"),
-];
-
 /// What no crate may name, except those that are listed with it.
 const DRAWING: [(&str, &[&str]); 2] = [("bevy", &["scene", "hero"]), ("egui", &["drawing", "panels"])];
 
@@ -28,8 +15,7 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     }
     check_shape(file, findings);
     if let Some(library) = file.library() {
-        let deterministic = !NONDETERMINISTIC.contains(&library) && !is_test_file(&file.path);
-        check_names(file, library, deterministic, findings);
+        check_names(file, library, findings);
         if !is_test_file(&file.path) {
             check_includes(file, findings);
         }
@@ -48,17 +34,13 @@ fn check_shape(file: &File, findings: &mut Vec<Finding>) {
     }
 }
 
-fn check_names(file: &File, library: &str, deterministic: bool, findings: &mut Vec<Finding>) {
+fn check_names(file: &File, library: &str, findings: &mut Vec<Finding>) {
     for (number, line) in code_lines(&file.text) {
         for (name, users) in DRAWING {
             if !users.contains(&library) && names(line, name) {
                 let says = format!("the {library} crate must not use `{name}`");
                 findings.push(Finding::new(file, number, says));
             }
-        }
-        let banned = BANNED.iter().filter(|_| deterministic);
-        for (name, why) in banned.filter(|(name, _)| names(line, name)) {
-            findings.push(Finding::new(file, number, format!("`{name}`: {why}")));
         }
     }
 }
@@ -77,7 +59,7 @@ fn check_includes(file: &File, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Whether a file is test or build code, which is exempt from the rules on I/O and collections.
+/// Whether a file is test or build code, which is exempt from the rules on includes and encodings.
 pub(super) fn is_test_file(path: &str) -> bool {
     let is_test =
         |part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs" | "build.rs");
@@ -129,19 +111,17 @@ mod tests {
     }
 
     #[test]
-    fn banned_names_are_found_in_code_alone() {
-        let text =
-            "//! HashMap in words.\nuse std::collections::HashMap;\n// std::fs\nstruct MyHashMapper;\n";
+    fn names_are_found_in_code_alone() {
+        let text = "//! egui in words.\nuse egui::Ui;\n// bevy\nfn beguile() {}\n";
         assert_eq!(found("crates/sim/src/world.rs", text), [2]);
-        assert_eq!(found("crates/cli/src/main.rs", text), [0; 0]);
-        assert_eq!(found("crates/sim/tests/golden.rs", text), [0; 0]);
+        assert_eq!(found("crates/panels/src/lib.rs", text), [0; 0]);
     }
 
     #[test]
     fn inline_tests_are_free_but_what_follows_is_not() {
-        let text = "//! Why.\n#[cfg(test)]\nmod tests {\n    use std::fs;\n}\nuse std::thread;\n";
+        let text = "//! Why.\n#[cfg(test)]\nmod tests {\n    use egui::Ui;\n}\nuse bevy::app;\n";
         assert_eq!(found("crates/raft/src/log.rs", text), [6]);
-        let text = "//! Why.\n#[cfg(test)]\nmod tests;\nuse std::thread;\n";
+        let text = "//! Why.\n#[cfg(test)]\nmod tests;\nuse bevy::app;\n";
         assert_eq!(found("crates/raft/src/log.rs", text), [4]);
     }
 

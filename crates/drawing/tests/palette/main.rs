@@ -1,4 +1,5 @@
 //! Keeps the colors in style sheets, scripts and icons equal to the palette. `UPDATE_DOCS=1` rewrites them.
+#![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used)]
 
 use std::fs;

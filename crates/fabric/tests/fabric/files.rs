@@ -1,4 +1,5 @@
 //! Hardware files: presets, overrides, errors, the schema, and existing clusters.
+#![allow(clippy::disallowed_methods)]
 
 use serde_json::{Value, json};
 use switchyard_fabric::{Fabric, Hardware};

@@ -3,6 +3,7 @@
 //!
 //! The traces were recorded by submitting jobs that sleep with `sbatch`, and their times are in seconds from the start of the
 //! recording. Some have a `clock` field: how many seconds after a multiple of 30 s on Slurm's clock the recording began.
+#![allow(clippy::disallowed_methods)]
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,5 @@
 //! Bugs of other consensus systems as scenarios: each ends well here, and goes wrong without the rule that it names.
+#![allow(clippy::disallowed_methods)]
 
 use std::path::{Path, PathBuf};
 

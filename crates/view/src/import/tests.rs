@@ -1,4 +1,5 @@
 //! Tests that files are recognized in any order and combination.
+#![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_engine::import::{FleetChoice, Output, Reader, Receiver, TraceReport};

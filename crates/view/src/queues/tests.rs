@@ -1,4 +1,5 @@
 //! The Queues view on the recorded Kueue cases `reclaim_any` and `trap_fragmentation`, as the labs set them up.
+#![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used, clippy::float_cmp)]
 
 use serde_json::Value;

@@ -1,4 +1,5 @@
 //! Real traces come out with the counts that are known of them.
+#![allow(clippy::disallowed_methods)]
 
 use crate::common::{limit_secs, runtime_secs};
 use switchyard_model::{Resources, Shape, SimTime};

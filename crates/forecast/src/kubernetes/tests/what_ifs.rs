@@ -1,6 +1,7 @@
 //! A what-if or a remedy gives the start times of a dump that was edited the same way.
 //!
 //! The starts are those by the deadlines, because sampled runtimes follow job IDs, which an edit can change.
+#![allow(clippy::disallowed_methods)]
 
 use std::sync::Arc;
 
@@ -81,8 +82,7 @@ impl Cluster {
 }
 
 fn clusters() -> impl Iterator<Item = (u64, Cluster)> {
-    let scale: u64 = std::env::var("SWITCHYARD_LAW_SCALE").map_or(1, |scale| scale.parse().unwrap());
-    (0..3 * scale).flat_map(|seed| {
+    switchyard_test_data::seeds(3).flat_map(|seed| {
         SCHEDULERS.map(|scheduler| (seed, Cluster::draw(scheduler, &mut stream(seed, "dump"))))
     })
 }

@@ -1,6 +1,7 @@
-//! Laws that hold for every snapshot. `SWITCHYARD_LAW_SCALE` multiplies the number of cases.
+//! Laws that hold for every snapshot.
 //!
 //! No law says that a change helps, because freeing nodes or shortening a job can delay others under backfill.
+#![allow(clippy::disallowed_methods)]
 
 use std::collections::BTreeMap;
 
@@ -11,9 +12,8 @@ use super::random::{Snapshot, pick};
 use super::{ask, read};
 use crate::{Change, ChangeKind, Start};
 
-fn cases(law: &str, count: u64) -> impl Iterator<Item = (Snapshot, impl Rng)> {
-    let scale: u64 = std::env::var("SWITCHYARD_LAW_SCALE").map_or(1, |scale| scale.parse().unwrap());
-    (0..count * scale).map(move |seed| {
+fn cases(law: &str, count: u32) -> impl Iterator<Item = (Snapshot, impl Rng)> {
+    switchyard_test_data::seeds(count).map(move |seed| {
         let mut rng = stream(seed, law);
         (Snapshot::draw(&mut rng), rng)
     })

@@ -1,4 +1,5 @@
 //! Reads each recorded `kubectl` dump with the product's reader, ends jobs as the recording did, and compares what follows.
+#![allow(clippy::disallowed_methods)]
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,5 @@
 //! Finds the recordings of one scheduler, and counts how many agree.
+#![allow(clippy::disallowed_methods, clippy::disallowed_types)]
 
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};

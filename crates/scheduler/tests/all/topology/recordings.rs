@@ -1,6 +1,7 @@
 //! The decisions that Slurm 26.05.3 made under `topology/block` and `topology/tree`, node for node.
 //!
 //! `SWITCHYARD_TOPOLOGY_RECORDINGS` names another folder to check, laid out like `tests/data/slurm/topology` but not compressed.
+#![allow(clippy::disallowed_methods)]
 
 use std::path::Path;
 use std::sync::Arc;

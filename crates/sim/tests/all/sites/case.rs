@@ -1,4 +1,5 @@
 //! Random workloads at sites with chosen features, as replays and as worlds.
+#![allow(clippy::disallowed_methods)]
 
 use std::sync::Arc;
 
@@ -293,8 +294,3 @@ pub(crate) const FEATURES: &[Feature] = &[
     ("requeue delays", |case| case.preempt().requeue_delay = secs(9)),
     ("checkpoints", |case| case.preempt().checkpoint = PerMille(700)),
 ];
-
-/// `usual` seeds, unless `SITE_SEEDS` sets another count.
-pub(crate) fn seeds(usual: u64) -> std::ops::Range<u64> {
-    0..std::env::var("SITE_SEEDS").map_or(usual, |count| count.parse().unwrap())
-}

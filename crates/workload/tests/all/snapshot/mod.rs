@@ -3,6 +3,7 @@
 //! `files/` is what Slurm 22.05.8 printed about one test cluster within two seconds, at UTC+1. Users and paths are renamed, and
 //! unused settings and JSON members are left out. The `made_up` files have the shapes of other releases, of a site
 //! that uses every feature, and of Kubernetes.
+#![allow(clippy::disallowed_methods)]
 
 mod cases;
 mod forms;

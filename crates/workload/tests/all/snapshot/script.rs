@@ -1,4 +1,5 @@
 //! The script, with shell functions in place of Slurm's commands.
+#![allow(clippy::disallowed_methods)]
 
 use std::path::PathBuf;
 use std::process::Command;
