@@ -12,8 +12,7 @@ use switchyard_sim::World;
 
 pub use self::node::{NodeCard, Tenant};
 pub use self::step::{StepCard, StepRow};
-pub(crate) use self::strip::stretch_style;
-pub use self::strip::{Segment, StripCard, draw_stretch};
+pub use self::strip::{Segment, StripCard, draw_stretch, stretch_style};
 use crate::inspector::job_of;
 use crate::job_colors::JobColours;
 use crate::scene_builder::Subject;

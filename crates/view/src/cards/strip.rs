@@ -32,8 +32,8 @@ pub struct Segment {
     pub label: String,
 }
 
-/// How a stretch of a job with this color looks, here and in the hall's strip.
-pub(crate) const fn stretch_style(kind: StretchKind, job: Color) -> (Color, BarStyle) {
+/// How a stretch of a job with this color looks, in every chart.
+pub const fn stretch_style(kind: StretchKind, job: Color) -> (Color, BarStyle) {
     match kind {
         StretchKind::Saved => (job, BarStyle::Solid),
         StretchKind::Unsaved => (job, BarStyle::Pale),

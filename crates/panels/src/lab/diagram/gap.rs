@@ -7,39 +7,36 @@ use switchyard_actions::words::counted;
 use switchyard_drawing::{Axis, Bar, BarStyle, Canvas, Color, Dash, Gantt, Label, Row, point};
 use switchyard_view::diagram::gap::{Block, BlockKind, Candidate, GapView, LIMIT_STEP, adjacent, clock};
 
-use super::pen::Pen;
 use crate::access;
 use crate::control::{Control, Look, take_top};
-use crate::drawing;
 use crate::focus::{is_pressed, slider_key};
 use crate::outbox::Outbox;
 
 struct Chart<'a> {
-    canvas: Canvas,
+    canvas: &'a mut Canvas,
     gantt: Gantt,
     view: &'a GapView,
 }
 
-pub(super) fn gap_ui(pen: &Pen<'_>, mut rect: Rect, view: &GapView, out: &mut Outbox) {
-    let mut canvas = pen.canvas(rect);
+pub(super) fn gap_ui(ui: &Ui, canvas: &mut Canvas, view: &GapView, out: &mut Outbox) {
+    let mut rect = Rect::from(canvas.bounds);
     let queue_height = (rect.height() * 0.32).clamp(if view.resize.is_some() { 66.0 } else { 0.0 }, 160.0);
     let queue = take_top(&mut rect, queue_height);
-    if pen.is_wide {
+    if !canvas.is_narrow() {
         let label = Label::start(canvas.bounds.left, canvas.bounds.top + 12.0).size(14.0);
         canvas.label("queue", label.plain("Queue", Color::Muted));
         rect.min.x += 30.0;
     }
     let span = f64::from(view.span);
     let time = Axis::stepped(0.0, span, 30.0 * (span / 120.0).ceil(), &|minutes| clock(minutes as f32));
-    let gantt = Gantt::fit(&canvas, rect.into(), time, rows(view));
+    let gantt = Gantt::fit(canvas, rect.into(), time, rows(view));
     let queue = queue.with_min_x(gantt.plot.area.left as f32).with_max_y(queue.bottom() - 6.0);
     let mut chart = Chart { canvas, gantt, view };
     chart.nodes();
     match &view.resize {
-        Some((job, nodes)) => chart.resize_ui(pen.ui, queue, job, nodes, out),
+        Some((job, nodes)) => chart.resize_ui(ui, queue, job, nodes, out),
         None => chart.queue(queue),
     }
-    drawing::paint(pen.ui, chart.canvas);
 }
 
 /// The first node is at the bottom. Those that the large job needs are drawn to scale, and the others are squeezed.
@@ -85,11 +82,11 @@ impl Chart<'_> {
             self.canvas.line("deadline", &ends).stroke(Color::Muted, 1.5, 1.0).dash(Dash::Dashed);
             self.canvas.label("deadline", plot.x_label(deadline.into()).plain(&clock(deadline), Color::Ink));
         }
-        self.gantt.draw(&mut self.canvas);
+        self.gantt.draw(self.canvas);
         view.blocks.iter().for_each(|block| self.block(block));
         self.gap();
         if view.now <= view.span {
-            self.gantt.plot.now_line(&mut self.canvas, view.now.into());
+            self.gantt.plot.now_line(self.canvas, view.now.into());
         }
     }
 
@@ -109,7 +106,7 @@ impl Chart<'_> {
             room.min.y = self.area(&(node..node + 1), &before).bottom();
         }
         Bar::new(room.into(), Color::Ink, BarStyle::Planned).caption(
-            &mut self.canvas,
+            self.canvas,
             "gap",
             &[("The gap", &size), ("Gap", "")],
         );
@@ -126,7 +123,7 @@ impl Chart<'_> {
             BlockKind::Reserved => (color, BarStyle::Reserved),
         };
         let mut bar = Bar::new(self.area(&block.nodes, &block.minutes).into(), color, style);
-        let (canvas, name, number) = (&mut self.canvas, format!("Job {}", block.job), block.job.to_string());
+        let (canvas, name, number) = (&mut *self.canvas, format!("Job {}", block.job), block.job.to_string());
         bar.draw(canvas, &name);
         let texts: &[&str] = match block.kind {
             BlockKind::Reserved => {
@@ -160,11 +157,11 @@ impl Chart<'_> {
         let deadline =
             self.view.deadline.filter(|deadline| job.start < *deadline && !self.view.ends_in_time(end));
         let (inside, beyond) = whole.split_left_right_at_x(deadline.map_or(whole.right(), |at| self.x(at)));
-        Bar::new(beyond.into(), Color::Failed, BarStyle::Hatched).draw(&mut self.canvas, "excess");
+        Bar::new(beyond.into(), Color::Failed, BarStyle::Hatched).draw(self.canvas, "excess");
         let bar = Bar::new(inside.into(), Color::Account(job.color), BarStyle::Solid);
-        bar.draw(&mut self.canvas, &name);
+        bar.draw(self.canvas, &name);
         bar.label(
-            &mut self.canvas,
+            self.canvas,
             &name,
             &[&format!("{name}: {limit:.0} min limit"), &name, &job.job.to_string()],
         );

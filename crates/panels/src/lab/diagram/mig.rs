@@ -1,94 +1,83 @@
 //! A row of numbered slots for each GPU, with its MIG instances and one that the visitor can drag.
 
-use egui::{Align2, CursorIcon, Id, Key, Rect, Sense, Stroke, StrokeKind, WidgetInfo, vec2};
+use std::ops::Range;
+
+use egui::{CursorIcon, Id, Key, Sense, Ui, WidgetInfo};
+use switchyard_drawing::{Align, Bar, BarStyle, Canvas, Color, Rect};
 use switchyard_view::diagram::mig::{Instance, MigView};
 
-use super::pen::{Pen, Style, at_most, label, series};
+use super::series::series;
 use crate::access;
-use crate::control::{take_bottom, take_left, take_top};
-use crate::drawing;
 use crate::focus::slider_key;
-use crate::ui_colours::ink_on;
 
-pub(super) fn mig_ui(pen: &Pen<'_>, rect: Rect, view: &MigView) {
-    let count = view.gpus.len().max(1) as f32;
-    let mut rect = at_most(rect, 60.0 + count * if pen.is_wide { 190.0 } else { 150.0 });
-    let footer_height = (2.0 * pen.line() + 6.0).min(0.25 * rect.height());
-    let footer = take_bottom(&mut rect, footer_height);
-    let mut names = take_left(&mut rect, if pen.is_wide { 76.0 } else { 42.0 });
-    let (whole, height, unit) = (rect, rect.height() / count, rect.width() / view.slots.max(1) as f32);
-    let span = |row: Rect, from: u32, to: u32| {
-        Rect::from_x_y_ranges(row.left() + from as f32 * unit..=row.left() + to as f32 * unit, row.y_range())
-            .shrink2(vec2(2.0, 0.0))
+pub(super) fn mig_ui(ui: &Ui, canvas: &mut Canvas, view: &MigView) {
+    let (count, size, line) = (view.gpus.len().max(1) as f64, canvas.text_size(), canvas.line_height());
+    let (tallest, name_width) = if canvas.is_narrow() { (150.0, 42.0) } else { (190.0, 76.0) };
+    let mut rect = canvas.bounds.limit_height(60.0 + count * tallest);
+    let footer = rect.take_bottom((2.0 * line + 6.0).min(0.25 * rect.height));
+    let names = rect.take_left(name_width);
+    let (whole, height, unit) = (rect, rect.height / count, rect.width / f64::from(view.slots.max(1)));
+    let span = |row: Rect, slots: Range<u32>| {
+        let left = row.left + f64::from(slots.start) * unit;
+        Rect { left, width: slots.len() as f64 * unit, ..row }.inset(2.0, 0.0)
     };
     // The dragged instance moves in a lane below each GPU's slots.
     let mut lanes = Vec::new();
     for (gpu, instances) in &view.gpus {
-        let (mut row, name) = (take_top(&mut rect, height), take_top(&mut names, height));
-        let numbers = take_top(&mut row, pen.line().min(0.25 * height));
-        lanes.push(take_bottom(&mut row, 0.36 * height).shrink2(vec2(0.0, 0.05 * height)));
-        label(
-            pen.painter,
-            Rect::from_x_y_ranges(name.x_range(), row.y_range()),
-            Align2::LEFT_CENTER,
-            &[&format!("GPU {gpu}")],
-            pen.size + 2.0,
-            pen.colors.text,
-        );
+        let mut row = rect.take_top(height);
+        let numbers = row.take_top(line.min(0.25 * height));
+        lanes.push((row.top, row.take_bottom(0.36 * height).inset(0.0, 0.05 * height)));
+        let name = Rect { top: row.top, height: row.height, ..names };
+        canvas.fit_text(name, Align::Left, &[&format!("GPU {gpu}")], size + 2.0, Color::Ink);
         for slot in 0..view.slots {
-            pen.note(span(numbers, slot, slot + 1), Align2::CENTER_CENTER, &format!("Slot {slot}"));
+            canvas.note(span(numbers, slot..slot + 1), Align::Center, &format!("Slot {slot}"));
             if !instances.iter().any(|instance| instance.slots.contains(&slot)) {
-                pen.fill(span(row, slot, slot + 1), Style::Dashed(pen.colors.faint));
-                pen.note(span(row, slot, slot + 1), Align2::CENTER_CENTER, "Free");
+                let free = span(row, slot..slot + 1);
+                Bar::new(free, Color::Faint, BarStyle::Planned).draw(canvas, "free");
+                canvas.note(free, Align::Center, "Free");
             }
         }
-        instances.iter().for_each(|instance| {
-            instance_ui(pen, span(row, instance.slots.start, instance.slots.end), instance);
-        });
+        for instance in instances {
+            draw_instance(canvas, span(row, instance.slots.clone()), instance);
+        }
     }
     let Some(profile) = view.drag else {
-        return pen.paragraph(
-            footer,
-            Align2::CENTER_CENTER,
-            view.pending.as_deref().unwrap_or_default(),
-            pen.colors.bad,
-        );
+        let pending = view.pending.as_deref().unwrap_or_default();
+        return canvas.paragraph(footer, Align::Center, pending, size, Color::Failed);
     };
-    let (row, start) = position(pen, whole, view);
-    let (fits, verdict) = view.verdict(row, start);
-    let (color, block) = (
-        if fits { pen.colors.ok } else { pen.colors.bad },
-        span(lanes[row], start, start + view.drag_width()),
-    );
-    let covered = block.with_min_y(whole.top() + row as f32 * height + pen.line().min(0.25 * height));
-    pen.painter.rect_stroke(covered, 5.0, Stroke::new(2.5, color), StrokeKind::Outside);
-    pen.frame(block, color, 0.35);
+    let (row, start) = position(ui, whole.into(), view);
+    let ((fits, verdict), (top, lane)) = (view.verdict(row, start), lanes[row]);
+    let color = if fits { Color::Good } else { Color::Failed };
+    let block = span(lane, start..start + view.drag_width());
+    let covered = Rect::between(block.left, top, block.right(), block.bottom());
+    canvas.rect("covered", covered.inset(-1.25, -1.25), 6.0).stroke(color, 2.5, 1.0);
+    canvas.card("dragged", block, color, 0.35);
     let texts = [&*format!("New {profile} instance: drag it"), &format!("{profile}: drag it"), "Drag"];
-    label(pen.painter, block, Align2::CENTER_CENTER, &texts, pen.size, pen.colors.text);
-    pen.paragraph(footer, Align2::CENTER_CENTER, &verdict, color);
+    canvas.fit_text(block, Align::Center, &texts, size, Color::Ink);
+    canvas.paragraph(footer, Align::Center, &verdict, size, color);
 }
 
-fn instance_ui(pen: &Pen<'_>, place: Rect, instance: &Instance) {
+fn draw_instance(canvas: &mut Canvas, place: Rect, instance: &Instance) {
     let (name, ink) = match instance.job {
         Some(job) => {
-            let color = drawing::color(pen.ui, series(usize::from(instance.slots.len() > 1)));
-            pen.fill(place, Style::Solid(color));
-            (format!("Job {job}"), ink_on(color))
+            let bar = Bar::new(place, series(usize::from(instance.slots.len() > 1)), BarStyle::Solid);
+            bar.draw(canvas, "instance");
+            (format!("Job {job}"), bar.ink())
         }
         None => {
-            pen.frame(place, pen.colors.faint, 0.15);
-            ("Idle".to_owned(), pen.colors.text)
+            canvas.card("instance", place, Color::Faint, 0.15);
+            ("Idle".to_owned(), Color::Ink)
         }
     };
-    let inside = at_most(place, 2.0 * pen.line());
-    let (upper, lower) = inside.split_top_bottom_at_fraction(if place.height() >= 30.0 { 0.5 } else { 1.0 });
-    pen.text(upper, Align2::CENTER_CENTER, &name, ink);
-    label(pen.painter, lower, Align2::CENTER_CENTER, &[&instance.profile], 13.0, ink);
+    let mut upper = place.limit_height(2.0 * canvas.line_height());
+    let lower = upper.take_bottom(if place.height >= 30.0 { upper.height / 2.0 } else { 0.0 });
+    canvas.text(upper, Align::Center, &name, ink);
+    canvas.fit_text(lower, Align::Center, &[&instance.profile], 13.0, ink);
 }
 
 /// The row and the first slot of the dragged instance. As a slider, it goes through the positions of one GPU after another.
-fn position(pen: &Pen<'_>, room: Rect, view: &MigView) -> (usize, u32) {
-    let (ui, id) = (pen.ui, Id::new("dragged instance"));
+fn position(ui: &Ui, room: egui::Rect, view: &MigView) -> (usize, u32) {
+    let id = Id::new("dragged instance");
     let per_gpu = (view.slots + 1 - view.drag_width()) as usize;
     let last = (per_gpu * view.gpus.len()).saturating_sub(1);
     let before = ui.data(|data| data.get_temp::<usize>(id)).unwrap_or(0).min(last);

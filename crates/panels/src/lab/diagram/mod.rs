@@ -8,18 +8,19 @@ mod gap;
 mod gpus;
 mod lease;
 mod mig;
-mod pen;
 mod placements;
 mod raft;
+mod series;
 mod shares;
 mod slider;
 mod timelines;
 
-use egui::{Align2, Rect, Sense, Ui, UiBuilder, vec2};
+use egui::{Rect, Sense, Ui, UiBuilder, vec2};
+use switchyard_drawing::{Align, Canvas};
 use switchyard_view::diagram::DiagramView;
 
-use self::pen::{Pen, label};
 use crate::access::Accessible;
+use crate::drawing;
 use crate::outbox::Outbox;
 
 /// The maximum width of a diagram. Lines that are any longer are hard to follow.
@@ -41,26 +42,35 @@ pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) -> b
         crate::queues::show(&mut inside, view, None);
         return false;
     }
-    draw(&Pen::new(ui, rect), rect, view, out)
+    show(ui, rect, view, out)
 }
 
-fn draw(pen: &Pen<'_>, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool {
+/// A canvas over `rect`, with larger text if there is room for it.
+fn canvas(ui: &Ui, rect: Rect) -> Canvas {
+    let mut canvas = drawing::canvas(ui, rect);
+    canvas.font = if !canvas.is_narrow() && rect.height() >= 260.0 { 15.0 } else { 12.0 };
+    canvas
+}
+
+fn show(ui: &Ui, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool {
+    let (mut canvas, mut is_moving) = (canvas(ui, rect), false);
     match view {
-        DiagramView::Gap(view) => gap::gap_ui(pen, rect, view, out),
-        DiagramView::Gpus(view) => gpus::gpus_ui(pen.ui, rect, view),
-        DiagramView::Queues(_) => _ = pen.note(rect, Align2::CENTER_CENTER, "There are no queues to show."),
-        DiagramView::Replicas(view) => raft::replicas_ui(pen, rect, view),
-        DiagramView::Shares(view) => shares::shares_ui(pen, rect, view),
-        DiagramView::Timelines(view) => timelines::timelines_ui(pen, rect, view),
-        DiagramView::Progress(view) => timelines::progress_ui(pen, rect, view),
-        DiagramView::Placements(view) => placements::placements_ui(pen, rect, view),
-        DiagramView::AllReduce(view) => return all_reduce::all_reduce_ui(pen, rect, view),
-        DiagramView::Mig(view) => mig::mig_ui(pen, rect, view),
-        DiagramView::Lease(view) => lease::lease_ui(pen, rect, view),
-        DiagramView::Boxes(view) => boxes::boxes_ui(pen, rect, view),
-        DiagramView::Demand(view) => demand::demand_ui(pen, rect, view),
-        DiagramView::Slider(view) => slider::slider_ui(pen, rect, view, out),
-        DiagramView::Bars(view) => bars::bars_ui(pen, rect, view),
+        DiagramView::Gap(view) => gap::gap_ui(ui, &mut canvas, view, out),
+        DiagramView::Gpus(view) => gpus::draw(&mut canvas, view),
+        DiagramView::Queues(_) => canvas.note(canvas.bounds, Align::Center, "There are no queues to show."),
+        DiagramView::Replicas(view) => raft::draw(&mut canvas, view),
+        DiagramView::Shares(view) => shares::draw(&mut canvas, view),
+        DiagramView::Timelines(view) => timelines::draw_strips(&mut canvas, view),
+        DiagramView::Progress(view) => timelines::draw_progress(&mut canvas, view),
+        DiagramView::Placements(view) => placements::draw(&mut canvas, view),
+        DiagramView::AllReduce(view) => is_moving = all_reduce::all_reduce_ui(ui, &mut canvas, view),
+        DiagramView::Mig(view) => mig::mig_ui(ui, &mut canvas, view),
+        DiagramView::Lease(view) => lease::draw(&mut canvas, view),
+        DiagramView::Boxes(view) => boxes::draw(&mut canvas, view),
+        DiagramView::Demand(view) => demand::draw(&mut canvas, view),
+        DiagramView::Slider(view) => slider::slider_ui(ui, rect, view, out),
+        DiagramView::Bars(view) => bars::draw(&mut canvas, view),
     }
-    false
+    drawing::paint(ui, canvas);
+    is_moving
 }

@@ -1,13 +1,15 @@
 //! A lab's sweep as curves, with a slider under the x axis and a picture of the chosen run above.
 
-use egui::{Align2, CursorIcon, Id, Key, Pos2, Rect, Sense, Stroke, WidgetInfo, pos2, vec2};
+use egui::{CursorIcon, Id, Key, Pos2, Sense, Ui, WidgetInfo, vec2};
 use switchyard_actions::intent::Intent;
-use switchyard_drawing::{Canvas, Color, Dash, Dots, Label, Line, LineChart, Plot, legend, point};
+use switchyard_drawing::{
+    Align, Canvas, Color, Dash, Dots, Label, Line, LineChart, Plot, Rect, legend, point,
+};
 use switchyard_lessons::lab::{Adjustment, SweepPoint};
 use switchyard_view::diagram::sweep::SweepChart;
 
-use super::pen::{Pen, series, series_line};
-use crate::control::{take_bottom, take_left, take_top};
+use super::series::{series_color, series_line};
+use crate::control::{take_left, take_top};
 use crate::focus::slider_key;
 use crate::outbox::Outbox;
 use crate::{access, drawing};
@@ -16,50 +18,46 @@ use crate::{access, drawing};
 const HEIGHT_FOR_PICTURE: f32 = 300.0;
 const WIDTH_FOR_PICTURE: f32 = 740.0;
 
-pub(super) fn series_color(view: &SweepChart, index: usize) -> Color {
-    view.colors[index].map_or(series(index), Color::Account)
+/// Removes the room for the picture from `rect`, if the sweep has a picture and it fits.
+fn take_picture(rect: &mut egui::Rect, view: &SweepChart) -> Option<egui::Rect> {
+    view.sweep.diagram.as_ref()?;
+    let (width, height) = (rect.width(), rect.height());
+    if width >= WIDTH_FOR_PICTURE && height < 400.0 {
+        return Some(take_left(rect, 0.45 * width).shrink2(vec2(8.0, 0.0)));
+    }
+    (height >= HEIGHT_FOR_PICTURE).then(|| {
+        let room = take_top(rect, 0.38 * height);
+        rect.min.y += 12.0;
+        room
+    })
 }
 
-pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &mut Outbox) {
+pub(super) fn slider_ui(ui: &Ui, mut rect: egui::Rect, view: &SweepChart, out: &mut Outbox) {
     let (sweep, chosen) = (&view.sweep, &view.sweep.points[view.sweep.chosen]);
 
-    let (width, height) = (rect.width(), rect.height());
-    let room = match sweep.diagram {
-        Some(_) if width >= WIDTH_FOR_PICTURE && height < 400.0 => {
-            Some(take_left(&mut rect, 0.45 * width).shrink2(vec2(8.0, 0.0)))
-        }
-        Some(_) if height >= HEIGHT_FOR_PICTURE => {
-            let room = take_top(&mut rect, 0.38 * height);
-            pen.painter.hline(
-                rect.x_range(),
-                take_top(&mut rect, 12.0).center().y,
-                Stroke::new(1.0, pen.colors.line),
-            );
-            Some(room)
-        }
-        _ => None,
-    };
-    if let Some((picture, room)) = view.picture.as_ref().zip(room) {
-        super::draw(&Pen::new(pen.ui, room), room, picture, out);
+    let picture = take_picture(&mut rect, view);
+    let (mut canvas, chart) = (super::canvas(ui, rect), line_chart(view));
+    let (mut rest, line, is_wide) = (canvas.bounds, canvas.line_height(), !canvas.is_narrow());
+    if picture.is_some_and(|room| room.bottom() < rect.top()) {
+        let divider = Rect { top: rest.top - 6.0, height: 1.0, ..rest };
+        canvas.rect("divider", divider, 0.0).fill(Color::Divider, 1.0);
     }
-    let (pen, is_low) = (&Pen::new(pen.ui, rect), rect.height() < 250.0);
-    let (mut canvas, chart) = (pen.canvas(rect), line_chart(view));
-    let title = take_bottom(&mut rect, pen.line());
-    let track = take_bottom(&mut rect, if is_low { 22.0 } else { 30.0 });
+    if let Some((picture, room)) = view.picture.as_ref().zip(picture) {
+        super::show(ui, room, picture, out);
+    }
+    let is_low = rest.height < 250.0;
+    let title = rest.take_bottom(line);
+    let track = rest.take_bottom(if is_low { 22.0 } else { 30.0 });
     if !is_low {
-        let sentence = take_top(&mut rect, if pen.is_wide { pen.line() + 2.0 } else { 2.0 * pen.line() });
-        pen.paragraph(sentence, Align2::LEFT_TOP, &view.sentence(sweep.chosen), pen.colors.text);
+        let room = rest.take_top(if is_wide { line + 2.0 } else { 2.0 * line });
+        canvas.paragraph(room, Align::TopLeft, &view.sentence(sweep.chosen), canvas.text_size(), Color::Ink);
     }
-    let lines = if pen.is_wide || sweep.series.len() == 1 || rect.height() < 110.0 { 1.0 } else { 2.0 };
-    legend(&mut canvas, take_top(&mut rect, lines * pen.line()).into(), &chart.legend());
-    rect.min.y += if pen.is_wide && !is_low { 6.0 } else { 0.0 };
-    let ((x, y), heading) = (view.axes(), f64::from(rect.top()) + 9.0);
-    let plot = Plot::fit(
-        &canvas,
-        Rect::from_min_max(rect.min + vec2(0.0, 26.0), rect.max - vec2(24.0, 0.0)).into(),
-        x,
-        y,
-    );
+    let lines = if is_wide || sweep.series.len() == 1 || rest.height < 110.0 { 1.0 } else { 2.0 };
+    legend(&mut canvas, rest.take_top(lines * line), &chart.legend());
+    rest.take_top(if is_wide && !is_low { 6.0 } else { 0.0 });
+    let ((x, y), heading) = (view.axes(), rest.take_top(26.0).top + 9.0);
+    rest.take_right(24.0);
+    let plot = Plot::fit(&canvas, rest, x, y);
     let (done, all) = (
         sweep.points.iter().filter(|point| point.result.is_some()).count(),
         sweep.points.iter().filter(|point| !point.is_hidden).count(),
@@ -90,12 +88,12 @@ pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &
             places.map(|label| label.size(size).plain(&format!("Best: {}", best.label), Color::Good)).into(),
         );
     }
-    let area = Rect::from(plot.area);
-    let track = Rect::from_x_y_ranges(area.x_range(), track.y_range());
-    let knob = &sweep.points[control(pen, track, area.union(track).union(title), &plot, view, out)];
-    let value = Label::middle(plot.x(knob.x), title.center().y.into()).size(size + 1.0).shrinking().nudged();
+    let reach = Rect::between(title.left, plot.area.top, title.right(), title.bottom());
+    let knob = &sweep.points[control(ui, reach, &plot, view, out)];
+    draw_track(&mut canvas, Rect { top: track.top, height: track.height, ..plot.area }, plot.x(knob.x));
+    let value = Label::middle(plot.x(knob.x), title.center().y).size(size + 1.0).shrinking().nudged();
     canvas.label("value", value.plain(&format!("{}: {}", sweep.label, knob.label), Color::Leader));
-    drawing::paint(pen.ui, canvas);
+    drawing::paint(ui, canvas);
 }
 
 /// A line for each series. Its name includes its value at the slider.
@@ -125,16 +123,9 @@ fn mark_missing(canvas: &mut Canvas, plot: &Plot, view: &SweepChart) {
 }
 
 /// The slider. A drag anywhere in `reach`, which includes the chart, moves it too. Returns the index of the value under its knob.
-fn control(
-    pen: &Pen<'_>,
-    track: Rect,
-    reach: Rect,
-    plot: &Plot,
-    view: &SweepChart,
-    out: &mut Outbox,
-) -> usize {
+fn control(ui: &Ui, reach: Rect, plot: &Plot, view: &SweepChart, out: &mut Outbox) -> usize {
     let (sweep, last) = (&view.sweep, view.sweep.points.len() - 1);
-    let response = pen.ui.interact(reach, Id::new("lab slider"), Sense::click_and_drag());
+    let response = ui.interact(reach.into(), Id::new("lab slider"), Sense::click_and_drag());
     let response = response.on_hover_and_drag_cursor(CursorIcon::ResizeHorizontal);
     response.widget_info(|| WidgetInfo::slider(true, sweep.chosen as f64, &sweep.label));
     let set = access::slider(&response, sweep.chosen as f64, 0.0..=last as f64, || view.spoken(sweep.chosen));
@@ -144,7 +135,7 @@ fn control(
     // An untried value counts only when the student lets go, or else one drag would draw the whole curve.
     let is_tried =
         |index: &usize| !sweep.points[*index].is_hidden || response.clicked() || response.drag_stopped();
-    let wanted = match slider_key(pen.ui, &response) {
+    let wanted = match slider_key(ui, &response) {
         Some(Key::ArrowLeft) => Some(sweep.chosen.saturating_sub(1)),
         Some(Key::ArrowRight) => Some(last.min(sweep.chosen + 1)),
         Some(Key::Home) => Some(0),
@@ -154,15 +145,16 @@ fn control(
     if let Some(index) = wanted.filter(|index| *index != sweep.chosen) {
         out.push(Intent::Lab(Adjustment::Slide(index).intent()));
     }
-    let shown = pointed.unwrap_or(sweep.chosen);
-    let (knob, y) = (x(shown), track.center().y);
-    pen.painter.hline(track.x_range(), y, Stroke::new(6.0, pen.colors.line_strong));
-    pen.painter.hline(track.left()..=knob, y, Stroke::new(6.0, pen.colors.accent));
-    pen.painter.circle(
-        pos2(knob, y),
-        track.height() * 0.4,
-        pen.colors.text,
-        Stroke::new(3.0, pen.colors.accent),
+    pointed.unwrap_or(sweep.chosen)
+}
+
+fn draw_track(canvas: &mut Canvas, track: Rect, knob: f64) {
+    let at = |x| point(x, track.center().y);
+    canvas.line("track", &[at(track.left), at(track.right())]).stroke(Color::Border, 6.0, 1.0);
+    canvas.line("filled", &[at(track.left), at(knob)]).stroke(Color::Now, 6.0, 1.0);
+    canvas.circle("knob", at(knob), 0.4 * track.height + 1.5).fill(Color::Ink, 1.0).stroke(
+        Color::Now,
+        3.0,
+        1.0,
     );
-    shown
 }
