@@ -3,6 +3,7 @@
 mod screen;
 
 use egui::{Color32, FontFamily, Rect, Theme, Ui};
+use switchyard_actions::intent::Palette;
 use switchyard_drawing::{Canvas, Color, Swatch};
 
 use crate::fonts::{MEDIUM, STRONG};
@@ -26,6 +27,16 @@ pub(crate) fn paint(ui: &Ui, canvas: Canvas) {
 pub(crate) fn paint_job(ui: &Ui, canvas: Canvas, job: Color32) {
     screen::paint(ui.painter(), canvas, &fonts(), &|role| {
         if role == Color::Running { job } else { color(ui, role) }
+    });
+}
+
+/// Paints a canvas whose jobs have the colors that they have in the scene.
+pub(crate) fn paint_in_palette(ui: &Ui, canvas: Canvas, palette: Palette) {
+    let job = |number| UiColours::of(ui).job(palette, number);
+    screen::paint(ui.painter(), canvas, &fonts(), &|role| match role {
+        Color::Account(number) => job(number),
+        Color::OnAccount(number) => ink_on(job(number)),
+        _ => color(ui, role),
     });
 }
 

@@ -3,6 +3,7 @@
 //! A copy of the world runs ahead to find the moments, so the presenter can move between them in both directions.
 
 mod backfill;
+mod backfill_chart;
 mod election;
 mod heal;
 mod leases;

@@ -1,30 +1,17 @@
 //! The Gantt chart of Jobs by hand, with a row for each node.
 
+use std::ops::Range;
+
 use switchyard_actions::job_table::{Minutes, Turn, color, letter};
-use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
+use switchyard_drawing::{Axis, Bar, BarStyle, Canvas, Color, Gantt, Label, Rect, Row, point};
 
 use super::{Solved, TableView};
 use crate::scenes::{StripChart, StripPlaces};
 
-/// Converts times and nodes to pixels.
-struct Grid {
-    plot: Rect,
-    end: Minutes,
-    row_height: f64,
-}
-
-impl Grid {
-    fn x(&self, at: Minutes) -> f64 {
-        self.plot.left + self.plot.width * f64::from(at.min(self.end).0) / f64::from(self.end.0)
-    }
-
-    /// `nodes` are adjacent. As in the rack, the first node is at the bottom.
-    fn cell(&self, from: Minutes, to: Minutes, nodes: &[u32]) -> Rect {
-        let bottom = self.plot.bottom() - self.row_height * f64::from(nodes[0]);
-        let rect =
-            Rect::between(self.x(from), bottom - self.row_height * nodes.len() as f64, self.x(to), bottom);
-        rect.inset((rect.width / 8.0).min(1.0), (self.row_height / 12.0).min(1.5))
-    }
+/// The place of a bar on adjacent `nodes`. As in the rack, the first node is at the bottom.
+fn cell(gantt: &Gantt, rows: usize, during: Range<Minutes>, nodes: &[u32]) -> Rect {
+    let end = rows - nodes[0] as usize;
+    gantt.rect(gantt.span(end - nodes.len()..end), during.start.0.into()..during.end.0.into())
 }
 
 impl TableView {
@@ -45,10 +32,13 @@ impl TableView {
         let (size, names) = (canvas.font, &self.solved.node_names);
         let left = room.left + size * if canvas.is_narrow() { 2.4 } else { 4.2 };
         let plot =
-            Rect::between(left, room.top + size + 13.0, room.right() - size, room.bottom() - size - 6.0);
-        let grid = Grid { plot, end: self.axis().1, row_height: plot.height / names.len() as f64 };
-        self.draw_times(canvas, &grid);
-        self.draw_arrivals(canvas, &grid);
+            Rect::between(left, room.top + size + 13.0, room.right() - size, room.bottom() - size - 9.0);
+        let end = self.axis().1;
+        let rows = names.iter().rev().map(|name| Row::named(name)).collect();
+        let gantt = Gantt::new(plot, Axis::linear(0.0, end.0.into(), Vec::new()), rows, size);
+        gantt.draw(canvas);
+        self.draw_times(canvas, &gantt);
+        self.draw_arrivals(canvas, &gantt);
         let above = room.top + size / 2.0 + 1.0;
         canvas.label(
             "arrival",
@@ -57,23 +47,15 @@ impl TableView {
                 .plain("Arrival", Color::Muted)
                 .within(Rect { width: left - room.left, ..room }),
         );
-        for (name, node) in names.iter().zip(0..) {
-            let y = grid.cell(grid.end, grid.end, &[node]).center().y;
-            canvas.label("node", Label::start(room.left, y).size(size).plain(name, Color::Muted));
-        }
         for turn in self.visible_turns() {
             for nodes in turn.nodes.chunk_by(|node, next| node + 1 == *next) {
-                self.draw_limit(canvas, &grid, turn, nodes);
-                self.draw_turn(canvas, &grid, turn, nodes, has_clock && turn.start > self.now);
+                self.draw_limit(canvas, &gantt, turn, nodes);
+                self.draw_turn(canvas, &gantt, turn, nodes, has_clock && turn.start > self.now);
             }
         }
-        if has_clock && self.now <= grid.end {
-            let (x, text) = (grid.x(self.now), format!("Now, {}", self.now));
-            canvas.line("now", &[point(x, plot.top - 3.0), point(x, plot.bottom() + 3.0)]).stroke(
-                Color::Now,
-                2.0,
-                1.0,
-            );
+        if has_clock && self.now <= end {
+            let (x, text) = (gantt.plot.x(self.now.0.into()), format!("Now, {}", self.now));
+            gantt.plot.now_line(canvas, self.now.0.into());
             let places =
                 [Label::middle(x, above), Label::start(x - 8.0, above), Label::start(x + 10.0, above)];
             canvas.first_label(
@@ -84,16 +66,11 @@ impl TableView {
         plot
     }
 
-    fn draw_times(&self, canvas: &mut Canvas, grid: &Grid) {
-        let (size, plot) = (canvas.font, grid.plot);
-        let mut times: Vec<Minutes> =
-            (0..=grid.end.0).step_by(self.axis().0.0 as usize).map(Minutes).collect();
-        for x in times.iter().map(|at| grid.x(*at)) {
-            canvas.line("tick", &[point(x, plot.top), point(x, plot.bottom())]).stroke(
-                Color::Muted,
-                1.0,
-                0.14,
-            );
+    fn draw_times(&self, canvas: &mut Canvas, gantt: &Gantt) {
+        let (step, end) = self.axis();
+        let mut times: Vec<Minutes> = (0..=end.0).step_by(step.0 as usize).map(Minutes).collect();
+        for at in &times {
+            gantt.plot.rule(canvas, "tick", at.0.into()).stroke(Color::Muted, 1.0, 0.14);
         }
         // A textbook labels the times at which its one CPU switches jobs.
         let is_textbook = self.solved.table.nodes == 1;
@@ -105,15 +82,14 @@ impl TableView {
                 .collect();
         }
         for at in times {
-            let text =
-                if at == grid.end && !canvas.is_narrow() { format!("{at} min") } else { at.to_string() };
-            let label = Label::middle(grid.x(at), plot.bottom() + size / 2.0 + 5.0).size(size).nudged();
+            let text = if at == end && !canvas.is_narrow() { format!("{at} min") } else { at.to_string() };
+            let label = gantt.plot.x_label(at.0.into());
             canvas.label("time", label.plain(&text, if is_textbook { Color::Ink } else { Color::Muted }));
         }
     }
 
-    fn draw_arrivals(&self, canvas: &mut Canvas, grid: &Grid) {
-        let (rows, size, tip) = (&self.solved.table.rows, canvas.font, grid.plot.top - 4.0);
+    fn draw_arrivals(&self, canvas: &mut Canvas, gantt: &Gantt) {
+        let (rows, size, tip) = (&self.solved.table.rows, canvas.font, gantt.plot.area.top - 4.0);
         for (job, row) in rows.iter().enumerate() {
             let together: Vec<usize> =
                 (0..rows.len()).filter(|other| rows[*other].arrival == row.arrival).collect();
@@ -121,7 +97,7 @@ impl TableView {
                 continue;
             }
             let (x, fill) = (
-                grid.x(row.arrival),
+                gantt.plot.x(row.arrival.0.into()),
                 if together.len() > 1 { Color::Muted } else { Color::Account(color(job)) },
             );
             canvas
@@ -138,15 +114,15 @@ impl TableView {
     }
 
     /// Outlines the rest of a running job's time limit, which is what backfill plans with.
-    fn draw_limit(&self, canvas: &mut Canvas, grid: &Grid, turn: &Turn, nodes: &[u32]) {
+    fn draw_limit(&self, canvas: &mut Canvas, gantt: &Gantt, turn: &Turn, nodes: &[u32]) {
         let Solved { table, .. } = &*self.solved;
         let row = &table.rows[turn.job];
         if table.limit(row) == row.runtime || !(turn.start..turn.end).contains(&self.now) {
             return;
         }
         let end = Minutes(turn.start.0 + row.limit.0);
-        let rect = grid.cell(self.shown_end(turn), end, nodes);
-        canvas.rect("limit", rect, 3.0).stroke(Color::Account(color(turn.job)), 1.5, 1.0).dash(Dash::Dashed);
+        let rect = cell(gantt, self.solved.node_names.len(), self.shown_end(turn)..end, nodes);
+        Bar::new(rect, Color::Account(color(turn.job)), BarStyle::Planned).draw(canvas, "limit");
         let covers = |other: &Turn| {
             (turn.end..end).contains(&other.start) && other.nodes.iter().any(|node| nodes.contains(node))
         };
@@ -156,9 +132,9 @@ impl TableView {
         }
     }
 
-    fn draw_turn(&self, canvas: &mut Canvas, grid: &Grid, turn: &Turn, nodes: &[u32], is_future: bool) {
-        let (mut rect, fill) =
-            (grid.cell(turn.start, self.shown_end(turn), nodes), Color::Account(color(turn.job)));
+    fn draw_turn(&self, canvas: &mut Canvas, gantt: &Gantt, turn: &Turn, nodes: &[u32], is_future: bool) {
+        let mut rect = cell(gantt, self.solved.node_names.len(), turn.start..self.shown_end(turn), nodes);
+        let fill = Color::Account(color(turn.job));
         let (name, size, y) = (
             letter(turn.job).to_string(),
             (rect.height - 1.0).max(12.0).min(canvas.font + 3.0),
@@ -169,14 +145,9 @@ impl TableView {
             // A job that has only just started still needs room for its name.
             rect.width = rect.width.max(size + 4.0);
         }
-        let shape = canvas.rect("turn", rect, (rect.width / 2.0).min(4.0));
-        let ink = if is_future {
-            shape.fill(fill, 0.28).stroke(fill, 1.5, 1.0);
-            Color::Ink
-        } else {
-            shape.fill(fill, 1.0);
-            fill.contrasting()
-        };
+        let bar = Bar::new(rect, fill, if is_future { BarStyle::Outlined } else { BarStyle::Solid });
+        bar.draw(canvas, "turn");
+        let ink = bar.ink();
         let named = |label: Label| label.size(size).within(rect.inset(0.0, -2.0)).bold(&name, ink);
         let times = format!("{} to {}", turn.start, turn.end);
         let has_times = !is_open

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use switchyard_actions::words::{counted, deadline, minute};
 use switchyard_actions::your_job::{LIMITS, minutes};
-use switchyard_drawing::{Bar, BarStyle, Canvas, Color, Label, Rect, point};
+use switchyard_drawing::{Axis, Bar, BarStyle, Canvas, Color, Gantt, Label, Rect, Row};
 use switchyard_model::{Outcome, SimDuration, SimTime};
 
 use super::words::gap_minutes;
@@ -30,7 +30,7 @@ pub(super) struct JobChart {
 
 #[derive(Debug)]
 struct Block {
-    row: Row,
+    lane: Lane,
     during: Range<SimTime>,
     color: Color,
     style: BarStyle,
@@ -39,7 +39,7 @@ struct Block {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Row {
+enum Lane {
     Others,
     Yours,
     Both,
@@ -71,10 +71,10 @@ impl JobChart {
         chart
     }
 
-    fn add(&mut self, row: Row, during: Range<SimTime>, color: Color, style: BarStyle, labels: &[&str]) {
+    fn add(&mut self, lane: Lane, during: Range<SimTime>, color: Color, style: BarStyle, labels: &[&str]) {
         if !during.is_empty() {
             self.blocks.push(Block {
-                row,
+                lane,
                 during,
                 color,
                 style,
@@ -92,10 +92,10 @@ impl JobChart {
         };
         let title = format!("Reserved for {}", names.job_phrase(gap.reserved_for));
         self.add(
-            Row::Both,
+            Lane::Both,
             gap.at..gap.at + limit,
             color_of(gap.reserved_for),
-            BarStyle::Pale,
+            BarStyle::Reserved,
             &[&title, "Reserved"],
         );
         let reservation = world
@@ -113,13 +113,13 @@ impl JobChart {
             _ => (counted(others.len() as u64, "other job"), Color::Muted),
         };
         let long = format!("{name} may run until {}", deadline(gap.at, self.now));
-        self.add(Row::Others, self.period.start..gap.at, color, BarStyle::Solid, &[&long, &name]);
+        self.add(Lane::Others, self.period.start..gap.at, color, BarStyle::Solid, &[&long, &name]);
     }
 
     fn add_job(&mut self, status: &Status<'_>, Range { start, end }: Range<SimTime>) {
         let now = self.now;
         let mut add =
-            |during, color, style, labels: &[&str]| self.add(Row::Yours, during, color, style, labels);
+            |during, color, style, labels: &[&str]| self.add(Lane::Yours, during, color, style, labels);
         match (&status.stage, status.gap) {
             (Stage::Pending { expected_start, .. }, Some(gap)) => {
                 if let Some(at) = expected_start.filter(|at| *at > end) {
@@ -130,7 +130,12 @@ impl JobChart {
                         &["Your expected start", "Expected"],
                     );
                 }
-                add(now..gap.at, Color::Ink, BarStyle::Pale, &["Your job, if it started now", "Your job"]);
+                add(
+                    now..gap.at,
+                    Color::Ink,
+                    BarStyle::Outlined,
+                    &["Your job, if it started now", "Your job"],
+                );
                 let excess = u64::from(status.limit_minutes()).saturating_sub(gap_minutes(gap.at.since(now)));
                 add(
                     gap.at..end,
@@ -140,7 +145,7 @@ impl JobChart {
                 );
             }
             (Stage::Pending { expected_start: None, .. }, None) => {
-                add(start..end, Color::Ink, BarStyle::Pale, &["Your job, if it started now", "Your job"]);
+                add(start..end, Color::Ink, BarStyle::Outlined, &["Your job, if it started now", "Your job"]);
             }
             (Stage::Pending { .. }, None) => {
                 add(
@@ -149,10 +154,15 @@ impl JobChart {
                     BarStyle::Planned,
                     &["Waiting, if every job uses its full limit", "Waiting"],
                 );
-                add(start..end, Color::Ink, BarStyle::Pale, &["Your job, up to its time limit", "Your job"]);
+                add(
+                    start..end,
+                    Color::Ink,
+                    BarStyle::Outlined,
+                    &["Your job, up to its time limit", "Your job"],
+                );
             }
             (Stage::Running, _) => {
-                add(now..end, Color::Ink, BarStyle::Pale, &["The rest of your time limit", "Time left"]);
+                add(now..end, Color::Ink, BarStyle::Outlined, &["The rest of your time limit", "Time left"]);
                 add(start..now, Color::Ink, BarStyle::Solid, &["Your job"]);
                 add(
                     end..start + status.runtime,
@@ -180,30 +190,30 @@ impl StripChart for JobChart {
         let bounds = canvas.bounds;
         let plot =
             Rect::between(bounds.left + 2.0, bounds.top + AXIS, bounds.right() - 2.0, bounds.bottom() - 2.0);
-        let length = self.period.end.since(self.period.start).as_secs_f64();
-        let x = |at: SimTime| plot.left + plot.width * at.since(self.period.start).as_secs_f64() / length;
-        let place = |row: Row, during: &Range<SimTime>| {
-            let (top, bottom) = match row {
-                Row::Others => (0.0, 0.42),
-                Row::Yours if self.gap_end.is_some() => (0.5, 0.94),
-                Row::Yours => (0.2, 0.8),
-                Row::Both => (0.0, 1.0),
+        let secs = |at: SimTime| at.since(self.period.start).as_secs_f64();
+        let (length, rows) = (secs(self.period.end), if self.gap_end.is_some() { 2 } else { 1 });
+        let time = Axis::linear(0.0, length, Vec::new());
+        let gantt = Gantt::new(plot, time, vec![Row::named(""); rows], canvas.font);
+        gantt.draw(canvas);
+        let place = |lane: Lane, during: &Range<SimTime>| {
+            let (rows, margin) = match lane {
+                Lane::Others => (0..1, 0.02),
+                Lane::Yours if rows > 1 => (1..2, 0.02),
+                Lane::Yours => (0..1, 0.2),
+                Lane::Both => (0..rows, 0.0),
             };
-            Rect::between(
-                x(during.start),
-                plot.top + top * plot.height,
-                x(during.end).min(plot.right()),
-                plot.top + bottom * plot.height,
-            )
+            gantt
+                .rect(gantt.span(rows), secs(during.start)..secs(during.end))
+                .inset(0.0, margin * plot.height)
         };
         let size = canvas.font + 1.0;
         for block in &self.blocks {
-            let rect = place(block.row, &block.during);
+            let rect = place(block.lane, &block.during);
             Bar::new(rect, block.color, block.style).draw(canvas, "block");
-            if matches!(block.style, BarStyle::Pale | BarStyle::Hatched) {
-                canvas.rect("edge", rect, 3.0).stroke(block.color, 1.75, 1.0);
+            if block.style == BarStyle::Hatched {
+                canvas.rect("edge", rect, 3.0).stroke(block.color, 1.5, 1.0);
             }
-            let room = if block.row == Row::Both { place(Row::Others, &block.during) } else { rect };
+            let room = if block.lane == Lane::Both { place(Lane::Others, &block.during) } else { rect };
             let label = |text: &String| {
                 let label = Label::middle(room.center().x, room.center().y)
                     .size(size)
@@ -218,27 +228,27 @@ impl StripChart for JobChart {
             };
             canvas.first_label("block", block.labels.iter().map(label).collect());
         }
-        let tick = |at| Label::middle(x(at), bounds.top + 9.0).size(size - 1.0).nudged();
+        let tick = |at| gantt.plot.top_label(secs(at));
         if self.period.contains(&self.now) {
             canvas.label(
                 "now",
                 tick(self.now).bold(&format!("Now, {}", minute(self.now, self.now)), Color::Leader),
             );
-            canvas
-                .line("now", &[point(x(self.now), plot.top - 4.0), point(x(self.now), bounds.bottom())])
-                .stroke(Color::Now, 2.0, 1.0);
+            gantt.plot.now_line(canvas, secs(self.now));
         }
         for &at in &self.ticks {
             let time = if self.gap_end == Some(at) { deadline(at, self.now) } else { minute(at, self.now) };
             canvas.label("tick", tick(at).plain(&time, Color::Muted));
         }
+        // The longer limits lie beyond the end of the axis, where the plot would put them all in one place.
+        let x = |at: SimTime| plot.left + plot.width * secs(at) / length;
         let handle = self.limit.map(|(start, limit)| {
             let mut limits = LIMITS.to_vec();
             if let Err(index) = limits.binary_search(&limit) {
                 limits.insert(index, limit);
             }
             (
-                place(Row::Yours, &self.period),
+                place(Lane::Yours, &self.period),
                 limits.into_iter().map(|limit| x(start + minutes(limit))).collect(),
             )
         });

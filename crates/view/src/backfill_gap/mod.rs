@@ -2,6 +2,8 @@
 //!
 //! Like the scheduler, this assumes that every running job uses its whole time limit.
 
+mod chart;
+
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
