@@ -1,6 +1,6 @@
 //! When nodes will have room for the first pending job, if every running job uses its whole time limit.
 
-use switchyard_model::{NodeId, Resources, Shape, SharedSort, SimTime};
+use switchyard_model::{JobSpec, NodeId, Resources, Shape, SharedSort, SimTime};
 use switchyard_scheduler::{Reason, Reservation};
 use switchyard_sim::{JobRecord, JobState, NodeState, World};
 
@@ -92,6 +92,19 @@ pub fn first_reservation(world: &World) -> Option<Reservation> {
         .find(|job| planned.is_none_or(|reservation| reservation.job == job.spec.id))
         .filter(|job| runs_anywhere(world, job))?
         .spec;
+    with_first_nodes(world, job, planned)
+}
+
+/// The scheduler's reservation for a pending job. Without one, as when backfill is off, this is the job's earliest start.
+pub fn reservation_for(world: &World, job: &JobSpec) -> Option<Reservation> {
+    match world.plan().and_then(|plan| plan.reservations.iter().find(|planned| planned.job == job.id)) {
+        Some(planned) if !planned.nodes.is_empty() => Some(planned.clone()),
+        planned => with_first_nodes(world, job, planned),
+    }
+}
+
+/// A reservation of the first nodes to have room, at the `planned` time if there is one.
+fn with_first_nodes(world: &World, job: &JobSpec, planned: Option<&Reservation>) -> Option<Reservation> {
     let nodes = world.fleet().nodes().iter().map(|node| node.id);
     let mut all: Vec<_> = nodes
         .flat_map(|node| places(world, node, &job.shape).into_iter().map(move |at| (at, node)))

@@ -7,6 +7,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{counted, minute, node_name};
 use switchyard_lessons::lab::Gap;
 use switchyard_model::{JobId, NodeId, Outcome, SimDuration, SimTime};
+use switchyard_scene::reservation::reservation_for;
 use switchyard_sim::{Command, JobRecord, JobState, Order, World};
 
 /// A dragged time limit is a multiple of this.
@@ -89,7 +90,8 @@ pub fn adjacent(nodes: &[usize]) -> impl Iterator<Item = Range<usize>> {
     nodes.chunk_by(|a, b| a + 1 == *b).map(|run| run[0]..run[0] + run.len())
 }
 
-/// When `count` nodes are first free together, and which ones they are.
+/// When `count` nodes are first free together, and which ones they are. This previews a time limit that the scheduler
+/// hasn't seen yet.
 fn earliest(free_at: &[f32], count: usize) -> Option<(f32, Vec<usize>)> {
     let free_by = |at: f32| (0..free_at.len()).filter(move |node| free_at[*node] <= at);
     let start = free_at.iter().copied().filter(|at| free_by(*at).count() >= count).reduce(f32::min)?;
@@ -143,8 +145,11 @@ impl GapView {
         let (large, small): (Vec<&JobRecord>, Vec<&JobRecord>) =
             super::pending(world).into_iter().partition(|job| job.spec.id == gap.before);
         if let Some(job) = large.first()
-            && let Some((start, nodes)) = earliest(&free_at, job.spec.shape.parts().0 as usize)
+            && let Some(reservation) = reservation_for(world, &job.spec)
         {
+            let start = minutes(reservation.at).max(now);
+            let nodes: Vec<usize> =
+                (0..count).filter(|node| reservation.nodes.contains(&NodeId(*node as u32))).collect();
             view.add(job, accounts, BlockKind::Reserved, &nodes, start..start + limit_of(job));
             (view.deadline, view.reserved) = (Some(start), nodes);
         }
