@@ -1,31 +1,30 @@
-//! Keeps the description of the scene that the run belongs to, and works on its predictions in each frame.
+//! Keeps the viewer of the open scene, and works on its predictions in each frame.
 
 use std::time::Duration;
 
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
-use switchyard_actions::scenes::Scene;
-use switchyard_view::scenes::{OpenScene, Run};
+use switchyard_view::scenes::{Run, SceneViewer};
 
-use crate::driver::Simulation;
+use crate::driver::{FrameCost, Simulation};
 use crate::modes::Lesson;
 use crate::redraw::RedrawState;
 
 /// Predictions get a third of each frame within these bounds, so that they also finish on a machine that draws slowly.
 const BUDGET: (Duration, Duration) = (Duration::from_millis(8), Duration::from_millis(40));
+/// While a rerun catches up, they stop this far into the frame, or halfway through a slow one.
+const RERUN_DEADLINE: Duration = Duration::from_millis(22);
 
-/// The open scene and its background work. It can hold a replay, which can't be sent between threads.
+/// The open scene's viewer and its background work. It can hold a replay, which can't be sent between threads.
 pub(crate) struct SceneSlot {
-    pub(crate) open: OpenScene,
+    pub(crate) viewer: SceneViewer,
     /// Counts the slices of work, so that views can tell when there is more to show.
     pub(crate) slices: u64,
-    /// The run that `open` was chosen for, and whether something else was guiding the visitor.
-    chosen_for: Option<(u64, bool)>,
 }
 
 impl Default for SceneSlot {
     fn default() -> Self {
-        SceneSlot { open: OpenScene::new(None), slices: 0, chosen_for: None }
+        SceneSlot { viewer: SceneViewer::new(None), slices: 0 }
     }
 }
 
@@ -34,6 +33,7 @@ impl Simulation {
         let goal = self.playback.goal.or(self.playback.seek);
         Run {
             number: self.run,
+            scene: self.scene(),
             source: &self.source,
             time: self.time(),
             goal,
@@ -44,18 +44,22 @@ impl Simulation {
 
 pub(crate) fn advance(
     (simulation, lesson, time): (Res<Simulation>, Res<State<Lesson>>, Res<Time<Real>>),
+    cost: Res<FrameCost>,
     mut slot: NonSendMut<SceneSlot>,
     mut redraw: ResMut<RedrawState>,
 ) {
     let is_guided = lesson.is_active() || simulation.is_on_detour();
-    if slot.chosen_for.replace((simulation.run, is_guided)) != Some((simulation.run, is_guided)) {
-        let scene = Scene::of(&simulation.source, None).filter(|_| !is_guided);
-        if slot.open.scene != scene {
-            slot.open = OpenScene::new(scene);
-        }
+    // A lab or a detour has its own captions for the cluster.
+    let scene = simulation.scene().filter(|scene| !is_guided || scene.covers_cluster()).map(|scene| scene.id);
+    if slot.viewer.scene != scene {
+        slot.viewer = SceneViewer::new(scene);
     }
-    let (began, budget) = (Instant::now(), (time.delta() / 3).clamp(BUDGET.0, BUDGET.1));
-    while slot.open.advance(simulation.as_run()) {
+    let (began, mut budget) = (Instant::now(), (time.delta() / 3).clamp(BUDGET.0, BUDGET.1));
+    if simulation.is_catching_up() {
+        let deadline = RERUN_DEADLINE.max(time.delta() / 2);
+        budget = budget.min(deadline.saturating_sub(Duration::from_secs_f64(cost.elapsed_secs())));
+    }
+    while slot.viewer.advance(simulation.as_run()) {
         slot.slices += 1;
         redraw.wake();
         if began.elapsed() >= budget {

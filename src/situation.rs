@@ -11,7 +11,7 @@
 use bevy::prelude::*;
 use switchyard_model::{Price, SimTime};
 use switchyard_view::captions::{Caption, describe, scenario_caption};
-use switchyard_view::scenes::{SceneView, raft};
+use switchyard_view::scenes::SceneView;
 use switchyard_view::situation::{Context, Situation};
 
 use crate::baseline::Baseline;
@@ -37,7 +37,7 @@ pub(crate) struct Inputs {
     /// The time and position of the run, the time of its baseline, and the work on its predictions. Only a change in these can wait for the next update.
     progress: (SimTime, u64, Option<SimTime>, u64),
     run: u64,
-    raft_revision: Option<u64>,
+    scene_revision: u64,
     branch: usize,
     interventions: usize,
     leaders_term: Option<u64>,
@@ -62,7 +62,7 @@ pub(crate) fn observe(
             slot.slices,
         ),
         run: simulation.run,
-        raft_revision: simulation.raft.as_ref().map(|session| session.revision),
+        scene_revision: simulation.scene_revision(),
         branch: simulation.time().history().current(),
         interventions: world.interventions().len(),
         leaders_term: world.leader().map(|(_, term)| term),
@@ -84,10 +84,7 @@ pub(crate) fn observe(
     // A dropped scenario speaks for itself until something happens in it, and again at its end.
     let of_the_file = simulation.is_scenario_file.then(|| scenario_caption(scenario, world)).flatten();
     let story = of_the_file.or_else(|| describe(world, &situation, context));
-    observed.scene = match &simulation.raft {
-        Some(session) => raft::view(session),
-        None => slot.open.view(simulation.as_run(), &situation, story.as_ref(), inputs.may_follow),
-    };
+    observed.scene = slot.viewer.view(simulation.as_run(), &situation, story.as_ref(), inputs.may_follow);
     observed.story = observed.scene.caption.clone().or(story);
     observed.situation = Some(situation);
 }

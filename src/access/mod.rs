@@ -93,7 +93,7 @@ fn publish(
     mirrored.at_secs = time.elapsed_secs_f64();
     mirrored.passes_due = mirrored.passes_due.saturating_sub(1);
     let mut regions = regions(ctx, &update);
-    regions.extend(simulation.raft.is_none().then(|| scene(&simulation, &observed, free)));
+    regions.extend((!simulation.is_covered()).then(|| scene(&simulation, &observed, free)));
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
     let controls = json!({ "focus": update.focus.0.to_string(), "regions": to_json(&regions, scale) });
     browser.run(Command::ShowControls(&controls.to_string()));

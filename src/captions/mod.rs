@@ -175,8 +175,8 @@ fn narrate(
 
     let captions = &mut *captions;
     let has_touch = window.width() < MIDDLE || browser.has_touch();
-    let headline = match simulation.raft {
-        Some(_) => Caption::new(Topic::Headline, "Raft by hand", ""),
+    let headline = match simulation.scene().filter(|scene| scene.covers_cluster()) {
+        Some(scene) => Caption::new(Topic::Headline, scene.id.title(), ""),
         None => headline(world, controls, has_touch),
     };
     captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
@@ -225,7 +225,7 @@ fn narrate(
         && wanted.offers.len() < 3
         && labs.view().is_none()
         && wanted.topic != Topic::Baseline
-        && observed.scene.table.is_none()
+        && !observed.scene.is_precomputed
     {
         wanted.offers.push(Offer::new("Return to the present", Intent::GoLive));
     }

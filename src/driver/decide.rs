@@ -5,6 +5,7 @@ use switchyard_actions::baseline::act_name;
 use switchyard_actions::intent::{ImportIntent, Intent, JobIntent, RaftIntent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::resolve::{Action, IntentContext, known, resolve};
+use switchyard_actions::scenes::{Response, raft};
 use switchyard_actions::selection;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
@@ -40,21 +41,6 @@ pub(super) fn decide(
         if *intent == Intent::SameStartAgain && opener.restart_figure() {
             continue;
         }
-        if let Some(result) = super::raft_by_hand::carry_out(intent, &mut simulation) {
-            notices.write_batch(result.err().map(Notice));
-            continue;
-        }
-        if let Intent::Raft(intent) = intent {
-            if let RaftIntent::Example(name) = intent {
-                notices.write_batch(
-                    opener
-                        .open(&format!("v=1&scene=raft&example={name}"))
-                        .err()
-                        .map(|refusal| Notice(refusal.message)),
-                );
-            }
-            continue;
-        }
         // A lab decides how far its run goes.
         let intent = match *intent {
             Intent::GoTo { secs } if lesson.is_active() => &Intent::Seek { secs },
@@ -72,11 +58,18 @@ pub(super) fn decide(
             notices.write(Notice("Undo isn't available in a lab. Use Back or Restart instead.".to_owned()));
             continue;
         }
-        if simulation.is_for_table(intent) {
-            notices.write_batch(simulation.edit_table(intent, &mut selected));
+        if let Response::Handled(notice) = simulation.offer_to_scene(intent, &mut selected) {
+            notices.write_batch(notice.map(Notice));
             continue;
         }
         match intent {
+            Intent::Raft(RaftIntent::Example(name)) => {
+                let refusal = opener.open(&raft::example_link(name)).err();
+                notices.write_batch(refusal.map(|refusal| Notice(refusal.message)));
+                continue;
+            }
+            // These belong to a scene that isn't open.
+            Intent::Raft(_) | Intent::JobTable(_) => continue,
             Intent::OpenNode(node) => open_node = *node,
             // A click opens a node instead of selecting it, but it is still the one that the visitor means.
             Intent::KillNode | Intent::KillOrRestartSelected if selected.0.is_empty() => {

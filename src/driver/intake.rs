@@ -331,5 +331,6 @@ fn show(simulation: &mut Simulation, source: RunSource, world: SimWorld, start: 
         Start::Files { .. } | Start::At { .. } => Vec::new(),
     };
     out.intents.write_batch(then.into_iter().map(IntentMessage));
-    new_run::replace(simulation, Simulation::started(source, world, start), &mut out.selected);
+    let next = Simulation::started(source, world, start).in_implied_scene();
+    new_run::replace(simulation, next, &mut out.selected);
 }

@@ -4,33 +4,30 @@ mod budget;
 mod check_cost;
 mod decide;
 mod detour;
+mod discarded;
 mod frame;
 mod intake;
-mod job_table;
 mod memory;
 mod new_run;
 mod playback;
-pub(crate) mod raft_by_hand;
 mod reading;
 mod retake;
 mod scene_update;
+mod scenes;
+mod start_over;
 mod swap;
 
 use bevy::prelude::*;
 pub(crate) use check_cost::CheckCost;
-#[cfg(target_arch = "wasm32")]
 pub(crate) use frame::FrameCost;
 pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
 pub(crate) use retake::Retake;
 use switchyard_actions::baseline::{Swap, undo};
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::job_table::JobTable;
-use switchyard_actions::nvl72::RackJob;
-use switchyard_actions::raft_by_hand::Session;
-use switchyard_actions::scenes::Scene;
+use switchyard_actions::scenes::OpenScene;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
@@ -68,12 +65,14 @@ pub(crate) struct Simulation {
     time: Timeline,
     /// The visitor's own run, while `time` shows a detour.
     parked: Option<(Timeline, Playback)>,
+    /// The worlds of earlier runs that have yet to be freed.
+    discarded: Vec<SimWorld>,
     /// The run's sequence number in this session.
     pub(crate) run: u64,
     /// What the run was made from.
     pub(crate) source: RunSource,
-    /// The session of Raft by hand, if any. The cluster's simulation is paused while it is open.
-    pub(crate) raft: Option<Session>,
+    /// The open scene. A lab, a trace or a custom cluster usually has none.
+    scene: Option<OpenScene>,
     /// Whether the source is a dropped scenario file.
     pub(crate) is_scenario_file: bool,
     /// Whether a service's demand comes from a file that was dropped.
@@ -82,6 +81,8 @@ pub(crate) struct Simulation {
     pub(crate) is_placeholder: bool,
     /// Whether the run came from a link.
     is_linked: bool,
+    /// Whether this is the default run, and the visitor has only watched it.
+    is_untouched: bool,
     /// The simulated time at which the run was first shown.
     opened_at: SimTime,
     /// The run is about to be replaced by the same one, begun at this time.
@@ -94,7 +95,6 @@ pub(crate) struct Simulation {
     swap: Option<Swap>,
     /// The summary of the run that this one repeats.
     pub(crate) previous: Option<RunSummary>,
-    table_edits: job_table::TableEdits,
     pub(crate) playback: Playback,
     /// The user's files.
     pub(crate) intake: intake::Intake,
@@ -108,21 +108,18 @@ impl Simulation {
     }
 
     fn of(source: RunSource, time: Timeline) -> Self {
-        let mut scene_builder = SceneBuilder::for_world(&time.history().at(SimTime::ZERO));
-        if RackJob::of(&source).is_some() {
-            scene_builder.color_as_added(time.world(), RackJob::ID);
-        } else if JobTable::of(&source).is_some() {
-            scene_builder.color_by_row(time.world());
-        }
+        let scene_builder = SceneBuilder::for_world(&time.history().at(SimTime::ZERO));
         Simulation {
             opened_at: time.world().now(),
             time,
             has_dropped_demand: false,
             is_placeholder: false,
             is_linked: false,
+            is_untouched: false,
+            discarded: Vec::new(),
             intake: default(),
             run: 0,
-            raft: None,
+            scene: None,
             is_scenario_file: false,
             late_start: None,
             catches_up_to: None,
@@ -131,7 +128,6 @@ impl Simulation {
             parked: None,
             source,
             previous: None,
-            table_edits: default(),
             playback: Playback::default(),
             scene_builder,
         }
@@ -140,6 +136,11 @@ impl Simulation {
     /// Seeks backward or forward over as many frames as needed, and preserves the paused state.
     pub(crate) fn go_to(&mut self, at: SimTime) {
         self.playback.go_to(at.min(LAST_MOMENT));
+    }
+
+    /// Whether a run with changed settings is still on its way to the visitor's moment.
+    pub(crate) fn is_catching_up(&self) -> bool {
+        self.catches_up_to.is_some() && self.catches_up_to == self.playback.goal
     }
 
     /// Takes back the visitor's last action. Returns whether there was one.
@@ -176,11 +177,6 @@ impl Simulation {
         self.playback.slow_down_with_pre_votes(self.time.world());
     }
 
-    /// The scene that the run belongs to, while Details shows this view.
-    pub(crate) fn scene(&self, tab: Option<Tab>) -> Option<Scene> {
-        if self.raft.is_some() { Some(Scene::Raft) } else { Scene::of(&self.source, tab) }
-    }
-
     pub(crate) const fn time(&self) -> &Timeline {
         &self.time
     }
@@ -210,14 +206,18 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_message::<DriverMessage>().add_message::<Notice>().add_message::<StartRun>();
     app.init_non_send::<intake::Late>();
     app.add_systems(Update, intake::take_files.in_set(InputSource::Files));
-    app.add_systems(Update, (new_run::start, decide::decide).chain().in_set(AppSystems::Decide));
+    app.add_systems(
+        Update,
+        (discarded::free_some, new_run::start, decide::decide).chain().in_set(AppSystems::Decide),
+    );
     app.init_resource::<CheckCost>();
     app.add_plugins(frame::plugin);
     app.add_systems(
         Update,
         (
-            playback::advance.run_if(in_state(LinkState::Idle)).run_if(not(raft_by_hand::is_open)),
-            raft_by_hand::play,
+            playback::advance.run_if(in_state(LinkState::Idle)).run_if(not(scenes::is_covered)),
+            scenes::play_steps,
+            start_over::start_over,
             check_cost::measure,
             scene_update::update_scene,
         )

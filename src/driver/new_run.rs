@@ -8,7 +8,6 @@ use switchyard_actions::intent::{FleetChoice, Intent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::kept_run::KeptRun;
 use switchyard_actions::kubernetes;
-use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::moment;
@@ -20,7 +19,6 @@ use switchyard_lessons::lab::Session;
 use switchyard_link::{Link, Opening};
 use switchyard_model::{Service, SimTime};
 use switchyard_settings::Setting;
-use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, ExtendedCommand, WorkloadSource, World as SimWorld};
 use switchyard_view::summary::RunSummary;
 
@@ -33,11 +31,12 @@ const DAWN: SimTime = SimTime::from_secs(5 * 3_600);
 
 /// The initial run, advanced so that the first frame already shows a queue.
 pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
-    let mut first = Simulation::new(RunSource::first())?;
+    let mut first = Simulation::new(RunSource::first())?.in_scene(Scene::HOME.open());
     if has_link {
         (first.is_placeholder, first.playback.playing) = (true, false);
     } else {
         first.become_first_screen();
+        first.is_untouched = true;
     }
     Ok(first)
 }
@@ -109,13 +108,11 @@ impl Simulation {
     /// Switches to a link's run, and returns its lab session, if any.
     pub(crate) fn take_link(&mut self, opening: Opening, selected: &mut Selected) -> Option<Session> {
         let ((speed, playing, stop_at), selection) = (opening.playback(), opening.selection());
-        let mut next = Simulation::of(opening.source, opening.time);
+        let scene = opening.scene();
+        let mut next = Simulation::of(opening.source, opening.time).in_scene(scene);
         (next.swap, next.opened_at, next.is_linked) = (opening.swap, opening.start, true);
-        next.raft =
-            opening.link.raft.and_then(|script| switchyard_actions::raft_by_hand::Session::new(script).ok());
         // Restart returns to the moment at which a scene asks its question.
-        let question =
-            Scene::of(&next.source, None).and_then(|scene| Link::read(&scene.link()).ok()?.moment.at);
+        let question = next.scene().and_then(|scene| Link::read(&scene.id.link()).ok()?.moment.at);
         next.opened_at = question.filter(|at| *at <= next.world().now()).unwrap_or(next.opened_at);
         if opening.link.origin.is_scenario() && opening.session.is_none() {
             next.is_scenario_file = true;
@@ -157,7 +154,7 @@ pub(super) fn start(
         return simulation.intake.request(source, Purpose::Run(Start::At { at, paused }));
     }
     match Simulation::new(source) {
-        Ok(next) => replace(&mut simulation, next.opening_at(at, paused), &mut selected),
+        Ok(next) => replace(&mut simulation, next.in_implied_scene().opening_at(at, paused), &mut selected),
         Err(error) => drop(notices.write(Notice(error.to_string()))),
     }
 }
@@ -169,25 +166,18 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
         Intent::SameJobsOn { seed, nodes } => {
             Simulation::new(RunSource::new(same_jobs_on(*nodes, *seed), JobSource::Scenario))?
         }
-        Intent::Llama3Cluster => {
-            let source = RunSource::planned(&ClusterPlan::llama3(), &default());
-            Simulation::new(source.map_err(|(_, why)| IntentError::CannotRun(why))?)?
-                .opening_at(FIRST_MOMENT, false)
-        }
-        Intent::InferenceExample => {
-            let source = RunSource::planned(&ClusterPlan::inference(), &default());
-            Simulation::new(source.map_err(|(_, why)| IntentError::CannotRun(why))?)?.opening_at(DAWN, false)
-        }
+        Intent::Llama3Cluster => generated(Scene::Llama3)?.opening_at(FIRST_MOMENT, false),
+        Intent::InferenceExample => generated(Scene::Inference)?.opening_at(DAWN, false),
         Intent::EditService(edit) => {
             rerun(current, current.source.with_service_edit(edit).map_err(IntentError::CannotRun)?)?
         }
         Intent::EditSetting { key, value } => {
             rerun(current, edited(&current.source, key, value).map_err(IntentError::CannotRun)?)?
         }
-        Intent::TakeUp(run) => kept(run)?,
-        Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?,
+        Intent::TakeUp(run) => kept(run)?.in_implied_scene(),
+        Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?.in_scene_of(current),
         Intent::SameStartAgain if current.is_scenario_file => {
-            let mut next = scenario_file(current.source.clone())?;
+            let mut next = scenario_file(current.source.clone())?.in_scene_of(current);
             next.opened_at = current.opened_at;
             next.playback.hurry_to(next.opened_at, false);
             next
@@ -201,10 +191,17 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
             } else {
                 Simulation::new(source)?
             };
-            next.opening_at(current.opened_at, paused)
+            next.in_scene_of(current).opening_at(current.opened_at, paused)
         }
         _ => return Ok(None),
     }))
+}
+
+fn generated(scene: Scene) -> Result<Simulation, IntentError> {
+    let plan =
+        scene.plan().ok_or_else(|| IntentError::CannotRun("this scene has no generated cluster".into()))?;
+    let source = RunSource::planned(&plan, &default()).map_err(|(_, why)| IntentError::CannotRun(why))?;
+    Ok(Simulation::new(source)?.in_scene(scene.open()))
 }
 
 /// Replaces the current run, keeping the user's settings and files.
@@ -223,8 +220,9 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: 
     next.has_dropped_demand |=
         current.has_dropped_demand && next.source.scenario.services().iter().any(keeps_demand);
     next.scene_builder.colour_by(current.scene_builder.job_colours().by);
-    next.time.set_bound(current.time.bound());
-    *current = next;
+    next.time.inherit_bound(&current.time);
+    let old = std::mem::replace(current, next);
+    current.discard(old);
     selected.0.clear();
 }
 
@@ -236,20 +234,40 @@ pub(super) fn rerun(current: &Simulation, source: RunSource) -> Result<Simulatio
     // A saved run has the visitor's later actions in its plan.
     let planned = newest.planned().filter(|one| !scenario.interventions.contains(one));
     actions.extend(planned.chain(current.time.upcoming()).cloned());
-    let mut next = Simulation::new(source)?;
+    let mut next = match with_same_jobs(current, &source) {
+        Some(world) => Simulation::of(source, Timeline::new(world)),
+        None => Simulation::new(source)?,
+    };
     next.time.repeat(actions);
     (next.opened_at, next.is_scenario_file) = (current.opened_at, current.is_scenario_file);
     next.playback.end = playback.end;
     next.playback.playing = playback.playing && playback.stop_at.is_none();
     next.go_to(playback.goal.or(playback.seek).unwrap_or(world.now()));
     next.catches_up_to = next.playback.goal;
-    Ok(next)
+    Ok(next.in_scene_of(current))
+}
+
+/// The start of a run that differs from the current one only in its checkpoints or spares. Generating its mix of jobs
+/// again would take much of a frame.
+fn with_same_jobs(current: &Simulation, source: &RunSource) -> Option<SimWorld> {
+    let other_settings = |source: &RunSource| {
+        let is_plain_mix = matches!(source.jobs, JobSource::Mix)
+            && source.from.is_none()
+            && source.scenario.services().is_empty();
+        let mut planned = source.plan().filter(|_| is_plain_mix)?;
+        (planned.plan.spec.checkpoint, planned.plan.spec.spares) = (None, None);
+        Some(planned)
+    };
+    if current.is_on_detour() || other_settings(source)? != other_settings(&current.source)? {
+        return None;
+    }
+    let start = current.time.history().start();
+    SimWorld::new(&source.scenario, start.fleet().clone(), start.jobs().to_vec())
+        .ok()
+        .filter(|_| start.interventions().is_empty())
 }
 
 fn edited(source: &RunSource, key: &str, value: &str) -> Result<RunSource, String> {
-    if let Some(job) = RackJob::of(source) {
-        return Ok(job.with(key, value)?.applied_to(source.scenario.clone()));
-    }
     let mut plan = source
         .plan()
         .filter(|planned| planned.files.is_empty())
@@ -351,7 +369,7 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
         next.time.apply(Command::SetReclaim(on), "")?;
     }
     if next.world().limits() != old.limits() {
-        next.time.apply(Command::SetLimits(old.limits().to_string().into()), "")?;
+        next.time.apply(Command::time_limits(old.limits().to_string()), "")?;
     }
     if next.world().arrival_rate() != old.arrival_rate() {
         next.time.apply(ExtendedCommand::SetArrivalRate(old.arrival_rate()).into(), "")?;

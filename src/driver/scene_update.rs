@@ -82,10 +82,7 @@ pub(super) fn update_scene(
         is_portrait: hero.is_none() && sight.canvas.x < sight.canvas.y,
     }
     .staging();
-    let staging = match observed.scene.table {
-        Some(_) => Staging { has_queue_beside: true, hides_replicas: true, ..Staging::default() },
-        None => Staging { is_hero: hero.is_some(), ..staging },
-    };
+    let staging = observed.scene.staging.unwrap_or(Staging { is_hero: hero.is_some(), ..staging });
     (scene_builder.subject, scene_builder.staging) = (subject, staging);
     let source = Source {
         steps: world.steps(),

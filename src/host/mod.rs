@@ -7,7 +7,7 @@ use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State as HostS
 
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
-use crate::driver::{Simulation, raft_by_hand};
+use crate::driver::Simulation;
 use crate::intents::IntentMessage;
 use crate::intents::reactions::TimeJump;
 use crate::link::{self, Opener};
@@ -41,11 +41,11 @@ fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
     (!link::is_private()).then(|| simulation.world())
 }
 
-/// In Raft by hand, a command is tried on its replicas instead of the cluster.
+/// If the scene covers the cluster, a command is tried on the scene's steps instead.
 fn admit<'a>(line: &'a str, simulation: &Simulation) -> Result<Request<'a>, Refusal> {
-    if let Some(session) = &simulation.raft
+    if let Some(steps) = simulation.steps()
         && let Some(Request::Act(intent)) = Request::read(line)
-        && let Some(result) = raft_by_hand::apply(&intent, &mut session.clone())
+        && let Some(result) = steps.dry_run(&intent)
     {
         return result.map(|()| Request::Act(intent)).map_err(|why| Refusal::new("refused", &why));
     }

@@ -58,7 +58,7 @@ fn route_all(world: &mut World) {
     let intents: Vec<_> = world.resource_mut::<Messages<IntentMessage>>().drain().collect();
     for IntentMessage(intent) in intents {
         let intent = crate::follow::intercept(world, intent);
-        if points_at_cluster(&intent) && world.resource::<Simulation>().raft.is_some() {
+        if points_at_cluster(&intent) && world.resource::<Simulation>().is_covered() {
             continue;
         }
         reactions::notify(world, &intent);
@@ -66,7 +66,7 @@ fn route_all(world: &mut World) {
     }
 }
 
-/// These would open something over a cluster that Raft by hand covers.
+/// These would open something over a cluster that the scene covers.
 const fn points_at_cluster(intent: &Intent) -> bool {
     matches!(
         intent,

@@ -73,7 +73,7 @@ pub(super) fn notify(world: &mut World, intent: &Intent) {
     if requests_play(intent, world.resource()) {
         send(world, PlayRequested);
     }
-    if moves_on(intent) || world.resource::<Simulation>().raft.is_some() {
+    if moves_on(intent) || world.resource::<Simulation>().is_covered() {
         send(world, MovedOn);
     }
     if matches!(intent, Intent::Home | Intent::TakePen(Some(_))) {

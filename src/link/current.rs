@@ -106,6 +106,7 @@ pub(super) fn set(link: Option<Link>) {
 pub(super) struct Cache {
     run: Option<(u64, Option<Price>)>,
     course: Option<(usize, usize, bool)>,
+    scene_revision: u64,
     link: Option<Link>,
     camera: Option<Camera>,
 }
@@ -132,16 +133,24 @@ pub(super) fn follow(
     let (time, source, playback) = (simulation.time(), &simulation.source, &simulation.playback);
     let run = (simulation.run, source.scenario.price());
     if cache.run.replace(run) != Some(run) {
-        let origin = Origin::of(source, Files::of(&simulation.intake.import, labs.last()));
+        let origin =
+            Origin::in_scene(simulation.scene(), source, Files::of(&simulation.intake.import, labs.last()));
         HAS_DROPPED_DEMAND.set(simulation.has_dropped_demand);
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             _ if simulation.has_dropped_demand => true,
-            Some(Base::Yard(_) | Base::Nvl72(_) | Base::Jobs(_) | Base::Lab(_) | Base::Incident(_)) => false,
+            Some(Base::Yard(_) | Base::Scene | Base::Lab(_) | Base::Incident(_)) => false,
             Some(base @ Base::Plan(_)) => base.needs_files(),
             Some(Base::Trace(..)) | None => true,
             Some(base) => !base.is_variant_of(&opener.linked_base),
         });
         (cache.link, cache.course, touched) = (origin.map(|origin| Link { origin, ..default() }), None, true);
+    }
+    let revision = simulation.scene_revision();
+    if std::mem::replace(&mut cache.scene_revision, revision) != revision
+        && let Some(keys) = cache.link.as_mut().and_then(|link| link.origin.scene.as_mut())
+        && let Some(scene) = simulation.scene()
+    {
+        *keys = scene.keys();
     }
     let swap = simulation.shown_swap();
     let course = (time.history().current(), time.history().world().interventions().len(), swap.is_some());
@@ -161,7 +170,6 @@ pub(super) fn follow(
             lanes: Some(page.0.lanes),
             events: Some(page.0.filter),
         };
-        link.raft = simulation.raft.as_ref().map(|session| session.script().clone());
         link.compared = comparison.compared(page.0.dock() == Some(Some(Tab::Compare)));
         link.finish(time, labs.session(simulation.run), playback.speed, playback.playing);
     }

@@ -46,9 +46,7 @@ impl Place {
 
     fn title(&self, scene: Option<Scene>) -> String {
         match self {
-            Place::Cluster => {
-                scene.filter(|scene| *scene != Scene::Cluster).map_or("", Scene::title).to_owned()
-            }
+            Place::Cluster => scene.filter(|scene| *scene != Scene::HOME).map_or("", Scene::title).to_owned(),
             Place::Page(page) => page.title().to_owned(),
             Place::Lesson(title) => title.clone(),
             Place::Presenter(Presentation::Menu) => "Presenter view".to_owned(),
@@ -93,7 +91,7 @@ pub(super) fn follow(
     let is_dropped = labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked_base);
     let title = match place {
         Place::Lesson(_) if is_dropped && *lesson == Lesson::Lab => "Your lab".to_owned(),
-        _ => place.title(simulation.scene(page.0.open_tab())),
+        _ => place.title(simulation.scene().map(|scene| scene.id.with_tab(page.0.open_tab()))),
     };
     address::move_to(&browser, place, given, adds_entry);
     browser.run(Command::SetTitle(&title));

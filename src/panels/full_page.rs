@@ -41,7 +41,7 @@ fn draw(
     (labs, simulation): (Res<Labs>, Res<Simulation>),
 ) -> Result {
     if let (Some(page), Some(behind), Some(_)) = (state.0.full_page, &shown.page, free.0) {
-        let scene = simulation.scene(state.0.open_tab());
+        let scene = simulation.scene().map(|scene| scene.id.with_tab(state.0.open_tab()));
         full_page_ui(contexts.ctx_mut()?, FullPageView { page, behind, scene, learn: labs.learn_view() });
     }
     Ok(())

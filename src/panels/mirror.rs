@@ -67,7 +67,7 @@ pub(super) fn refresh(
 ) {
     let Observed { situation: Some(situation), story, scene: scene_view } = &*observed else { return };
     let world = simulation.world();
-    let open = page.0.open_tab().filter(|_| scene_view.raft.is_none());
+    let open = page.0.open_tab().filter(|_| scene_view.cover.is_none());
     let now = Made {
         forecast_steps: forecast.0,
         page: page.0,
@@ -187,8 +187,8 @@ pub(super) fn refresh(
             switchyard_actions::words::day(world.now())
         ));
     }
-    if let Some(raft) = &scene_view.raft {
-        (view.bar.clock, view.tape) = (format!("Step {}", raft.step), raft.tape.clone());
+    if let Some(cover) = &scene_view.cover {
+        (view.bar.clock, view.tape) = (cover.clock.clone(), cover.tape.clone());
     }
     view.bar.can_check = simulation.source.has_recorded_waits();
     view.baseline_progress = baseline.progress();

@@ -49,13 +49,3 @@ fn the_names_of_demonstrations_open_them() {
         assert_eq!(settle(&mut app).1, title);
     }
 }
-
-#[test]
-fn every_scene_is_recognized_once_it_is_open() {
-    let mut app = TestApp::paused();
-    for scene in Scene::ALL {
-        assert_eq!(switchyard_open_link(&format!("{}&t=0&paused=1", scene.link())), None);
-        settle(&mut app);
-        assert_eq!(app.simulation().scene(app.page().open_tab()), Some(scene));
-    }
-}

@@ -7,8 +7,10 @@ mod history;
 mod idle;
 mod intents;
 mod links_and_files;
+mod long_visits;
 mod modes;
 mod random_actions;
+mod scenes;
 mod scripts;
 mod touch;
 mod truth;
@@ -49,15 +51,19 @@ impl TestApp {
 
     /// The app after its first frame.
     fn in_browser(browser: FakeBrowser) -> Self {
+        let mut app = Self::before_first_frame(browser);
+        app.frame();
+        app
+    }
+
+    fn before_first_frame(browser: FakeBrowser) -> Self {
         let browser = Arc::new(browser);
         let mut app = App::new();
         app.add_plugins(WindowPlugin::default());
         app.insert_resource(TimeUpdateStrategy::ManualDuration(FRAME));
         app.insert_resource(Browser(browser.clone()));
         app.add_plugins(crate::app::plugin);
-        let mut app = TestApp { app, browser };
-        app.frame();
-        app
+        TestApp { app, browser }
     }
 
     fn frame(&mut self) {

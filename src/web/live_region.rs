@@ -93,9 +93,9 @@ fn answer(confirmation: Confirmation, simulation: &Simulation, page: &Page) -> O
     Some(match confirmation {
         Confirmation::PlayPause if playback.playing => "Playing.".to_owned(),
         Confirmation::PlayPause | Confirmation::Restart | Confirmation::Undo
-            if let Some(session) = &simulation.raft =>
+            if let Some(steps) = simulation.steps() =>
         {
-            format!("Paused at step {}.", session.script().position)
+            format!("Paused at step {}.", steps.position())
         }
         Confirmation::PlayPause => format!("Paused at {}.", clock(world.now())),
         Confirmation::Speed => format!("Speed {}.", pace::words(playback.speed)),

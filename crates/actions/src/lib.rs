@@ -22,7 +22,6 @@ pub mod keymap;
 pub mod kubernetes;
 pub mod mark;
 pub mod message;
-pub mod nvl72;
 pub mod pace;
 
 pub mod policy;

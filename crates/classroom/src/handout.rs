@@ -2,8 +2,9 @@
 
 use serde::Serialize;
 use serde_json::{Value, json};
+use switchyard_actions::scenes::{Exercise, SceneSession};
 use switchyard_lessons::lab::TableSpec;
-use switchyard_link::{Base, Link};
+use switchyard_link::Link;
 
 #[derive(Debug, Serialize)]
 pub struct Handout {
@@ -17,8 +18,9 @@ impl Handout {
     /// # Errors
     /// When the link leads to another scene.
     pub fn of_link(fragment: &str) -> Result<Self, String> {
-        match Link::read(fragment).map(|link| (link.raft, link.origin.base)) {
-            Ok((Some(script), _)) => {
+        let session = Link::read(fragment).ok().and_then(|link| link.origin.scene?.open()?.session);
+        match session.as_deref().and_then(SceneSession::exercise) {
+            Some(Exercise::Replicas(script)) => {
                 let moves: Vec<String> =
                     script.moves[..script.position].iter().map(ToString::to_string).collect();
                 Ok(Handout {
@@ -26,12 +28,12 @@ impl Handout {
                     rounded_to: None,
                 })
             }
-            Ok((_, Base::Jobs(table))) => {
-                let (table, rounded_to) = TableSpec::of(&table)
+            Some(Exercise::Table(table)) => {
+                let (table, rounded_to) = TableSpec::of(table)
                     .map_err(|problem| format!("This can't be handed out: {problem}."))?;
                 Ok(Handout { board: json!({ "table": table }), rounded_to })
             }
-            _ => Err("Set up the exercise in Raft by hand or Jobs by hand first.".to_owned()),
+            None => Err("Set up the exercise in Raft by hand or Jobs by hand first.".to_owned()),
         }
     }
 }

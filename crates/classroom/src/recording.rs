@@ -268,13 +268,14 @@ fn answers(stop: &Stop, label: Option<&str>) -> Result<Value, String> {
 fn read_link(fragment: &str) -> Result<Link, String> {
     let link = Link::read(fragment).ok().filter(|link| {
         let base = &link.origin.base;
-        let is_simple = matches!(
-            base,
-            Base::Yard(_) | Base::Nvl72(_) | Base::Jobs(_) | Base::Plan(_) | Base::Scenario(_)
-        ) && !base.needs_files();
+        let is_simple = matches!(base, Base::Yard(_) | Base::Scene | Base::Plan(_) | Base::Scenario(_))
+            && !base.needs_files();
         is_simple && link.origin.from.is_none() && !link.baseline && !fragment.is_empty()
     });
-    link.ok_or_else(|| "You can record a generated cluster or a scenario file, but not a lab, an incident, a trace or a baseline.".to_owned())
+    let mut link = link.ok_or_else(|| "You can record a generated cluster or a scenario file, but not a lab, an incident, a trace or a baseline.".to_owned())?;
+    // Only the cluster is recorded, even if a scene covers it.
+    link.origin.scene.take_if(|scene| scene.covers_cluster);
+    Ok(link)
 }
 
 fn moment(link: &Link) -> SimTime {

@@ -50,8 +50,9 @@ impl Figure {
         if link.origin.base.needs_files() || matches!(link.origin.base, Base::Incident(_)) {
             return Err(refuse(&"a figure can't show an incident, or a run that needs your files"));
         }
-        if link.raft.is_some() {
-            return Err(refuse(&"a figure can't show Raft by hand; remove the figure attribute"));
+        if let Some(scene) = link.origin.scene.as_ref().filter(|scene| scene.covers_cluster) {
+            let title = scene.id.title();
+            return Err(refuse(&format!("a figure can't show {title}; remove the figure attribute")));
         }
         let lab = lab_file.map(Lab::read).transpose().map_err(|error| FigureError::new("lab", &error))?;
         let lab = lab.map(|lab| (link.origin.base.clone(), Arc::new(lab)));

@@ -1,5 +1,6 @@
 //! Why a link can't be opened or made, in one sentence.
 
+use switchyard_actions::scenes::KeyError;
 use switchyard_model::SimTime;
 use thiserror::Error;
 
@@ -57,6 +58,15 @@ impl LinkError {
 impl From<switchyard_inputs::Error> for LinkError {
     fn from(cause: switchyard_inputs::Error) -> Self {
         cause.to_string().into()
+    }
+}
+
+impl From<KeyError> for LinkError {
+    fn from(cause: KeyError) -> Self {
+        match cause {
+            KeyError::Value { key, found, expected } => LinkError::value(key, &found, expected),
+            KeyError::Other(clause) => clause.into(),
+        }
     }
 }
 

@@ -17,8 +17,10 @@ mod parts;
 #[cfg(test)]
 mod plan_tests;
 mod presentation;
-mod raft;
 mod read;
+mod released;
+#[cfg(test)]
+mod scene_tests;
 mod share;
 mod simple;
 #[cfg(test)]
@@ -35,13 +37,13 @@ pub use origin::{Base, Files, Machines, Origin};
 pub use packing::{deflate, inflate_up_to};
 pub use parts::{pack, read_moves, unpack, write_moves};
 pub use presentation::Presentation;
+pub use released::implied_scene;
 pub use share::report;
 pub use simple::SimpleLink;
 use switchyard_actions::baseline::{Swap, visitor_acts};
 pub use switchyard_actions::camera::Camera;
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{Colouring, FullPage, Intent, LaneOf, Tab};
-use switchyard_actions::raft_by_hand::Script;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::compare::Compared;
@@ -80,8 +82,6 @@ pub struct Link {
     pub present: Option<Presentation>,
     /// The index of the demonstration's slide.
     pub slide: Option<usize>,
-    /// Raft by hand. The cluster is then only its backdrop, so the link has no keys for that.
-    pub raft: Option<Script>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -8,7 +8,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::{Lab, Move};
 use switchyard_model::SimTime;
 use switchyard_settings::cluster_plan::DEFAULT_NODES;
-use switchyard_sim::{Command, End, Environment, LinkParameter, Scenario, WorkloadSource};
+use switchyard_sim::{Command, DecodedCommand, End, Environment, LinkParameter, Scenario, WorkloadSource};
 use switchyard_workload::{Recipe, fleet_for};
 
 use super::LinkError::{self, Limit};
@@ -35,15 +35,13 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
     );
     require(link.path.len() <= 1_000, "more than 1,000 moves in a lab")?;
     let nodes = match &link.origin.base {
-        Base::Nvl72(_) => 72,
-        Base::Jobs(table) => table.nodes.into(),
         Base::Yard(nodes) => u64::from(*nodes),
         Base::Plan(planned) if planned.files.is_empty() => {
             planned.plan.spec.nodes.unwrap_or(DEFAULT_NODES).into()
         }
         // The only built-in lab with more than 256 nodes.
         Base::Lab(name) if &**name == "scale" => MOST_NODES,
-        Base::Lab(_) | Base::Incident(_) => 256,
+        Base::Lab(_) | Base::Incident(_) | Base::Scene => 256,
         Base::Plan(_) | Base::Trace(..) => MOST_NODES,
         Base::Scenario(scenario) => check_scenario(scenario, &mut commands)?,
         Base::LabFile(lab) => check_lab(lab, &mut commands)?,
@@ -55,8 +53,8 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
     require(commands.len() <= 2_000, "more than 2,000 interventions")?;
     let (mut cuts, mut models, mut rates) = (0, 0, 0);
     for command in commands {
-        match command {
-            Command::CutLink(on) => {
+        match command.decode() {
+            DecodedCommand::Plain(Command::CutLink(on)) => {
                 let is_all = (on.from, on.to) == (End::Everyone, End::Everyone);
                 require(
                     !is_all || nodes <= 256,
@@ -64,20 +62,14 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
                 )?;
                 cuts += 1;
             }
-            Command::Partition(_) | Command::Mute(_) => cuts += 1,
-            _ if matches!(
-                command.as_extended(),
-                Some(switchyard_sim::ExtendedCommand::SetArrivalRate(_))
-            ) =>
-            {
-                rates += 1;
-            }
-            Command::SetLimits(_) => models += 1,
+            DecodedCommand::Plain(Command::Partition(_) | Command::Mute(_)) => cuts += 1,
+            DecodedCommand::ArrivalRate(_) => rates += 1,
+            DecodedCommand::TimeLimits(_) => models += 1,
             // With zero latency, an endless chain of replies would stop the clock.
-            Command::Weather { set, .. } => {
+            DecodedCommand::Plain(Command::Weather { set, .. }) => {
                 require(set.get(&LinkParameter::LatencyMicros) != Some(&0), "a network with zero latency")?;
             }
-            _ => {}
+            DecodedCommand::Plain(_) => {}
         }
     }
     require(cuts * nodes <= 32 * MOST_NODES && cuts <= 200, "this many network partitions")?;

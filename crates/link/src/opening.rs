@@ -7,6 +7,7 @@ use std::sync::Arc;
 use switchyard_actions::baseline::{Swap, visitor_acts};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::resolve::known;
+use switchyard_actions::scenes::OpenScene;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::{Timeline, is_flooded};
 use switchyard_actions::words::span;
@@ -16,7 +17,7 @@ use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, LateStart};
 
-use super::{Files, Link, LinkError, SPEED};
+use super::{Files, Link, LinkError, SPEED, implied_scene};
 
 const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages in flight");
 
@@ -200,6 +201,15 @@ impl Opening {
         let paused = self.link.paused.unwrap_or(self.session.is_some() && run.is_none());
         let usual = if self.source.hidden.is_empty() { SPEED } else { 1.0 };
         (self.link.speed.or(run.map(|run| run.0)).unwrap_or(usual), !paused, run.map(|run| run.1))
+    }
+
+    /// The scene that the link opens.
+    pub fn scene(&self) -> Option<OpenScene> {
+        match &self.link.origin.scene {
+            // A late start may have changed the run that the scene describes.
+            Some(scene) if self.source.from.is_none() => scene.open(),
+            _ => implied_scene(&self.source),
+        }
     }
 
     /// The link's selected objects that exist in the run.

@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::intent::FleetChoice;
-use switchyard_actions::job_table::JobTable;
-use switchyard_actions::nvl72::RackJob;
+use switchyard_actions::scenes::{OpenScene, SceneKeys, SceneRun};
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::{Import, QueueFiles};
 use switchyard_engine::planned::Planned;
@@ -14,8 +13,10 @@ use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_lessons::incident::Ticket;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::{Price, SimTime};
-use switchyard_sim::{Command, Scenario, WorkloadSource};
+use switchyard_sim::{DecodedCommand, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
+
+use super::released::is_shorthand;
 
 // The link format's defaults for the sample cluster and traces. They must not change with the first screen.
 pub(super) const NODES: u32 = 32;
@@ -30,10 +31,8 @@ pub enum Base {
     Yard(u32),
     /// What the New cluster form describes.
     Plan(Arc<Planned>),
-    /// The NVL72 scene.
-    Nvl72(RackJob),
-    /// The job table of the "Jobs by hand" scene.
-    Jobs(JobTable),
+    /// The run that [`Origin::scene`] builds from its own keys.
+    Scene,
     /// A lab on the website, by name.
     Lab(Arc<str>),
     LabFile(Arc<Lab>),
@@ -48,8 +47,7 @@ impl PartialEq for Base {
         match (self, other) {
             (Base::Yard(a), Base::Yard(b)) => a == b,
             (Base::Plan(a), Base::Plan(b)) => Arc::ptr_eq(a, b) || a == b,
-            (Base::Nvl72(a), Base::Nvl72(b)) => a == b,
-            (Base::Jobs(a), Base::Jobs(b)) => a == b,
+            (Base::Scene, Base::Scene) => true,
             (Base::Lab(a), Base::Lab(b)) => a == b,
             (Base::LabFile(a), Base::LabFile(b)) => a == b,
             (Base::Scenario(a), Base::Scenario(b)) => Arc::ptr_eq(a, b) || a == b,
@@ -119,6 +117,8 @@ pub enum Machines {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Origin {
     pub base: Base,
+    /// The scene that the link names, unless that name is only shorthand for the base.
+    pub scene: Option<SceneKeys>,
     /// See [`RunSource::instant`].
     pub instant: bool,
     /// The sender's clock, for a snapshot.
@@ -247,12 +247,13 @@ impl Origin {
 
     /// The time to open at if the link doesn't give one.
     pub(super) fn opens_at(&self, files: Files<'_>) -> SimTime {
-        let is_generated = match &self.base {
-            Base::Plan(planned) => planned.files.trace.is_none(),
-            base => matches!(base, Base::Yard(_) | Base::Nvl72(_)),
+        let own = match (&self.base, self.scene.as_ref().map(|scene| scene.id.definition().run)) {
+            (_, Some(SceneRun::Custom { opens_at })) => Some(opens_at),
+            (Base::Plan(planned), _) if planned.files.trace.is_none() => Some(YARD_OPENS_AT),
+            (Base::Yard(_), _) => Some(YARD_OPENS_AT),
+            _ => None,
         };
-        let of_yard = is_generated.then_some(YARD_OPENS_AT);
-        self.from.or(of_yard).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
+        self.from.or(own).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
     }
 
     /// Whether the page's card should describe the run as a scenario, rather than as the sample cluster or a
@@ -260,7 +261,7 @@ impl Origin {
     pub fn is_scenario(&self) -> bool {
         self.from.is_none()
             && match self.base {
-                Base::Plan(_) | Base::Yard(_) | Base::Nvl72(_) | Base::Jobs(_) | Base::Incident(_) => false,
+                Base::Plan(_) | Base::Yard(_) | Base::Scene | Base::Incident(_) => false,
                 Base::Trace(_, machines) => matches!(machines, Machines::Scenario(_)),
                 _ => true,
             }
@@ -283,8 +284,10 @@ impl Origin {
                 source
             }
             Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Loading the lab…")?.source(),
-            Base::Nvl72(job) => job.source().ok_or("This scene could not be loaded.")?,
-            Base::Jobs(table) => table.source().ok_or("This scene could not be loaded.")?,
+            Base::Scene => {
+                let source = self.scene.as_ref().and_then(|scene| scene.open()?.session?.source());
+                source.ok_or("This scene could not be loaded.")?
+            }
             Base::Incident(_) => return Err("Loading the incidents…"),
             Base::Scenario(scenario) => RunSource::new(Scenario::clone(scenario), JobSource::Scenario),
             &Base::Trace(trace, machines) => {
@@ -314,14 +317,22 @@ impl Origin {
         Ok(source.calibrated(self.calibration.clone()))
     }
 
+    /// Like [`Origin::of`], for a run that may be in a scene.
+    pub fn in_scene(scene: Option<&OpenScene>, source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        let scene = scene.filter(|scene| !is_shorthand(scene.id)).map(OpenScene::keys);
+        if let Some(SceneRun::Custom { .. }) = scene.as_ref().map(|scene| scene.id.definition().run) {
+            return Origin::varied(Base::Scene, scene, source, files).or_else(|| Origin::of(source, files));
+        }
+        Some(Origin { scene, ..Origin::of(source, files)? })
+    }
+
     /// The first origin that reproduces this run exactly, or `None` if its files have since been replaced.
     pub fn of(source: &RunSource, files: Files<'_>) -> Option<Origin> {
         if let Some(planned) = source.plan() {
-            return Origin::varied(Base::Plan(Arc::new(planned)), source, files);
+            return Origin::varied(Base::Plan(Arc::new(planned)), None, source, files);
         }
         let trace = if let JobSource::File(file) = &source.jobs { Some(file) } else { None };
-        let mut bases = Vec::from_iter(RackJob::of(source).map(Base::Nvl72));
-        bases.extend(JobTable::of(source).map(Base::Jobs));
+        let mut bases = Vec::new();
         match source.jobs {
             JobSource::Yard { nodes } => {
                 bases.push(Base::Yard(nodes.unwrap_or(NODES).clamp(1, super::limits::MOST_NODES as u32)));
@@ -356,10 +367,10 @@ impl Origin {
             snapshot: snapshot.as_ref(),
             ..files
         };
-        bases.into_iter().find_map(|base| Origin::varied(base, source, files))
+        bases.into_iter().find_map(|base| Origin::varied(base, None, source, files))
     }
 
-    fn varied(base: Base, source: &RunSource, files: Files<'_>) -> Option<Origin> {
+    fn varied(base: Base, scene: Option<SceneKeys>, source: &RunSource, files: Files<'_>) -> Option<Origin> {
         let has_manifests = source.scenario.queues().is_some()
             && matches!(
                 base,
@@ -377,6 +388,7 @@ impl Origin {
             Origin {
                 queues: queues.map(QueueFiles::checksum),
                 base,
+                scene,
                 instant: source.instant,
                 clock: source.clock,
                 calibration: source.calibration.clone(),
@@ -390,8 +402,8 @@ impl Origin {
         origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
         origin.price = (own.price() != plain.price()).then(|| own.price());
         origin.lease_secs = (own.timing != plain.timing).then_some(own.timing.lease_micros / 1_000_000);
-        if let (Some(_), Some(Command::SetLimits(model))) =
-            (source.from, own.interventions.first().map(|act| &act.command))
+        if let (Some(_), Some(DecodedCommand::TimeLimits(model))) =
+            (source.from, own.interventions.first().map(|act| act.command.decode()))
         {
             origin.limits = model.parse().ok();
         }

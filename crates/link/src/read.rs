@@ -1,12 +1,10 @@
 //! Parses links. Unknown keys and display values are ignored, numbers are clamped, and the last of a repeated
 //! key wins.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
-use switchyard_actions::job_table::JobTable;
-use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::pace;
-use switchyard_actions::scenes::Scene;
+use switchyard_actions::scenes::{Scene, SceneKeys, SceneRun};
 use switchyard_engine::compare::Plan;
 use switchyard_engine::planned::{FileChecksums, PlanFiles, Planned};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
@@ -20,12 +18,17 @@ use switchyard_sim::Scenario;
 
 use super::origin::NODES;
 use super::packing::{Pairs, inflate, pairs, repaired_pairs};
+use super::released::is_shorthand;
 use super::values::{act, camera, items, lab_move, moment, number, seconds, value_of, whole};
 use super::{Base, Compared, Display, Link, LinkError, Machines, Moment, Origin, Presentation, limits};
 
 const SECONDS: &str = "seconds or a duration, such as 90.5 or 2h";
 const WHOLE: &str = "a whole number";
 const CHECKSUM: &str = "eight hexadecimal digits";
+static SCENE_NAMES: LazyLock<String> = LazyLock::new(|| {
+    let [others @ .., last] = Scene::ALL.map(Scene::name);
+    format!("{} or {last}", others.join(", "))
+});
 
 struct Keys {
     pairs: Pairs,
@@ -107,7 +110,11 @@ impl Keys {
         Ok(Some(Planned { plan, files }))
     }
 
-    fn base(&self) -> Result<Base, LinkError> {
+    fn scene(&self, scene: Scene) -> Result<SceneKeys, LinkError> {
+        Ok(scene.read(&|key| self.text(key))?.keys())
+    }
+
+    fn base(&self, scene: Option<Scene>) -> Result<Base, LinkError> {
         let lab = |name: &str| LabList::path_of(name).ok().map(|_| Base::Lab(name.into()));
         if let Some(lab) = self.get("lab", "a name containing only letters, digits, - and _", lab)? {
             return Ok(lab);
@@ -120,15 +127,8 @@ impl Keys {
                 Scenario::from_json(text).map_err(|error| error.to_string())?,
             )));
         }
-        if self.text("scene") == Some(Scene::Nvl72.name()) {
-            let mut job = RackJob::FIRST;
-            for key in [RackJob::NODES_KEY, RackJob::RACKS_KEY] {
-                job = self.text(key).map_or(Ok(job), |value| job.with(key, value))?;
-            }
-            return Ok(Base::Nvl72(job));
-        }
-        if self.text("scene") == Some(Scene::Jobs.name()) {
-            return Ok(Base::Jobs(JobTable::read(&|key| self.text(key))?));
+        if let Some(SceneRun::Custom { .. }) = scene.map(|scene| scene.definition().run) {
+            return Ok(Base::Scene);
         }
         if let Some(planned) = self.planned()? {
             return Ok(Base::Plan(Arc::new(planned)));
@@ -152,11 +152,16 @@ impl Keys {
         Ok(Base::Yard(nodes.map_or(NODES, |nodes| nodes.clamp(1, limits::MOST_NODES) as u32)))
     }
 
-    fn origin(&self) -> Result<Origin, LinkError> {
-        let base = self.base()?;
+    fn origin(&self, scene: Option<Scene>) -> Result<Origin, LinkError> {
+        let base = self.base(scene)?;
+        // A lab or a scenario takes the place of the scene.
+        let scene =
+            scene.filter(|scene| !is_shorthand(*scene) && matches!(base, Base::Scene | Base::Plan(_)));
+        let scene = scene.map(|scene| self.scene(scene)).transpose()?;
+        let scene_has_policy = scene.as_ref().is_some_and(|scene| scene.get("policy").is_some());
         // A plan has its own seed, price and policy.
         let is_plan = matches!(base, Base::Plan(_));
-        let policy = self.text("policy").filter(|_| !is_plan && !matches!(base, Base::Jobs(_)));
+        let policy = self.text("policy").filter(|_| !is_plan && !scene_has_policy);
         if let (Base::Yard(_), Some(name)) = (&base, policy) {
             Policy::named(name).map_err(|error| error.to_string())?;
         }
@@ -170,6 +175,7 @@ impl Keys {
             queues: self.checksum("trace_queues")?.filter(|_| matches!(base, Base::Trace(..))),
             calibration: self.calibration()?,
             base,
+            scene,
             seed: self.get("seed", WHOLE, whole)?.filter(|_| !is_plan),
             policy: policy.map(Arc::from),
             lease_secs: self.get("lease", SECONDS, seconds)?.map(|secs| secs.clamp(11, 86_400)),
@@ -250,20 +256,18 @@ impl Link {
         if let Some(page) = keys.get("page", "learn, glossary, scenes or files", value_of)? {
             return Ok(Link { page: Some(page), ..Link::default() });
         }
+        let scene = keys.get::<Scene>("scene", &SCENE_NAMES, value_of)?;
         // A scene stands for its keys, which the link's own keys override.
-        if let Some(scene) = keys.get::<Scene>(
-            "scene",
-            "cluster, llama3, inference, raft, jobs, quotas, nvl72 or scheduler",
-            value_of,
-        )? {
+        if let Some(scene) = scene {
             let settings = scene.plan().map(|plan| plan.entries().collect()).unwrap_or_default();
-            keys.pairs = [settings, pairs(scene.display_keys()), keys.pairs].concat();
+            keys.pairs = [settings, pairs(scene.definition().display_keys), keys.pairs].concat();
         }
         let present =
             keys.get("present", "menu, election, partition, node-failure or backfill", Presentation::read)?;
-        if keys.text("scene") == Some(Scene::Raft.name()) {
+        // The keys of a cluster don't apply to a scene that covers it.
+        if let Some(scene) = scene.filter(|scene| matches!(scene.definition().run, SceneRun::Covered)) {
             return Ok(Link {
-                raft: Some(super::raft::read(&|key| keys.text(key))?),
+                origin: Origin { scene: Some(keys.scene(scene)?), ..Origin::default() },
                 speed: keys.get("speed", "a number", number)?.map(pace::clamp),
                 paused: keys.flag("paused")?,
                 present: present.map(|_| Presentation::Menu),
@@ -287,7 +291,7 @@ impl Link {
             keys.list("i", "an action, such as 600:crash_node:n3", act).map_err(LinkError::in_action)?;
         acts.iter_mut().for_each(|acts| acts.shared_sort_by_key(|act| act.at));
         let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());
-        let origin = keys.origin()?;
+        let origin = keys.origin(scene)?;
         // A lab's text assumes its own policy and timing, so hide the card by default if the link changes
         // those.
         let questions = keys
@@ -313,7 +317,6 @@ impl Link {
             compared: keys.compared()?,
             what_if: keys.question()?,
             page: None,
-            raft: None,
             present,
             slide: keys.get("slide", "a slide number, starting at 1", |text| {
                 text.parse::<usize>().ok()?.checked_sub(1)

@@ -14,7 +14,7 @@ impl Origin {
     /// Tells the sender what the link contains.
     pub fn about(&self) -> &'static str {
         match &self.base {
-            Base::Yard(_) | Base::Nvl72(_) | Base::Jobs(_) | Base::Plan(_) if !self.base.needs_files() => {
+            Base::Yard(_) | Base::Scene | Base::Plan(_) if !self.base.needs_files() => {
                 "The link opens this run as it was when you pressed Share, including all your changes."
             }
             Base::Lab(_) => {
@@ -48,9 +48,9 @@ impl Origin {
 
 /// The run at the moment that is shown, as text for an email or a bug report.
 pub fn report(origin: Option<&Origin>, world: &World) -> String {
+    let scene = origin.and_then(|origin| origin.scene.as_ref());
     let name = match origin.map(|origin| &origin.base) {
-        Some(Base::Nvl72(_)) => "NVL72 scene".to_owned(),
-        Some(Base::Jobs(_)) => "Jobs by hand".to_owned(),
+        Some(Base::Scene) => scene.map_or("scene", |scene| scene.id.title()).to_owned(),
         Some(Base::Yard(_)) => "built-in cluster".to_owned(),
         Some(Base::Plan(planned)) => format!(
             "new cluster ({})",

@@ -1,4 +1,5 @@
 //! Tests for round trips through links, stored links, and damaged links.
+#![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used)]
 
 use proptest::prelude::*;
@@ -384,7 +385,8 @@ fn a_table_of_jobs_keeps_its_keys() {
     let link = Link::read(text).unwrap();
     assert_eq!(Writer::default().write(&link).unwrap(), text);
     let source = link.origin.source(Files::default()).unwrap();
-    assert_eq!(Origin::of(&source, Files::default()), Some(link.origin));
+    let scene = link.origin.scene.as_ref().unwrap().open();
+    assert_eq!(Origin::in_scene(scene.as_ref(), &source, Files::default()), Some(link.origin));
     for keys in ["jobs=0:5:1", "jobs=", "jobs=0:1:9:8", "policy=kai", "nodes=0"] {
         assert!(Link::read(&format!("v=1&scene=jobs&{keys}")).is_err(), "{keys}");
     }

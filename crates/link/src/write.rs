@@ -23,8 +23,6 @@
 //!   latency delays starts, and `slurm.conf` supplies only nodes and scheduler.
 //! - **`z`:** Keys whose values exceed 200 characters or need escaping, as zlib in base64url. Keys outside `z` win.
 
-use switchyard_actions::nvl72::RackJob;
-use switchyard_actions::scenes::Scene;
 use switchyard_engine::what_if::Question;
 
 use super::limits::{self, MOST_CHARS, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, TOO_LONG};
@@ -79,15 +77,7 @@ impl Parts {
                 self.put("trace_snapshot", planned.files.snapshot.as_ref().and_then(hex));
                 self.put("trace_queues", planned.files.queues.as_ref().and_then(hex));
             }
-            Base::Nvl72(job) => {
-                self.put("scene", Some(Scene::Nvl72.name().to_owned()));
-                self.number(RackJob::NODES_KEY, Some(job.nodes.into()));
-                self.number(RackJob::RACKS_KEY, Some(job.racks.into()));
-            }
-            Base::Jobs(table) => {
-                self.put("scene", Some(Scene::Jobs.name().to_owned()));
-                table.entries().into_iter().for_each(|(key, value)| self.put(key, Some(value)));
-            }
+            Base::Scene => {}
             Base::Lab(name) => self.put("lab", Some(name.to_string())),
             Base::Incident(ticket) => self.put("incident", Some(ticket.to_string())),
             Base::LabFile(lab) => self.put("lab_file", Some(lab.text.clone())),
@@ -109,9 +99,11 @@ impl Parts {
 
     fn of(link: &Link) -> Parts {
         let (Link { origin, moment, display, .. }, mut parts) = (link, Parts::default());
-        if let Some(script) = &link.raft {
-            super::raft::write(script).into_iter().for_each(|(key, value)| parts.put(key, value));
-            return parts;
+        if let Some(scene) = &origin.scene {
+            scene.pairs().iter().for_each(|(key, value)| parts.put(key, Some(value.clone())));
+            if scene.covers_cluster {
+                return parts;
+            }
         }
         parts.base(&origin.base);
         parts.put("trace_queues", origin.queues.map(|checksum| format!("{checksum:08x}")));

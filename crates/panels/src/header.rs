@@ -8,7 +8,7 @@ use switchyard_actions::pace;
 use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::scenes::Choice;
+use switchyard_view::scenes::{Choice, Cover};
 
 use crate::html::{self, Element, group, icon, path, text};
 use crate::outbox::Outbox;
@@ -150,10 +150,9 @@ fn main_items(view: &PageView) -> Vec<Element> {
         ),
         item("Your files", &Intent::Import(ImportIntent::Show), "The files that you have opened"),
     ];
-    if view.scene.raft.is_some() {
+    if let Some(Cover { menu_item: (label, intent, about), .. }) = &view.scene.cover {
         // There is no node to look into.
-        items[0] =
-            item("Hand out", &Intent::Teach(TeachIntent::HandOut), "Give students this state, with a goal");
+        items[0] = item(label, intent, about);
     }
     if view.lab.as_ref().is_some_and(|lab| lab.step_number.is_some()) {
         items.insert(
@@ -188,7 +187,7 @@ fn run_items(ctx: &Context, view: &PageView, out: &mut Outbox) -> Vec<Element> {
     items.extend(
         view.scene.size.iter().flat_map(|menu| &menu.items).map(|(label, intent)| item(label, intent, "")),
     );
-    if view.scene.raft.is_some() {
+    if view.scene.cover.is_some() {
         return items;
     }
     items.push(item("Draw a partition", &Intent::TakePen(Some(CutDirection::Both)), ""));

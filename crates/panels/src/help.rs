@@ -51,9 +51,10 @@ pub(crate) fn help_ui(ctx: &Context, view: &LegendView) {
         .show(ctx, vec![group("div.scroller", columns).set("tabindex", 0)]);
 }
 
-pub(crate) fn raft_help_ui(ctx: &Context) {
-    Dialog::new("raft help", "Shortcuts", Intent::ToggleHelp)
-        .show(ctx, vec![keys(crate::raft_by_hand::KEYS.into_iter())]);
+/// The help for a scene that has its own shortcuts, and no cluster to explain.
+pub(crate) fn shortcuts_ui(ctx: &Context, shortcuts: &[(&str, &str)]) {
+    Dialog::new("shortcuts", "Shortcuts", Intent::ToggleHelp)
+        .show(ctx, vec![keys(shortcuts.iter().copied())]);
 }
 
 fn keys<'a>(rows: impl Iterator<Item = (impl Into<String>, &'a str)>) -> Element {

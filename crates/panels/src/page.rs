@@ -35,7 +35,7 @@ use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
 use crate::header::{header_ui, navigation_rect, scene_name};
-use crate::help::{help_ui, raft_help_ui};
+use crate::help::{help_ui, shortcuts_ui};
 use crate::html::measured_height;
 use crate::import::import_ui;
 use crate::incident::IncidentUi;
@@ -183,7 +183,7 @@ impl PageUi {
                 }),
             quiz: lab.is_some_and(|lab| lab.quiz.is_some()),
             investigation: investigation.is_some(),
-            focused: lab.is_some_and(|lab| lab.is_focused) || view.scene.raft.is_some(),
+            focused: lab.is_some_and(|lab| lab.is_focused) || view.scene.cover.is_some(),
             details: view.tab.is_some(),
             details_width: self.details_width,
             attempts: view.shows_attempts(),
@@ -215,10 +215,10 @@ impl PageUi {
                 is_animated = diagram_ui(ui, diagram, out);
             });
         }
-        if let Some(raft) = &view.scene.raft {
+        if let Some(replicas) = &view.scene.replicas {
             free = crate::raft_by_hand::stage_area(
                 ctx,
-                raft,
+                replicas,
                 free,
                 view.state.open_tab().is_some(),
                 controls != Controls::None,
@@ -365,10 +365,11 @@ impl PageUi {
 
 /// Draws the dialogs on top of all panels.
 pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
-    if view.state.help && view.scene.raft.is_some() {
-        raft_help_ui(ctx);
-    } else if view.state.help {
-        help_ui(ctx, &view.legend);
+    if view.state.help {
+        match &view.scene.cover {
+            Some(cover) => shortcuts_ui(ctx, cover.shortcuts),
+            None => help_ui(ctx, &view.legend),
+        }
     }
     if let Some(import) = &view.import {
         import_ui(ctx, import, out);

@@ -48,10 +48,10 @@ impl PageUi {
                 _ = crate::lab::diagram_ui(ui, diagram, out);
             });
         }
-        if let Some(raft) = &view.scene.raft {
+        if let Some(replicas) = &view.scene.replicas {
             free = crate::raft_by_hand::stage_area(
                 ctx,
-                raft,
+                replicas,
                 free.with_min_y(free.top() + 6.0),
                 view.state.open_tab().is_some(),
                 true,

@@ -217,19 +217,6 @@ fn history(stage: &RaftStage) -> Element {
     .with(steps)
 }
 
-/// For the help dialog.
-pub(crate) const KEYS: [(&str, &str); 9] = [
-    ("M", "Next message, timer or step"),
-    ("Space", "Play or pause"),
-    ("U, Ctrl + Z", "Undo"),
-    ("Tab, Enter", "Select a replica or a message, and use its buttons"),
-    ("K, X", "Kill the leader, or kill or restart the selected replica"),
-    ("P, H", "Partition or heal the network"),
-    ("D", "List the steps and their reasons"),
-    ("R", "Start over"),
-    ("Z", "Start or stop presenting"),
-];
-
 fn editor_ui(ctx: &Context, initial: &str) {
     let typed = html::value(ctx, LOGS).unwrap_or_else(|| initial.to_owned());
     let (problem, start) = (Logs::read(&typed).err(), text("button.gold", "Start"));

@@ -3,7 +3,7 @@
 use egui::Context;
 use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_actions::policy::PolicyView;
-use switchyard_actions::scenes::Scene;
+use switchyard_actions::scenes::{Picture, Scene};
 
 use super::{Contents, leaves};
 use crate::html::{Element, group, picture, text};
@@ -12,15 +12,15 @@ use crate::page::PageView;
 pub(super) fn scenes(ctx: &Context, current: Option<Scene>, behind: &PageView) -> Contents {
     let theme = if ctx.global_style().visuals.dark_mode { "dark" } else { "light" };
     let cards = Scene::ALL.map(|scene| {
-        let picture = match scene {
-            Scene::Cluster | Scene::Llama3 => text("img.picture", "")
+        let picture = match scene.definition().picture {
+            Picture::Screenshot => text("img.picture", "")
                 .set("src", format!("scenes/{}-{theme}.webp", scene.name()))
                 .set("alt", ""),
-            _ => picture(scene.name()),
+            Picture::Drawing => picture(scene.name()),
         };
         let is_here = current == Some(scene);
         let intent = if is_here { Intent::ShowPage(None) } else { Intent::OpenScene(scene) };
-        card(picture, scene.title(), scene.about(), is_here).link(&scene.link(), &intent)
+        card(picture, scene.title(), scene.definition().about, is_here).link(&scene.link(), &intent)
     });
     let files = card(
         picture("files"),
@@ -32,7 +32,7 @@ pub(super) fn scenes(ctx: &Context, current: Option<Scene>, behind: &PageView) -
     // A lab's text depends on its scheduler.
     let scheduler = group(
         "div",
-        (behind.lab.is_none() && behind.scene.raft.is_none())
+        (behind.lab.is_none() && behind.scene.cover.is_none())
             .then(|| scheduler_menu(ctx, &behind.bar.policy))
             .into_iter()
             .flatten(),

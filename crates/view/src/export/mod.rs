@@ -67,7 +67,7 @@ impl Export {
                 if is_dark { svg::Theme::Dark } else { svg::Theme::Light },
             )
         });
-        Export { slide, is_slide_only: scene.raft.is_some(), ..self }
+        Export { slide, is_slide_only: scene.cover.is_some(), ..self }
     }
 
     /// A title with the scenario name, seed and time reached.

@@ -11,6 +11,10 @@ use crate::situation::Situation;
 #[derive(Debug)]
 pub(super) struct Cluster;
 
+pub(super) fn model() -> impl SceneModel {
+    Cluster
+}
+
 impl SceneModel for Cluster {
     fn view(&self, run: Run<'_>, _: &Situation, _: Option<&Caption>) -> SceneView {
         let world = run.world();

@@ -30,7 +30,7 @@ const LAB: LabLink =
 const NEARLY_ALL: f64 = 0.998;
 
 #[derive(Debug, Default)]
-pub(super) struct Inference {
+struct Inference {
     /// What the trials were computed for: the seed, and the services without their early start. Moving the slider changes neither.
     made_for: (u64, Vec<Service>),
     day: Window,
@@ -138,6 +138,10 @@ impl Inference {
     }
 }
 
+pub(super) fn model() -> impl SceneModel {
+    Inference::default()
+}
+
 impl SceneModel for Inference {
     fn advance(&mut self, run: Run<'_>) -> bool {
         let (scenario, newest, actions) =
@@ -210,7 +214,7 @@ impl SceneModel for Inference {
             Some(status).filter(|_| goal.is_none() && status.ready < status.needed),
         );
         SceneView {
-            name: Some("Inference"),
+            name: run.heading(),
             caption,
             controls: vec![
                 SceneControl::Slider(early_slider(service).main(lead.prediction.as_ref())),

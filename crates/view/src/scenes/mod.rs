@@ -1,9 +1,7 @@
 //! What each scene puts into the page's one layout: a caption, a leading number, a strip and up to five controls.
 //!
-//! # Adding a scene
-//!
-//! Describe its run in `crates/actions/src/scenes.rs`, implement `SceneModel` in this folder, and name it in [`OpenScene::new`].
-//! `crates/panels/src/scene_layout/` lays it out for every screen, and `src/tests/truth/` needs a check for each new sentence.
+//! `crates/panels/src/scene_layout/` lays it out for every screen. `crates/actions/src/scenes/mod.rs` has the other half of
+//! each scene's module, and explains how to add one.
 
 mod cluster;
 mod controls;
@@ -14,12 +12,13 @@ mod nvl72;
 mod own_caption;
 mod quotas;
 pub mod raft;
+mod scheduler;
 mod your_job;
 
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::Scene;
+use switchyard_actions::scenes::{OpenScene, Scene, SceneSession};
 use switchyard_actions::timeline::Timeline;
 use switchyard_drawing::{Canvas, Rect, Swatch};
 use switchyard_engine::run_source::RunSource;
@@ -33,6 +32,8 @@ use crate::captions::{Caption, LabLink};
 use crate::cost::Cost;
 use crate::job_colors::JobColours;
 use crate::situation::Situation;
+use crate::staging::Staging;
+use crate::tape::TapeView;
 
 /// A scene at one instant.
 #[derive(Clone, Debug, Default)]
@@ -41,11 +42,15 @@ pub struct SceneView {
     pub name: Option<&'static str>,
     /// Replaces the caption that the situation would have. Its focus directs the camera.
     pub caption: Option<Caption>,
-    /// The view of Raft by hand, which replaces the cluster and its metrics.
-    pub raft: Option<Arc<raft::RaftStage>>,
+    /// Fixes what the camera shows, which otherwise follows the caption and the selection.
+    pub staging: Option<Staging>,
+    /// Set if the scene covers the cluster, whose metrics, tools and Details then don't apply.
+    pub cover: Option<Cover>,
+    /// A diagram of replicas and their messages, which is drawn over the cluster.
+    pub replicas: Option<Arc<raft::RaftStage>>,
     pub lead: Option<Lead>,
     pub strip: Option<Strip>,
-    /// The table of Jobs by hand, which is laid out together with the strip.
+    /// An editable table of jobs, which is laid out together with the strip.
     pub table: Option<TableView>,
     pub controls: Vec<SceneControl>,
     /// Replaces the cluster's name at the end of the bar. A small page lists its items in the header's menu.
@@ -56,8 +61,21 @@ pub struct SceneView {
     pub slide: Option<Arc<dyn StripChart>>,
     /// Whether the queue and the control plane appear only when they are the subject.
     pub hides_scheduler: bool,
+    /// Whether the whole run is known in advance, so that there is no present to return to.
+    pub is_precomputed: bool,
     /// The nodes that get a numbered pin in a hall, from 1 on.
     pub numbered_nodes: Vec<NodeId>,
+}
+
+/// What a scene that covers the cluster shows in the rest of the page.
+#[derive(Clone, Debug)]
+pub struct Cover {
+    pub clock: String,
+    pub tape: TapeView,
+    /// The keys that the help dialog lists, and what they do.
+    pub shortcuts: &'static [(&'static str, &'static str)],
+    /// The label, intent and tooltip of the first item in the header's menu.
+    pub menu_item: (&'static str, Intent, &'static str),
 }
 
 /// The leading number, and what goes with it.
@@ -121,6 +139,7 @@ pub struct StripPlaces {
 pub struct Run<'a> {
     /// Changes whenever the run is replaced, even by another of the same scene.
     pub number: u64,
+    pub scene: Option<&'a OpenScene>,
     pub source: &'a RunSource,
     pub time: &'a Timeline,
     /// The moment that the run is hurrying to.
@@ -131,6 +150,14 @@ pub struct Run<'a> {
 impl<'a> Run<'a> {
     fn world(self) -> &'a World {
         self.time.world()
+    }
+
+    fn heading(self) -> Option<&'static str> {
+        self.scene.map(|scene| scene.id.definition().heading)
+    }
+
+    fn session<T: SceneSession>(self) -> Option<&'a T> {
+        self.scene?.session_as()
     }
 
     /// The goal, if it is so far beyond what has been simulated that the visitor has to wait for it.
@@ -150,26 +177,31 @@ trait SceneModel: std::fmt::Debug {
     fn view(&self, run: Run<'_>, now: &Situation, story: Option<&Caption>) -> SceneView;
 }
 
-/// The open scene, and the visitor's job within it.
+macro_rules! define_models {
+    ($($scene:ident => $module:ident,)*) => {
+        fn model_of(scene: Scene) -> Box<dyn SceneModel> {
+            match scene {
+                $(Scene::$scene => Box::new($module::model()),)*
+            }
+        }
+    };
+}
+
+switchyard_actions::scene_list!(define_models);
+
+/// Makes the views of the open scene, and of the visitor's job within it.
 #[derive(Debug)]
-pub struct OpenScene {
+pub struct SceneViewer {
     /// `None` for a run that isn't one of the scenes.
     pub scene: Option<Scene>,
     model: Box<dyn SceneModel>,
     your_job: your_job::Follower,
 }
 
-impl OpenScene {
+impl SceneViewer {
     pub fn new(scene: Option<Scene>) -> Self {
-        let model: Box<dyn SceneModel> = match scene {
-            Some(Scene::Jobs) => Box::<jobs::Jobs>::default(),
-            Some(Scene::Quotas) => Box::new(quotas::Quotas),
-            Some(Scene::Nvl72) => Box::<nvl72::Nvl72>::default(),
-            Some(Scene::Llama3) => Box::new(hall::Hall::default()),
-            Some(Scene::Inference) => Box::new(inference::Inference::default()),
-            _ => Box::new(cluster::Cluster),
-        };
-        OpenScene { scene, model, your_job: your_job::Follower::default() }
+        let model = model_of(scene.unwrap_or(Scene::HOME));
+        SceneViewer { scene, model, your_job: your_job::Follower::default() }
     }
 
     /// Does a slice of the work on its predictions. Returns `false` if there was none.

@@ -27,7 +27,7 @@ use switchyard_view::ledger::LedgerView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::SceneBuilder;
-use switchyard_view::scenes::{OpenScene, Run};
+use switchyard_view::scenes::{Run, SceneViewer};
 use switchyard_view::situation::{Context, Situation};
 use switchyard_view::tape::TapeView;
 
@@ -156,8 +156,15 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     let now = Situation::of(world, Context::of(&Scenario::yard(5), baseline));
     let cost = story.as_ref().and_then(|story| story.cost.clone());
     let source = RunSource::yard(None, 5);
-    let run = Run { number: 0, source: &source, time, goal: None, colors: &JobColours::for_world(world) };
-    let scene = OpenScene::new(None).view(run, &now, story.as_ref(), true);
+    let run = Run {
+        number: 0,
+        scene: None,
+        source: &source,
+        time,
+        goal: None,
+        colors: &JobColours::for_world(world),
+    };
+    let scene = SceneViewer::new(None).view(run, &now, story.as_ref(), true);
     let story = scene.caption.clone().or(story);
     let caption = inspector.as_ref().map(|view| Caption::of_selection(view, None)).or(story);
     let view = PageView {

@@ -1,13 +1,11 @@
 //! Each scene's leading number, strip and controls, once its predictions are done.
 
-use switchyard_actions::job_table::JobTable;
-use switchyard_actions::nvl72::RackJob;
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_view::job_colors::JobColours;
-use switchyard_view::scenes::{OpenScene, Run};
+use switchyard_view::scenes::{Run, SceneViewer};
 use switchyard_view::situation::{Context, Situation};
 
 use super::check::assert_laid_out;
@@ -23,18 +21,25 @@ fn every_scene_fits_every_page() {
         (Scene::Jobs, 28),
     ];
     let screens = scenes.map(|(scene, minutes)| {
+        let opened = scene.open().unwrap();
         let source = match scene.plan() {
             Some(plan) => RunSource::planned(&plan, &PlanFiles::default()).unwrap(),
-            None if scene == Scene::Jobs => JobTable::from_keys("").unwrap().source().unwrap(),
-            None => RackJob::FIRST.source().unwrap(),
+            None => opened.session.as_ref().unwrap().source().unwrap(),
         };
         let mut world = source.loaded_world().unwrap();
         world.stop_checking();
         pass(&mut world, 60 * minutes);
         let (colors, now) =
             (JobColours::for_world(&world), Situation::of(&world, Context::of(&source.scenario, None)));
-        let (time, mut open) = (Timeline::new(world), OpenScene::new(Some(scene)));
-        let run = Run { number: 0, source: &source, time: &time, goal: None, colors: &colors };
+        let (time, mut open) = (Timeline::new(world), SceneViewer::new(Some(scene)));
+        let run = Run {
+            number: 0,
+            scene: Some(&opened),
+            source: &source,
+            time: &time,
+            goal: None,
+            colors: &colors,
+        };
         while open.advance(run) {}
         let mut screen = screen(&time, None, Open::default());
         screen.view.scene = open.view(run, &now, None, true);

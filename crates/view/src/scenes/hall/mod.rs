@@ -13,7 +13,7 @@ use switchyard_drawing::Color;
 use switchyard_model::{RecordedFault, SimDuration, SimTime, duration};
 use switchyard_scheduler::metrics::Window;
 use switchyard_settings::{Setting, table};
-use switchyard_sim::Intervention;
+use switchyard_sim::{Intervention, Scenario};
 
 use self::chart::RunChart;
 use self::estimate::{Estimate, USUAL_WAIT};
@@ -28,9 +28,11 @@ const INTERVALS: [u64; 9] = [2, 5, 10, 15, 20, 30, 45, 60, 120];
 const SPARES: [u32; 7] = [0, 2, 4, 8, 16, 32, 64];
 
 #[derive(Debug, Default)]
-pub(super) struct Hall {
+struct Hall {
     /// The run's number, its actions, and the end of the day that the other fields were computed for.
     made_for: (u64, Vec<Intervention>, SimTime),
+    /// The scenario of that run.
+    scenario: Option<Scenario>,
     faults: Vec<RecordedFault>,
     /// An estimate for each checkpoint interval. The current interval comes first. Empty after an action that a replay can't
     /// repeat.
@@ -52,6 +54,15 @@ fn checkpoint_every(interval: SimDuration) -> Intent {
 }
 
 impl Hall {
+    /// The finished estimate for a scenario, if it differs from the known one only in its checkpoint interval.
+    fn estimate_for(&self, scenario: &Scenario) -> Option<Estimate> {
+        let (known, checkpoint) = (self.scenario.as_ref()?, scenario.reliability()?.checkpoint);
+        let mut settings = known.reliability()?.clone();
+        settings.checkpoint = checkpoint;
+        let estimate = self.estimates.iter().find(|estimate| estimate.settings.checkpoint == checkpoint)?;
+        (known.clone().with_reliability(settings) == *scenario).then(|| estimate.clone())
+    }
+
     /// Advises the interval that is best for the whole day. If none is clearly better than the current one, it shows the
     /// cost of the longest. It gives the loss so far, unless the difference has yet to show.
     fn prediction(&self, shown: &DayRecord) -> Option<Prediction> {
@@ -84,6 +95,10 @@ impl Hall {
     }
 }
 
+pub(super) fn model() -> impl SceneModel {
+    Hall::default()
+}
+
 impl SceneModel for Hall {
     fn advance(&mut self, run: Run<'_>) -> bool {
         let world = run.world();
@@ -91,13 +106,21 @@ impl SceneModel for Hall {
         let until = day::around(run.distant_goal().unwrap_or(world.now())).to;
         let made_for = (run.number, run.time.course(), until);
         if self.made_for != made_for {
+            let scenario = &run.source.scenario;
+            // Moving the slider only changes which estimate is the current one.
+            if (&self.made_for.1, self.made_for.2) == (&made_for.1, until)
+                && let Some(current) = self.estimate_for(scenario)
+            {
+                (self.made_for, self.estimates[0]) = (made_for, current);
+                return true;
+            }
             let mut to_do = Vec::new();
             if made_for.1.iter().all(day::is_kill_or_restart) {
                 to_do.extend(intervals().map(Some));
                 to_do.push(settings.checkpoint);
             }
             let faults = estimate::faults(world, settings, &made_for.1, until);
-            *self = Hall { made_for, faults, estimates: Vec::new(), to_do };
+            *self = Hall { made_for, scenario: Some(scenario.clone()), faults, estimates: Vec::new(), to_do };
         }
         let Some(interval) = self.to_do.pop() else { return false };
         self.estimates.extend(Estimate::new(run, interval, &self.faults, until));
@@ -148,7 +171,7 @@ impl SceneModel for Hall {
             (grouped(count.into()), edit(&table::SPARES, &count.to_string()))
         });
         SceneView {
-            name: Some("Training at scale"),
+            name: run.heading(),
             caption,
             controls: vec![
                 SceneControl::Slider(slider.main(lead.prediction.as_ref())),

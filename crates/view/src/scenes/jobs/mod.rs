@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::job_table::{EXAMPLES, JobTable, Minutes, Rule, Schedule, TableIntent};
+use switchyard_actions::scenes::jobs::TableSession;
 use switchyard_actions::switch::SwitchView;
 use switchyard_actions::words::counted;
 use switchyard_model::SimTime;
@@ -17,6 +18,7 @@ use super::cluster::Cluster;
 use super::{Button, ButtonIcon, Choice, Clicker, Menu, Run, SceneControl, SceneModel, SceneView, Strip};
 use crate::captions::Caption;
 use crate::situation::Situation;
+use crate::staging::Staging;
 
 /// A table and its results.
 #[derive(Debug)]
@@ -32,7 +34,7 @@ pub struct Solved {
 
 impl Solved {
     fn of(run: Run<'_>) -> Option<Solved> {
-        let table = JobTable::of(run.source)?;
+        let table = run.session::<TableSession>()?.table.clone();
         let schedule = table.schedule()?;
         let mean = |rule| Some((rule, table.under(rule).schedule()?.mean_wait()));
         let mut padded = table.rows.iter().enumerate().filter(|(_, row)| table.limit(row) > row.runtime);
@@ -87,10 +89,14 @@ impl TableView {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Jobs {
+struct Jobs {
     /// The number of the run that `solved` is for.
     run: Option<u64>,
     solved: Option<Arc<Solved>>,
+}
+
+pub(super) fn model() -> impl SceneModel {
+    Jobs::default()
 }
 
 impl SceneModel for Jobs {
@@ -114,7 +120,7 @@ impl SceneModel for Jobs {
         let table = &view.solved.table;
         let size = |nodes: u32| (counted(nodes.into(), "node"), JobTable::edit("nodes", &nodes.to_string()));
         SceneView {
-            name: Some("Jobs by hand"),
+            name: run.heading(),
             caption: Some(words::caption(&view, world)),
             lead: Some(words::lead(&view)),
             strip: Some(Strip {
@@ -135,6 +141,8 @@ impl SceneModel for Jobs {
             }),
             slide: Some(Arc::new(slide::Slide(view.clone()))),
             table: Some(view),
+            staging: Some(Staging { has_queue_beside: true, hides_replicas: true, ..Staging::default() }),
+            is_precomputed: true,
             ..SceneView::default()
         }
     }

@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::nvl72::RackJob;
+use switchyard_actions::scenes::nvl72::RackJob;
 use switchyard_actions::words::counted;
 use switchyard_fabric::{Health, Part};
 use switchyard_model::{NodeId, RackId};
@@ -27,9 +27,7 @@ const fn placements(job: RackJob) -> [&'static str; 2] {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Nvl72 {
-    /// The run's sequence number, and the job that the visitor chose in it.
-    job: Option<(u64, RackJob)>,
+struct Nvl72 {
     trials: Option<Trials>,
 }
 
@@ -44,17 +42,13 @@ struct RackUse {
     has_failed: bool,
 }
 
-impl Nvl72 {
-    fn job(&self, run: Run<'_>) -> Option<RackJob> {
-        let known = self.job.filter(|(number, _)| *number == run.number);
-        known.map(|(_, job)| job).or_else(|| RackJob::of(run.source))
-    }
+pub(super) fn model() -> impl SceneModel {
+    Nvl72::default()
 }
 
 impl SceneModel for Nvl72 {
     fn advance(&mut self, run: Run<'_>) -> bool {
-        let Some(job) = self.job(run) else { return false };
-        self.job = Some((run.number, job));
+        let Some(&job) = run.session::<RackJob>() else { return false };
         self.trials.take_if(|trials| !trials.are_for(run, job));
         self.trials.get_or_insert_with(|| Trials::new(run, job)).advance()
     }
@@ -62,7 +56,7 @@ impl SceneModel for Nvl72 {
     fn view(&self, run: Run<'_>, now: &Situation, story: Option<&Caption>) -> SceneView {
         let world = run.world();
         // A script can add another job of the visitor's, which then takes the name.
-        let Some(job) = self.job(run).filter(|_| world.your_job().is_none()) else {
+        let Some(&job) = run.session::<RackJob>().filter(|_| world.your_job().is_none()) else {
             return Cluster.view(run, now, story);
         };
         let results =
@@ -75,7 +69,7 @@ impl SceneModel for Nvl72 {
             results: results.cloned(),
         });
         SceneView {
-            name: Some("NVL72 racks"),
+            name: run.heading(),
             caption: unless_upstaged(words::caption(world, job, &racks), world, now, story, |command| {
                 matches!(command, Command::SetPolicy(_) | Command::Repair(_))
             }),

@@ -1,7 +1,7 @@
 //! The caption and the leading number of the NVL72 scene.
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::nvl72::RackJob;
+use switchyard_actions::scenes::nvl72::RackJob;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, minute};
 use switchyard_drawing::{BarStyle, Color, Swatch};

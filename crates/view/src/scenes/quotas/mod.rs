@@ -25,7 +25,11 @@ const BORROWER: &str = "climate";
 const QUOTA_STEP: u32 = 16;
 
 #[derive(Debug)]
-pub(super) struct Quotas;
+struct Quotas;
+
+pub(super) fn model() -> impl SceneModel {
+    Quotas
+}
 
 impl SceneModel for Quotas {
     fn view(&self, run: Run<'_>, now: &Situation, story: Option<&Caption>) -> SceneView {
@@ -35,7 +39,7 @@ impl SceneModel for Quotas {
             return Cluster.view(run, now, story);
         }
         let switch = SwitchView::of(world);
-        let mut view = SceneView { name: Some("Quotas"), hides_scheduler: true, ..SceneView::default() };
+        let mut view = SceneView { name: run.heading(), hides_scheduler: true, ..SceneView::default() };
         if let Some(loans) = Loans::of(world, run.colors.accounts()) {
             view.caption = unless_upstaged(words::caption(&loans, switch.on), world, now, story, |command| {
                 matches!(

@@ -8,7 +8,7 @@ mod routes;
 use std::sync::Arc;
 
 use switchyard_actions::events::decisions::letter;
-use switchyard_actions::intent::{Intent, RaftIntent};
+use switchyard_actions::intent::{Intent, RaftIntent, TeachIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::raft_by_hand::{Group, Logs, Member, Move, Outcome, Selection, Session};
 use switchyard_actions::words::counted;
@@ -16,12 +16,25 @@ use switchyard_raft::Rule;
 
 pub use self::card::Card;
 pub use self::diagram::{Places, Target};
-use super::{Clicker, SceneView};
+use super::{Clicker, Cover, Run, SceneModel, SceneView};
 use crate::captions::{Caption, LabLink, Offer, Topic};
+use crate::situation::Situation;
 use crate::tape::{TapeMark, TapeView};
 
 /// How many of the latest steps Details lists.
 const LISTED_STEPS: usize = 60;
+
+const SHORTCUTS: [(&str, &str); 9] = [
+    ("M", "Next message, timer or step"),
+    ("Space", "Play or pause"),
+    ("U, Ctrl + Z", "Undo"),
+    ("Tab, Enter", "Select a replica or a message, and use its buttons"),
+    ("K, X", "Kill the leader, or kill or restart the selected replica"),
+    ("P, H", "Partition or heal the network"),
+    ("D", "List the steps and their reasons"),
+    ("R", "Start over"),
+    ("Z", "Start or stop presenting"),
+];
 
 /// The replicas at one step.
 #[derive(Debug)]
@@ -33,7 +46,6 @@ pub struct RaftStage {
     pub step: usize,
     /// The latest steps, newest first.
     pub history: Vec<Outcome>,
-    pub tape: TapeView,
     /// The text that the dialog for typing logs starts with, while that is open.
     pub editor: Option<String>,
 }
@@ -47,7 +59,6 @@ pub fn stage(session: &Session) -> (RaftStage, Option<Outcome>) {
         preview,
         step: session.script().position,
         history: session.outcomes().iter().rev().take(LISTED_STEPS).cloned().collect(),
-        tape: tape(session),
         editor: session
             .is_editing
             .then(|| Logs::typed(&group.members.iter().map(Member::terms).collect::<Vec<_>>())),
@@ -55,19 +66,42 @@ pub fn stage(session: &Session) -> (RaftStage, Option<Outcome>) {
     (stage, predicted)
 }
 
-pub fn view(session: &Session) -> SceneView {
-    let (stage, predicted) = stage(session);
-    let stage = Arc::new(stage);
-    SceneView {
-        name: Some("Raft by hand"),
-        caption: Some(caption(session, predicted.as_ref())),
-        controls: controls::controls(session),
-        size: Some(controls::size(session.group())),
-        clicker: Some(Clicker { back: Intent::Raft(RaftIntent::Back), next: Intent::Raft(RaftIntent::Next) }),
-        slide: Some(stage.clone()),
-        raft: Some(stage),
-        hides_scheduler: true,
-        ..SceneView::default()
+#[derive(Debug)]
+struct Raft;
+
+pub(super) fn model() -> impl SceneModel {
+    Raft
+}
+
+impl SceneModel for Raft {
+    fn view(&self, run: Run<'_>, _: &Situation, _: Option<&Caption>) -> SceneView {
+        let Some(session) = run.session::<Session>() else { return SceneView::default() };
+        let (stage, predicted) = stage(session);
+        let stage = Arc::new(stage);
+        SceneView {
+            name: run.heading(),
+            caption: Some(caption(session, predicted.as_ref())),
+            controls: controls::controls(session),
+            size: Some(controls::size(session.group())),
+            clicker: Some(Clicker {
+                back: Intent::Raft(RaftIntent::Back),
+                next: Intent::Raft(RaftIntent::Next),
+            }),
+            slide: Some(stage.clone()),
+            cover: Some(Cover {
+                clock: format!("Step {}", stage.step),
+                tape: tape(session),
+                shortcuts: &SHORTCUTS,
+                menu_item: (
+                    "Hand out",
+                    Intent::Teach(TeachIntent::HandOut),
+                    "Give students this state, with a goal",
+                ),
+            }),
+            replicas: Some(stage),
+            hides_scheduler: true,
+            ..SceneView::default()
+        }
     }
 }
 

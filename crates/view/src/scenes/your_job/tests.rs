@@ -10,7 +10,7 @@ use switchyard_scheduler::Wording;
 
 use super::*;
 use crate::job_colors::JobColours;
-use crate::scenes::OpenScene;
+use crate::scenes::SceneViewer;
 use crate::situation::Context;
 
 fn press(world: &mut World, intent: &Intent) {
@@ -25,12 +25,13 @@ fn press(world: &mut World, intent: &Intent) {
 fn shown(source: &RunSource, world: &World) -> SceneView {
     let run = Run {
         number: 0,
+        scene: None,
         source,
         time: &Timeline::new(world.clone()),
         goal: None,
         colors: &JobColours::default(),
     };
-    OpenScene::new(None).view(run, &Situation::of(world, Context::of(&source.scenario, None)), None, true)
+    SceneViewer::new(None).view(run, &Situation::of(world, Context::of(&source.scenario, None)), None, true)
 }
 
 fn cluster_at(source: &RunSource, minutes: u64) -> World {

@@ -1,4 +1,4 @@
-//! The run of the NVL72 scene: four partly busy racks, and a job that either waits for one of them or starts on two.
+//! The NVL72 scene: four partly busy racks, and a job that either waits for one of them or starts on two.
 //!
 //! The jobs are listed in `nvl72.json`, so that waiting pays off at some sizes and not at others. The short ones only steer the
 //! rest into their racks. Heartbeats are slower than usual, because each choice replays several hours. Links name this run, so
@@ -7,10 +7,45 @@
 use std::ops::RangeInclusive;
 
 use switchyard_engine::run_source::{JobSource, RunSource};
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource};
 
+use super::{
+    Definition, Driver, JobPalette, KeyError, KeyLookup, OpenScene, Response, Scene, SceneRun, SceneSession,
+};
 use crate::intent::Intent;
+use crate::intent_error::IntentError;
+
+pub(super) static DEFINITION: Definition = Definition {
+    session: Some(read),
+    palette: JobPalette::Highlight(RackJob::ID),
+    ..Definition::new(
+        "nvl72",
+        "NVL72 racks",
+        "Wait for one fast rack, or start now on two?",
+        SceneRun::Custom { opens_at: SimTime::from_secs(600) },
+    )
+};
+
+fn read(keys: KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError> {
+    let mut job = RackJob::FIRST;
+    for key in [RackJob::NODES_KEY, RackJob::RACKS_KEY] {
+        job = keys(key).map_or(Ok(job), |value| job.with(key, value))?;
+    }
+    Ok(Box::new(job))
+}
+
+/// Opens the scene for a scenario that was saved from it. Its seed, policy, lease and price may differ.
+pub fn recognize(source: &RunSource) -> Option<OpenScene> {
+    let own = &source.scenario;
+    let WorkloadSource::DetailedJobs(jobs) = own.jobs() else { return None };
+    let last = jobs.last().filter(|job| job.yours && RackJob::SIZES.contains(&job.nodes))?;
+    let job = RackJob { nodes: last.nodes, racks: if last.segment.is_some() { 2 } else { 1 } };
+    let mut plain = job.source()?.scenario.with_price(own.price());
+    (plain.seed, plain.policy) = (own.seed, own.policy.clone());
+    plain.timing.lease_micros = own.timing.lease_micros;
+    (plain == *own).then(|| OpenScene { id: Scene::Nvl72, session: Some(Box::new(job)) })
+}
 
 /// The visitor's choices for their job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,32 +57,15 @@ pub struct RackJob {
 
 impl RackJob {
     pub const ID: JobId = JobId(15);
-    pub const FIRST: RackJob = RackJob { nodes: 16, racks: 1 };
+    const FIRST: RackJob = RackJob { nodes: 16, racks: 1 };
     pub const SIZES: RangeInclusive<u32> = 2..=18;
     /// The keys of the two choices, in links and in [`Intent::EditSetting`].
     pub const NODES_KEY: &str = "job_nodes";
     pub const RACKS_KEY: &str = "job_racks";
 
-    /// The job choices in `source`, if it is a run of the NVL72 scene. Its seed, policy, lease and price may differ.
-    pub fn of(source: &RunSource) -> Option<RackJob> {
-        let own = &source.scenario;
-        let WorkloadSource::DetailedJobs(jobs) = own.jobs() else { return None };
-        let last = jobs.last().filter(|job| job.yours && Self::SIZES.contains(&job.nodes))?;
-        let job = RackJob { nodes: last.nodes, racks: if last.segment.is_some() { 2 } else { 1 } };
-        let mut plain = job.source()?.scenario.with_price(own.price());
-        (plain.seed, plain.policy) = (own.seed, own.policy.clone());
-        plain.timing.lease_micros = own.timing.lease_micros;
-        (plain == *own).then_some(job)
-    }
-
     /// Whether it can be split in two. Segments are equal, so an odd number of nodes is split into single ones instead.
     pub const fn has_halves(self) -> bool {
         self.nodes.is_multiple_of(2)
-    }
-
-    /// The scene's run with these choices.
-    pub fn source(self) -> Option<RunSource> {
-        Some(self.applied_to(Scenario::from_json(include_str!("nvl72.json")).ok()?))
     }
 
     /// Applies these choices to an NVL72 scenario, and leaves the rest of it unchanged.
@@ -68,7 +86,7 @@ impl RackJob {
     ///
     /// # Errors
     /// When the key or the value isn't one of the choices.
-    pub fn with(self, key: &str, value: &str) -> Result<RackJob, String> {
+    fn with(self, key: &str, value: &str) -> Result<RackJob, String> {
         match (key, value.parse()) {
             (Self::NODES_KEY, Ok(nodes)) if Self::SIZES.contains(&nodes) => Ok(RackJob { nodes, ..self }),
             (Self::RACKS_KEY, Ok(racks @ (1 | 2))) => Ok(RackJob { racks, ..self }),
@@ -81,5 +99,25 @@ impl RackJob {
     /// Replays the run with another value for one of the choices.
     pub fn edit(key: &str, value: u32) -> Intent {
         Intent::EditSetting { key: key.into(), value: value.to_string().into() }
+    }
+}
+
+impl SceneSession for RackJob {
+    fn keys(&self) -> Vec<(&'static str, String)> {
+        vec![(Self::NODES_KEY, self.nodes.to_string()), (Self::RACKS_KEY, self.racks.to_string())]
+    }
+
+    fn handle(&mut self, intent: &Intent, driver: &mut dyn Driver) -> Response {
+        let Intent::EditSetting { key, value } = intent else { return Response::Ignored };
+        let result = self.with(key, value).map_err(IntentError::CannotRun).and_then(|job| {
+            driver.rerun(job.applied_to(driver.source().scenario.clone()))?;
+            *self = job;
+            Ok(())
+        });
+        Response::Handled(result.err().map(|error| error.to_string()))
+    }
+
+    fn source(&self) -> Option<RunSource> {
+        Some(self.applied_to(Scenario::from_json(include_str!("nvl72.json")).ok()?))
     }
 }

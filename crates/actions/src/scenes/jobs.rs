@@ -1,55 +1,84 @@
-//! Edits the table of Jobs by hand. Each change starts another run, so Undo keeps the earlier tables.
+//! Jobs by hand. Each change to its table starts another run, so Undo keeps the earlier tables.
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::job_table::{EXAMPLES, JobTable, Rule, TableIntent};
-use switchyard_actions::words::capitalised;
-use switchyard_actions::words::{counted, listed};
+use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 
-use super::{Notice, Simulation, new_run};
+use super::{Definition, Driver, Exercise, JobPalette, OpenScene, Response, Scene, SceneRun, SceneSession};
+use crate::intent::Intent;
+use crate::job_table::{EXAMPLES, JobTable, Rule, TableIntent};
+use crate::words::{capitalised, counted, listed};
 
-use crate::scene::Selected;
+pub(super) static DEFINITION: Definition = Definition {
+    session: Some(|keys| Ok(session(JobTable::read(keys)?))),
+    display_keys: "paused=1",
+    card_keys: "t=28min",
+    palette: JobPalette::ByRow,
+    ..Definition::new(
+        "jobs",
+        "Jobs by hand",
+        "Type a few jobs, and see how each policy runs them.",
+        SceneRun::Custom { opens_at: SimTime::ZERO },
+    )
+};
 
 const CANNOT_RUN: &str = "these jobs can't be run";
 
-#[derive(Default)]
-pub(super) struct TableEdits {
+fn session(table: JobTable) -> Box<dyn SceneSession> {
+    Box::new(TableSession { table, earlier: Vec::new(), typing: None })
+}
+
+/// Opens the scene for a scenario that was saved from it.
+pub fn recognize(source: &RunSource) -> Option<OpenScene> {
+    Some(OpenScene { id: Scene::Jobs, session: Some(session(JobTable::of(source)?)) })
+}
+
+#[derive(Debug)]
+pub struct TableSession {
+    pub table: JobTable,
     /// Each earlier table, and the time that was shown with it.
     earlier: Vec<(JobTable, SimTime)>,
     typing: Option<Typing>,
 }
 
 /// Every keystroke in a field applies to the table as it was before the first, so that they are all one change.
+#[derive(Debug)]
 struct Typing {
     field: Arc<str>,
     before: (JobTable, SimTime),
     problem: Option<String>,
 }
 
-impl Simulation {
-    /// Whether [`edit_table`](Self::edit_table) is what carries out this intent.
-    pub(super) fn is_for_table(&self, intent: &Intent) -> bool {
-        match intent {
-            Intent::JobTable(_) => true,
-            // An action on the cluster is undone first.
-            Intent::Undo if !self.world().interventions().is_empty() => false,
-            Intent::Undo | Intent::EditSetting { .. } | Intent::SameStartAgain | Intent::ToggleBackfill => {
-                JobTable::of(&self.source).is_some()
-            }
-            _ => is_fault_key(intent) && JobTable::of(&self.source).is_some(),
-        }
+impl SceneSession for TableSession {
+    fn keys(&self) -> Vec<(&'static str, String)> {
+        self.table.entries()
     }
 
-    /// Returns what to tell the visitor.
-    pub(super) fn edit_table(&mut self, intent: &Intent, selected: &mut Selected) -> Option<Notice> {
-        let table = JobTable::of(&self.source)?;
-        let mut edits = std::mem::take(&mut self.table_edits);
-        let now = self.playback.goal.unwrap_or(self.world().now());
-        let result = Editor { simulation: self, selected, edits: &mut edits, table, now }.apply(intent);
-        self.table_edits = edits;
-        result.unwrap_or_else(Some).map(|clause| Notice(format!("{}.", capitalised(&clause))))
+    fn handle(&mut self, intent: &Intent, driver: &mut dyn Driver) -> Response {
+        let is_for_table = match intent {
+            // An action on the cluster is undone first.
+            Intent::Undo => driver.world().interventions().is_empty(),
+            Intent::JobTable(_)
+            | Intent::EditSetting { .. }
+            | Intent::SameStartAgain
+            | Intent::ToggleBackfill => true,
+            _ => is_fault_key(intent),
+        };
+        if !is_for_table {
+            return Response::Ignored;
+        }
+        let result =
+            Editor { table: self.table.clone(), now: driver.now(), session: self, driver }.apply(intent);
+        Response::Handled(result.unwrap_or_else(Some).map(|clause| format!("{}.", capitalised(&clause))))
+    }
+
+    fn source(&self) -> Option<RunSource> {
+        self.table.source()
+    }
+
+    fn exercise(&self) -> Option<Exercise<'_>> {
+        Some(Exercise::Table(&self.table))
     }
 }
 
@@ -61,10 +90,11 @@ const fn is_fault_key(intent: &Intent) -> bool {
     )
 }
 
+/// Carries out one intent.
 struct Editor<'a> {
-    simulation: &'a mut Simulation,
-    selected: &'a mut Selected,
-    edits: &'a mut TableEdits,
+    driver: &'a mut dyn Driver,
+    session: &'a mut TableSession,
+    /// The table as it was before the intent.
     table: JobTable,
     now: SimTime,
 }
@@ -78,7 +108,7 @@ impl Editor<'_> {
         let (remark, table) = (self.finish_typing(), self.table.clone());
         match intent {
             Intent::Undo => {
-                let (table, at) = self.edits.earlier.pop().ok_or("there is nothing to undo")?;
+                let (table, at) = self.session.earlier.pop().ok_or("there is nothing to undo")?;
                 self.show(&table, at)?;
             }
             Intent::SameStartAgain => self.show(&table, SimTime::ZERO)?,
@@ -118,29 +148,28 @@ impl Editor<'_> {
             }
             Intent::JobTable(step @ (TableIntent::NextEvent | TableIntent::PreviousEvent)) => {
                 let at = table.event_from(self.now, *step == TableIntent::NextEvent);
-                self.simulation.playback.playing = false;
-                self.simulation.go_to(at.ok_or("every job has ended")?);
+                self.driver.pause();
+                self.driver.go_to(at.ok_or("every job has ended")?);
             }
-
             _ => {}
         }
         Ok(remark)
     }
 
     fn type_in(&mut self, field: &Arc<str>, text: &str) -> Result<(), String> {
-        let earlier = self.edits.typing.take_if(|typing| typing.field == *field);
+        let earlier = self.session.typing.take_if(|typing| typing.field == *field);
         self.finish_typing();
         let before = earlier.map_or((self.table.clone(), self.now), |typing| typing.before);
         let edited = before.0.clone().with(field, text);
         self.show(edited.as_ref().unwrap_or(&before.0), before.1)?;
-        self.edits.typing = Some(Typing { field: Arc::clone(field), before, problem: edited.err() });
+        self.session.typing = Some(Typing { field: Arc::clone(field), before, problem: edited.err() });
         Ok(())
     }
 
     /// Returns why the field went back to its old value, if it did.
     fn finish_typing(&mut self) -> Option<String> {
-        let Typing { before, problem, .. } = self.edits.typing.take()?;
-        self.edits.earlier.extend((before.0 != self.table).then_some(before));
+        let Typing { before, problem, .. } = self.session.typing.take()?;
+        self.session.earlier.extend((before.0 != self.table).then_some(before));
         problem
     }
 
@@ -148,16 +177,15 @@ impl Editor<'_> {
     fn change(&mut self, table: &JobTable, at: SimTime) -> Result<(), String> {
         if *table != self.table {
             self.show(table, if table.hides_answers { SimTime::ZERO } else { at })?;
-            self.edits.earlier.push((self.table.clone(), self.now));
+            self.session.earlier.push((self.table.clone(), self.now));
         }
         Ok(())
     }
 
     fn show(&mut self, table: &JobTable, at: SimTime) -> Result<(), String> {
-        let mut next = table.source().and_then(|source| Simulation::new(source).ok()).ok_or(CANNOT_RUN)?;
-        next.playback.playing = false;
-        next.go_to(at.min(table.schedule().ok_or(CANNOT_RUN)?.end().moment()));
-        new_run::replace(self.simulation, next, self.selected);
+        let (source, schedule) = table.source().zip(table.schedule()).ok_or(CANNOT_RUN)?;
+        self.driver.start(source, at.min(schedule.end().moment())).map_err(|_| CANNOT_RUN)?;
+        self.session.table = table.clone();
         Ok(())
     }
 }

@@ -1,0 +1,17 @@
+//! An inference service that shares its cluster with training jobs.
+
+use switchyard_settings::cluster_plan::ClusterPlan;
+use switchyard_settings::table;
+
+use super::{Definition, SceneRun};
+
+pub(super) static DEFINITION: Definition = Definition {
+    heading: "Inference",
+    display_keys: "t=5h&speed=600",
+    ..Definition::new(
+        "inference",
+        "Inference beside training",
+        "Demand surges every morning. Can you keep up?",
+        SceneRun::Generated { plan: ClusterPlan::inference, adjustable: &[&table::SERVICE] },
+    )
+};

@@ -1,0 +1,17 @@
+//! Teams that lend each other their Kubernetes quotas.
+
+use switchyard_settings::cluster_plan::ClusterPlan;
+
+use super::{Definition, SceneRun};
+
+pub(super) static DEFINITION: Definition = Definition {
+    heading: "Quotas",
+    // The language team has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
+    card_keys: "t=228min&speed=10",
+    ..Definition::new(
+        "quotas",
+        "Kubernetes quotas",
+        "Lend idle GPUs to another team, then take them back.",
+        SceneRun::Generated { plan: ClusterPlan::quotas, adjustable: &[] },
+    )
+};

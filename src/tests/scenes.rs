@@ -1,0 +1,105 @@
+//! What holds for every scene in the list.
+
+use std::path::Path;
+
+use switchyard_actions::intent::{Intent, RaftIntent};
+use switchyard_actions::scenes::{Picture, Scene};
+use switchyard_view::scenes::{SceneControl, SceneView};
+
+use super::TestApp;
+use crate::link::{switchyard_link, switchyard_open_link};
+use crate::situation::Observed;
+
+fn open(app: &mut TestApp, link: &str) {
+    assert_eq!(switchyard_open_link(link), None, "{link}");
+    app.run_until(|state| state["opening"] == false);
+}
+
+fn current(app: &TestApp) -> Option<Scene> {
+    app.simulation().scene().map(|scene| scene.id.with_tab(app.page().open_tab()))
+}
+
+fn view(app: &TestApp) -> &SceneView {
+    &app.app.world().resource::<Observed>().scene
+}
+
+/// Moves the scene's first setting by one step, or else presses its first button.
+fn change(view: &SceneView) -> Intent {
+    let setting = view.controls.iter().find_map(|control| match control {
+        SceneControl::Slider(choice) | SceneControl::Stepper(choice) | SceneControl::Segments(choice) => {
+            choice.pick((choice.current + 1) % choice.options.len())
+        }
+        _ => None,
+    });
+    let button = view.controls.iter().find_map(|control| match control {
+        SceneControl::Button(button) => Some(button.intent.clone()),
+        _ => None,
+    });
+    setting.or(button).unwrap()
+}
+
+#[test]
+fn every_scene_can_be_opened_linked_left_and_reopened() {
+    let snapshot = |app: &TestApp| {
+        let (digest, view) = (app.simulation().world().digest(), view(app));
+        (current(app), switchyard_link(), digest, view.name, view.controls.clone())
+    };
+    let mut app = TestApp::paused();
+    assert_eq!(current(&app), Some(Scene::HOME));
+    for scene in Scene::ALL {
+        open(&mut app, &format!("{}&t=0&paused=1", scene.link()));
+        assert_eq!(current(&app), Some(scene));
+
+        let unchanged = switchyard_link();
+        app.act([change(view(&app))]);
+        let (link, changed) = (switchyard_link(), snapshot(&app));
+        assert_eq!(current(&app), Some(scene), "its own control left the scene");
+        assert_ne!(link, unchanged, "the link misses a change in {scene:?}");
+
+        app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);
+        assert_eq!((current(&app), view(&app).name), (None, None), "after {scene:?}");
+        assert!(!switchyard_link().contains("scene="), "after {scene:?}");
+
+        open(&mut app, &link);
+        assert_eq!(snapshot(&app), changed);
+        app.act([Intent::SameStartAgain]);
+        assert_eq!(current(&app), Some(scene), "Restart left the scene");
+    }
+}
+
+#[test]
+fn every_scene_has_a_picture() {
+    let assets = Path::new(env!("CARGO_MANIFEST_DIR")).join("assets");
+    for scene in Scene::ALL {
+        let name = scene.name();
+        let exists = match scene.definition().picture {
+            Picture::Drawing => {
+                include_str!("../../assets/pictures.svg").contains(&format!("\"picture-{name}\""))
+            }
+            Picture::Screenshot => ["dark", "light"]
+                .iter()
+                .all(|theme| assets.join(format!("scenes/{name}-{theme}.webp")).exists()),
+        };
+        assert!(exists, "{name}");
+    }
+}
+
+#[test]
+fn a_setting_that_the_scene_does_not_offer_leaves_it() {
+    let mut app = TestApp::paused();
+    app.act([Intent::EditSetting { key: "nodes".into(), value: "8".into() }]);
+    assert_eq!(current(&app), None);
+}
+
+#[test]
+fn steps_play_while_the_covered_cluster_stands_still() {
+    let mut app = TestApp::paused();
+    app.act([Intent::Raft(RaftIntent::Next), Intent::Raft(RaftIntent::Example("figure-8".into()))]);
+    app.run_until(|_| switchyard_link().contains("example=figure-8"));
+    let progress =
+        |app: &TestApp| (app.simulation().steps().unwrap().position(), app.simulation().world().now());
+    let (step, time) = progress(&app);
+    app.act([Intent::Play]);
+    assert!(progress(&app).0 > step);
+    assert_eq!(progress(&app).1, time);
+}
