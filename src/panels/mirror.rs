@@ -1,5 +1,6 @@
 //! Rebuilds the page's views from the world, each at its own refresh rate.
 
+use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_actions::commands::attributed;
 use switchyard_actions::intent::{Colouring, Tab};
@@ -21,6 +22,7 @@ use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::Subject;
+use switchyard_view::situation::Situation;
 use switchyard_view::tape::TapeView;
 
 use super::forecast::ForecastSteps;
@@ -31,6 +33,7 @@ use crate::browser::Browser;
 use crate::compare::Comparison;
 use crate::driver::{CheckCost, Simulation};
 use crate::labs::Labs;
+use crate::now::Now;
 use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
 use crate::situation::{EVERY, Observed};
@@ -54,26 +57,45 @@ struct Made {
     at: f64,
 }
 
+/// What the page's views are made from.
+#[derive(SystemParam)]
+pub(super) struct PageSources<'w> {
+    simulation: Res<'w, Simulation>,
+    observed: Res<'w, Observed>,
+    scene: Res<'w, CurrentScene>,
+    page: Res<'w, Page>,
+    selected: Res<'w, Selected>,
+    baseline: Res<'w, Baseline>,
+    labs: Res<'w, Labs>,
+    presenter: Res<'w, Presenter>,
+    browser: Res<'w, Browser>,
+    details: DetailsSources<'w>,
+}
+
+/// What only the views in Details need.
+#[derive(SystemParam)]
+pub(super) struct DetailsSources<'w> {
+    terminal: Res<'w, Terminal>,
+    check_cost: Res<'w, CheckCost>,
+    comparison: Res<'w, Comparison>,
+    now: Res<'w, Now>,
+    outlook: NonSend<'w, DayOutlook>,
+}
+
 pub(super) fn refresh(
-    simulation: Res<Simulation>,
-    page: Res<Page>,
-    terminal: Res<Terminal>,
-    selected: Res<Selected>,
-    (time, browser, presenter): (Res<Time<Real>>, Res<Browser>, Res<Presenter>),
-    (cost, scene, forecast): (Res<CheckCost>, Res<CurrentScene>, Res<ForecastSteps>),
-    (baseline, labs, comparison): (Res<Baseline>, Res<Labs>, Res<Comparison>),
-    (now_tab, observed, outlook): (Res<crate::now::Now>, Res<Observed>, NonSend<DayOutlook>),
+    sources: PageSources,
+    forecast: Res<ForecastSteps>,
+    time: Res<Time<Real>>,
     mut shown: ResMut<Shown>,
 ) {
-    let Observed { situation: Some(situation), story, scene: scene_view } = &*observed else { return };
-    let world = simulation.world();
-    let open = page.0.open_tab().filter(|_| scene_view.cover.is_none());
+    let PageSources { simulation, observed, page, selected, details, .. } = &sources;
+    let Some(situation) = &observed.situation else { return };
     let now = Made {
         forecast_steps: forecast.0,
         page: page.0,
         selected: selected.0.clone(),
         colours: simulation.scene_builder.job_colours().by,
-        typed: terminal.0.changes(),
+        typed: details.terminal.0.changes(),
         at: time.elapsed_secs_f64(),
     };
     let due = shown.made.as_ref().is_none_or(|made| {
@@ -82,129 +104,147 @@ pub(super) fn refresh(
             || observed.is_changed()
             || made.forecast_steps != now.forecast_steps && now.at - made.at >= EVERY
     });
-    let playback = &simulation.playback;
-    // A pause in slow motion keeps that speed on show, and with it the milliseconds.
-    let speed = if playback.playing || playback.pace < 1.0 { playback.pace } else { playback.speed };
-    let pace = Pace { playing: playback.playing, speed, reached: playback.reached };
-    let import = simulation.intake.dialog();
     let Shown { page: view, made } = &mut *shown;
     match view {
         // Update the clock every frame, which is cheap.
         Some(view) if !due => {
-            view.bar.follow(world, pace);
+            view.bar.follow(simulation.world(), sources.pace());
             view.tape.follow(simulation.time());
-            view.import = import;
         }
         _ => {
-            let accounts = simulation.scene_builder.accounts();
-            let inspector = InspectorView::of_selection(world, accounts, &selected.0);
-            let subject = Subject { open: page.0.open_node, thing: selected.thing() };
-            let mut subjects =
-                story.iter().filter(|story| !story.focus.shows_gap).flat_map(|story| &story.focus.subjects);
-            let in_caption =
-                subjects.find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
-            let before = view.take().and_then(|view| view.tab);
-            *view = Some(PageView {
-                state: page.0,
-                scene: scene_view.clone(),
-                bar: ActionBarView::of(world, pace),
-                metrics: MetricsView {
-                    cost: story.as_ref().and_then(|story| story.cost.clone()),
-                    ..MetricsView::of(world, situation)
-                },
-                baseline: baseline.view().cloned(),
-                baseline_progress: None,
-                ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults())
-                    .then(|| LedgerView::of(world)),
-                hidden_tabs: switchyard_panels::hidden_tabs(world),
-                has_manual: browser.has_manual(),
-                has_essay: browser.has_essay(),
-                tape: match scene_view.strip.as_ref().and_then(|strip| strip.period) {
-                    Some(period) => TapeView::over(simulation.time(), period.from, period.to),
-                    None => TapeView::of(simulation.time()),
-                },
-                lab: None,
-                diagram: None,
-                form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
-                legend: LegendView {
-                    marks: marks_of(&scene.0),
-                    ..simulation.scene_builder.job_colours().legend()
-                },
-                selected: selected.thing(),
-                tab: open.map(|tab| {
-                    if let Some(baseline) = baseline.view().filter(|_| tab == Tab::Charts) {
-                        return TabView::Charts(ChartsView::with_baseline(world, baseline));
-                    }
-                    if tab == Tab::Inference {
-                        let (newest, outlook) =
-                            (simulation.time().history().world(), outlook.0.as_ref().map(|(_, it)| it));
-                        return TabView::Inference(InferenceView::of(world, newest, outlook).map(Box::new));
-                    }
-                    if tab == Tab::Automation {
-                        // A lab injects its fault in the same action that starts a daemon, so its baseline has neither.
-                        let baseline = baseline.view().filter(|_| labs.view().is_none());
-                        return TabView::Automation(AutomationView::of(world, baseline));
-                    }
-                    let mut view = TabView::of(
-                        tab,
-                        simulation.time(),
-                        accounts,
-                        &page.0,
-                        &terminal.0,
-                        inspector.as_ref(),
-                        before.as_ref(),
-                    );
-                    if let TabView::Events(events) = &mut view {
-                        for line in &mut events.lines {
-                            if let Some(switchyard_sim::Event::Intervened(command)) = &line.event {
-                                let planned = &simulation.source.scenario.interventions;
-                                line.words = attributed(simulation.world(), planned, line.secs, command);
-                            }
-                        }
-                    }
-                    if let TabView::Invariants(invariants) = &mut view {
-                        invariants.tell_cost(cost.0);
-                    }
-                    view
-                }),
-                gap: situation.gap.as_ref().and_then(|gap| {
-                    BackfillGap::of(world, gap, &|job| simulation.scene_builder.colour_of(world, job))
-                }),
-                inspector,
-                cards: Cards::of(world, simulation.scene_builder.job_colours(), subject, in_caption),
-                import,
-                menu: page.0.menu.map(|place| MenuView::of(world, place)),
-            });
+            let earlier_tab = view.take().and_then(|view| view.tab);
+            *view = Some(sources.build(situation, earlier_tab.as_ref()));
             *made = Some(now);
         }
     }
-    let Some(view) = view else { return };
-    if let Some(live) = simulation.source.live() {
-        // The forecast names days, and the other views count them.
-        view.bar.day = Some(format!(
-            "{}, day {}",
-            live.clock.weekday(world.now()),
-            switchyard_actions::words::day(world.now())
-        ));
+    if let Some(view) = view {
+        sources.update_live_parts(view);
     }
-    if let Some(cover) = &scene_view.cover {
-        (view.bar.clock, view.tape) = (cover.clock.clone(), cover.tape.clone());
+}
+
+impl PageSources<'_> {
+    fn pace(&self) -> Pace {
+        let playback = &self.simulation.playback;
+        // A pause in slow motion keeps that speed on show, and with it the milliseconds.
+        let speed = if playback.playing || playback.pace < 1.0 { playback.pace } else { playback.speed };
+        Pace { playing: playback.playing, speed, reached: playback.reached }
     }
-    view.bar.can_check = simulation.source.has_recorded_waits();
-    view.baseline_progress = baseline.progress();
-    view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
-    if view.lab.as_ref() != labs.view() {
-        view.lab = labs.view().cloned();
+
+    /// Builds the costly views. `update_live_parts` fills in the rest.
+    fn build(&self, situation: &Situation, earlier_tab: Option<&TabView>) -> PageView {
+        let PageSources { simulation, scene, page, selected, baseline, browser, .. } = self;
+        let Observed { story, scene: scene_view, .. } = &*self.observed;
+        let world = simulation.world();
+        let open = page.0.open_tab().filter(|_| scene_view.cover.is_none());
+        let accounts = simulation.scene_builder.accounts();
+        let inspector = InspectorView::of_selection(world, accounts, &selected.0);
+        let subject = Subject { open: page.0.open_node, thing: selected.thing() };
+        let mut subjects =
+            story.iter().filter(|story| !story.focus.shows_gap).flat_map(|story| &story.focus.subjects);
+        let in_caption =
+            subjects.find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
+        PageView {
+            state: page.0,
+            scene: scene_view.clone(),
+            bar: ActionBarView::of(world, self.pace()),
+            metrics: MetricsView {
+                cost: story.as_ref().and_then(|story| story.cost.clone()),
+                ..MetricsView::of(world, situation)
+            },
+            baseline: baseline.view().cloned(),
+            baseline_progress: None,
+            ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults()).then(|| LedgerView::of(world)),
+            hidden_tabs: switchyard_panels::hidden_tabs(world),
+            has_manual: browser.has_manual(),
+            has_essay: browser.has_essay(),
+            tape: match scene_view.strip.as_ref().and_then(|strip| strip.period) {
+                Some(period) => TapeView::over(simulation.time(), period.from, period.to),
+                None => TapeView::of(simulation.time()),
+            },
+            lab: None,
+            diagram: None,
+            form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
+            legend: LegendView {
+                marks: marks_of(&scene.0),
+                ..simulation.scene_builder.job_colours().legend()
+            },
+            selected: selected.thing(),
+            tab: open.map(|tab| self.build_tab(tab, inspector.as_ref(), earlier_tab)),
+            gap: situation.gap.as_ref().and_then(|gap| {
+                BackfillGap::of(world, gap, &|job| simulation.scene_builder.colour_of(world, job))
+            }),
+            inspector,
+            cards: Cards::of(world, simulation.scene_builder.job_colours(), subject, in_caption),
+            import: None,
+            menu: page.0.menu.map(|place| MenuView::of(world, place)),
+        }
     }
-    view.diagram =
-        labs.view().and_then(|lab| DiagramView::of(lab, world, simulation.scene_builder.accounts()));
-    if let Some(slide) = presenter.caption(world.now()) {
-        view.diagram = ReplicasView::of_slide(world, &slide.focus).map(DiagramView::Replicas);
+
+    fn build_tab(&self, tab: Tab, inspector: Option<&InspectorView>, earlier: Option<&TabView>) -> TabView {
+        let PageSources { simulation, page, baseline, labs, details, .. } = self;
+        let (world, time) = (simulation.world(), simulation.time());
+        let mut view = match (tab, baseline.view()) {
+            (Tab::Charts, Some(baseline)) => TabView::Charts(ChartsView::with_baseline(world, baseline)),
+            (Tab::Inference, _) => {
+                let outlook = details.outlook.0.as_ref().map(|(_, outlook)| outlook);
+                TabView::Inference(InferenceView::of(world, time.history().world(), outlook).map(Box::new))
+            }
+            // A lab injects its fault in the same action that starts a daemon, so its baseline has neither.
+            (Tab::Automation, baseline) => {
+                TabView::Automation(AutomationView::of(world, baseline.filter(|_| labs.view().is_none())))
+            }
+            _ => {
+                let accounts = simulation.scene_builder.accounts();
+                TabView::of(tab, time, accounts, &page.0, &details.terminal.0, inspector, earlier)
+            }
+        };
+        if let TabView::Events(events) = &mut view {
+            for line in &mut events.lines {
+                if let Some(switchyard_sim::Event::Intervened(command)) = &line.event {
+                    let planned = &simulation.source.scenario.interventions;
+                    line.words = attributed(world, planned, line.secs, command);
+                }
+            }
+        }
+        if let TabView::Invariants(invariants) = &mut view {
+            invariants.tell_cost(details.check_cost.0);
+        }
+        view
     }
-    if let Some(TabView::Compare(compare)) = &mut view.tab {
-        *compare = comparison.view();
-    }
-    if let Some(TabView::Now(now)) = &mut view.tab {
-        *now = now_tab.view();
+
+    /// Updates what is cheap enough to follow in every frame.
+    fn update_live_parts(&self, view: &mut PageView) {
+        let PageSources { simulation, baseline, labs, presenter, details, .. } = self;
+        let Observed { story, scene: scene_view, .. } = &*self.observed;
+        let world = simulation.world();
+        view.import = simulation.intake.dialog();
+        if let Some(live) = simulation.source.live() {
+            // The forecast names days, and the other views count them.
+            view.bar.day = Some(format!(
+                "{}, day {}",
+                live.clock.weekday(world.now()),
+                switchyard_actions::words::day(world.now())
+            ));
+        }
+        if let Some(cover) = &scene_view.cover {
+            (view.bar.clock, view.tape) = (cover.clock.clone(), cover.tape.clone());
+        }
+        view.bar.can_check = simulation.source.has_recorded_waits();
+        view.baseline_progress = baseline.progress();
+        view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
+        if view.lab.as_ref() != labs.view() {
+            view.lab = labs.view().cloned();
+        }
+        view.diagram =
+            labs.view().and_then(|lab| DiagramView::of(lab, world, simulation.scene_builder.accounts()));
+        if let Some(slide) = presenter.caption(world.now()) {
+            view.diagram = ReplicasView::of_slide(world, &slide.focus).map(DiagramView::Replicas);
+        }
+        if let Some(TabView::Compare(compare)) = &mut view.tab {
+            *compare = details.comparison.view();
+        }
+        if let Some(TabView::Now(now)) = &mut view.tab {
+            *now = details.now.view();
+        }
     }
 }

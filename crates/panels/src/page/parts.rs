@@ -1,0 +1,259 @@
+//! Decides which parts the page has in this frame, and draws those that keep no state.
+
+use egui::{Color32, Context, Frame, Id, LayerId, Mesh, Rangef, Rect, vec2};
+use switchyard_lessons::lab::{BoardView, LabView};
+use switchyard_view::captions::{Caption, Shot};
+use switchyard_view::cards::Cards;
+use switchyard_view::diagram::DiagramView;
+use switchyard_view::embed::Controls;
+
+use super::{PageUi, PageView, Stage, area, layer, panel};
+use crate::action_bar::{BarOutput, action_bar_ui};
+use crate::caption::{caption_room, caption_ui};
+use crate::header::{header_ui, navigation_rect, scene_name};
+use crate::lab::{board_ui, diagram_ui, has_many_buttons, has_worksheet, verdict_ui};
+use crate::metrics::{is_large_column, metrics_ui};
+use crate::outbox::Outbox;
+use crate::panel_layout::{Contents, LayoutKind, PanelLayout, places};
+use crate::raft_by_hand::stage_area;
+use crate::scene_layout::{DrawnStrip, StripRoom, add_job_area, column_ui, strip_area};
+use crate::tape::timeline_ui;
+use crate::ui_colours::UiColours;
+
+/// Below a slider's chart, the worksheet scrolls if it is higher than this.
+const BELOW_SLIDER: f32 = 110.0;
+
+/// The parts of the page, and their places.
+pub(super) struct Parts<'a> {
+    pub ctx: &'a Context,
+    pub view: &'a PageView,
+    caption: &'a Caption,
+    stage: Stage,
+    pub contents: Contents,
+    pub layout: PanelLayout,
+    /// Whether a lab's verdict has a strip of its own, instead of being in the worksheet.
+    pub has_verdict_strip: bool,
+    /// Whether the scene's leading number and strip may show.
+    is_overview: bool,
+    pub backdrop: Color32,
+}
+
+impl<'a> Parts<'a> {
+    pub(super) fn of(
+        page: &PageUi,
+        ctx: &'a Context,
+        view: &'a PageView,
+        caption: &'a Caption,
+        stage: Stage,
+    ) -> Self {
+        let (lab, controls) = (view.lab.as_ref(), stage.around.controls);
+        let has_verdict_strip = LayoutKind::of(ctx.content_rect(), controls) == LayoutKind::Desktop;
+        let investigation =
+            lab.and_then(|lab| lab.investigation.as_ref()).filter(|_| controls != Controls::None);
+        let worksheet = lab.filter(|lab| investigation.is_none() && has_worksheet(lab, has_verdict_strip));
+        let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
+        let board = lab.and_then(|lab| lab.board.as_ref());
+        let has_caption = controls != Controls::None || view.state.captions();
+        // A close-up needs the room and has its own cards, and an embed without a caption is only a picture.
+        let is_overview = has_caption && view.state.open_node.is_none() && !view.shows_attempts();
+        let lead = view.scene.lead.as_ref().filter(|_| is_overview);
+        let contents = Contents {
+            controls,
+            caption: has_caption,
+            lab: view.lab.is_some(),
+            many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
+            worksheet: worksheet.map(|_| {
+                page.worksheet.1.min(if has_slider && controls == Controls::Full {
+                    BELOW_SLIDER
+                } else {
+                    f32::MAX
+                })
+            }),
+            diagram: view.diagram.is_some() || board.is_some(),
+            scene_beside_diagram: board.is_some_and(BoardView::keeps_scene)
+                || matches!(view.diagram, Some(DiagramView::Demand(_))),
+            racks_above_diagram: view.diagram.as_ref().is_some_and(DiagramView::keeps_racks),
+            wide_diagram: board.is_some() || view.diagram.as_ref().is_some_and(DiagramView::is_wide),
+            // A diagram always leaves room for a verdict, so that it doesn't move when one appears.
+            verdict: has_verdict_strip
+                && lab.is_some_and(|lab| {
+                    lab.verdict.is_some()
+                        || view
+                            .diagram
+                            .as_ref()
+                            .is_some_and(|diagram| !matches!(diagram, DiagramView::Slider(_)))
+                }),
+            quiz: lab.is_some_and(|lab| lab.quiz.is_some()),
+            investigation: investigation.is_some(),
+            focused: lab.is_some_and(|lab| lab.is_focused) || view.scene.cover.is_some(),
+            details: view.tab.is_some(),
+            details_width: page.details_width,
+            attempts: view.shows_attempts(),
+            lead: lead.is_some(),
+            wide_control: view.scene.name.is_some(),
+        };
+        let layout = places(ctx.content_rect(), contents);
+
+        let backdrop = UiColours::of_context(ctx).backdrop;
+        Parts { ctx, view, caption, stage, contents, layout, has_verdict_strip, is_overview, backdrop }
+    }
+
+    pub(super) fn is_interactive(&self) -> bool {
+        self.contents.controls != Controls::None
+    }
+
+    pub(super) fn draw_caption(&self) {
+        let &Parts { ctx, view, caption, contents, layout, backdrop, .. } = self;
+        let Some(band) = layout.caption else { return };
+        // The link to an action's lab follows the metrics where they have room for it, and otherwise the caption.
+        let has_column = layout.metrics.is_some_and(is_large_column);
+        let lab_link = caption.lab.filter(|_| contents.controls == Controls::Full && !has_column);
+
+        if !contents.investigation {
+            paint_fade(ctx, layout.free, backdrop);
+        }
+        let room = caption_room(band, &layout, scene_name(view, band.width()).is_some());
+        area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(backdrop), |ui| {
+            caption_ui(ui, caption, lab_link, room);
+        });
+    }
+
+    /// Draws what a lab or a scene shows in place of the cluster. Returns whether it is moving by itself.
+    pub(super) fn draw_diagrams(&self, free: &mut Rect, out: &mut Outbox) -> bool {
+        let &Parts { ctx, view, layout, backdrop, .. } = self;
+        let mut is_animated = false;
+        if let Some((diagram, place)) = view.diagram.as_ref().zip(layout.diagram) {
+            area(ctx, "diagram", place, Frame::new().fill(backdrop), |ui| {
+                is_animated = diagram_ui(ui, diagram, out);
+            });
+        }
+        if let Some(replicas) = &view.scene.replicas {
+            *free = stage_area(ctx, replicas, *free, view.state.open_tab().is_some(), self.is_interactive());
+        }
+        let lab = view.lab.as_ref();
+        let board = lab.and_then(|lab| lab.board.as_ref());
+        if let Some((board, place)) = board.zip(layout.diagram) {
+            area(ctx, "diagram", place, Frame::new().fill(backdrop), |ui| board_ui(ui, board));
+        }
+        if let Some((lab, place)) = lab.zip(layout.verdict) {
+            let card = Rect::from_center_size(
+                place.center() - vec2(0.0, 5.0),
+                vec2((place.width() - 48.0).min(1_120.0), place.height() - 12.0),
+            );
+            area(ctx, "verdict", place, Frame::new().fill(backdrop), |ui| {
+                verdict_ui(ui, lab, card);
+            });
+        }
+        is_animated
+    }
+
+    /// Draws the action bar and the header.
+    pub(super) fn draw_bars(&self, out: &mut Outbox) -> BarOutput {
+        let &Parts { ctx, view, layout, stage, .. } = self;
+        let mut bar = BarOutput::default();
+        if let Some(place) = layout.bar {
+            panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, &layout, stage.around, out));
+        }
+        if let Some(header) = layout.header {
+            let place = navigation_rect(header, layout.kind);
+            area(ctx, "navigation", place, Frame::NONE, |ui| header_ui(ui, view, layout.kind, out));
+            ctx.set_sublayer(layer("caption"), layer("navigation"));
+        }
+        bar
+    }
+
+    /// The cards explain the scene, so they go when it does.
+    pub(super) fn cards(&self) -> Option<&'a Cards> {
+        let Contents { diagram, quiz, investigation, lead, .. } = self.contents;
+        let are_hidden = diagram || quiz || investigation || lead && self.view.selected.is_none();
+        (!are_hidden).then_some(&self.view.cards)
+    }
+
+    /// `place` is what the cards have left for the metrics.
+    pub(super) fn draw_metrics(&self, place: Rect, free: Rect, out: &mut Outbox) {
+        let &Parts { ctx, view, contents, layout, stage, backdrop, .. } = self;
+        let lead = view.scene.lead.as_ref().filter(|_| contents.lead && Some(place) == layout.metrics);
+        let is_opaque = stage.is_zoomed || layout.diagram.is_some() || place.top() >= free.bottom();
+        let fill = backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
+        area(ctx, "metrics", place, Frame::new().fill(fill), |ui| {
+            if let Some(lead) = lead {
+                column_ui(ui, view, lead, out);
+            } else if !contents.focused {
+                metrics_ui(ui, &view.metrics, out);
+            }
+        });
+    }
+
+    /// The strip makes way for cards that have taken the room of the `metrics`.
+    pub(super) fn draw_strip(&self, metrics: Option<Rect>, free: &mut Rect, out: &mut Outbox) -> DrawnStrip {
+        let room = StripRoom {
+            shows_gap: self.caption.focus.shows_gap,
+            has_lead: self.layout.metrics.is_none(),
+            is_interactive: self.is_interactive(),
+        };
+        if self.is_overview && metrics == self.layout.metrics || room.shows_gap {
+            strip_area(self.ctx, self.view, room, free, out)
+        } else {
+            DrawnStrip::default()
+        }
+    }
+
+    /// The timeline is on the bar's upper edge, below the strip's `time_axis`, unless it has a place `inside` the bar.
+    pub(super) fn draw_timeline(&self, inside: Option<Rect>, time_axis: Option<Rangef>, out: &mut Outbox) {
+        let &Parts { ctx, view, layout, .. } = self;
+        let Some(bar) = layout.bar else { return };
+        let edge = Rect::from_x_y_ranges(
+            time_axis.map_or(bar.x_range(), |axis| axis.expand(7.0)),
+            bar.top() - 8.0..=bar.top() + 8.0,
+        );
+        if !view.shows_attempts() && !view.lab.as_ref().is_some_and(LabView::hides_playback) {
+            // Over HTML, the canvas wouldn't notice the pointer leaving the expanded timeline.
+            let is_below_html =
+                view.lab.as_ref().is_some_and(|lab| lab.board.is_some() || lab.investigation.is_some());
+            timeline_ui(
+                ctx,
+                &view.tape,
+                inside.unwrap_or(edge),
+                !is_below_html && layout.kind == LayoutKind::Desktop,
+                out,
+            );
+        }
+    }
+
+    /// Draws Add a job if the queue is in view, and returns its place.
+    pub(super) fn draw_add_job(&self, free: Rect, out: &mut Outbox) -> Option<Rect> {
+        let &Parts { ctx, view, caption, contents, layout, is_overview, .. } = self;
+        let has_queue = is_overview
+            && view.scene.name.is_none()
+            && !contents.lead
+            && !caption.focus.shows_gap
+            && caption.focus.shot == Shot::Cluster
+            && free.height() >= 150.0;
+        (has_queue
+            && self.is_interactive()
+            && view.lab.is_none()
+            && view.tab.is_none()
+            && view.selected.is_none()
+            && view.state.pen.is_none()
+            && !view.state.is_following)
+            .then(|| add_job_area(ctx, free, layout.kind == LayoutKind::Phone, out))
+    }
+}
+
+/// Blends the top of the scene into the caption band.
+fn paint_fade(ctx: &Context, free: Rect, color: Color32) {
+    let fade = Rect::from_x_y_ranges(ctx.content_rect().x_range(), free.top()..=free.top() + 22.0);
+    let mut mesh = Mesh::default();
+    let clear = Color32::TRANSPARENT;
+    for (corner, color) in [
+        (fade.left_top(), color),
+        (fade.right_top(), color),
+        (fade.left_bottom(), clear),
+        (fade.right_bottom(), clear),
+    ] {
+        mesh.colored_vertex(corner, color);
+    }
+    mesh.add_triangle(0, 1, 2);
+    mesh.add_triangle(1, 2, 3);
+    ctx.layer_painter(LayerId::background()).add(mesh);
+}
