@@ -9,6 +9,7 @@ pub const SLOTS_PER_NODE: usize = 8;
 
 /// A selectable object in the scene.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "thing"))]
 #[serde(rename_all = "snake_case")]
 pub enum Thing {
     Node(NodeId),

@@ -4,7 +4,7 @@
 //!
 //! Add its file to `crates/fabric/presets/`, and to both arrays in this file. Name it in the help texts of
 //! `crates/settings/src/table/cluster.rs` and `crates/cli/src/commands/inspect.rs`, and in `docs/hardware.schema.json`
-//! and `docs/scenario.schema.json`. Then regenerate the manual's tables.
+//! and `crates/sim/src/schema.rs`. Then regenerate the manual's tables.
 
 use std::ops::Deref;
 use std::str::FromStr;

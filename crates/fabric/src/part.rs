@@ -8,6 +8,7 @@ use thiserror::Error;
 
 /// A piece of hardware. GPUs are numbered physically, so all MIG instances of a GPU share its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Part {

@@ -53,6 +53,7 @@ impl Plugin {
 
 /// The scoring strategy of `NodeResourcesFit`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Strategy {
     /// Prefers the nodes that would be emptiest with the pod, which spreads pods out.
@@ -69,9 +70,16 @@ pub type ResourceWeights = [u16; 3];
 
 /// A scheduler's settings. The default matches an unmodified kube-scheduler 1.34.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 pub struct Profile {
     /// The weight of each plugin in [`Plugin::ALL`]. A weight of 0 disables the plugin's score.
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(
+            description = "The weights of TaintToleration, NodeAffinity, NodeResourcesFit, PodTopologySpread, InterPodAffinity, NodeResourcesBalancedAllocation and ImageLocality."
+        )
+    )]
     pub weights: [u16; 7],
     /// The scoring strategy of `NodeResourcesFit`.
     pub strategy: Strategy,

@@ -43,6 +43,7 @@ pub struct JobConstraints {
 
 /// A dependency on another job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Dependency {
     /// The job to wait for.
@@ -53,6 +54,7 @@ pub struct Dependency {
 
 /// The state that a [`Dependency`] waits for. The names are Slurm's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "lowercase")]
 pub enum DependencyKind {
     /// The other job has started.

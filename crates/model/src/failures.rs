@@ -33,6 +33,7 @@ use crate::{NodeId, RecordedFault, Reliability, Repair, SharedSort, SimDuration,
 
 /// Why a node failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum FailureCause {

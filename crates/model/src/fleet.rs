@@ -20,6 +20,11 @@ const GPUS_PER_NODE_MAX: u32 = 64;
 /// The description of a cluster's nodes and racks, as it appears in a scenario file. [`build`](Self::build) turns it into a
 /// [`Fleet`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(rename = "fleet", with = "FleetSpecInFile")
+)]
 #[serde(from = "FleetSpecInFile", into = "FleetSpecInFile")]
 pub struct FleetSpec {
     /// The cluster's display name.
@@ -34,6 +39,11 @@ pub struct FleetSpec {
 
 /// A group of identical nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(rename = "node_class", with = "NodeClassInFile")
+)]
 #[serde(from = "NodeClassInFile")]
 pub struct NodeClass {
     /// The name of the class, which [`naming`](Self::naming) uses as the prefix of its node names.
@@ -62,21 +72,33 @@ pub struct NodeClass {
 
 /// A [`NodeClass`] as files state it, with a key for its named resources.
 #[derive(Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields, expecting = "struct NodeClass")]
 struct NodeClassInFile {
+    /// The prefix of the names of this class's nodes.
     name: Arc<str>,
+    /// `from_one` (`n01`) or `dash_from_zero` (`n-0`). Default: `from_one`.
     #[serde(default)]
     naming: Naming,
+    /// Names of the first nodes.
     #[serde(default)]
     names: Vec<Arc<str>>,
+    /// The number of nodes.
     count: u32,
+    /// Each node's `cpus`, and optionally its `gpus` and `memory_mib`, which default to 0.
     node: Resources,
+    /// How many of them share a rack.
     nodes_per_rack: u32,
+    /// NVSwitch domains: `"node"`, `"none"`, `{"per_node": {"gpus": 4}}` or `{"nodes": {"nodes": 18}}`. Default:
+    /// `"node"`.
     #[serde(default)]
     domains: Domains,
+    /// The GPU model, which [jobs can request](reference/sites.md#the-terms-of-a-job).
     gpu_model: Option<Arc<str>>,
+    /// The features that jobs can request.
     #[serde(default)]
     features: Vec<Arc<str>>,
+    /// [Named resources](reference/sites.md#named-resources) per node.
     #[serde(default)]
     resources: NamedResources,
 }
@@ -120,6 +142,7 @@ impl NodeClass {
 
 /// How the nodes of a class are named.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Naming {
     /// The class's name followed by a zero-padded number from 1: `n01`, `n02`, ..., `n32`. Sorting by name preserves the
@@ -146,6 +169,7 @@ impl Naming {
 
 /// How GPUs are grouped into NVSwitch domains. The GPUs in a domain communicate over NVLink.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Domains {

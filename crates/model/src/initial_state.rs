@@ -11,6 +11,14 @@ use crate::{JobId, Names, NodeId, Placement, SimTime};
 ///
 /// The jobs themselves are in the run's workload. A job that was submitted by [`at`](Self::at) and isn't running is pending.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(
+        rename = "initial",
+        description = "The state in which the run starts. Times are in microseconds, and nodes are numbered from 0."
+    )
+)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct InitialState {
@@ -27,6 +35,7 @@ pub struct InitialState {
     pub names: Names,
     /// Why jobs are pending at this moment, where a snapshot says more than a simulation can find out. It affects no decision.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[cfg_attr(feature = "schemars", schemars(schema_with = "crate::schema::object"))]
     pub assessments: Arc<BTreeMap<JobId, Assessment>>,
 }
 
@@ -47,6 +56,7 @@ pub struct Assessment {
 
 /// A job that started before the run began. Its runtime and its time limit count from its start.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct StartedJob {
     /// The job's ID.
@@ -59,6 +69,7 @@ pub struct StartedJob {
 
 /// A node that accepts no new jobs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct UnavailableNode {
     /// The node.

@@ -8,6 +8,7 @@ use crate::{JobConstraints, JobId, Resources, SimDuration, SimTime, Truth};
 
 /// A fraction in thousandths, from 0 to 1000.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(transparent)]
 pub struct PerMille(pub u16);
 

@@ -87,6 +87,8 @@ mod racks;
 mod reliability;
 mod resources;
 mod run_digest;
+#[cfg(feature = "schemars")]
+mod schema;
 mod service;
 mod site;
 mod slurm_time;

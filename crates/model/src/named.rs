@@ -17,6 +17,11 @@ use crate::{CollectTree, Fleet, GpuSet, JobSpec, NodeClass, NodeId, Resources, S
 /// | [`millicpu`](Self::MILLICPU) | 1,000 for each CPU, implicitly | thousandths of a CPU, on top of its whole CPUs |
 /// | any other | this many | this many |
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(inline, with = "BTreeMap<String, u64>")
+)]
 #[serde(from = "BTreeMap<Arc<str>, u64>", into = "BTreeMap<Arc<str>, u64>")]
 pub struct NamedResources(Vec<(Arc<str>, u64)>);
 

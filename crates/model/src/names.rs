@@ -11,9 +11,12 @@ use crate::{CollectTree, JobId, LocalClock};
 ///
 /// Cloning is cheap.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Names {
+    /// Names by job ID.
+    #[cfg_attr(feature = "schemars", schemars(schema_with = "crate::schema::object"))]
     jobs: Arc<BTreeMap<JobId, Arc<str>>>,
     /// Whether the named jobs are model replicas. Those names come from a service's plan, and are never stored.
     #[serde(skip)]

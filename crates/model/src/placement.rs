@@ -8,6 +8,7 @@ use crate::{NodeId, Resources};
 
 /// A set of one node's GPUs. Bit `n` stands for GPU number `n`, from 0 to 63.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(transparent)]
 pub struct GpuSet(pub u64);
 
@@ -77,6 +78,7 @@ impl GpuSet {
 
 /// The resources that a job holds on one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 pub struct NodeShare {
     /// The node.
     pub node: NodeId,
@@ -85,6 +87,7 @@ pub struct NodeShare {
     /// Memory in MiB.
     pub memory_mib: u64,
     /// The GPUs that the job holds.
+    #[cfg_attr(feature = "schemars", schemars(description = "A bit mask: 255 is GPUs 0 to 7."))]
     pub gpus: GpuSet,
 }
 
@@ -97,6 +100,7 @@ impl NodeShare {
 
 /// The resources that a job holds: one share for each of its nodes, in node order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(transparent)]
 pub struct Placement(pub Vec<NodeShare>);
 

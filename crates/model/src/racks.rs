@@ -6,6 +6,7 @@ use crate::{Domains, FleetError, FleetSpec, NodeId, Rack, RackId};
 
 /// A rack with an explicit list of nodes, for clusters whose racks can't be derived from their classes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct RackSpec {
     /// The rack's nodes, from bottom to top. Nodes are numbered from 0, class by class.

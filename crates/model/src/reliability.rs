@@ -33,30 +33,48 @@ const TYPICAL_REPAIR: SimDuration = SimDuration::from_secs(20 * 3_600);
 /// assert_eq!(format!("{:.3}", reliability.expected_ettr(2_048).unwrap()), "0.614");
 /// ```
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "reliability"))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Reliability {
-    /// Failures per 1,000 node-days, for nodes that are not lemons.
+    /// Random failures per 1,000 node-days, drawn from `seed`.
+    ///
+    /// This is the rate of nodes that are not lemons.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 0, max = 100_000)))]
     pub failure_rate: f64,
-    /// Recorded faults to replay instead of random failures. Faults of nodes that the cluster doesn't have are ignored.
+    /// Recorded faults in place of random ones, each with `node` (from 0), `start_micros`, `end_micros` and an optional
+    /// `cause`.
+    ///
+    /// Faults of nodes that the cluster doesn't have are ignored.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub fault_trace: Vec<RecordedFault>,
-    /// How long a failed node stays out of service.
+    /// `"typical"` (the default), `{"fixed_secs": 1800}` or `{"median_secs": 1800}`.
     pub repair: Repair,
-    /// The fraction of nodes that are lemons, from 0 to 1. A lemon is a node that fails more often than the others.
+    /// The share of nodes that fail more often, as in `--lemons`.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 0, max = 1)))]
     pub lemon_share: f64,
-    /// The factor by which a lemon's failure rate exceeds that of other nodes.
+    /// How many times as often those nodes fail.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 1_000)))]
     pub lemon_factor: f64,
-    /// How many of the cluster's nodes are set aside as hot spares.
+    /// Nodes that are set aside as hot spares.
     pub spares: u32,
-    /// How long a job computes between two checkpoints.
+    /// The time between checkpoints.
+    ///
+    /// Only the time that a job computes counts.
     #[serde(rename = "checkpoint_secs", with = "optional_seconds", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schemars", schemars(with = "f64", range(min = 1)))]
     pub checkpoint: Option<SimDuration>,
-    /// How long a job is blocked while it writes a checkpoint.
+    /// The time to write a checkpoint.
+    ///
+    /// The job is blocked meanwhile.
     #[serde(rename = "checkpoint_write_secs", with = "seconds")]
+    #[cfg_attr(feature = "schemars", schemars(with = "f64", range(min = 0)))]
     pub checkpoint_write: SimDuration,
-    /// How long an interrupted job holds its new nodes before it resumes work.
+    /// The time to restart after an interruption.
+    ///
+    /// The job holds its new nodes meanwhile.
     #[serde(rename = "restart_secs", with = "seconds")]
+    #[cfg_attr(feature = "schemars", schemars(with = "f64", range(min = 0)))]
     pub restart: SimDuration,
 }
 
@@ -81,6 +99,7 @@ impl Default for Reliability {
 
 /// How long a failed node stays out of service.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[non_exhaustive]
 pub enum Repair {
     /// As in production: a median of 20 hours, with a long tail. A recorded fault lasts as long as it did.
@@ -89,9 +108,11 @@ pub enum Repair {
     Typical,
     /// Always this long. Zero means that a failed node is replaced at once.
     #[serde(rename = "fixed_secs", with = "seconds")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Seconds"))]
     Fixed(SimDuration),
     /// The typical distribution, scaled to this median.
     #[serde(rename = "median_secs", with = "seconds")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Seconds"))]
     Median(SimDuration),
 }
 
@@ -120,6 +141,7 @@ impl Repair {
 
 /// One row of a fault trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct RecordedFault {

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An amount of CPUs, GPUs and memory, such as a node's capacity or a task's request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Resources {
     /// CPUs, as the scheduler counts them.

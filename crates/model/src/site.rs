@@ -15,6 +15,14 @@ pub use quotas::{QosTable, Quota, QuotaHolder, QuotaScope, Quotas};
 
 /// The rules under which a cluster accepts and runs jobs. Its hardware and its scheduling policy are described separately.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(
+        rename = "site",
+        description = "The contents of a site file; see reference/sites.md. Times are in microseconds, and nodes are numbered from 0."
+    )
+)]
 #[serde(default, deny_unknown_fields)]
 pub struct Site {
     /// The partitions. If this is empty, one partition contains all nodes. A job that names no partition goes to the first
@@ -29,6 +37,7 @@ pub struct Site {
     pub associations: Vec<Association>,
     /// The number of licenses of each kind.
     #[serde(alias = "licenses")]
+    #[cfg_attr(feature = "schemars", schemars(extend("alias" = "licenses")))]
     pub licences: BTreeMap<Arc<str>, u32>,
     /// The advance reservations.
     pub reservations: Vec<AdvanceReservation>,
@@ -84,41 +93,42 @@ impl Site {
 
 /// A Slurm partition: a set of nodes with its own limits and priority.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Partition {
-    /// Its name.
+    /// The partition's name.
     pub name: Arc<str>,
-    /// The partition's nodes, or `None` for all nodes.
+    /// Node numbers, from 0. Default: all.
     #[serde(default)]
     pub nodes: Option<Vec<NodeId>>,
-    /// Whether jobs that name no partition go to this one.
+    /// `true` makes it the partition of jobs that name none. Otherwise, that is the first one.
     #[serde(default)]
     pub default: bool,
-    /// The maximum time limit of a job (`MaxTime`).
+    /// The maximum time limit (`MaxTime`). Default: unlimited.
     #[serde(default)]
     pub max_time: Option<SimDuration>,
-    /// The time limit for jobs that don't specify one (`DefaultTime`). If this is `None`, they get `max_time`.
+    /// The limit of a job that has none (`DefaultTime`). Default: `max_time`.
     #[serde(default)]
     pub default_time: Option<SimDuration>,
-    /// The maximum number of nodes per job (`MaxNodes`).
+    /// Nodes per job (`MaxNodes`). Default: unlimited.
     #[serde(default)]
     pub max_nodes: Option<u32>,
-    /// Jobs in a higher tier are considered first, and may preempt jobs in lower tiers (`PriorityTier`).
+    /// Higher tiers go first and may preempt (`PriorityTier`). Default: 1.
     #[serde(default = "one")]
     pub tier: u16,
-    /// The partition's factor in a job's priority, relative to the largest factor of any partition (`PriorityJobFactor`).
+    /// Priority, relative to the largest (`PriorityJobFactor`). Default: 1.
     #[serde(default = "one")]
     pub job_factor: u16,
-    /// What happens to its jobs when they are preempted. `None` uses the cluster's setting (`PreemptMode`).
+    /// How its jobs are preempted: `OFF`, `CANCEL` or `REQUEUE` (`PreemptMode`). Default: the policy's.
     #[serde(default)]
     pub preempt: Option<PreemptMode>,
-    /// How long one of its jobs may keep running after it is selected for preemption (`GraceTime`).
+    /// How long a preempted job keeps running (`GraceTime`). Default: 0.
     #[serde(default)]
     pub grace: SimDuration,
-    /// Whether its jobs always get whole nodes (`OverSubscribe=EXCLUSIVE`).
+    /// Its jobs don't share nodes (`OverSubscribe=EXCLUSIVE`). Default: `false`.
     #[serde(default)]
     pub exclusive: bool,
-    /// Whether the partition is down, so that its jobs stay pending (`State=DOWN`).
+    /// It starts no jobs (`State=DOWN`). Default: `false`.
     #[serde(default)]
     pub down: bool,
 }
@@ -149,26 +159,28 @@ impl Partition {
 
 /// A Slurm quality of service (QOS): a priority, preemption rights and limits that jobs request by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 pub struct Qos {
-    /// Its name.
+    /// The name of the QOS.
     pub name: Arc<str>,
-    /// Its priority. By default, it is divided by the highest priority of any QOS.
+    /// Its priority, relative to the highest (`Priority`). Default: 0.
     pub priority: u32,
-    /// The names of the QOS whose jobs it may preempt.
+    /// The QOS levels it may preempt (`Preempt`).
     pub preempt: Vec<Arc<str>>,
-    /// What happens to its jobs when they are preempted. `None` uses the cluster's setting (`PreemptMode`).
+    /// How its jobs are preempted: `OFF`, `CANCEL` or `REQUEUE` (`PreemptMode`). Default: the policy's.
     pub preempt_mode: Option<PreemptMode>,
-    /// How long one of its jobs may keep running after it is selected for preemption (`GraceTime`).
+    /// How long a preempted job keeps running (`GraceTime`). Default: 0.
     pub grace: SimDuration,
-    /// How long one of its jobs must run before it can be preempted (`PreemptExemptTime`).
+    /// How long its jobs run before they can be preempted (`PreemptExemptTime`). Default: the policy's.
     pub exempt: Option<SimDuration>,
-    /// Limits on its jobs: in total, per user and per job.
+    /// The limits on its jobs.
     pub limits: Limits,
 }
 
 /// What happens to a preempted job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "UPPERCASE")]
 pub enum PreemptMode {
     /// The job can't be preempted.
@@ -181,6 +193,7 @@ pub enum PreemptMode {
 
 /// A Slurm association: an account, or a user within an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Association {
     /// The account.
@@ -205,24 +218,26 @@ const fn one_share() -> u32 {
 
 /// The limits of a QOS or association. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "limits"))]
 #[serde(default, deny_unknown_fields)]
 pub struct Limits {
-    /// The maximum number of running jobs (`GrpJobs`).
+    /// Running jobs (`GrpJobs`).
     pub jobs: Option<u32>,
-    /// The maximum number of running jobs per user (`MaxJobsPerUser`).
+    /// Each user's running jobs (`MaxJobsPerUser`).
     pub jobs_per_user: Option<u32>,
-    /// The maximum total resources of all running jobs (`GrpTRES`).
+    /// The resources of all running jobs (`GrpTRES`).
     pub running: Option<ResourceCap>,
-    /// The maximum total resources of one user's running jobs (`MaxTRESPerUser`).
+    /// The resources of each user's running jobs (`MaxTRESPerUser`).
     pub running_per_user: Option<ResourceCap>,
-    /// The maximum resources of one job (`MaxTRESPerJob`).
+    /// One job's resources (`MaxTRESPerJob`).
     pub per_job: Option<ResourceCap>,
-    /// The maximum time limit of a job (`MaxWall`).
+    /// The time limit (`MaxWall`).
     pub wall: Option<SimDuration>,
 }
 
 /// An upper limit on each resource. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "resource_cap"))]
 #[serde(default, deny_unknown_fields)]
 pub struct ResourceCap {
     /// CPUs.
@@ -247,6 +262,7 @@ impl ResourceCap {
 
 /// Nodes that are reserved for certain users or accounts during a time window (Slurm: `scontrol create reservation`).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct AdvanceReservation {
     /// The name by which jobs request it.

@@ -25,11 +25,13 @@ pub use rows::TopologyRow;
 ///
 /// The default is empty, in which case the topology is derived from the racks. See [`Fleet::blocks`] and [`Fleet::tree`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Topology {
     /// The size of a base block in nodes, then the larger sizes, each a power-of-two multiple of the one before.
     #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schemars", schemars(inner(range(min = 1))))]
     pub block_sizes: Vec<u32>,
     /// The base blocks or the switches. Their order breaks ties, and decides which blocks form larger ones.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -46,6 +48,7 @@ pub struct Topology {
 
 /// The blocks or switches of some partitions (Slurm: `Topology=` on a `PartitionName` line). Without units, it is flat.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct PartitionTopology {
@@ -53,6 +56,7 @@ pub struct PartitionTopology {
     pub partitions: Vec<Arc<str>>,
     /// See [`Topology::block_sizes`].
     #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schemars", schemars(inner(range(min = 1))))]
     pub block_sizes: Vec<u32>,
     /// See [`Topology::units`].
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -74,6 +78,7 @@ impl PartitionTopology {
 
 /// A base block or a switch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "topology_unit"))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct TopologyUnit {

@@ -14,6 +14,7 @@ use crate::{Job, Kind};
 /// A simulation knows a job only by its size in whole CPUs. With this, its scheduler gets the job's real pods instead, with their
 /// selectors, tolerations, priority and admission.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct DumpedCluster {
@@ -22,12 +23,16 @@ pub struct DumpedCluster {
     /// When the dump was taken, on the simulation's clock.
     pub at: SimTime,
     /// One for each node of the simulated cluster, in the same order, as it is while in service.
+    #[cfg_attr(feature = "schemars", schemars(with = "Vec<serde_json::Value>"))]
     pub nodes: Vec<Node>,
-    /// The jobs that a queue manages.
+    /// The jobs that a queue manages, by job ID.
+    #[cfg_attr(feature = "schemars", schemars(with = "serde_json::Map<String, serde_json::Value>"))]
     pub gangs: BTreeMap<JobId, DumpedGang>,
     /// The jobs that are a single pod outside all queues. They take room, but no quota.
+    #[cfg_attr(feature = "schemars", schemars(with = "serde_json::Map<String, serde_json::Value>"))]
     pub lone_pods: BTreeMap<JobId, Arc<PodSpec>>,
     /// The pods that aren't jobs and never end, by node.
+    #[cfg_attr(feature = "schemars", schemars(with = "serde_json::Map<String, serde_json::Value>"))]
     pub fixed_pods: BTreeMap<u32, Vec<Arc<PodSpec>>>,
 }
 

@@ -14,6 +14,7 @@ use crate::{Draws, PodKey, QueueError, Team, Usage, kai, kueue, volcano};
 
 /// A scheduler with queues.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Kind {

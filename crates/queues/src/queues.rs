@@ -15,22 +15,33 @@ use crate::{DumpedCluster, Kind};
 ///
 /// Without teams or objects, there is one queue that holds the whole cluster and takes every job.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "queues"))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Queues {
-    /// One queue per team. If there are any, they replace the queues in `objects`.
+    /// One queue for each team, with a `name`, a `quota` in GPUs, and how many more it may `borrow` (by default, any
+    /// number). They replace the queues in `objects`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub teams: Vec<Team>,
-    /// Turns reclaim on or off in every queue. `None` keeps what the objects say, or the scheduler's default.
+    /// Whether a queue evicts borrowers to get its quota back. Default: as in `objects`; for teams, on under KAI only.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reclaim: Option<bool>,
-    /// How long an evicted job keeps its GPUs (`terminationGracePeriodSeconds`). The jobs of a dump have their own.
+    /// How long an evicted job keeps its GPUs. Default: 0.
+    ///
+    /// This is `terminationGracePeriodSeconds`. The jobs of a dump have their own.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grace_secs: Option<u32>,
     /// Queues, flavors, topologies and the scheduler's configuration. Another scheduler reads them as teams.
     #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(
+            with = "Vec<serde_json::Map<String, Value>>",
+            description = "[Kubernetes objects](models/kubernetes.md#queues-and-quotas) as JSON: queues, flavors, topologies and the scheduler's configuration."
+        )
+    )]
     pub objects: Vec<Value>,
-    /// The nodes and pods of the real cluster that these queues come from, if a simulation starts from its dump.
+    /// The real nodes and pods of a kubectl dump. Written when one is exported.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dump: Option<Arc<DumpedCluster>>,
 }
@@ -59,6 +70,7 @@ impl Queues {
 
 /// A team with its own queue.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Team {

@@ -10,6 +10,7 @@ use crate::{Charge, Discipline, NamedPolicy, Order, PlacementRule, PlanOn, Preem
 
 /// A scheduling policy: a queue order, a discipline, a placement rule and optional preemption.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "policy"))]
 #[serde(deny_unknown_fields)]
 pub struct Policy {
     /// The policy's name.
@@ -23,6 +24,12 @@ pub struct Policy {
     pub placement: PlacementRule,
     /// The preemption rules. `None` disables preemption.
     #[serde(default)]
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(
+            description = "The preemption rules, for a run that has a site. Durations are in microseconds."
+        )
+    )]
     pub preempt: Option<Preempt>,
 }
 

@@ -26,6 +26,7 @@ const SESSION: u64 = 1;
 
 /// How a replica ensures that a read reflects everything that was acknowledged before the read began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum ReadConsistency {
     /// The leader confirms its leadership with a quorum.

@@ -22,38 +22,48 @@ use crate::scenario_syntax::{self, Link};
 
 /// A fault, a repair or a request. In a scenario file: `{"crash_replica": "C"}`, `"heal"`, `{"set_backfill": false}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "command", !remote, transform = crate::schema::add_extended_commands))]
 #[serde(remote = "Self", rename_all = "snake_case", deny_unknown_fields)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Command {
     /// Kills a replica's process. Writes that its disk hasn't synced are lost.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     CrashReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// Restarts a replica from its disk.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     RestartReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// Injects a fault into a replica's disk.
     BreakDisk {
         #[serde(with = "scenario_syntax::replica")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
         replica: ReplicaId,
         fault: DiskFault,
     },
     /// Clears all ongoing faults of a replica's disk. Lost data stays lost.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     MendDisk(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// Cuts a compute node's power, which kills everything on it.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
     CrashNode(#[serde(with = "scenario_syntax::node")] NodeId),
     /// Boots a node, without any jobs.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
     RestartNode(#[serde(with = "scenario_syntax::node")] NodeId),
     /// Fails a GPU, which kills the processes on it.
     BreakGpu {
         #[serde(with = "scenario_syntax::node")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
         node: NodeId,
         /// The GPU's index in the node, starting at 0.
         gpu: u32,
         /// The GPU's fault.
         #[serde(deserialize_with = "own_gpu_fault")]
+        #[cfg_attr(feature = "schemars", schemars(with = "OwnGpuFault"))]
         fault: GpuFault,
     },
     /// Resets a GPU to clear a memory error (`nvidia-smi --gpu-reset`).
     ResetGpu {
         #[serde(with = "scenario_syntax::node")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
         node: NodeId,
         /// The GPU's index in the node, starting at 0.
         gpu: u32,
@@ -80,6 +90,7 @@ pub enum Command {
     Weather {
         /// The links.
         on: Link,
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Conditions"))]
         set: BTreeMap<LinkParameter, u64>,
     },
     /// Blocks these links for a while, and then delivers everything that was sent.
@@ -88,6 +99,7 @@ pub enum Command {
         on: Link,
         /// How long the links are blocked.
         #[serde(rename = "for", with = "scenario_syntax::duration")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
         lasts: SimDuration,
     },
     /// Starts holding matching messages when they arrive.
@@ -116,6 +128,7 @@ pub enum Command {
         drift_ppm: i32,
         /// How far the clock jumps forward.
         #[serde(default, with = "scenario_syntax::duration")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
         ahead: SimDuration,
     },
     /// Freezes the accounting database, so that it stops responding without reporting an error.
@@ -131,12 +144,15 @@ pub enum Command {
     /// Makes the shared file system writable again.
     MakeStorageWritable,
     /// Transfers leadership to this replica.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     Transfer(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// A replica's election timer fires now.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     Campaign(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// The operator asks a replica how many jobs are accepted, and which was the last.
     Ask {
         #[serde(with = "scenario_syntax::replica")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
         at: ReplicaId,
         /// How the replica ensures that its answer isn't stale.
         #[serde(default)]
@@ -156,22 +172,31 @@ pub enum Command {
     /// `exact`, `padded:3`. This variant also carries every [extended](Self::as_extended) command.
     // Their names are aliases only so that the error for an unknown command lists them.
     #[serde(alias = "set_arrival_rate")]
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(description = "A model of `replay --limits`, such as exact or padded:3.")
+    )]
     SetLimits(Arc<str>),
     /// Submits a whole-node job. Its ID is one more than the highest in the workload.
     Submit {
+        #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
         nodes: u32,
         /// The job's true runtime.
         #[serde(with = "scenario_syntax::duration")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
         runs: SimDuration,
         /// The job's time limit.
         #[serde(with = "scenario_syntax::duration")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
         limit: SimDuration,
     },
     /// The operator drains a node and notes why (`scontrol update ... reason=...`), or changes the note. [`Order::Resume`] undoes it.
     Drain {
         #[serde(with = "scenario_syntax::node")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
         node: NodeId,
         /// One line of at most 1,000 characters.
+        #[cfg_attr(feature = "schemars", schemars(length(max = 1000)))]
         reason: Arc<str>,
         /// Whether the node's jobs are requeued immediately (`state=down`).
         #[serde(default)]
@@ -188,10 +213,12 @@ pub enum Command {
     /// Like [`Submit`](Self::Submit), with all the options of a listed job. It is submitted now, so its `at` is ignored.
     SubmitJob(#[serde(serialize_with = "without_time")] Box<DetailedJob>),
     /// The operator reserves nodes (`scontrol create reservation`). Jobs that are already running on them keep running.
+    #[cfg_attr(feature = "schemars", schemars(with = "reservation::ReservationFile"))]
     CreateReservation(#[serde(with = "reservation")] Box<AdvanceReservation>),
     /// The operator deletes the reservation with this name.
     DeleteReservation(Arc<str>),
     /// The operator replaces the queues of Kueue, Volcano and KAI. Running jobs keep running.
+    #[cfg_attr(feature = "schemars", schemars(with = "Queues"))]
     SetQueues(#[serde(with = "queues_as_text")] Arc<Queues>),
     /// The operator turns reclaim on or off in all queues.
     SetReclaim(bool),
@@ -236,25 +263,29 @@ impl Command {
 }
 
 /// A GPU becomes [unavailable](GpuFault::Unavailable) only through another part, so files can't name that.
+#[derive(Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
+#[serde(rename = "GpuFault", rename_all = "snake_case")]
+enum OwnGpuFault {
+    MemoryError,
+    OffBus,
+}
+
 fn own_gpu_fault<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<GpuFault, D::Error> {
-    #[derive(Deserialize)]
-    #[serde(rename = "GpuFault", rename_all = "snake_case")]
-    enum Own {
-        MemoryError,
-        OffBus,
-    }
-    Ok(match Own::deserialize(deserializer)? {
-        Own::MemoryError => GpuFault::MemoryError,
-        Own::OffBus => GpuFault::OffBus,
+    Ok(match OwnGpuFault::deserialize(deserializer)? {
+        OwnGpuFault::MemoryError => GpuFault::MemoryError,
+        OwnGpuFault::OffBus => GpuFault::OffBus,
     })
 }
 
 /// A command and its time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Intervention {
     /// When the command is applied, counted from the start of the run.
     #[serde(with = "scenario_syntax::moment")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub at: SimTime,
     /// The command to apply.
     #[serde(rename = "do")]

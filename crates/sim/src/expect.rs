@@ -10,36 +10,44 @@ use crate::world::World;
 
 /// Something that must be true. In a scenario file: `{"leads": "B"}`, `"nobody_leads"`, `{"finished": 12}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "expected"))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Expected {
-    /// This invariant has been violated. A violation that isn't expected fails any scenario.
+    /// This [invariant](models/overview.md#invariants) has been violated.
+    ///
+    /// A violation that isn't expected fails any scenario.
     Breaks(Invariant),
     /// There is an active leader.
     SomebodyLeads,
     /// There is no active leader.
     NobodyLeads,
-    /// This replica is the active leader.
+    /// This replica has the highest term among running replicas that consider themselves leader, and has applied an
+    /// entry of that term, even if it is now isolated or paused.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     Leads(#[serde(with = "scenario_syntax::replica")] ReplicaId),
-    /// At least this many jobs were accepted.
+    /// At least this many submissions are applied, acknowledged or not.
     Accepted(u32),
-    /// At most this many jobs were accepted.
+    /// At most this many submissions are applied.
     AcceptedAtMost(u32),
-    /// At least this many jobs have ended.
+    /// At least this many job endings are committed, with any outcome.
     Finished(u32),
-    /// No replica has seen a higher term.
+    /// No running replica has a higher term.
     TermAtMost(u64),
-    /// The committed membership has exactly this many voters.
+    /// The last committed configuration has exactly this many voters, running or not, counting both halves of a joint
+    /// configuration.
     Voters(u32),
-    /// Exactly this many of the operator's reads were answered.
+    /// Exactly this many `ask` queries were answered.
     Answered(u32),
 }
 
 /// What must be true, and when.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Expectation {
     /// When to check, after all events at that time. `None` checks at the end of the run.
     #[serde(default, with = "scenario_syntax::perhaps_moment", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub by: Option<SimTime>,
     /// The condition that must be true.
     pub that: Expected,

@@ -14,61 +14,73 @@ const DRIFT_PPM_MAX: u32 = 333_333;
 
 /// The simulation's latencies, timeouts and related limits. Durations are in microseconds unless they are in ticks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "timing"))]
 #[serde(default, deny_unknown_fields)]
 pub struct Timing {
-    /// One tick of a replica's Raft clock.
+    /// One Raft tick. Default: 250 ms.
     pub tick_micros: u64,
-    /// The minimum election timeout, in ticks. A follower waits between this and twice this before it starts an
-    /// election.
+    /// Minimum election timeout; each is random and less than twice this. Default: 8.
     pub election_ticks: u32,
-    /// The interval between a leader's heartbeats, in ticks.
+    /// Heartbeat interval, below `election_ticks`. Default: 2.
     pub heartbeat_ticks: u32,
-    /// The maximum number of log entries in one message.
+    /// Maximum entries per append. Default: 64.
     pub entries_per_message: u32,
-    /// The minimum latency of a message, including the leaf and spine switches and the software at both ends.
+    /// The minimum latency of a message. Default: 2 ms.
+    ///
+    /// It includes the leaf and spine switches and the software at both ends.
     pub latency_micros: u64,
-    /// The maximum extra latency, in microseconds. Each message draws it uniformly.
+    /// The most that is added to a message's latency at random. Default: 1 ms.
     pub jitter_micros: u64,
-    /// Share of messages lost on every link, in millionths.
+    /// The rate of lost messages. Default: 0.
+    #[cfg_attr(feature = "schemars", schemars(range(max = 1_000_000)))]
     pub loss_ppm: u32,
-    /// Share of messages in the heavy tail, in millionths.
+    /// The rate of slow messages. Default: 0.
+    #[cfg_attr(feature = "schemars", schemars(range(max = 1_000_000)))]
     pub tail_ppm: u32,
-    /// The minimum extra latency of a message in the heavy tail. One in `k` of them takes `k` times as long.
+    /// The minimum delay of a slow message. One in `k` of them takes `k` times as long, up to 1,000 times. Default: 10
+    /// ms.
     pub tail_micros: u64,
-    /// Share of messages that arrive twice, in millionths.
+    /// The rate of duplicated messages. Default: 0.
+    #[cfg_attr(feature = "schemars", schemars(range(max = 1_000_000)))]
     pub duplicate_ppm: u32,
-    /// The maximum delay of a duplicate after the original, in microseconds.
+    /// The maximum delay of a duplicate. Default: 1 s.
     pub replay_micros: u64,
-    /// Share of messages that may overtake those sent before them, in millionths.
+    /// The rate of messages that may overtake others. Default: all.
+    #[cfg_attr(feature = "schemars", schemars(range(max = 1_000_000)))]
     pub reorder_ppm: u32,
-    /// The maximum number of messages in flight on a link. Further messages are dropped. 0 means no limit.
+    /// How many messages can be in flight on a link before more are dropped. Default: 0 (unlimited).
     pub capacity: u32,
-    /// The probability that a message triggers a clog of its link, in millionths.
+    /// The chance that a message clogs its link. Default: 0.
+    #[cfg_attr(feature = "schemars", schemars(range(max = 1_000_000)))]
     pub clog_ppm: u32,
-    /// The maximum duration of a clog, in microseconds. A clogged link delays all messages until the clog ends.
+    /// The maximum time for which a link stays clogged. Default: 5 s.
     pub clog_micros: u64,
-    /// The minimum duration of an fsync.
+    /// The minimum time of an fsync. Default: 4 ms.
     pub fsync_micros: u64,
-    /// The maximum extra duration of an fsync. Each write draws it uniformly.
+    /// The most that is added to an fsync at random. Default: 2 ms.
     pub fsync_jitter_micros: u64,
-    /// A node agent reports to the leader this often.
+    /// Node heartbeat interval, below `suspect_micros`. Default: 5 s.
     pub report_micros: u64,
-    /// A node may run jobs this long after it sent a report that the leader answered.
+    /// How long a node may run jobs after sending an acknowledged heartbeat. Default: 20 s (the page uses 5 min, like
+    /// Slurm and Kubernetes).
     pub lease_micros: u64,
-    /// The maximum drift of any host's clock, in microseconds per second. Leases are safe within this bound, because
-    /// the leader waits longer than a lease by the combined drift of both clocks.
+    /// Clock drift that leases tolerate; with more, or a clock jump, a job can run twice. Default: 200.
+    ///
+    /// The leader waits longer than a lease by the combined drift of both clocks.
+    #[cfg_attr(feature = "schemars", schemars(range(max = 333_333)))]
     pub drift_ppm: u32,
-    /// A node that was silent this long gets no new jobs.
+    /// Silence until a node gets no new jobs, at most `lease_micros`. Default: 11 s.
     pub suspect_micros: u64,
-    /// A client asks again, elsewhere, after this long without an answer.
+    /// Time until the login host tries another replica. Default: 1 s.
     pub client_retry_micros: u64,
-    /// How long the leader batches changes before it runs a scheduling pass.
+    /// Time from a change to its scheduling pass. Default: 5 ms.
     pub pass_delay_micros: u64,
-    /// The time that the accounting daemon takes to write records to its database.
+    /// The time of a write to the accounting database. Default: 10 ms.
     pub accounting_micros: u64,
-    /// A leader that can't reach the accounting tries again after this long.
+    /// The delay before such a write is retried. Default: 10 s.
     pub accounting_retry_micros: u64,
-    /// The number of applied entries after which a replica takes a snapshot and compacts its log.
+    /// Applied entries between snapshots; the last eighth stays in the log, and replicas further behind get the
+    /// snapshot. Default: 4,096.
     pub snapshot_entries: u32,
 }
 

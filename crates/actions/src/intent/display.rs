@@ -4,7 +4,7 @@
 //!
 //! A view in Details needs a variant in this file, its data in `crates/view/src/`, its drawing in `crates/panels/src/`,
 //! and an arm in `crates/panels/src/tab.rs`. Name it in `web/shell/messages-requests.mjs`, `web/embed.d.ts`,
-//! `docs/messages.schema.json`, `docs/lab.schema.json`, `docs/embed/element.md`, `docs/embed/links.md` and
+//! `docs/messages.schema.json`, `docs/embed/element.md`, `docs/embed/links.md` and
 //! `docs/open/page.md`. If it needs data from outside the world, pass that in `src/panels/mirror.rs`. An object in the
 //! scene has its state in `crates/scene/src/scene_state.rs`, its place in `crates/scene/src/layout/`, its shape in
 //! `crates/scene/src/shapes/` and its color in `crates/scene/src/palette.rs`. What a screen reader finds is in
@@ -16,6 +16,7 @@ use crate::thing::Thing;
 
 /// What a job's color stands for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Colouring {
     /// The account that the job is charged to.
@@ -27,6 +28,7 @@ pub enum Colouring {
     State,
     /// The utilization of the job's node or, for a pending job, the fraction of a node that it requests.
     #[serde(alias = "utilization")]
+    #[cfg_attr(feature = "schemars", schemars(extend("alias" = "utilization")))]
     Utilisation,
     /// The job's wait time.
     Wait,
@@ -80,6 +82,7 @@ impl Colouring {
 
 /// What each row of the Gantt chart represents.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum LaneOf {
     /// One row per node.
@@ -111,6 +114,7 @@ pub struct MenuPlace {
 
 /// A view in Details.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Tab {
     /// All fields of what is selected.
@@ -136,6 +140,7 @@ pub enum Tab {
     Compare,
     /// A snapshot of a real cluster, played forward.
     #[serde(alias = "forecast")]
+    #[cfg_attr(feature = "schemars", schemars(extend("alias" = "forecast")))]
     Now,
     /// The queues and quotas of Kueue, Volcano or KAI.
     Queues,

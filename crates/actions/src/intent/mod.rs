@@ -6,8 +6,8 @@
 //! `src/intents/mod.rs` and `src/driver/decide.rs`. Side effects, such as ending the tour, are in
 //! `src/intents/reactions.rs`. Its button goes in `crates/view/src/scenes/controls.rs`, its key in
 //! `crates/actions/src/keymap.rs`, its fact in `crates/view/src/situation/lead.rs`, and its caption in
-//! `crates/view/src/captions/story.rs`. To allow it in labs, edit `crates/lessons/src/lab/file.rs` and
-//! `docs/lab.schema.json`. Then regenerate the manual's tables.
+//! `crates/view/src/captions/story.rs`. To allow it in labs, edit
+//! `crates/lessons/src/lab/intents.rs`. Then regenerate the manual's tables.
 
 mod display;
 mod parts;
@@ -258,6 +258,7 @@ pub enum Intent {
 
 /// The directions in which a network partition blocks messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum CutDirection {
     /// Both ways.

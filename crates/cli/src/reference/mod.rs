@@ -4,6 +4,7 @@
 mod catalogs;
 mod command_line;
 mod comments;
+mod input_schemas;
 mod json;
 mod schemas;
 
@@ -32,14 +33,21 @@ fn text_of(path: &str) -> String {
 
 /// Asserts that the text between `<!-- generated: NAME -->` and `<!-- end -->` is up to date.
 fn assert_current(page: &str, parts: &[(&str, String)]) {
+    assert_file(page, |old| {
+        parts.iter().fold(old.to_owned(), |page, (name, text)| {
+            let (open, close) = (format!("<!-- generated: {name} -->"), "<!-- end -->");
+            let (before, rest) = page.split_once(&open).unwrap();
+            format!("{before}{open}\n\n{}\n\n{close}{}", text.trim(), rest.split_once(close).unwrap().1)
+        })
+    });
+}
+
+/// Asserts that `update` leaves a file of the manual as it is.
+fn assert_file(page: &str, update: impl FnOnce(&str) -> String) {
     let _lock = FILES.lock().unwrap_or_else(PoisonError::into_inner);
     let path = format!("{ROOT}/docs/{page}");
     let old = fs::read_to_string(&path).unwrap().replace("\r\n", "\n");
-    let new = parts.iter().fold(old.clone(), |page, (name, text)| {
-        let (open, close) = (format!("<!-- generated: {name} -->"), "<!-- end -->");
-        let (before, rest) = page.split_once(&open).unwrap();
-        format!("{before}{open}\n\n{}\n\n{close}{}", text.trim(), rest.split_once(close).unwrap().1)
-    });
+    let new = update(&old);
     if env::var_os("UPDATE_DOCS").is_some() {
         fs::write(path, new).unwrap();
     } else {

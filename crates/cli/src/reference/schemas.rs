@@ -2,11 +2,9 @@
 //!
 //! A description is Markdown, and its links are relative to `docs/`, where the schemas are.
 
-use std::fs;
-
 use serde_json::Value;
 
-use super::{assert_current, table};
+use super::{assert_current, input_schemas, table, text_of};
 
 /// A row for each key of `object`: the required ones first, and then the others in alphabetical order.
 fn keys(object: &Value) -> String {
@@ -24,9 +22,7 @@ fn keys(object: &Value) -> String {
 }
 
 /// `tables` has each table's name on the page, and the JSON pointer to its object in the schema.
-fn assert_tables(page: &str, schema: &str, tables: &[(&str, &str)]) {
-    let text = fs::read_to_string(format!("{}/../../docs/{schema}", env!("CARGO_MANIFEST_DIR"))).unwrap();
-    let root: Value = serde_json::from_str(&text).unwrap();
+fn assert_tables(page: &str, root: &Value, tables: &[(&str, &str)]) {
     let parts: Vec<_> =
         tables.iter().map(|&(name, pointer)| (name, keys(root.pointer(pointer).unwrap()))).collect();
     assert_current(page, &parts);
@@ -44,7 +40,7 @@ fn lab_keys() {
         ("tuning", "/definitions/tuning"),
         ("challenge", "/definitions/challenge"),
     ];
-    assert_tables("teach/labs.md", "lab.schema.json", &tables);
+    assert_tables("teach/labs.md", &input_schemas::lab(), &tables);
 }
 
 #[test]
@@ -58,7 +54,7 @@ fn scenario_keys() {
         ("expected", "/definitions/expected/anyOf/1"),
         ("timing", "/definitions/timing"),
     ];
-    assert_tables("reference/scenario.md", "scenario.schema.json", &tables);
+    assert_tables("reference/scenario.md", &input_schemas::scenario(), &tables);
 }
 
 #[test]
@@ -68,11 +64,12 @@ fn site_keys() {
         ("qos", "/definitions/site/properties/qos/items"),
         ("limits", "/definitions/limits"),
     ];
-    assert_tables("reference/sites.md", "scenario.schema.json", &tables);
+    assert_tables("reference/sites.md", &input_schemas::scenario(), &tables);
 }
 
 #[test]
 fn output_keys() {
+    let root = serde_json::from_str(&text_of("docs/output.schema.json")).unwrap();
     let tables = [
         ("now", "/definitions/now"),
         ("now_job", "/definitions/now_job"),
@@ -85,7 +82,7 @@ fn output_keys() {
         ("profile", "/definitions/profile"),
         ("dump", "/definitions/dump"),
     ];
-    assert_tables("reference/metrics.md", "output.schema.json", &tables);
-    assert_tables("reference/scenario.md", "output.schema.json", &[("baseline", "/definitions/baseline")]);
-    assert_tables("models/kubernetes.md", "output.schema.json", &[("team", "/definitions/team")]);
+    assert_tables("reference/metrics.md", &root, &tables);
+    assert_tables("reference/scenario.md", &root, &[("baseline", "/definitions/baseline")]);
+    assert_tables("models/kubernetes.md", &root, &[("team", "/definitions/team")]);
 }

@@ -21,23 +21,30 @@ const HIDDEN_SEEDS: [u64; 5] = [1_001, 1_002, 1_003, 1_004, 1_005];
 
 /// The goals for a script. Each is a multiple of what a built-in policy achieves on the same jobs, so it holds for any seed.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "challenge"))]
 #[serde(deny_unknown_fields)]
 pub struct Challenge {
     /// The lines of the script that the editor starts with.
     pub script: Vec<String>,
-    /// Whether the visitor's script from an earlier challenge replaces the starting `script`.
+    /// `true` starts with the visitor's script from an earlier challenge, if there is one.
     #[serde(default)]
     pub keeps_script: bool,
-    /// The policy that the goals are relative to: one of the [`RIVALS`].
+    /// The policy that the goals are relative to: `fcfs`, `easy-machine` or `slurm`.
+    #[cfg_attr(feature = "schemars", schemars(extend("pattern" = "^(fcfs|easy-machine|slurm)$", "examples" = ["fcfs"])))]
     pub against: String,
+    /// The goal for the mean wait, as a multiple of that under `against`. This or `max_wait` is required.
+    #[cfg_attr(feature = "schemars", schemars(extend("exclusiveMinimum" = 0)))]
     pub mean_wait: Option<f64>,
+    /// The goal for the maximum wait, as a multiple of that under `against`.
+    #[cfg_attr(feature = "schemars", schemars(extend("exclusiveMinimum" = 0)))]
     pub max_wait: Option<f64>,
-    /// Whether the script has to start the jobs itself.
+    /// `true` requires a `schedule` function.
     #[serde(default)]
     pub needs_schedule: bool,
-    /// Whether the script has to backfill without delaying the first pending job.
+    /// `true` tests that `schedule` backfills without delaying the first pending job.
     #[serde(default)]
     pub needs_reservation: bool,
+    /// They are revealed one at a time. Backticks mark code.
     #[serde(default)]
     pub hints: Vec<String>,
 }

@@ -9,6 +9,7 @@ use super::expression::{Condition, Text};
 use super::fragmentation::Fragmentation;
 
 #[derive(Clone, Debug, PartialEq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "diagram"))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Diagram {
     /// Shows the scene although the lab has a default diagram. Reading the file replaces it with `None`.
@@ -16,13 +17,14 @@ pub enum Diagram {
     /// Nodes against time, with the gap before a large job.
     Gap(Gap),
     /// Every GPU of every node, once for each of these definitions, or once without any.
-    Gpus(Vec<Fragmentation>),
+    Gpus(#[cfg_attr(feature = "schemars", schemars(length(max = 3)))] Vec<Fragmentation>),
     /// The few entries of the replicas' logs around the latest job.
     Log,
     /// The queues of Kueue, Volcano or KAI, with the scheduler's reasoning.
     Queues,
     /// The replicas with their roles, timers and votes, and optionally their logs.
     Replicas {
+        /// Also shows their logs.
         #[serde(default)]
         log: bool,
     },
@@ -33,13 +35,22 @@ pub enum Diagram {
     /// How much of each job's work is done, against time.
     Progress(JobChart),
     /// Which GPUs each job has, and how long its training step takes.
-    Placements(Vec<JobId>),
+    Placements(#[cfg_attr(feature = "schemars", schemars(length(max = 3)))] Vec<JobId>),
     /// An all-reduce inside a job's node, and optionally the same on another hardware preset.
-    AllReduce { job: JobId, versus: Option<String> },
+    AllReduce {
+        job: JobId,
+        /// A hardware preset to compare with.
+        versus: Option<String>,
+    },
     /// The slots of GPUs that are divided with MIG.
     Mig(Mig),
     /// The clocks with which a node and the leader count down the node's lease.
-    Lease { node: NodeId, job: JobId, clocks: Vec<LeaseSide> },
+    Lease {
+        node: NodeId,
+        job: JobId,
+        /// The sides that have a deadline.
+        clocks: Vec<LeaseSide>,
+    },
     /// Labeled boxes on a grid, such as services that depend on each other.
     Boxes(Boxes),
     /// The demand of the first service, and its ready model replicas.
@@ -53,37 +64,44 @@ pub enum Diagram {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Gap {
     /// The job whose start closes the gap.
     pub before: JobId,
     /// The length of the time axis, which starts at 0.
     #[serde(with = "scenario_syntax::duration")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub span: SimDuration,
     /// A pending job whose time limit the visitor can drag.
     pub resize: Option<JobId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "job_chart"))]
 #[serde(deny_unknown_fields)]
 pub struct JobChart {
     /// The length of the time axis, which starts at 0.
     #[serde(with = "scenario_syntax::duration")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub span: SimDuration,
-    /// Each job with its label.
+    /// Job IDs with their labels.
     pub jobs: Vec<(JobId, Text)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Mig {
     pub node: NodeId,
+    #[cfg_attr(feature = "schemars", schemars(length(max = 4)))]
     pub gpus: Vec<u32>,
     /// The profile of an instance that the visitor can drag over the slots.
     pub drag: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum LeaseSide {
     Node,
@@ -91,32 +109,39 @@ pub enum LeaseSide {
 }
 
 #[derive(Clone, Debug, PartialEq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Boxes {
     /// The column headings: one for each column, or none at all.
     #[serde(default)]
     pub headings: Vec<String>,
+    #[cfg_attr(feature = "schemars", schemars(length(max = 24)))]
     pub items: Vec<BoxItem>,
 }
 
 #[derive(Clone, Debug, PartialEq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "box"))]
 #[serde(deny_unknown_fields)]
 pub struct BoxItem {
-    /// Its column and row, from 0.
+    /// The item's column and row, from 0.
     pub at: (u8, u8),
-    /// How many columns and rows it covers, if more than one.
+    /// How many columns and rows it covers.
     pub size: Option<(u8, u8)>,
+    /// Its title.
     pub name: String,
+    /// Its text, which can include metrics.
     pub text: Text,
-    /// Whether an arrow leads to the next column.
+    /// `true` draws an arrow to the next column.
     #[serde(default)]
     pub arrow: bool,
-    /// Alternative states of the box. The first one whose condition holds replaces the text.
+    /// Lists of a condition, a state (`ok`, `waiting` or `failed`) and a text. The first whose condition holds marks
+    /// the box and replaces its text.
     #[serde(default)]
     pub states: Vec<(Condition, BoxState, Text)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum BoxState {
     Ok,
@@ -125,11 +150,14 @@ pub enum BoxState {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Period {
     #[serde(with = "scenario_syntax::moment")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub from: SimTime,
     #[serde(with = "scenario_syntax::moment")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub to: SimTime,
 }
 

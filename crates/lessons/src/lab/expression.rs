@@ -14,6 +14,7 @@ const MOST_CHARACTERS: usize = 300;
 
 /// Comparisons joined by `and` and `or`, where `and` binds tighter: `replicas_off >= 3 and leaders == 0`.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "condition", with = "String", description = "Comparisons of metrics, joined by `and` and `or`.", extend("pattern" = "[=!]=|[<>]", "examples" = ["time >= 35 min"])))]
 #[serde(try_from = "String")]
 pub struct Condition(Vec<Vec<Comparison>>);
 
@@ -79,6 +80,7 @@ fn comparison(text: &str) -> Result<Comparison, String> {
 
 /// A text template with variables from the run, such as `{waiting} jobs are pending.`
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "text", with = "String", description = "At most 50 words, with metrics in braces.", extend("examples" = ["{waiting} jobs are pending."])))]
 #[serde(try_from = "String")]
 pub struct Text {
     /// Each variable with the words before it.

@@ -17,6 +17,7 @@ use super::challenge::Challenge;
 use super::diagram::Diagram;
 use super::exercise::ExerciseSpec;
 use super::expression::{Condition, Text};
+use super::intents::is_allowed;
 use super::question::Question;
 use super::sweep::Sweep;
 use super::tuning::Tuning;
@@ -33,43 +34,58 @@ const JOBS_FILE: &str = "jobs.csv";
 
 /// A lesson: a scenario, and steps through it.
 #[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Lab {
+    /// The format version, 1.
     #[serde(rename = "lab", deserialize_with = "known_version")]
+    #[cfg_attr(feature = "schemars", schemars(with = "u32", extend("const" = VERSION)))]
     _version: (),
-    /// For editors.
+    /// Where an editor finds this schema. Switchyard ignores it.
     #[serde(rename = "$schema")]
     _schema: Option<String>,
+    /// The lab's name.
     pub title: String,
+    /// A scenario with a `fleet` of up to 256 nodes, or `hardware` and up to 2,304, and up to 2,000 generated jobs.
     pub scenario: Scenario,
-    /// Whether the steps only work with the scenario's seed, so that a link's seed is ignored.
+    /// `true` ignores a link's `seed`.
     #[serde(default)]
     pub fixed_seed: bool,
-    /// The terminal gets more room.
+    /// `true` enlarges the terminal and offers an [incident](teach/incidents.md) at the end.
     #[serde(default)]
     pub(super) large_terminal: bool,
-    /// Hides the metrics, and on a narrow page the tabs of Details.
+    /// `true` hides the metrics, and on a narrow page the tabs of Details.
     #[serde(default)]
     pub(super) focused: bool,
-    /// What the scene leaves out.
+    /// A list of what to leave out of the scene: `replicas`, `queue` or both.
     #[serde(default)]
     pub(super) hide: Vec<ScenePart>,
-    /// Only while the file is read. It then becomes the diagram of every step that has none.
+    /// The [diagram](teach/labs.md#diagrams) of every step that has none.
+    ///
+    /// It is moved into those steps once the file is read.
     diagram: Option<Diagram>,
+    /// The runs behind a [slider](teach/labs.md#sliders) or a bar chart.
     pub(super) sweep: Option<Sweep>,
+    /// Buttons and labels in [another language](teach/labs.md#other-languages).
     #[serde(default)]
     pub phrases: super::Phrases,
-    /// The lines of a job table, which replaces the scenario's workload.
+    /// Lines of a [job table](reference/formats.md), header first, to replace the workload with one that has users and
+    /// accounts. It starts at time 0.
     #[serde(default)]
     jobs: Vec<String>,
+    /// The [steps](teach/labs.md#steps), from first to last.
+    #[cfg_attr(feature = "schemars", schemars(length(min = 1)))]
     pub(super) steps: Vec<Step>,
+    /// [Results](teach/labs.md#measured-results) shown with the last of `steps`.
     pub measured: Option<Measured>,
-    /// Only while the file is read. It then becomes the last two steps.
+    /// A closing question that applies the idea to a new case, with `text` and two or more `answers`. Exactly one of
+    /// them is correct. It adds two steps, with the ids `question` and `answer`, in which the answers cover the scene.
     question: Option<Question>,
     #[serde(skip)]
     has_question: bool,
-    /// Further reading, as titles and addresses.
+    /// Further reading, shown at the end, as pairs of title and `https://` address.
     #[serde(default)]
+    #[cfg_attr(feature = "schemars", schemars(with = "Vec<(String, super::schema::Address)>"))]
     pub reading: Vec<(String, String)>,
     /// The file as it was read, for links.
     #[serde(skip)]
@@ -83,60 +99,86 @@ impl PartialEq for Lab {
 }
 
 #[derive(Debug, Default, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "step"))]
 #[serde(deny_unknown_fields)]
 pub(super) struct Step {
+    /// The name by which other steps and links refer to it.
     pub id: String,
+    /// The caption, which can include [metrics](teach/labs.md#metrics) in braces.
     pub text: Text,
-    /// Restarts the scenario without any actions, and runs it to this time.
+    /// Restarts the scenario without the visitor's actions, and advances to this time.
     #[serde(default, with = "scenario_syntax::perhaps_moment")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub start_at: Option<SimTime>,
-    /// Rewinds the run to when the named step last began.
+    /// Returns to where the step with this id last began, in place of `start_at`.
     pub resume: Option<String>,
+    /// Runs [intents](teach/labs.md#intents).
     #[serde(default, rename = "do")]
+    #[cfg_attr(feature = "schemars", schemars(with = "Vec<super::intents::LabIntent>"))]
     pub intents: Vec<Intent>,
-    /// How much time passes after those intents, before the step is shown.
+    /// Skips this much time.
     #[serde(default, with = "scenario_syntax::duration")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub advance: SimDuration,
+    /// A [board](teach/labs.md#boards) to play on.
     board: Option<BoardSpec>,
+    /// An [exercise](teach/labs.md#exercises) on a timeline.
     exercise: Option<ExerciseSpec>,
-    /// Carries out the choices on the latest board, before the intents.
+    /// `true` carries out the choices on the latest [board](teach/labs.md#boards).
     #[serde(default)]
     apply_board: bool,
+    /// Shows the latest board again.
     show_board: Option<Shown>,
-    /// Set if the text is a verdict on an attempt.
+    /// `true` or `false` colors the headline as a success or a failure.
     pub goal_met: Option<bool>,
-    /// A condition that must hold for the step's text to be true.
+    /// Stops with an error unless this [condition](teach/labs.md#conditions) holds.
     pub assert: Option<Condition>,
+    /// Pairs of object and label. An object is `{"job": 3}`, `"accounting"`, `"storage"`, `"signal"` (the scheduler),
+    /// or, numbered from 0, `{"node": 0}`, `{"slot": [0, 7]}` (a GPU), `{"rack": 0}`, `{"leaf": 0}`, `{"spine": 0}` or
+    /// `{"replica": 0}`. With `hardware`, it can also be `{"part": {"nvswitch": [0, 2]}}` (a node and a number; also
+    /// `nic` and `nvlink`), `{"part": {"leaf": 0}}` (also `spine`) or `{"mig": [0, 3]}`. Nodes, racks, replicas and
+    /// parts must exist.
     #[serde(default)]
     pub point: Vec<(Thing, Text)>,
+    /// A [drawing](teach/labs.md#diagrams) that takes the scene's place.
     pub diagram: Option<Diagram>,
-    /// Terminal lines that contain one of these stand out.
+    /// Strings. Lines of terminal output that contain one of them are highlighted.
     #[serde(default)]
     pub highlight: Vec<String>,
-    /// The first and the last rack that the camera shows.
+    /// The first and last rack that the camera shows, such as `[0, 1]`.
     pub frame: Option<(RackId, RackId)>,
+    /// The answers to a question, which the visitor can skip.
     #[serde(default)]
     pub answers: Vec<Button>,
+    /// The actions on offer. If the visitor runs all of a button's commands another way, up to four steps earlier, that
+    /// counts as a press.
     #[serde(default)]
     pub buttons: Vec<Button>,
-    /// Prefixes of commands that also end the step.
+    /// The first words of other commands that end the step, such as `"order set_limit job 7"`.
     #[serde(default)]
     pub accepts: Vec<String>,
+    /// Lets the clock run.
     pub run: Option<Run>,
-    /// Shows the last answer with its reply.
+    /// `true` shows the last answer and its reply, marked as right or wrong.
     #[serde(default)]
     pub reply: bool,
-    /// The headings of two columns: this run, and the baseline without any actions.
+    /// Two headings, to show the rows for this run and for one without actions, at the same time. If all jobs here have
+    /// started (or ended), the other run continues until its jobs have too.
     pub columns: Option<(String, String)>,
+    /// A table, as pairs of label and text.
     #[serde(default)]
     pub rows: Vec<(String, Text)>,
+    /// Pairs of text and condition, checked off while true.
     #[serde(default)]
     pub goals: Vec<(Text, Condition)>,
+    /// A [tuning challenge](teach/labs.md#tuning).
     tuning: Option<Tuning>,
+    /// The script editor, with a [goal for the visitor's scheduler](teach/labs.md#scheduler-challenges).
     challenge: Option<Challenge>,
-    /// The first condition that holds selects the next step.
+    /// Pairs of condition and step id. The first condition that holds selects the next step.
     #[serde(default)]
     pub branches: Vec<(Condition, String)>,
+    /// The id of the next step.
     pub then: Option<String>,
     /// The private fields move here when the file is read.
     #[serde(skip)]
@@ -145,41 +187,54 @@ pub(super) struct Step {
 
 /// How time passes during a step.
 #[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "run"))]
 #[serde(deny_unknown_fields)]
 pub(super) struct Run {
+    /// Simulated seconds per second. Above 1, an election that is due at the start plays in slow motion.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 0.001, max = 36_000)))]
     pub speed: f64,
-    /// The step's maximum duration.
+    /// The maximum duration of the step.
     #[serde(rename = "for", with = "scenario_syntax::duration")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub lasts: SimDuration,
+    /// A [condition](teach/labs.md#conditions) that ends the step sooner.
     pub until: Option<Condition>,
-    /// The clock stops when each of these first holds, in order, and the text replaces the step's.
+    /// Pairs of condition and text. The clock stops when each first holds, in order, and the caption shows its text
+    /// until the next one.
     #[serde(default)]
     pub pauses: Vec<(Condition, Text)>,
-    /// Whether any action by the student counts as part of the lab.
+    /// Everything the visitor does becomes part of the lab.
     #[serde(default)]
     pub free: bool,
-    /// Whether to show the comparison with the baseline, which is the run without the last action.
+    /// `true` opens the charts, which compare the run with its baseline.
     #[serde(default)]
     pub baseline: bool,
 }
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "button"))]
 #[serde(deny_unknown_fields)]
 pub(super) struct Button {
+    /// The label.
     pub text: Text,
+    /// The [intents](teach/labs.md#intents) to run.
     #[serde(default, rename = "do")]
+    #[cfg_attr(feature = "schemars", schemars(with = "Vec<super::intents::LabIntent>"))]
     pub intents: Vec<Intent>,
+    /// The response to an answer. An answer with `then` can omit it, and is marked "(tried)" once played.
     pub reply: Option<Text>,
-    /// Without this, an answer is correct if its reply starts with "Yes".
+    /// Whether this answer is right. By default, it is if its reply starts with Yes.
     pub correct: Option<bool>,
-    /// Whether the lab stays on this step after the button is pressed.
+    /// `true` stays in the step after the button is pressed.
     #[serde(default)]
     pub stay: bool,
+    /// The id of the next step.
     pub then: Option<String>,
 }
 
 /// Metrics measured over many seeds.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Measured {
     pub text: String,
@@ -429,35 +484,9 @@ impl Step {
     }
 }
 
-/// A lab acts on its own run and chooses what is shown. It can't save files, open them, or start other runs.
-const fn is_allowed(intent: &Intent) -> bool {
-    use Intent::*;
-    matches!(
-        intent,
-        Do(_)
-            | KillLeader
-            | Kill(_)
-            | Restart(_)
-            | Heal
-            | ToggleBackfill
-            | Enter(_)
-            | RunTo(_)
-            | Select(_)
-            | Show(_)
-            | OpenNode(_)
-            | Home
-            | OpenTab(_)
-            | CloseDetails
-            | GanttBy(_)
-            | ColourBy(_)
-            | TakePen(_)
-            | OpenMenu
-            | CloseBaseline
-    )
-}
-
 /// A part of the scene that a lab can leave out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum ScenePart {
     Replicas,

@@ -6,6 +6,7 @@ use switchyard_sim::{JobState, World};
 
 /// Which free GPUs count as fragmented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Fragmentation {
     /// Free GPUs on nodes with too few for any pending pod.

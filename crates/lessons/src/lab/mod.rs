@@ -14,6 +14,7 @@ mod expression;
 mod file;
 mod fragmentation;
 mod goals;
+mod intents;
 mod list;
 mod lookahead;
 mod phrases;
@@ -23,6 +24,8 @@ mod rehearsal;
 mod reservation;
 mod retrace;
 mod run_cache;
+#[cfg(feature = "schemars")]
+mod schema;
 mod session;
 mod small_runs;
 mod sweep;

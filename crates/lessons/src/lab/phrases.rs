@@ -149,6 +149,11 @@ const MOST_CHARACTERS: usize = 300;
 
 /// Pairs of a phrase and its replacement.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(inline, with = "BTreeMap<String, String>")
+)]
 #[serde(try_from = "BTreeMap<String, String>")]
 pub struct Phrases(Arc<[(Phrase, String)]>);
 

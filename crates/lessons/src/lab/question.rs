@@ -12,6 +12,7 @@ use super::variable::Facts;
 use super::view::{Choice, LabView, Quiz};
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub(super) struct Question {
     text: Text,

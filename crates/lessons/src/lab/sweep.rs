@@ -21,34 +21,52 @@ const SLICE: u64 = 1_000;
 const PLACEHOLDER: &str = "\"$value\"";
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "sweep"))]
 #[serde(deny_unknown_fields)]
 pub(super) struct Sweep {
+    /// The name of the setting.
     label: String,
+    /// 2 to 24 durations, or pairs of label and value, such as `["8 nodes", 8]` or `["Kueue", "kueue"]`. Numbers and
+    /// durations must ascend.
+    #[cfg_attr(feature = "schemars", schemars(length(max = 24)))]
     values: Vec<Setting>,
     /// The label of the value at which the slider starts.
     start: Option<String>,
+    /// `true` makes the axis logarithmic.
     #[serde(default)]
     logarithmic: bool,
-    /// Keys that replace those of the lab's scenario.
+    /// Keys that replace those of the lab's scenario. Each `"$value"` becomes the value, with durations in
+    /// microseconds. A `workload` here also replaces the lab's `jobs`.
     scenario: Map<String, Value>,
+    /// The maximum duration of each run.
     #[serde(rename = "for", with = "scenario_syntax::duration")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     lasts: SimDuration,
+    /// A condition that ends a run sooner.
     until: Option<Condition>,
     /// The title of the results.
     axis: String,
-    /// Follows each result that is a plain number.
+    /// What follows each result, such as `%`.
     #[serde(default)]
     unit: String,
+    /// 1 to 3 pairs of label and [metric](teach/labs.md#metrics), read at the end of each run. The metrics must have
+    /// the same unit. A metric of an account has that account's color.
+    #[cfg_attr(feature = "schemars", schemars(length(max = 3)))]
     series: Vec<(String, Variable)>,
-    /// Stands in for a result that has no value.
+    /// The words for a metric without a value, which is drawn as a cross.
     missing: Option<String>,
+    /// `highest` or `lowest` marks the best value of the first series.
     best: Option<Best>,
+    /// A sentence about the chosen value's run.
     text: Text,
-    /// Conditions with their verdicts. The first condition that holds after a run gives its verdict. The first entry is the goal.
+    /// Pairs of condition and text. After a try, the first that holds becomes the headline. The first pair is the goal,
+    /// which replaces **Show the answer**, so follow the step with a `"curve"`.
     #[serde(default)]
     verdicts: Vec<(Condition, Text)>,
-    /// Replaces the step's text when the student asks for the answer.
+    /// The caption after **Show the answer**.
     answer: Option<Text>,
+    /// A `timelines`, `progress`, `placements`, `demand` or `gap` drawing of that run, shown with the curves if there
+    /// is room.
     diagram: Option<Diagram>,
     /// The run for each value, once the file has been read.
     #[serde(skip)]
@@ -56,6 +74,7 @@ pub(super) struct Sweep {
 }
 
 #[derive(Clone, Copy, Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 enum Best {
     Highest,
@@ -64,6 +83,11 @@ enum Best {
 
 /// A value and its label. A duration is stored in microseconds, which every key of a scenario accepts.
 #[derive(Debug, Deserialize)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(inline, schema_with = "super::schema::setting")
+)]
 #[serde(try_from = "Value")]
 struct Setting {
     label: String,

@@ -15,18 +15,26 @@ use super::{Adjustment, Control, LabView};
 const MOST_JOBS: u32 = 500;
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "tuning"))]
 #[serde(deny_unknown_fields)]
 pub(super) struct Tuning {
+    /// The name of the workload's generator.
     generator: String,
+    /// The number of jobs, up to 500.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 500)))]
     jobs: u32,
+    /// The workload's seed.
     seed: u64,
+    /// A [named policy](reference/settings.md#policies).
     policy: String,
-    /// Each setting has a label and options, and each option has a label and `KEY=VALUE` parameters. The
-    /// option without parameters is the default.
+    /// Pairs of label and options: `["Age", [["off", "PriorityWeightAge=0"], ["default", ""]]]`. The empty option
+    /// starts selected.
     settings: Vec<(String, Vec<(String, String)>)>,
+    /// The goal.
     #[serde(with = "scenario_syntax::duration")]
+    #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     mean_wait_under: SimDuration,
-    /// Jobs with at least this many nodes count as large.
+    /// The smallest node count of a large job.
     large_from_nodes: u32,
 }
 

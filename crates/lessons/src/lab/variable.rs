@@ -111,6 +111,7 @@ static VARIABLES: [(&str, Argument, Unit, Read); 42] = [
 
 /// A variable with its argument: `waiting`, `start 3`, `mean_wait vision`.
 #[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline, with = "String", extend("examples" = ["mean_wait"])))]
 #[serde(try_from = "String")]
 pub struct Variable {
     pub unit: Unit,

@@ -82,14 +82,19 @@ fn store_units(units: &[TopologyUnit], features: &mut Vec<Arc<str>>) {
 
 /// A [`FleetSpec`] as files state it.
 #[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields, rename = "FleetSpec", expecting = "struct FleetSpec")]
 pub(crate) struct FleetSpecInFile {
     name: Arc<str>,
+    /// Kinds of nodes. Each begins a new rack.
     classes: Vec<NodeClass>,
+    /// 0 puts all racks under one switch.
     #[serde(default)]
     racks_per_switch: u32,
+    /// All racks, where they do not follow from the classes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     racks: Vec<RackSpec>,
+    /// Blocks, switches and node weights for Slurm's topology plugins; see models/slurm.md.
     #[serde(default, skip_serializing_if = "Topology::is_empty")]
     topology: Topology,
 }

@@ -207,6 +207,20 @@ enum Stored {
     Textbook { built_in: String },
 }
 
+#[cfg(feature = "schemars")]
+impl CustomOrder {
+    /// The JSON schema of its stored form.
+    pub(crate) fn schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
+        schemars::json_schema!({"anyOf": [
+            {"type": "string", "examples": ["fn priority(job) { job.gpus }"]},
+            {"type": "object", "examples": [
+                {"text": "fn node_score(job, node) { node.idle_gpus }", "order": "shortest"},
+                {"built_in": "rr+quantum=2s"},
+            ]},
+        ]})
+    }
+}
+
 impl Serialize for CustomOrder {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if let Some(textbook) = self.textbook() {

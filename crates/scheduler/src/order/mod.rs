@@ -31,6 +31,7 @@ pub(crate) use tres::Amounts;
 
 /// The order of the queue. Ties are broken by arrival, then by job ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Order {
     /// By arrival (Slurm: `priority/basic`).
@@ -57,9 +58,22 @@ pub enum Order {
     /// By a weighted sum of factors (Slurm: `priority/multifactor`).
     Multifactor(Multifactor),
     /// Multifactor priority with additional options. [`Order::multifactor`] returns the settings of either variant.
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(
+            description = "The same with further settings; see cluster/slurm.md. Weights are by resource, as in cpu, mem or gres/gpu."
+        )
+    )]
     MultifactorWith(Multifactor, Arc<PriorityOptions>),
     /// By a [custom scheduler](crate::custom).
     #[serde(rename = "script")]
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(
+            schema_with = "CustomOrder::schema",
+            description = "The text of a Rhai script; see teach/schedulers.md. The object form adds the order that applies if the script has no priority function. With built_in, it is a textbook policy instead."
+        )
+    )]
     Custom(CustomOrder),
 }
 

@@ -26,6 +26,14 @@ const DAY: SimDuration = SimDuration::from_secs(24 * 3600);
 /// Omitted fields default to the values in the first version of slurm-scheduler-lab. [`Multifactor::slurm`] has Slurm's
 /// own defaults.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(
+        rename = "multifactor",
+        description = "Slurm's multifactor priority. Durations are microseconds."
+    )
+)]
 #[serde(deny_unknown_fields)]
 pub struct Multifactor {
     /// The weight of each factor.
@@ -69,6 +77,7 @@ pub struct Multifactor {
 
 /// The weight of each priority factor (Slurm: `PriorityWeight…`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 pub struct Weights {
     /// The weight of the age factor.
@@ -87,6 +96,7 @@ pub struct Weights {
 
 /// The priority weight of each trackable resource (Slurm: `PriorityWeightTRES`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 pub struct TresWeights {
     /// CPUs.
@@ -99,6 +109,7 @@ pub struct TresWeights {
 
 /// How the job size factor is computed. The cluster has N nodes and C CPUs, and the factor is capped at 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum SizeRule {
     /// cpus / C, as in the first version of slurm-scheduler-lab.
@@ -113,6 +124,7 @@ pub enum SizeRule {
 
 /// The algorithm that turns usage into a fair-share factor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum FairShare {
     /// F = 2^(-U/S), where S is the fraction of all shares and U is the fraction of all usage
@@ -129,6 +141,7 @@ pub enum FairShare {
 
 /// When all usage is reset to zero.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "UPPERCASE")]
 pub enum UsageReset {
     /// Never.
@@ -157,6 +170,7 @@ impl UsageReset {
 
 /// When an account is charged for a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Charge {
     /// Charges the job's whole true runtime when it starts. This leaks the future into priorities, so only a replay can

@@ -13,6 +13,7 @@ pub(crate) type ByResource = BTreeMap<String, f64>;
 /// The priority settings in `slurm.conf` that [`Multifactor`] doesn't cover. Set them with
 /// [`Policy::set`](crate::Policy::set).
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 pub struct PriorityOptions {
     /// `TRESBillingWeights` by partition name. The empty name holds the default for partitions without their own weights.
@@ -23,6 +24,7 @@ pub struct PriorityOptions {
     /// The months between usage resets, counted from January, or 0 for no resets.
     pub(crate) reset_months: u32,
     /// `FairShareDampeningFactor`, unless it is 1.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     pub(crate) dampening: Option<u32>,
 }
 
@@ -31,6 +33,7 @@ impl Eq for PriorityOptions {}
 
 /// A value of Slurm's `PriorityFlags`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub(crate) enum Flag {
     AccrueAlways,

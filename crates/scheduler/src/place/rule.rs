@@ -21,6 +21,7 @@ use crate::pass::free_capacity::FreeCapacity;
 /// every rule. Any other job fits either under all rules or under none, except for [`Block`](Self::Block) and
 /// [`Tree`](Self::Tree).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum PlacementRule {
     /// Fills the lowest-numbered nodes that have room, and takes the lowest-numbered free GPUs on each.

@@ -15,6 +15,7 @@ pub(crate) use select::{Candidate, Need, select};
 
 /// What allows one job to preempt another (Slurm: `PreemptType`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum PreemptBy {
     /// The job's QOS lists the victim's QOS as preemptable (`preempt/qos`).
@@ -26,6 +27,7 @@ pub enum PreemptBy {
 
 /// How preemption works on a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 pub struct Preempt {
     /// What allows one job to preempt another.
@@ -52,6 +54,7 @@ pub struct Preempt {
     /// The minimum time between two preemption requests for the same job (`KillWait` + `MessageTimeout`).
     pub repeat_after: SimDuration,
     /// The fraction of a victim's work that is kept.
+    #[cfg_attr(feature = "schemars", schemars(description = "Thousandths of its work that a victim keeps."))]
     pub checkpoint: PerMille,
 }
 

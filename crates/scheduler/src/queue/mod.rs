@@ -60,6 +60,7 @@ pub use slurm::{ParamProblem, PlanOn, SlurmOptions, SlurmParams};
 /// The queue discipline, which decides whether later jobs may start before the *head*: the first job in the queue that
 /// doesn't fit. The head's *shadow time* is when it fits if all jobs before it run to their time limits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Discipline {
     /// No backfill. The head blocks the jobs behind it.
@@ -106,6 +107,7 @@ pub enum Discipline {
     KubeScheduler(Profile),
     /// A simple baseline for pods, each of which works [on its own](Discipline::is_per_pod).
     #[serde(skip_deserializing)]
+    #[cfg_attr(feature = "schemars", schemars(with = "()"))]
     FirstFit(FirstFit),
     /// Kueue, Volcano or KAI, on the [cluster's queues](Cluster::queues). A job starts once all its pods are bound. An
     /// evicted job is requeued whole, at once and with its original submit time. There are no reservations.

@@ -14,12 +14,15 @@ use crate::scenario_syntax;
 
 /// An operator's request. In a scenario file: `{"drain": "n7"}`, `{"cancel": 12}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "order"))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Order {
     /// Stops new jobs from starting on the node, and lets running jobs continue (Slurm:
     /// `scontrol update nodename=... state=drain`).
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
     Drain(#[serde(with = "scenario_syntax::node")] NodeId),
     /// Returns the node to service (`state=resume`).
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
     Resume(#[serde(with = "scenario_syntax::node")] NodeId),
     /// Keeps the job from starting until it is released. It keeps its place in the queue (`scontrol hold`).
     Hold(JobId),
@@ -30,10 +33,13 @@ pub enum Order {
     /// Cancels a pending or running job (`scancel`).
     Cancel(JobId),
     /// Adds the replica on this host to the control plane, with an empty disk.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     AddReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// Removes the replica from the control plane.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     RemoveReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// Formats the replica's disk, and adds it again as a new member.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Replica"))]
     ReplaceReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// Changes the time limit of a pending or running job (`scontrol update JobId=... TimeLimit=...`).
     SetLimit {
@@ -41,6 +47,7 @@ pub enum Order {
         job: JobId,
         /// The new limit, counted from the job's start. A job that has already run longer is stopped.
         #[serde(with = "scenario_syntax::duration")]
+        #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
         limit: SimDuration,
     },
     /// A pending job gets another priority (`scontrol update JobId=... Nice=...`).

@@ -11,9 +11,11 @@ use crate::scenario_syntax;
 
 /// A fault of a replica's disk. Unless noted otherwise, it lasts until the disk is repaired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "disk_fault"))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum DiskFault {
     /// Every write takes this much longer.
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     Slow(#[serde(with = "scenario_syntax::duration")] SimDuration),
     /// Writes hang until the disk is repaired.
     Hung,

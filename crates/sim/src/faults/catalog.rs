@@ -1,6 +1,6 @@
 //! The fault catalog: one entry for each fault, with its target, effect, evidence and caption.
 //!
-//! To add a fault, add an entry at the end of `injected`, and its word to `docs/scenario.schema.json`. Scenario files, the
+//! To add a fault, add an entry at the end of `injected`, and regenerate the schemas. Scenario files, the
 //! terminal, the page and the fault search all read this table. Set `announced` if the cluster reports the fault. If the fields
 //! of [`FaultEntry`] can't express what it does, write a method in `world/injection.rs` and name it in `effect`.
 //!

@@ -103,6 +103,7 @@ impl FaultKind {
 
 /// A fault and its target. In a scenario file: `{"fault": "gpu_ecc", "node": "n3", "gpu": 2}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "silent_fault"))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the kind's scope says which targets it has")]
@@ -110,6 +111,7 @@ pub struct Fault {
     #[serde(rename = "fault")]
     pub kind: FaultKind,
     #[serde(default, with = "scenario_syntax::perhaps_node", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Node"))]
     pub node: Option<NodeId>,
     /// The GPU's index in the node, starting at 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]

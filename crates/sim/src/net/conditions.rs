@@ -14,6 +14,7 @@ const DAY_MICROS: u64 = 86_400_000_000;
 
 /// What can be set about a link. In a scenario file: `loss_ppm`, and so on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum LinkParameter {
     /// The minimum latency of a message, in microseconds.

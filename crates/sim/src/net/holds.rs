@@ -12,6 +12,7 @@ use crate::wire::MessageKind;
 
 /// A kind of message that can be held back by itself. In a scenario file: `"vote"`, `"append"` …
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum MessageClass {
     /// A vote or pre-vote request.
@@ -46,6 +47,7 @@ pub enum MessageClass {
 
 /// Messages of one kind, or of all kinds, on some links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "messages"))]
 #[serde(deny_unknown_fields)]
 pub struct MessageFilter {
     /// The links.

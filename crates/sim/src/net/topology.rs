@@ -8,6 +8,7 @@ use switchyard_model::ReplicaId;
 
 /// A partial network partition between the replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Topology {
     /// The leader and one follower can't reach each other, but both reach all the others. Without pre-vote and leader

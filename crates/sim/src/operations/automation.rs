@@ -10,6 +10,7 @@ use super::reaper::{Signature, Verdict};
 
 /// A program that watches the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Daemon {
     /// Finds jobs that hold GPUs and do no work: [`reaper`](super::reaper).
@@ -32,6 +33,7 @@ impl Daemon {
 
 /// What a daemon may do.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Mode {
     /// It does not run.

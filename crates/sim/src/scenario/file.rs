@@ -4,7 +4,7 @@
 //!
 //! A scenario's key is read in this file, written in `crates/sim/src/scenario/text.rs` and applied in
 //! `crates/sim/src/world/setup.rs`. If a released struct has no field for it, store it through
-//! `crates/sim/src/compat.rs`. Describe it in `docs/scenario.schema.json`, and regenerate the manual's tables.
+//! `crates/sim/src/compat.rs`. Its doc comment describes it to users, so regenerate the manual's tables and schemas.
 //!
 //! A link's key goes in `crates/link/src/lib.rs`, `crates/link/src/read.rs`, `crates/link/src/write.rs`, `src/link/`
 //! and `docs/embed/links.md`, and in `crates/link/src/origin.rs` if it changes the scenario.
@@ -27,63 +27,112 @@ use crate::timing::Timing;
 
 /// The fields of [`Scenario`], with those of its [`Environment`] and its hardware settings next to them.
 #[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields, expecting = "struct Scenario")]
-struct ScenarioFile {
-    /// The `$schema` key, which only editors use.
+pub(super) struct ScenarioFile {
+    /// Where an editor finds this schema. Switchyard ignores it.
     #[serde(rename = "$schema", default, skip_serializing)]
     _schema: String,
+    /// The format version, 1.
+    #[cfg_attr(feature = "schemars", schemars(extend("const" = 1)))]
     version: u32,
+    /// The scenario's title.
     name: Arc<str>,
+    /// A description of what it shows.
     #[serde(default, skip_serializing_if = "is_default")]
     about: Option<Arc<str>>,
+    /// Seeds everything except a generated workload. Default: 0.
     #[serde(default)]
     seed: u64,
+    /// [A preset's name, or the contents of a hardware file](models/hardware.md). Without it, placement doesn't affect
+    /// speed.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Hardware"))]
     hardware: Option<Hardware>,
+    /// The number of nodes of `hardware`, in place of `fleet`.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     nodes: Option<u32>,
+    /// The [nodes](reference/scenario.md#fleet). By default, the cluster is [sized for the
+    /// workload](reference/formats.md#guessed-clusters).
     #[serde(default, skip_serializing_if = "is_default")]
     fleet: Option<FleetSpec>,
+    /// [Rules that give profiles](models/hardware.md#assign-profiles-by-rule) to jobs that have none. Requires
+    /// `hardware`.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Profiles"))]
     profiles: Profiles,
+    /// Whether jobs [survive a failed NIC](models/hardware.md#nic-failover). Default: `true`.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(extend("default" = true)))]
     nic_failover: Option<bool>,
+    /// [Dollars per GPU-hour](reference/settings.md#price), such as `2.5`. Without it, no costs are shown.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 0.001, max = 10_000), with = "Option<f64>"))]
     price: Option<Price>,
+    /// [Node failures, repairs, hot spares and checkpoints](reference/scenario.md#failures-and-checkpoints).
     #[serde(default, skip_serializing_if = "is_default")]
     reliability: Reliability,
+    /// The contents of a [site file](reference/sites.md).
     #[serde(default, skip_serializing_if = "is_default")]
     site: Arc<Site>,
+    /// The Unix time at which the clock reads 0.
     #[serde(default, skip_serializing_if = "is_default")]
     unix_start: Option<u64>,
+    /// If true, decisions take no time while nothing fails, so jobs start [as in a
+    /// replay](models/overview.md#the-world-at-a-site).
     #[serde(default, skip_serializing_if = "is_default")]
     instant: bool,
+    /// The [jobs](reference/scenario.md#workload).
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "super::workload::WorkloadFile"))]
     workload: WorkloadSource,
+    /// [Inference services](cluster/inference.md#a-services-fields), such as `["chat:gpus=8,max=20"]`.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "Vec<crate::schema::Service>"))]
     services: Vec<Service>,
+    /// Starts the run at time `at` with `running` jobs, `held` job IDs and `unavailable` nodes; implies `instant`. An
+    /// exported snapshot also has its jobs' `names` and `assessments` (why they were pending), and its real nodes and
+    /// pods in the `dump` key of `queues`.
     #[serde(default, skip_serializing_if = "is_default")]
     initial: Option<Arc<InitialState>>,
+    /// A [named policy](reference/settings.md#policies), or one from `policies`. Default: `easy-machine`.
     #[serde(default = "default_policy")]
     policy: Arc<str>,
+    /// Custom policies, as in [Sites](reference/scenario.md#sites) or with a
+    /// [script](teach/schedulers.md#in-scenarios-and-links). The schema lists their parameters, and `placement`
+    /// defaults to first fit.
     #[serde(default, skip_serializing_if = "is_default")]
     policies: Vec<Policy>,
+    /// The [queues](reference/scenario.md#queues) of Kueue, Volcano or KAI. Default: one queue for all jobs.
     #[serde(default, skip_serializing_if = "is_default")]
     queues: Queues,
+    /// The size of the control plane, from 1 to 7. Default: 5.
     #[serde(default = "default_replicas")]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 7)))]
     replicas: u32,
+    /// Up to 7 hosts for more replicas, with the next letters. Default: 0.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(range(max = 7)))]
     spares: u32,
+    /// [Timers](reference/scenario.md#timers) and [network conditions](reference/scenario.md#the-network).
     #[serde(default)]
     timing: Timing,
+    /// [Safety rules](models/overview.md#rules) to disable.
     #[serde(default, skip_serializing_if = "is_default")]
     broken: Vec<Sabotage>,
+    /// What [must be true](reference/scenario.md#expectations) at given times, or at the end.
     #[serde(default, skip_serializing_if = "is_default")]
     expect: Vec<Expectation>,
+    /// The rules that `run --without-rule` disables, and the invariant that must then fail, as in `{"rules":
+    /// ["one_vote_per_term"], "breaks": "single_vote"}`.
     #[serde(default, skip_serializing_if = "is_default")]
     without: Option<RequiredRules>,
+    /// When the run ends. By default, that is when all jobs, interventions, expectations and requests are done.
     #[serde(default, with = "scenario_syntax::perhaps_moment", skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     until: Option<SimTime>,
+    /// [Actions](reference/scenario.md#interventions) and their times.
     #[serde(default, skip_serializing_if = "is_default")]
     interventions: Vec<Intervention>,
 }

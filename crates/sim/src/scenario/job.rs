@@ -18,79 +18,125 @@ use crate::scenario_syntax::{self, perhaps_duration};
 /// It takes whole nodes unless it asks for `tasks`, `gpus`, `cpus`, a `gpu_model`, or GPUs or shards among its `resources`.
 /// CPUs and memory that it does not specify are in proportion to its GPUs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "listed_job"))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the fields are those of `HandJob` and of a job's terms")]
 pub struct DetailedJob {
+    /// Its submission time. Default: 0.
     #[serde(default, with = "scenario_syntax::moment")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub at: SimTime,
-    /// The number of nodes, or zero if the job has `tasks` instead.
+    /// The number of nodes. Either this or `tasks` is required.
+    ///
+    /// It is zero if the job has `tasks`.
     #[serde(default, deserialize_with = "at_least_one_node", skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     pub nodes: u32,
+    /// Its runtime at full speed.
     #[serde(with = "scenario_syntax::duration")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub runs: SimDuration,
+    /// Its time limit.
     #[serde(with = "scenario_syntax::duration")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub limit: SimDuration,
+    /// The user who submits it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub user: Arc<str>,
+    /// Its account, which also names its queue.
     #[serde(default, skip_serializing_if = "is_default")]
     pub account: Arc<str>,
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(description = "One of the [site's](reference/sites.md) partitions.")
+    )]
     pub partition: Option<Arc<str>>,
+    /// Its QOS.
     #[serde(default, skip_serializing_if = "is_default")]
     pub qos: Option<Arc<str>>,
-    /// The value of its priority class under Kubernetes, from 0 to 1,000. A `qos` takes its place.
+    /// The value of its priority class under Kubernetes, 0 to 1000; a `qos` overrides it. Multifactor priority reads it
+    /// as the QOS factor, in thousandths. Default: 0.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(range(max = 1_000)))]
     pub priority: u16,
-    /// The number of tasks, which may share nodes (Slurm: `--ntasks`).
+    /// The number of tasks, which may share nodes.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     pub tasks: u32,
-    /// The number of GPUs per node or task.
+    /// GPUs per node or task.
     #[serde(default, skip_serializing_if = "is_default")]
     pub gpus: Option<u32>,
-    /// The number of CPUs per node or task.
+    /// CPUs per node or task. Default: in proportion to the GPUs.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     pub cpus: Option<u32>,
-    /// The memory per node or task, in MiB.
+    /// Memory per node or task. Default: in proportion to the GPUs.
     #[serde(default, skip_serializing_if = "is_default")]
     pub memory_mib: Option<u64>,
-    /// A GPU model or MIG profile.
+    /// The GPU model or MIG profile that it needs.
     #[serde(default, skip_serializing_if = "is_default")]
     pub gpu_model: Option<Arc<str>>,
     /// The named resources per node (Slurm: `--gres`).
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(description = "[Named resources](reference/sites.md#named-resources) per node.")
+    )]
     pub resources: NamedResources,
+    /// The features that its nodes must have.
     #[serde(default, skip_serializing_if = "is_default")]
     pub features: Vec<Arc<str>>,
+    /// `true` keeps other jobs off its nodes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub exclusive: bool,
+    /// A number that is subtracted from its priority.
     #[serde(default, skip_serializing_if = "is_default")]
     pub nice: i32,
+    /// Its earliest start. Default: 0.
     #[serde(default, with = "scenario_syntax::moment", skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub begin: SimTime,
+    /// Dependencies, such as `[{"job": 1, "kind": "afterok"}]`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub after: Vec<Dependency>,
+    /// The reservation that it runs in.
     #[serde(default, skip_serializing_if = "is_default")]
     pub reservation: Option<Arc<str>>,
     /// Its job profile, such as `data-parallel`, which decides how its speed depends on its placement.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(extend("examples" = ["data-parallel"]), description = "[How it communicates](models/hardware.md), such as `\"data-parallel\"`. Default: chosen by `profiles`."))]
     pub profile: Option<Arc<str>>,
     /// Slurm's `--segment`.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(
+            range(min = 1),
+            description = "Nodes per segment, as in Slurm's [`--segment`](models/slurm.md#job-options)."
+        )
+    )]
     pub segment: Option<u32>,
-    /// The count of Slurm's `--switches=COUNT@TIME`.
+    /// The most leaf switches that it may span, as in `--switches`.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     pub switches: Option<u32>,
-    /// The time of Slurm's `--switches=COUNT@TIME`.
+    /// How long it waits for a placement within `switches`.
     #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub switches_wait: Option<SimDuration>,
-    /// Its own checkpoint interval, in place of the scenario's. Zero means that it writes none.
+    /// Its own checkpoint interval, or 0 for none. Default: the interval in `reliability`.
     #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub checkpoint: Option<SimDuration>,
-    /// The name to display instead of "job 3". It is only for a workload's jobs, and doesn't affect the run.
+    /// Its name on the page, up to 40 characters. Default: "Job 3".
+    ///
+    /// It is only for a workload's jobs, and doesn't affect the run.
     #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(length(min = 1, max = 40)))]
     pub label: Option<Arc<str>>,
-    /// Marks the reader's job, which has its own name and color.
+    /// `true` makes the first such job pink, and calls it "Your job" unless it has a label.
     #[serde(default, skip_serializing_if = "is_default")]
     pub yours: bool,
 }

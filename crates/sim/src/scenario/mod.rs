@@ -31,6 +31,11 @@ pub const SCENARIO_VERSION: u32 = 1;
 
 /// Everything that determines a run. Its JSON form is the scenario file.
 #[derive(Clone, Debug, PartialEq)]
+#[cfg_attr(
+    feature = "schemars",
+    derive(schemars::JsonSchema),
+    schemars(rename = "scenario", with = "file::ScenarioFile")
+)]
 pub struct Scenario {
     /// The format's version: [`SCENARIO_VERSION`].
     pub version: u32,
@@ -69,6 +74,7 @@ pub struct Scenario {
 
 /// The rules that a scenario tests, and the invariant that they protect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct RequiredRules {
     /// The rules.

@@ -13,13 +13,17 @@ use crate::scenario_syntax;
 struct Node(#[serde(with = "scenario_syntax::node")] NodeId);
 
 #[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
-struct ReservationFile {
+pub(crate) struct ReservationFile {
     name: Arc<str>,
     #[serde(with = "scenario_syntax::moment")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     start: SimTime,
     #[serde(with = "scenario_syntax::moment")]
+    #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     end: SimTime,
+    #[cfg_attr(feature = "schemars", schemars(with = "Vec<crate::schema::Node>"))]
     nodes: Vec<Node>,
     #[serde(default, skip_serializing_if = "is_default")]
     users: Vec<Arc<str>>,

@@ -54,18 +54,19 @@ pub enum WorkloadSource {
 
 /// A file has one key for both kinds of job lists.
 #[derive(Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "workload"))]
 #[serde(rename = "WorkloadSource", rename_all = "snake_case", deny_unknown_fields)]
-enum WorkloadFile {
-    Generate {
-        name: Arc<str>,
-        jobs: u32,
-        seed: u64,
-    },
+pub(super) enum WorkloadFile {
+    /// Jobs from a generator of `switchyard generate`.
+    Generate { name: Arc<str>, jobs: u32, seed: u64 },
     Trace {
+        /// Relative to the scenario.
         file: Arc<str>,
+        /// Do not scale requests to the fleet.
         #[serde(default)]
         as_is: bool,
     },
+    /// Jobs, numbered from 1.
     Jobs(Vec<DetailedJob>),
 }
 

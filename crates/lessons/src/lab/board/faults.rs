@@ -11,18 +11,22 @@ use super::{Choice, NO_SUCH_MOVE, place_of, place_piece};
 use crate::lab::variable::is_on_disk;
 
 #[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub(in crate::lab) struct Faults {
     action: Action,
     /// Each label with the hosts that it stands for, such as the nodes of a rack.
     hosts: Vec<(String, Vec<Endpoint>)>,
     /// How many faults the student may choose.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     most: usize,
     /// The replicas say whether the job with this ID is in their log.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     job: Option<u64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 enum Action {
     Cut,

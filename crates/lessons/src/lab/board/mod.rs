@@ -39,16 +39,19 @@ pub const fn place_piece(piece: usize, place: usize) -> LabIntent {
 }
 
 #[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "board"))]
 #[serde(rename_all = "snake_case")]
 pub(super) enum BoardSpec {
     /// The nodes and minutes of each job, in the order of the queue.
+    #[cfg_attr(feature = "schemars", schemars(with = "Vec<(std::num::NonZeroU32, std::num::NonZeroU32)>"))]
     Schedule(Vec<(u32, u32)>),
     /// A schedule whose jobs arrive at different times.
     Table(TableSpec),
     Raft(raft::RaftSpec),
     /// A schedule with random jobs of this difficulty.
-    Round(usize),
+    Round(#[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 3)))] usize),
     /// The GPUs of each pod, in the order in which they arrive.
+    #[cfg_attr(feature = "schemars", schemars(with = "Vec<std::num::NonZeroU32>"))]
     Packing(Vec<u32>),
     Faults(Faults),
 }
@@ -62,6 +65,7 @@ impl BoardSpec {
 
 /// Whose decisions a later step shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Shown {
     Yours,

@@ -15,14 +15,18 @@ use super::{Choice, NO_SUCH_MOVE};
 const BASE: usize = 10;
 
 #[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub(in crate::lab) struct RaftSpec {
-    /// Spelled as in a link, as are the moves.
+    /// The replicas' logs, as in a link to Raft by hand.
     logs: String,
+    /// The moves that lead from those logs to the starting state.
     #[serde(default)]
     moves: Vec<String>,
+    #[cfg_attr(feature = "schemars", schemars(extend("examples" = ["leader C", "commit 3", "overwrite B", "two_leaders", "violation"])))]
     goal: String,
     /// How many moves the student may make.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     most: Option<usize>,
 }
 

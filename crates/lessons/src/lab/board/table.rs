@@ -16,11 +16,19 @@ const MOST_COLUMNS: u32 = 100;
 const MOST_MINUTES: u32 = 2_000;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct TableSpec {
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 16)))]
     nodes: u32,
+    /// Each job's arrival, nodes and minutes, in order of arrival.
+    #[cfg_attr(
+        feature = "schemars",
+        schemars(with = "Vec<(u32, std::num::NonZeroU32, std::num::NonZeroU32)>")
+    )]
     jobs: Vec<TableJob>,
     /// The highest mean wait that meets the goal, in minutes.
+    #[cfg_attr(feature = "schemars", schemars(range(min = 0)))]
     goal: f64,
 }
 

@@ -33,6 +33,7 @@ pub(super) const ROUNDS: usize = 3;
 pub(super) const WINS_TO_PASS: usize = 2;
 
 #[derive(Clone, Copy, Debug, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub(super) struct ExerciseSpec {
     topic: Topic,
@@ -40,6 +41,7 @@ pub(super) struct ExerciseSpec {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 enum Mode {
     Practice,

@@ -4,7 +4,7 @@
 //!
 //! Add the field to `SlurmOptions` in this file, since a new field in `SlurmParams` would break released struct
 //! literals. Parse it in `crates/scheduler/src/queue/slurm/settings.rs`, and apply it in that folder. List it in
-//! `crates/terminal/src/show_config.rs`, `docs/scenario.schema.json` and `docs/reference/settings.md`. Other keys of
+//! `crates/terminal/src/show_config.rs` and `docs/reference/settings.md`. Other keys of
 //! `slurm.conf` go in `crates/site/src/slurm_conf/keys.rs`, `crates/site/src/slurm_conf/read.rs` and
 //! `docs/cluster/slurm.md`.
 
@@ -18,6 +18,7 @@ use crate::pass::ranking::Key;
 ///
 /// Meaning and ranges: `slurm.conf(5)`. [`SlurmParams::set`] and [`SlurmParams::parse`] read them as Slurm does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "slurm"))]
 #[serde(default, deny_unknown_fields)]
 pub struct SlurmParams {
     /// An event-triggered main pass examines this many jobs plus one. Default 100.
@@ -58,6 +59,7 @@ pub struct SlurmParams {
 
 /// Additional `SchedulerParameters`. They are separate because the fields of [`SlurmParams`] can't change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct SlurmOptions {
@@ -69,6 +71,7 @@ pub struct SlurmOptions {
     /// Switchyard's own key: 1 if backfill cycles preempt, as in Slurm, and 0 if only main passes do, as in slurm-scheduler-lab.
     /// Default 1.
     #[serde(skip_serializing_if = "is_default_bf_preempt")]
+    #[cfg_attr(feature = "schemars", schemars(range(max = 1)))]
     pub bf_preempt: u32,
 }
 
@@ -88,6 +91,7 @@ impl Default for SlurmOptions {
 
 /// How backfill chooses among the nodes that could run a job.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum PlanOn {
     /// The nodes that `select/cons_tres` returns from Slurm's will-run test, including the side effects of how Slurm
