@@ -1,6 +1,7 @@
 //! The essay in `web/essay`. Each phrase with a number is rebuilt from the simulation, and no other number may appear.
 //!
 //! `UPDATE_DOCS=1` redraws its still pictures.
+#![allow(clippy::disallowed_methods)]
 
 use std::path::Path;
 
@@ -313,7 +314,12 @@ fn the_fair_share_figure_shows_what_each_team_has_used() {
 fn the_checkpoint_figure_opens_without_a_zero() {
     let mut figure = open("saving");
     for at in (0..20).map(|tenths| SimTime::from_micros(tenths * 100_000)) {
-        assert!(!sentence(&mut figure, at).contains("0 seconds"), "at {at}");
+        let text = sentence(&mut figure, at);
+        let expected = ["hasn’t done any work yet.", "has done 1 second of work"];
+        assert!(
+            expected.iter().any(|start| text.contains(start)) && !text.contains(" 0 "),
+            "at {at}: {text}"
+        );
     }
 }
 

@@ -300,15 +300,16 @@ fn aggregate_reservations_keep_their_times_when_assigned_to_nodes() {
 #[test]
 fn per_node_planning_is_stricter_than_aggregate_planning() {
     let of = |policy| {
-        let fleet = FleetSpec::uniform("machines", 2, Resources::cpus(1)).build().unwrap();
+        let fleet = FleetSpec::uniform("machines", 3, Resources::cpus(1)).build().unwrap();
         let mut site = Site::named(Cluster::new(Arc::new(fleet)), policy);
         site.submit(1, 0, 10, tasks(1));
-        site.submit(2, 0, 20, tasks(1));
+        site.submit(2, 0, 20, tasks(2));
         site.submit(3, 0, 20, tasks(2));
-        site.submit(4, 0, 10, tasks(1));
+        site.submit(4, 0, 20, tasks(1));
         reserved(&site.pass(0))
     };
-    assert_eq!(of("conservative-machine"), [(3, 20, vec![0, 1]), (4, 10, vec![0])]);
+    // One node is always free from 10 on, but it is node 0 until 20, and node 2 after that.
+    assert_eq!(of("conservative-machine"), [(3, 20, vec![0, 1]), (4, 20, vec![2])]);
     let times: Vec<_> = of("conservative").into_iter().map(|(job, at, _)| (job, at)).collect();
     assert_eq!(times, [(3, 20), (4, 10)]);
 }
