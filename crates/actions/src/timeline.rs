@@ -9,8 +9,8 @@ use switchyard_sim::{Command, CommandError, Event, History, Intervention, Progre
 use crate::message::last_word;
 /// The lowest and the highest memory limit that a script can set for a run's history, in MB.
 pub(crate) const BOUNDS: [u32; 2] = [32, 512];
-/// The default memory limit for history, in MB. It holds one checkpoint per minute for a day of the default cluster.
-const FIRST_BOUND: u32 = 256;
+/// The highest default memory limit, in MB.
+const MAX_DEFAULT_BOUND: usize = 256;
 
 /// Wall-clock seconds between checkpoints at high speeds.
 const COPY_SECS: f64 = 0.25;
@@ -28,6 +28,7 @@ const SLICE: u64 = 64;
 
 /// A kind of event at which playback can pause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum StopCondition {
     /// Any event.
@@ -92,8 +93,8 @@ pub struct Timeline {
     history: History,
     /// The displayed world while viewing the past.
     past: Option<World>,
-    /// Memory limit for checkpoints, in MB.
-    bound: u32,
+    /// The memory limit that a script has set, in MB.
+    bound: Option<u32>,
     /// The actions to [repeat](Self::repeat) that the run hasn't reached.
     upcoming: VecDeque<Intervention>,
 }
@@ -101,13 +102,14 @@ pub struct Timeline {
 impl Timeline {
     /// Starts a timeline at the world's current time.
     pub fn new(world: World) -> Self {
-        let most = copies_in(FIRST_BOUND, &world);
-        Timeline {
-            history: History::new("original run", world, CLOSEST, most),
-            past: None,
-            bound: FIRST_BOUND,
-            upcoming: VecDeque::new(),
-        }
+        let mut history = History::new("original run", world, CLOSEST, usize::MAX);
+        history.keep_within(default_bound(history.world()) * 1_000_000);
+        Timeline { history, past: None, bound: None, upcoming: VecDeque::new() }
+    }
+
+    /// Its worlds, for a caller that frees them a few at a time.
+    pub fn into_worlds(self) -> impl Iterator<Item = World> {
+        self.history.into_worlds().chain(self.past)
     }
 
     /// Applies these actions, which are in order, as the run reaches them. Unlike a scenario's plan, they don't return after an undo.
@@ -135,15 +137,17 @@ impl Timeline {
         all
     }
 
-    /// The history's memory limit, in MB.
-    pub const fn bound(&self) -> u32 {
-        self.bound
+    /// Takes over the memory limit of another run, unless that is only its default.
+    pub fn inherit_bound(&mut self, other: &Timeline) {
+        if let Some(mb) = other.bound {
+            self.set_bound(mb);
+        }
     }
 
     /// Sets the history's memory limit. Older checkpoints are thinned out, but the first is always kept.
     pub fn set_bound(&mut self, mb: u32) {
-        self.bound = mb;
-        self.history.keep(copies_in(mb, self.history.world()));
+        self.bound = Some(mb);
+        self.history.keep_within(mb as usize * 1_000_000);
     }
 
     /// Changes the price of a GPU-hour for the whole run, including its past.
@@ -333,9 +337,11 @@ impl Timeline {
     }
 }
 
-/// How many checkpoints of a world fit in `mb` megabytes.
-fn copies_in(mb: u32, world: &World) -> usize {
-    mb as usize * 1_000_000 / world.weight().max(1)
+/// The memory limit for a run's history, in MB. A run that is slower to replay gets more, so that its seeks stay short.
+fn default_bound(world: &World) -> usize {
+    let mb = 40 + world.agents().len() / 2 + world.jobs().len() / 500;
+    let factor = if world.policy().discipline.queue_kind().is_some() { 2 } else { 1 };
+    (factor * mb).min(MAX_DEFAULT_BOUND)
 }
 
 /// Whether so many messages are in flight or held that checkpoints would exhaust memory.
@@ -363,12 +369,12 @@ mod tests {
     fn less_memory_keeps_fewer_copies_and_reaches_back_as_far() {
         let mut time = Timeline::new(world(4, vec![job(1, "a", 100, 600, 3)], 0));
         time.run_until(SimTime::from_secs(6 * 3_600), u64::MAX, 60.0);
-        assert_eq!(time.history().copies(), 361);
+        assert!(time.history().copies() > 200);
         time.set_bound(8);
-        assert!(time.history().copies() * time.world().weight() <= 8_000_000);
+        assert!(time.history().weight() <= 8_000_000);
         assert!(time.history().copies() > 10 && time.history().copies() < 100);
         time.run_until(SimTime::from_secs(12 * 3_600), u64::MAX, 60.0);
-        assert!(time.history().copies() * time.world().weight() <= 8_000_000, "it stays so as time goes on");
+        assert!(time.history().weight() <= 8_000_000, "it stays so as time goes on");
         time.seek(SimTime::from_secs(150));
         assert_eq!((time.world().now(), time.world().counts().running), (SimTime::from_secs(150), 1));
     }
