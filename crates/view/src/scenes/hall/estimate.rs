@@ -36,7 +36,7 @@ pub(super) fn faults(
     faults
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Estimate {
     pub settings: Reliability,
     lease: SimDuration,
