@@ -28,10 +28,16 @@ thread_local! {
     static SEEK: Cell<Option<f64>> = const { Cell::new(None) };
     static STATE: RefCell<String> = const { RefCell::new(String::new()) };
     static WATCHED: Cell<u32> = const { Cell::new(0) };
+    static IS_SCRIPTED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Serializing the state is expensive, so it stops this many frames after the last request.
 const FRAMES_WATCHED: u32 = REQUESTED_FRAMES;
+
+/// Whether a script has ever read the state, or asked for a time.
+pub(crate) fn is_scripted() -> bool {
+    IS_SCRIPTED.get()
+}
 
 /// Keys that other plugins add to the state.
 #[derive(Resource, Default)]
@@ -63,6 +69,7 @@ pub fn switchyard_act(intent: &str) -> Option<String> {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_stop_at(micros: f64) {
     request_frames();
+    IS_SCRIPTED.set(true);
     STOP_AT.set(Some(micros));
 }
 
@@ -70,6 +77,7 @@ pub fn switchyard_stop_at(micros: f64) {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_seek(micros: f64) {
     request_frames();
+    IS_SCRIPTED.set(true);
     SEEK.set(Some(micros));
 }
 
@@ -77,6 +85,7 @@ pub fn switchyard_seek(micros: f64) {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_state() -> String {
     request_frames();
+    IS_SCRIPTED.set(true);
     WATCHED.set(FRAMES_WATCHED);
     STATE.with_borrow(String::clone)
 }

@@ -1,0 +1,39 @@
+//! Starts the default run over when it ends, so that a page that is only being watched doesn't go dark.
+
+use bevy::prelude::*;
+use switchyard_link::Camera;
+
+use super::{Simulation, new_run};
+use crate::camera::Orbit;
+use crate::intents::reactions::Interacted;
+use crate::modes::LinkState;
+use crate::scene::Selected;
+use crate::web::exports::is_scripted;
+use crate::web::guest::CurrentSurroundings;
+
+pub(super) fn start_over(
+    mut simulation: ResMut<Simulation>,
+    mut selected: ResMut<Selected>,
+    mut interactions: MessageReader<Interacted>,
+    around: Res<CurrentSurroundings>,
+    link: Res<State<LinkState>>,
+    orbit: Res<Orbit>,
+) {
+    let is_touched =
+        interactions.read().count() > 0 || *link == LinkState::Opening || simulation.intake.is_busy();
+    if is_touched && simulation.is_untouched {
+        simulation.is_untouched = false;
+    }
+    if !simulation.is_untouched || !simulation.playback.ended {
+        return;
+    }
+    // A script or a host page may be waiting for the end, and a hero has its own rule.
+    let is_controlled = is_scripted() || around.0.framed || around.0.is_hero;
+    let has_moved_camera = matches!(orbit.for_link(), Camera::At(_));
+    if !is_controlled
+        && !has_moved_camera
+        && let Ok(next) = new_run::first(false)
+    {
+        new_run::replace(&mut simulation, next, &mut selected);
+    }
+}

@@ -1,0 +1,85 @@
+//! What lets a page stay open: starting over at the end, and replacing a run cheaply.
+
+use switchyard_actions::intent::Intent;
+use switchyard_engine::sizes::FIRST_MOMENT;
+use switchyard_model::SimTime;
+
+use super::{FakeBrowser, TestApp};
+use crate::driver::Simulation;
+use crate::web::exports::{switchyard_act, switchyard_seek, switchyard_state};
+
+/// Marks the run as ended, because really playing its two days would take too long. Returns whether it starts over.
+fn starts_over(app: &mut TestApp) -> bool {
+    // `TestApp::frame` would count as a script.
+    (0..3).for_each(|_| app.app.update());
+    let mut simulation = app.app.world_mut().resource_mut::<Simulation>();
+    (simulation.playback.ended, simulation.playback.playing) = (true, false);
+    let run = simulation.run;
+    app.app.update();
+    app.simulation().run > run
+}
+
+#[test]
+fn an_untouched_page_starts_over_and_keeps_its_address() {
+    let mut app = TestApp::before_first_frame(FakeBrowser::default());
+    for _ in 0..2 {
+        assert!(starts_over(&mut app));
+        assert_eq!((app.simulation().world().now(), app.simulation().playback.playing), (FIRST_MOMENT, true));
+    }
+    app.browser.fire_timeouts();
+    assert_eq!(app.browser.contents().address, "");
+    assert!(app.browser.contents().history.is_empty());
+
+    assert_eq!(switchyard_act(r#""faster""#), None);
+    assert!(!starts_over(&mut app));
+}
+
+#[test]
+fn a_link_to_a_time_stays_at_its_end() {
+    let browser = FakeBrowser::default();
+    browser.contents().address = "v=1&scene=cluster&t=10".to_owned();
+    let mut app = TestApp::before_first_frame(browser);
+    assert!((0..super::MAX_FRAMES).any(|_| {
+        app.app.update();
+        !app.simulation().is_placeholder
+    }));
+    assert!(!starts_over(&mut app));
+}
+
+#[test]
+fn an_embed_stays_at_its_end() {
+    let browser = FakeBrowser::default();
+    browser.contents().is_still_figure = true;
+    assert!(!starts_over(&mut TestApp::before_first_frame(browser)));
+}
+
+#[test]
+fn a_script_that_seeks_finds_the_end() {
+    switchyard_seek(FIRST_MOMENT.as_micros() as f64);
+    assert!(!starts_over(&mut TestApp::before_first_frame(FakeBrowser::default())));
+}
+
+#[test]
+fn a_script_that_only_watches_finds_the_end() {
+    switchyard_state();
+    assert!(!starts_over(&mut TestApp::before_first_frame(FakeBrowser::default())));
+}
+
+#[test]
+fn a_rerun_that_reuses_its_jobs_equals_a_new_run() {
+    let mut app = TestApp::paused();
+    for (key, value) in [("mix", "training"), ("checkpoint", "2min"), ("spares", "2"), ("load", "110%gpu")] {
+        let run = app.simulation().run;
+        app.act([Intent::EditSetting { key: key.into(), value: value.into() }]);
+        let simulation = app.simulation();
+        assert_eq!(simulation.run, run + 1, "{}", app.state()["notice"]);
+        let mut worlds =
+            [simulation.time().history().at(SimTime::ZERO), simulation.source.loaded_world().unwrap()];
+        for world in &mut worlds {
+            world.run_until(SimTime::from_secs(300), u64::MAX);
+        }
+        let [rerun, new] = worlds;
+        assert_eq!(rerun.digest(), new.digest(), "{key}");
+        assert!(rerun.jobs().iter().map(|job| &job.spec).eq(new.jobs().iter().map(|job| &job.spec)), "{key}");
+    }
+}
