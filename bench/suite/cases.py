@@ -19,7 +19,7 @@ REPLAY: Cases = [
     ),
     (
         "20,000 jobs on 407 nodes, with a `slurm.conf`",
-        "replay --generate poisson:20000:0:85% --slurm-conf crates/scheduler/benches/slurm.conf",
+        "replay --generate poisson:20000:0:85% --slurm-conf bench/scheduler/benches/slurm.conf",
     ),
     (
         "10,000 jobs at 120% load, `conservative`",

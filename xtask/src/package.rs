@@ -49,8 +49,12 @@ pub(crate) fn check_built(program: &Path) -> Outcome {
 fn package_crates() -> Outcome {
     // Verifying would compile every crate again; `tidy` finds files that are included from outside a crate.
     step("Packaging the crates", "under a minute", || {
-        run(cargo(&["package", "--workspace", "--locked", "--allow-dirty", "--no-verify", "--quiet"])
-            .args(["--exclude", "real-hosts"]))
+        run(cargo(&["package", "--workspace", "--locked", "--allow-dirty", "--no-verify", "--quiet"]).args([
+            "--exclude",
+            "real-hosts",
+            "--exclude",
+            "scheduler-benchmarks",
+        ]))
     })
 }
 

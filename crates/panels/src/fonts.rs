@@ -45,7 +45,6 @@ mod tests {
             as u32
     }
 
-    /// The expected widths are those of the real harfrust 0.12, for which `patches/harfrust` stands in.
     #[test]
     fn letters_are_kerned_and_marks_take_no_room() {
         assert_eq!(

@@ -21,7 +21,8 @@ pub(super) const EXTENSION: &str = "--features=switchyard-python/extension";
 /// Cargo chooses the features of dependencies from the selected packages, and compiles everything again when they change.
 /// Selecting these gives the short check the features of the whole workspace. They have no library, so `--lib`
 /// compiles none of them.
-const PROGRAMS: [&str; 4] = ["switchyard-cli", "switchyard-app", "switchyard-bindgen", "real-hosts"];
+const PROGRAMS: [&str; 5] =
+    ["switchyard-cli", "switchyard-app", "switchyard-bindgen", "real-hosts", "scheduler-benchmarks"];
 
 /// A compiled test executable.
 #[derive(Debug, PartialEq)]

@@ -1,7 +1,7 @@
 //! Measures how each policy scales, by running the same load for ten times as long. In `long_queue`, jobs arrive
 //! faster than they finish, so the queue gets ten times as long too. That should take at most 15 times the time.
 //!
-//! `cargo bench -p switchyard-scheduler --bench growth`
+//! `cargo bench -p scheduler-benchmarks --bench growth`
 #![allow(missing_docs, clippy::unwrap_used)]
 
 mod common;

@@ -1,6 +1,6 @@
 //! What it costs to place one job on 4,096 nodes, by each rule: a pass with one job in the queue.
 //!
-//! `cargo bench -p switchyard-scheduler --bench placement`
+//! `cargo bench -p scheduler-benchmarks --bench placement`
 #![allow(missing_docs, clippy::unwrap_used)]
 
 mod common;

@@ -1,6 +1,6 @@
 //! Slurm's schedulers on the 407 nodes of `slurm.conf`, and conservative backfill with a queue that keeps growing.
 //!
-//! `cargo bench -p switchyard-scheduler --bench site`
+//! `cargo bench -p scheduler-benchmarks --bench site`
 #![allow(missing_docs, clippy::unwrap_used)]
 
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! The replay of the KTH log by each discipline; of a generated workload of the same size if the log is missing. Also a
 //! replay on modeled hardware.
 //!
-//! `cargo bench -p switchyard-scheduler --bench replay`. docs/evidence/validation.md says where to put the log.
+//! `cargo bench -p scheduler-benchmarks --bench replay`. docs/evidence/validation.md says where to put the log.
 #![allow(missing_docs, clippy::unwrap_used, clippy::print_stderr)]
 
 mod common;
