@@ -23,13 +23,6 @@ impl Swap {
         time.history().current() == self.without
             && self.acts.last().is_some_and(|act| act.at <= time.world().now())
             && self.is_untouched(time, scenario)
-            && self.has_run(time, scenario)
-    }
-
-    /// Whether the branch with the action still exists. A newer one may have taken its place to save memory.
-    fn has_run(&self, time: &Timeline, scenario: &Scenario) -> bool {
-        let branch = time.history().branches().get(self.with);
-        branch.is_some_and(|branch| visitor_acts(branch.world(), scenario).starts_with(&self.acts))
     }
 
     fn is_untouched(&self, time: &Timeline, scenario: &Scenario) -> bool {

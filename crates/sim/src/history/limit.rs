@@ -1,4 +1,4 @@
-//! Keeps a history within its limits, by dropping the copies and branches that are least likely to be missed.
+//! Keeps a history within its limits, by dropping the copies that are least likely to be missed.
 
 use switchyard_model::SimTime;
 
@@ -8,8 +8,6 @@ use crate::world::World;
 /// A memory limit leaves at least this many copies besides the first of each branch, so that a very large cluster can
 /// still be rewound.
 const MIN_COPIES: usize = 4;
-/// A memory limit leaves at least this many branches.
-const MIN_BRANCHES: usize = 8;
 /// Under a memory limit, copies are denser only in the last 1/64 of the run. The others are evenly spaced, which makes
 /// the slowest seek as fast as it can be.
 const RECENT_SHARE: u64 = 64;
@@ -27,8 +25,7 @@ impl Branch {
 impl History {
     /// Limits the history's [weight](Self::weight) to about this many bytes, by thinning out its copies.
     ///
-    /// Once there are eight branches and they take a quarter of the limit, a new one replaces the branch that was least
-    /// recently current, and takes its index. The first branch, and the whole past of every remaining one, are kept.
+    /// Every branch keeps its first copy and its latest state, so many branches can exceed the limit.
     pub fn keep_within(&mut self, bytes: usize) {
         self.max_bytes = Some(bytes);
         self.thin_out();
@@ -45,7 +42,7 @@ impl History {
         copies.map(|copy| copy.weight).fold(0, usize::saturating_add)
     }
 
-    /// What only dropping a branch can free: its first copy and its latest state.
+    /// What thinning can't free: the first copy and the latest state of each branch.
     fn weight_of_branches(&self) -> usize {
         let weights = self.branches.iter().enumerate().map(|(index, branch)| {
             let nearest = &self.branches[self.last_child(index).unwrap_or(index)].copies[0].world;
@@ -108,39 +105,6 @@ impl History {
         let mut forks =
             std::iter::successors(self.branches[self.current].left, |fork| self.branches[fork.branch].left);
         forks.find(|fork| fork.branch == branch).map(|fork| fork.at)
-    }
-
-    /// Moves the newest branch, which is current, into the place of an old one if the branches take too much memory.
-    pub(super) fn replace_old_branch(&mut self) {
-        if self.branches.len() > MIN_BRANCHES
-            && self.max_bytes.is_some_and(|max| self.weight_of_branches() > max / 4)
-            && let Some(old) = (1..self.current).min_by_key(|index| self.branches[*index].last_used)
-        {
-            self.pass_on_past(old);
-            self.branches.swap_remove(old);
-            self.current = old;
-            self.reparent(self.branches.len(), old);
-        }
-    }
-
-    /// Gives a branch's past and its other children to its last child, so that nothing depends on it.
-    fn pass_on_past(&mut self, parent: usize) {
-        let Some(index) = self.last_child(parent) else { return };
-        let (mut past, fork) =
-            (std::mem::take(&mut self.branches[parent].copies), self.branches[parent].left);
-        let child = &mut self.branches[index];
-        let first = &child.copies[0].world;
-        past.retain(|copy| copy.leads_to(first.interventions(), first.now()));
-        let last_inherited = past.len().saturating_sub(1);
-        past.append(&mut child.copies);
-        (child.copies, child.left) = (past, fork);
-        child.weigh(last_inherited);
-        self.reparent(parent, index);
-    }
-
-    fn reparent(&mut self, from: usize, to: usize) {
-        let forks = self.branches.iter_mut().filter_map(|branch| branch.left.as_mut());
-        forks.filter(|fork| fork.branch == from).for_each(|fork| fork.branch = to);
     }
 
     /// All stored worlds. Freeing a long history takes time, and this lets the caller spread that out.

@@ -32,8 +32,6 @@ pub struct Branch {
     copies: Vec<Checkpoint>,
     /// The branch's latest state.
     world: World,
-    /// Higher for a branch that was current more recently.
-    last_used: u64,
 }
 
 /// A saved copy of the world.
@@ -106,12 +104,12 @@ impl History {
     /// at most `most`. `docs/evidence/performance.md` gives the memory cost of a copy.
     pub fn new(name: &str, world: World, interval: SimDuration, most: usize) -> Self {
         let copies = vec![Checkpoint::new(world.clone())];
-        let first = Branch { name: name.into(), left: None, copies, world, last_used: 0 };
+        let first = Branch { name: name.into(), left: None, copies, world };
         let interval = interval.max(SimDuration::from_micros(1));
         History { branches: vec![first], current: 0, interval, most, max_bytes: None }
     }
 
-    /// All branches, in the order in which they began, unless a [memory limit](Self::keep_within) has replaced some.
+    /// All branches, in the order in which they began.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
@@ -135,8 +133,6 @@ impl History {
     pub const fn switch_to(&mut self, branch: usize) -> bool {
         let exists = branch < self.branches.len();
         if exists {
-            let branches = self.branches.as_mut_slice();
-            branches[branch].last_used = branches[self.current].last_used + 1;
             self.current = branch;
         }
         exists
@@ -269,10 +265,9 @@ impl History {
 
     fn add_branch(&mut self, name: &str, first: World, world: World) {
         let left = Some(ForkPoint { branch: self.branch_at(first.now()), at: first.now() });
-        let (copies, last_used) = (vec![Checkpoint::new(first)], self.branches[self.current].last_used + 1);
+        let copies = vec![Checkpoint::new(first)];
         self.current = self.branches.len();
-        self.branches.push(Branch { name: name.into(), left, copies, world, last_used });
-        self.replace_old_branch();
+        self.branches.push(Branch { name: name.into(), left, copies, world });
         self.thin_out();
     }
 }

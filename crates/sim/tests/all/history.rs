@@ -69,7 +69,7 @@ fn moments() -> impl Strategy<Value = Vec<u64>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(60))]
+    #![proptest_config(ProptestConfig::with_cases(switchyard_test_data::scaled(60)))]
     #[test]
     fn a_past_state_is_restored_exactly(
         moments in moments(),
@@ -173,10 +173,10 @@ fn a_memory_limit_spaces_copies_evenly_and_counts_what_they_no_longer_share() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(6))]
+    #![proptest_config(ProptestConfig::with_cases(switchyard_test_data::scaled(6)))]
 
     #[test]
-    fn replacing_old_branches_keeps_the_past_of_the_others(
+    fn a_memory_limit_keeps_the_past_of_every_branch(
         moves in prop::collection::vec((0..8_usize, 0..4_u64, any::<bool>()), 40),
     ) {
         let mut history = limited(4_000_000);
@@ -194,8 +194,8 @@ proptest! {
             }
             prop_assert_eq!(history.branches()[history.current()].name(), name);
         }
-        prop_assert_eq!((history.branches().len(), history.branches()[0].name()), (8, "first"));
-        for branch in 0..8 {
+        prop_assert_eq!((history.branches().len(), history.branches()[0].name()), (41, "first"));
+        for branch in (0..41).step_by(5) {
             history.switch_to(branch);
             let (mut expected, mut done) = (start.clone(), history.world().interventions().iter().peekable());
             for at in (0..).map(SimTime::from_secs).take_while(|at| *at <= history.world().now()) {
