@@ -80,11 +80,12 @@ fn longest_run(world: &World) -> SimDuration {
                 Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }),
             ) => Some(*limit),
             DecodedCommand::Plain(Command::SubmitJob(job)) => Some(job.limit),
-            // Every time limit model lets jobs run to completion.
-            DecodedCommand::TimeLimits(_) => {
+            // Every time limit model lets jobs run to completion. The digests of stored runs rely on the same bound
+            // after a change of the arrival rate.
+            DecodedCommand::TimeLimits(_) | DecodedCommand::ArrivalRate(_) => {
                 world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max()
             }
-            DecodedCommand::ArrivalRate(_) | DecodedCommand::Plain(_) => None,
+            DecodedCommand::Plain(_) => None,
         });
     world.jobs().iter().map(|job| job.spec.limit).chain(given).max().unwrap_or_default()
 }
