@@ -35,9 +35,9 @@ const LEASE_SECS: f64 = 8.0;
 /// Part of a fact's lifetime has passed by the time it appears, so this allows a second more than reading takes.
 const READING_SECS: f64 = LEAST_SECS + 1.0;
 const DECIDING_SECS: f64 = 20.0;
-/// A rerun gets at least this much of each frame, including the time that it took to start.
+/// A rerun gets at least this much of each frame.
 const RERUN_SECS: f64 = 0.012;
-/// It still advances for this long in a frame that is already over its budget.
+/// It gets only this much of a frame that has already taken longer, such as the one that started it.
 const MIN_RERUN_SECS: f64 = 0.001;
 
 /// The playback state.
@@ -215,10 +215,12 @@ pub(crate) fn advance(
     let is_too_much = |world: &World| is_guarded && (memory.is_exceeded() || is_flooded(world));
     if let Some(goal) = simulation.playback.goal {
         // A rerun already shows an estimate, so the page stays responsive while it catches up.
-        let budget = if simulation.is_catching_up() {
-            (cost.budget(false).max(RERUN_SECS) - cost.elapsed_secs()).max(MIN_RERUN_SECS)
-        } else {
+        let budget = if !simulation.is_catching_up() {
             cost.budget(true)
+        } else if cost.elapsed_secs() > RERUN_SECS {
+            MIN_RERUN_SECS
+        } else {
+            cost.budget(false).max(RERUN_SECS)
         };
         let began = Instant::now();
         while simulation.playback.goal.is_some() && began.elapsed().as_secs_f64() < budget {
