@@ -2,10 +2,10 @@
 
 use bevy::prelude::*;
 use switchyard_actions::baseline::act_name;
-use switchyard_actions::intent::{ImportIntent, Intent, JobIntent, RaftIntent};
+use switchyard_actions::intent::{ImportIntent, Intent, JobIntent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::resolve::{Action, IntentContext, known, resolve};
-use switchyard_actions::scenes::{Response, raft};
+use switchyard_actions::scenes::{Response, Scene};
 use switchyard_actions::selection;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
@@ -62,12 +62,11 @@ pub(super) fn decide(
             notices.write_batch(notice.map(Notice));
             continue;
         }
+        if let Some(link) = Scene::ALL.iter().find_map(|scene| (scene.definition().link_for)(intent)) {
+            notices.write_batch(opener.open(&link).err().map(|refusal| Notice(refusal.message)));
+            continue;
+        }
         match intent {
-            Intent::Raft(RaftIntent::Example(name)) => {
-                let refusal = opener.open(&raft::example_link(name)).err();
-                notices.write_batch(refusal.map(|refusal| Notice(refusal.message)));
-                continue;
-            }
             // These belong to a scene that isn't open.
             Intent::Raft(_) | Intent::JobTable(_) => continue,
             Intent::OpenNode(node) => open_node = *node,

@@ -138,8 +138,8 @@ pub(super) fn start(
     if !requests.is_empty() {
         simulation.late_start = None;
     }
-    let is_covered = simulation.wants_check || page.0.replay_check || page.0.new_cluster;
-    let late = simulation.late_start.take_if(|_| !is_covered).map(|at| {
+    let is_behind_dialog = simulation.wants_check || page.0.replay_check || page.0.new_cluster;
+    let late = simulation.late_start.take_if(|_| !is_behind_dialog).map(|at| {
         let time = moment(at, SimTime::ZERO);
         notices.write(Notice(format!("Skipping ahead to {time}, when the cluster is busy.")));
         let mut source = simulation.source.clone();

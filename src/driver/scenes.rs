@@ -46,10 +46,10 @@ impl Simulation {
         Simulation { scene, ..self }
     }
 
-    /// Keeps a new run in the scene of the run that it repeats.
+    /// Keeps a new run in the scene of the run that it repeats. Changing a setting back returns to the scene.
     pub(super) fn in_scene_of(self, earlier: &Simulation) -> Self {
         let scene = earlier.scene().and_then(|scene| scene.repeated_on(&self.source));
-        self.in_scene(scene)
+        if scene.is_some() { self.in_scene(scene) } else { self.in_implied_scene() }
     }
 
     /// Puts a run from a file or a form in the scene that its link would open, so that reloading changes nothing.

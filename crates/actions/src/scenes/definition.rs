@@ -5,7 +5,7 @@ use switchyard_settings::Setting;
 use switchyard_settings::cluster_plan::ClusterPlan;
 
 use super::{KeyError, KeyLookup, Scene, SceneSession};
-use crate::intent::Tab;
+use crate::intent::{Intent, Tab};
 
 type ReadKeys = fn(KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError>;
 
@@ -23,6 +23,8 @@ pub struct Definition {
     /// Starts its session from the keys of a link. Every key must have a default. A scene whose whole state is in its
     /// run needs no session.
     pub session: Option<ReadKeys>,
+    /// The link that an intent stands for, if that opens this scene from anywhere.
+    pub link_for: fn(&Intent) -> Option<String>,
     /// The defaults for the link keys that choose its time, speed, tab and camera. Stored links rely on them.
     pub display_keys: &'static str,
     /// The keys that its card adds, which may change between releases. Restart returns to their time.
@@ -45,6 +47,7 @@ impl Definition {
             picture: Picture::Drawing,
             run,
             session: None,
+            link_for: |_| None,
             display_keys: "",
             card_keys: "",
             palette: JobPalette::Standard,

@@ -12,7 +12,8 @@
 //! 3. Add its picture to `assets/pictures.svg`, as `picture-NAME`.
 //!
 //! `quotas` is the smallest example, and `nvl72` is the smallest with a session. `src/tests/scenes.rs` tests every scene
-//! in the list. Link to it in `docs/open/page.md`, and check its sentences in `src/tests/truth/`.
+//! in the list. Mention it in `docs/open/page.md`, `docs/embed/links.md` and the device check (`web/check/checks.js`),
+//! and check its sentences in `src/tests/truth/`.
 
 mod cluster;
 mod definition;

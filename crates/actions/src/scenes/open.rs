@@ -43,7 +43,7 @@ impl OpenScene {
         SceneKeys { id: self.id, covers_cluster: self.covers_cluster(), pairs }
     }
 
-    /// The scene for a run that repeats its own, unless that run's changes take it out of the scene.
+    /// The scene to keep after a restart or rerun, or `None` if the new settings no longer match it.
     pub fn repeated_on(&self, source: &RunSource) -> Option<OpenScene> {
         let stays = match self.id.definition().run {
             SceneRun::Generated { .. } => self.id.generates(source),

@@ -11,6 +11,7 @@ use crate::thing::Thing;
 
 pub(super) static DEFINITION: Definition = Definition {
     session: Some(read),
+    link_for: example_link,
     display_keys: "speed=1&paused=1",
     ..Definition::new(
         "raft",
@@ -24,8 +25,9 @@ pub(super) static DEFINITION: Definition = Definition {
 const STEP_SECS: f64 = 1.5;
 
 /// The link that opens one of its examples.
-pub fn example_link(name: &str) -> String {
-    format!("{}&example={name}", Scene::Raft.link())
+fn example_link(intent: &Intent) -> Option<String> {
+    let Intent::Raft(RaftIntent::Example(name)) = intent else { return None };
+    Some(format!("{}&example={name}", Scene::Raft.link()))
 }
 
 fn read(keys: KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError> {

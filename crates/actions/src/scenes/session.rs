@@ -1,4 +1,4 @@
-//! What a scene with its own state implements, and what it can ask of whatever plays it.
+//! Traits for scenes that keep state, and for the driver that runs them.
 
 use std::any::Any;
 use std::fmt::Debug;
