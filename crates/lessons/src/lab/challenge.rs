@@ -44,7 +44,7 @@ pub struct Challenge {
     /// `true` tests that `schedule` backfills without delaying the first pending job.
     #[serde(default)]
     pub needs_reservation: bool,
-    /// They are revealed one at a time. Backticks mark code.
+    /// Hints, revealed one at a time. Backticks mark code.
     #[serde(default)]
     pub hints: Vec<String>,
 }
