@@ -1,4 +1,5 @@
-//! Finds the data that tests read: our own recordings in this folder, and third-party traces.
+//! Finds the data that tests read: our own recordings in this folder, and third-party traces. Also sizes the data that
+//! they generate.
 //!
 //! Third-party traces are not in the repository. A test that reads some must name them, as in
 //! `#[ignore = "needs a.swf, golden/fgd_*"]`. `cargo xtask test` runs it if they are all present, and lists it as
@@ -67,4 +68,24 @@ pub fn trace_bytes(name: &str) -> Vec<u8> {
 /// The text of a third-party trace.
 pub fn trace_text(name: &str) -> String {
     fs::read_to_string(trace_path(name)).unwrap()
+}
+
+/// How many cases a random search draws, or how large a generated input is: `full` times `SWITCHYARD_TEST_SCALE`, rounded
+/// up. The short check sets that to 0.1, and a number above 1 gives a longer search.
+pub fn scaled(full: u32) -> u32 {
+    let scale = env::var("SWITCHYARD_TEST_SCALE").map_or(Ok(1.0), |scale| scale.parse());
+    let Some(scale) = scale.ok().filter(|&scale: &f64| scale > 0.0) else {
+        panic!("SWITCHYARD_TEST_SCALE must be a positive number");
+    };
+    (f64::from(full) * scale).ceil() as u32
+}
+
+/// The seeds of a random search that has `full` cases in the whole check.
+pub fn seeds(full: u32) -> std::ops::Range<u64> {
+    0..scaled(full).into()
+}
+
+/// Whether the searches are smaller than in the whole check, so that they can't be expected to reach every rare case.
+pub fn is_short() -> bool {
+    scaled(100) < 100
 }

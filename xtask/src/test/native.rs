@@ -1,7 +1,7 @@
 //! Runs the Rust tests, two executables at a time, so that one long test doesn't leave the other cores idle.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread;
+use std::{env, thread};
 
 use super::compile::{Executable, compile, test_cargo};
 use super::results::{Results, require_tests};
@@ -10,6 +10,10 @@ use crate::paths;
 use crate::problem::{Outcome, Problem};
 use crate::run::{command, run_reading, step};
 use crate::skipped::{self, Skipped};
+
+/// Multiplies the size of random searches and generated inputs (`tests/data/lib.rs`).
+const SCALE: &str = "SWITCHYARD_TEST_SCALE";
+const SHORT_SCALE: &str = "0.1";
 
 /// Compiles and runs the scope's tests. Returns whether all of them compiled.
 pub(super) fn test(scope: Scope, results: &mut Results) -> bool {
@@ -21,7 +25,7 @@ pub(super) fn test(scope: Scope, results: &mut Results) -> bool {
     // The last ones to compile tend to run the longest.
     executables.reverse();
     let outcome = step("Rust tests", "several minutes", || {
-        results.merge(run_all(&executables));
+        results.merge(run_all(&executables, scope));
         require_tests(results.rust_tests)
     });
     results.record(outcome);
@@ -37,12 +41,12 @@ pub(super) fn test_documentation(results: &mut Results) {
     results.record(outcome);
 }
 
-fn run_all(executables: &[Executable]) -> Results {
+fn run_all(executables: &[Executable], scope: Scope) -> Results {
     let next = AtomicUsize::new(0);
     let work = || {
         let mut results = Results::default();
         while let Some(executable) = executables.get(next.fetch_add(1, Ordering::Relaxed)) {
-            results.merge(run_with_traces(executable));
+            results.merge(run_with_traces(executable, scope));
         }
         results
     };
@@ -55,26 +59,29 @@ fn run_all(executables: &[Executable]) -> Results {
 }
 
 /// Runs the ordinary tests, then the ignored ones whose third-party traces are present.
-fn run_with_traces(executable: &Executable) -> Results {
+fn run_with_traces(executable: &Executable, scope: Scope) -> Results {
     let mut results = Results::default();
-    let outcome = run_once(executable, &[], &mut results);
+    let outcome = run_once(executable, scope, &[], &mut results);
     results.record(outcome);
     let mut arguments = skipped::take_runnable(&mut results.skipped, &paths::traces());
     if !arguments.is_empty() {
         arguments.extend(["--ignored", "--exact"].map(str::to_owned));
-        let outcome = run_once(executable, &arguments, &mut results);
+        let outcome = run_once(executable, scope, &arguments, &mut results);
         results.record(outcome);
     }
     results
 }
 
 /// Starts it as Cargo would. Prints its summary, and if it fails, everything but the tests that passed.
-fn run_once(executable: &Executable, arguments: &[String], results: &mut Results) -> Outcome {
+fn run_once(executable: &Executable, scope: Scope, arguments: &[String], results: &mut Results) -> Outcome {
     let Executable { path, package, source } = executable;
     let name = source.strip_prefix(paths::root()).unwrap_or(source).display();
     println!("Running {name}{}", if arguments.is_empty() { "" } else { " on third-party traces" });
-    let output =
-        command(path).args(arguments).current_dir(package).env("CARGO_MANIFEST_DIR", package).output();
+    let mut test = command(path);
+    if scope == Scope::Short && env::var_os(SCALE).is_none() {
+        test.env(SCALE, SHORT_SCALE);
+    }
+    let output = test.args(arguments).current_dir(package).env("CARGO_MANIFEST_DIR", package).output();
     let output =
         output.map_err(|error| Problem::new(format!("Failed to start {}: {error}.", path.display())))?;
     let printed = String::from_utf8_lossy(&output.stdout);
@@ -118,7 +125,8 @@ mod tests {
                 package: paths::root(),
                 source: source.into(),
             });
-        let message = run_all(&executables).verdict().unwrap_or_else(|problem| problem.to_string());
+        let message =
+            run_all(&executables, Scope::All).verdict().unwrap_or_else(|problem| problem.to_string());
         assert_eq!(
             ["a.rs", "b.rs", "c.rs", "missing"].map(|name| message.contains(name)),
             [true, false, true, true]

@@ -5,6 +5,7 @@ use proptest::prelude::*;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use switchyard_raft::{Config, MemberChange, PeerId, ReadMode, Restored, Role};
+use switchyard_test_data::{scaled, seeds};
 
 use crate::harness::{Cluster, ELECTION_TICKS, guarded, plain};
 
@@ -237,7 +238,7 @@ fn draw_change(rng: &mut ChaCha8Rng, cluster: &Cluster) -> Vec<MemberChange> {
 fn random_faults_break_nothing() {
     let mut sum = crate::harness::Sightings::default();
     let mut chosen = 0;
-    for seed in 0..300 {
+    for seed in seeds(300) {
         let mut search = Search::new(seed);
         let rates = format!("seed {seed}: {:?}", search.rates);
         let run = std::panic::AssertUnwindSafe(|| {
@@ -252,16 +253,16 @@ fn random_faults_break_nothing() {
         chosen += length;
     }
     // Check that the runs reached the risky cases.
-    assert!(sum.elections > 500, "{sum:?}");
-    assert!(sum.overwritten > 100, "{sum:?}");
-    assert!(sum.lost_writes > 200, "{sum:?}");
-    assert!(sum.stale_leaders > 100, "{sum:?}");
-    assert!(sum.leases > 10_000, "{sum:?}");
-    assert!(sum.reads > 10_000, "{sum:?}");
-    assert!(sum.installs > 500, "{sum:?}");
-    assert!(sum.memberships > 500, "{sum:?}");
-    assert!(sum.joint_elections > 20, "{sum:?}");
-    assert!(chosen > 5_000, "{chosen}");
+    assert!(sum.elections > scaled(500) as usize, "{sum:?}");
+    assert!(sum.overwritten > scaled(100) as usize, "{sum:?}");
+    assert!(sum.lost_writes > scaled(200) as usize, "{sum:?}");
+    assert!(sum.stale_leaders > scaled(100) as usize, "{sum:?}");
+    assert!(sum.leases > scaled(10_000) as usize, "{sum:?}");
+    assert!(sum.reads > scaled(10_000) as usize, "{sum:?}");
+    assert!(sum.installs > scaled(500) as usize, "{sum:?}");
+    assert!(sum.memberships > scaled(500) as usize, "{sum:?}");
+    assert!(sum.joint_elections > scaled(20) as usize, "{sum:?}");
+    assert!(chosen > scaled(5_000) as usize, "{chosen}");
 }
 
 /// Leases can only overlap if a new leader gets one before the old leader notices. To provoke that, links
@@ -269,7 +270,7 @@ fn random_faults_break_nothing() {
 #[test]
 fn changing_links_never_give_two_leases() {
     let mut sum = crate::harness::Sightings::default();
-    for seed in 0..400 {
+    for seed in seeds(400) {
         let mut rng = ChaCha8Rng::seed_from_u64(seed);
         let mut cluster = Cluster::restored(vec![Restored::default(); 3], guarded, seed);
         for round in 0..200 {
@@ -290,9 +291,9 @@ fn changing_links_never_give_two_leases() {
         }
         sum.add(&cluster.checker.seen);
     }
-    assert!(sum.elections > 1_000, "{sum:?}");
-    assert!(sum.stale_leaders > 10, "{sum:?}");
-    assert!(sum.leases > 50_000, "{sum:?}");
+    assert!(sum.elections > scaled(1_000) as usize, "{sum:?}");
+    assert!(sum.stale_leaders > scaled(10) as usize, "{sum:?}");
+    assert!(sum.leases > scaled(50_000) as usize, "{sum:?}");
 }
 
 /// Randomly cuts or heals a few links.
@@ -402,7 +403,7 @@ fn carry_out(cluster: &mut Cluster, operation: &Operation) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 400, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(400), ..ProptestConfig::default() })]
 
     /// Runs the checker on short schedules, which proptest can shrink to a minimal failure.
     #[test]

@@ -3,10 +3,11 @@
 
 use switchyard_sim::search::{explore, explore_under, play, shrink};
 use switchyard_sim::{Invariant, Sabotage, Scenario};
+use switchyard_test_data::seeds;
 
 const STEPS: u64 = 1_000_000;
 
-fn search(seeds: std::ops::Range<u64>) {
+fn search(seeds: impl Iterator<Item = u64>) {
     for seed in seeds {
         let failure = explore(seed, None, STEPS).failure.map(|(failure, _)| failure.line());
         assert_eq!(failure, None, "switchyard check --from {seed} --seeds 1");
@@ -14,18 +15,18 @@ fn search(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
-fn seeds_0_to_999() {
-    search(0..1_000);
+fn even_seeds() {
+    search(seeds(2_000).step_by(2));
 }
 
 #[test]
-fn seeds_1000_to_1999() {
-    search(1_000..2_000);
+fn odd_seeds() {
+    search(seeds(2_000).skip(1).step_by(2));
 }
 
 #[test]
 fn under_kubernetes() {
-    for seed in 0..400 {
+    for seed in seeds(400) {
         let policy = if seed % 2 == 0 { "kubernetes" } else { "kubernetes-pack" };
         let failure =
             explore_under(Some(policy), seed, None, STEPS).failure.map(|(failure, _)| failure.line());
@@ -35,7 +36,7 @@ fn under_kubernetes() {
 
 #[test]
 fn under_kueue_volcano_and_kai() {
-    for seed in 0..300 {
+    for seed in seeds(300) {
         let policy = ["kueue", "volcano", "kai"][seed as usize % 3];
         let explored = explore_under(Some(policy), seed, None, STEPS);
         assert!(explored.steps > 0, "seed {seed} draws an invalid scenario");

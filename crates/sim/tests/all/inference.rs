@@ -217,7 +217,7 @@ fn shared_cluster(policy: &str, demand: &str, jobs: &Value) -> Scenario {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(16))]
+    #![proptest_config(ProptestConfig::with_cases(switchyard_test_data::scaled(16)))]
 
     /// While demand only rises, the same pods can be submitted by hand as jobs that outlast the service.
     #[test]

@@ -36,7 +36,7 @@ fn from_file() -> World {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(40))]
+    #![proptest_config(ProptestConfig::with_cases(switchyard_test_data::scaled(40)))]
     #[test]
     fn frames_and_budgets_do_not_affect_the_run(frame_micros in 900u64..20_000_000, budget in 1u64..2_000) {
         let mut world = start(&scenario(11, 3, 3));

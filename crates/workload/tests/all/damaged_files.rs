@@ -5,7 +5,8 @@ mod fuzz;
 
 #[test]
 fn no_damaged_file_makes_a_parser_panic() {
+    let count = switchyard_test_data::scaled(4_000).into();
     for target in &fuzz::TARGETS {
-        assert_eq!(target.run(1, |done| done < 4_000), 4_000, "{}", target.name);
+        assert_eq!(target.run(1, |done| done < count), count, "{}", target.name);
     }
 }

@@ -1,6 +1,6 @@
 //! Laws that hold across the settings, tested on seeded random cases. `docs/evidence/laws.md` states them.
 //!
-//! `SWITCHYARD_LAW_SCALE=50` runs 50 times as many cases, and `SWITCHYARD` names another build of the command to test.
+//! `SWITCHYARD_TEST_SCALE=50` runs 50 times as many cases, and `SWITCHYARD` names another build of the command to test.
 
 mod advice;
 mod case;
@@ -10,13 +10,13 @@ mod speed;
 mod totals;
 mod what_if;
 
-use std::{env, panic};
+use std::panic;
 
 use self::case::Case;
 
 /// Tests a law on `cases` cases. It returns `None` if the command refuses a case, or if the law says nothing about it.
-fn check(name: &str, cases: u64, law: fn(&mut Case) -> Option<()>) {
-    let cases = cases * env::var("SWITCHYARD_LAW_SCALE").map_or(1, |scale| scale.parse().unwrap());
+fn check(name: &str, cases: u32, law: fn(&mut Case) -> Option<()>) {
+    let cases = u64::from(switchyard_test_data::scaled(cases));
     let (mut held, mut broken) = (0, Vec::new());
     for seed in 0..cases {
         match panic::catch_unwind(|| law(&mut Case::new(name, seed))) {

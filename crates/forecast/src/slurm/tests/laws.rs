@@ -1,7 +1,6 @@
 //! Laws that hold for every snapshot.
 //!
 //! No law says that a change helps, because freeing nodes or shortening a job can delay others under backfill.
-#![allow(clippy::disallowed_methods)]
 
 use std::collections::BTreeMap;
 
@@ -108,5 +107,5 @@ fn a_remedy_does_what_it_promises() {
             followed += 1;
         }
     }
-    assert!(followed >= 15, "{followed}");
+    assert!(switchyard_test_data::is_short() || followed >= 15, "{followed}");
 }

@@ -51,7 +51,7 @@ fn policy() -> impl Strategy<Value = PodPolicy> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(400))]
+    #![proptest_config(ProptestConfig::with_cases(switchyard_test_data::scaled(400)))]
 
     /// No GPU or node is overcommitted, and each placed pod gets the GPUs that it requests, of a model that it accepts.
     #[test]

@@ -1,5 +1,4 @@
 //! Random workloads at sites with chosen features, as replays and as worlds.
-#![allow(clippy::disallowed_methods)]
 
 use std::sync::Arc;
 

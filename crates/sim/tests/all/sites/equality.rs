@@ -2,9 +2,10 @@
 
 use switchyard_model::JobId;
 use switchyard_scheduler::Reason;
+use switchyard_test_data::seeds;
 
 use crate::harness::job;
-use crate::sites::case::{Case, FEATURES, at, finish, seeds};
+use crate::sites::case::{Case, FEATURES, at, finish};
 
 #[test]
 fn each_feature_changes_the_schedule_and_the_world_follows() {

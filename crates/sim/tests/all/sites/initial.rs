@@ -6,9 +6,10 @@ use switchyard_model::{
     GpuSet, InitialState, JobId, NodeId, NodeShare, Placement, SimTime, StartedJob, UnavailableNode,
 };
 use switchyard_sim::{Command, CommandError, JobState, NodeState, Order, World};
+use switchyard_test_data::seeds;
 
 use crate::harness::{job, pass};
-use crate::sites::case::{Case, at, finish, secs, seeds};
+use crate::sites::case::{Case, at, finish, secs};
 
 const NOW: u64 = 40 * 86_400;
 

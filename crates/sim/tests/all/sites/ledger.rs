@@ -11,9 +11,10 @@ use switchyard_model::{
 use switchyard_scheduler::metrics::{CutOff, Resource, ResourceTime, UsageLedger};
 use switchyard_scheduler::{Policy, Summary, SummaryOptions, UtilisationOf};
 use switchyard_sim::{Command, JobState, NodeState, Order, World};
+use switchyard_test_data::{is_short, seeds};
 
 use crate::harness::job;
-use crate::sites::case::{Case, at, finish, secs, seeds};
+use crate::sites::case::{Case, at, finish, secs};
 
 /// Random features. Some jobs fail, some clusters run Kubernetes, and one in five has no GPUs.
 fn case(seed: u64) -> Case {
@@ -181,7 +182,7 @@ fn a_world_adds_up_under_faults_preemption_and_kubernetes() {
             }));
         }
     }
-    assert!(seen.values().all(|time| *time > 0), "a part was never tested: {seen:?}");
+    assert!(is_short() || seen.values().all(|time| *time > 0), "a part was never tested: {seen:?}");
 }
 
 #[test]

@@ -6,9 +6,10 @@ use switchyard_model::{
 };
 use switchyard_scheduler::{Policy, PreemptBy};
 use switchyard_sim::{Command, Endpoint, Event, JobState, Order, Progress, World};
+use switchyard_test_data::{is_short, seeds};
 
 use crate::harness::{job, pass};
-use crate::sites::case::{Case, at, finish, secs, seeds};
+use crate::sites::case::{Case, at, finish, secs};
 
 const VICTIM: JobId = JobId(1);
 
@@ -154,7 +155,7 @@ fn random_faults_around_preemptions_break_no_invariant_and_lose_no_job() {
         preemptions +=
             world.events().iter().filter(|record| matches!(record.event, Event::JobPreempted { .. })).count();
     }
-    assert!(preemptions > 100, "{preemptions}");
+    assert!(is_short() || preemptions > 100, "{preemptions}");
 }
 
 #[test]
