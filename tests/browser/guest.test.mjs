@@ -273,8 +273,8 @@ test('out of view nothing runs, and it goes on where it was', async (t) => {
 
   await page.evaluate(() => scrollTo(0, 0));
   const back = await figure.until('it goes on', (state) => state.now_micros > left.now_micros);
-  // A frame is worth six seconds at most, and the first one nothing.
-  assert.ok(back.now_micros - left.now_micros <= (back.frames - left.frames - 1) * 6e6);
+  // A frame is worth six seconds at most, and the first one nothing. Fractions that are carried over can add a microsecond.
+  assert.ok(back.now_micros - left.now_micros <= (back.frames - left.frames - 1) * 6e6 + 1);
   await eventually(figure, 'more runs', async () => (await posted.jsonValue()).count > count);
   assertNoErrors(figure);
 });
