@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SharedSort, SimDuration, SimTime, Site, Truth};
+use switchyard_model::{
+    Fleet, JobId, NodeId, NodeShare, ReplicaId, Resources, SharedSort, SimDuration, SimTime, Site, Truth,
+};
 use switchyard_queues::{DumpedCluster, Queues};
 use switchyard_scheduler::metrics::GoodputTally;
 
@@ -357,5 +359,17 @@ impl SimContext {
         }
         self.losses_total += 1;
         self.losses.push_back(Loss { flight: in_flight.look(), at: self.now });
+    }
+
+    /// Records that a node has started its part of a job.
+    pub(crate) fn part_starts(&mut self, part: Part, share: NodeShare, capacity: Resources) {
+        self.recorder.sampled_usage = None;
+        self.checker.part_starts(part, share, capacity);
+    }
+
+    /// Records that a part has stopped running, for whatever reason.
+    pub(crate) fn part_ends(&mut self, part: Part, node: NodeId) {
+        self.recorder.sampled_usage = None;
+        self.checker.part_ends(part, node);
     }
 }

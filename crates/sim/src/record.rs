@@ -94,6 +94,8 @@ pub(crate) struct Recorder {
     pub(crate) samples: Vector<Sample>,
     /// What stalled jobs held, at each sample where that changed.
     stuck: OrdMap<SimTime, StuckUnits>,
+    /// The allocation at the last sample, unless it has changed since. Adding it up visits every node.
+    pub(crate) sampled_usage: Option<Usage>,
     next_sample: SimTime,
     step: SimDuration,
     cluster_state: ClusterState,
@@ -119,6 +121,7 @@ impl Recorder {
             landmarks: Vector::new(),
             samples: Vector::new(),
             stuck: OrdMap::new(),
+            sampled_usage: None,
             next_sample: SimTime::ZERO,
             step: SimDuration::from_secs(10),
             cluster_state,
@@ -346,6 +349,7 @@ impl Recorder {
 
     /// Takes the samples that are due before `now`, with the metrics as they stand.
     pub(crate) fn sample(&mut self, now: SimTime, usage: Usage) {
+        self.sampled_usage = Some(usage);
         while self.next_sample < now {
             if self.samples.len() == SAMPLES_KEPT {
                 let mut keep = false;

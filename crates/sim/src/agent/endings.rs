@@ -93,7 +93,7 @@ impl Agent {
         if let Some(PartState::Running { share, .. }) = Arc::make_mut(&mut self.parts).insert(part, ended) {
             context.operations.part_ended(self.node, part.job, share.gpus);
         }
-        context.checker.part_ends(part, self.node);
+        context.part_ends(part, self.node);
         let ended = Wire::Ended { node: self.node, part, outcome, at: context.now };
         context.send(self.endpoint(), Endpoint::Replica(self.leader), ended);
     }

@@ -355,7 +355,7 @@ impl Agent {
         Arc::make_mut(&mut self.parts).insert(part, state);
         let capacity = context.fleet.node(self.node).map(|node| node.capacity).unwrap_or_default();
         context.progress.launched(part);
-        context.checker.part_starts(part, share, capacity);
+        context.part_starts(part, share, capacity);
         context.queue.push(end, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
     }
 
@@ -384,7 +384,7 @@ impl Agent {
         if let Some(PartState::Running { share, .. }) = Arc::make_mut(&mut self.parts).remove(&part) {
             context.operations.part_ended(self.node, part.job, share.gpus);
             context.progress.stop(part, context.now);
-            context.checker.part_ends(part, self.node);
+            context.part_ends(part, self.node);
         }
     }
 
@@ -401,7 +401,7 @@ impl Agent {
             let running = matches!(state, PartState::Running { .. });
             if running {
                 context.progress.stop(*part, context.now);
-                context.checker.part_ends(*part, self.node);
+                context.part_ends(*part, self.node);
             }
             !running
         });

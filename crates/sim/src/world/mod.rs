@@ -198,7 +198,8 @@ impl World {
         if at > self.context.now {
             self.look_at_expectations(at);
             if self.context.recorder.sample_is_due(at) {
-                let (usage, stuck) = (self.usage(), self.stuck_at(at));
+                let usage = self.context.recorder.sampled_usage.unwrap_or_else(|| self.usage());
+                let stuck = self.stuck_at(at);
                 self.context.recorder.sample_stuck(stuck);
                 self.context.recorder.sample(at, usage);
             }

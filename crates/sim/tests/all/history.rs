@@ -208,3 +208,17 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn each_sample_has_the_allocation_of_its_time() {
+    let mut scenario = scenario(11, 3, 4);
+    scenario.interventions = interventions();
+    let mut world = start(&scenario);
+    for at in (0..END).step_by(10).map(SimTime::from_secs) {
+        world.run_until(at, u64::MAX);
+        let usage = world.usage();
+        world.run_until(at + SimDuration::from_secs(1), u64::MAX);
+        let sample = world.samples().back().unwrap();
+        assert_eq!((sample.at, sample.busy, sample.carved), (at, usage.busy, usage.carved));
+    }
+}

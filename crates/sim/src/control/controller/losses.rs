@@ -1,6 +1,6 @@
 //! When a job loses a part, the leader stops its other parts, and requeues it once none can be running.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{NodeId, Outcome, SimTime};
 
@@ -102,7 +102,10 @@ impl LeaderController {
             let ends = self.ended.get(part);
             let over =
                 |node| stopping.stopped.contains(&node) || ends.is_some_and(|ends| ends.contains_key(&node));
-            if stopping.proposed || !record.placement.nodes().all(over) {
+            // This runs for each node's answer, so looking up all nodes every time would be quadratic.
+            let answers = stopping.stopped.len() + ends.map_or(0, BTreeMap::len);
+            if stopping.proposed || answers < record.placement.0.len() || !record.placement.nodes().all(over)
+            {
                 continue;
             }
             let Part { job, attempt } = *part;
