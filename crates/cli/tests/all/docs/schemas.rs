@@ -49,6 +49,9 @@ fn sample(node: &Value) -> Value {
             .filter(|(key, _)| items(&node["required"]).any(|one| one == *key))
             .map(field)
             .collect(),
+        Some("array") if node["items"].is_object() => {
+            (0..node["minItems"].as_u64().unwrap_or(0)).map(|_| sample(&node["items"])).collect()
+        }
         Some("array") => items(&node["items"]).map(sample).collect(),
         Some("string") => json!("text"),
         Some("boolean") => json!(true),
