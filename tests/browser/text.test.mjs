@@ -92,7 +92,7 @@ test('other alphabets are laid out properly, and the browser draws them where te
     assert.equal(await page.locator('.caption h2').getAttribute('dir'), direction);
     const [first, second] = [await visited.locate(`1 ${text}`), await visited.locate(`2 ${text}`)];
     assert.equal(first[0] > second[0], direction === 'rtl');
-    await visited.keepPicture('other-alphabets');
+    await visited.shot('other-alphabets');
     // The note on the node is painted. Blanks or question marks would look the same for the first two.
     const { rect: [x, y, right, bottom] } = await visited.untilNote(new RegExp(text));
     const clip = { x: x + 8, y: y + 4, width: Math.min(40, right - x - 16), height: bottom - y - 8 };
