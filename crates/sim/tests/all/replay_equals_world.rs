@@ -154,7 +154,7 @@ fn named() -> impl Iterator<Item = Policy> {
 #[test]
 fn every_named_policy_gives_one_schedule_with_simultaneous_events() {
     for policy in named() {
-        for seed in 0..4 {
+        for seed in switchyard_test_data::seeds(4) {
             assert_equal(&policy, seed, &jobs(seed, 150, true));
         }
     }
@@ -163,7 +163,7 @@ fn every_named_policy_gives_one_schedule_with_simultaneous_events() {
 #[test]
 fn every_named_policy_gives_one_schedule_without_simultaneous_events() {
     for policy in named() {
-        for seed in 4..7 {
+        for seed in switchyard_test_data::seeds(3).map(|seed| 4 + seed) {
             assert_equal(&policy, seed, &jobs(seed, 150, false));
         }
     }
