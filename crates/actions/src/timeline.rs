@@ -339,7 +339,7 @@ impl Timeline {
 
 /// The memory limit for a run's history, in MB. A run that is slower to replay gets more, so that its seeks stay short.
 fn default_bound(world: &World) -> usize {
-    let mb = 40 + world.agents().len() / 2 + world.jobs().len() / 500;
+    let mb = (28 + world.agents().len() / 2 + world.jobs().len() / 500).max(40);
     let factor = if world.policy().discipline.queue_kind().is_some() { 2 } else { 1 };
     (factor * mb).min(MAX_DEFAULT_BOUND)
 }
