@@ -49,7 +49,7 @@ impl Part {
 
 const LEFT_OUT_OF_SHORT: &str = "\
 This was the short check, which tests the simulation and the engine. It left out:
-  - nine tenths of the random searches, unless you set SWITCHYARD_TEST_SCALE
+  - most cases of the longest random searches, unless you set SWITCHYARD_TEST_SCALE
   - the tests of the command, the page, the labs and the libraries
   - the compatibility tests and the examples in the documentation
   - Clippy, and the JavaScript and Python lints
