@@ -52,7 +52,7 @@ fn switches(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
     ui.horizontal(|ui| {
         let (is_kept, colours) = (!view.acts_on_absent_evidence, UiColours::of(ui));
         let hint = "When this is off, the daemons treat a missing reading as a bad one.";
-        if toggle(ui, is_kept, RULE, colours.ok).on_hover_text(hint).clicked() {
+        if toggle(ui, is_kept, RULE).on_hover_text(hint).clicked() {
             out.push(Intent::Do(Command::ActOnAbsentEvidence(is_kept)));
         }
         ui.label(RichText::new(RULE).color(if is_kept { colours.text } else { colours.bad }));

@@ -15,21 +15,23 @@ use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
+use crate::style::CONTROL_RADIUS;
 use crate::ui_colours::{GOLD, UiColours};
 use crate::widgets::{has_keys, medium_font, muted, scroll_area, strong_font, tooltip};
 
-const RADIUS: f32 = 6.0;
 const ICON: f32 = 14.0;
 const ICON_GAP: f32 = 8.0;
 const PADDING: f32 = 12.0;
 /// No text on the page is smaller.
-pub(crate) const SMALLEST_TEXT: f32 = 12.0;
+pub(crate) const SMALLEST_TEXT: f32 = 14.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Look {
     /// The suggested next step. There is one at a time.
     Gold,
     Raised,
+    /// A secondary button: an edge without a fill.
+    Outlined,
     /// No frame until it is hovered.
     Plain,
     /// Like `Plain`, in a muted color.
@@ -48,12 +50,14 @@ pub(crate) struct Control<'a> {
     look: Look,
     icon: Option<Icon>,
     has_menu: bool,
+    /// Whether it is the chosen option, if it is one of several.
+    is_selected: Option<bool>,
     size: f32,
 }
 
 impl<'a> Control<'a> {
     pub(crate) const fn new(name: &'a str, look: Look) -> Self {
-        Control { name, label: name, look, icon: None, has_menu: false, size: 15.0 }
+        Control { name, label: name, look, icon: None, has_menu: false, is_selected: None, size: 15.0 }
     }
 
     /// A button that shows only an icon.
@@ -77,6 +81,10 @@ impl<'a> Control<'a> {
         Control { size, ..self }
     }
 
+    pub(crate) const fn selected(self, is_selected: bool) -> Self {
+        Control { is_selected: Some(is_selected), ..self }
+    }
+
     fn font(&self, size: f32) -> FontId {
         if self.look == Look::Gold { strong_font(size) } else { medium_font(size) }
     }
@@ -84,7 +92,7 @@ impl<'a> Control<'a> {
     /// The room that the icon and the menu's arrow take.
     fn decoration(&self) -> f32 {
         let gap = if self.label.is_empty() { 0.0 } else { ICON_GAP };
-        self.icon.map_or(0.0, |_| ICON + gap) + if self.has_menu { 16.0 } else { 0.0 }
+        self.icon.map_or(0.0, |_| ICON + gap) + if self.has_menu { 18.0 } else { 0.0 }
     }
 
     /// The width at which its label fits on one line.
@@ -92,26 +100,39 @@ impl<'a> Control<'a> {
         (text_width(ui, self.label, self.font(self.size)) + self.decoration() + 2.0 * PADDING).ceil()
     }
 
+    /// Adds the control to a flowing layout.
+    pub(crate) fn add(self, ui: &mut Ui) -> Response {
+        let size = vec2(self.width(ui).min(ui.max_rect().width()), ui.spacing().interact_size.y.max(30.0));
+        let (id, rect) = ui.allocate_space(size);
+        self.show(ui, id, rect)
+    }
+
     /// A label that is too long for `rect` gets smaller, and then wraps.
     pub(crate) fn show(self, ui: &Ui, id: Id, rect: Rect) -> Response {
         let response = ui.interact(rect, id, Sense::click());
-        response
-            .widget_info(|| WidgetInfo::labeled(WidgetType::Button, self.look != Look::Disabled, self.name));
+        let is_enabled = self.look != Look::Disabled && ui.is_enabled();
+        response.widget_info(|| WidgetInfo {
+            selected: self.is_selected,
+            ..WidgetInfo::labeled(WidgetType::Button, is_enabled, self.name)
+        });
+        let is_selected = self.is_selected == Some(true);
         let colors = UiColours::of(ui);
         let ink = match self.look {
             Look::Gold => colors.on_accent,
-            Look::Quiet if !response.hovered() => colors.muted,
+            Look::Quiet if !response.hovered() && !is_selected => colors.muted,
             Look::Link => colors.info,
             Look::Disabled => colors.line_strong,
             _ => colors.text,
         };
         paint_frame(ui, &response, self.look);
-        let room = rect.size() - vec2(self.decoration() + 8.0, 2.0);
-        let sizes =
-            [self.size, self.size - 1.0, self.size - 2.0, SMALLEST_TEXT].map(|size| size.max(SMALLEST_TEXT));
-        let on_one_line =
-            sizes.into_iter().take(3).find(|size| text_width(ui, self.label, self.font(*size)) <= room.x);
-        let size = on_one_line.unwrap_or(if room.y >= 36.0 { sizes[2] } else { SMALLEST_TEXT });
+        if is_selected && self.look != Look::Gold {
+            paint_selection(ui, rect);
+        }
+        let room = rect.size() - vec2(self.decoration() + 6.0, 0.0);
+        let size = [self.size, self.size - 1.0, self.size - 2.0]
+            .into_iter()
+            .find(|size| text_width(ui, self.label, self.font(*size)) <= room.x)
+            .map_or(SMALLEST_TEXT, |size| size.max(SMALLEST_TEXT));
         let text = wrapped(ui, self.label, self.font(size), ink, room, Align::Center);
         let mut left = rect.center().x - (text.size().x + self.decoration()) / 2.0;
         if let Some(icon) = self.icon {
@@ -120,10 +141,8 @@ impl<'a> Control<'a> {
             left += ICON + ICON_GAP;
         }
         if self.has_menu {
-            let arrow = Rect::from_center_size(
-                pos2(left + text.size().x + 11.0, rect.center().y + 1.0),
-                Vec2::splat(10.0),
-            );
+            let arrow =
+                Rect::from_center_size(pos2(left + text.size().x + 12.0, rect.center().y), Vec2::splat(12.0));
             paint_icon(ui.painter(), arrow, Icon::Down, ink);
         }
         let at = pos2(left + text.size().x / 2.0, rect.center().y - text.size().y / 2.0);
@@ -166,10 +185,18 @@ pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
         Look::Raised => {
             (colors.panel_alt.lerp_to_gamma(colors.text, lift), Stroke::new(1.0, colors.line_strong))
         }
+        Look::Outlined => (colors.text.gamma_multiply(lift), Stroke::new(1.0, colors.line_strong)),
         Look::Disabled => return,
         Look::Plain | Look::Quiet | Look::Link => (colors.text.gamma_multiply(lift), Stroke::NONE),
     };
-    ui.painter().rect(response.rect, RADIUS, fill, edge, StrokeKind::Inside);
+    ui.painter().rect(response.rect, CONTROL_RADIUS, fill, edge, StrokeKind::Inside);
+}
+
+/// The fill and outline of a selected option, row or card. Paint it before the text.
+pub(crate) fn paint_selection(ui: &Ui, rect: Rect) {
+    let colors = UiColours::of(ui);
+    let fill = colors.panel.lerp_to_gamma(colors.raised, 0.7);
+    ui.painter().rect(rect, CONTROL_RADIUS, fill, Stroke::new(1.5, colors.text), StrokeKind::Inside);
 }
 
 pub(crate) fn text_width(ui: &Ui, text: &str, font: FontId) -> f32 {
@@ -208,7 +235,7 @@ pub(crate) fn paint_text(
 
 /// Like `paint_text`, for secondary text.
 pub(crate) fn paint_note(ui: &Ui, rect: Rect, align: Align2, text: &str) -> Rect {
-    paint_text(ui, rect, align, text, FontId::proportional(13.0), UiColours::of(ui).muted)
+    paint_text(ui, rect, align, text, FontId::proportional(SMALLEST_TEXT), UiColours::of(ui).muted)
 }
 
 /// A child of `ui` that lays its widgets out in a row within `rect`.
@@ -248,11 +275,17 @@ pub(crate) fn take_bottom(rest: &mut Rect, height: f32) -> Rect {
 
 /// A menu that opens from `button`; `add` returns its items.
 pub(crate) fn menu(button: &Response, add: impl FnOnce(&mut Ui) -> Vec<Response>) {
+    menu_with_width(button, 244.0, add);
+}
+
+pub(crate) fn menu_with_width(button: &Response, width: f32, add: impl FnOnce(&mut Ui) -> Vec<Response>) {
     Popup::menu(button).gap(4.0).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
-        ui.set_width(244.0);
-        ui.spacing_mut().item_spacing.y = 1.0;
-        ui.spacing_mut().button_padding.x = 8.0;
         let page = ui.ctx().content_rect();
+        ui.set_width(width.min(page.width() - 24.0));
+        ui.spacing_mut().interact_size.y = ui.spacing().interact_size.y.max(32.0);
+        ui.style_mut().text_styles.insert(egui::TextStyle::Button, medium_font(15.0));
+        ui.spacing_mut().item_spacing.y = 1.0;
+        ui.spacing_mut().button_padding.x = 10.0;
         let height = (page.bottom() - button.rect.bottom()).max(button.rect.top()) - 28.0;
         scroll_area(height).show_with_keys(ui, |ui| {
             let items = add(ui);
@@ -271,6 +304,16 @@ pub(crate) fn menu_item(ui: &mut Ui, label: &str, intent: Intent, out: &mut Outb
     let response = ui.add(button).named(|| label.to_owned()).shortcut(&intent);
     if response.clicked() {
         out.push(intent);
+        ui.close();
+    }
+    response
+}
+
+/// One of a menu's options. Choosing it closes the menu.
+pub(crate) fn menu_choice(ui: &mut Ui, label: &str, is_chosen: bool) -> Response {
+    let button = egui::Button::selectable(is_chosen, label);
+    let response = ui.add(if is_chosen { button.stroke((1.5, UiColours::of(ui).text)) } else { button });
+    if response.clicked() {
         ui.close();
     }
     response

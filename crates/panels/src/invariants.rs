@@ -80,8 +80,7 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
 fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     for &(rule, broken) in &row.rules {
         let response = ui.horizontal(|ui| {
-            let switch = toggle(ui, !broken, rule.word(), UiColours::of(ui).ok)
-                .with_node(|node| node.set_description(rule.rule()));
+            let switch = toggle(ui, !broken, rule.word()).with_node(|node| node.set_description(rule.rule()));
             switch.union(sentence(ui, rule, broken))
         });
         let (hint, intent) = match broken {

@@ -168,7 +168,7 @@ fn hint(
 
 /// Draws the one-way toggle and the button that closes the tool.
 fn switch(ui: &mut Ui, (chosen, now): (CutDirection, CutDirection), out: &mut Outbox) {
-    if toggle(ui, now == CutDirection::Out, "One way", UiColours::of(ui).info).clicked() {
+    if toggle(ui, now == CutDirection::Out, "One way").clicked() {
         out.push(Intent::TakePen(Some(other(chosen))));
     }
     ui.label("One way").on_hover_text(

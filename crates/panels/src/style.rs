@@ -6,18 +6,19 @@ use egui::{
     CornerRadius, FontFamily, FontId, Margin, Shadow, Stroke, Style, TextStyle, Theme, Visuals, vec2,
 };
 
+use crate::control::SMALLEST_TEXT;
 use crate::fonts::{MEDIUM, STRONG};
 use crate::ui_colours::UiColours;
 
 pub(crate) const CARD_RADIUS: u8 = 8;
 /// Corner radius of controls.
-pub(crate) const CONTROL_RADIUS: u8 = 5;
+pub(crate) const CONTROL_RADIUS: u8 = 6;
 
 /// The style for a theme. `roomy` adds spacing for touch.
 pub(crate) fn style(theme: Theme, roomy: bool, reduced_motion: bool) -> Style {
     let colours = UiColours::of_theme(theme);
     let mut style = Style {
-        text_styles: text_styles(roomy),
+        text_styles: text_styles(),
         visuals: visuals(colours, theme.default_visuals()),
         ..Style::default()
     };
@@ -38,16 +39,15 @@ pub(crate) fn style(theme: Theme, roomy: bool, reduced_motion: bool) -> Style {
     style
 }
 
-fn text_styles(roomy: bool) -> BTreeMap<TextStyle, FontId> {
-    let more = if roomy { 1.0 } else { 0.0 };
+fn text_styles() -> BTreeMap<TextStyle, FontId> {
     let named = |name: &str, size| FontId::new(size, FontFamily::Name(name.into()));
     let text = |size| FontId::new(size, FontFamily::Proportional);
     BTreeMap::from([
-        (TextStyle::Body, text(13.0 + more)),
-        (TextStyle::Small, text(12.0 + more / 2.0)),
-        (TextStyle::Button, named(MEDIUM, 13.0 + 1.5 * more)),
+        (TextStyle::Body, text(SMALLEST_TEXT)),
+        (TextStyle::Small, text(SMALLEST_TEXT)),
+        (TextStyle::Button, named(MEDIUM, SMALLEST_TEXT)),
         (TextStyle::Heading, named(STRONG, 16.0)),
-        (TextStyle::Monospace, FontId::new(12.0, FontFamily::Monospace)),
+        (TextStyle::Monospace, FontId::new(SMALLEST_TEXT, FontFamily::Monospace)),
     ])
 }
 
@@ -57,14 +57,16 @@ fn visuals(colours: &UiColours, mut visuals: Visuals) -> Visuals {
     visuals.override_text_color = None;
     visuals.weak_text_color = Some(colours.muted);
     visuals.panel_fill = colours.panel;
-    visuals.window_fill = colours.panel;
-    visuals.window_stroke = Stroke::new(1.0, colours.line);
+    visuals.window_fill =
+        if visuals.dark_mode { colours.panel.lerp_to_gamma(colours.raised, 0.6) } else { colours.panel };
+    visuals.window_stroke = Stroke::new(1.0, colours.line_strong);
     visuals.window_corner_radius = CornerRadius::same(CARD_RADIUS);
     visuals.menu_corner_radius = CornerRadius::same(CARD_RADIUS);
     visuals.window_shadow = shadow(colours);
     visuals.popup_shadow = shadow(colours);
     visuals.faint_bg_color = colours.panel_alt;
     visuals.extreme_bg_color = colours.panel_alt;
+    visuals.text_edit_bg_color = Some(colours.backdrop);
     visuals.hyperlink_color = colours.info;
     visuals.selection.bg_fill = colours.raised;
     visuals.selection.stroke = Stroke::new(1.0, colours.text);

@@ -2,18 +2,19 @@
 
 use egui::style::ScrollStyle;
 use egui::{
-    Align, Align2, Button, Color32, CornerRadius, FontFamily, FontId, Frame, Id, Layout, Margin, Painter,
-    Pos2, Rect, Response, RichText, ScrollArea, Sense, Shape, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
+    Align, Align2, Color32, CornerRadius, FontFamily, FontId, Frame, Id, Layout, Margin, Painter, Pos2, Rect,
+    Response, RichText, ScrollArea, Sense, Shape, Stroke, StrokeKind, TextEdit, Ui, Vec2, pos2, vec2,
 };
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap;
 
 use crate::access::Accessible;
+use crate::control::{Control, Look, SMALLEST_TEXT};
 use crate::fonts::{MEDIUM, STRONG};
-use crate::marks::{Icon, mark_ui, paint_icon};
+use crate::marks::{Icon, mark_ui};
 use crate::outbox::Outbox;
 use crate::style::{CARD_RADIUS, CONTROL_RADIUS, shadow};
-use crate::ui_colours::{GOLD, UiColours};
+use crate::ui_colours::UiColours;
 
 /// The semibold font.
 pub(crate) fn strong_font(size: f32) -> FontId {
@@ -75,34 +76,21 @@ pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
     }
 }
 
-/// A button that sends an intent and shows its keyboard shortcut, if any.
+/// A button that sends an intent. Its tooltip has the keyboard shortcut, if there is one.
 pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
-    button_with_key(ui, Button::new(words), (medium_font(12.0), UiColours::of(ui).muted), intent, out)
-        .named(|| words.to_owned())
+    sending_button(ui, words, Look::Raised, intent, out)
 }
 
 /// The page's primary button.
 pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
-    let colours = UiColours::of(ui);
-    let size = egui::TextStyle::Button.resolve(ui.style()).size;
-    let text = strong(words, size + 0.5).color(colours.on_accent);
-    let button = Button::new(text).fill(GOLD).stroke(Stroke::NONE);
-    button_with_key(ui, button, (strong_font(12.0), colours.on_accent), intent, out)
-        .named(|| words.to_owned())
+    sending_button(ui, words, Look::Gold, intent, out)
 }
 
-fn button_with_key(
-    ui: &mut Ui,
-    mut button: Button<'_>,
-    (key_font, key_color): (FontId, Color32),
-    intent: Intent,
-    out: &mut Outbox,
-) -> Response {
-    let key = keymap::key_for(&intent);
-    if let Some(key) = key.as_deref().filter(|_| has_keys(ui)) {
-        button = button.right_text(RichText::new(key).font(key_font).color(key_color));
+fn sending_button(ui: &mut Ui, words: &str, look: Look, intent: Intent, out: &mut Outbox) -> Response {
+    let mut response = Control::new(words, look).size(SMALLEST_TEXT).add(ui).shortcut(&intent);
+    if keymap::key_of(&intent).is_some() {
+        response = response.on_hover_text(tooltip(words, &intent));
     }
-    let response = ui.add(button.wrap_mode(egui::TextWrapMode::Extend)).shortcut(&intent);
     if response.clicked() {
         out.push(intent);
     }
@@ -113,7 +101,8 @@ fn button_with_key(
 pub(crate) fn copy_button(ui: &mut Ui, id: Id, label: &str, text: &str) -> Response {
     let now = ui.input(|input| input.time);
     let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
-    let button = ui.button(if copied { "Copied" } else { label });
+    let button =
+        Control::new(if copied { "Copied" } else { label }, Look::Raised).size(SMALLEST_TEXT).add(ui);
     if button.clicked() {
         ui.copy_text(text.to_owned());
         ui.data_mut(|data| data.insert_temp(id, now));
@@ -126,21 +115,15 @@ pub(crate) fn has_keys(ui: &Ui) -> bool {
     ui.spacing().interact_size.y < 36.0
 }
 
-/// A square button with a cross, which does the same as Escape.
-pub(crate) fn close_button(ui: &mut Ui, words: &str) -> Response {
-    let side = ui.spacing().interact_size.y.max(28.0);
-    let (rect, response) = ui.allocate_exact_size(Vec2::splat(side), Sense::click());
-    let response = response.on_hover_text(tooltip(words, &Intent::Dismiss)).shortcut(&Intent::Dismiss);
-    response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, true, words));
-    let visuals = ui.style().interact(&response);
-    if response.hovered() || response.has_focus() {
-        let stroke = if response.has_focus() { visuals.bg_stroke } else { Stroke::NONE };
-        ui.painter().rect(rect, CONTROL_RADIUS, visuals.bg_fill, stroke, StrokeKind::Inside);
-    }
-    let colours = UiColours::of(ui);
-    let colour = if response.hovered() { colours.text } else { colours.muted };
-    paint_icon(ui.painter(), Rect::from_center_size(rect.center(), Vec2::splat(14.0)), Icon::Close, colour);
-    response
+/// A square button with a cross.
+pub(crate) fn close_button(ui: &mut Ui, name: &str) -> Response {
+    let (_, rect) = ui.allocate_space(Vec2::splat(ui.spacing().interact_size.y.max(30.0)));
+    close_button_at(ui, rect, name)
+}
+
+pub(crate) fn close_button_at(ui: &Ui, rect: Rect, name: &str) -> Response {
+    let button = Control::icon_only(name, Icon::Close, Look::Quiet).show(ui, ui.unique_id().with(name), rect);
+    button.on_hover_text(tooltip(name, &Intent::Dismiss)).shortcut(&Intent::Dismiss)
 }
 
 /// Puts a close button at the right end of a title's row. Returns whether it was pressed.
@@ -161,7 +144,7 @@ pub(crate) fn paint_swatch(ui: &Ui, rect: Rect, radius: u8, color: Color32) {
 
 /// Paints a small, muted label, such as those of an axis.
 pub(crate) fn paint_label(ui: &Ui, at: Pos2, align: Align2, text: &str) {
-    ui.painter().text(at, align, text, medium_font(12.0), UiColours::of(ui).muted);
+    ui.painter().text(at, align, text, medium_font(SMALLEST_TEXT), UiColours::of(ui).muted);
 }
 
 pub(crate) fn paint_card(ui: &Ui, rect: Rect) {
@@ -198,22 +181,65 @@ pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switc
                 if let Some(mark) = mark {
                     mark_ui(ui, mark);
                 }
-                ui.label(RichText::new(words).font(medium_font(12.0)).color(UiColours::of(ui).text));
+                ui.label(RichText::new(words).font(medium_font(SMALLEST_TEXT)).color(UiColours::of(ui).text));
             });
         });
 }
 
-/// A toggle switch that uses the given color when on.
-pub(crate) fn toggle(ui: &mut Ui, on: bool, words: &str, colour: Color32) -> Response {
-    let (rect, response) = ui.allocate_exact_size(vec2(36.0, 20.0), Sense::click());
-    response.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Checkbox, true, on, words));
-    let colours = UiColours::of(ui);
-    let how_on = ui.ctx().animate_bool(response.id, on);
-    let (fill, edge) = if on { (colour, colour) } else { (colours.panel_alt, colours.line_strong) };
-    let stroke = Stroke::new(if response.hovered() || response.has_focus() { 2.0 } else { 1.0 }, edge);
-    ui.painter().rect(rect, CornerRadius::same(10), fill, stroke, StrokeKind::Inside);
-    let x = egui::lerp(rect.left() + 10.0..=rect.right() - 10.0, how_on);
-    let knob = if on { colours.panel } else { colours.muted };
-    ui.painter().circle_filled(pos2(x, rect.center().y), 6.5, knob);
+pub(crate) const SWITCH_SIZE: Vec2 = vec2(34.0, 20.0);
+
+/// A switch without a visible label.
+pub(crate) fn toggle(ui: &mut Ui, on: bool, name: &str) -> Response {
+    let (rect, response) = ui.allocate_exact_size(SWITCH_SIZE, Sense::click());
+    response.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Checkbox, true, on, name));
+    paint_switch(ui, response.id, rect, on);
     response
+}
+
+pub(crate) fn paint_switch(ui: &Ui, id: Id, track: Rect, on: bool) {
+    let (colors, radius) = (UiColours::of(ui), track.height() / 2.0);
+    let (fill, knob) = if on { (colors.info, colors.panel) } else { (colors.line_strong, colors.muted) };
+    ui.painter().rect_filled(track, radius, fill);
+    let x = egui::lerp(track.left() + radius..=track.right() - radius, ui.ctx().animate_bool(id, on));
+    ui.painter().circle_filled(pos2(x, track.center().y), radius - 2.5, knob);
+}
+
+/// The frame around the options of a segmented choice.
+pub(crate) fn segments_frame(ui: &Ui) -> Frame {
+    let colors = UiColours::of(ui);
+    Frame::new().fill(colors.backdrop).stroke((1.0, colors.line_strong)).corner_radius(CONTROL_RADIUS)
+}
+
+/// A choice of one option, which wraps if it has to. Returns the option that was pressed.
+pub(crate) fn segmented(ui: &mut Ui, labels: &[&str], chosen: Option<usize>) -> Option<usize> {
+    let frame = segments_frame(ui).show(ui, |ui| {
+        ui.spacing_mut().item_spacing = Vec2::ZERO;
+        let mut pressed = None;
+        ui.horizontal_wrapped(|ui| {
+            for (index, label) in labels.iter().enumerate() {
+                let option =
+                    Control::new(label, Look::Quiet).size(SMALLEST_TEXT).selected(chosen == Some(index));
+                if option.add(ui).clicked() {
+                    pressed = Some(index);
+                }
+            }
+        });
+        pressed
+    });
+    frame.inner
+}
+
+pub(crate) fn text_field<'a>(text: &'a mut String, hint: &str) -> TextEdit<'a> {
+    let field = TextEdit::singleline(text).hint_text(hint.to_owned()).font(FontId::proportional(15.0));
+    field.margin(Margin::symmetric(10, 5)).vertical_align(Align::Center).char_limit(2_000)
+}
+
+/// A field with a magnifying glass. Its hint is also its name.
+pub(crate) fn search_field(ui: &mut Ui, rect: Rect, text: &mut String, hint: &str) -> Response {
+    let field = text_field(text, hint).id_salt(hint).margin(Margin { left: 36, ..Margin::symmetric(10, 5) });
+    let response = ui.place(rect, field.desired_width(rect.width()).min_size(rect.size()));
+    let (lens, stroke) = (rect.left_center() + vec2(19.0, -1.0), Stroke::new(1.5, UiColours::of(ui).muted));
+    ui.painter().circle_stroke(lens, 4.5, stroke);
+    ui.painter().line_segment([lens + Vec2::splat(3.5), lens + Vec2::splat(7.5)], stroke);
+    response.named(|| hint.to_owned())
 }

@@ -8,14 +8,14 @@ use switchyard_view::scenes::{Choice, Menu};
 
 use crate::access::{self, Accessible};
 use crate::control::{
-    Control, Look, menu, menu_item, paint_frame, paint_text, take_left, take_right, take_top, text_width,
-    wrapped,
+    Control, Look, SMALLEST_TEXT, menu, menu_item, paint_frame, paint_text, take_left, take_right, take_top,
+    text_width, wrapped,
 };
 use crate::focus::slider_key;
 use crate::marks::Icon;
 use crate::outbox::Outbox;
-use crate::ui_colours::{GOLD, UiColours};
-use crate::widgets::{medium_font, strong_font, tooltip};
+use crate::ui_colours::UiColours;
+use crate::widgets::{SWITCH_SIZE, medium_font, paint_switch, segments_frame, strong_font, tooltip};
 
 /// With less room than this between its name and its value, a slider's track goes below them.
 const SHORTEST_TRACK: f32 = 72.0;
@@ -28,32 +28,17 @@ pub(super) fn switch_ui(ui: &Ui, view: &SwitchView, is_main: bool, rect: Rect, o
     let response = ui.interact(rect, ui.id().with("switch"), Sense::click());
     response.widget_info(|| WidgetInfo::selected(WidgetType::Checkbox, true, on, view.name));
     paint_frame(ui, &response, if is_main { Look::Gold } else { Look::Raised });
-    let (ink, lit, unlit, knob) = match is_main {
-        true => (colors.on_accent, colors.on_accent, GOLD, colors.on_accent),
-        false => (colors.text, colors.info, colors.panel, colors.muted),
-    };
-    let is_small = rect.width() < 112.0;
-    let (track, gap) = if is_small { (vec2(22.0, 14.0), 3.0) } else { (vec2(34.0, 20.0), 8.0) };
+    let ink = if is_main { colors.on_accent } else { colors.text };
+    let is_small = rect.width() < text_width(ui, view.name, medium_font(15.0)) + SWITCH_SIZE.x + 20.0;
+    let (track, gap, size) =
+        if is_small { (vec2(24.0, 16.0), 3.0, SMALLEST_TEXT) } else { (SWITCH_SIZE, 8.0, 15.0) };
     let room = vec2(rect.width() - track.x - gap - 4.0, rect.height());
-    let size = if is_small {
-        12.0
-    } else if view.name.len() > 8 {
-        13.0
-    } else {
-        15.0
-    };
     let label = wrapped(ui, view.name, medium_font(size), ink, room, Align::Min);
     let left = rect.center().x - (label.size().x + gap + track.x) / 2.0;
     let track =
         Rect::from_min_size(pos2(left + label.size().x + gap, rect.center().y - track.y / 2.0), track);
     ui.painter().galley(pos2(left, rect.center().y - label.size().y / 2.0).round(), label, ink);
-    let fill = if on { lit.gamma_multiply(if view.asked.is_some() { 0.5 } else { 1.0 }) } else { unlit };
-    let edge = Stroke::new(1.0, if on { fill } else { knob });
-    ui.painter().rect(track, track.height() / 2.0, fill, edge, StrokeKind::Inside);
-    let radius = track.height() / 2.0;
-    let x =
-        egui::lerp(track.left() + radius..=track.right() - radius, ui.ctx().animate_bool(response.id, on));
-    ui.painter().circle_filled(pos2(x, track.center().y), radius - 3.0, if on { unlit } else { knob });
+    paint_switch(ui, response.id, track, on);
     if response.shortcut(&view.intent).explained(&tooltip(&view.words, &view.intent)).clicked() {
         out.push(view.intent.clone());
     }
@@ -97,7 +82,7 @@ pub(crate) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) 
         (take_left(&mut rest, name_width), take_right(&mut rest, value_width), 15.0)
     } else {
         let line = take_top(&mut rest, 18.0).translate(vec2(0.0, 1.0));
-        (line, line, 12.0)
+        (line, line, SMALLEST_TEXT)
     };
     let track = rest.shrink2(vec2(11.0, 0.0)).x_range();
     // A tooltip on the track would cover the chart that it changes.
@@ -130,7 +115,7 @@ pub(crate) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) 
             StrokeKind::Outside,
         );
     }
-    painter.circle_filled(at(shown), if choice.is_main && size > 12.0 { 11.0 } else { 7.0 }, color);
+    painter.circle_filled(at(shown), if choice.is_main && size > SMALLEST_TEXT { 11.0 } else { 7.5 }, color);
     paint_text(ui, name, Align2::LEFT_CENTER, choice.name, medium_font(size), colors.text);
     paint_text(ui, value, Align2::RIGHT_CENTER, &choice.options[shown].0, strong_font(size), colors.text);
 }
@@ -154,14 +139,15 @@ pub(super) fn stepper_ui(ui: &Ui, choice: &Choice, mut rect: Rect, has_title: bo
     if has_title {
         paint_text(
             ui,
-            take_top(&mut rect, 15.0),
+            take_top(&mut rect, 16.0),
             Align2::CENTER_CENTER,
             choice.name,
-            medium_font(12.0),
+            medium_font(SMALLEST_TEXT),
             colors.muted,
         );
     }
-    let size = if text_width(ui, choice.value(), medium_font(15.0)) <= rect.width() { 15.0 } else { 12.0 };
+    let size =
+        if text_width(ui, choice.value(), medium_font(15.0)) <= rect.width() { 15.0 } else { SMALLEST_TEXT };
     paint_text(ui, rect, Align2::CENTER_CENTER, choice.value(), medium_font(size), colors.text);
 }
 
@@ -179,15 +165,11 @@ pub(super) fn segments_ui(ui: &Ui, choice: &Choice, mut rect: Rect, out: &mut Ou
             Menu { label: choice.value().to_owned(), about: choice.about, items: choice.options.clone() };
         return menu_button_ui(ui, &menu, Look::Raised, rect, out);
     }
-    background(ui, choice, rect);
+    ui.painter().add(segments_frame(ui).paint(rect.shrink(1.0)));
     for (index, (label, _)) in choice.options.iter().enumerate() {
         let (is_chosen, cell) = (index == choice.current, take_left(&mut rect, width));
-        let segment = Control::new(label, if is_chosen && choice.is_main { Look::Gold } else { Look::Plain });
-        let response = segment.show(ui, ui.id().with((choice.name, index)), cell);
-        if is_chosen && !choice.is_main {
-            ui.painter().rect_stroke(cell, 6.0, Stroke::new(2.0, UiColours::of(ui).text), StrokeKind::Inside);
-        }
-        response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_chosen, label));
+        let segment = Control::new(label, if is_chosen && choice.is_main { Look::Gold } else { Look::Quiet });
+        let response = segment.selected(is_chosen).show(ui, ui.id().with((choice.name, index)), cell);
         if response.explained(choice.about).clicked() {
             out.extend(choice.pick(index));
         }
