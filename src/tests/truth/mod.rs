@@ -2,6 +2,7 @@
 //!
 //! The checks read the displayed text, and share no code with the situation or the captions. `SEQUENCES=0..2000` chooses the seeds.
 
+mod agreement;
 mod claims;
 mod hall;
 mod inference;
@@ -32,6 +33,7 @@ use super::fake_browser::FakeBrowser;
 use crate::baseline::Baseline;
 use crate::captions::Captions;
 use crate::panels::Shown;
+use crate::scene::CurrentScene;
 
 /// The page updates its text ten times per second, so every frame of this length has to be exact.
 const FRAME: Duration = Duration::from_millis(101);
@@ -142,7 +144,10 @@ impl Visit {
             page: resources.resource::<Shown>().page.as_ref().unwrap(),
             caption: resources.resource::<Captions>().shown(),
         };
-        if let Err(problem) = claims::check(&oracle) {
+        let verdict = claims::check(&oracle)
+            .and_then(|()| agreement::comparisons(&oracle))
+            .and_then(|()| agreement::nodes(&oracle, &resources.resource::<CurrentScene>().0));
+        if let Err(problem) = verdict {
             let (text, now) = (oracle.caption.text(), oracle.world.now().as_secs_f64());
             panic!("{problem}\nat {now} s, under {text:?}\nafter {}", self.log.join("\n      "));
         }
