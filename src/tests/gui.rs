@@ -20,6 +20,7 @@ pub(crate) struct EguiInput(egui::RawInput);
 #[derive(Component, Default)]
 pub(crate) struct EguiOutput {
     pub(crate) platform_output: egui::PlatformOutput,
+    pub(crate) shapes: Vec<egui::epaint::ClippedShape>,
 }
 
 #[derive(SystemParam)]
@@ -54,6 +55,7 @@ fn run_pass(world: &mut World) -> Result {
     input.screen_rect = Some(egui::Rect::from_min_size(egui::Pos2::ZERO, egui::vec2(size.x, size.y)));
     let mut output = context.0.clone().run_ui(input.take(), |_| world.run_schedule(EguiPrimaryContextPass));
     output.textures_delta.clear();
-    world.query::<&mut EguiOutput>().single_mut(world)?.platform_output = output.platform_output;
+    *world.query::<&mut EguiOutput>().single_mut(world)? =
+        EguiOutput { platform_output: output.platform_output, shapes: output.shapes };
     Ok(())
 }

@@ -7,6 +7,7 @@ mod claims;
 mod hall;
 mod inference;
 mod jobs;
+mod layout;
 mod nvl72;
 mod oracle;
 mod quotas;

@@ -1,0 +1,171 @@
+//! Checks what a frame painted: no text is clipped or overlaps other text or a control, and nothing covers a replica or a dead node.
+//!
+//! HTML has no layout here, so `tests/browser/layout.test.mjs` checks that.
+
+use bevy_window::Window;
+use egui::epaint::ClippedShape;
+use egui::{Rect, Shape, pos2};
+use serde_json::Value;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
+use switchyard_model::NodeId;
+use switchyard_sim::Command;
+use switchyard_view::layout::pick::bounds_of;
+use switchyard_view::scene_state::Health;
+
+use super::Visit;
+use crate::camera::{OnPage, Orbit, Sight};
+use crate::gui::{EguiContext, EguiOutput};
+use crate::scene::CurrentScene;
+
+pub(super) const SIZES: [(f32, f32); 4] =
+    [(1_280.0, 720.0), (390.0, 844.0), (640.0, 480.0), (1_920.0, 1_080.0)];
+/// The bounds of a glyph include its antialiased edge.
+const TOLERANCE: f32 = 1.5;
+
+/// A line of painted text.
+struct Line {
+    text: String,
+    rect: Rect,
+    clip: Rect,
+}
+
+fn collect(shape: &Shape, clip: Rect, lines: &mut Vec<Line>) {
+    match shape {
+        Shape::Vec(shapes) => shapes.iter().for_each(|shape| collect(shape, clip, lines)),
+        Shape::Text(shape) => {
+            for row in &shape.galley.rows {
+                let rect = row.visuals.mesh_bounds.translate(shape.pos.to_vec2() + row.pos.to_vec2());
+                // Lines that are scrolled out of sight are fine.
+                if rect.is_positive() && rect.y_range().intersects(clip.y_range()) {
+                    lines.push(Line { text: shape.galley.text().to_owned(), rect, clip });
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+fn overlap(a: Rect, b: Rect) -> bool {
+    a.intersect(b).size().min_elem() > TOLERANCE
+}
+
+fn text_defects(shapes: &[ClippedShape], window: Rect, controls: &[Rect]) -> Vec<String> {
+    let (mut lines, mut defects) = (Vec::new(), Vec::new());
+    for clipped in shapes {
+        collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut lines);
+    }
+    assert!(!lines.is_empty());
+    for (index, Line { text, rect, clip }) in lines.iter().enumerate() {
+        let seen = rect.intersect(*clip);
+        if seen.width() < rect.width() - TOLERANCE {
+            defects.push(format!("{text:?} is clipped"));
+        }
+        // A label's outline consists of copies that are a pixel away from it.
+        let is_outline = |other: &Line| other.text == *text && other.rect.min.distance(rect.min) < 2.5;
+        let mut others = lines[..index].iter().filter(|other| !is_outline(other));
+        if let Some(other) = others.find(|other| overlap(seen, other.rect.intersect(other.clip))) {
+            defects.push(format!("{text:?} overlaps {:?}", other.text));
+        }
+        let crosses = |control: &&Rect| overlap(seen, **control) && !control.expand(3.0).contains_rect(seen);
+        if let Some(control) = controls.iter().find(crosses) {
+            defects.push(format!("{text:?} crosses the edge of the control at {control:?}"));
+        }
+    }
+    defects
+}
+
+impl Visit {
+    pub(super) fn resize(&mut self, (width, height): (f32, f32)) {
+        let world = self.app.app.world_mut();
+        world.query::<&mut Window>().single_mut(world).unwrap().resolution.set(width, height);
+        self.log.push(format!("resized to {width}x{height}"));
+        self.wait(4);
+    }
+
+    #[expect(dead_code)]
+    pub(super) fn check_layout(&mut self) {
+        let defects = self.layout_defects();
+        assert!(defects.is_empty(), "{defects:#?}\nafter {}", self.log.join("\n      "));
+    }
+
+    fn layout_defects(&mut self) -> Vec<String> {
+        let world = self.app.app.world_mut();
+        let (mut context, output) =
+            world.query::<(&mut EguiContext, &EguiOutput)>().single_mut(world).unwrap();
+        let controls: Vec<Rect> = context.get_mut().viewport(|viewport| {
+            let widgets = viewport.prev_pass.widgets.layers().flat_map(|(_, widgets)| widgets);
+            let controls =
+                widgets.filter(|widget| widget.sense.senses_click() && widget.sense.is_focusable());
+            controls.map(|widget| widget.interact_rect).collect()
+        });
+        let mut defects = text_defects(&output.shapes, context.get_mut().content_rect(), &controls);
+        defects.extend(self.covered_subjects(&controls));
+        defects
+    }
+
+    fn covered_subjects(&self, controls: &[Rect]) -> Vec<String> {
+        let world = self.app.app.world();
+        let (scene, sight, orbit) =
+            (&world.resource::<CurrentScene>().0, world.resource::<Sight>(), world.resource::<Orbit>());
+        // On its way and in a close-up, the camera may put anything behind a panel.
+        if orbit.is_zoomed() || orbit.now != orbit.goal {
+            return Vec::new();
+        }
+        let state = self.app.state();
+        let placed = |label: &Value| {
+            let [left, top, right, bottom] =
+                [0, 1, 2, 3].map(|edge| label["rect"][edge].as_f64().unwrap() as f32);
+            (label["text"].to_string(), Rect::from_min_max(pos2(left, top), pos2(right, bottom)))
+        };
+        let labels =
+            ["notes", "placed_labels"].into_iter().flat_map(|key| state["captions"][key].as_array().unwrap());
+        let covers: Vec<_> = labels
+            .map(placed)
+            .chain(controls.iter().map(|rect| (format!("the control at {rect:?}"), *rect)))
+            .collect();
+        // In a hall, a dead node is the foot of its pin.
+        let nodes = scene.racks.iter().filter(|_| scene.racks.len() <= 8).flat_map(|rack| &rack.nodes);
+        let dead = nodes.filter(|node| node.health == Health::Down).map(|node| Thing::Node(node.id));
+        let mut defects = Vec::new();
+        for thing in dead.chain(scene.replicas.iter().map(|replica| Thing::Replica(replica.id))) {
+            let corners =
+                bounds_of(scene, thing).unwrap().corners().map(|corner| sight.on_page(corner).unwrap());
+            let mut seen = Rect::from_points(&corners);
+            if matches!(thing, Thing::Replica(_)) {
+                // Its role is written next to its crown, above its front.
+                seen.min.y = seen.lerp_inside(egui::vec2(0.0, 0.6)).y;
+            }
+            let covering = covers.iter().filter(|(_, rect)| overlap(*rect, seen));
+            defects.extend(covering.map(|(name, _)| format!("{name} covers {thing:?}")));
+        }
+        defects
+    }
+
+    fn check_every_size(&mut self) {
+        let mut defects = Vec::new();
+        for size in SIZES {
+            self.resize(size);
+            self.wait(10);
+            defects.extend(self.layout_defects().iter().map(|defect| format!("{size:?}: {defect}")));
+        }
+        assert!(defects.is_empty(), "{defects:#?}");
+    }
+}
+
+#[test]
+fn add_a_job_leaves_the_replicas_of_a_small_hall_in_view() {
+    Visit::open("v=1&nodes=96&t=10min").check_every_size();
+}
+
+#[test]
+fn the_label_of_a_draining_node_keeps_off_the_dead_ones_around_it() {
+    let mut visit = Visit::open("v=1&scene=cluster");
+    for node in [9, 11, 13, 15, 17, 19] {
+        visit.press(Intent::Do(Command::CrashNode(NodeId(node))));
+    }
+    visit.press(serde_json::from_str(r#"{"order": {"drain": "n15"}}"#).unwrap());
+    visit.wait(5);
+    visit.press(Intent::Pause);
+    visit.check_every_size();
+}
