@@ -1,24 +1,24 @@
-//! Paints the scene's labels and what the caption points at, and tells scripts what was drawn.
+//! Chooses the labels over the scene, in order of importance, and tells scripts what was drawn.
 
 use bevy::prelude::*;
 use serde_json::json;
 use switchyard_actions::thing::Thing;
-use switchyard_panels::{
-    Annotations, GapPlace, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations,
-    paint_callouts, paint_inscriptions, paint_job_letters, paint_labels, paint_node_ties,
-};
-use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds, scenery_bounds};
+use switchyard_lessons::lab::LabView;
+use switchyard_panels::{Overlay, hover_tag_ui, paint_inscriptions, paint_job_letters};
+use switchyard_view::captions::{Anchor, Focus, Note, Shot, inscribed_bounds, subject_bounds};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::inscriptions::inscriptions;
-use switchyard_view::layout::labels::{Label, LabelKind, labels, overview_labels, state_labels};
-use switchyard_view::layout::pick::Bounds;
+use switchyard_view::layout::labels::{self, Label, LabelKind};
+use switchyard_view::layout::symbols::SymbolNames;
+use switchyard_view::scene_notes::{self, Priority, SceneNote};
+use switchyard_view::scene_state::SceneState;
 
 use super::Captions;
 use super::explain::Explanation;
 use super::hall::HallOverlay;
 use super::job_letters::job_letters;
-use super::symbols::SymbolOverlay;
+use super::labeling::{Labeling, Placed};
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, OnPage, Sight};
 use crate::driver::Simulation;
@@ -32,20 +32,19 @@ use crate::web::StateExtras;
 /// A lower scene has too little floor for most labels, in logical pixels.
 const ROOMY: f32 = 260.0;
 
-/// More of the reserved nodes than this aren't named in the scene.
-const MOST_TIES: usize = 16;
+/// A longer gap between two passes means that the labels weren't on the screen, in seconds.
+const LONGEST_PASS: f32 = 0.5;
 
 #[derive(Resource, Default)]
 pub(crate) struct Drawn {
     /// Where the caption is.
     pub(crate) band: Option<egui::Rect>,
-    pub(crate) breadcrumb: Option<egui::Rect>,
-    pub(crate) gap: Vec<GapPlace>,
-    notes: Vec<(String, egui::Rect)>,
+    notes: Placed,
     /// What the caption points at, by its label, and where that is if it exists.
-    subjects: Vec<(String, egui::Rect)>,
-    labels: Vec<(String, egui::Rect)>,
-    symbols: SymbolOverlay,
+    subjects: Placed,
+    labels: Placed,
+    symbols: SymbolNames,
+    symbols_drawn_at: f32,
 }
 
 pub(super) fn plugin(app: &mut App) {
@@ -57,7 +56,7 @@ pub(super) fn plugin(app: &mut App) {
 fn draw(
     mut contexts: EguiContexts,
     (studio, time, simulation): (Option<Res<Studio>>, Res<Time<Real>>, Res<Simulation>),
-    (scene, flights, subjects): (Res<CurrentScene>, Res<Flights>, Res<Subjects>),
+    (scene, flights, subjects, rings): (Res<CurrentScene>, Res<Flights>, Res<Subjects>, Res<Ringed>),
     (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
     (mut drawn, mut hall): (ResMut<Drawn>, HallOverlay),
@@ -66,131 +65,159 @@ fn draw(
     let Some(free) = free.0.filter(|_| !simulation.is_covered()) else { return Ok(()) };
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let painter = ctx.layer_painter(egui::LayerId::background());
+    let (scene, focus, lab) = (&scene.0, &captions.shown().focus, labs.view());
+    paint_inscriptions(&painter, free, &inscriptions(scene, &sight));
     if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
-        paint_inscriptions(&painter, &inscriptions(&scene.0, &sight));
         return Ok(());
     }
-    let focus = &captions.shown().focus;
-    let seen = |anchor| on_screen(&anchor_bounds(&scene.0, anchor)?, &sight);
-    let arrow = |&(from, to, tone)| Some((seen(Anchor::Thing(from))?, seen(Anchor::Thing(to))?, tone));
-    let scenery = if focus.notes.is_empty() { Vec::new() } else { scenery_bounds(&scene.0) };
-    let (is_election, in_lab) =
-        (matches!(focus.shot, Shot::ControlPlane | Shot::Logs), labs.view().is_some());
-    paint_inscriptions(&painter, &inscriptions(&scene.0, &sight));
-    let mut pins = if is_election { Vec::new() } else { hall.draw(&painter, free, &scene.0, &sight) };
-    let ties = drawn.gap.iter().take(MOST_TIES).filter_map(|place| {
-        Some((place, seen(Anchor::Thing(Thing::Node(place.node)))?, scene.0.find_node(place.node)?.0 == 0))
-    });
-    pins.extend(paint_node_ties(&painter, &ties.collect::<Vec<_>>()));
-    let annotations = Annotations {
-        labels: pins.iter().map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect(),
-        notes: focus.notes.iter().filter_map(|note| Some((note, seen(note.anchor)?))).collect(),
-        arrows: focus.arrows.iter().filter_map(arrow).collect(),
-        subjects: subjects.0.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
-        scenery: scenery.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
-    };
-    let subject = |note: &Note| (note.text.clone(), seen(note.anchor).unwrap_or(egui::Rect::ZERO));
-    drawn.subjects = focus.notes.iter().map(subject).collect();
-    drawn.notes = paint_annotations(&painter, free, &annotations);
-    // The parts of a node are named once they have arrived.
-    let is_sliding = scene.0.hardware.open.is_some() && !sliding.is_out();
-    let close_up = close_up_labels(&scene.0).map(|labels| if is_sliding { Vec::new() } else { labels });
-    let is_close_up = close_up.is_some();
-    let obstacles = if is_close_up && !is_sliding {
-        explain_hardware(&painter, free, &scene, &sight, &mut drawn)
+    let mut labeling = Labeling { overlay: Overlay::new(ctx, free), scene, sight: &sight };
+    let close_up = close_up_labels(scene);
+    if close_up.is_some() {
+        labeling.overlay.scenery = labeling.project(&callout_obstacles(scene));
     } else {
-        Vec::new()
-    };
-
-    // Beside a diagram, the scene only has room for the names of its racks.
-    let has_diagram = labs.view().is_some_and(|lab| lab.diagram.is_some());
-    // Racks and queue positions are named only for those who are reading about them, and only where there is room.
-    let is_roomy = free.height() >= ROOMY;
-    let is_detailed = is_roomy && (in_lab || page.0.open_tab().is_some() && focus.subjects.is_empty());
-    let is_plain = focus.subjects.is_empty() && !is_election;
-    let labels = close_up.unwrap_or_else(|| {
-        // An incident's picture has its own label and pins.
-        if labs.view().is_some_and(|lab| lab.investigation.is_some()) {
-            return Vec::new();
-        }
-        let mut labels = if has_diagram {
-            labels(&scene.0).into_iter().filter(|label| label.kind == LabelKind::Rack).collect()
-        } else if is_detailed && !is_election {
-            labels(&scene.0).into_iter().chain(flights.tag().cloned()).collect()
-        } else if is_plain && (is_roomy || scene.0.staging.is_low && !in_lab) {
-            overview_labels(&scene.0)
-        } else {
-            state_labels(&scene.0)
-        };
-        if is_plain {
-            labels.extend(node_names(&scene.0));
-        }
-        labels
-    });
-    let labels: Vec<ScreenLabel> = labels.iter().filter_map(|label| screen_label(label, &sight)).collect();
-    let mut notes: Vec<egui::Rect> =
-        drawn.notes.iter().chain(&pins).map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect();
-    // Labs, slides, exports and a host's figures choose their own labels.
-    let is_directed = in_lab || page.0.projector || studio.is_some() || page.0.controls == Controls::None;
-    let has_letters = scene.0.staging.has_queue_beside && !is_close_up;
-    if page.0.captions() && !has_letters && !is_directed && !is_close_up {
-        drawn.symbols.advance(time.elapsed_secs(), simulation.playback.playing);
-        let is_busy = is_detailed || !is_plain || !focus.notes.is_empty();
-        let name = drawn.symbols.paint((&painter, free), (&scene.0, &sight), &notes, is_busy);
-        notes.extend(name.as_ref().map(|(_, rect)| *rect));
-        pins.extend(name);
+        labeling.protect(&inscribed_bounds(scene));
     }
-    let replicas: Vec<egui::Rect> = scene
-        .0
-        .replicas
-        .iter()
-        .filter_map(|replica| seen(Anchor::Thing(Thing::Replica(replica.id))))
-        .collect();
-    let space = LabelSpace { free, notes: &notes, replicas: &replicas, palette: scene.0.palette };
-    drawn.labels = if has_letters {
-        paint_job_letters(&painter, free, &job_letters(&scene.0, &sight))
+    let is_on_replicas = matches!(focus.shot, Shot::ControlPlane | Shot::Logs);
+    drawn.labels = if is_on_replicas {
+        Vec::new()
     } else {
-        paint_labels(&painter, space, &labels, UiColours::of_context(ctx))
+        hall.draw(&mut labeling.overlay, free, scene, &sight, focus.notes.len())
     };
-    drawn.labels.extend(pins);
+    labeling.protect(&subjects.0);
+    labeling.protect(&subject_bounds(scene, &Vec::from_iter(rings.0.iter().copied().map(Thing::Job))));
+    let is_scripted = lab.is_some() || page.0.projector;
+    drawn.caption(&mut labeling, focus, if is_scripted { Priority::Required } else { Priority::Normal });
+
+    let mut obstacles = Vec::new();
+    if let Some(names) = close_up {
+        // The parts of a node are named once they have arrived.
+        if scene.hardware.open.is_none() || sliding.is_out() {
+            drawn.close_up(&mut labeling, &names);
+            obstacles.extend(labeling.overlay.taken().chain(labeling.overlay.scenery.iter().copied()));
+        }
+    } else if scene.staging.has_queue_beside {
+        drawn.labels = paint_job_letters(&painter, free, &job_letters(scene, &sight));
+    } else if let Some(lab) = lab {
+        drawn.lab(&mut labeling, lab, &flights, free.height() >= ROOMY && !is_on_replicas);
+    } else {
+        if !is_on_replicas && scene.scores.is_empty() {
+            drawn.labels.extend(labeling.names(labels::circled_jobs(scene, &rings.0).as_slice()));
+        }
+        // Slides, exports and a host's figures choose their own notes.
+        let explains =
+            page.0.captions() && !is_scripted && studio.is_none() && page.0.controls != Controls::None;
+        drawn.labels.extend(labeling.notes(&state_notes(scene, focus, explains && !is_on_replicas)));
+        let is_calm = labeling.overlay.is_empty() && focus.subjects.is_empty() && !is_on_replicas;
+        if explains && !is_on_replicas {
+            drawn.symbol(&mut labeling, free, !is_calm, (time.elapsed_secs(), simulation.playback.playing));
+        }
+        let has_room = (free.height() >= ROOMY || scene.staging.is_low) && page.0.open_tab().is_none();
+        drawn.labels.extend(labeling.names(&names(scene, is_calm && has_room, is_on_replicas)));
+    }
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag, (free, &obstacles));
     }
     Ok(())
 }
 
-/// Paints the callouts of a close-up, and returns what a tooltip must not cover.
-fn explain_hardware(
-    painter: &egui::Painter,
-    free: egui::Rect,
-    scene: &CurrentScene,
-    sight: &Sight,
-    drawn: &mut Drawn,
-) -> Vec<egui::Rect> {
-    let mut obstacles: Vec<egui::Rect> =
-        callout_obstacles(&scene.0).iter().filter_map(|bounds| on_screen(bounds, sight)).collect();
-    obstacles.extend(drawn.breadcrumb);
-    let callouts: Vec<_> = callouts(&scene.0)
-        .into_iter()
-        .filter_map(|callout| Some((sight.on_page(callout.at)?, callout)))
-        .collect();
-    paint_callouts(painter, (free, &obstacles), &callouts, &mut drawn.notes);
-    obstacles.extend(drawn.notes.iter().map(|(_, rect)| *rect));
-    obstacles
+/// The notes that follow the caption's own: its other subjects first, and then the faults.
+fn state_notes(scene: &SceneState, focus: &Focus, explains: bool) -> Vec<SceneNote> {
+    let mut notes = Vec::new();
+    if explains && focus.notes.is_empty() {
+        notes.extend(scene_notes::selected_job(scene));
+        notes.extend(focus.shows_gap.then(|| scene_notes::reserved_nodes(scene)).flatten());
+    }
+    notes.extend(
+        labels::state_callouts(scene).map(|callout| SceneNote::of_callout(callout, Priority::Normal)),
+    );
+    if explains {
+        notes.extend(scene_notes::fenced_nodes(scene));
+        if focus.subjects.is_empty() && scene.staging.selected_job.is_none() && !scene.staging.labels_main_job
+        {
+            notes.extend(scene_notes::stuck_jobs(scene));
+        }
+    }
+    notes
 }
 
-/// The rectangle around a box, as the camera sees it.
-pub(super) fn on_screen(bounds: &Bounds, sight: &Sight) -> Option<egui::Rect> {
-    let points: Option<Vec<egui::Pos2>> =
-        bounds.corners().into_iter().map(|corner| sight.on_page(corner)).collect();
-    Some(egui::Rect::from_points(&points?))
+/// An overview names the parts of the scene for a newcomer. Otherwise, the crown is enough to mark the leader.
+fn names(scene: &SceneState, is_overview: bool, is_on_replicas: bool) -> Vec<Label> {
+    let is_overview = is_overview && scene.scores.is_empty();
+    let mut names = if is_overview { labels::overview_labels(scene) } else { labels::state_labels(scene) };
+    if !is_on_replicas {
+        names.retain(|label| is_overview || label.kind != LabelKind::Leader);
+        names.extend(node_names(scene));
+    }
+    if !scene.scores.is_empty() {
+        labels::queue_positions(scene, &mut names);
+    }
+    names
 }
 
-fn screen_label(label: &Label, sight: &Sight) -> Option<ScreenLabel> {
-    let at = sight.on_page(label.at)?;
-    let until = label.until.and_then(|until| sight.on_page(until));
-    let room = until.map_or(f32::INFINITY, |until| at.distance(until));
-    Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room, target: until })
+impl Drawn {
+    fn caption(&mut self, labeling: &mut Labeling<'_>, focus: &Focus, priority: Priority) {
+        for &(from, to, tone) in &focus.arrows {
+            if let Some((from, to)) = labeling.find(Anchor::Thing(from)).zip(labeling.find(Anchor::Thing(to)))
+            {
+                labeling.overlay.arrow(from, to, tone);
+            }
+        }
+        let subject =
+            |note: &Note| (note.text.clone(), labeling.find(note.anchor).unwrap_or(egui::Rect::ZERO));
+        self.subjects = focus.notes.iter().map(subject).collect();
+        self.notes = labeling
+            .notes(&Vec::from_iter(focus.notes.iter().map(|note| SceneNote::new(note.clone(), priority))));
+    }
+
+    /// The names on the parts can't move, so they go before the callouts.
+    fn close_up(&mut self, labeling: &mut Labeling<'_>, names: &[Label]) {
+        self.labels.extend(labeling.names(names));
+        let notes = callouts(labeling.scene).into_iter().enumerate().map(|(index, callout)| {
+            let priority = if index == 0 || callout.is_fault { Priority::Normal } else { Priority::Optional };
+            SceneNote::of_callout(callout, priority)
+        });
+        self.notes.extend(labeling.notes(&Vec::from_iter(notes)));
+    }
+
+    /// A lab's text refers to racks and to places in the queue, so they are named where there is room.
+    fn lab(&mut self, labeling: &mut Labeling<'_>, lab: &LabView, flights: &Flights, has_room: bool) {
+        let scene = labeling.scene;
+        // An incident's picture has its own label and pins.
+        if lab.investigation.is_some() {
+            return;
+        }
+        if lab.diagram.is_some() {
+            let racks = labels::labels(scene).into_iter().filter(|label| label.kind == LabelKind::Rack);
+            return self.labels.extend(labeling.names(&Vec::from_iter(racks)));
+        }
+        let details =
+            labels::reservation(scene).into_iter().chain(flights.tag().cloned()).filter(|_| has_room);
+        let notes = labels::state_callouts(scene)
+            .chain(details)
+            .map(|callout| SceneNote::of_callout(callout, Priority::Normal));
+        self.labels.extend(labeling.notes(&Vec::from_iter(notes)));
+        let names = if has_room { labels::labels(scene) } else { labels::state_labels(scene) };
+        self.labels.extend(labeling.names(&[names, node_names(scene)].concat()));
+    }
+
+    /// Names a symbol that is new to the visitor. The name stays for as long as the run is paused.
+    fn symbol(
+        &mut self,
+        labeling: &mut Labeling<'_>,
+        free: egui::Rect,
+        is_busy: bool,
+        (now, is_playing): (f32, bool),
+    ) {
+        let is_visible = |at| labeling.sight.on_page(at).is_some_and(|at| free.shrink(8.0).contains(at));
+        let callout = self.symbols.callout(labeling.scene, is_busy, &is_visible);
+        let placed = labeling
+            .notes(callout.map(|callout| SceneNote::of_callout(callout, Priority::Normal)).as_slice());
+        let secs = (now - std::mem::replace(&mut self.symbols_drawn_at, now)).min(LONGEST_PASS);
+        if is_playing {
+            self.symbols.advance(secs, !placed.is_empty());
+        }
+        self.labels.extend(placed);
+    }
 }
 
 fn publish(

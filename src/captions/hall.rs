@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_model::NodeId;
-use switchyard_panels::{PULSE_SECS, paint_pin, pod_button};
+use switchyard_panels::{Overlay, PULSE_SECS};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::labels::pod_names;
 use switchyard_view::layout::pins::pins;
@@ -34,18 +34,20 @@ pub(super) struct HallOverlay<'w, 's> {
 }
 
 impl HallOverlay<'_, '_> {
-    /// Returns the text and place of each pin and button, which other labels keep off.
+    /// Returns the text and place of each pin and button. Pins leave room for this many `notes` of the caption.
     pub(super) fn draw(
         &mut self,
-        painter: &egui::Painter,
+        overlay: &mut Overlay,
         free: egui::Rect,
         scene: &SceneState,
         sight: &Sight,
+        notes: usize,
     ) -> Vec<(String, egui::Rect)> {
         let (now, before) = (self.time.elapsed_secs(), std::mem::take(&mut *self.pinned_at));
         let (pins, mut painted) = (pins(scene, sight, &self.observed.scene.numbered_nodes), Vec::new());
-        let mut taken =
-            pins.iter().map(|pin| egui::Rect::from_pos(egui::pos2(pin.at.x, pin.at.y)).expand(5.0)).collect();
+        overlay
+            .subjects
+            .extend(pins.iter().map(|pin| egui::Rect::from_pos(egui::pos2(pin.at.x, pin.at.y)).expand(5.0)));
         for pin in pins {
             let times = pin.nodes.iter().map(|node| (*node, before.get(node).copied().unwrap_or(now)));
             let age = if self.reduced.0 {
@@ -61,7 +63,7 @@ impl HallOverlay<'_, '_> {
                 .number
                 .filter(|_| pin.text.is_empty())
                 .map_or(pin.text.clone(), |number| number.to_string());
-            painted.extend(paint_pin(painter, free, &pin, age, &mut taken).map(|rect| (text, rect)));
+            painted.extend(overlay.pin(&pin, age, notes.min(2)).map(|rect| (text, rect)));
         }
         let is_close_up = scene.hardware.open.is_some() || scene.hardware.network.is_some();
         if free.width() >= SMALLEST.x
@@ -69,11 +71,9 @@ impl HallOverlay<'_, '_> {
             && !is_close_up
             && self.around.0.controls != Controls::None
         {
-            let taken: Vec<egui::Rect> = painted.iter().map(|(_, rect)| *rect).collect();
             for (pod, (name, corner)) in (0..).zip(pod_names(scene)) {
                 let Some(corner) = sight.on_page(corner) else { continue };
-                let place =
-                    pod_button(painter.ctx(), free, (pod, &name, corner), &taken, &mut self.intents.0);
+                let place = overlay.pod_button(pod, &name, corner, &mut self.intents.0);
                 painted.extend(place.map(|rect| (name, rect)));
             }
         }

@@ -6,7 +6,7 @@ use switchyard_view::captions::{Anchor, anchor_bounds};
 use switchyard_view::layout::lane::lane_blocks;
 use switchyard_view::scene_state::SceneState;
 
-use super::draw::on_screen;
+use super::labeling::on_screen;
 use crate::camera::Sight;
 
 pub(super) fn job_letters(scene: &SceneState, sight: &Sight) -> Vec<JobLetter> {

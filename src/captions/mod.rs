@@ -4,7 +4,7 @@ mod draw;
 mod explain;
 mod hall;
 mod job_letters;
-mod symbols;
+mod labeling;
 
 use bevy::prelude::*;
 use bevy_window::Window;

@@ -1,7 +1,7 @@
 //! Rebuilds the scene state when the world changes, or what the visitor is looking at.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Colouring;
+use switchyard_actions::intent::{Colouring, Tab};
 use switchyard_model::SimTime;
 use switchyard_scene::cues::{FAST, is_hectic};
 use switchyard_view::layout::control::glide;
@@ -77,6 +77,8 @@ pub(super) fn update_scene(
         lab: labs.view(),
         hides_scheduler: observed.scene.hides_scheduler,
         has_details: page.0.open_tab().is_some(),
+        is_operating: matches!(page.0.open_tab(), Some(Tab::Automation | Tab::Terminal)),
+        topic: captions.shown().topic,
         // A hero looks the same at every size, so that one still picture matches it.
         room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),
         is_portrait: hero.is_none() && sight.canvas.x < sight.canvas.y,

@@ -287,8 +287,7 @@ fn draw(
     }
     let free = drawn.free;
     drawn_caption.band = drawn.caption;
-    (drawn_caption.breadcrumb, scripting.room) = (drawn.breadcrumb, drawn.editor);
-    drawn_caption.gap = drawn.gap;
+    scripting.room = drawn.editor;
     if let Some(how) = drawn.enlarge {
         enlarge(&browser, how);
     }

@@ -3,11 +3,11 @@
 use egui::{Context, FontId, Id, LayerId, Order, Rect, Stroke, StrokeKind, Vec2, vec2};
 use switchyard_actions::intent::Palette;
 
-use crate::callouts::least_covering;
+use crate::overlay::Surroundings;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
-const WIDEST: f32 = 270.0;
+const WIDEST: f32 = 300.0;
 const MARGIN: Vec2 = vec2(10.0, 7.0);
 const BETWEEN: f32 = 3.0;
 /// The offset from the pointer to the tooltip's corner.
@@ -32,9 +32,9 @@ pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag, (free, obstacles): (Rect, &[R
     let (team, color) =
         tag.team.as_ref().map_or((String::new(), None), |(name, color)| (format!("Team: {name}"), *color));
     let lines = [
-        (if tag.state.is_empty() { &*tag.title } else { &*tag.state }, strong_font(13.0), colours.text),
-        (&*team, medium_font(12.0), colours.text),
-        (tag.about, FontId::proportional(12.0), colours.muted),
+        (if tag.state.is_empty() { &*tag.title } else { &*tag.state }, strong_font(14.0), colours.text),
+        (&*team, medium_font(14.0), colours.text),
+        (tag.about, FontId::proportional(14.0), colours.muted),
     ];
     let lines = lines.into_iter().filter(|line| !line.0.is_empty());
     let lines: Vec<_> =
@@ -44,9 +44,10 @@ pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag, (free, obstacles): (Rect, &[R
     });
     let rect = Rect::from_min_size(pointer + OFFSET, text + 2.0 * MARGIN);
     let rect = rect.translate((ctx.content_rect().max - rect.max).min(Vec2::ZERO));
-    let clear = least_covering(pointer, rect.size(), (free, obstacles), &|_| true);
+    let around = Surroundings { within: free, subjects: obstacles, scenery: &[], labels: &[] };
+    let clear = around.place(rect.size(), Rect::from_center_size(pointer, 2.0 * OFFSET), None);
     let rect = match clear.filter(|_| !obstacles.is_empty()) {
-        Some(clear) => {
+        Some((_, clear)) => {
             painter.line_segment([pointer, clear.clamp(pointer)], Stroke::new(1.0, colours.muted));
             clear
         }

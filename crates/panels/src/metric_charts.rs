@@ -81,7 +81,7 @@ pub(crate) fn paint_cost_chart(ui: &Ui, rect: Rect, chart: &CostChart, tone: Ton
             let (mut canvas, plot) =
                 unit_plot(ui, rect.with_max_y(rect.bottom() - if has_time_axis { TIME_AXIS } else { 6.0 }));
             let color = match tone {
-                Tone::Plain => Color::Ink,
+                Tone::Plain | Tone::Info => Color::Ink,
                 Tone::Good => Color::Good,
                 Tone::Bad => Color::Failed,
             };

@@ -168,6 +168,7 @@ impl UiColours {
     pub const fn tone(&self, tone: Tone) -> Color32 {
         match tone {
             Tone::Plain => self.text,
+            Tone::Info => self.info,
             Tone::Good => self.ok,
             Tone::Bad => self.bad,
         }

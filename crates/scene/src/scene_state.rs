@@ -13,7 +13,7 @@ use switchyard_sim::{Endpoint, Stall};
 
 use crate::layout::pose::Pose;
 use crate::scene_hardware::HardwareState;
-use crate::staging::Staging;
+use crate::staging::{Formation, Staging};
 
 /// The log entries on a replica's front.
 pub const LOG_CELLS: usize = 4;
@@ -80,6 +80,11 @@ impl SceneState {
     /// A node's host name.
     pub fn node_name(&self, id: NodeId) -> String {
         self.node_names.get(id.index()).map_or_else(|| format!("node {id}"), ToString::to_string)
+    }
+
+    /// A dead replica says "Down" in place of its log, unless the logs are lined up for comparison.
+    pub fn shows_log(&self, replica: &Replica) -> bool {
+        replica.role != Role::Down || self.staging.formation == Formation::Columns
     }
 
     /// Whether the network is partitioned.

@@ -21,6 +21,14 @@ pub struct Staging {
     pub is_low: bool,
     /// Whether the page is taller than it is wide, so that a hall stacks its pods.
     pub is_portrait: bool,
+    /// Whether the scene is narrow and tall enough for a small cluster's racks to stand in two rows.
+    pub stacks_racks: bool,
+    /// Whether Add a job may be in the bottom left corner, so that the replicas and the queue keep out of it.
+    pub has_corner_button: bool,
+    /// Whether the leases' countdowns are hidden, because the headline is about something else.
+    pub hides_leases: bool,
+    /// The selected job. The others are dimmed.
+    pub selected_job: Option<JobId>,
     pub hides_replicas: bool,
     pub hides_queue: bool,
     /// Whether a hall's largest job keeps its label although the queue is hidden.

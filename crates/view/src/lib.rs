@@ -42,6 +42,7 @@ pub mod queue_table;
 pub mod queues;
 pub mod raft;
 pub mod replay_check;
+pub mod scene_notes;
 pub mod scenes;
 pub mod script;
 pub mod situation;

@@ -5,7 +5,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{LabView, ScenePart};
 pub use switchyard_scene::staging::{Formation, Staging};
 
-use crate::captions::{Anchor, Focus, Shot};
+use crate::captions::{Anchor, Focus, Shot, Topic};
 
 /// In a narrower scene, a row of five replicas has no room for log indexes.
 const NARROW: f32 = 590.0;
@@ -19,6 +19,9 @@ pub struct Attention<'a> {
     pub things: &'a [Thing],
     pub lab: Option<&'a LabView>,
     pub has_details: bool,
+    /// Whether Details is about the daemons, so that storage, accounting and the cables matter.
+    pub is_operating: bool,
+    pub topic: Topic,
     /// Whether the queue and the replicas appear only when they are the subject.
     pub hides_scheduler: bool,
     /// The size of the scene, in logical pixels.
@@ -28,7 +31,7 @@ pub struct Attention<'a> {
 
 impl Attention<'_> {
     pub fn staging(&self) -> Staging {
-        let &Attention { focus, things, lab, has_details, hides_scheduler, room, is_portrait } = self;
+        let &Attention { focus, things, lab, has_details, hides_scheduler, room, is_portrait, .. } = self;
         let is_narrow = room.x < NARROW;
         let is_about = |matches: fn(&Thing) -> bool| {
             things.iter().chain(&focus.subjects).any(matches)
@@ -44,7 +47,7 @@ impl Attention<'_> {
             is_about_racks || lab.is_some_and(|lab| lab.diagram.is_some() || lab.hidden.contains(&part))
         };
         let has_columns = focus.shot == Shot::Logs || focus.shot == Shot::ControlPlane && is_narrow;
-        let shows_all = has_details
+        let shows_all = (self.is_operating || has_details && lab.is_some())
             && !has_columns
             && lab.is_none_or(|lab| lab.hidden.is_empty() && lab.diagram.is_none());
         Staging {
@@ -52,6 +55,19 @@ impl Attention<'_> {
             is_narrow,
             is_low: !is_portrait && (170.0..260.0).contains(&room.y) && room.x > 2.0 * room.y,
             is_portrait,
+            stacks_racks: is_portrait
+                && is_narrow
+                && room.y > room.x * if is_about_racks { 0.62 } else { 0.8 },
+            has_corner_button: lab.is_none() && !has_details && !(is_portrait && is_narrow),
+            hides_leases: focus.shows_gap
+                || matches!(
+                    self.topic,
+                    Topic::Setting | Topic::Compared | Topic::YourJob(_) | Topic::YourChoice
+                ),
+            selected_job: match things.first() {
+                Some(Thing::Job(job)) if lab.is_none() => Some(*job),
+                _ => None,
+            },
             hides_replicas: (hides(ScenePart::Replicas)
                 || focus.pinned_job.is_some()
                 || focus.shows_gap && room.y < LOW)

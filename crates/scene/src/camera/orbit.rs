@@ -5,8 +5,8 @@ use switchyard_actions::camera::{Camera, DISTANCE, View};
 use switchyard_actions::thing::Thing;
 
 use super::steering::Fitted;
-use crate::layout::hall::Hall;
 use crate::layout::home;
+use crate::layout::racks::FloorPlan;
 use crate::shapes::ReducedMotion;
 use crate::staging::Shot;
 
@@ -39,8 +39,8 @@ pub struct Orbit {
     pub(super) link_scale: f32,
     /// How close the camera may come. The smaller a hall's racks are drawn, the closer that is.
     pub nearest: f32,
-    /// The arrangement of pods that the views refer to.
-    pub(super) hall: Option<Hall>,
+    /// The arrangement of racks that the views refer to.
+    pub(super) plan: FloorPlan,
     /// Whether the visitor has zoomed so far out of the open node that the app should close it.
     pub has_left_node: bool,
 }
@@ -65,7 +65,7 @@ impl Default for Orbit {
             whole: view,
             link_scale: 1.0,
             nearest: DISTANCE.0,
-            hall: None,
+            plan: FloorPlan::Arc(0),
             has_left_node: false,
         }
     }
@@ -75,9 +75,7 @@ impl Orbit {
     /// The camera setting for a link. Automatic framing is stored as such, so that it adapts to the recipient's screen.
     pub fn for_link(&self) -> Camera {
         let distance = self.goal.distance / self.link_scale;
-        let target = self
-            .hall
-            .map_or(self.goal.target, |hall| hall.carry(self.goal.target, distance, &hall.unstacked()));
+        let target = self.plan.carry(self.goal.target, distance, self.plan.unstacked());
         match self.is_automatic {
             true => self.framed.map_or(Camera::Home, Camera::On),
             false => self.linked.unwrap_or(Camera::At(View { target, distance, ..self.goal })),
@@ -104,15 +102,11 @@ impl Orbit {
             || self.fitted.is_some_and(|fitted| fitted.shot != Shot::Cluster)
     }
 
-    /// Keeps looking at the same racks when the pods are rearranged.
-    pub(super) fn follow_hall(&mut self, hall: Option<Hall>) {
-        if let Some((old, new)) = std::mem::replace(&mut self.hall, hall).zip(hall)
-            && old.is_stacked != new.is_stacked
-        {
-            let distance = self.goal.distance / self.link_scale;
-            for view in [&mut self.now, &mut self.goal] {
-                view.target = old.carry(view.target, distance, &new);
-            }
+    /// Keeps looking at the same racks when they are rearranged.
+    pub(super) fn follow_plan(&mut self, plan: FloorPlan) {
+        let (old, distance) = (std::mem::replace(&mut self.plan, plan), self.goal.distance / self.link_scale);
+        for view in [&mut self.now, &mut self.goal] {
+            view.target = old.carry(view.target, distance, plan);
         }
     }
 
@@ -169,7 +163,9 @@ impl Orbit {
         goal.yaw_deg = goal.yaw_deg.clamp(YAW.0, YAW.1);
         goal.pitch_deg = goal.pitch_deg.clamp(PITCH.0, PITCH.1);
         let reach = WANDER.max(goal.distance * 0.5);
-        goal.target = goal.target.clamp(Vec3::new(-reach, 0.0, -reach * 2.0), Vec3::new(reach, 4.0, reach));
+        let height = if self.plan.is_tiered() { 5.0 } else { 4.0 };
+        goal.target =
+            goal.target.clamp(Vec3::new(-reach, 0.0, -reach * 2.0), Vec3::new(reach, height, reach));
     }
 }
 

@@ -9,7 +9,7 @@ use super::orbit::{Orbit, advance};
 use super::{Aiming, FreeRect, LookAt, Sight};
 use crate::cues::Cues;
 use crate::hero::Hero;
-use crate::layout::hall::{Hall, camera_reach, rack_scale};
+use crate::layout::hall::{camera_reach, rack_scale};
 use crate::layout::pick::view_of;
 use crate::layout::racks::FloorPlan;
 use crate::layout::{home, legacy_camera, sight};
@@ -110,7 +110,7 @@ fn steer(
         *is_zooming_out = true;
     }
 
-    orbit.follow_hall(Hall::in_scene(scene));
+    orbit.follow_plan(FloorPlan::of(scene));
     for request in requests.read() {
         follow(orbit, *request, scene, &fitted);
     }
@@ -173,8 +173,8 @@ fn take_link(orbit: &mut Orbit, camera: Camera, scene: &SceneState) {
             View { distance: (view.distance * orbit.link_scale).clamp(orbit.nearest, DISTANCE.1), ..view };
         orbit.keep_within();
         orbit.now = orbit.goal;
-        orbit.hall = Hall::of(scene.racks.len());
-        orbit.follow_hall(Hall::in_scene(scene));
+        orbit.plan = FloorPlan::of(scene).unstacked();
+        orbit.follow_plan(FloorPlan::of(scene));
     }
 }
 

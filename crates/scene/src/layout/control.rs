@@ -6,6 +6,7 @@ use super::hall::Hall;
 use super::measures::{CROWN, REPLICA};
 use super::pick::Bounds;
 use super::pose::Pose;
+use super::racks::FloorPlan;
 use crate::scene_state::{Replica, Role, SceneState};
 use crate::staging::Formation;
 
@@ -13,6 +14,7 @@ const ROW_SCALE: f32 = 0.84;
 const ROW_PITCH: f32 = 1.23;
 /// A row with more replicas than this is scaled down.
 const LONGEST_ROW: f32 = 6.0;
+const LONGEST_TIERED_ROW: f32 = 3.8;
 const ROW: Vec3 = vec3(0.0, 0.0, 1.215);
 /// In front of a hall, the replicas and the queue are side by side.
 const ROW_IN_HALL: Vec3 = vec3(-5.2, 0.0, -1.2);
@@ -48,10 +50,12 @@ pub fn replica_bounds(replica: &Replica) -> Bounds {
 /// The pose at a position of the row, which may be fractional or beyond its ends.
 pub fn row_pose(scene: &SceneState, position: f32) -> Pose {
     let count = scene.replicas.len() as f32;
-    let shrink = (LONGEST_ROW / count).min(1.0);
+    let is_tiered = FloorPlan::of(scene).is_tiered();
+    let shrink = (if is_tiered { LONGEST_TIERED_ROW } else { LONGEST_ROW } / count).min(1.0);
     let middle = match Hall::in_scene(scene) {
         Some(hall) if hall.is_stacked => ROW_IN_HALL.with_x(hall.floor().pose.at.x),
         Some(_) => ROW_IN_HALL,
+        None if is_tiered => ROW.with_z(0.6),
         None => ROW,
     };
     Pose {

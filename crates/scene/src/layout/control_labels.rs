@@ -4,6 +4,7 @@ use glam::{Vec3, vec3};
 use switchyard_actions::thing::Thing;
 
 use super::control::TIMER;
+use super::hardware_labels::Callout;
 use super::labels::{Label, LabelKind};
 use super::measures::{CROWN, REPLICA};
 use super::racks::placed_racks;
@@ -24,6 +25,7 @@ pub(super) fn roles(scene: &SceneState) -> impl Iterator<Item = Label> {
             Role::StaleLeader => (format!("Old leader{term}"), LabelKind::Replica),
             // Between two columns, only the top replicas have room for a label.
             _ if has_columns && !is_one_column => return None,
+            Role::Down if !scene.shows_log(replica) => return None,
             Role::Down => ("Down".to_owned(), LabelKind::Replica),
             Role::Learner => ("Learner".to_owned(), LabelKind::Replica),
             Role::Spare => ("Spare".to_owned(), LabelKind::Replica),
@@ -73,27 +75,19 @@ pub(super) fn sides(scene: &SceneState) -> Vec<Label> {
     [false, true].into_iter().filter_map(label).collect()
 }
 
-/// The first lease to run out in each rack. Dead nodes show their own, on their faces or on the pins of a hall.
-pub(super) fn leases(scene: &SceneState) -> Vec<Label> {
-    /// The maximum number of lease labels. In a hall, more would hide the racks.
-    const MOST: usize = 8;
+/// The first lease to run out. Dead nodes show their own, on their faces or on the pins of a hall.
+pub(super) fn next_lease(scene: &SceneState) -> Option<Callout> {
     if scene.leases.is_empty() {
-        return Vec::new();
+        return None;
     }
-    let labels = placed_racks(scene).into_iter().filter_map(|placed| {
+    let racks = placed_racks(scene);
+    let unlabeled = scene.leases.iter().filter_map(|lease| {
+        let (rack, place) = scene.find_node(lease.node)?;
+        let placed = &racks[rack];
         let has_no_room = placed.shape.face(0).is_slim() && placed.place.angle.is_some();
-        let nodes = placed.rack.nodes.iter().filter(|node| node.health != Health::Down || has_no_room);
-        let lease = nodes.filter_map(|node| scene.lease(node.id)).min_by_key(|lease| lease.secs)?;
-        let at = match scene
-            .find_node(lease.node)
-            .filter(|(_, place)| placed.rack.nodes[*place].health == Health::Down)
-        {
-            Some((_, place)) => placed.node_front(place) + Vec3::X * 0.7,
-            None => placed.place.pose.world(placed.shape.size * vec3(0.0, 1.0, 0.5)),
-        };
-        Some(
-            Label::new(at, format!("Lease {}", lease.text()), LabelKind::Tag).of(Thing::Rack(placed.rack.id)),
-        )
+        (placed.rack.nodes[place].health != Health::Down || has_no_room)
+            .then(|| (lease, placed.node_front(place)))
     });
-    labels.take(MOST).collect()
+    let (lease, at) = unlabeled.rev().min_by_key(|(lease, _)| lease.secs)?;
+    Some(Callout::plain(at, format!("Lease {}", lease.text())))
 }

@@ -23,9 +23,7 @@ impl Wall {
     /// A closed wall around neighbors that each take up a box of this size.
     fn around(poses: &[Pose], size: Vec3) -> Self {
         let edge = |z: f32| {
-            poses
-                .iter()
-                .flat_map(move |pose| [-0.5, 0.5].map(|x| pose.world(size * vec3(x, 0.0, z)).with_y(0.0)))
+            poses.iter().flat_map(move |pose| [-0.5, 0.5].map(|x| pose.world(size * vec3(x, 0.0, z))))
         };
         let points = edge(0.5).chain(edge(-0.5).rev()).chain(edge(0.5).take(1)).collect();
         Wall { points, height: size.y * poses[0].scale }
@@ -38,7 +36,9 @@ pub fn walls(scene: &SceneState) -> Vec<Wall> {
         return walls;
     }
     let racks: Vec<_> = rack_places(scene).into_iter().zip(scene.racks.iter().map(Rack::is_apart)).collect();
-    let runs = racks.chunk_by(|(a, is_apart), (b, next)| (a.pod, a.row, is_apart) == (b.pod, b.row, next));
+    let runs = racks.chunk_by(|(a, is_apart), (b, next)| {
+        (a.pod, a.row, a.pose.at.y, is_apart) == (b.pod, b.row, b.pose.at.y, next)
+    });
     for run in runs.filter(|run| run[0].1) {
         let poses: Vec<Pose> = run.iter().map(|(place, _)| place.pose).collect();
         walls.push(Wall::around(&poses, vec3(RACK.x + 0.02, 1.5, RACK.z + 0.9)));
@@ -46,7 +46,7 @@ pub fn walls(scene: &SceneState) -> Vec<Wall> {
     let mut runs = scene.replicas.chunk_by(|a, b| a.apart == b.apart).filter(|run| run[0].apart);
     match scene.staging.formation {
         Formation::Row => walls.extend(runs.map(|run| {
-            let poses: Vec<Pose> = run.iter().map(|replica| replica.pose).collect();
+            let poses: Vec<Pose> = run.iter().map(|replica| replica.pose.with_y(0.0)).collect();
             Wall::around(&poses, REPLICA + vec3(0.16, 0.1, 0.9))
         })),
         Formation::Columns if runs.next().is_some() => {

@@ -67,7 +67,7 @@ pub fn outlines(scene: &SceneState) -> Vec<Outline> {
     for wall in walls(scene) {
         add(
             Detail::Wall,
-            wall.points.iter().map(|point| point.with_y(wall.height * 0.3)).collect(),
+            wall.points.iter().map(|point| point.with_y(point.y + wall.height * 0.3)).collect(),
             wall.height * 0.3,
         );
     }

@@ -12,7 +12,7 @@ use super::labels::{Label, LabelKind, Surface, rack_names};
 use super::pick::{Bounds, bounds_of};
 use super::racks::{PlacedRack, full_racks};
 use crate::scene_hardware::{Condition, MIG_SLOTS, Network, OpenNode};
-use crate::scene_state::{Run, SceneState};
+use crate::scene_state::{Health, Run, SceneState};
 
 /// A title and a line of explanation, tied to a point of the scene.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,6 +21,12 @@ pub struct Callout {
     pub title: String,
     pub detail: String,
     pub is_fault: bool,
+}
+
+impl Callout {
+    pub(super) const fn plain(at: Vec3, title: String) -> Self {
+        Callout { at, title, detail: String::new(), is_fault: false }
+    }
 }
 
 /// The labels that replace all others while a node is open or the network is shown.
@@ -106,7 +112,7 @@ fn on_switches(scene: &SceneState, network: &Network) -> Vec<Label> {
 pub fn node_names(scene: &SceneState) -> Vec<Label> {
     let mut labels = Vec::new();
     for PlacedRack { rack, place, shape, .. } in full_racks(scene).filter(|placed| placed.place.row == 0) {
-        for (index, node) in rack.nodes.iter().enumerate() {
+        for (index, node) in rack.nodes.iter().enumerate().filter(|(_, node)| node.health != Health::Down) {
             let Some(plate) = shape.face(index).name_plate() else { continue };
             let point = |x: f32| place.pose.world(plate.part(vec2(x, 0.0), plate.size).point(RELIEF / 2.0));
             labels.push(on_part(
@@ -230,11 +236,10 @@ fn explanations(scene: &SceneState) -> Vec<Callout> {
             counted(own().count() as u64, "instance")
         );
         let gpu = drawer.gpu(slot.into());
-        all.push(callout(
-            gpu.at + Vec3::X * 0.55 * gpu.size.x,
-            format!("GPU {slot}, split with MIG"),
-            detail,
-        ));
+        all.insert(
+            all.len().min(1),
+            callout(gpu.at + Vec3::X * 0.55 * gpu.size.x, format!("GPU {slot}, split with MIG"), detail),
+        );
     }
     all
 }

@@ -14,9 +14,9 @@ use super::measures::{RACK, REPLICA, SPINE};
 use super::nvl72;
 use super::parts::{boxes_of, rack_bounds};
 use super::pick::Bounds;
-use super::racks::{PlacedRack, placed_racks, spine_poses};
+use super::racks::{FloorPlan, PlacedRack, placed_racks, spine_poses};
 use super::services::service_bounds;
-use super::sight::on_picture_plane;
+use super::sight::{Sight, on_picture_plane};
 use crate::scene_state::SceneState;
 use crate::staging::Formation;
 use crate::staging::Shot;
@@ -75,6 +75,7 @@ pub fn of_shot(scene: &SceneState, shot: Shot, free: Vec2, canvas_height: f32) -
         Shot::Node(_) if let Some(drawer) = Drawer::open(scene) => open_node(&drawer, free, canvas_height),
         Shot::Job(job, node)
             if free.x < 480.0
+                && !FloorPlan::of(scene).is_tiered()
                 && let Some(view) = near_job(scene, Thing::Job(job), node, free, canvas_height) =>
         {
             view
@@ -102,13 +103,32 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
             (0.0, if scene.staging.hides_queue { 11.0 } else { HOME_PITCH_DEG + 4.0 * narrow })
         }
         None if scene.staging.has_queue_beside => (-12.0, 11.0),
+        None if FloorPlan::of(scene).is_tiered() => (0.0, 12.0),
         None if free.x > 2.3 * free.y => (0.0, HOME_PITCH_DEG - 2.0),
         None => (0.0, HOME_PITCH_DEG + 12.0 * narrow),
     };
     // The margins hold the labels.
     let is_tight = scene.staging.is_low && (!scene.staging.hides_queue || nvl72::are_turned(scene));
     let margin = Vec2::new(0.04 * free.x, if is_tight { 44.0 } else { (0.1 * free.y).min(50.0) });
-    fit_within(camera_reach(scene), &cluster_points(scene), 1.0, angles, free - margin, canvas_height)
+    let points = cluster_points(scene);
+    let fitted = |share: f32| {
+        fit_within(camera_reach(scene), &points, 1.0, angles, share * (free - margin), canvas_height)
+    };
+    let mut views = [1.0, 0.96, 0.92, 0.88, 0.84, 0.8, 0.75].into_iter().map(fitted);
+    views.find(|view| !reaches_corner_button(scene, view, free, canvas_height)).unwrap_or_else(|| fitted(0.7))
+}
+
+/// Whether Add a job would cover the first replica or the end of the queue.
+fn reaches_corner_button(scene: &SceneState, view: &View, free: Vec2, canvas_height: f32) -> bool {
+    if !scene.staging.has_corner_button || scene.staging.hides_queue || scene.staging.is_hero {
+        return false;
+    }
+    let corner = if free.x < 700.0 { Vec2::new(100.0, 38.0) } else { Vec2::new(130.0, 48.0) };
+    let sight = Sight::within(camera_reach(scene), view, free.with_y(canvas_height), free / 2.0);
+    let replica = scene.replicas.first().map(|_| row_pose(scene, 0.0).world(REPLICA * vec3(-0.5, 0.0, 0.5)));
+    let mut points =
+        replica.into_iter().chain([Lane::of(scene).pose(lane::LENGTH).at]).filter_map(|at| sight.point(at));
+    points.any(|at| at.x < corner.x && at.y > free.y - corner.y)
 }
 
 /// The view of one pod of a hall.
@@ -284,7 +304,6 @@ mod tests {
     use switchyard_model::RackId;
 
     use super::*;
-    use crate::layout::sight::Sight;
     use crate::scene_state::Rack;
 
     fn scene(racks: u32) -> SceneState {

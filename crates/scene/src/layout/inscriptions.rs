@@ -77,10 +77,17 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                 ink,
             ));
         }
+        let log = seen(sight, &replica.pose, cell_middle(1).midpoint(cell_middle(2)), CELL.x);
+        if !scene.shows_log(replica) {
+            let size = |width: f32| (0.75 * width).max((1.3 * width).min(12.0));
+            all.extend(
+                log.and_then(|(at, width)| Inscription::new(at, size(width), "Down".to_owned(), Ink::Fault)),
+            );
+            continue;
+        }
         // Four dark cells alone would look like an erased log.
         if (1..scene.first_index).contains(&replica.last_index)
-            && let Some((at, width)) =
-                seen(sight, &replica.pose, cell_middle(1).midpoint(cell_middle(2)), CELL.x)
+            && let Some((at, width)) = log
         {
             // A dead replica isn't catching up, so its number stands still.
             let text = match replica.role {
@@ -142,7 +149,9 @@ fn on_dead_nodes(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) 
                     lease.text(),
                     Ink::Light,
                 ),
-                None => Inscription::new(at, 0.36 * width, "Down".to_owned(), Ink::Fault),
+                None => [scene.node_name(node.id), "Down".to_owned()].into_iter().find_map(|text| {
+                    Inscription::new(at, width / (DIGIT * text.len() as f32).max(2.4), text, Ink::Fault)
+                }),
             });
         }
     }

@@ -3,18 +3,19 @@
 use glam::{Vec3, vec2, vec3};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, ordinal};
-use switchyard_model::NodeId;
+use switchyard_model::{JobId, NodeId};
 use switchyard_sim::StallCause;
 
 use super::control::TIMER;
 use super::control_labels;
 use super::face::RELIEF;
 use super::hall::Hall;
+use super::hardware_labels::Callout;
 use super::lane::{self, Lane, lane_blocks};
 use super::measures::RACK;
 use super::nvl72;
 use super::pick::Bounds;
-use super::racks::{PlacedRack, Showing, full_racks, placed_racks};
+use super::racks::{FloorPlan, PlacedRack, Showing, full_racks, placed_racks};
 use super::services::service_bounds;
 use crate::scene_state::{Health, Node, Rack, SceneState, Service, ServiceKind, ServiceState};
 use crate::words::score_text;
@@ -66,8 +67,8 @@ pub enum LabelKind {
     Pointer,
     /// Left of a bracket that reaches down to [`Label::until`].
     Bracket,
-    /// What happens to a rack, in a box above it.
-    Tag,
+    /// What the circles around pending jobs mean.
+    Circled,
     /// Name of a node that is not up, beside its tray.
     Trouble(Health),
     /// Written on a component or a node's face.
@@ -103,7 +104,6 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
 
     queue_positions(scene, &mut out);
     out.extend(rest_of_queue(scene));
-    out.extend(reservation(scene));
     out
 }
 
@@ -116,12 +116,6 @@ const fn names_nvl72(scene: &SceneState) -> bool {
 pub fn state_labels(scene: &SceneState) -> Vec<Label> {
     let mut out: Vec<Label> = control_labels::roles(scene).collect();
     out.extend(control_labels::sides(scene));
-    if Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1)
-        && (scene.staging.labels_main_job || !scene.staging.hides_queue)
-    {
-        out.extend(main_job(scene));
-    }
-    out.extend(control_labels::leases(scene));
     out.extend(scene.services.iter().map(|service| service_name(scene, service)));
     if names_nvl72(scene) {
         rack_names(scene, &mut out);
@@ -130,10 +124,35 @@ pub fn state_labels(scene: &SceneState) -> Vec<Label> {
     out
 }
 
+/// What is going on in the racks: a hall's largest job, and the next lease to expire.
+pub fn state_callouts(scene: &SceneState) -> impl Iterator<Item = Callout> {
+    let names_main_job = Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1)
+        && (scene.staging.labels_main_job || !scene.staging.hides_queue);
+    names_main_job.then(|| main_job(scene)).flatten().into_iter().chain(control_labels::next_lease(scene))
+}
+
+/// Says below the circled jobs what their circles mean.
+pub fn circled_jobs(scene: &SceneState, jobs: &[JobId]) -> Option<Label> {
+    let mut blocks = lane_blocks(scene);
+    blocks.retain(|block| jobs.contains(&block.job));
+    let middle = blocks.first()?.along.midpoint(blocks.last()?.along);
+    let text = if blocks.len() == 1 {
+        "The circled job would have started"
+    } else {
+        "The circled jobs would have started"
+    };
+    Some(Label::new(below_lane(scene, middle), text, LabelKind::Circled))
+}
+
+fn below_lane(scene: &SceneState, along: f32) -> Vec3 {
+    Lane::of(scene).pose(along).world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene)))
+}
+
 /// The labels of the first screen, which also name the parts of the scene.
 pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
     let (mut out, hall) = (state_labels(scene), Hall::of(scene.racks.len()));
-    if let Some(first) = full_racks(scene).next().filter(|_| hall.is_none() && !nvl72::are_turned(scene)) {
+    let plan = FloorPlan::of(scene);
+    if let Some(first) = full_racks(scene).next().filter(|_| matches!(plan, FloorPlan::Arc(_))) {
         let above = first
             .place
             .pose
@@ -146,14 +165,14 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
         out.push(Label::new(
             pose.world(vec3(0.0, RACK.y, -0.5 * size.z)),
             format!("{model} racks"),
-            LabelKind::Tag,
+            LabelKind::Part,
         ));
     }
     if let Some(first) = scene.replicas.first() {
         out.push(match hall.is_some() || scene.staging.is_narrow && !scene.staging.is_low {
             true => Label::new(
                 first.pose.world(vec3(-0.6, -0.2, 0.6)),
-                "Control plane (Raft replicas)",
+                if plan.is_tiered() { "Raft replicas" } else { "Control plane (Raft replicas)" },
                 LabelKind::Aside,
             ),
             false => Label::new(
@@ -172,8 +191,7 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
         };
         out.push(Label::new(
             // Add a job is at the very end of the lane.
-            lane.pose(lane::LENGTH - if scene.staging.is_narrow { 2.0 } else { 0.9 })
-                .world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene))),
+            below_lane(scene, lane::LENGTH - if scene.staging.is_narrow { 1.6 } else { 0.9 }),
             format!("Job queue{count}"),
             LabelKind::Aside,
         ));
@@ -207,15 +225,15 @@ fn nvswitch(scene: &SceneState) -> Option<Label> {
 }
 
 /// A boxed label above a node's rack.
-pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Label> {
+pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Callout> {
     let rack = scene.find_node(node)?.0;
     let PlacedRack { place, shape, .. } = *placed_racks(scene).get(rack)?;
-    let at = place.pose.world(Vec3::Y * (shape.size.y + 0.24));
-    Some(Label::new(at, text, LabelKind::Tag))
+    let at = place.pose.world(Vec3::Y * shape.size.y);
+    Some(Callout::plain(at, text))
 }
 
 /// A label naming the job with the reservation, above the rack with the most reserved nodes.
-fn reservation(scene: &SceneState) -> Option<Label> {
+pub fn reservation(scene: &SceneState) -> Option<Callout> {
     let kept = scene.kept.as_ref()?;
     let reserved = |rack: &&Rack| rack.nodes.iter().filter(|node| node.kept_for().is_some()).count();
     let rack = scene.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
@@ -290,7 +308,7 @@ pub fn pod_names(scene: &SceneState) -> Vec<(String, Vec3)> {
 }
 
 /// Names the job that runs on most of a hall's nodes, if there is one, above its last row.
-fn main_job(scene: &SceneState) -> Option<Label> {
+fn main_job(scene: &SceneState) -> Option<Callout> {
     let job_on = |node: &Node| Some(node.slots.first()?.run?.job);
     let nodes = || scene.racks.iter().flat_map(|rack| &rack.nodes);
     // A job that has more than half of the nodes wins this vote (Boyer and Moore).
@@ -311,11 +329,7 @@ fn main_job(scene: &SceneState) -> Option<Label> {
         Some(stall) => format!("{name} is stuck: {} idle", counted(stall.units.all.into(), unit)),
         None => format!("{name} runs on {}", counted(count as u64, "node")),
     };
-    Some(Label::new(
-        placed.place.pose.world(Vec3::new(7.0, placed.shape.size.y + 2.2, 0.0)),
-        text,
-        LabelKind::Tag,
-    ))
+    Some(Callout::plain(placed.place.pose.world(Vec3::new(7.0, placed.shape.size.y, 0.0)), text))
 }
 
 fn service_name(scene: &SceneState, service: &Service) -> Label {
@@ -333,7 +347,8 @@ fn service_name(scene: &SceneState, service: &Service) -> Label {
         .of(service.kind.thing())
 }
 
-fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
+/// Each pending job's place in the queue, or its priority if a script gives it one.
+pub fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
     let blocks = lane_blocks(scene);
     for (i, block) in blocks.iter().enumerate() {
         let at = block.pose.world(BEFORE_LANE);
@@ -368,105 +383,4 @@ pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
     let end = blocks.last().map_or(0.0, |block| block.along + block.size.x / 2.0);
     let at = Lane::of(scene).pose(end).world(Vec3::Y * 0.55);
     Some(Label::new(at, format!("and {more} more"), LabelKind::More))
-}
-
-#[cfg(test)]
-mod tests {
-    use switchyard_actions::words::rack_name;
-    use switchyard_model::{JobId, RackId};
-
-    use super::*;
-    use crate::layout::racks::rack_places;
-    use crate::scene_builder::SceneBuilder;
-    use crate::scene_state::Waiting;
-
-    #[test]
-    fn hidden_items_are_counted() {
-        let job = |id| Waiting { job: JobId(id), colour: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
-        let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
-        let labels = labels(&scene);
-        let drawn = labels.iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
-        let more = labels.iter().find(|l| l.kind == LabelKind::More).map(|l| l.text.clone());
-        assert_eq!(more, Some(format!("and {} more", 369 - drawn)));
-    }
-
-    #[test]
-    fn a_job_that_is_wider_than_its_block_says_so() {
-        let job = |id, nodes| Waiting { job: JobId(id), colour: 0, nodes, slots_per_node: 8, limit_min: 60 };
-        let scene = SceneState { queue: vec![job(1, 8), job(2, 100)], pending: 2, ..SceneState::default() };
-        let texts: Vec<_> = labels(&scene).into_iter().map(|label| label.text).collect();
-        assert_eq!(texts, ["1st", "2nd: 100 nodes"]);
-    }
-
-    #[test]
-    fn far_racks_are_named_by_their_rows() {
-        let rack =
-            |id| Rack { id: RackId(id), name: rack_name(RackId(id)).into(), nodes: vec![], traffic: 0.0 };
-        let names = |count| {
-            let scene = SceneState { racks: (0..count).map(rack).collect(), ..SceneState::default() };
-            labels(&scene).into_iter().map(|label| label.text).collect::<Vec<_>>()
-        };
-        assert_eq!(names(40).len(), 40);
-        assert_eq!(names(41), ["R1 to R14", "R15 to R28", "R29 to R41"]);
-    }
-
-    #[test]
-    fn labels_of_unhealthy_nodes_stay_on_the_floor_or_their_own_trays() {
-        let node = |id| Node {
-            id: NodeId(id),
-            health: if id == 1 { Health::Up } else { Health::Fenced },
-            slots: vec![],
-            reserved: None,
-            apart: false,
-        };
-        let rack = |id| Rack {
-            id: RackId(id),
-            name: rack_name(RackId(id)).into(),
-            nodes: vec![node(2 * id), node(2 * id + 1)],
-            traffic: 0.0,
-        };
-        let node_names = ["c1", "c2", "g01", "g02"].map(Into::into).to_vec();
-        let labels =
-            labels(&SceneState { racks: (0..2).map(rack).collect(), node_names, ..SceneState::default() });
-        let named = labels.iter().filter(|label| matches!(label.kind, LabelKind::Trouble(_)));
-        let room = |label: &Label| label.until.map(|until| (100.0 * until.distance(label.at)).round());
-        let half = Some((50.0 * RACK.x).round());
-        let rooms: Vec<_> = named.map(|label| (label.text.as_str(), room(label))).collect();
-        assert_eq!(rooms, [("c1", None), ("g01", half), ("g02", half)]);
-    }
-
-    #[test]
-    fn services_appear_when_they_fail_and_say_what_is_wrong() {
-        let mut world = switchyard_actions::testing::world(4, Vec::new(), 30);
-        let texts = |world: &_| -> Vec<String> {
-            overview_labels(&SceneBuilder::for_world(world).scene(world, false))
-                .into_iter()
-                .map(|label| label.text)
-                .collect()
-        };
-        assert_eq!(
-            texts(&world),
-            ["Leader", "GPU nodes", "Control plane\nRaft replicas", "Job queue", "Scheduler"]
-        );
-        assert_eq!(world.apply(switchyard_sim::Command::CrashAccounting), Ok(()));
-        assert_eq!(texts(&world)[1..3], ["Storage", "Accounting down"]);
-    }
-
-    #[test]
-    fn racks_in_back_rows_have_their_names_on_top() {
-        let rack =
-            |id| Rack { id: RackId(id), name: rack_name(RackId(id)).into(), nodes: vec![], traffic: 0.0 };
-        let scene = SceneState { racks: (0..30).map(rack).collect(), ..SceneState::default() };
-        let (labels, places) = (labels(&scene), rack_places(&scene));
-        assert_eq!((labels.len(), places[29].row), (30, 1));
-        for ((label, place), id) in labels.iter().zip(&places).zip(0..) {
-            assert_eq!(label.thing, Some(Thing::Rack(RackId(id))));
-            let offset = place.pose.local(label.at);
-            if place.row == 0 {
-                assert!(offset.y.abs() < 1e-4 && offset.length() > RACK.z / 2.0, "{label:?}");
-            } else {
-                assert!(offset.abs_diff_eq(Vec3::Y * RACK.y, 1e-4), "{label:?}");
-            }
-        }
-    }
 }

@@ -7,6 +7,7 @@ use super::hall::Hall;
 use super::measures::{RACK_RADIUS, SIGNAL};
 use super::pick::Bounds;
 use super::pose::Pose;
+use super::racks::FloorPlan;
 use crate::scene_state::{SceneState, Waiting};
 
 pub const LENGTH: f32 = 5.6;
@@ -46,6 +47,11 @@ impl Lane {
                 Lane { apex: hall.floor().pose.at.with_z(1.0), radius: 200.0, scale: 1.0 }
             }
             Some(_) => Lane { apex: vec3(4.0, 0.0, -1.15), radius: 200.0, scale: 1.0 },
+            None if FloorPlan::of(scene).is_tiered() => Lane {
+                apex: vec3(0.0, 0.0, if scene.replicas.is_empty() { 0.6 } else { 2.9 }),
+                radius: 200.0,
+                scale: 0.76,
+            },
             None if scene.staging.is_hero => Lane { apex: vec3(0.0, 0.0, 4.5), radius: 3.7, scale: 1.4 },
             None => Lane {
                 apex: vec3(0.0, 0.0, if scene.replicas.is_empty() { 1.2 } else { 3.7 }),
@@ -132,7 +138,8 @@ fn blocks(scene: &SceneState, jobs: &[Waiting], mut from: f32) -> Vec<Block> {
             job: job.job,
             colour: job.colour,
             is_dimmed: scene.staging.spotlight.is_some_and(|lit| lit != job.job)
-                && scene.kept.as_ref().is_none_or(|kept| kept.job != job.job),
+                && scene.kept.as_ref().is_none_or(|kept| kept.job != job.job)
+                || scene.staging.selected_job.is_some_and(|selected| selected != job.job),
             along,
             pose: lane.pose(along),
             size,

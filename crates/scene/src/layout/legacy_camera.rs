@@ -29,7 +29,7 @@ struct Landmark {
 pub fn convert(scene: &SceneState, view: View) -> (View, Option<Thing>) {
     // Like every camera in a link, the result refers to a hall that isn't stacked.
     let mut scene = scene.clone();
-    scene.staging.is_portrait = false;
+    (scene.staging.is_portrait, scene.staging.stacks_racks) = (false, false);
     let toward_eye = view.rotation() * Vec3::Z;
     let miss = |landmark: &Landmark| (landmark.old - view.target).reject_from_normalized(toward_eye).length();
     let Some(nearest) = landmarks(&scene).into_iter().min_by(|a, b| miss(a).total_cmp(&miss(b))) else {

@@ -14,6 +14,8 @@ pub mod hall;
 pub mod hardware_labels;
 pub mod home;
 pub mod inscriptions;
+#[cfg(test)]
+mod label_tests;
 pub mod labels;
 pub mod lane;
 pub mod legacy_camera;

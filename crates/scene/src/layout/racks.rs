@@ -9,7 +9,7 @@ use switchyard_model::{CollectTree, NodeId};
 
 use super::face::{Face, RackShape};
 use super::hall::Hall;
-use super::measures::{RACK_ANGLE, RACK_RADIUS, SPINE_HEIGHT};
+use super::measures::{RACK, RACK_ANGLE, RACK_RADIUS, SPINE_HEIGHT};
 use super::nvl72;
 use super::pose::Pose;
 use super::sight::Sight;
@@ -152,11 +152,16 @@ impl PlacedRack<'_> {
     }
 }
 
+/// The space between two rows of racks that are on top of each other.
+const TIER_GAP: f32 = 0.1;
+
 /// Everything that decides where the racks stand.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum FloorPlan {
     /// This many racks, joined in an arc.
     Arc(usize),
+    /// This many racks in two arcs, with the first half on top of the second. That fills a phone.
+    Tiers(usize),
     /// This many NVL72 racks, each turned to show its spine.
     Turned(usize),
     Hall(Hall),
@@ -167,7 +172,47 @@ impl FloorPlan {
         match Hall::in_scene(scene) {
             Some(hall) => FloorPlan::Hall(hall),
             None if nvl72::are_turned(scene) => FloorPlan::Turned(scene.racks.len()),
+            // Switches and their cables take the room above the racks.
+            None if scene.staging.stacks_racks
+                && scene.racks.len() > 4
+                && !scene.staging.shows_cables
+                && scene.hardware.network.is_none() =>
+            {
+                FloorPlan::Tiers(scene.racks.len())
+            }
             None => FloorPlan::Arc(scene.racks.len()),
+        }
+    }
+
+    pub const fn is_tiered(self) -> bool {
+        matches!(self, FloorPlan::Tiers(_))
+    }
+
+    /// The same racks on a wide page, which is what the cameras in links refer to.
+    pub fn unstacked(self) -> Self {
+        match self {
+            FloorPlan::Tiers(count) => FloorPlan::Arc(count),
+            FloorPlan::Hall(hall) => FloorPlan::Hall(hall.unstacked()),
+            FloorPlan::Arc(_) | FloorPlan::Turned(_) => self,
+        }
+    }
+
+    /// Moves the target of a camera at this distance to another arrangement of the same racks. A close one follows its rack.
+    pub fn carry(self, point: Vec3, distance: f32, to: Self) -> Vec3 {
+        /// From this distance on, a link's camera shows most of the racks.
+        const WHOLE_VIEW: f32 = 12.0;
+        match (self, to) {
+            _ if self == to || self.unstacked() != to.unstacked() => point,
+            (FloorPlan::Hall(from), FloorPlan::Hall(to)) => from.carry(point, distance, &to),
+            (FloorPlan::Arc(count) | FloorPlan::Tiers(count), _)
+                if distance < WHOLE_VIEW && point.z < 0.0 =>
+            {
+                let away =
+                    |rack: &usize| self.place(*rack).pose.world(Vec3::Y * RACK.y / 2.0).distance(point);
+                let nearest = (0..count).min_by(|a, b| away(a).total_cmp(&away(b)));
+                nearest.map_or(point, |rack| to.place(rack).pose.world(self.place(rack).pose.local(point)))
+            }
+            _ => point,
         }
     }
 
@@ -176,6 +221,11 @@ impl FloorPlan {
         let (angle, pose) = match self {
             FloorPlan::Hall(hall) => return hall.place(rack),
             FloorPlan::Turned(count) => (from_middle(count) * RACK_ANGLE, nvl72::pose(from_middle(count))),
+            FloorPlan::Tiers(count) if rack < count / 2 => {
+                let below = FloorPlan::Arc(count.div_ceil(2)).place(rack);
+                return RackPlace { pose: below.pose.with_y(RACK.y + TIER_GAP), ..below };
+            }
+            FloorPlan::Tiers(count) => return FloorPlan::Arc(count.div_ceil(2)).place(rack - count / 2),
             FloorPlan::Arc(count) => {
                 let angle = from_middle(count) * RACK_ANGLE;
                 (angle, Pose::on_arc(RACK_RADIUS, angle))
@@ -211,7 +261,18 @@ pub fn spine_poses(count: usize) -> Vec<Pose> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::layout::measures::RACK;
+
+    #[test]
+    fn a_stored_camera_follows_its_rack_into_two_rows_and_back() {
+        let (wide, tall) = (FloorPlan::Arc(7), FloorPlan::Tiers(7));
+        for rack in 0..7 {
+            let [before, after] =
+                [wide, tall].map(|plan| plan.place(rack).pose.world(Vec3::new(0.2, 1.0, 0.4)));
+            assert!(wide.carry(before, 5.0, tall).abs_diff_eq(after, 1e-4));
+            assert!(tall.carry(after, 5.0, wide).abs_diff_eq(before, 1e-4));
+            assert_eq!(after.y > RACK.y, rack < 3);
+        }
+    }
 
     #[test]
     fn eight_racks_make_one_row_and_stand_apart() {

@@ -155,10 +155,10 @@ fn a_symbol_is_named_once_and_routine_ones_wait() {
     };
     scene.racks[0].nodes[0].reserved = Some(0);
     assert_eq!(watch(&scene, false), "");
-    scene.racks[1].nodes[2].health = Health::Fenced;
+    scene.racks[1].nodes[2].health = Health::Suspect;
     assert_eq!(
         [true, true, false, false].map(|is_busy| watch(&scene, is_busy)),
-        ["Fenced node: its lease expired", "", "Outline: reserved for a pending job", ""]
+        ["Not responding", "", "Outline: reserved for a pending job", ""]
     );
 }
 

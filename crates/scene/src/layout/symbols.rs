@@ -17,9 +17,8 @@ const CALM_SECS: f32 = 20.0;
 /// A name, and whether a GPU or its node has the symbol.
 type Symbol = (&'static str, fn(&Node, &Slot) -> bool);
 
-/// The symbols of faults. A dead node isn't listed, because it has its own inscription.
-const TROUBLE: [Symbol; 6] = [
-    ("Fenced node: its lease expired", |node, _| node.health == Health::Fenced),
+/// The symbols of faults. Dead and fenced nodes aren't listed, because they stay labeled.
+const TROUBLE: [Symbol; 5] = [
     ("GPU memory error", |_, slot| slot.fault == Some(GpuFault::MemoryError)),
     ("GPU fell off the bus", |_, slot| slot.fault == Some(GpuFault::OffBus)),
     ("Not responding", |node, _| node.health == Health::Suspect),
@@ -96,5 +95,5 @@ fn point_at(scene: &SceneState, (name, has): &Symbol, is_visible: &dyn Fn(Vec3) 
     };
     let nodes = scene.racks.iter().flat_map(|rack| &rack.nodes).filter(|node| node.health != Health::Down);
     let at = nodes.filter_map(point).min_by(|a, b| a.y.total_cmp(&b.y))?;
-    Some(Callout { at, title: (*name).to_owned(), detail: String::new(), is_fault: false })
+    Some(Callout::plain(at, (*name).to_owned()))
 }

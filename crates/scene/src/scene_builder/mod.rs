@@ -116,7 +116,7 @@ impl SceneBuilder {
             staging,
             first_index,
             stalls: self.stalls.clone(),
-            leases: control::leases(world),
+            leases: if self.staging.hides_leases { Vec::new() } else { control::leases(world) },
             names: world.names().clone(),
             palette: self.job_colours.by.palette(),
             racks: self.racks(world, awaited.as_ref().or(reservation), &apart),

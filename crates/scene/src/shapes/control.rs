@@ -152,7 +152,11 @@ fn draw_crown(
 type Log = (Pose, bool, [Option<LogEntry>; LOG_CELLS]);
 
 fn draw_logs(scene: &SceneState, picture: &mut Picture, zone: &mut ZoneCache<Vec<Log>>) {
-    let logs = scene.replicas.iter().map(|replica| (replica.pose, replica.role == Role::Down, replica.log));
+    let logs = scene
+        .replicas
+        .iter()
+        .filter(|replica| scene.shows_log(replica))
+        .map(|replica| (replica.pose, replica.role == Role::Down, replica.log));
     zone.show(picture, logs.collect(), |draw_list, logs| {
         for &(pose, is_down, log) in logs {
             for (cell, entry) in log.into_iter().enumerate() {

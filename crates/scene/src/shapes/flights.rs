@@ -8,7 +8,8 @@ use switchyard_model::{JobId, NodeId};
 use super::draw_list::{DrawList, Frame, Pen};
 use super::queue::LanePlaces;
 use super::{Animating, CurrentScene, ReducedMotion};
-use crate::layout::labels::{Label, tag};
+use crate::layout::hardware_labels::Callout;
+use crate::layout::labels::tag;
 use crate::layout::lane::Lane;
 use crate::layout::paths::{Way, slot_pose};
 use crate::layout::pose::Pose;
@@ -45,7 +46,7 @@ pub struct Flights {
     awaited: BTreeMap<(NodeId, u8), u8>,
     recent: VecDeque<f32>,
     /// The label of a starting job, and when it expires.
-    tag: Option<(Label, f32)>,
+    tag: Option<(Callout, f32)>,
 }
 
 impl Flights {
@@ -59,7 +60,7 @@ impl Flights {
     }
 
     /// The label that says which job is starting where.
-    pub fn tag(&self) -> Option<&Label> {
+    pub fn tag(&self) -> Option<&Callout> {
         self.tag.as_ref().map(|tag| &tag.0)
     }
 }

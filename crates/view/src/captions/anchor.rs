@@ -14,7 +14,7 @@ use crate::layout::parts::rack_bounds;
 use crate::layout::pick::{Bounds, bounds_of};
 use crate::layout::pose::Pose;
 use crate::layout::racks::{Showing, full_racks, placed_racks};
-use crate::scene_state::{LOG_CELLS, Node, SceneState};
+use crate::scene_state::{Health, LOG_CELLS, Node, SceneState};
 
 const MOST_SUBJECTS: usize = 24;
 
@@ -46,12 +46,19 @@ pub fn subject_bounds(scene: &SceneState, things: &[Thing]) -> Vec<Bounds> {
     if all.len() > MOST_SUBJECTS { Vec::new() } else { all }
 }
 
-/// The racks, replicas and pending jobs that a label would hide. Distant racks show too little to matter.
+/// The replicas and the dead nodes, which have their own text and are never covered.
+pub fn inscribed_bounds(scene: &SceneState) -> Vec<Bounds> {
+    let nodes =
+        full_racks(scene).flat_map(|placed| &placed.rack.nodes).filter(|node| node.health == Health::Down);
+    let dead = nodes.filter_map(|node| bounds_of(scene, Thing::Node(node.id)));
+    scene.replicas.iter().map(replica_bounds).chain(dead).collect()
+}
+
+/// The racks and pending jobs that a label would hide. Distant racks show too little to matter.
 pub fn scenery_bounds(scene: &SceneState) -> Vec<Bounds> {
     let racks = full_racks(scene).map(|placed| rack_bounds(&placed));
-    let replicas = scene.replicas.iter().map(replica_bounds);
     let jobs = lane_blocks(scene).into_iter().map(|block| block.bounds());
-    racks.chain(replicas).chain(jobs).collect()
+    racks.chain(jobs).collect()
 }
 
 fn jobs_on(node: &Node) -> impl Iterator<Item = JobId> {

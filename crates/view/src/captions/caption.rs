@@ -134,6 +134,7 @@ impl Offer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     Plain,
+    Info,
     Good,
     Bad,
 }

@@ -23,7 +23,7 @@ mod story;
 #[cfg(test)]
 mod tests;
 
-pub use anchor::{anchor_bounds, scenery_bounds, subject_bounds};
+pub use anchor::{anchor_bounds, inscribed_bounds, scenery_bounds, subject_bounds};
 pub use caption::{Anchor, Caption, Focus, LabLink, Note, Offer, Shot, Tone, Topic};
 pub(crate) use election::{control_plane, tally};
 pub(crate) use headline::llama3;

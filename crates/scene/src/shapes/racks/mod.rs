@@ -101,7 +101,7 @@ impl Drawn {
             instances: rack.nodes.iter().flat_map(|node| hardware.instances_on(node.id)).cloned().collect(),
             is_apart: rack.is_apart(),
             shows_gap: scene.staging.shows_gap || scene.staging.spotlight.is_some(),
-            spotlight: scene.staging.spotlight,
+            spotlight: scene.staging.spotlight.or(scene.staging.selected_job),
             has_small_cones: scene.staging.is_close_up,
             open: around.open.filter(is_here),
             lifted: around.lifted.filter(|job| runs_here(rack, *job)),
@@ -235,6 +235,11 @@ impl RackView {
                 let frame = frame.moved(Vec3::Z * EJECTED * ease_out(view.fall));
                 NodeFace { frame, rack, face: rack.shape.face(place), node, view }.draw(&mut draw_list);
             }
+        }
+        // The upper row doesn't stand on the floor.
+        if rack.pose.at.y > 0.0 {
+            draw_list.shadows.clear();
+            draw_list.reflections.clear();
         }
         draw_list
     }

@@ -1,4 +1,4 @@
-//! The scene's labels, painted flat over the picture and under all panels. A label that has no room is left out.
+//! The names that have a fixed place in the scene. One that has no room is left out.
 
 use std::sync::Arc;
 use switchyard_view::layout::inscriptions::{Ink, Inscription};
@@ -11,13 +11,10 @@ use switchyard_actions::mark::Mark;
 use switchyard_view::layout::labels::{LabelKind, Surface};
 use switchyard_view::scene_state::Health;
 
+use super::Overlay;
 use crate::marks::paint_mark;
 use crate::ui_colours::{UiColours, ink_on};
 use crate::widgets::{medium_font, strong_font};
-
-/// The narrowest scene, in logical pixels, that has room for the labels beside the control plane.
-const ASIDES: f32 = 500.0;
-const TAG_PADDING: Vec2 = vec2(7.0, 3.0);
 
 /// Text at a point of the screen.
 #[derive(Clone, Debug)]
@@ -31,19 +28,6 @@ pub struct ScreenLabel {
     pub target: Option<Pos2>,
 }
 
-/// Where labels may go.
-#[derive(Clone, Copy, Debug)]
-pub struct LabelSpace<'a> {
-    /// The part of the page that no panel covers.
-    pub free: Rect,
-    /// The caption's notes, which come first.
-    pub notes: &'a [Rect],
-    /// The replicas. They stand in the middle of the floor, where labels would cover them in a small scene.
-    pub replicas: &'a [Rect],
-    /// The colors of the jobs that labels may be written on.
-    pub palette: Palette,
-}
-
 struct Placed {
     kind: LabelKind,
     text: Arc<Galley>,
@@ -51,41 +35,40 @@ struct Placed {
     target: Option<Pos2>,
 }
 
-/// Paints the labels that fit, and returns the text and place of each.
-pub fn paint_labels(
-    painter: &Painter,
-    space: LabelSpace<'_>,
-    labels: &[ScreenLabel],
-    colors: &UiColours,
-) -> Vec<(String, Rect)> {
-    let mut candidates: Vec<Placed> = labels
-        .iter()
-        .filter_map(|label| {
-            // A part that is too small for "NVSwitch 2" may have room for "2".
-            let last_word =
-                label.words.rsplit_once(' ').filter(|_| matches!(label.kind, LabelKind::OnPart(_)));
-            place(painter, space, label, &label.words).or_else(|| place(painter, space, label, last_word?.1))
-        })
-        .collect();
-    // In a small picture, the less important labels make way.
-    candidates.sort_by_key(|label| match label.kind {
-        LabelKind::Tag | LabelKind::Trouble(_) => 0,
-        LabelKind::Leader | LabelKind::Head => 1,
-        LabelKind::Replica | LabelKind::More => 2,
-        _ => 3,
-    });
-    let mut painted: Vec<(String, Rect)> = Vec::new();
-    for label in candidates {
-        let mut taken = space.notes.iter().chain(painted.iter().map(|(_, rect)| rect));
-        if space.free.contains_rect(label.rect) && !taken.any(|other| other.intersects(label.rect)) {
-            paint(painter, &label, space.palette, colors);
-            painted.push((label.text.text().to_owned(), label.rect));
+impl Overlay {
+    /// Paints the names that fit, and returns the text and place of each. `palette` has the colors of the jobs that they may be on.
+    pub fn names(&mut self, labels: &[ScreenLabel], palette: Palette) -> Vec<(String, Rect)> {
+        let mut candidates: Vec<Placed> = labels
+            .iter()
+            .filter_map(|label| {
+                // A part that is too small for "NVSwitch 2" may have room for "2".
+                let last_word =
+                    label.words.rsplit_once(' ').filter(|_| matches!(label.kind, LabelKind::OnPart(_)));
+                place(self, label, &label.words).or_else(|| place(self, label, last_word?.1))
+            })
+            .collect();
+        // In a small picture, the less important labels make way.
+        candidates.sort_by_key(|label| match label.kind {
+            LabelKind::Trouble(_) => 0,
+            LabelKind::Leader | LabelKind::Head => 1,
+            LabelKind::Replica | LabelKind::More => 2,
+            _ => 3,
+        });
+        let mut painted: Vec<(String, Rect)> = Vec::new();
+        for label in candidates {
+            let counts = usize::from(label.kind == LabelKind::Circled);
+            if counts <= self.remaining && self.has_room(label.rect) {
+                paint(&self.painter, &label, palette, UiColours::of_context(self.painter.ctx()));
+                self.remaining -= counts;
+                self.labels.push(label.rect);
+                painted.push((label.text.text().to_owned(), label.rect));
+            }
         }
+        painted
     }
-    painted
 }
 
-pub fn paint_inscriptions(painter: &Painter, inscriptions: &[Inscription]) {
+pub fn paint_inscriptions(painter: &Painter, free: Rect, inscriptions: &[Inscription]) {
     let colors = UiColours::of_theme(egui::Theme::Dark);
     for Inscription { at, size, text, ink } in inscriptions {
         let color = match ink {
@@ -94,31 +77,30 @@ pub fn paint_inscriptions(painter: &Painter, inscriptions: &[Inscription]) {
             Ink::Gold => colors.accent,
             Ink::Fault => colors.bad,
         };
-        painter.text(pos2(at.x, at.y), Align2::CENTER_CENTER, text, strong_font(*size), color);
+        let text = painter.layout_no_wrap(text.clone(), strong_font(*size), color);
+        let rect = Rect::from_center_size(pos2(at.x, at.y), text.size());
+        if free.contains_rect(rect) {
+            painter.galley(rect.min, text, color);
+        }
     }
 }
 
 /// Measures a label and finds its rectangle, unless it would cover part of the scene.
-fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &str) -> Option<Placed> {
-    let (free, kind, at) = (space.free, label.kind, label.at);
-    let is_narrow = free.width() < ASIDES;
+fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> {
+    let (painter, free, kind, at) = (&overlay.painter, overlay.free, label.kind, label.at);
     let font = match kind {
-        LabelKind::Leader | LabelKind::Replica if !is_narrow => strong_font(14.0),
         LabelKind::Majority | LabelKind::Minority if free.width() > 700.0 => medium_font(16.0),
-        LabelKind::Leader | LabelKind::Replica | LabelKind::Head => strong_font(13.0),
-        LabelKind::OnPart(_) => strong_font(if label.room > 52.0 { 14.0 } else { 12.0 }),
-        LabelKind::Part | LabelKind::Pointer | LabelKind::Bracket | LabelKind::Row | LabelKind::Aside
-            if !is_narrow =>
-        {
-            medium_font(14.0)
+        LabelKind::Leader | LabelKind::Replica | LabelKind::Head => strong_font(14.0),
+        // These are written on an object, and shrink with it.
+        LabelKind::OnPart(_) | LabelKind::Trouble(_) => {
+            strong_font(if label.room > 52.0 { 14.0 } else { 12.0 })
         }
-        _ => medium_font(12.0),
+        _ => medium_font(14.0),
     };
     let text = painter.layout_no_wrap(words.to_owned(), font, Color32::PLACEHOLDER);
     // A line of text has some empty space above and below its letters.
     let size = text.size() - vec2(0.0, 4.0);
     let centered = Rect::from_center_size(at, size);
-    let covered = |rect: Rect| space.replicas.iter().filter(move |replica| replica.intersects(rect));
     let rect = match kind {
         LabelKind::Pointer => Align2::RIGHT_BOTTOM.anchor_size(at + vec2(6.0, 2.0), size),
         LabelKind::Leader | LabelKind::Replica | LabelKind::Aside => {
@@ -128,7 +110,7 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
             Align2::RIGHT_CENTER.anchor_size(at.lerp(label.target?, 0.5) - vec2(12.0, 0.0), size)
         }
         LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
-        LabelKind::More | LabelKind::Services => centered.translate(vec2(
+        LabelKind::More | LabelKind::Services | LabelKind::Circled => centered.translate(vec2(
             (free.left() - centered.left()).max(0.0) + (free.right() - centered.right()).min(0.0),
             0.0,
         )),
@@ -137,11 +119,6 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
             centered
         }
         LabelKind::OnPart(_) => Some(centered).filter(|_| size.x <= 2.0 * label.room)?,
-        LabelKind::Tag => {
-            let size = text.size() + 2.0 * TAG_PADDING;
-            let room = Some(free.shrink2(size / 2.0 + Vec2::splat(4.0))).filter(Rect::is_positive)?;
-            Rect::from_center_size(room.clamp(at), size)
-        }
         LabelKind::Trouble(_) => {
             let size = Some(text.size() + vec2(24.0, 4.0)).filter(|size| size.x + 2.0 <= label.room)?;
             Align2::RIGHT_CENTER.anchor_size(at - vec2(2.0, 0.0), size)
@@ -150,8 +127,18 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
     // The timeline reaches this far into the scene.
     let overlap = rect.bottom() - (free.bottom() - 9.0);
     let rect = if (0.0..=9.0).contains(&overlap) { rect.translate(vec2(0.0, -overlap)) } else { rect };
-    let names_a_part = matches!(kind, LabelKind::Row | LabelKind::Aside | LabelKind::Part);
-    (!names_a_part || covered(rect).next().is_none()).then_some(Placed {
+    // These belong on or right next to their subjects.
+    let is_attached = matches!(
+        kind,
+        LabelKind::OnPart(_)
+            | LabelKind::Trouble(_)
+            | LabelKind::Leader
+            | LabelKind::Replica
+            | LabelKind::Majority
+            | LabelKind::Minority
+            | LabelKind::Circled
+    );
+    (is_attached || !overlay.subjects.iter().any(|subject| subject.intersects(rect))).then_some(Placed {
         kind,
         text,
         rect,
@@ -166,7 +153,6 @@ fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours
         painter.rect(*rect, CornerRadius::same(radius), fill, Stroke::new(1.0, line), StrokeKind::Inside);
     };
     match *kind {
-        LabelKind::Tag => frame(3, colors.panel, colors.line_strong),
         LabelKind::Trouble(health) => {
             frame(4, colors.panel.gamma_multiply(0.85), colors.line);
             corner.x = rect.left() + 5.0;
@@ -203,15 +189,12 @@ fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours
         LabelKind::Leader => colors.leader_text,
         LabelKind::OnPart(Surface::Plain) => UiColours::of_theme(egui::Theme::Dark).text,
         LabelKind::Minority => colors.bad,
+        LabelKind::Circled => colors.info,
         LabelKind::OnPart(Surface::Silver) => Color32::BLACK,
         LabelKind::OnPart(Surface::Job(color)) => {
             ink_on(UiColours::of_theme(egui::Theme::Dark).job(palette, *color))
         }
-        LabelKind::Replica
-        | LabelKind::Majority
-        | LabelKind::Head
-        | LabelKind::Tag
-        | LabelKind::Trouble(_) => colors.text,
+        LabelKind::Replica | LabelKind::Majority | LabelKind::Head | LabelKind::Trouble(_) => colors.text,
         _ => colors.muted,
     };
     painter.galley(corner, Arc::clone(text), ink);
@@ -253,13 +236,9 @@ mod tests {
         ctx.set_fonts(crate::fonts::definitions());
         let mut painted = Vec::new();
         let output = ctx.run_ui(egui::RawInput::default(), |ui| {
-            let space = LabelSpace {
-                free: Rect::from_x_y_ranges(0.0..=400.0, 0.0..=200.0),
-                notes: &[],
-                replicas: &replicas,
-                palette: Palette::Kinds,
-            };
-            painted = paint_labels(ui.painter(), space, &labels, UiColours::of_context(ui.ctx()));
+            let mut overlay = Overlay::new(ui.ctx(), Rect::from_x_y_ranges(0.0..=400.0, 0.0..=200.0));
+            overlay.subjects = replicas.to_vec();
+            painted = overlay.names(&labels, Palette::Kinds);
         });
         output.drop_without_applying_deltas();
         painted

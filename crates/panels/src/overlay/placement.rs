@@ -1,11 +1,11 @@
-//! Finds a place for a caption's label: near its subject, and on empty floor or background where there is any.
+//! Finds a place for a label: near its subject, and on empty floor or background where there is any.
 
 use egui::{Pos2, Rect, Vec2, vec2};
 
 /// The gap between a label and what it names.
 const GAP: f32 = 7.0;
 /// The extra distances from its subject at which a label is tried.
-const DISTANCES: [f32; 9] = [0.0, 12.0, 24.0, 40.0, 56.0, 76.0, 96.0, 120.0, 150.0];
+const DISTANCES: [f32; 12] = [0.0, 12.0, 24.0, 40.0, 56.0, 76.0, 96.0, 120.0, 145.0, 170.0, 200.0, 240.0];
 const DIRECTIONS: [Vec2; 8] = [
     vec2(0.0, -1.0),
     vec2(-1.0, 0.0),
@@ -19,6 +19,8 @@ const DIRECTIONS: [Vec2; 8] = [
 
 // The cost of covering one square pixel of a subject. Costs are in square pixels of hidden scenery.
 const PER_SUBJECT_PIXEL: f32 = 40.0;
+/// Any place that leaves the subjects visible is better than one that doesn't.
+const FOR_HIDING_SUBJECT: f32 = 100_000.0;
 const PER_LINE_PIXEL: f32 = 12.0;
 /// The cost of a leader line that crosses another subject, and so could be read as pointing at it.
 const PER_CROSSING: f32 = 400.0;
@@ -78,8 +80,9 @@ impl Surroundings<'_> {
             let others =
                 self.subjects.iter().chain(self.labels).filter(|other| !other.contains(subject.center()));
             let crossings = others.filter(|other| crosses([from, to], **other)).count();
+            let hidden = covered(rect, self.subjects) + covered(rect, &[subject]);
             let cost = least
-                + PER_SUBJECT_PIXEL * (covered(rect, self.subjects) + covered(rect, &[subject]))
+                + if hidden > 0.0 { FOR_HIDING_SUBJECT + PER_SUBJECT_PIXEL * hidden } else { 0.0 }
                 + PER_CROSSING * crossings as f32
                 + covered(rect, &scenery).min(rect.area());
             if best.is_none_or(|(lowest, ..)| cost < lowest) {
@@ -96,7 +99,8 @@ pub(crate) fn leader_line(label: Rect, subject: Rect) -> [Pos2; 2] {
     [from, subject.clamp(from)]
 }
 
-fn covered(label: Rect, things: &[Rect]) -> f32 {
+/// The area of `things` that a label hides.
+pub(super) fn covered(label: Rect, things: &[Rect]) -> f32 {
     things
         .iter()
         .map(|thing| thing.intersect(label))

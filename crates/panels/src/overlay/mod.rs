@@ -1,0 +1,83 @@
+//! Places everything that is written over the 3D scene.
+//!
+//! Callers add labels in order of importance. Each one keeps clear of the controls, the subjects and the labels before it, and is
+//! left out if it can't. At most three point at something. Plain names, such as those of racks and parts, come last.
+
+mod hall;
+mod names;
+mod notes;
+mod placement;
+
+use egui::{Context, Id, LayerId, Order, Painter, Rect};
+use switchyard_view::captions::Anchor;
+
+pub use self::hall::PULSE_SECS;
+pub use self::names::{ScreenLabel, paint_inscriptions};
+use self::placement::Slot;
+pub(crate) use self::placement::Surroundings;
+
+/// The number of labels that may point into the scene at once.
+const MAX_LABELS: usize = 3;
+
+/// The labels of one frame.
+pub struct Overlay {
+    painter: Painter,
+    /// The part of the page that is left to the scene.
+    free: Rect,
+    /// What must stay visible: the replicas, the faults, and whatever a label is about.
+    pub subjects: Vec<Rect>,
+    /// Racks and jobs, which a label covers only if there is no empty place nearby.
+    pub scenery: Vec<Rect>,
+    /// The controls and panels that reach into the scene.
+    controls: Vec<(Id, Rect)>,
+    labels: Vec<Rect>,
+    /// How many more labels may point at something.
+    remaining: usize,
+    /// The start of each arrow that leads to the queue, and the point on it that gets the start's label.
+    arrows: Vec<(Rect, Rect)>,
+    /// Where the notes were in the last frame.
+    previous: Vec<(Anchor, Slot)>,
+}
+
+impl Overlay {
+    /// Call this after the panels have been drawn.
+    pub fn new(ctx: &Context, free: Rect) -> Self {
+        let controls = ctx.memory(|memory| {
+            let layers = memory
+                .layer_ids()
+                .filter(|layer| layer.order == Order::Middle && memory.areas().is_visible(layer));
+            let areas = layers.filter_map(|layer| Some((layer.id, memory.area_rect(layer.id)?)));
+            // An area over the whole scene, such as the one for drawing a partition, is transparent.
+            areas
+                .filter(|(_, rect)| {
+                    rect.intersects(free.shrink(1.0)) && !rect.contains_rect(free.shrink(1.0))
+                })
+                .collect()
+        });
+        Overlay {
+            painter: ctx.layer_painter(LayerId::background()).with_clip_rect(free),
+            free,
+            subjects: Vec::new(),
+            scenery: Vec::new(),
+            controls,
+            labels: Vec::new(),
+            remaining: MAX_LABELS,
+            arrows: Vec::new(),
+            previous: ctx.data_mut(|data| data.remove_temp(Id::NULL)).unwrap_or_default(),
+        }
+    }
+
+    /// Whether no label points at anything yet.
+    pub const fn is_empty(&self) -> bool {
+        self.remaining == MAX_LABELS
+    }
+
+    /// The controls, and the labels so far.
+    pub fn taken(&self) -> impl Iterator<Item = Rect> {
+        self.controls.iter().map(|(_, rect)| *rect).chain(self.labels.iter().copied())
+    }
+
+    fn has_room(&self, rect: Rect) -> bool {
+        self.free.contains_rect(rect) && !self.taken().any(|other| other.intersects(rect))
+    }
+}

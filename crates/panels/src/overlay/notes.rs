@@ -1,0 +1,175 @@
+//! The boxed labels and the arrows that point into the scene.
+
+use egui::epaint::CubicBezierShape;
+use egui::{Color32, FontId, Id, Painter, Pos2, Rect, Shape, Stroke, StrokeKind, Vec2, pos2, vec2};
+use switchyard_view::captions::{Anchor, Tone};
+use switchyard_view::scene_notes::{Priority, SceneNote};
+
+use super::Overlay;
+use super::placement::{Slot, Surroundings, covered, leader_line};
+use crate::ui_colours::UiColours;
+use crate::widgets::strong_font;
+
+const PADDING: Vec2 = vec2(9.0, 4.0);
+/// The step from one vote's box to the next.
+const BALLOT: f32 = 16.0;
+/// A smaller scene has no room for a note's second line.
+const ROOMY: Vec2 = vec2(600.0, 320.0);
+
+impl Overlay {
+    pub fn arrow(&mut self, from: Rect, to: Rect, tone: Tone) {
+        let curve =
+            paint_arrow(&self.painter, from, to, UiColours::of_context(self.painter.ctx()).tone(tone));
+        let around = |share, size| Rect::from_center_size(curve.sample(share), Vec2::splat(size));
+        // The label of a node whose job went back to the queue goes beside that arrow, where the floor is empty.
+        if leads_down(from, to) {
+            self.arrows.push((from, around(0.45, 4.0)));
+        }
+        self.subjects.extend((0..=24_u8).map(|step| around(f32::from(step) / 24.0, 12.0)));
+    }
+
+    /// Paints a note about `subject` if there is room for it, and returns its place.
+    pub fn note(&mut self, SceneNote { note, detail, priority }: &SceneNote, subject: Rect) -> Option<Rect> {
+        if self.remaining == 0 && *priority != Priority::Required || !self.free.intersects(subject) {
+            return None;
+        }
+        let (painter, colors) = (self.painter.clone(), UiColours::of_context(self.painter.ctx()));
+        let subject =
+            self.arrows.iter().find(|(from, _)| *from == subject).map_or(subject, |(_, arrow)| *arrow);
+        let width = (self.free.width() - 32.0).min(300.0);
+        let title = painter.layout(note.text.clone(), strong_font(14.0), colors.text, width);
+        let detail = (!detail.is_empty() && (self.free.size() - ROOMY).min_elem() >= 0.0)
+            .then(|| painter.layout(detail.clone(), FontId::proportional(14.0), colors.muted, width));
+        let below = detail.as_ref().map_or(Vec2::ZERO, |detail| detail.size());
+        let (votes, needed) = note.votes.unwrap_or_default();
+        let ballots = if needed > 0 { needed as f32 * BALLOT + 3.0 } else { 0.0 };
+        let size = vec2(ballots + title.size().x.max(below.x), title.size().y + below.y) + 2.0 * PADDING;
+        let rect = self.place_note(size, subject, note.anchor, *priority)?;
+
+        let ink = if note.tone == Tone::Plain { colors.muted } else { colors.tone(note.tone) };
+        let line = leader_line(rect, subject);
+        // The line has to show against both the racks and the background.
+        painter.line_segment(line, Stroke::new(3.0, colors.backdrop.gamma_multiply(0.7)));
+        painter.line_segment(line, Stroke::new(1.2, ink));
+        if !subject.is_positive() {
+            painter.circle(line[1], 2.5, colors.backdrop, Stroke::new(1.2, ink));
+        }
+        painter.rect(
+            rect,
+            6.0,
+            colors.backdrop.gamma_multiply(0.95),
+            Stroke::new(1.0, ink),
+            StrokeKind::Inside,
+        );
+        for vote in 0..needed {
+            let middle = rect.left_center() + vec2(PADDING.x + 6.0 + vote as f32 * BALLOT, 0.0);
+            let fill = if vote < votes { ink } else { Color32::TRANSPARENT };
+            let ballot = Rect::from_center_size(middle, Vec2::splat(12.0));
+            painter.rect(ballot, 2.0, fill, Stroke::new(1.5, ink), StrokeKind::Inside);
+        }
+        let corner = (rect.min + PADDING + vec2(ballots, 0.0)).round();
+        if let Some(detail) = detail {
+            painter.galley(corner + vec2(0.0, title.size().y), detail, colors.muted);
+        }
+        painter.galley(corner, title, colors.text);
+        Some(rect)
+    }
+
+    fn place_note(&mut self, size: Vec2, subject: Rect, anchor: Anchor, priority: Priority) -> Option<Rect> {
+        let labels: Vec<Rect> = self.taken().map(|rect| rect.expand(2.0)).collect();
+        let around = Surroundings {
+            within: self.free.shrink(4.0),
+            subjects: &self.subjects,
+            scenery: &self.scenery,
+            labels: &labels,
+        };
+        let previous = self.previous.iter().find(|(other, _)| *other == anchor).map(|(_, slot)| *slot);
+        let (slot, rect) = around.place(size, subject, previous)?;
+        let hides_subject = covered(rect, &self.subjects) + covered(rect, &[subject]) > 0.0;
+        let is_acceptable = match priority {
+            Priority::Required => true,
+            Priority::Normal => !hides_subject,
+            Priority::Optional => !hides_subject && covered(rect, &self.scenery) < 0.25 * rect.area(),
+        };
+        is_acceptable.then(|| {
+            self.remaining = self.remaining.saturating_sub(1);
+            self.labels.push(rect);
+            let remember = |slots: &mut Vec<(Anchor, Slot)>| slots.push((anchor, slot));
+            self.painter.ctx().data_mut(|data| remember(data.get_temp_mut_or_default(Id::NULL)));
+            rect
+        })
+    }
+}
+
+fn leads_down(from: Rect, to: Rect) -> bool {
+    to.top() > from.bottom()
+}
+
+/// An arrow between neighbors arches over them. One that leads down to the queue swings out to the left, around the replicas.
+fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> CubicBezierShape {
+    let points: [Pos2; 4] = if leads_down(from, to) {
+        let (start, end) =
+            (from.center_bottom() + vec2(0.0, 3.0), to.left_top() + vec2(-4.0, 0.25 * to.height()));
+        let drop = end.y - start.y;
+        let left = start.x.min(end.x - 1.5 * drop);
+        [start, pos2(left, start.y + 0.3 * drop), pos2(left, end.y + 0.1 * drop), end]
+    } else {
+        let side = (from.center().x - to.center().x).signum();
+        let (start, end) = (
+            from.center_top() + vec2(0.0, 0.2 * from.height()),
+            to.center_top() + vec2(0.5 * side * to.width(), 0.25 * to.height()),
+        );
+        let lift = vec2(0.0, -0.25 * (end.x - start.x).abs());
+        [start, start.lerp(end, 0.25) + lift, start.lerp(end, 0.75) + lift, end]
+    };
+    let (tip, way) = (points[3], (points[3] - points[2]).normalized());
+    let shaft = [points[0], points[1], points[2], tip - 8.0 * way];
+    let curve =
+        CubicBezierShape::from_points_stroke(shaft, false, Color32::TRANSPARENT, Stroke::new(2.4, color));
+    painter.add(curve.clone());
+    let head = vec![tip, tip - 12.0 * way + 6.0 * way.rot90(), tip - 12.0 * way - 6.0 * way.rot90()];
+    painter.add(Shape::convex_polygon(head, color, Stroke::NONE));
+    curve
+}
+
+#[cfg(test)]
+mod tests {
+    use switchyard_actions::thing::Thing;
+    use switchyard_view::captions::Note;
+
+    use super::*;
+
+    /// Whether each note finds a place, in a scene that `prepare` has filled.
+    fn placed(priorities: &[Priority], prepare: fn(&mut Overlay)) -> Vec<bool> {
+        let (ctx, mut placed) = (egui::Context::default(), Vec::new());
+        ctx.set_fonts(crate::fonts::definitions());
+        let output = ctx.run_ui(egui::RawInput::default(), |ui| {
+            let mut overlay = Overlay::new(ui.ctx(), Rect::from_x_y_ranges(0.0..=800.0, 0.0..=600.0));
+            prepare(&mut overlay);
+            let note = Note {
+                anchor: Anchor::Thing(Thing::Signal),
+                text: "Here".to_owned(),
+                tone: Tone::Plain,
+                votes: None,
+            };
+            let subject = Rect::from_center_size(pos2(400.0, 300.0), Vec2::splat(40.0));
+            let notes = priorities.iter().map(|priority| SceneNote::new(note.clone(), *priority));
+            placed = notes.map(|note| overlay.note(&note, subject).is_some()).collect();
+        });
+        output.drop_without_applying_deltas();
+        placed
+    }
+
+    #[test]
+    fn a_fourth_note_is_left_out() {
+        assert_eq!(placed(&[Priority::Normal; 4], |_| {}), [true, true, true, false]);
+    }
+
+    #[test]
+    fn its_priority_decides_what_a_note_may_cover() {
+        let all = [Priority::Optional, Priority::Normal, Priority::Required];
+        assert_eq!(placed(&all, |overlay| overlay.scenery.push(overlay.free)), [false, true, true]);
+        assert_eq!(placed(&all, |overlay| overlay.subjects.push(overlay.free)), [false, false, true]);
+        assert_eq!(placed(&all, |overlay| overlay.controls.push((Id::NULL, overlay.free))), [false; 3]);
+    }
+}
