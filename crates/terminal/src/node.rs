@@ -79,11 +79,15 @@ impl<'a> NodeRow<'a> {
             let since = noted
                 .map(|noted| noted.since)
                 .filter(|since| initial.is_none_or(|initial| *since > initial.at));
+            // A real site's health check drains a node that has no usable GPU.
+            let has_lost_gpus = node.capacity.gpus > 0 && sound(world, node).gpus == 0 && base != Base::Down;
             let reason = match noted.filter(|noted| !noted.text.is_empty()) {
                 Some(noted) => Some((&*noted.text, if since.is_some() { "root" } else { "Unknown" })),
+                None if has_lost_gpus => Some(("No usable GPUs", "root")),
                 None => (record.state == NodeState::Down).then_some(("Not responding", "slurm")),
             };
-            let (silent, drained) = (record.state != NodeState::Up, record.drained && !set_down);
+            let (silent, drained) =
+                (record.state != NodeState::Up, record.drained && !set_down || has_lost_gpus);
             let since = since.map(second);
             rows.push(NodeRow {
                 node,
