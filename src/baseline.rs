@@ -1,9 +1,12 @@
-//! Uses a web worker to keep the baseline of the user's last action in sync with the scene.
+//! Uses a web worker to keep the run that the page compares with in sync with the scene.
 
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_actions::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
+use switchyard_actions::baseline::{
+    BaselineView, Difference, Reference, Replayer, Reply, Request, run_names,
+};
+use switchyard_actions::switch::UsualLoad;
 use switchyard_model::Price;
 use switchyard_sim::Intervention;
 
@@ -11,6 +14,7 @@ use crate::app::AppSystems;
 use crate::browser::Browser;
 use crate::driver::{Notice, Simulation};
 use crate::hero::Hero;
+use crate::modes::Lesson;
 use crate::open_scene::{self, SceneSlot};
 use crate::redraw::RedrawState;
 use crate::situation::{Observed, observe};
@@ -23,6 +27,7 @@ const EVERY: f64 = 0.25;
 #[derive(Message)]
 pub(crate) enum BaselineMessage {
     Close,
+    Choose(Reference),
     /// The scene and the baseline changed places, which reopens a closed comparison.
     Swapped,
 }
@@ -31,7 +36,7 @@ pub(crate) enum BaselineMessage {
 pub(crate) struct Baseline {
     run: u64,
     worker: Option<Worker<Replayer>>,
-    /// The actions that `view` and `progress` refer to.
+    /// The actions that `views` and `progress` refer to.
     acts: Vec<Intervention>,
     /// The actions at the time the user closed the comparison. Only a new action reopens it.
     closed: Vec<Intervention>,
@@ -39,15 +44,40 @@ pub(crate) struct Baseline {
     asked: Option<Request>,
     /// When the request was sent, in seconds since page load.
     asked_at: f64,
-    view: Option<BaselineView>,
+    /// The comparisons in the order of [`Reference::ALL`]. After a single action they are the same, so there is only one.
+    views: Vec<BaselineView>,
+    /// The comparison that the page shows.
+    reference: Reference,
     progress: Option<u8>,
-    /// The price that `view` shows.
+    /// The price that `views` show.
     price: Option<Price>,
 }
 
 impl Baseline {
-    pub(crate) const fn view(&self) -> Option<&BaselineView> {
-        self.view.as_ref()
+    /// The one comparison that the headline, the charts and Details share.
+    pub(crate) fn view(&self) -> Option<&BaselineView> {
+        self.choices().get(self.reference as usize).or(self.views.first())
+    }
+
+    /// The comparisons that the visitor can choose from. While the scene shows the baseline, there is only one.
+    pub(crate) fn choices(&self) -> &[BaselineView] {
+        match self.views.first() {
+            Some(first) if first.swapped => std::slice::from_ref(first),
+            _ => &self.views,
+        }
+    }
+
+    fn describe(&mut self, simulation: &Simulation, differences: Vec<Arc<Difference>>, swapped: bool) {
+        let (world, load) = (simulation.world(), UsualLoad::of(&simulation.source));
+        let views = Reference::ALL.into_iter().zip(differences).map(|(reference, difference)| {
+            let mut names = reference.names(world.fleet(), &self.acts, load);
+            if reference == Reference::LastChange {
+                names = run_names(names, &difference);
+            }
+            BaselineView::named(world.fleet(), world.names(), names, difference, swapped)
+                .priced(world.price())
+        });
+        (self.views, self.price) = (views.collect(), world.price());
     }
 
     /// Percent complete, while the worker is far behind the scene.
@@ -64,14 +94,26 @@ impl Baseline {
     }
 
     /// Handles the worker's reply and sends the next request. Returns whether there was a reply.
-    fn follow(&mut self, browser: &Browser, simulation: &Simulation, now: f64) -> Result<bool, String> {
+    fn follow(
+        &mut self,
+        browser: &Browser,
+        simulation: &Simulation,
+        is_lab: bool,
+        now: f64,
+    ) -> Result<bool, String> {
         if self.run != simulation.run {
             *self = Baseline { run: simulation.run, ..default() };
         }
         let (mut wanted, swapped) = simulation.baseline_request();
         if self.acts != wanted.acts {
             self.acts.clone_from(&wanted.acts);
-            (self.view, self.progress) = (None, None);
+            (self.views, self.progress) = (Vec::new(), None);
+            // A lab's text is about the step that was just taken.
+            self.reference = if is_lab {
+                Reference::LastChange
+            } else {
+                Reference::after(simulation.world().fleet(), &self.acts)
+            };
         }
         if self.closed.starts_with(&self.acts) && self.asked.is_none() {
             return Ok(false);
@@ -80,38 +122,27 @@ impl Baseline {
         let reply = worker.receive().transpose()?;
         let replied = reply.is_some();
         let answered = self.asked.take_if(|_| replied).filter(|asked| asked.acts == self.acts);
-        let price = simulation.world().price();
-        let is_repriced = std::mem::replace(&mut self.price, price) != price;
-        let mut difference = self
-            .view
-            .as_ref()
-            .filter(|view| view.swapped != swapped || is_repriced)
-            .map(|view| Arc::clone(&view.difference));
         match reply.zip(answered) {
-            Some((Reply::Done(done), _)) => (difference, self.progress) = (Some(done.into()), None),
+            Some((Reply::Done { last, all }, _)) => {
+                self.describe(simulation, [last].into_iter().chain(all).map(Arc::from).collect(), swapped);
+                self.progress = None;
+            }
             // Keep the same target time, or a worker that is slower than the scene would never catch up.
             Some((Reply::Progress(percent), asked)) => {
                 (self.progress, wanted.at) = (Some(percent), wanted.at.min(asked.at));
             }
             None => {}
         }
-        if let Some(difference) = difference {
-            let act = split_last_act(&self.acts).1;
-            self.view = Some(
-                BaselineView::of(
-                    simulation.world().fleet(),
-                    simulation.world().names(),
-                    act,
-                    difference,
-                    swapped,
-                )
-                .priced(price),
-            );
+        if self.view().is_some_and(|view| view.swapped != swapped || self.price != simulation.world().price())
+        {
+            let differences = self.views.iter().map(|view| Arc::clone(&view.difference)).collect();
+            self.describe(simulation, differences, swapped);
         }
         let is_old = |view: &BaselineView| view.difference.at != wanted.at && now - self.asked_at >= EVERY;
         if self.asked.is_none()
             && !self.closed.starts_with(&self.acts)
-            && (self.progress.is_some() || self.view.as_ref().is_none_or(is_old))
+            && (self.progress.is_some() || self.view().is_none_or(is_old))
+            && let Some(worker) = &mut self.worker
         {
             worker.send(&wanted);
             (self.asked, self.asked_at) = (Some(wanted), now);
@@ -139,12 +170,12 @@ pub(crate) fn plugin(app: &mut App) {
 fn follow(
     mut baseline: ResMut<Baseline>,
     simulation: Res<Simulation>,
-    (time, browser): (Res<Time<Real>>, Res<Browser>),
+    (time, browser, lesson): (Res<Time<Real>>, Res<Browser>, Res<State<Lesson>>),
     mut messages: MessageReader<BaselineMessage>,
     mut notices: MessageWriter<Notice>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    match baseline.follow(&browser, &simulation, time.elapsed_secs_f64()) {
+    match baseline.follow(&browser, &simulation, lesson.is_active(), time.elapsed_secs_f64()) {
         Ok(true) => redraw.wake(),
         Ok(false) => {}
         Err(why) => {
@@ -155,11 +186,16 @@ fn follow(
     for message in messages.read() {
         match message {
             BaselineMessage::Close => baseline.close(),
+            BaselineMessage::Choose(reference) => {
+                baseline.reference = *reference;
+                baseline.closed.clear();
+            }
             BaselineMessage::Swapped => baseline.closed.clear(),
         }
     }
 }
 
+/// The exported `baseline` always leaves out only the last action, like `switchyard run --baseline`.
 fn publish(baseline: Res<Baseline>, mut extras: ResMut<StateExtras>) {
-    extras.set("baseline", || baseline.view().map(BaselineView::json).unwrap_or_default());
+    extras.set("baseline", || baseline.views.first().map(BaselineView::json).unwrap_or_default());
 }

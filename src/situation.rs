@@ -9,6 +9,7 @@
 //! `crates/view/src/staging.rs` decides which objects are in the scene and how they are arranged.
 
 use bevy::prelude::*;
+use switchyard_actions::switch::UsualLoad;
 use switchyard_model::{Price, SimTime};
 use switchyard_view::captions::{Caption, describe, scenario_caption};
 use switchyard_view::scenes::SceneView;
@@ -41,7 +42,8 @@ pub(crate) struct Inputs {
     branch: usize,
     interventions: usize,
     leaders_term: Option<u64>,
-    is_swapped: Option<bool>,
+    /// When the other run diverges, and whether the scene shows it.
+    comparison: Option<(SimTime, bool)>,
     is_lab: bool,
     may_follow: bool,
     price: Option<Price>,
@@ -66,7 +68,7 @@ pub(crate) fn observe(
         branch: simulation.time().history().current(),
         interventions: world.interventions().len(),
         leaders_term: world.leader().map(|(_, term)| term),
-        is_swapped: baseline.map(|view| view.swapped),
+        comparison: baseline.map(|view| (view.since, view.swapped)),
         is_lab: lesson.is_active(),
         may_follow: !lesson.is_active() && !captions.has_looked_away,
         price: world.price(),
@@ -79,7 +81,14 @@ pub(crate) fn observe(
     }
     *last = Some((inputs, time.elapsed_secs_f64()));
     let (scenario, previous) = (&simulation.source.scenario, simulation.previous.as_ref());
-    let context = Context { scenario, baseline, previous, speed: playback.speed, is_lab: inputs.is_lab };
+    let context = Context {
+        scenario,
+        baseline,
+        previous,
+        speed: playback.speed,
+        is_lab: inputs.is_lab,
+        load: UsualLoad::of(&simulation.source),
+    };
     let situation = Situation::of(world, context);
     // A dropped scenario speaks for itself until something happens in it, and again at its end.
     let of_the_file = simulation.is_scenario_file.then(|| scenario_caption(scenario, world)).flatten();

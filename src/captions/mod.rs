@@ -40,6 +40,8 @@ use crate::situation::{EVERY, Observed};
 
 /// A longer gap between frames means the tab was hidden, so it doesn't count as reading time.
 const LONGEST_FRAME: f64 = 1.0;
+/// On a narrower page, an action's strip starts closed.
+const STRIP_OPENS_FROM: f32 = 600.0;
 
 #[derive(Resource, Default)]
 pub(crate) struct Captions {
@@ -54,6 +56,8 @@ pub(crate) struct Captions {
     is_interrupted: bool,
     /// Whether the visitor has left the view that the last action brought up.
     pub(crate) has_looked_away: bool,
+    /// Whether the visitor has opened or closed the action's strip. Otherwise, it follows the caption.
+    strip: Option<bool>,
 }
 
 impl Captions {
@@ -65,11 +69,15 @@ impl Captions {
         &self.story
     }
 
+    pub(crate) const fn show_strip(&mut self, is_open: bool) {
+        (self.strip, self.is_interrupted) = (Some(is_open), true);
+    }
+
     /// Whether an action has brought up a view that stays until the visitor leaves it.
     pub(crate) fn holds_view(&self) -> bool {
         let Caption { topic, focus, .. } = self.shown();
         topic.follows_run()
-            && (focus.shows_gap
+            && (focus.has_strip()
                 || matches!(topic, Topic::YourJob(_) | Topic::YourChoice)
                 || focus.shot != Shot::Cluster)
     }
@@ -145,6 +153,8 @@ fn notice_interruptions(
     captions.has_looked_away = (captions.has_looked_away || looks_away)
         && now.interventions == before.interventions
         && now.course == before.course;
+    // A strip that was closed stays closed, but one that was opened makes way for the next action.
+    captions.strip.take_if(|is_open| now.course.0 != before.course.0 || *is_open && (acted || looks_away));
     captions.is_interrupted |= looks_away || jumped || acted || selects || dismisses;
     if let Some(Notice(text)) = notices.read().last() {
         let notice = Caption::of_notice(text);
@@ -177,7 +187,7 @@ fn narrate(
     let has_touch = window.width() < MIDDLE || browser.has_touch();
     let headline = match simulation.scene().filter(|scene| scene.covers_cluster()) {
         Some(scene) => Caption::new(Topic::Headline, scene.id.title(), ""),
-        None => headline(world, controls, has_touch),
+        None => headline(world, controls, simulation.scene_builder.job_colours().by, has_touch),
     };
     captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
     let is_selected = browser.is_caption_selected();
@@ -218,6 +228,12 @@ fn narrate(
         {
             wanted.offers.insert(0, Offer::new("Zoom out", Intent::Home));
         }
+    }
+    wanted.focus.shows_gap |= captions.strip == Some(true);
+    wanted.focus.hides_strip =
+        page.0.open_tab().is_some() || !captions.strip.unwrap_or(window.width() >= STRIP_OPENS_FROM);
+    if controls != Controls::Full || page.0.projector {
+        wanted.offers.retain(|offer| !matches!(offer.intent, Intent::Share | Intent::OpenScene(_)));
     }
     if controls == Controls::None {
         wanted.offers.clear();

@@ -15,7 +15,7 @@ use switchyard_lessons::lab::LabView;
 
 use crate::app::AppSystems;
 use crate::baseline::BaselineMessage;
-use crate::captions::TourMessage;
+use crate::captions::{Captions, TourMessage};
 use crate::driver::{DriverMessage, Simulation};
 use crate::labs::{LabMessage, Labs};
 use crate::link::Share;
@@ -109,6 +109,8 @@ fn route(world: &mut World, intent: Intent) {
         Intent::Now(NowIntent::SaveScript) => send(world, ForecastFile::SaveScript),
         Intent::Now(intent) => send(world, Routed(intent)),
         Intent::CloseBaseline => send(world, BaselineMessage::Close),
+        Intent::CompareWithout(reference) => send(world, BaselineMessage::Choose(reference)),
+        Intent::ShowStrip(is_open) => world.resource_mut::<Captions>().show_strip(is_open),
         Intent::ExplainNext => send(world, TourMessage::Next),
         Intent::Share => send(world, Share),
 

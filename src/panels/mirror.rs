@@ -149,6 +149,7 @@ impl PageSources<'_> {
             bar: ActionBarView::of(world, self.pace()),
             metrics: MetricsView {
                 cost: story.as_ref().and_then(|story| story.cost.clone()),
+                references: baseline.choices().iter().map(|view| view.label.clone()).collect(),
                 ..MetricsView::of(world, situation)
             },
             baseline: baseline.view().cloned(),

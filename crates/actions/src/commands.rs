@@ -45,8 +45,7 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
     let command = match command.decode() {
         DecodedCommand::ArrivalRate(percent) => return row(Switch, None, "Change the load", match percent {
             100 => "restored the original load.".to_owned(),
-            ..100 => format!("made jobs arrive {}% less often than usual.", 100 - percent),
-            _ => format!("made jobs arrive {}% more often than usual.", percent - 100),
+            _ => format!("set the load to {} times its original level.", f64::from(percent) / 100.0),
         }),
         DecodedCommand::TimeLimits(model) => return row(Switch, None, "Change time limits", match (model, model.strip_prefix("padded:")) {
             ("exact", _) => "set the time limits to the actual runtimes.".to_owned(),

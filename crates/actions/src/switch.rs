@@ -1,5 +1,6 @@
 //! The switch for the scheduler's main setting (backfill, bin packing or reclaim): what is committed, and what was asked for since.
 
+use switchyard_engine::run_source::RunSource;
 use switchyard_queues::Kind;
 use switchyard_sim::{Command, World};
 
@@ -86,6 +87,30 @@ impl SwitchView {
             None => format!("{} {}", self.name, word(self.on)),
             Some(wanted) => format!("{} turning {}", self.name, word(wanted)),
         }
+    }
+}
+
+/// What the Load slider reads before the visitor moves it, in percent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct UsualLoad(pub u32);
+
+impl UsualLoad {
+    /// A trace has no stated load, so the slider is relative to its own rate.
+    pub const OF_TRACE: UsualLoad = UsualLoad(100);
+
+    pub fn of(source: &RunSource) -> Self {
+        Self::generated(source).unwrap_or(Self::OF_TRACE)
+    }
+
+    /// The load of a generated workload.
+    pub fn generated(source: &RunSource) -> Option<Self> {
+        let planned = source.planned.as_ref().filter(|planned| planned.files.trace.is_none())?;
+        Some(UsualLoad(planned.plan.mix().load.max(1)))
+    }
+
+    /// What the slider reads when jobs arrive at this percentage of the workload's own rate.
+    pub const fn at(self, rate: u32) -> u32 {
+        (self.0 * rate + 50) / 100
     }
 }
 

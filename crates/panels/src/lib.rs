@@ -11,6 +11,7 @@ mod backfill_gap;
 mod baseline;
 mod caption;
 mod cards;
+mod changes;
 mod charts;
 pub mod compare;
 mod control;

@@ -1,76 +1,66 @@
 //! The small charts below the metrics.
 
-use egui::{Align2, Rect, Stroke, Ui, pos2, vec2};
-use switchyard_drawing::{Area, Axis, Canvas, Color, Dots, Label, Line, LineChart, Plot};
+use egui::{Align2, Rect, Stroke, Ui, Vec2, pos2, vec2};
+use switchyard_drawing::{Area, Axis, Canvas, Color, Dots, Line, LineChart, Plot};
 use switchyard_view::captions::Tone;
 use switchyard_view::cost::CostChart;
-use switchyard_view::metrics::{Metric, Sparkline};
+use switchyard_view::metrics::Sparkline;
 
-use crate::control::take_left;
+use crate::control::{paint_note, take_bottom, take_left, text_width};
 use crate::drawing;
+use crate::marks::paint_mark;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, paint_hatch, strong_font};
+use crate::widgets::{medium_font, paint_hatch, paint_label};
 
 /// The room to the right of a sparkline, for the labels of its axis.
-pub(crate) const AXIS: f32 = 38.0;
-const TIME_AXIS: f32 = 20.0;
+const AXIS: f32 = 42.0;
+const TIME_AXIS: f32 = 22.0;
 
 fn unit_plot(ui: &Ui, rect: Rect) -> (Canvas, Plot) {
     let axis = Axis::linear(0.0, 1.0, Vec::new());
     (drawing::canvas(ui, rect.expand(2.0 * AXIS)), Plot::new(rect.into(), axis.clone(), axis))
 }
 
-fn label_times(canvas: &mut Canvas, plot: &Plot, begin: &str) {
-    let y = plot.area.bottom() + 12.0;
-    canvas.label("begin", Label::start(plot.area.left, y).plain(begin, Color::Muted));
-    canvas.label("now", Label::end(plot.area.right(), y).plain("now", Color::Muted));
+fn paint_times(ui: &Ui, row: Rect, begin: &str) {
+    let now = paint_note(ui, row, Align2::RIGHT_BOTTOM, "now");
+    if text_width(ui, begin, medium_font(14.0)) + 6.0 <= now.left() - row.left() {
+        paint_note(ui, row, Align2::LEFT_BOTTOM, begin);
+    }
 }
 
-pub(crate) fn paint_sparkline(
-    ui: &Ui,
-    rect: Rect,
-    metric: &Metric,
-    (has_time_axis, has_value_axis): (bool, bool),
-) {
-    let ((mut canvas, plot), line) = (unit_plot(ui, rect), &metric.sparkline);
-    paint_stuck(ui, rect, line);
+/// A sparkline without labels.
+pub(crate) fn paint_sparkline(ui: &Ui, rect: Rect, line: &Sparkline) {
+    let (mut canvas, plot) = unit_plot(ui, rect);
     line.drawing().draw(&mut canvas, &plot);
-    if let Some([low, high, begin]) = line.labels.as_ref().filter(|_| has_value_axis) {
-        let area = plot.area;
-        canvas.label("high", Label::start(area.right() + 9.0, area.top + 2.0).plain(high, Color::Muted));
-        canvas.label("low", Label::start(area.right() + 9.0, area.bottom() - 1.0).plain(low, Color::Muted));
-        if has_time_axis {
-            label_times(&mut canvas, &plot, begin);
-        }
-    }
     drawing::paint(ui, canvas);
-    // The labels go on the left, because the stall is at the right end.
-    if let Some([working, stuck]) = metric.split.as_ref().filter(|_| rect.height() >= 34.0) {
-        let (colors, mut corner) = (UiColours::of(ui), rect.left_bottom() + vec2(3.0, -1.0));
-        for (text, color) in [(working, colors.text), (stuck, colors.bad)] {
-            let galley = ui.painter().layout_no_wrap(text.clone(), strong_font(12.0), color);
-            let place = Align2::LEFT_BOTTOM.anchor_size(corner, galley.size());
-            ui.painter().rect_filled(place.expand2(vec2(3.0, 0.0)), 2.0, colors.backdrop);
-            ui.painter().galley(place.min, galley, color);
-            corner = place.left_top();
-        }
-    }
 }
 
-/// Hatches the area between the working GPUs and all those that jobs hold.
-fn paint_stuck(ui: &Ui, rect: Rect, line: &Sparkline) {
-    let (color, at) = (UiColours::of(ui).bad, |[x, y]: [f32; 2]| rect.lerp_inside(vec2(x, 1.0 - y)));
-    let mut bands: Vec<Rect> = Vec::new();
-    for (working, top) in line.shown.windows(2).zip(&line.stuck) {
-        let band = Rect::from_min_max(at(*top), pos2(at(working[1]).x, at(working[0]).y));
-        match bands.last_mut().filter(|last| last.y_range() == band.y_range()) {
-            Some(last) => last.max.x = band.right(),
-            None => bands.push(band),
-        }
+/// A sparkline with as many of its labels and marks as fit in `rect`.
+pub(crate) fn paint_chart(ui: &Ui, mut rect: Rect, line: &Sparkline, has_time_axis: bool) {
+    let Some([low, high, begin]) = line.labels.as_ref().filter(|_| rect.height() >= 14.0) else { return };
+    rect.max.x -= AXIS;
+    if has_time_axis && rect.height() >= 34.0 + TIME_AXIS {
+        paint_times(ui, take_bottom(&mut rect, TIME_AXIS), begin);
     }
-    for band in bands.into_iter().filter(Rect::is_positive) {
-        ui.painter().rect_filled(band, 0.0, color.gamma_multiply(0.18));
-        paint_hatch(&ui.painter().with_clip_rect(band), rect, Stroke::new(1.5, color));
+    paint_sparkline(ui, rect, line);
+    if rect.height() < 30.0 {
+        return;
+    }
+    paint_label(ui, rect.right_top() + vec2(AXIS, 4.0), Align2::RIGHT_CENTER, high);
+    paint_label(ui, rect.right_bottom() + vec2(AXIS, -5.0), Align2::RIGHT_CENTER, low);
+    // The marks are newest first, so of two that would overlap, the later one is drawn.
+    let mut free_until = f32::MAX;
+    for &(share, mark) in &line.marks {
+        let center = pos2(egui::lerp(rect.x_range(), share), rect.bottom() - 7.0);
+        if center.x <= free_until {
+            paint_mark(
+                ui.painter(),
+                Rect::from_center_size(center, Vec2::splat(9.0)),
+                mark,
+                UiColours::of(ui),
+            );
+            free_until = center.x - 9.0;
+        }
     }
 }
 
@@ -89,11 +79,11 @@ pub(crate) fn paint_cost_chart(ui: &Ui, rect: Rect, chart: &CostChart, tone: Ton
             LineChart { areas: vec![Area::under(points, color, 0.14)], lines: vec![line] }
                 .draw(&mut canvas, &plot);
             if has_time_axis {
-                label_times(&mut canvas, &plot, begin);
+                paint_times(ui, rect, begin);
             }
             drawing::paint(ui, canvas);
         }
-        CostChart::Outage { before, after } if rect.height() >= 30.0 && rect.width() >= 160.0 => {
+        CostChart::Outage { before, after } if rect.height() >= 34.0 && rect.width() >= 190.0 => {
             paint_outage(ui, rect, [*before, *after]);
         }
         CostChart::Outage { .. } => {}
@@ -109,7 +99,7 @@ fn paint_outage(ui: &Ui, rect: Rect, leaders: [Option<char>; 2]) {
             part.center_bottom() + vec2(0.0, 2.0),
             Align2::CENTER_TOP,
             text,
-            medium_font(12.0),
+            medium_font(14.0),
             color,
         )
     };

@@ -1,6 +1,6 @@
-//! The metrics beside or below the scene: large numbers with sparklines, and the baseline next to each.
+//! The metrics beside or below the scene: large numbers with small charts, and the other run's value next to each.
 
-use egui::{Align, Align2, Color32, FontId, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
+use egui::{Align, Align2, Color32, FontId, Rect, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::grouped;
 use switchyard_view::captions::LabLink;
@@ -8,112 +8,151 @@ use switchyard_view::cost::Cost;
 use switchyard_view::metrics::{Metric, MetricsView};
 
 use crate::access::Accessible;
-use crate::control::{Control, Look, take_bottom, take_left, take_top, text_width, wrapped};
+use crate::changes::{self, BUTTON_WIDTH, KEY_HEIGHT};
+use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width, wrapped};
 use crate::html::{self, group, text};
-use crate::metric_charts::{AXIS, paint_cost_chart, paint_sparkline};
+use crate::metric_charts::{paint_chart, paint_cost_chart, paint_sparkline};
 use crate::outbox::Outbox;
+use crate::page::PageView;
 use crate::ui_colours::UiColours;
-use crate::widgets::medium_font;
+use crate::widgets::{medium_font, paint_card, strong_font};
 
-/// The size of the numbers in a full-height column.
-const LARGE: f32 = 36.0;
-/// A narrower metric has no room for the labels of its axis.
-const NARROW: f32 = 135.0;
+/// The height of a metric in a column that has room to spare.
+const METRIC_HEIGHT: f32 = 164.0;
+/// What the charts need before the column adds anything optional.
+const LEAST_CHARTS: f32 = 250.0;
+pub(crate) const LAB_HEIGHT: f32 = 52.0;
+/// A narrower row has neither a card nor Your changes.
+const WIDE_ROW: f32 = 600.0;
 
-/// Draws the metrics in a column if the room is taller than wide, and otherwise in a row. The cost of the last action comes first.
-pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView, out: &mut Outbox) {
-    let room = ui.max_rect();
-    let count = 2 + usize::from(
-        view.cost.is_some() || view.model_replicas.is_some() || view.down.is_some() && !is_small_row(room),
-    );
-    let (cells, size) = if is_row(room) { row(room, count) } else { column(ui, room, view, count) };
-    let mut cells = cells.into_iter();
-    if let Some(cost) = &view.cost
-        && let Some(cell) = cells.next()
-    {
-        cost_ui(ui, cost, cell, size);
-    }
-    for (metric, cell) in [&view.pending, &view.utilization].into_iter().zip(&mut cells) {
-        metric_ui(ui, metric, view.other, cell, size);
-    }
-    match (cells.next(), &view.model_replicas, view.down) {
-        (Some(cell), Some(replicas), _) => cost_ui(ui, replicas, cell, size),
-        (Some(cell), None, Some(down)) => down_ui(ui, down, cell, size, out),
-        _ => {}
-    }
+/// Draws the metrics in a column, or in a row if the room is low and wide.
+pub(crate) fn metrics_ui(ui: &Ui, view: &PageView, has_changes: bool, out: &mut Outbox) {
+    if is_row(ui.max_rect()) { row_ui(ui, view, has_changes, out) } else { column_ui(ui, view, out) }
 }
 
-/// Only a large column has the legend and the link to the lab.
+/// Only a large column has the key, the list of changes and the link to the lab.
 pub(crate) fn is_large_column(room: Rect) -> bool {
     room.height() >= 460.0 && room.width() >= 240.0
 }
 
-fn is_row(room: Rect) -> bool {
-    room.width() > 1.5 * room.height()
+pub(crate) fn is_row(room: Rect) -> bool {
+    room.height() <= 120.0
 }
 
-fn is_small_row(room: Rect) -> bool {
-    is_row(room) && room.width() < 600.0
+/// Whether metrics in this room can include Your changes.
+pub(crate) fn fits_changes(room: Rect) -> bool {
+    !is_row(room) || room.width() >= WIDE_ROW
 }
 
-/// The places of the metrics, and the size of their numbers.
-fn row(room: Rect, count: usize) -> (Vec<Rect>, f32) {
-    // Except on a phone, the timeline reaches into the bottom of the room.
-    let (bottom, gap) = if is_small_row(room) { (3.0, 4.0) } else { (8.0, 24.0) };
-    let mut rest = room.shrink2(vec2(16.0, 3.0)).with_max_y(room.bottom() - bottom);
-    let width = rest.width();
-    let shares: &[f32] = if count == 2 { &[0.5, 0.5] } else { &[0.42, 0.27, 0.31] };
-    let cells = shares.iter().map(|share| {
-        let cell = take_left(&mut rest, share * width);
-        cell.with_max_x(cell.right() - gap - 4.0)
-    });
-    (
-        cells.collect(),
-        if room.height() < 60.0 || width < 115.0 * count as f32 {
-            18.0
-        } else if is_small_row(room) && count > 2 {
-            22.0
-        } else {
-            26.0
-        },
-    )
+/// The number that comes before the two charts, if there is one.
+fn leading_cost(view: &MetricsView) -> Option<&Cost> {
+    view.cost.as_ref().filter(|_| view.is_about_fault).or(view.model_replicas.as_ref())
 }
 
-/// The places of the metrics in a column, and the size of their numbers. The column ends with the legend and the link to the lab if
-/// it is high enough.
-fn column(ui: &Ui, room: Rect, view: &MetricsView, count: usize) -> (Vec<Rect>, f32) {
-    let is_large = is_large_column(room);
-    let (size, inset, gap) = if is_large {
-        (LARGE, vec2(20.0, 18.0), if view.lab.is_some() { 10.0 } else { 24.0 })
-    } else {
-        (22.0, vec2(10.0, 6.0), 4.0)
-    };
-    let mut rest = Rect::from_min_max(room.min + inset, room.max - vec2(inset.x + 4.0, 10.0));
-    if let Some(lab) = view.lab.filter(|_| is_large) {
-        lab_ui(ui, lab, take_bottom(&mut rest, 52.0));
+fn row_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
+    let (room, view) = (ui.max_rect(), &page.metrics);
+    let mut rest = room.shrink2(vec2(16.0, 2.0));
+    if room.width() >= WIDE_ROW && room.height() >= 80.0 {
+        let card = Rect::from_min_max(room.min + vec2(20.0, 0.0), room.max - vec2(14.0, 12.0));
+        paint_card(ui, card);
+        rest = card.shrink2(vec2(16.0, 8.0));
     }
-    let height = ((rest.height() - if is_large { 20.0 } else { 0.0 }) / count as f32).min(182.0);
-    let cells = (0..count)
-        .map(|_| {
-            let cell = take_top(&mut rest, height);
-            cell.with_max_y(cell.bottom() - gap)
-        })
-        .collect();
-    if let Some(legend) = view.legend.as_ref().filter(|_| is_large) {
-        let color = UiColours::of(ui).info;
-        let text = wrapped(
-            ui,
-            legend,
-            FontId::proportional(12.0),
-            color,
-            vec2(rest.width() - 10.0, 32.0),
-            Align::Min,
+    let changes = has_changes.then(|| take_right(&mut rest, BUTTON_WIDTH + 8.0));
+    if let Some(cost) = leading_cost(view).filter(|_| rest.width() >= 700.0) {
+        cost_ui(ui, cost, take_left(&mut rest, 190.0), 26.0);
+    }
+    let width = (rest.width() - 16.0) / 2.0;
+    inline_metric_ui(ui, &view.pending, &view.other, take_left(&mut rest, width - 8.0));
+    inline_metric_ui(ui, &view.utilization, &view.other, take_right(&mut rest, width + 8.0));
+    if let Some(cell) = changes {
+        ui.painter().vline(
+            cell.left() + 12.0,
+            cell.y_range().shrink(4.0),
+            Stroke::new(1.0, UiColours::of(ui).line),
         );
-        let at = rest.min + vec2(24.0, 4.0 - text.size().y / 2.0);
-        paint_dashes(ui.painter(), at + vec2(-6.0, 8.0), color);
-        ui.painter().galley(at, text, color);
+        changes::menu_button_ui(
+            ui,
+            page,
+            Rect::from_center_size(cell.center() + vec2(14.0, 0.0), vec2(BUTTON_WIDTH, 36.0)),
+            out,
+        );
     }
-    (cells, size)
+}
+
+fn column_ui(ui: &Ui, page: &PageView, out: &mut Outbox) {
+    let (room, view) = (ui.max_rect(), &page.metrics);
+    let is_large = is_large_column(room);
+    let mut rest = room.shrink2(if is_large { vec2(20.0, 12.0) } else { vec2(10.0, 8.0) });
+    // The key keeps its room while the other run is computed, so that the charts don't jump.
+    let is_compared = view.changes.can_undo || view.legend.is_some();
+    let key = if is_large && is_compared { KEY_HEIGHT + 4.0 } else { 0.0 };
+    if is_large {
+        changes::list_ui(ui, page, &mut rest, out);
+    } else if is_compared {
+        changes::menu_button_ui(ui, page, take_bottom(&mut rest, 28.0), out);
+    }
+    let (size, least) = if is_large { (28.0, 78.0) } else { (22.0, 50.0) };
+    let lab = if is_large && view.lab.is_some() { LAB_HEIGHT } else { 0.0 };
+    if rest.height() - key - least >= 2.0 * 56.0 {
+        let spare = rest.height() - key - least - lab - LEAST_CHARTS;
+        if let Some(cost) = leading_cost(view) {
+            let chart = if cost.chart.is_some() && spare >= 110.0 { 76.0 } else { 0.0 };
+            cost_ui(ui, cost, take_top(&mut rest, least + chart), size);
+            take_top(&mut rest, 0.2 * chart);
+        } else if let Some(down) = view.down {
+            down_ui(ui, down, take_top(&mut rest, least.max(70.0)), size, out);
+        }
+    }
+    if let Some(link) = view.lab.filter(|_| is_large && rest.height() - key - lab >= LEAST_CHARTS) {
+        lab_ui(ui, link, take_bottom(&mut rest, lab));
+    }
+    let height = (rest.height() - key).min(2.0 * METRIC_HEIGHT.max(0.22 * room.height()));
+    charts_ui(ui, view, take_top(&mut rest, height));
+    if key > 0.0 {
+        changes::key_ui(ui, page, take_top(&mut rest, KEY_HEIGHT), out);
+    }
+}
+
+/// Both charts, one above the other. They share the time axis below the second.
+pub(crate) fn charts_ui(ui: &Ui, view: &MetricsView, mut rest: Rect) {
+    let (sizes, gap, share) = match rest.height() {
+        290.0.. if rest.width() >= 200.0 => ([44.0, 30.0], 16.0, 0.5),
+        230.0.. if rest.width() >= 200.0 => ([28.0; 2], 10.0, 0.46),
+        _ => ([22.0; 2], 6.0, 0.5),
+    };
+    let height = share * rest.height() - gap / 2.0;
+    let first = take_top(&mut rest, height);
+    take_top(&mut rest, gap);
+    for (metric, rect, size, is_last) in
+        [(&view.pending, first, sizes[0], false), (&view.utilization, rest, sizes[1], true)]
+    {
+        let value = paint_metric(ui, metric, &view.other, rect, size);
+        let beside = Rect::from_min_max(
+            pos2(value.right() + 8.0, rect.top() + 19.0),
+            pos2(rect.right(), rect.bottom().min(rect.top() + 60.0)),
+        );
+        let bottom =
+            paint_comparison(ui, metric, &view.other, beside, value.bottom() - 0.15 * size, Align::Max);
+        paint_chart(
+            ui,
+            rect.with_min_y(bottom + 7.0).with_max_y(rect.bottom() - 3.0),
+            &metric.sparkline,
+            is_last,
+        );
+    }
+}
+
+/// A metric with its chart on the right. The other run's value goes below both if there is a line for it.
+fn inline_metric_ui(ui: &Ui, metric: &Metric, other: &str, mut rect: Rect) {
+    let below = (rect.height() >= 66.0).then(|| take_bottom(&mut rect, 19.0));
+    let words = if below.is_some() { 96.0 } else { (0.6 * rect.width()).clamp(152.0, 230.0) };
+    let (text, chart) = rect.split_left_right_at_x(rect.right().min(rect.left() + words));
+    let value = paint_metric(ui, metric, other, text, if rect.height() >= 48.0 { 26.0 } else { 20.0 });
+    let beside = Rect::from_min_max(pos2(value.right() + 8.0, rect.top() + 18.0), text.max);
+    paint_comparison(ui, metric, other, below.unwrap_or(beside), value.bottom() - 3.0, Align::Min);
+    if chart.width() >= 32.0 {
+        paint_sparkline(ui, chart.shrink2(vec2(4.0, 5.0)), &metric.sparkline);
+    }
 }
 
 pub(crate) fn lab_ui(ui: &Ui, lab: LabLink, rect: Rect) {
@@ -125,107 +164,89 @@ pub(crate) fn lab_link(lab: LabLink) -> html::Element {
     group("div.lab-link", [text("p.muted", lab.question), link])
 }
 
-/// The dashes that stand for the baseline, ending at `right`.
-fn paint_dashes(painter: &Painter, right: Pos2, color: Color32) {
-    painter.extend(Shape::dashed_line(&[right - vec2(18.0, 0.0), right], Stroke::new(1.5, color), 4.0, 3.0));
-}
-
 /// Paints a label with a large value below it, and returns where the value is.
 fn paint_number(ui: &Ui, rect: Rect, label: &str, value: &str, size: f32, color: Color32) -> Rect {
-    let label_size = if size >= 26.0 && rect.width() >= NARROW { 14.0 } else { 12.0 };
-    let label = ui.painter().text(
-        rect.min,
-        Align2::LEFT_TOP,
-        label,
-        medium_font(label_size),
+    let (font, muted) = (
+        medium_font(if size >= 28.0 && rect.width() >= 200.0 { 15.0 } else { 14.0 }),
         UiColours::of(ui).muted,
     );
-    ui.painter().text(
-        pos2(rect.left(), label.bottom() - 0.1 * size),
-        Align2::LEFT_TOP,
-        value,
-        medium_font(size),
-        color,
-    )
+    let label = wrapped(ui, label, font, muted, vec2(rect.width() + 8.0, f32::MAX), Align::Min);
+    let corner = rect.min + vec2(0.0, label.size().y - 0.08 * size);
+    ui.painter().galley(rect.min.round(), label, muted);
+    ui.painter().text(corner, Align2::LEFT_TOP, value, strong_font(size), color)
 }
 
-pub(crate) fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
-    // On the narrowest phones, the number makes room for the baseline.
-    let room = rect.width()
-        - metric
-            .baseline
-            .as_ref()
-            .map_or(0.0, |short| 4.0 + text_width(ui, &format!("vs. {short}"), medium_font(12.0)));
-    let size = (size * (room / text_width(ui, &metric.value, medium_font(size))).clamp(0.6, 1.0)).floor();
+/// Paints a metric's label and value, and describes it to screen readers. Returns where the value is.
+fn paint_metric(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) -> Rect {
     let noted = metric.note.as_ref().map(|note| format!("{} (+{note})", metric.label));
-    let label = noted.as_ref().filter(|label| text_width(ui, label, medium_font(14.0)) <= rect.width());
-    let value = paint_number(ui, rect, label.unwrap_or(&metric.label), &metric.value, size, colors.text);
-    let baseline = metric.baseline.as_ref().map(|baseline| format!("{other} {baseline}"));
-    if let Some((long, short)) = baseline.as_ref().zip(metric.baseline.as_ref()) {
-        let fits = value.right() + 16.0 + text_width(ui, long, medium_font(12.0)) <= rect.right();
-        let baseline = if fits { long.clone() } else { format!("vs. {short}") };
-        // In a narrow cell, the right edge is closer to the next metric than to this one.
-        let beside = value.right() + 6.0 + text_width(ui, &baseline, medium_font(12.0));
-        let at =
-            pos2(if rect.width() < NARROW { beside } else { rect.right() }, value.bottom() - 0.19 * size);
-        let text = painter.text(
-            at,
-            Align2::RIGHT_BOTTOM,
-            baseline,
-            medium_font(if size >= LARGE { 14.0 } else { 12.0 }),
-            colors.info,
-        );
-        if text.left() - 30.0 > value.right() {
-            paint_dashes(painter, text.left_center() - vec2(6.0, 0.0), colors.info);
-        }
-    }
-    let has_time_axis = size >= LARGE;
-    let plot = Rect::from_min_max(
-        pos2(rect.left(), value.bottom() + 0.15 * size),
-        rect.max
-            - vec2(if rect.width() < NARROW { 4.0 } else { AXIS }, if has_time_axis { 22.0 } else { 6.0 }),
-    );
-    if plot.height() >= 16.0 {
-        paint_sparkline(ui, plot, metric, (has_time_axis, rect.width() >= NARROW));
-    }
     let spoken = || {
+        let split = metric.split.as_ref().map(|[working, stuck]| format!(" ({working}, {stuck})"));
+        let compared = metric.baseline.as_ref().map(|value| format!(", or {value} {other}"));
         format!(
             "{}: {}{}{}",
             noted.as_ref().unwrap_or(&metric.label),
             metric.value,
-            metric
-                .split
-                .as_ref()
-                .map(|[working, stuck]| format!(" ({working}, {stuck})"))
-                .unwrap_or_default(),
-            baseline.map(|text| format!(", {text}")).unwrap_or_default()
+            split.unwrap_or_default(),
+            compared.unwrap_or_default()
         )
     };
     ui.interact(rect, ui.id().with(&metric.label), Sense::hover()).reads(spoken).explained(&metric.about);
+    let label = noted.as_ref().filter(|label| text_width(ui, label, medium_font(15.0)) <= rect.width());
+    paint_number(ui, rect, label.unwrap_or(&metric.label), &metric.value, size, UiColours::of(ui).text)
 }
 
-pub(crate) fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
+/// Paints `6 with backfill` in `room`. The text ends at `bottom` unless it needs more height. Returns where it ends.
+fn paint_comparison(ui: &Ui, metric: &Metric, other: &str, room: Rect, bottom: f32, align: Align) -> f32 {
+    let Some(value) = &metric.baseline else { return bottom };
+    let color = UiColours::of(ui).info;
+    let texts = [format!("{value} {other}"), format!("{value} otherwise"), format!("vs. {value}")];
+    let mut layouts =
+        texts.iter().map(|text| wrapped(ui, text, medium_font(14.0), color, room.size(), align));
+    let Some(text) = layouts.find(|text| !text.elided) else { return bottom };
+    let (x, height) = (if align == Align::Max { room.right() } else { room.left() }, text.size().y);
+    let top = (bottom - height).max(room.top());
+    ui.painter().galley(pos2(x, top).round(), text, color);
+    top + height
+}
+
+/// Draws a number with its unit, and its detail and chart if they fit. Returns the bottom of its text.
+pub(crate) fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) -> f32 {
     let colors = UiColours::of(ui);
     let color = colors.tone(cost.tone);
     let value = paint_number(ui, rect, cost.label, &cost.value, size, color);
-    let at = value.right_bottom() + vec2(8.0, -0.17 * size);
-    let font = medium_font(if size >= LARGE { 16.0 } else { 13.0 });
+    let left = value.right() + 6.0;
     // Dollars that don't fit after the unit go on a second line.
-    let unit = ui.painter().layout(cost.unit.clone(), font, color, (rect.right() + 8.0 - at.x).max(80.0));
-    ui.painter().galley(at - vec2(0.0, unit.size().y), unit, color);
-    if value.bottom() + 15.0 <= rect.bottom() {
-        let font = FontId::proportional(if size >= LARGE { 13.0 } else { 12.0 });
-        let detail =
-            wrapped(ui, &cost.detail, font, colors.muted, vec2(rect.width() + 8.0, 18.0), Align::Min);
-        ui.painter().galley(value.left_bottom() - vec2(0.0, 2.0), detail, colors.muted);
+    let unit = ui.painter().layout(
+        cost.unit.clone(),
+        medium_font(14.0),
+        color,
+        (rect.right() + 8.0 - left).max(70.0),
+    );
+    let top = (value.bottom() - 0.13 * size - unit.size().y).max(value.top() + 0.08 * size);
+    let mut bottom = (top + unit.size().y).max(value.bottom() - 2.0);
+    ui.painter().galley(pos2(left, top).round(), unit, color);
+    let detail = wrapped(
+        ui,
+        &cost.detail,
+        FontId::proportional(14.0),
+        colors.muted,
+        vec2(rect.width() + 12.0, f32::MAX),
+        Align::Min,
+    );
+    if !cost.detail.is_empty() && bottom + detail.size().y <= rect.bottom() + 2.0 {
+        let corner = pos2(rect.left(), bottom).round();
+        bottom += detail.size().y;
+        ui.painter().galley(corner, detail, colors.muted);
     }
-    let plot = rect.with_min_y(value.bottom() + 22.0).with_max_x(rect.right() - 4.0);
+    let plot = rect.with_min_y(bottom + 8.0).with_max_x(rect.right() - 4.0);
     if let Some(chart) = cost.chart.as_ref().filter(|_| plot.height() >= 20.0) {
         paint_cost_chart(ui, plot, chart, cost.tone);
     }
     let spoken = || format!("{}: {} {}. {}", cost.label, cost.value, cost.unit, cost.detail);
-    ui.interact(rect, ui.id().with("cost"), Sense::hover()).reads(spoken).explained(cost.about);
+    ui.interact(rect.with_max_y(bottom.min(rect.bottom())), ui.id().with(cost.label), Sense::hover())
+        .reads(spoken)
+        .explained(cost.about);
+    bottom
 }
 
 /// How many of a hall's nodes are down, with a link to them.

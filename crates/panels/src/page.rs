@@ -29,7 +29,7 @@ use switchyard_view::tape::TapeView;
 use self::parts::Parts;
 use crate::action_bar::Enlarge;
 use crate::backfill_gap::GapPlace;
-use crate::cards::{CardPlaces, cards_ui};
+use crate::cards::cards_ui;
 use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
@@ -144,7 +144,7 @@ impl PageUi {
 
         let no_cards = Cards::default();
         let cards = parts.cards().unwrap_or(&no_cards);
-        let card_places = CardPlaces::of(cards, &mut free, &mut metrics);
+        let card_places = parts.place_cards(cards, &mut free, &mut metrics);
         if let Some(place) = metrics {
             parts.draw_metrics(place, free, out);
         }

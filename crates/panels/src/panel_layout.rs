@@ -23,6 +23,8 @@ const ONE_ROW: f32 = 600.0;
 /// A phone that is at least this tall has room for sparklines and for large action buttons.
 const TALL: f32 = 740.0;
 const METRICS_WIDTH: f32 = 260.0;
+const METRICS_CARD_HEIGHT: f32 = 84.0;
+const METRICS_ROW_HEIGHT: f32 = 72.0;
 const WORKSHEET_WIDTH: f32 = 320.0;
 const SMALL_SCENE_HEIGHT: f32 = 220.0;
 const VERDICT_HEIGHT: f32 = 72.0;
@@ -84,6 +86,8 @@ pub(crate) struct Contents {
     pub attempts: bool,
     /// Whether the scene has a leading number. That moves into the strip unless the metrics are in a column.
     pub lead: bool,
+    /// Whether a table of jobs needs the room below the scene.
+    pub table: bool,
     /// Whether the scene's main control needs a row to itself on a narrow page.
     pub wide_control: bool,
 }
@@ -173,6 +177,18 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     }
     if contents.details || contents.worksheet.is_some() {
         place_panels(&mut layout, contents, is_beside);
+        let is_covered = contents.diagram || contents.focused || contents.investigation || contents.table;
+        if layout.details.is_some()
+            && !is_covered
+            && layout.free.height() >= 140.0
+            && layout.free.width() >= 260.0
+        {
+            let height = match kind {
+                LayoutKind::Desktop | LayoutKind::Tablet => METRICS_CARD_HEIGHT,
+                _ => METRICS_ROW_HEIGHT + if is_beside { 6.0 } else { 0.0 },
+            };
+            layout.metrics = Some(take_bottom(&mut layout.free, height));
+        }
     } else if contents.diagram && !contents.wide_diagram && kind == LayoutKind::Desktop {
         // As wide as a worksheet, so that the diagram doesn't move from step to step.
         layout.metrics = Some(take_right(&mut layout.free, WORKSHEET_WIDTH));
@@ -187,8 +203,8 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
             LayoutKind::Compact if is_beside && page.width() < MIDDLE => take_right(free, 170.0),
             LayoutKind::Compact if is_beside && page.width() < WIDE => take_right(free, 200.0),
             LayoutKind::Compact if is_beside => take_right(free, METRICS_WIDTH),
-            LayoutKind::Tablet => take_bottom(free, 112.0),
-            LayoutKind::Phone if is_tall => take_bottom(free, 104.0),
+            LayoutKind::Tablet => take_bottom(free, METRICS_CARD_HEIGHT),
+            LayoutKind::Phone if is_tall => take_bottom(free, METRICS_ROW_HEIGHT),
             LayoutKind::Phone | LayoutKind::Compact => take_bottom(free, 46.0),
         });
     }
@@ -214,7 +230,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     layout
 }
 
-/// Details and a lab's worksheet replace the metrics. They share one panel, with the worksheet on top.
+/// Details and a lab's worksheet take the place of the metrics' column. They share one panel, with the worksheet on top.
 fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
     let free = &mut layout.free;
     let worksheet = contents.worksheet.unwrap_or(0.0);
@@ -277,6 +293,7 @@ mod tests {
                 details_width: DETAILS_WIDTH,
                 attempts: false,
                 lead: false,
+                table: false,
                 wide_control: false,
             }
         }
@@ -299,10 +316,13 @@ mod tests {
     }
 
     #[test]
-    fn details_replaces_the_metrics_and_nothing_else_moves() {
+    fn details_moves_the_metrics_below_the_scene_and_nothing_else_moves() {
         let closed = places(page(1_280.0, 720.0), Contents::default());
         let open = places(page(1_280.0, 720.0), Contents { details: true, ..Contents::default() });
-        assert_eq!((open.details.map(|details| details.width()), open.metrics), (Some(580.0), None));
+        assert_eq!(
+            (open.details.map(|details| details.width()), open.metrics.map(|row| row.top())),
+            (Some(580.0), Some(open.free.bottom()))
+        );
         assert_eq!((open.header, open.caption, open.bar), (closed.header, closed.caption, closed.bar));
     }
 
@@ -314,7 +334,7 @@ mod tests {
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
             let verdict = verdict && LayoutKind::of(page(width, height), controls) == LayoutKind::Desktop;
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, investigation: false, attempts: false, lead: verdict, wide_control: wide_diagram, focused, details, details_width };
+            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, investigation: false, attempts: false, lead: verdict, table: false, wide_control: wide_diagram, focused, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

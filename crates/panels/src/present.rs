@@ -93,7 +93,7 @@ impl PageUi {
                 }
             }
         });
-        let room = StripRoom { shows_gap: caption.focus.shows_gap, has_lead: true, is_interactive: true };
+        let room = StripRoom { shows_gap: caption.focus.has_strip(), has_lead: true, is_interactive: true };
         let has_strip = room.shows_gap || matches!(bar, PresentView::Choice { .. });
         let gap = if has_strip { strip_area(ctx, view, room, &mut free, out).gap } else { Vec::new() };
         crate::page::dialogs_ui(ctx, view, out);

@@ -49,7 +49,9 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
                 )
             ),
             story(&world, Context::of(&source.scenario, None))
-                .unwrap_or_else(|| headline(&world, Controls::Full, false))
+                .unwrap_or_else(|| {
+                    headline(&world, Controls::Full, switchyard_actions::intent::Colouring::Account, false)
+                })
                 .text(),
             source.scenario.to_json(),
             report(origin.as_ref(), &world),

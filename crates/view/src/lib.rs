@@ -10,6 +10,7 @@ pub mod automation;
 pub mod backfill_gap;
 pub mod captions;
 pub mod cards;
+pub mod changes;
 pub mod charts;
 pub mod clues;
 pub mod compare;

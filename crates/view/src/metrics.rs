@@ -1,15 +1,21 @@
-//! The metrics beside the scene: pending jobs and utilization, each with a sparkline and its value in the untouched cluster.
+//! The metrics beside the scene: pending jobs and utilization, each with a sparkline and its value in the other run.
 
 use switchyard_actions::baseline::Load;
+use switchyard_actions::commands::describe_command;
+use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, minute, span, unit};
 use switchyard_drawing::{Area, Color, Dots, Line, LineChart, steps};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
 
 use crate::captions::LabLink;
+use crate::changes::Changes;
 use crate::cost::Cost;
 use crate::layout::hall::Hall;
-use crate::situation::{Reference, Situation};
+use crate::situation::{Fact, Situation};
+
+/// The other run's last value is drawn on for this share of the time axis, so that the end of its line doesn't flicker.
+const LAG: f32 = 0.06;
 
 /// A metric's small chart. Curves hold their value until the next point. Both coordinates go from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -17,26 +23,32 @@ pub struct Sparkline {
     pub shown: Vec<[f32; 2]>,
     /// The baseline's curve, or empty if there is no baseline.
     pub baseline: Vec<[f32; 2]>,
-    /// The top of the stuck GPUs, which are stacked on the working ones. Empty if there are none.
-    pub stuck: Vec<[f32; 2]>,
+    /// The actions on the time axis.
+    pub marks: Vec<(f32, Mark)>,
     /// Labels for the bottom and the top of the axis, and for its left end.
     pub labels: Option<[String; 3]>,
     pub higher_is_worse: bool,
 }
 
 impl Sparkline {
-    /// Its lines, for axes from 0 to 1. The gap to the baseline is red where the run is worse, and blue where it is better.
+    /// Its lines, for axes from 0 to 1. The gap to the other run is coral where this one is worse, and blue where it is better.
     pub fn drawing(&self) -> LineChart {
-        let [shown, baseline] =
-            [&self.shown, &self.baseline].map(|line| steps(line.iter().map(|&[x, y]| (x.into(), y.into()))));
-        let (one, other) = if self.higher_is_worse { (&shown, &baseline) } else { (&baseline, &shown) };
-        let areas = match baseline.is_empty() || !self.stuck.is_empty() {
-            true => vec![Area::under(&shown, Color::Ink, 0.06)],
-            false => vec![
-                Area::between(one, other, Color::Failed, 0.32),
-                Area::between(other, one, Color::Baseline, 0.18),
-            ],
-        };
+        let line = |points: &[[f32; 2]]| steps(points.iter().map(|&[x, y]| (x.into(), y.into())));
+        // The worker can be a few samples behind, and the gap needs both runs at the same moments.
+        let known_until = self.baseline.last().map_or(0.0, |[x, _]| *x);
+        let (own, other): (Vec<_>, Vec<_>) = self
+            .shown
+            .iter()
+            .filter(|[x, _]| *x <= known_until + LAG)
+            .filter_map(|&[x, y]| Some(([x, y], [x, self.baseline.iter().rfind(|[at, _]| *at <= x)?[1]])))
+            .unzip();
+        let [shown, own, baseline] = [&self.shown, &own, &other].map(|points| line(points));
+        let (worse, better) = if self.higher_is_worse { (&own, &baseline) } else { (&baseline, &own) };
+        let areas = vec![
+            Area::under(&shown, Color::Ink, 0.06),
+            Area::between(worse, better, Color::Failed, 0.36),
+            Area::between(better, worse, Color::Baseline, 0.18),
+        ];
         let shown = Line { width: 1.8, dots: Dots::Last, ..Line::new("", Color::Ink, shown) };
         LineChart { lines: vec![Line::baseline("", baseline), shown], areas }
     }
@@ -63,6 +75,9 @@ pub struct MetricsView {
     pub utilization: Metric,
     /// What the last action cost. The page fills it in from the caption.
     pub cost: Option<Cost>,
+    /// Whether a fault has the headline. Only then does the cost lead the metrics.
+    pub is_about_fault: bool,
+    pub changes: Changes,
     pub lab: Option<LabLink>,
     /// In a run with services, how many model replicas are ready, and how many are needed.
     pub model_replicas: Option<Cost>,
@@ -70,8 +85,10 @@ pub struct MetricsView {
     pub down: Option<(u64, u64)>,
     /// What the dashed line is.
     pub legend: Option<String>,
-    /// The word for the other run: "untouched", "baseline" or "your run".
-    pub other: &'static str,
+    /// The other run's name, such as "with backfill". It is empty if there is none.
+    pub other: String,
+    /// The name of each run that the visitor can compare with, in the order of `Reference::ALL`. The page fills them in.
+    pub references: Vec<String>,
     pub running: String,
     /// Jobs that failed or ran out of time.
     pub failed: u64,
@@ -97,21 +114,18 @@ impl Quantity {
     }
 }
 
-/// One run over time, with a value for each [`Quantity`], and then the percentage of GPUs that are stuck.
-type Series = Vec<(SimTime, [f64; 3])>;
+/// One run over time, with a value for each [`Quantity`].
+type Series = Vec<(SimTime, [f64; 2])>;
 
 impl MetricsView {
     pub fn of(world: &World, now: &Situation) -> Self {
         let (unit, all) = (unit(world.fleet()), world.units());
         let percent = |units: u32| 100.0 * f64::from(units) / f64::from(all.max(1));
         let series = |loads: &[Load]| -> Series {
-            loads
-                .iter()
-                .map(|one| (one.at, [one.pending.into(), percent(one.working), percent(one.stuck)]))
-                .collect()
+            loads.iter().map(|one| (one.at, [one.pending.into(), percent(one.working)])).collect()
         };
         let comparison = now.comparison.as_ref();
-        let compared = comparison.map_or(&[][..], |comparison| &comparison.history);
+        let compared = comparison.map_or(&[][..], |comparison| &comparison.baseline.courses()[1].recent);
         let first = compared.partition_point(|load| load.at <= now.history[0].at).saturating_sub(1);
         let (shown, other) = (series(&now.history), series(&compared[first..]));
         let count = |count: u32, state| format!("{} {state}", grouped(count.into()));
@@ -128,15 +142,12 @@ impl MetricsView {
                     .then(|| count(now.unaccepted as u32, "not accepted")),
                 baseline: latest(&other),
                 split: split.clone().filter(|_| quantity == Quantity::Utilization),
-                sparkline: sparkline(&shown, &other, quantity),
+                sparkline: sparkline(world, &shown, &other, quantity),
             }
         };
         let outcomes = world.ledger().jobs;
-        let (name, legend) = match comparison.map(|one| (one.reference, &one.baseline.label)) {
-            Some((Reference::VisitorsRun, label)) => ("your run", format!("Your run: same jobs, {label}")),
-            Some((Reference::Baseline, label)) => ("baseline", format!("Baseline: same jobs, {label}")),
-            _ => ("untouched", "Same jobs, without your actions".to_owned()),
-        };
+        let name = comparison.map(|one| one.baseline.label.clone()).unwrap_or_default();
+        let legend = format!("The same run {name}");
         MetricsView {
             pending: metric(
                 Quantity::Pending,
@@ -148,11 +159,14 @@ impl MetricsView {
                 Quantity::Utilization,
                 format!("{unit} utilization"),
                 format!(
-                    "The share of all {} {unit}s that are doing useful work. The hatched area is what stuck or restarting jobs hold.",
+                    "The share of all {} {unit}s that are doing useful work. Those that stuck or restarting jobs hold don't count.",
                     grouped(all.into())
                 ),
             ),
             cost: None,
+            is_about_fault: now.lead.as_ref().is_some_and(Fact::is_fault),
+            changes: now.changes.clone(),
+            references: Vec::new(),
             lab: None,
             model_replicas: crate::inference::headline_number(&now.services),
             down: Hall::of(world.fleet().racks().len())
@@ -176,33 +190,25 @@ pub(crate) fn whole_percent(percent: f64) -> String {
     format!("{rounded:.0}%")
 }
 
-/// A comparison fits its axis to both runs, so that a small difference is visible. A single run starts at zero.
-fn sparkline(shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
+/// In a comparison, the axis of utilization starts at 50% if it can, so that a small difference is visible.
+fn sparkline(world: &World, shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
     let which = quantity as usize;
     let (Some((begin, _)), Some((end, _))) = (shown.first(), shown.last()) else {
         return Sparkline::default();
     };
-    let has_stuck = quantity == Quantity::Utilization && shown.iter().any(|(_, [.., stuck])| *stuck > 0.0);
-    let stuck: Series = shown
-        .iter()
-        .filter(|_| has_stuck)
-        .map(|&(at, [pending, working, stuck])| (at, [pending, (working + stuck).min(100.0), 0.0]))
-        .collect();
-    let values = || shown.iter().chain(other).chain(&stuck).map(|(_, values)| values[which]);
+    let values = || shown.iter().chain(other).map(|(_, values)| values[which]);
     let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
-    let (low, high) = match (other.is_empty(), quantity) {
-        (true, Quantity::Pending) => (0.0, most.max(1.0)),
-        (true, Quantity::Utilization) => (0.0, 100.0),
-        (false, Quantity::Pending) => ((least - 1.0).max(0.0), most.max(least + 1.0)),
-        (false, Quantity::Utilization) if has_stuck => (if least > 70.0 { 50.0 } else { 0.0 }, 100.0),
-        (false, Quantity::Utilization) => {
-            let high = ((most / 5.0).ceil() * 5.0).max(5.0);
-            (((least / 5.0).floor() * 5.0).min(high - 5.0), high)
-        }
+    let (low, high) = match quantity {
+        Quantity::Pending => (0.0, most.max(1.0)),
+        Quantity::Utilization => (if least > 60.0 && !other.is_empty() { 50.0 } else { 0.0 }, 100.0),
     };
     let length = end.since(*begin);
+    let x = |at: SimTime| at.since(*begin).as_secs_f64() / length.as_secs_f64().max(1e-6);
+    let has_marks = quantity == Quantity::Utilization && !world.has_hidden_faults();
+    let actions = world.interventions().iter().rev().take_while(|one| has_marks && one.at >= *begin);
+    let marks = actions
+        .map(|one| (x(one.at) as f32, describe_command(world.fleet(), world.names(), &one.command).mark));
     let curve = |series: &Series| {
-        let x = |at: SimTime| at.since(*begin).as_secs_f64() / length.as_secs_f64().max(1e-6);
         series
             .iter()
             .map(|(at, values)| [x(*at).min(1.0) as f32, ((values[which] - low) / (high - low)) as f32])
@@ -212,7 +218,7 @@ fn sparkline(shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
     Sparkline {
         shown: curve(shown),
         baseline: curve(other),
-        stuck: curve(&stuck),
+        marks: marks.collect(),
         labels: Some([quantity.format(low), quantity.format(high), format!("{} ago", span(minutes))]),
         higher_is_worse: quantity == Quantity::Pending,
     }
@@ -246,6 +252,7 @@ mod tests {
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
         let line = &view.utilization.sparkline;
+        assert_eq!((&*view.other, line.marks.len()), ("with n1 working", 1));
         assert_eq!(line.labels.clone().unwrap(), ["50%", "100%", "10 min ago"]);
         assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.8]), Some(&[1.0, 1.0])));
     }

@@ -70,7 +70,7 @@ impl Attention<'_> {
             },
             hides_replicas: (hides(ScenePart::Replicas)
                 || focus.pinned_job.is_some()
-                || focus.shows_gap && room.y < LOW)
+                || focus.has_strip() && room.y < LOW)
                 && !is_about(|thing| matches!(thing, Thing::Replica(_))),
             hides_queue: has_columns
                 || focus.shot == Shot::ControlPlane

@@ -5,6 +5,7 @@ use switchyard_fabric::Part;
 use switchyard_model::{NodeId, SimDuration};
 use switchyard_sim::Command;
 use switchyard_sim::faults::{Fault, FaultKind};
+use switchyard_view::captions::Topic;
 use switchyard_view::scene_state::{Health, SceneState};
 
 use super::Visit;
@@ -16,6 +17,13 @@ const DETECTION: SimDuration = SimDuration::from_secs(90);
 
 pub(super) fn comparisons(oracle: &Oracle<'_>) -> Result<(), String> {
     let Some(in_charts) = oracle.page.metrics.pending.baseline.as_deref().map(count) else { return Ok(()) };
+    let name = &oracle.page.metrics.other;
+    let title = oracle.caption.title.to_lowercase();
+    if *name != oracle.page.baseline.as_ref().unwrap().label
+        || oracle.caption.topic == Topic::Compared && !title.contains(&name.to_lowercase())
+    {
+        return Err(format!("only the charts compare with the run {name}"));
+    }
     let in_details =
         oracle.page.baseline.as_ref().unwrap().courses()[1].curve.last().unwrap().pending as usize;
     let in_headline =

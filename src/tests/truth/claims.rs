@@ -266,10 +266,18 @@ fn judge(oracle: &Oracle<'_>, clause: &str, may_explain: bool) -> Result<(), Str
         .yours
         .filter(|job| of_scene.is_empty() && oracle.world.cluster_state().job(*job).is_some());
     let clause = &yours.map_or(clause.to_owned(), |job| clause.replace("your job", &format!("job {job}")));
-    let mut claims =
-        [of_scene, super::hall::CLAIMS, super::inference::CLAIMS, CONTROL_PLANE, NODES, VICTIMS, SCHEDULING]
-            .into_iter()
-            .flatten();
+    let mut claims = [
+        of_scene,
+        super::changes::CLAIMS,
+        super::hall::CLAIMS,
+        super::inference::CLAIMS,
+        CONTROL_PLANE,
+        NODES,
+        VICTIMS,
+        SCHEDULING,
+    ]
+    .into_iter()
+    .flatten();
     match claims.find_map(|(pattern, holds)| Some(holds(oracle, &captures(pattern, clause)?))) {
         Some(true) => Ok(()),
         Some(false) => Err(format!("false: {clause:?}")),
@@ -292,8 +300,8 @@ fn numbers(oracle: &Oracle<'_>) -> Result<(), String> {
     // An almost empty or almost full cluster is rounded away from 0% and 100%.
     same("utilization", &metrics.utilization.value, percent(world), 0.999)?;
     if let Some((jobs, gpus)) = metrics.pending.baseline.as_ref().zip(metrics.utilization.baseline.as_ref()) {
-        same("untouched pending", jobs, pending(oracle.untouched.unwrap()) as f64, 0.0)?;
-        same("untouched utilization", gpus, percent(oracle.untouched.unwrap()), 0.999)?;
+        same("other pending", jobs, pending(oracle.baseline.unwrap()) as f64, 0.0)?;
+        same("other utilization", gpus, percent(oracle.baseline.unwrap()), 0.999)?;
     }
     if let Some([working, _]) = &metrics.utilization.split {
         same("working", working, oracle.working_gpus().into(), 0.0)?;
@@ -369,7 +377,7 @@ pub(super) fn is_about(text: &str, hours: f64) -> bool {
     (number(text) - hours).abs() <= if hours < 99.9 { 0.051 } else { 0.51 }
 }
 
-fn is_lease(oracle: &Oracle<'_>, words: &[&str]) -> bool {
+pub(super) fn is_lease(oracle: &Oracle<'_>, words: &[&str]) -> bool {
     secs(words[0]) as u64 * 1_000_000 == oracle.world.timing().lease_micros
 }
 

@@ -3,6 +3,7 @@
 //! The checks read the displayed text, and share no code with the situation or the captions. `SEQUENCES=0..2000` chooses the seeds.
 
 mod agreement;
+mod changes;
 mod claims;
 mod hall;
 mod inference;
@@ -19,6 +20,7 @@ use std::time::Duration;
 use bevy::time::TimeUpdateStrategy;
 use rand::RngExt;
 use rand::seq::IndexedRandom;
+use switchyard_actions::baseline::Reference;
 use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
@@ -26,6 +28,7 @@ use switchyard_fabric::Part;
 use switchyard_model::{NodeId, RackId, ReplicaId, stream};
 use switchyard_sim::Command;
 use switchyard_sim::faults::{Fault, FaultKind};
+use switchyard_view::metrics::MetricsView;
 use switchyard_view::scenes::{SceneControl, SceneView};
 
 use self::oracle::{Oracle, Replay};
@@ -72,6 +75,10 @@ impl Visit {
 
     fn scene(&self) -> SceneView {
         self.app.app.world().resource::<Shown>().page.as_ref().unwrap().scene.clone()
+    }
+
+    fn metrics(&self) -> MetricsView {
+        self.app.app.world().resource::<Shown>().page.as_ref().unwrap().metrics.clone()
     }
 
     /// For each control of the scene, the intents that it can send.
@@ -136,12 +143,14 @@ impl Visit {
         let actions = simulation.world().interventions();
         let earlier = actions.iter().take_while(|action| action.at < actions.last().unwrap().at).count();
         // Comparisons come from a worker, so they are as of its last reply.
-        let compared_at = resources.resource::<Baseline>().view().map(|view| view.difference.at);
-        let [untouched, baseline] = &mut self.replays;
+        let compared = resources.resource::<Baseline>().view();
         let oracle = Oracle {
             world: simulation.world(),
-            untouched: compared_at.map(|at| untouched.at(simulation.time(), &[], at)),
-            baseline: compared_at.map(|at| baseline.at(simulation.time(), &actions[..earlier], at)),
+            // The name on the screen decides which run the numbers have to match.
+            baseline: compared.map(|view| {
+                let kept = if view.label == "without your changes" { 0 } else { earlier };
+                self.replays[kept.min(1)].at(simulation.time(), &actions[..kept], view.difference.at)
+            }),
             page: resources.resource::<Shown>().page.as_ref().unwrap(),
             caption: resources.resource::<Captions>().shown(),
         };
@@ -156,7 +165,7 @@ impl Visit {
 }
 
 fn play(seed: u64) {
-    let mut random = stream(seed, "sequence");
+    let (mut random, mut extras) = (stream(seed, "sequence"), stream(seed, "key and changes"));
     // The hall takes far longer to simulate, so it comes up less often. Raft and jobs by hand have random tests of their own.
     let small: Vec<_> = Scene::ALL
         .into_iter()
@@ -201,6 +210,15 @@ fn play(seed: u64) {
             _ => drop(visit.wait(random.random_range(0..100))),
         }
         visit.wait(random.random_range(0..5));
+        match extras.random_range(0..8) {
+            0 | 1 => visit.press(Intent::CompareWithout(*Reference::ALL.choose(&mut extras).unwrap())),
+            2 if let Some(change) = visit.metrics().changes.rows.choose(&mut extras)
+                && let Some((_, remedy)) = &change.remedy =>
+            {
+                visit.press(remedy.clone())
+            }
+            _ => {}
+        }
     }
 }
 

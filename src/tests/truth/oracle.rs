@@ -33,7 +33,7 @@ impl Replay {
 #[derive(Clone, Copy)]
 pub(super) struct Oracle<'a> {
     pub(super) world: &'a World,
-    pub(super) untouched: Option<&'a World>,
+    /// The run that the page says it compares with.
     pub(super) baseline: Option<&'a World>,
     pub(super) page: &'a PageView,
     pub(super) caption: &'a Caption,

@@ -30,8 +30,6 @@ pub struct Difference {
     pub jobs: u32,
     pub with: Course,
     pub without: Course,
-    /// The latest samples of the run without any of the visitor's actions. Empty unless a [`Replayer`](super::Replayer) made this.
-    pub untouched: Vec<Load>,
 }
 
 /// The metrics of one of the two runs.
@@ -63,6 +61,8 @@ pub struct Course {
     pub tally: Tally,
     pub digest: String,
     pub curve: Vec<Point>,
+    /// The latest samples, which the curve of a long comparison mostly skips.
+    pub recent: Vec<Load>,
 }
 
 /// A sample of one run's metrics.
@@ -94,7 +94,6 @@ impl Difference {
             jobs,
             with: with.course(&without, jobs),
             without: without.course(&with, jobs),
-            untouched: Vec::new(),
         }
     }
 }
@@ -204,6 +203,7 @@ impl<'a> Side<'a> {
             } else {
                 world.operations().tally().clone()
             },
+            recent: Load::recent(world, Load::COMPARED),
             digest: world.digest().to_string(),
             curve: samples().step_by(stride).map(|sample| self.point(sample)).chain([now]).collect(),
         }

@@ -1,4 +1,4 @@
-//! The baseline: the same run without the user's last action.
+//! The baseline: the same run without the user's last action. The page can also leave out all of them ([`Reference`]).
 //!
 //! An action (`act` in names) includes all commands issued at the same time, such as the four that kill a
 //! rack. A [`Replayer`] simulates both runs in a web worker. [`Difference`] holds their metrics, for the page
@@ -6,6 +6,7 @@
 
 mod difference;
 mod load;
+mod reference;
 mod replayer;
 mod swap;
 mod tally;
@@ -14,12 +15,13 @@ mod waits;
 
 pub use difference::{Course, Difference, Point};
 pub use load::Load;
+pub use reference::Reference;
 pub use replayer::{Replayer, Reply, Request};
 pub use swap::{Swap, undo};
 use switchyard_model::SharedSort;
 use switchyard_sim::{Intervention, Scenario, World};
 pub use tally::{tally_hours_row, tally_row, tally_rows};
-pub use view::{BaselineView, Row, act_name};
+pub use view::{BaselineView, Row, act_name, run_names};
 
 /// The user's interventions, excluding those that the scenario schedules.
 pub fn visitor_acts(world: &World, scenario: &Scenario) -> Vec<Intervention> {

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, Progress, World};
 
-use super::{Difference, Load, split_last_act};
+use super::{Difference, split_last_act};
 
 /// Events per request. This takes under a second, so progress is visible and newer requests don't wait long.
 const SLICE: u64 = 400_000;
@@ -23,7 +23,8 @@ pub struct Request {
 pub enum Reply {
     /// Percent complete. Send the request again to continue.
     Progress(u8),
-    Done(Box<Difference>),
+    /// The effect of the last action, and of all actions if there are several.
+    Done { last: Box<Difference>, all: Option<Box<Difference>> },
 }
 
 #[derive(Clone, Debug)]
@@ -89,9 +90,11 @@ impl Replayer {
         {
             return progress(behind);
         }
-        let [(with, _), (without, _), (untouched, _)] = runs;
-        let untouched = Load::recent(&untouched, Load::COMPARED);
-        Reply::Done(Box::new(Difference { untouched, ..Difference::of(&with, &without, since) }))
+        let [(with, _), (without_last, _), (without_any, _)] = runs;
+        Reply::Done {
+            last: Difference::of(&with, &without_last, since).into(),
+            all: earlier.first().map(|first| Difference::of(&with, &without_any, first.at).into()),
+        }
     }
 
     fn reach(&mut self, acts: &[Intervention], at: SimTime) -> (World, Progress) {

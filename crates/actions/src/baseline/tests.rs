@@ -13,7 +13,7 @@ use crate::timeline::Timeline;
 fn difference(replayer: &mut Replayer, shown: &World) -> Difference {
     let request = Request { acts: shown.interventions().to_vec(), at: shown.now() };
     loop {
-        if let Reply::Done(difference) = replayer.step(&request) {
+        if let Reply::Done { last: difference, .. } = replayer.step(&request) {
             return *difference;
         }
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 use switchyard_model::{Fleet, JobId, Names, Price, SimDuration, SimTime};
-use switchyard_sim::{Command, DecodedCommand, Intervention};
+use switchyard_sim::{Command, DecodedCommand, Intervention, Order};
 
 use super::{Course, Difference};
 use crate::baseline::tally_rows;
@@ -65,10 +65,17 @@ impl BaselineView {
         difference: Arc<Difference>,
         swapped: bool,
     ) -> Self {
-        let mut names = match [&difference.with, &difference.without].map(|course| &course.scheduler) {
-            [with, without] if with == without => act_name(fleet, act),
-            systems => systems.map(|scheduler| format!("with {scheduler}")),
-        };
+        Self::named(fleet, job_names, run_names(act_name(fleet, act), &difference), difference, swapped)
+    }
+
+    /// Like [`BaselineView::of`], with these names for the run with the change and the run without it.
+    pub fn named(
+        fleet: &Fleet,
+        job_names: &Names,
+        mut names: [String; 2],
+        difference: Arc<Difference>,
+        swapped: bool,
+    ) -> Self {
         names.rotate_left(swapped.into());
         let [name, label] = names;
         let [shown, other] = courses(&difference, swapped);
@@ -87,12 +94,12 @@ impl BaselineView {
             }),
             row(
                 &format!("mean idle {}s", unit(fleet)),
-                "The average since your last change, including nodes that are down.",
+                "The average since the runs diverged, including nodes that are down.",
                 |course| grouped(course.idle.into()),
             ),
             row(
                 "mean wait",
-                "Time spent pending since your last change, averaged over the jobs that were pending then or arrived later. Earlier wait time is not counted.",
+                "Time spent pending since the runs diverged, averaged over the jobs that were pending then or arrived later. Earlier wait time is not counted.",
                 |course| rounded(course.mean_wait),
             ),
         ];
@@ -192,6 +199,14 @@ const fn courses(Difference { with, without, .. }: &Difference, swapped: bool) -
     if swapped { [without, with] } else { [with, without] }
 }
 
+/// Runs under different schedulers are named after those, and other runs get the `usual` names.
+pub fn run_names(usual: [String; 2], difference: &Difference) -> [String; 2] {
+    match [&difference.with, &difference.without].map(|course| &course.scheduler) {
+        [with, without] if with == without => usual,
+        systems => systems.map(|scheduler| format!("with {scheduler}")),
+    }
+}
+
 /// Labels for the run with an action and the run without it.
 pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
     let with = |what: &str| [format!("with {what}"), format!("without {what}")];
@@ -211,20 +226,26 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         [Command::SetQueues(_)] => ["with the new queues", "with the old queues"].map(str::to_owned),
         [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
         [Command::SetScript(_)] => ["with your new script", "with the old scheduler"].map(str::to_owned),
-        [Command::CrashReplica(id)] => power(id.letter().into(), ["down", "still up"]),
-        [Command::RestartReplica(id)] => power(id.letter().into(), ["restarted", "still down"]),
-        [Command::CrashNode(id)] => power(node_name(fleet, *id), ["down", "still up"]),
+        [Command::CrashReplica(id)] => power(format!("replica {}", id.letter()), ["down", "working"]),
+        [Command::RestartReplica(id)] => {
+            power(format!("replica {}", id.letter()), ["restarted", "still down"])
+        }
+        [Command::CrashNode(id)] => power(node_name(fleet, *id), ["down", "working"]),
         [Command::RestartNode(id)] => power(node_name(fleet, *id), ["restarted", "still down"]),
         [Command::Heal, Command::Partition(_)] => {
             ["with the new partition", "with the previous partition"].map(str::to_owned)
         }
         [Command::SetDaemon { .. }] => with("the automation change"),
-        [Command::Order(_)] => with("your command"),
+        [Command::Order(Order::SetLimit { .. })] => {
+            ["with the new time limit", "with the old time limit"].map(str::to_owned)
+        }
+        [Command::Order(Order::Cancel(_))] => with("the cancellation"),
+        [Command::Order(Order::Drain(id))] => power(node_name(fleet, *id), ["drained", "in service"]),
         [Command::Submit { .. } | Command::SubmitJob(_)] => with("your job"),
         _ if all(Mark::Cut) => with("the partition"),
         _ if all(Mark::Cross) => with("the fault"),
         _ if all(Mark::Mended) => with("the repair"),
-        _ => with("the change"),
+        _ => with("the last change"),
     }
 }
 

@@ -26,6 +26,7 @@ pub use switchyard_engine::import::{FleetChoice, ImportIntent};
 use switchyard_model::{NodeId, Price};
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
+use crate::baseline::Reference;
 use crate::events::EventFilter;
 use crate::job_table::TableIntent;
 use crate::kept_run::KeptRun;
@@ -227,6 +228,10 @@ pub enum Intent {
     SwapBaseline,
     /// Stop computing and showing the baseline until the next action.
     CloseBaseline,
+    /// Choose the run that the page compares with, until the next action.
+    CompareWithout(Reference),
+    /// Open or close the strip that explains an action.
+    ShowStrip(bool),
     /// Show or hide captions in the scene.
     ToggleCaptions,
     /// Explain the next kind of object in the scene.

@@ -2,7 +2,7 @@
 
 use egui::{Color32, Context, Frame, Id, LayerId, Mesh, Rangef, Rect, vec2};
 use switchyard_lessons::lab::{BoardView, LabView};
-use switchyard_view::captions::{Caption, Shot};
+use switchyard_view::captions::{Caption, Shot, Topic};
 use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
 use switchyard_view::embed::Controls;
@@ -10,9 +10,10 @@ use switchyard_view::embed::Controls;
 use super::{PageUi, PageView, Stage, area, layer, panel};
 use crate::action_bar::{BarOutput, action_bar_ui};
 use crate::caption::{caption_room, caption_ui};
+use crate::cards::CardPlaces;
 use crate::header::{header_ui, navigation_rect, scene_name};
 use crate::lab::{board_ui, diagram_ui, has_many_buttons, has_worksheet, verdict_ui};
-use crate::metrics::{is_large_column, metrics_ui};
+use crate::metrics::{fits_changes, is_large_column, is_row, metrics_ui};
 use crate::outbox::Outbox;
 use crate::panel_layout::{Contents, LayoutKind, PanelLayout, places};
 use crate::raft_by_hand::stage_area;
@@ -90,6 +91,7 @@ impl<'a> Parts<'a> {
             details_width: page.details_width,
             attempts: view.shows_attempts(),
             lead: lead.is_some(),
+            table: view.scene.table.is_some(),
             wide_control: view.scene.name.is_some(),
         };
         let layout = places(ctx.content_rect(), contents);
@@ -100,6 +102,41 @@ impl<'a> Parts<'a> {
 
     pub(super) fn is_interactive(&self) -> bool {
         self.contents.controls != Controls::None
+    }
+
+    /// Whether Your changes is on the page. A phone has it in the action bar.
+    fn lists_changes(&self) -> bool {
+        let (mut free, mut metrics) = (self.layout.free, self.layout.metrics);
+        if let Some(cards) = self.cards() {
+            self.place_cards(cards, &mut free, &mut metrics);
+        }
+        self.layout.kind == LayoutKind::Phone || metrics.is_some_and(fits_changes)
+    }
+
+    /// Cards may take the room of the `metrics`, but not while those are beside Details.
+    pub(super) fn place_cards(
+        &self,
+        cards: &Cards,
+        free: &mut Rect,
+        metrics: &mut Option<Rect>,
+    ) -> CardPlaces {
+        if self.contents.details {
+            CardPlaces::of(cards, free, &mut None)
+        } else {
+            CardPlaces::of(cards, free, metrics)
+        }
+    }
+
+    /// The caption without the buttons that Your changes has. Without a quorum nothing else helps, so that repair stays.
+    fn trimmed_caption(&self) -> Caption {
+        let (mut caption, topic) = (self.caption.clone(), self.caption.topic);
+        if topic != Topic::Selection && self.lists_changes() {
+            caption.offers.retain(|offer| {
+                !self.view.metrics.changes.replaces(offer) || topic == Topic::NoQuorum && offer.is_main
+            });
+        }
+        caption.offers.truncate(3);
+        caption
     }
 
     pub(super) fn draw_caption(&self) {
@@ -114,7 +151,7 @@ impl<'a> Parts<'a> {
         }
         let room = caption_room(band, &layout, scene_name(view, band.width()).is_some());
         area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(backdrop), |ui| {
-            caption_ui(ui, caption, lab_link, room);
+            caption_ui(ui, &self.trimmed_caption(), lab_link, room);
         });
     }
 
@@ -172,14 +209,16 @@ impl<'a> Parts<'a> {
     /// `place` is what the cards have left for the metrics.
     pub(super) fn draw_metrics(&self, place: Rect, free: Rect, out: &mut Outbox) {
         let &Parts { ctx, view, contents, layout, stage, backdrop, .. } = self;
-        let lead = view.scene.lead.as_ref().filter(|_| contents.lead && Some(place) == layout.metrics);
+        let lead = view.scene.lead.as_ref().filter(|_| contents.lead && !is_row(place));
         let is_opaque = stage.is_zoomed || layout.diagram.is_some() || place.top() >= free.bottom();
         let fill = backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
         area(ctx, "metrics", place, Frame::new().fill(fill), |ui| {
             if let Some(lead) = lead {
                 column_ui(ui, view, lead, out);
             } else if !contents.focused {
-                metrics_ui(ui, &view.metrics, out);
+                let has_changes =
+                    self.is_interactive() && layout.kind != LayoutKind::Phone && fits_changes(place);
+                metrics_ui(ui, view, has_changes, out);
             }
         });
     }
@@ -187,11 +226,12 @@ impl<'a> Parts<'a> {
     /// The strip makes way for cards that have taken the room of the `metrics`.
     pub(super) fn draw_strip(&self, metrics: Option<Rect>, free: &mut Rect, out: &mut Outbox) -> DrawnStrip {
         let room = StripRoom {
-            shows_gap: self.caption.focus.shows_gap,
+            shows_gap: self.caption.focus.has_strip(),
             has_lead: self.layout.metrics.is_none(),
             is_interactive: self.is_interactive(),
         };
-        if self.is_overview && metrics == self.layout.metrics || room.shows_gap {
+        let has_charts_instead = self.contents.details && metrics.is_some();
+        if !has_charts_instead && (self.is_overview && metrics == self.layout.metrics || room.shows_gap) {
             strip_area(self.ctx, self.view, room, free, out)
         } else {
             DrawnStrip::default()
@@ -226,7 +266,6 @@ impl<'a> Parts<'a> {
         let has_queue = is_overview
             && view.scene.name.is_none()
             && !contents.lead
-            && !caption.focus.shows_gap
             && caption.focus.shot == Shot::Cluster
             && free.height() >= 150.0;
         (has_queue

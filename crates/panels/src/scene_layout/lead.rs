@@ -5,106 +5,129 @@ use egui::{
     WidgetType, vec2,
 };
 use switchyard_view::legend::LegendView;
-use switchyard_view::metrics::Metric;
-use switchyard_view::scenes::{Lead, Prediction};
+use switchyard_view::metrics::{Metric, Sparkline};
+use switchyard_view::scenes::{Lead, Prediction, StripChart};
 
 use crate::access::Accessible;
+use crate::changes;
 use crate::control::{paint_note, paint_text, take_bottom, take_left, take_top, wrapped};
-use crate::drawing::paint_legend;
-use crate::metrics::{cost_ui, is_large_column, lab_ui, metric_ui};
+use crate::drawing::{self, paint_legend};
+use crate::metric_charts::paint_sparkline;
+use crate::metrics::{LAB_HEIGHT, charts_ui, cost_ui, is_large_column, lab_ui};
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
-pub(super) const ROW_HEIGHT: f32 = 70.0;
-const KEY_HEIGHT: f32 = 76.0;
+pub(super) const ROW_HEIGHT: f32 = 92.0;
+const KEY_HEIGHT: f32 = 72.0;
 /// The leading number and a prediction need this much of a large column, and the live charts get the rest.
 const LEAD_HEIGHT: f32 = 176.0;
+const PART_HEIGHT: f32 = 22.0;
+/// The room that a prediction gets before the parts and the chart get theirs.
+const PREDICTION_HEIGHT: f32 = 62.0;
 
-/// The number on the left, and the prediction on the right.
+/// The number on the left, and the chart or the prediction on the right.
 pub(super) fn row_ui(ui: &Ui, lead: &Lead, mut row: Rect, is_interactive: bool, out: &mut Outbox) {
-    let width = (0.4 * row.width()).clamp(134.0, 260.0);
-    // A narrow row has no room for the line below the number.
-    let is_wide = width > 200.0;
-    cost_ui(
-        ui,
-        &lead.number,
-        take_left(&mut row, width).with_max_y(row.top() + if is_wide { ROW_HEIGHT } else { 44.0 }),
-        if is_wide { 28.0 } else { 25.0 },
-    );
-    if let Some(prediction) = &lead.prediction {
-        let size = if row.width() < 300.0 { 13.0 } else { 16.0 };
-        prediction_ui(ui, prediction, &mut row, size, is_interactive, out);
+    let width = (0.36 * row.width()).clamp(144.0, 260.0);
+    let mut numbers = take_left(&mut row, width).with_max_x(row.left() - 12.0);
+    if let Some(second) = &lead.second {
+        cost_ui(ui, &lead.number, take_top(&mut numbers, 44.0), 20.0);
+        cost_ui(ui, second, numbers, 20.0);
+    } else {
+        cost_ui(ui, &lead.number, numbers, 26.0);
+    }
+    if let Some(chart) = &lead.chart {
+        let width = if row.width() >= 400.0 { 240.0 } else { row.width() };
+        chart_ui(ui, &**chart, take_left(&mut row, width).with_max_y(row.bottom() - 4.0));
+        take_left(&mut row, 16.0);
+    }
+    if row.width() >= 100.0 {
+        let size = if row.width() < 300.0 { 14.0 } else { 16.0 };
+        advice_ui(ui, lead, &mut row, size, is_interactive, out);
     }
 }
 
-/// The lead at the top, and the usual metrics at the bottom.
+/// The lead at the top, and the usual metrics and Your changes at the bottom.
 pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox) {
     let (room, colors) = (ui.max_rect(), UiColours::of(ui));
     let is_large = is_large_column(room);
     let mut rest = room.shrink2(if is_large { vec2(20.0, 12.0) } else { vec2(10.0, 8.0) });
-    if is_large {
-        lab_ui(ui, lead.lab, take_bottom(&mut rest, 52.0));
+    if view.metrics.changes.can_undo {
+        changes::menu_button_ui(ui, view, take_bottom(&mut rest, 28.0).translate(vec2(8.0, 0.0)), out);
     }
-    let metrics = [&view.metrics.pending, &view.metrics.utilization];
     if view.scene.name.is_none() && is_large {
         key_ui(ui, &view.legend, take_bottom(&mut rest, KEY_HEIGHT));
-        let height = ((rest.height() - LEAD_HEIGHT) / 2.0).min(170.0);
-        let mut charts = take_bottom(&mut rest, 2.0 * height);
-        for metric in metrics {
-            metric_ui(
-                ui,
-                metric,
-                view.metrics.other,
-                take_top(&mut charts, height).shrink2(vec2(0.0, 4.0)),
-                26.0,
-            );
-        }
+        let height = (rest.height() - LEAD_HEIGHT - LAB_HEIGHT).min(280.0);
+        charts_ui(ui, &view.metrics, take_bottom(&mut rest, height).shrink2(vec2(0.0, 4.0)));
     } else {
-        let height = if is_large { 32.0 } else { 22.0 };
+        let height = if is_large { 28.0 } else { 22.0 };
         let mut rows = take_bottom(&mut rest, 2.0 * height + 8.0);
-        ui.painter().hline(rows.x_range(), take_top(&mut rows, 4.0).top(), Stroke::new(1.0, colors.line));
-        for metric in metrics {
+        ui.painter().hline(rows.x_range(), take_top(&mut rows, 6.0).top(), Stroke::new(1.0, colors.line));
+        for metric in [&view.metrics.pending, &view.metrics.utilization] {
             metric_row_ui(ui, metric, take_top(&mut rows, height));
         }
     }
-    let (size, height, gap) = if is_large { (46.0, 96.0, 12.0) } else { (26.0, 68.0, 4.0) };
-    cost_ui(ui, &lead.number, take_top(&mut rest, height), size);
+    let (size, gap) = match is_large {
+        true => (if lead.second.is_some() { 32.0 } else { 42.0 }, 10.0),
+        false => (24.0, 4.0),
+    };
+    for number in [&lead.number].into_iter().chain(&lead.second) {
+        rest.min.y = cost_ui(ui, number, rest, size) + gap;
+    }
     if let Some(table) = &view.scene.table {
-        return crate::job_table::policies_ui(ui, table, rest.translate(vec2(0.0, -8.0)));
-    }
-    if let Some(dots) = lead.dots {
-        paint_dots(ui, dots, take_top(&mut rest, 18.0));
-    }
-    take_top(&mut rest, gap);
-    if !lead.parts.is_empty() && rest.height() >= lead.parts.len() as f32 * (18.0 + gap) + 60.0 {
-        for (swatch, name, value) in &lead.parts {
-            let row = take_top(&mut rest, 16.0 + gap);
-            paint_legend(ui, row.with_min_y(row.center().y - 9.0), &[(*swatch, name)]);
-            paint_text(
-                ui,
-                row,
-                Align2::RIGHT_CENTER,
-                value,
-                strong_font(if is_large { 14.0 } else { 12.0 }),
-                colors.text,
-            );
-            ui.interact(row, ui.id().with(name), Sense::hover()).reads(|| format!("{name}: {value}"));
+        if is_large {
+            lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
         }
+        return crate::job_table::policies_ui(ui, table, rest);
+    }
+    let chart_height = if lead.chart.is_some() { (0.3 * rest.height()).clamp(116.0, 200.0) } else { 0.0 };
+    if !lead.parts.is_empty()
+        && rest.width() >= 170.0
+        && rest.height() >= lead.parts.len() as f32 * PART_HEIGHT + chart_height + PREDICTION_HEIGHT + 30.0
+    {
+        parts_ui(ui, lead, &mut rest);
         take_top(&mut rest, gap);
     }
-    if let Some(prediction) = &lead.prediction {
-        prediction_ui(ui, prediction, &mut rest, if is_large { 15.0 } else { 13.0 }, true, out);
+    if let Some(chart) = lead.chart.as_ref().filter(|_| rest.height() >= chart_height) {
+        chart_ui(ui, &**chart, take_top(&mut rest, chart_height));
+        take_top(&mut rest, gap);
     }
-    if is_large && rest.height() >= 60.0 {
-        paragraph_ui(
-            ui,
-            lead.footnote,
-            &mut take_bottom(&mut rest, 56.0),
-            FontId::proportional(13.0),
-            colors.muted,
-        );
+    advice_ui(ui, lead, &mut rest, if is_large { 15.0 } else { 14.0 }, true, out);
+    if is_large {
+        take_top(&mut rest, 6.0);
+        paragraph_ui(ui, lead.footnote, &mut rest, FontId::proportional(14.0), colors.muted);
+        if rest.height() >= LAB_HEIGHT {
+            lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
+        }
+    }
+}
+
+fn parts_ui(ui: &Ui, lead: &Lead, rest: &mut Rect) {
+    for (swatch, name, value) in &lead.parts {
+        let row = take_top(rest, PART_HEIGHT);
+        paint_legend(ui, row.with_min_y(row.center().y - 9.0), &[(*swatch, "")]);
+        paint_note(ui, row.with_min_x(row.left() + 22.0), Align2::LEFT_CENTER, name);
+        paint_text(ui, row, Align2::RIGHT_CENTER, value, strong_font(14.0), UiColours::of(ui).text);
+        ui.interact(row, ui.id().with(name), Sense::hover()).reads(|| format!("{name}: {value}"));
+    }
+    if let Some(dots) = lead.dots {
+        paint_dots(ui, dots, take_top(rest, 18.0));
+    }
+}
+
+fn chart_ui(ui: &Ui, chart: &dyn StripChart, rect: Rect) {
+    let mut canvas = drawing::canvas(ui, rect);
+    chart.draw(&mut canvas);
+    drawing::paint(ui, canvas);
+    ui.interact(rect, ui.id().with("lead chart"), Sense::hover()).picture(|| chart.description());
+}
+
+/// The prediction, or else the explanation of the number.
+fn advice_ui(ui: &Ui, lead: &Lead, rest: &mut Rect, size: f32, is_interactive: bool, out: &mut Outbox) {
+    match &lead.prediction {
+        Some(prediction) => prediction_ui(ui, prediction, rest, size, is_interactive, out),
+        None => paragraph_ui(ui, &lead.explanation, rest, FontId::proportional(size), UiColours::of(ui).text),
     }
 }
 
@@ -148,7 +171,7 @@ fn prediction_ui(
     } else {
         ui.interact(place, ui.id().with("prediction"), Sense::hover()).reads(|| prediction.text.clone());
     }
-    paragraph_ui(ui, &prediction.drawback, rest, FontId::proportional(size - 1.0), colors.muted);
+    paragraph_ui(ui, &prediction.drawback, rest, FontId::proportional(14.0), colors.muted);
 }
 
 fn paint_dots(ui: &Ui, (filled, all): (u64, u64), row: Rect) {
@@ -176,6 +199,11 @@ fn metric_row_ui(ui: &Ui, metric: &Metric, row: Rect) {
         strong_font((0.64 * row.height()).round()),
         colors.text,
     );
+    let chart = Rect::from_min_max(row.min + vec2(102.0, 5.0), row.max - vec2(56.0, 5.0));
+    if chart.width() >= 40.0 {
+        // There is no room to name the other run here.
+        paint_sparkline(ui, chart, &Sparkline { baseline: Vec::new(), ..metric.sparkline.clone() });
+    }
     ui.interact(row, ui.id().with(&metric.label), Sense::hover())
         .reads(|| format!("{}: {}", metric.label, metric.value))
         .explained(&metric.about);

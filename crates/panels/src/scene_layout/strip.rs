@@ -16,7 +16,7 @@ use crate::drawing;
 use crate::outbox::Outbox;
 use crate::page::{PageView, area};
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::{close_button_at, medium_font, strong_font};
 
 /// The minimum height of a scene that has a strip.
 const LOWEST_SCENE: f32 = 200.0;
@@ -77,6 +77,10 @@ pub(crate) fn strip_area(
         let colors = UiColours::of(ui);
         ui.painter().rect(card, 9.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
         let Some(strip) = strip else {
+            let corner = Align2::RIGHT_TOP.align_size_within_rect(vec2(32.0, 26.0), card.shrink(1.0));
+            if room.is_interactive && close_button_at(ui, corner, "Close the strip").clicked() {
+                out.push(Intent::ShowStrip(false));
+            }
             drawn.gap = backfill_gap::gap_ui(ui, view, card);
             return;
         };
@@ -167,7 +171,7 @@ fn handle_ui(ui: &Ui, choice: &Choice, row: Rect, stops: &[f64], out: &mut Outbo
     if let Some(index) = pointed {
         let tag = Rect::from_center_size(handle.center_top() - vec2(0.0, 13.0), vec2(60.0, 20.0));
         painter.rect_filled(tag, 4.0, colors.text);
-        paint_text(ui, tag, Align2::CENTER_CENTER, &choice.options[index].0, strong_font(13.0), colors.panel);
+        paint_text(ui, tag, Align2::CENTER_CENTER, &choice.options[index].0, strong_font(14.0), colors.panel);
     }
 }
 

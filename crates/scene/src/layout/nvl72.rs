@@ -86,7 +86,7 @@ pub(super) fn part_labels(scene: &SceneState) -> Vec<Label> {
     let lower = shape.lower_nodes().min(rack.nodes.len());
     for nodes in [lower..rack.nodes.len(), 0..lower].into_iter().filter(|nodes| !nodes.is_empty()) {
         let gpus = counted(rack.nodes[nodes.start].slots.len() as u64, "GPU");
-        let text = format!("{}\n{gpus} each", counted(nodes.len() as u64, "compute tray"));
+        let text = format!("{}\n{gpus} each", counted(nodes.len() as u64, "node"));
         bracket(shape.face(nodes.start).0, shape.face(nodes.end - 1).0, text);
     }
     labels

@@ -121,10 +121,7 @@ fn nvl72_racks_are_named_and_the_spine_is_in_sight() {
     let scene = nvl72(32);
     let (labels, sight) = (labels::labels(&scene), sight(&scene, DESKTOP));
     let texts: Vec<_> = labels.iter().map(|label| label.text.lines().next().unwrap()).collect();
-    assert_eq!(
-        texts,
-        ["R1 (NVL72)", "R2 (NVL72)", "Copper", "9 NVSwitch trays", "10 compute trays", "8 compute trays"]
-    );
+    assert_eq!(texts, ["R1 (NVL72)", "R2 (NVL72)", "Copper", "9 NVSwitch trays", "10 nodes", "8 nodes"]);
     let spine = labels[2].until.unwrap();
     let (thing, distance) = pick::pick(&scene, &sight.ray(sight.point(spine).unwrap())).unwrap();
     assert_eq!(thing, Thing::Rack(RackId(1)));

@@ -165,8 +165,10 @@ pub struct Focus {
     pub outlined: Vec<Thing>,
     pub arrows: Vec<(Thing, Thing, Tone)>,
     pub shot: Shot,
-    /// Whether the time strip of backfill is open.
+    /// Whether backfill's gap is the subject.
     pub shows_gap: bool,
+    /// Whether the gap's time strip is closed even so.
+    pub hides_strip: bool,
     /// A pending job that stays in view, however far back in the queue it is.
     pub pinned_job: Option<JobId>,
     /// A job that flies into its gap slowly, while the other jobs are dimmed.
@@ -176,6 +178,10 @@ pub struct Focus {
 }
 
 impl Focus {
+    pub const fn has_strip(&self) -> bool {
+        self.shows_gap && !self.hides_strip
+    }
+
     pub(super) fn briefly(subjects: Vec<Thing>, notes: Vec<Note>) -> Self {
         Focus { subjects, notes, secs: Some(FOCUS_SECS), ..Focus::default() }
     }

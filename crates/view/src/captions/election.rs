@@ -8,7 +8,7 @@ use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, Replica, World, replica_of};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic, replicas};
-use super::logs;
+use super::{logs, recovery};
 use crate::cost::{Cost, CostChart};
 use crate::situation::{Outage, Situation, majority};
 use crate::status::running_jobs_now;
@@ -108,6 +108,7 @@ pub(super) fn elected(world: &World, now: &Situation, leader: ReplicaId) -> Capt
             ),
         )
     };
+    let body = recovery::longer_wait(world, now).unwrap_or(body);
     let notes = apart.is_empty().then(|| Note::at(Thing::Replica(leader), Tone::Good, "New leader"));
     Caption::new(Topic::Elected, title, body)
         .pointing(result(world, Vec::from_iter(notes)))

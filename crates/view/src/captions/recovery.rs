@@ -59,6 +59,18 @@ pub(super) fn recovering(
     Some(caption)
 }
 
+/// Explains why an election keeps a job stuck for longer than one lease.
+pub(super) fn longer_wait(world: &World, now: &Situation) -> Option<String> {
+    let (job, until) =
+        now.restarted_lease(world).filter(|_| !is_broken(world, Sabotage::RequeueWaitsForTheLease))?;
+    Some(format!(
+        "A new leader has to restart the {} lease, so {} stays stuck until {}.",
+        span(world.timing().lease()),
+        world.names().job_phrase(job),
+        minute(until, world.now())
+    ))
+}
+
 impl<'a> Jobs<'a> {
     pub(super) fn of(world: &'a World, all: &'a [Victim]) -> Option<Self> {
         let name = match all {
@@ -115,6 +127,7 @@ impl<'a> Jobs<'a> {
                 "With leases turned off, the scheduler requeues jobs as soon as a node misses its heartbeats."
                     .to_owned()
             }
+            Some(_) if let Some(text) = longer_wait(world, now) => text,
             Some(_) => format!(
                 "A silent node might still be running, so the scheduler waits {} for its lease to expire.",
                 span(world.timing().lease())

@@ -7,7 +7,7 @@ use switchyard_actions::policy::policy_title;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, counted_are, grouped, minute, unit};
 use switchyard_model::{JobId, SimTime};
-use switchyard_sim::World;
+use switchyard_sim::{Command, World};
 
 use super::caption::{Caption, Focus, Note, Offer, Tone, Topic};
 use super::losses::{hours, hours_unit, whole_minutes};
@@ -66,7 +66,7 @@ pub(super) fn work_gained(world: &World, view: Option<&Comparison>) -> Cost {
         value: hours(gained.abs()),
         unit: hours_unit(world, gained.abs()),
         detail: "Since you turned it on".to_owned(),
-        about: "The work that jobs have done since your change, compared with the baseline.",
+        about: "The work that jobs have done since the two runs diverged, compared with the other run.",
         tone: if is_behind { Tone::Bad } else { Tone::Plain },
         chart: CostChart::total(&values),
     }
@@ -91,7 +91,7 @@ pub(super) fn wait_added(view: Option<&Comparison>) -> Cost {
         unit: if (0.5..1.5).contains(&(60.0 * extra.abs())) { "minute" } else { unit }.to_owned(),
         value,
         detail: "Summed over all jobs".to_owned(),
-        about: "The total time that jobs have spent pending since your change, compared with the baseline.",
+        about: "The total time that jobs have spent pending since the two runs diverged, compared with the other run.",
         tone: if is_saved { Tone::Good } else { Tone::Bad },
         chart: CostChart::total(&values),
     }
@@ -169,19 +169,24 @@ pub(super) fn compared(world: &World, now: &Situation) -> Option<Caption> {
         let failed = counted(shown.failed, "job");
         format!("{failed} failed. {}, it would be {}.", capitalised(&view.label), grouped(other.failed))
     };
-    if shown.idle != other.idle {
+    let is_backfill_off = now.action.last().is_some_and(|last| last.command == Command::SetBackfill(false))
+        && !world.setting().backfill;
+    if let Some(Gap { reservation, .. }) = now.gap.as_ref().filter(|_| is_backfill_off) {
+        sentences.push(format!(
+            "{}, at the front of the queue, needs {}. Smaller jobs can no longer pass it.",
+            world.names().job_title(reservation.job),
+            counted(reservation.nodes.len() as u64, "node")
+        ));
+    } else if shown.idle != other.idle {
         let idle = counted(shown.idle.into(), unit);
         sentences.push(format!("On average, {idle} sat idle instead of {}.", grouped(other.idle.into())));
-    }
-    if sentences.len() < 2 && !view.started_there.is_empty() {
-        sentences.push("Circled jobs would have started by now.".to_owned());
     }
     let failures = Cost {
         chart: None,
         label: if shown.failed > other.failed { "Extra failed jobs" } else { "Failures prevented" },
         value: grouped(shown.failed.abs_diff(other.failed)),
         unit: String::new(),
-        detail: "Compared with the baseline".to_owned(),
+        detail: format!("Compared with the run {}", view.label),
         about: "The difference in the number of failed jobs. When a job fails, the queue gets shorter, but the job's work is lost.",
         tone: if shown.failed > other.failed { Tone::Bad } else { Tone::Good },
     };

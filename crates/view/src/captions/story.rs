@@ -5,13 +5,13 @@ use switchyard_actions::events::decisions;
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted};
-use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, World};
+use switchyard_sim::{Cause, Command, DecodedCommand, Endpoint, Event, Intervention, World};
 
 use super::caption::{Caption, LabLink, Offer, Shot, Topic};
 use super::{
     election, inference, logs, losses, nodes, offers, parts, queues, recovery, reversal, scheduling,
 };
-use crate::situation::{Context, Fact, Situation, Trouble};
+use crate::situation::{Comparison, Context, Fact, Situation, Trouble};
 use crate::status::status;
 
 /// Whether captions report this event, so that a screen reader needn't announce it separately.
@@ -77,6 +77,11 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
         };
         let done = match now.action.iter().rev().take_while(is_repair).count() {
             repairs @ 2.. if now.is_visitors => format!("You repaired {repairs} faults."),
+            _ if now.is_visitors
+                && let DecodedCommand::ArrivalRate(rate) = last.command.decode() =>
+            {
+                format!("You set the load to {}%.", context.load.at(rate))
+            }
             _ => attributed(world, &context.scenario.interventions, last.at.as_secs_f64(), &last.command),
         };
         let down = nodes::Subject::of(world, now, Trouble::Down).map(|nodes| format!(" {}.", nodes.state()));
@@ -84,7 +89,7 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
     };
     Some(match fact {
         Fact::ShowsBaseline => {
-            let title = "This is the baseline: the run without your last change.";
+            let title = "This is the run without your last change.";
             let offers = vec![Offer::main("Back to your run", Intent::SwapBaseline)];
             Caption { offers, ..Caption::new(Topic::Baseline, title, scheduling::pending(now)?) }
         }
@@ -145,7 +150,7 @@ fn follow_action(caption: &mut Caption, world: &World, now: &Situation, action: 
         Command::SetBackfill(on) if !matches!(now.lead, Some(Fact::Recovering(..))) => {
             (caption.focus.shot, caption.focus.shows_gap) = (Shot::Cluster, true);
             if now.has_leader() {
-                let cost = if *on {
+                let cost = if *on && !comparison.is_some_and(Comparison::spans_several_actions) {
                     scheduling::work_gained(world, comparison)
                 } else {
                     scheduling::wait_added(comparison)
@@ -163,7 +168,8 @@ fn follow_action(caption: &mut Caption, world: &World, now: &Situation, action: 
     {
         caption.body.insert_str(0, "This replaced the last partition. ");
     }
-    caption.reversal = comparison.filter(|_| now.has_leader()).and_then(|one| reversal::explain(action, one));
+    let has_room = now.has_leader() && now.restarted_lease(world).is_none();
+    caption.reversal = comparison.filter(|_| has_room).and_then(|one| reversal::explain(action, one));
     caption.lab = lab_for(action);
 }
 

@@ -228,7 +228,10 @@ fn each_press_of_partition_puts_up_one_wall_and_teaches_the_next_idea() {
 fn titles_of_the_four_actions_fit_in_sixty_characters() {
     let mut first = RunSource::yard(None, FIRST_SEED).world().unwrap();
     first.run_until(FIRST_MOMENT, u64::MAX);
-    assert!(headline(&first, Controls::Full, false).title.len() <= 60);
+    assert!(
+        headline(&first, Controls::Full, switchyard_actions::intent::Colouring::Account, false).title.len()
+            <= 60
+    );
     for intent in [Intent::KillNode, Intent::KillLeader, Intent::PartitionNetwork, Intent::ToggleBackfill] {
         let (mut with, mut without) = (first.clone(), first.clone());
         press(&mut with, &intent);

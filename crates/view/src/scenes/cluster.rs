@@ -1,8 +1,8 @@
 //! The ordinary cluster: the four actions, and the load.
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::switch::SwitchView;
-use switchyard_sim::ExtendedCommand;
+use switchyard_actions::switch::{SwitchView, UsualLoad};
+use switchyard_sim::{Command, ExtendedCommand};
 
 use super::{Button, Choice, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;
@@ -16,13 +16,15 @@ pub(super) fn model() -> impl SceneModel {
 }
 
 impl SceneModel for Cluster {
-    fn view(&self, run: Run<'_>, _: &Situation, _: Option<&Caption>) -> SceneView {
+    fn view(&self, run: Run<'_>, now: &Situation, story: Option<&Caption>) -> SceneView {
         let world = run.world();
         // With a service, the caption suggests the next step.
         let is_main = world.interventions().is_empty() && world.services().is_none();
         let buttons = [Button { is_main, ..Button::KILL_NODE }, Button::KILL_LEADER, Button::PARTITION];
         let mut controls = Vec::from(buttons.map(SceneControl::Button));
-        controls.push(SceneControl::Switch { switch: SwitchView::of(world), is_main: false });
+        let is_next_step = now.action.last().is_some_and(|last| last.command == Command::SetBackfill(false))
+            && story.iter().flat_map(|story| &story.offers).all(|offer| !offer.is_main);
+        controls.push(SceneControl::Switch { switch: SwitchView::of(world), is_main: is_next_step });
         if (world.submitted() as usize) < world.jobs().len() {
             controls.push(SceneControl::Slider(load(run)));
         }
@@ -31,19 +33,18 @@ impl SceneModel for Cluster {
 }
 
 fn load(run: Run<'_>) -> Choice {
-    let generated = run.source.planned.as_ref().filter(|planned| planned.files.trace.is_none());
-    let (own, about) = match generated {
-        Some(planned) => (
-            planned.plan.mix().load.max(1),
+    let (UsualLoad(own), about) = match UsualLoad::generated(run.source) {
+        Some(load) => (
+            load,
             "The GPU time that new jobs need, compared with what the cluster has. Above 100%, the queue keeps growing.",
         ),
-        None => (100, "How often new jobs arrive, compared with this workload's own rate."),
+        None => (UsualLoad::OF_TRACE, "How often new jobs arrive, compared with this workload's own rate."),
     };
     // The workload's own load takes the place of the nearest step.
     let loads =
         (1..=8).map(|step| 25 * step).map(|load: u32| if load.abs_diff(own) <= 12 { own } else { load });
     let rates = loads.map(|load| (100 * load + own / 2) / own).filter(|rate| *rate <= 1_000).collect();
     Choice::new("Load", about, rates, run.world().arrival_rate(), &|rate| {
-        (format!("{}%", (own * rate + 50) / 100), Intent::Do(ExtendedCommand::SetArrivalRate(rate).into()))
+        (format!("{}%", UsualLoad(own).at(rate)), Intent::Do(ExtendedCommand::SetArrivalRate(rate).into()))
     })
 }

@@ -82,6 +82,12 @@ pub struct Cover {
 #[derive(Clone, Debug)]
 pub struct Lead {
     pub number: Cost,
+    /// The other side of a trade-off, which is shown just as large.
+    pub second: Option<Cost>,
+    /// How the number depends on the scene's main control.
+    pub chart: Option<Arc<dyn StripChart>>,
+    /// Why the number is what it is. It is shown if there is no prediction, and may be empty.
+    pub explanation: String,
     /// A row of dots: how many are filled, and how many there are.
     pub dots: Option<(u64, u64)>,
     /// What the number is made of, each with its name and value.
@@ -94,7 +100,17 @@ pub struct Lead {
 
 impl Lead {
     const fn new(number: Cost, lab: LabLink) -> Self {
-        Lead { number, dots: None, parts: Vec::new(), prediction: None, footnote: "", lab }
+        Lead {
+            number,
+            second: None,
+            chart: None,
+            explanation: String::new(),
+            dots: None,
+            parts: Vec::new(),
+            prediction: None,
+            footnote: "",
+            lab,
+        }
     }
 }
 

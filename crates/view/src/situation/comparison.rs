@@ -1,7 +1,7 @@
-//! The other runs that this one is compared with. A worker simulates them, so they may be a moment behind.
+//! The other run that this one is compared with. A worker simulates it, so it may be a moment behind.
 
-use switchyard_actions::baseline::{BaselineView, Course, Load, Point};
-use switchyard_model::SimDuration;
+use switchyard_actions::baseline::{BaselineView, Course, Point};
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, World};
 
 use super::Context;
@@ -14,22 +14,12 @@ pub(super) const SETTLING: SimDuration = SimDuration::from_secs(300);
 
 #[derive(Clone, Debug)]
 pub(crate) struct Comparison {
-    /// The run without the last action.
     pub baseline: BaselineView,
-    /// The run that the live charts compare with, and its recent samples.
-    pub reference: Reference,
-    pub history: Vec<Load>,
+    /// When the visitor last acted.
+    acted_at: SimTime,
     /// Whether the worker is so far behind that its numbers have to name their time.
     pub is_behind: bool,
     pub reversal: Option<Reversal>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Reference {
-    Untouched,
-    Baseline,
-    /// The scene shows the baseline.
-    VisitorsRun,
 }
 
 /// Why the run that should be worse is ahead in the live charts.
@@ -48,37 +38,36 @@ impl Comparison {
         // After a seek into the past, the last reply is about the future.
         let view = context.baseline.filter(|view| view.swapped || view.difference.at <= world.now())?;
         let [shown, other] = view.courses();
-        let reference = match view.swapped {
-            true => Reference::VisitorsRun,
-            false if context.is_lab || view.difference.untouched.is_empty() => Reference::Baseline,
-            false => Reference::Untouched,
-        };
-        let load = |&Point { at, pending, working, stuck, .. }: &Point| Load { at, pending, working, stuck };
-        // The reasons come from the baseline, which is the untouched cluster only after a single action.
-        let reversal =
-            match actions.first().filter(|first| first.at == view.since).map(|first| &first.command) {
-                Some(Command::SetBackfill(true)) => reversal(other, shown, world.units()),
-                Some(
-                    Command::SetBackfill(false)
+        let omitted = &actions[actions.partition_point(|one| one.at < view.since)..];
+        let is_harmful = |one: &Intervention| {
+            matches!(
+                one.command,
+                Command::SetBackfill(false)
                     | Command::CrashNode(_)
                     | Command::CrashReplica(_)
-                    | Command::Partition(_),
-                ) => reversal(shown, other, world.units()),
-                _ => None,
-            };
+                    | Command::Partition(_)
+            )
+        };
+        // After a mix of good and bad changes, neither run is expected to be ahead.
+        let reversal = match omitted {
+            [only] if only.command == Command::SetBackfill(true) => reversal(other, shown, world.units()),
+            [_, ..] if omitted.iter().all(is_harmful) => reversal(shown, other, world.units()),
+            _ => None,
+        };
         Some(Comparison {
             baseline: view.clone(),
-            reference,
-            history: match reference {
-                Reference::Untouched => view.difference.untouched.clone(),
-                _ => other.curve.iter().map(load).collect(),
-            },
+            acted_at: omitted.last().map_or(view.since, |last| last.at),
             is_behind: world.now().since(view.difference.at).as_secs_f64() > context.speed.max(60.0),
             reversal,
         })
     }
 
-    /// The hours that jobs have spent pending since the last action, minus those in the baseline.
+    /// Whether the runs differ by more than the last action.
+    pub(crate) fn spans_several_actions(&self) -> bool {
+        self.baseline.since < self.acted_at
+    }
+
+    /// The hours that jobs have spent pending since the runs diverged, minus those in the other run.
     pub(crate) fn extra_wait(&self) -> f64 {
         let waited = |course: &Course| course.curve.last().map_or(0.0, |now| now.waited.as_secs_f64());
         let [shown, other] = self.baseline.courses().map(waited);
@@ -87,8 +76,9 @@ impl Comparison {
 
     pub(super) fn shows_a_difference(&self) -> bool {
         let [shown, other] = self.baseline.courses();
-        let has_settled = self.baseline.difference.at.since(self.baseline.since) >= SETTLING;
-        shown.failed != other.failed || has_settled && self.extra_wait().abs() >= LEAST_HOURS
+        let has_settled = self.baseline.difference.at.since(self.acted_at) >= SETTLING;
+        shown.failed != other.failed && (has_settled || !self.spans_several_actions())
+            || has_settled && self.extra_wait().abs() >= LEAST_HOURS
     }
 }
 

@@ -71,6 +71,23 @@ pub(crate) enum Trouble {
 }
 
 impl Fact {
+    /// Whether it reports a fault or the recovery from one.
+    pub(crate) const fn is_fault(&self) -> bool {
+        matches!(
+            self,
+            Fact::NoQuorum
+                | Fact::NoHeartbeats
+                | Fact::Voting
+                | Fact::Elected(_)
+                | Fact::QuorumKept(_)
+                | Fact::Nodes(_)
+                | Fact::Recovering(..)
+                | Fact::Aborted(..)
+                | Fact::Slowed(..)
+                | Fact::RepairedLate
+        )
+    }
+
     /// How long it can be expected to hold, if playback should leave time to read it. Elections have their own slow motion.
     pub(super) fn lifetime(&self, world: &World) -> Option<SimDuration> {
         match self {

@@ -12,17 +12,19 @@ mod nodes;
 
 use switchyard_actions::baseline::{BaselineView, Load, split_last_act, visitor_acts};
 use switchyard_actions::fault_display;
-use switchyard_model::SimDuration;
+use switchyard_actions::switch::UsualLoad;
+use switchyard_model::{JobId, SimDuration, SimTime};
 pub(crate) use switchyard_scene::queries::{has_new_term, unaccepted};
 use switchyard_sim::faults::Fault;
 use switchyard_sim::{Command, Intervention, Scenario, World};
 
-pub(crate) use self::comparison::{Comparison, LEAST_HOURS, Reference, Reversal};
+pub(crate) use self::comparison::{Comparison, LEAST_HOURS, Reversal};
 pub(crate) use self::control::{ControlPlane, Outage, majority, status_of};
 pub(crate) use self::damage::{Damage, Stage, Victim};
 pub(crate) use self::fact::{Fact, Trouble};
 pub(crate) use self::nodes::Nodes;
 use crate::backfill_gap::Gap;
+use crate::changes::Changes;
 use crate::inference::Status;
 use crate::summary::RunSummary;
 
@@ -41,13 +43,14 @@ pub struct Context<'a> {
     pub previous: Option<&'a RunSummary>,
     /// The requested speed, in simulated seconds per second.
     pub speed: f64,
-    /// Whether a lab is being played. A lab's text refers to the baseline, so its charts compare with that.
+    /// Whether a lab is being played. Its steps make the changes, so they aren't listed as the visitor's.
     pub is_lab: bool,
+    pub load: UsualLoad,
 }
 
 impl<'a> Context<'a> {
     pub const fn of(scenario: &'a Scenario, baseline: Option<&'a BaselineView>) -> Self {
-        Context { scenario, baseline, previous: None, speed: 1.0, is_lab: false }
+        Context { scenario, baseline, previous: None, speed: 1.0, is_lab: false, load: UsualLoad::OF_TRACE }
     }
 }
 
@@ -59,7 +62,7 @@ pub struct Situation {
     pub(crate) faults: Vec<Fault>,
     pub(crate) damage: Damage,
     pub(crate) services: Vec<Status>,
-    /// The gap before the first pending job starts, while backfill is the subject.
+    /// The gap before the first pending job starts, while a change of backfill is the last action or is still in effect.
     pub gap: Option<Gap>,
     /// Recent samples, ending with `load`.
     pub(crate) history: Vec<Load>,
@@ -67,6 +70,7 @@ pub struct Situation {
     /// How many submitted jobs the control plane hasn't accepted.
     pub(crate) unaccepted: usize,
     pub(crate) comparison: Option<Comparison>,
+    pub(crate) changes: Changes,
     /// The commands of the last action, and whether the visitor gave them.
     pub(crate) action: Vec<Intervention>,
     pub(crate) is_visitors: bool,
@@ -80,7 +84,13 @@ impl Situation {
             (split_last_act(world.interventions()).1, visitor_acts(world, context.scenario));
         let (control, comparison) = (ControlPlane::of(world), Comparison::of(world, context, &by_visitor));
         let history = Load::recent(world, if comparison.is_some() { Load::COMPARED } else { SAMPLES });
-        let backfill = action.last().filter(|last| matches!(last.command, Command::SetBackfill(_)));
+        let changes =
+            if context.is_lab { Changes::default() } else { Changes::of(world, context, &by_visitor) };
+        let is_backfill = |one: &&Intervention| matches!(one.command, Command::SetBackfill(_));
+        let backfill = action
+            .last()
+            .filter(is_backfill)
+            .or_else(|| by_visitor.iter().rfind(is_backfill).filter(|_| changes.has_strip()));
         let nodes = Nodes::of(world, &control.deciders);
         let mut situation = Situation {
             control,
@@ -93,6 +103,7 @@ impl Situation {
             history,
             unaccepted: unaccepted(world).count(),
             comparison,
+            changes,
             action: action.to_vec(),
             is_visitors: !action.is_empty() && action.last() == by_visitor.last(),
             lead: None,
@@ -124,13 +135,29 @@ impl Situation {
         )
     }
 
-    /// Whether there is no news, so that a scene can return to its own headline.
+    /// Whether there is no news, so that a scene can return to its own headline. The length of the queue is never its news.
     pub(crate) fn is_calm(&self, world: &World) -> bool {
-        !self.has_recent_action(world)
-            && matches!(
-                self.lead,
-                None | Some(Fact::Done | Fact::Compared | Fact::Reclaim(_) | Fact::Nodes(Trouble::Down))
-            )
+        matches!(self.lead, Some(Fact::Compared))
+            || !self.has_recent_action(world)
+                && matches!(
+                    self.lead,
+                    None | Some(Fact::Done | Fact::Reclaim(_) | Fact::Nodes(Trouble::Down))
+                )
+    }
+
+    /// A job that was already stuck when the leader was elected, and when the lease that began with that election ends.
+    pub(crate) fn restarted_lease(&self, world: &World) -> Option<(JobId, SimTime)> {
+        let elected = self.control.outage.until.filter(|_| self.control.outage.before.is_some())?;
+        let controller = world.leader()?.0.controller()?;
+        let mut stuck = self.damage.victims.iter().filter(|victim| victim.stage == Stage::Stuck);
+        stuck.find_map(|&Victim { job, lost_node, .. }| {
+            let kill = world.interventions().iter().rfind(|one| one.command == Command::CrashNode(lost_node));
+            let died =
+                kill.map(|one| one.at).max(world.node_failure(lost_node).map(|failure| failure.since))?;
+            let end = controller.lease_bound(lost_node)?;
+            (self.nodes.down.contains(&lost_node) && died < elected && end > world.now())
+                .then_some((job, end))
+        })
     }
 
     pub(crate) const fn has_leader(&self) -> bool {

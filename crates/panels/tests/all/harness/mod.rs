@@ -194,7 +194,12 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         has_essay: true,
         hidden_tabs: switchyard_panels::hidden_tabs(world),
     };
-    Screen { view, caption: caption.unwrap_or_else(|| headline(world, Controls::Full, false)) }
+    Screen {
+        view,
+        caption: caption.unwrap_or_else(|| {
+            headline(world, Controls::Full, switchyard_actions::intent::Colouring::Account, false)
+        }),
+    }
 }
 
 /// A harness for a world's page, after its layout has settled.

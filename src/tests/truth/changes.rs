@@ -1,0 +1,87 @@
+//! The list of changes, the comparison that each kind of change gets, and the strip.
+
+use switchyard_actions::baseline::Reference;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
+use switchyard_model::RackId;
+use switchyard_sim::{ExtendedCommand, JobState};
+
+use super::Visit;
+use super::claims::{Claim, count, is_at, is_lease, job};
+
+pub(super) const CLAIMS: &[Claim] = &[
+    ("job *, at the front of the queue, needs *", |o, w| {
+        let job = job(o, w[0]);
+        job.state == JobState::Pending && job.spec.shape.parts().0 as usize == count(w[1])
+    }),
+    ("smaller jobs can no longer pass it", |o, _| !o.world.setting().backfill),
+    ("a new leader has to restart the * lease", is_lease),
+    ("job * stays stuck until *", |o, w| o.stuck().iter().any(|stuck| stuck.spec.id == job(o, w[0]).spec.id)),
+];
+
+/// Takes an action, and waits for its comparison.
+fn take(visit: &mut Visit, intent: Intent) {
+    visit.press(intent);
+    visit.go_to(visit.secs() + 10.0);
+    visit.wait(6);
+}
+
+#[test]
+fn each_change_is_compared_listed_and_taken_back() {
+    let mut visit = Visit::open("v=1&scene=cluster");
+    visit.press(Intent::Pause);
+    for (intent, name) in [
+        (Intent::KillNode, "with n13 working"),
+        (Intent::ToggleBackfill, "with backfill"),
+        (Intent::CompareWithout(Reference::AllChanges), "without your changes"),
+        (Intent::Do(ExtendedCommand::SetArrivalRate(192).into()), "at 104% load"),
+        (Intent::Kill(Thing::Rack(RackId(0))), "without your changes"),
+        (Intent::KillLeader, "without your changes"),
+    ] {
+        take(&mut visit, intent);
+        assert_eq!(visit.metrics().other, name);
+        let last = visit.app.simulation().world().interventions().last().unwrap().at;
+        assert_eq!(visit.app.state()["baseline"]["since_micros"], last.as_micros());
+    }
+    let mut rows = visit.metrics().changes.rows;
+    let labels: Vec<_> = rows.iter().map(|row| &row.label).collect();
+    assert_eq!(
+        labels,
+        ["Replica D killed", "Rack R1 killed", "Load at 200%", "Backfill off", "Node n13 killed"]
+    );
+    while let Some(row) = rows.pop() {
+        take(&mut visit, row.remedy.unwrap().1);
+        assert_eq!(visit.metrics().changes.rows, rows);
+    }
+}
+
+#[test]
+fn a_closed_strip_stays_closed_until_its_change_reopens_it() {
+    let mut visit = Visit::open("v=1&scene=cluster");
+    for (intent, is_open) in [
+        (Intent::ToggleBackfill, true),
+        (Intent::ShowStrip(false), false),
+        (Intent::ToggleBackfill, false),
+        (Intent::ToggleBackfill, false),
+        (Intent::KillNode, false),
+        (Intent::ShowStrip(true), true),
+        (Intent::ToggleDock, false),
+    ] {
+        visit.press(intent.clone());
+        visit.wait(1);
+        assert_eq!(visit.captions().shown().focus.has_strip(), is_open, "{intent:?}");
+    }
+}
+
+#[test]
+fn after_an_election_a_stuck_job_is_requeued_when_the_caption_says() {
+    let mut visit = Visit::open("v=1&scene=cluster");
+    visit.press(Intent::Pause);
+    visit.press(Intent::KillNode);
+    visit.go_to(810.0);
+    take(&mut visit, Intent::KillLeader);
+    let body = visit.captions().shown().body.clone();
+    visit.go_to(1_200.0);
+    let requeued = visit.app.simulation().world().interruptions().next().unwrap().ended.unwrap();
+    assert!(is_at(&body, requeued), "{body} It was requeued at {requeued}.");
+}
