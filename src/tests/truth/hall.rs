@@ -18,6 +18,11 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("the training run had * today and lost *", |o, w| {
         o.page.scene.numbered_nodes.len() == count(w[0]) && is_loss(o, w[1])
     }),
+    ("the run has resumed", |o, _| run(o).attempt > 1 && !o.is_reloading(run(o))),
+    ("has lost * gpu-hours today", |o, w| o.page.scene.lead.as_ref().unwrap().number.value == w[0]),
+    ("that be the cost of * and of writing checkpoints", |o, w| {
+        o.page.scene.numbered_nodes.len() == count(w[0])
+    }),
     ("the training run ended at *", |o, w| {
         matches!(run(o).state, JobState::Finished(_)) && is_at(w[0], run(o).ended_at)
     }),

@@ -81,6 +81,13 @@ impl Visit {
         self.app.app.world().resource::<Shown>().page.as_ref().unwrap().metrics.clone()
     }
 
+    /// Whether the caption offers Share and a next scene.
+    fn has_ended(&self) -> bool {
+        let mut pairs = self.captions().shown().offers.array_windows();
+        pairs
+            .any(|[share, next]| share.intent == Intent::Share && matches!(next.intent, Intent::OpenScene(_)))
+    }
+
     /// For each control of the scene, the intents that it can send.
     fn controls(&self) -> Vec<Vec<Intent>> {
         let scene = self.scene();
@@ -269,7 +276,7 @@ fn each_stage_of_the_halls_recovery_stays_long_enough_to_read() {
     for stage in ["are stuck", "is reloading"] {
         assert!(titles.iter().filter(|title| title.contains(stage)).count() >= 40, "{titles:?}");
     }
-    assert!(titles.last().unwrap().contains("resumed"), "{titles:?}");
+    assert!(titles.last().unwrap().contains("resumed") && visit.has_ended(), "{titles:?}");
 }
 
 #[test]

@@ -22,6 +22,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         })
     }),
     ("so far, * eviction* cost the borrowers * gpu-hours of work", |o, w| have_lost(o.world, w[0], w[2])),
+    ("reclaim has cost * gpu-hours in *", |o, w| have_lost(o.world, w[1], w[0])),
     ("no running job has been evicted so far", |o, _| have_lost(o.world, "0", "0")),
     ("no job be waiting for lent quota right now", |o, _| lender(o).is_none()),
     ("every team be within its quota", |o, _| {
@@ -49,6 +50,12 @@ pub(super) const CLAIMS: &[Claim] = &[
 
 pub(super) fn is_lead_true(oracle: &Oracle<'_>) -> bool {
     let lead = oracle.page.scene.lead.as_ref().map(|lead| &lead.number);
+    if let Some(shown) = lead.filter(|shown| shown.label == "Waiting for nodes") {
+        let job = job(oracle, &shown.detail);
+        return job.state == JobState::Pending
+            && is_at(&shown.detail, job.spec.submit)
+            && lender(oracle).is_none();
+    }
     lead.filter(|shown| shown.label == "The lender's wait").is_none_or(|shown| match lender(oracle) {
         Some(oldest) => {
             let at = oldest.spec.submit;
@@ -104,12 +111,19 @@ fn reclaim_has_the_predicted_gain_and_cost() {
         assert_eq!(visit.captions().shown().topic, Topic::Lent);
         let advice = visit.scene().lead.unwrap().prediction.unwrap();
         let before = unused(visit.app.simulation().world(), "language");
+        let running = |world: &World| -> u32 {
+            let jobs = world.cluster_state().jobs().values().filter(|job| job.state == JobState::Running);
+            jobs.filter(|job| *job.spec.account == *"language").map(|job| job.placement.total().gpus).sum()
+        };
+        let ran = running(visit.app.simulation().world());
         visit.press(advice.intent);
         let start = visit.secs();
         (1..30).for_each(|step| visit.go_to(start + 0.003 * f64::from(step)));
         visit.go_to(start + 2.0);
         let world = visit.app.simulation().world();
         assert_eq!((before - unused(world, "language")) as usize, count(&advice.text));
+        assert_eq!((running(world) - ran) as usize, count(advice.text.rsplit("but").next().unwrap()));
+        assert!(visit.has_ended());
         let cost = captures("* would lose *", &advice.drawback).unwrap();
         assert!(have_lost(world, cost[0], cost[1]), "{cost:?}");
         visit.press(Intent::Undo);

@@ -55,7 +55,7 @@ fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
     visit.go_to(11_000.0);
     let (prediction, before, pins) =
         (advice(&mut visit), secs_lost(&visit), scene(&visit).numbered_nodes.clone());
-    let predicted = prediction.text.split_once("the loss would be ").unwrap().1;
+    assert!(prediction.text.ends_with("less today.") && lead(&visit).chart.is_some());
     assert_eq!(pins.len(), 4);
 
     // The second move comes before the first has reached the kill.
@@ -63,6 +63,8 @@ fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
         &mut visit,
         vec![Intent::EditSetting { key: "checkpoint".into(), value: "2min".into() }, prediction.intent],
     );
+    let title = visit.captions().shown().title.clone();
+    let predicted = title.split_once("expected to lose ").unwrap().1;
     assert!(allows(predicted, secs_lost(&visit)), "the first frame has the answer");
     assert!(crate::link::fragment().contains("crash_node"));
     settle(&mut visit);
@@ -95,20 +97,26 @@ fn scaling_up_as_advised_serves_99_percent_at_the_predicted_cost() {
     };
     let mut visit = Visit::open("v=1&scene=inference&t=8h");
     visit.press(Intent::Pause);
-    assert_eq!(lead(&visit).number.label, "Demand not served now");
+    assert!(lead(&visit).dots.is_some_and(|(ready, needed)| ready < needed));
     // Demand has stopped rising by noon, so the afternoon adds no shortage and no cost.
     visit.go_to(43_200.0);
     let (prediction, before) = (advice(&mut visit), result(&visit));
     let predicted = number(&prediction.drawback);
     rerun(&mut visit, vec![prediction.intent]);
-    assert!((number(&lead(&visit).number.value) - predicted).abs() <= 10.0, "the first frame has the answer");
+    assert!(
+        (number(&lead(&visit).second.as_ref().unwrap().value) - predicted).abs() <= 10.0,
+        "the first frame has the answer"
+    );
     settle(&mut visit);
     let after = result(&visit);
     assert!(before.0 < 0.95 && after.0 > 0.99, "{before:?} to {after:?}");
-    for claimed in [predicted, number(&lead(&visit).number.value)] {
+    for claimed in [predicted, number(&lead(&visit).second.as_ref().unwrap().value)] {
         assert!((after.1 - before.1 - claimed).abs() <= 10.0, "{before:?} to {after:?}, not {claimed}");
     }
     assert_eq!(lead(&visit).prediction, None);
+    assert!(visit.has_ended());
+    visit.press(Intent::KillNode);
+    assert!(visit.captions().shown().title.ends_with("1 model replica stopped."));
 }
 
 #[test]

@@ -78,17 +78,19 @@ pub(super) fn quotes_scheduler(oracle: &Oracle<'_>, text: &str) -> bool {
 
 pub(super) fn check_wait(oracle: &Oracle<'_>) -> Result<(), String> {
     let (Some(lead), job, now) = (&oracle.page.scene.lead, yours(oracle), oracle.world.now()) else {
-        return Err("the wait is missing".to_owned());
+        return matches!(yours(oracle).state, JobState::Finished(_))
+            .then_some(())
+            .ok_or("the wait is missing".to_owned());
     };
-    let wait = match lead.number.label {
-        "Your expected wait" => oracle.world.forecast()[&job.spec.id].since(now),
-        _ => {
-            let end = if matches!(job.state, JobState::Finished(_)) { job.ended_at } else { now };
-            let attempts = (1..=job.attempt).map(|number| oracle.attempt(job.spec.id, number).unwrap());
-            attempts
-                .fold(end.since(job.spec.submit), |rest, one| rest - one.until.unwrap_or(end).since(one.from))
-        }
-    };
+    if let Some((more, _)) = lead.number.detail.split_once(" more if")
+        && (secs(more) - oracle.world.forecast()[&job.spec.id].since(now).as_secs_f64()).abs() > 30.0
+    {
+        return Err(format!("false: {}", lead.number.detail));
+    }
+    let end = if matches!(job.state, JobState::Finished(_)) { job.ended_at } else { now };
+    let attempts = (1..=job.attempt).map(|number| oracle.attempt(job.spec.id, number).unwrap());
+    let wait = attempts
+        .fold(end.since(job.spec.submit), |rest, one| rest - one.until.unwrap_or(end).since(one.from));
     let real = wait.as_secs_f64() / secs(&format!("1 {}", lead.number.unit));
     if (number(&lead.number.value) - real).abs() <= 0.5 {
         Ok(())

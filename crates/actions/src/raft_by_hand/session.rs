@@ -87,6 +87,11 @@ impl Session {
             .map(|(_, chapter)| chapter)
     }
 
+    /// Whether the last chapter of an example is shown.
+    pub fn has_finished_example(&self) -> bool {
+        self.script.chapters().last().is_some_and(|(moves, _)| moves == self.script.made())
+    }
+
     /// The moves up to the end of the next chapter, unless the visitor has left the example.
     fn next_chapter(&self) -> Option<Vec<Move>> {
         let Script { moves: all, position, .. } = &self.script;

@@ -205,7 +205,7 @@ pub struct Caption {
     pub goal_met: Option<bool>,
     /// The supporting line; may be empty.
     pub body: String,
-    /// The caption's buttons, of which there are at most three.
+    /// The caption's buttons, of which the page shows at most three.
     pub offers: Vec<Offer>,
     pub focus: Focus,
     pub cost: Option<Cost>,

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::switch::SwitchView;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, grouped, minute, span};
@@ -22,12 +23,14 @@ use crate::inference::{
     InferenceView, Outlook, Status, day_at, early_slider, early_steps, running_jobs, scale_up_early, served,
     value_at,
 };
+use crate::scenes::own_caption::ending;
 use crate::situation::{Fact, Situation};
 
 const LAB: LabLink =
     LabLink { name: "inference", title: "Inference beside training", question: "How early is early enough?" };
 /// The share of demand that a replay has to serve for its setting to be advised.
 const NEARLY_ALL: f64 = 0.998;
+const NOON: SimDuration = SimDuration::from_secs(12 * 3_600);
 
 #[derive(Debug, Default)]
 struct Inference {
@@ -78,12 +81,30 @@ impl Inference {
         None
     }
 
-    /// A shortage leads while it lasts. Otherwise the day's cost does, or its shortage if there is no cost.
-    fn lead(&self, world: &World, view: &InferenceView, service: &Service, short: Option<&Status>) -> Lead {
+    /// The share of the day's demand that is served, and what that costs training, as soon as each is known.
+    fn totals(&self, view: &InferenceView, service: &Service) -> [Option<String>; 2] {
         let day = Some(&view.serving).filter(|_| view.missing.is_none());
         let cost = if service.early.is_zero() { Some(0) } else { day.and_then(|day| self.cost(day)) };
-        let [share, cost] = [day.map(|day| served(day.served_share())), cost.map(grouped)]
-            .map(|text| text.unwrap_or("…".to_owned()));
+        [day.map(|day| served(day.served_share())), cost.map(grouped)]
+    }
+
+    /// The story's result, once the visitor has moved the slider or the morning's rush is over.
+    fn result(&self, world: &World, view: &InferenceView, service: &Service) -> Option<Caption> {
+        let [share, cost] = self.totals(view, service);
+        let body = match service.early.is_zero() {
+            true if world.now().since(view.day.from) < NOON => return None,
+            true => "It scales up only after demand rises, so it is late every morning.".to_owned(),
+            false => {
+                format!("Scaling up {} early costs training about {} GPU-hours.", span(service.early), cost?)
+            }
+        };
+        let title = format!("Inference is on track to serve {} of today's demand.", share?);
+        Some(Caption { offers: ending(Scene::Quotas).into(), ..Caption::new(Topic::Today, title, body) })
+    }
+
+    /// Both sides of the trade-off, and the shortage at this moment.
+    fn lead(&self, world: &World, view: &InferenceView, service: &Service, now: Option<&Status>) -> Lead {
+        let [share, cost] = self.totals(view, service).map(|text| text.unwrap_or("…".to_owned()));
         let detail = if view.simulated_until < view.day.to {
             "Forecast for the whole day"
         } else {
@@ -98,39 +119,22 @@ impl Inference {
             tone: Tone::Plain,
             chart: None,
         };
-        let mut parts = vec![
-            (Swatch::Bar(Color::Ink, BarStyle::Pale), "Served today", share.clone()),
-            (Swatch::Bar(Color::Warning, BarStyle::Solid), "Extra cost", format!("{cost} GPU-h")),
-        ];
-        let number = if let Some((status, plan)) = short.zip(world.services()) {
+        let shortage = now.zip(world.services()).map(|(status, plan)| {
             let demand = value_at(&plan.services()[status.index].demand, world.now()).0;
-            let percent = ((100 * (demand - status.ready * WHOLE_REPLICA) + demand / 2) / demand).max(1);
-            let about = "The share of requests that no model replica is ready for. The last replica that is needed may be only partly busy.";
-            Cost {
-                detail: format!(
-                    "{} of {} not ready",
-                    status.needed - status.ready,
-                    counted(status.needed, "replica")
-                ),
-                tone: Tone::Bad,
-                ..number("Demand not served now", &format!("{percent}%"), "", about)
-            }
-        } else if service.early.is_zero() {
-            parts.remove(0);
-            number(
-                "Demand served today",
-                &share,
-                "",
-                "The share of the day's demand for which a model replica is ready.",
-            )
-        } else {
-            parts.pop();
-            let about = "The GPU time that inference holds today, beyond what it holds in a replay that doesn't scale up early. It is rounded to tens.";
-            number("Cost to training today", &cost, "GPU-hours", about)
-        };
+            let percent = match demand.saturating_sub(status.ready * WHOLE_REPLICA) {
+                0 => 0,
+                missing => ((100 * missing + demand / 2) / demand).max(1),
+            };
+            (Swatch::Bar(Color::Failed, BarStyle::Solid), "Not served right now", format!("{percent}%"))
+        });
+        let about = "The GPU time that inference holds today, beyond what it holds in a replay that doesn't scale up early. It is rounded to tens.";
+        let second = number("Cost to training today", &cost, "GPU-hours", about);
+        let about = "The share of the day's demand for which a model replica is ready.";
+        let number = Cost { detail: String::new(), ..number("Demand served today", &share, "", about) };
         Lead {
-            dots: short.map(|status| (status.ready, status.needed)),
-            parts,
+            second: Some(second),
+            dots: now.map(|status| (status.ready, status.needed)),
+            parts: Vec::from_iter(shortage),
             prediction: self.prediction(service),
             footnote: "Forecasts come from a quick replay, so today's totals can still change.",
             ..Lead::new(number, LAB)
@@ -202,24 +206,31 @@ impl SceneModel for Inference {
             (_, Some(Fact::Shortfall(status))) => {
                 story.map(|story| pointing_to_slider(story.clone(), status))
             }
-            _ => now.is_calm(world).then(|| headline(status, story)),
+            (_, lead) if now.is_calm(world) || matches!(lead, Some(Fact::Reclaim(_))) => {
+                let mut caption = self.result(world, &view, service).unwrap_or_else(|| headline(status));
+                if world.queues().reclaim == Some(false) {
+                    "With Reclaim off, inference has to wait for training jobs to finish."
+                        .clone_into(&mut caption.body);
+                }
+                caption.offers.splice(..0, story.map(Caption::minor_offers).unwrap_or_default());
+                Some(caption)
+            }
+            _ => None,
         };
         if let Some(caption) = caption.as_mut().filter(|_| goal.is_none()) {
             caption.focus.notes = notes(world, status);
         }
-        let lead = self.lead(
-            world,
-            &view,
-            service,
-            Some(status).filter(|_| goal.is_none() && status.ready < status.needed),
-        );
+        let lead = self.lead(world, &view, service, Some(status).filter(|_| goal.is_none()));
         SceneView {
             name: run.heading(),
             caption,
             controls: vec![
                 SceneControl::Slider(early_slider(service).main(lead.prediction.as_ref())),
                 SceneControl::Switch { switch: SwitchView::of(world), is_main: false },
-                SceneControl::Button(Button::KILL_NODE),
+                SceneControl::Button(Button {
+                    about: "Crash a node that is serving the model",
+                    ..Button::KILL_NODE
+                }),
             ],
             lead: Some(lead),
             strip: view.chart(0).map(|chart| Strip {
@@ -246,7 +257,7 @@ fn pointing_to_slider(mut caption: Caption, status: &Status) -> Caption {
     caption
 }
 
-fn headline(status: &Status, story: Option<&Caption>) -> Caption {
+fn headline(status: &Status) -> Caption {
     let title = format!(
         "Inference needs {}, and has {} ready.",
         counted(status.needed, "model replica"),
@@ -256,10 +267,7 @@ fn headline(status: &Status, story: Option<&Caption>) -> Caption {
         true => "White circles are GPUs that serve the model. Training borrows the rest until demand rises.",
         false => "Scaling up early gets replicas ready in time, but they hold GPUs that training could use.",
     };
-    Caption {
-        offers: story.map(Caption::minor_offers).unwrap_or_default(),
-        ..Caption::new(Topic::Today, title, body)
-    }
+    Caption::new(Topic::Today, title, body)
 }
 
 fn notes(world: &World, status: &Status) -> Vec<Note> {

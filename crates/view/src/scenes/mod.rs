@@ -234,6 +234,13 @@ impl SceneViewer {
         may_follow: bool,
     ) -> SceneView {
         let mut view = self.model.view(run, now, story);
+        // An aside explains the live charts' comparison, which a scene with its own leading number doesn't show.
+        if view.lead.is_some()
+            && let Some(caption) =
+                view.caption.as_ref().or(story).filter(|caption| caption.reversal.is_some())
+        {
+            view.caption = Some(Caption { reversal: None, ..caption.clone() });
+        }
         if may_follow {
             self.your_job.follow(&mut view, run, now, story);
         } else {

@@ -1,10 +1,12 @@
-//! Decides between a scene's own caption and the news of a fault or another action.
+//! Decides between a scene's own caption and the news of a fault or another action, and ends its story.
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::scenes::Scene;
 use switchyard_model::SimDuration;
 use switchyard_sim::{Command, World};
 
 use crate::captions::{Caption, Offer};
-use crate::situation::Situation;
+use crate::situation::{Fact, Situation};
 
 /// After an action that the scene doesn't describe itself, its caption returns this much later.
 const DETOUR: SimDuration = SimDuration::from_secs(600);
@@ -18,15 +20,23 @@ pub(super) fn unless_upstaged(
     describes: fn(&Command) -> bool,
 ) -> Option<Caption> {
     let Some(story) = story else { return Some(own) };
-    let is_news = now
-        .action
-        .last()
-        .is_some_and(|last| !describes(&last.command) && world.now().since(last.at) < DETOUR);
+    let is_news = !matches!(now.lead, Some(Fact::Compared))
+        && now
+            .action
+            .last()
+            .is_some_and(|last| !describes(&last.command) && world.now().since(last.at) < DETOUR);
     if now.is_urgent() || is_news || !now.has_leader() || world.stalls().next().is_some() {
         return None;
     }
     let kept = story.offers.iter().filter(|offer| offer.reverts());
     own.offers.extend(kept.map(|offer| Offer { is_main: false, ..offer.clone() }));
-    own.offers.truncate(3);
     Some(own)
+}
+
+/// The buttons of a caption that states a story's result.
+pub(super) fn ending(next: Scene) -> [Offer; 2] {
+    [
+        Offer::new("Share", Intent::Share),
+        Offer::new(format!("Next: {}", next.title()), Intent::OpenScene(next)),
+    ]
 }

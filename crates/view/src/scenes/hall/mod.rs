@@ -3,6 +3,7 @@
 mod chart;
 mod estimate;
 mod record;
+mod trade_off;
 mod words;
 
 use std::sync::Arc;
@@ -10,7 +11,7 @@ use std::sync::Arc;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{grouped, span};
 use switchyard_drawing::Color;
-use switchyard_model::{RecordedFault, SimDuration, SimTime, duration};
+use switchyard_model::{RecordedFault, SharedSort, SimDuration, SimTime, duration};
 use switchyard_scheduler::metrics::Window;
 use switchyard_settings::{Setting, table};
 use switchyard_sim::{Intervention, Scenario};
@@ -18,10 +19,11 @@ use switchyard_sim::{Intervention, Scenario};
 use self::chart::RunChart;
 use self::estimate::{Estimate, USUAL_WAIT};
 use self::record::DayRecord;
+use self::trade_off::TradeOff;
 use super::{Button, Choice, Prediction, Run, SceneControl, SceneModel, SceneView, Strip};
 use crate::captions::Caption;
 use crate::day;
-use crate::situation::{Fact, Situation};
+use crate::situation::{Fact, Situation, Stage};
 
 /// The slider's steps, in minutes.
 const INTERVALS: [u64; 9] = [2, 5, 10, 15, 20, 30, 45, 60, 120];
@@ -64,7 +66,7 @@ impl Hall {
     }
 
     /// Advises the interval that is best for the whole day. If none is clearly better than the current one, it shows the
-    /// cost of the longest. It gives the loss so far, unless the difference has yet to show.
+    /// cost of the longest.
     fn prediction(&self, shown: &DayRecord) -> Option<Prediction> {
         let (current, today) = (self.estimates.first()?, day::around(shown.period.from));
         // The other jobs can push the run onto nodes that it doesn't have in the replay.
@@ -78,20 +80,31 @@ impl Hall {
         let other =
             if is_better { best } else { self.estimates.iter().max_by_key(|one| one.settings.checkpoint)? };
         let interval = other.settings.checkpoint.filter(|it| Some(*it) != current.settings.checkpoint)?;
-        let ([least, most], lost) = (other.loss(shown.period), shown.minutes_lost());
-        let has_shown = if is_better { most + 10 <= lost } else { lost + 10 <= least };
-        let (loss, period) = if has_shown { ("the loss", shown.period) } else { ("the day's loss", today) };
-        let text = format!(
-            "With a checkpoint every {}, {loss} would be {}.",
-            span(interval),
-            words::range(other.loss(period))
-        );
-        let drawback = match (has_shown, is_better) {
-            (false, _) => format!("Otherwise, {}.", words::range(current.loss(today))),
-            (true, false) => "The current interval is close to the best for today's failures.".to_owned(),
-            (true, true) => String::new(),
-        };
-        Some(Prediction { text, drawback, intent: checkpoint_every(interval) })
+        if !is_better && other.loss(today)[0] <= current.loss(today)[1] {
+            return None;
+        }
+        let (effect, drawback) =
+            if is_better { ("less", "") } else { ("more", "Your interval is close to the best.") };
+        Some(Prediction {
+            text: format!("With a checkpoint every {}, the run would lose {effect} today.", span(interval)),
+            drawback: drawback.to_owned(),
+            intent: checkpoint_every(interval),
+        })
+    }
+
+    fn trade_off(&self, today: Window, prediction: Option<&Prediction>) -> Option<TradeOff> {
+        let current = self.estimates.first().filter(|_| self.to_do.is_empty())?.settings.checkpoint;
+        let mut losses: Vec<_> = self
+            .estimates
+            .iter()
+            .filter_map(|one| Some((one.settings.checkpoint?, one.loss(today))))
+            .collect();
+        losses.shared_sort_by_key(|(interval, _)| *interval);
+        losses.dedup();
+        let advised = intervals()
+            .into_iter()
+            .find(|interval| prediction.is_some_and(|advice| advice.intent == checkpoint_every(*interval)));
+        Some(TradeOff { losses, current, advised })
     }
 }
 
@@ -148,10 +161,25 @@ impl SceneModel for Hall {
             Some(estimate) => {
                 Some(words::catching_up(world, chart.record.period.to, estimate.loss(chart.record.period)))
             }
-            None => is_calm.then(|| words::headline(world, job, &chart.record, story)),
+            None if is_calm => Some(words::headline(world, job, &chart.record, story)),
+            // The usual captions count a failure's cost in another way than the day's total beside them.
+            None => story.and_then(|story| match now.lead.as_ref()? {
+                Fact::Recovering(Stage::Resumed, victims, _)
+                    if victims.iter().any(|victim| victim.job == job.id) =>
+                {
+                    Some(words::resumed(job, &chart.record, story))
+                }
+                Fact::Recovering(Stage::Requeued, ..) | Fact::Aborted(..) | Fact::RepairedLate => {
+                    Some(words::without_cost(story))
+                }
+                _ => None,
+            }),
         };
         let mut lead = words::lead(job, &chart);
         lead.prediction = self.prediction(&chart.record);
+        if let Some(curve) = self.trade_off(day::around(chart.record.period.from), lead.prediction.as_ref()) {
+            lead.chart = Some(Arc::new(curve));
+        }
 
         let about = "Frequent checkpoints take time to write, but a failure loses less work. A change replays the same failures.";
         let slider = Choice::new(

@@ -1,5 +1,6 @@
 //! The hall's headline, its labels and its leading number.
 
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_actions::words::{counted, grouped, minute};
 use switchyard_model::{JobSpec, NodeId, SimTime};
@@ -10,6 +11,7 @@ use super::record::{DayRecord, LOSSES};
 use crate::captions::{Caption, LabLink, Note, Tone, Topic, llama3};
 use crate::cost::Cost;
 use crate::scenes::Lead;
+use crate::scenes::own_caption::ending;
 
 const LAB: LabLink =
     LabLink { name: "checkpoints", title: "Checkpoints", question: "How often should a job save?" };
@@ -38,7 +40,8 @@ pub(super) fn headline(world: &World, job: &JobSpec, record: &DayRecord, story: 
         "The training run had {} today and lost {lost}.",
         counted(record.failures.len() as u64, "failure")
     );
-    let mut body = "One failed node stops the whole run. It restarts with another node and repeats the work since its last checkpoint.";
+    let mut body =
+        "One failed node stops the whole run, which then repeats the work since its last checkpoint.";
     if let Some(ended) =
         world.cluster_state().job(job.id).filter(|job| matches!(job.state, JobState::Finished(_)))
     {
@@ -49,8 +52,35 @@ pub(super) fn headline(world: &World, job: &JobSpec, record: &DayRecord, story: 
     }
     let mut caption = Caption::new(Topic::Today, title, body);
     caption.offers = story.map(Caption::minor_offers).unwrap_or_default();
+    if !record.failures.is_empty() {
+        caption.offers.extend(ending(Scene::Inference));
+    }
     caption.focus.notes = notes(world, job);
     caption
+}
+
+/// The end of a failure's story, with the same figure as the leading number.
+pub(super) fn resumed(job: &JobSpec, record: &DayRecord, story: &Caption) -> Caption {
+    Caption {
+        title: format!("The run has resumed, and has lost {} GPU-hours today.", gpu_hours(job, record)),
+        body: format!(
+            "That is the cost of {} and of writing checkpoints.",
+            counted(record.failures.len() as u64, "failure")
+        ),
+        offers: story.minor_offers().into_iter().chain(ending(Scene::Inference)).collect(),
+        ..story.clone()
+    }
+}
+
+pub(super) fn without_cost(story: &Caption) -> Caption {
+    Caption {
+        body: "The work since the last checkpoint is lost, and has to be done again.".to_owned(),
+        ..story.clone()
+    }
+}
+
+fn gpu_hours(job: &JobSpec, record: &DayRecord) -> String {
+    grouped((u64::from(job.shape.total().gpus) * record.minutes_lost() + 30) / 60)
 }
 
 pub(super) fn catching_up(world: &World, goal: SimTime, loss: [u64; 2]) -> Caption {
@@ -92,7 +122,7 @@ pub(super) fn lead(job: &JobSpec, chart: &RunChart) -> Lead {
     let (gpus, minutes) = (u64::from(job.shape.total().gpus), chart.record.minutes_lost());
     let number = Cost {
         label: if chart.is_estimate() { "GPU-hours lost (estimate)" } else { "GPU-hours lost today" },
-        value: grouped((gpus * minutes + 30) / 60),
+        value: gpu_hours(job, &chart.record),
         unit: String::new(),
         detail: format!("{} × {}", counted(gpus, "GPU"), length(minutes)),
         about: "The training run's time since midnight that did no lasting work: work that a failure discarded, time stuck or restarting, and checkpoint writes.",

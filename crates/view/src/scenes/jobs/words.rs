@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 
 use switchyard_actions::job_table::{JobTable, Minutes, Rule, letter};
+use switchyard_actions::scenes::Scene;
 use switchyard_format::{counted, listed_up_to};
 use switchyard_sim::World;
 
@@ -10,6 +11,7 @@ use super::{Solved, TableView};
 use crate::captions::{Caption, LabLink, Tone, Topic};
 use crate::cost::Cost;
 use crate::scenes::Lead;
+use crate::scenes::own_caption::ending;
 
 const LAB: LabLink = LabLink { name: "backfill", title: "Backfill", question: "Which jobs can skip ahead?" };
 
@@ -29,7 +31,12 @@ pub(super) fn caption(view: &TableView, world: &World) -> Caption {
         let (name, row) = (letter(job), table.rows[job]);
         format!("The scheduler only knows {name}'s {}-minute limit, not its runtime. Change it to {}, and {name} starts at {start} instead of {}.", row.limit, row.runtime, schedule.starts[job])
     });
-    Caption::new(Topic::JobTable, summary(&view.solved), advice.unwrap_or_else(|| rule(table)))
+    let mut caption =
+        Caption::new(Topic::JobTable, summary(&view.solved), advice.unwrap_or_else(|| rule(table)));
+    if view.now >= schedule.end() {
+        caption.offers.extend(ending(Scene::Scheduler));
+    }
+    caption
 }
 
 /// How the policy decides, and how it breaks ties.

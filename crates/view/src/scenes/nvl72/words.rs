@@ -1,6 +1,7 @@
 //! The caption and the leading number of the NVL72 scene.
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::scenes::nvl72::RackJob;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, minute};
@@ -12,6 +13,7 @@ use super::RackUse;
 use super::trials::{Trial, minutes};
 use crate::captions::{Caption, LabLink, Note, Offer, Tone, Topic};
 use crate::cost::Cost;
+use crate::scenes::own_caption::ending;
 use crate::scenes::{Lead, Prediction};
 
 const LAB: LabLink = LabLink {
@@ -40,6 +42,7 @@ pub(super) fn caption(world: &World, job: RackJob, racks: &[RackUse]) -> Caption
     let mut caption = Caption::new(Topic::Racks(record.state), title, body);
     if let JobState::Finished(_) = record.state {
         caption.offers.push(Offer::new("Watch again", Intent::SameStartAgain));
+        caption.offers.extend(ending(Scene::Raft));
     }
     for rack in racks {
         let (tone, text) = match record.state {

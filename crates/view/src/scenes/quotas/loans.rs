@@ -15,6 +15,7 @@ pub(super) const RECENT: SimDuration = SimDuration::from_secs(300);
 pub(super) struct Loans<'a> {
     pub world: &'a World,
     pub teams: Vec<QueueRow>,
+    accounts: &'a Accounts,
 }
 
 /// The running jobs that Reclaim has evicted, and the GPU-hours that they lost.
@@ -41,10 +42,10 @@ impl Evictions {
 
 impl<'a> Loans<'a> {
     /// `None` while no leader is scheduling.
-    pub(super) fn of(world: &'a World, accounts: &Accounts) -> Option<Self> {
+    pub(super) fn of(world: &'a World, accounts: &'a Accounts) -> Option<Self> {
         let mut teams = QueuesView::unexplained(world, accounts)?.rows;
         teams.retain(|row| row.is_leaf);
-        Some(Loans { world, teams })
+        Some(Loans { world, teams, accounts })
     }
 
     /// The oldest job that fits in its team's unused quota, but not in what the borrowers have left over.
@@ -55,6 +56,18 @@ impl<'a> Loans<'a> {
             .filter(|(team, block)| left_over < block.gpus && block.gpus <= team.quota - team.used)
             .filter_map(|(team, block)| Some((team, self.world.cluster_state().job(block.job?)?)))
             .min_by_key(|(_, job)| job.spec.submit)
+    }
+
+    /// The oldest job that has been admitted within its team's own quota, but hasn't found nodes.
+    pub(super) fn unplaced(&self) -> Option<&'a JobRecord> {
+        let blocks = self.teams.iter().filter(|team| team.used <= team.quota).flat_map(|team| &team.holding);
+        blocks
+            .filter(|block| block.state == switchyard_queues::JobState::Admitted)
+            .filter_map(|block| self.world.cluster_state().job(block.job?))
+            .filter(|job| {
+                job.state == JobState::Pending && self.world.now().since(job.spec.submit) > REACTION
+            })
+            .min_by_key(|job| job.spec.submit)
     }
 
     /// The job that most recently evicted a borrower, if that is still news.
@@ -80,14 +93,16 @@ impl<'a> Loans<'a> {
         gpus
     }
 
-    /// Turns Reclaim on in a copy of the world. Returns how many more GPUs the team is admitted for, if any, and at what cost.
-    pub(super) fn try_reclaim(&self, team: &QueueRow) -> Option<(f64, Evictions)> {
+    /// Turns Reclaim on in a copy of the world. Returns how many more GPUs the team is admitted for, if any, how many
+    /// more it has at work, and the cost.
+    pub(super) fn try_reclaim(&self, team: &QueueRow) -> Option<(f64, f64, Evictions)> {
         let mut trial = self.world.clone();
         trial.stop_checking();
         trial.apply(Command::SetReclaim(true)).ok()?;
         trial.run_until(self.world.now() + REACTION, u64::MAX);
-        let gained =
-            trial.queue_scheduler()?.status().iter().find(|queue| queue.name == team.name)?.used - team.used;
-        (gained > 0.0).then(|| (gained, Evictions::since(&trial, self.world.now())))
+        let after = Loans::of(&trial, self.accounts)?.teams.into_iter().find(|row| row.name == team.name)?;
+        (after.used > team.used).then(|| {
+            (after.used - team.used, after.working - team.working, Evictions::since(&trial, self.world.now()))
+        })
     }
 }

@@ -11,6 +11,7 @@ use switchyard_actions::events::decisions::letter;
 use switchyard_actions::intent::{Intent, RaftIntent, TeachIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::raft_by_hand::{Group, Logs, Member, Move, Outcome, Selection, Session};
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::words::counted;
 use switchyard_raft::Rule;
 
@@ -18,6 +19,7 @@ pub use self::card::Card;
 pub use self::diagram::{Places, Target};
 use super::{Clicker, Cover, Run, SceneModel, SceneView};
 use crate::captions::{Caption, LabLink, Offer, Topic};
+use crate::scenes::own_caption::ending;
 use crate::situation::Situation;
 use crate::tape::{TapeMark, TapeView};
 
@@ -119,6 +121,9 @@ fn caption(session: &Session, predicted: Option<&Outcome>) -> Caption {
         ),
     };
     caption.offers.extend(session.can_undo().then(|| Offer::new("Undo", Intent::Undo)));
+    if predicted.is_none() && session.has_finished_example() {
+        caption.offers.extend(ending(Scene::Jobs));
+    }
     caption
 }
 

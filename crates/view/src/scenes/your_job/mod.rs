@@ -20,7 +20,7 @@ use super::{Choice, Run, SceneView, Strip};
 use crate::captions::{Caption, Offer};
 use crate::situation::{Fact, Situation};
 
-/// The caption tells how the job ended for this long.
+/// After the job ends, its strip and leading number stay for this long. Its result stays unless the scene has a story of its own.
 const EPILOGUE: SimDuration = SimDuration::from_secs(600);
 
 /// The status of the visitor's job.
@@ -74,6 +74,12 @@ impl Follower {
             return;
         }
         let Some(status) = Status::of(world) else { return };
+        if matches!(status.stage, Stage::Ended(_)) && world.now().since(status.job.ended_at) >= EPILOGUE {
+            if view.lead.is_none() {
+                view.caption = Some(words::caption(&status, None));
+            }
+            return;
+        }
         let moment = advice::Moment::of(run);
         if self.advised_at.replace(moment) != Some(moment) {
             self.advice = Advice::of(&status, self.advice.as_ref());
@@ -108,7 +114,7 @@ fn is_last_action(world: &World) -> bool {
 }
 
 impl<'a> Status<'a> {
-    /// `None` if the job ended a while ago, or is stuck, which the usual caption explains.
+    /// `None` if the job never ran, or is stuck, which the usual caption explains.
     fn of(world: &'a World) -> Option<Self> {
         let job =
             your_job::record(world).filter(|job| world.stalls().all(|stall| stall.job != job.spec.id))?;
@@ -134,9 +140,7 @@ impl<'a> Status<'a> {
                 )
             }
             JobState::Running => (Stage::Running, filled_gap(world, job)),
-            JobState::Finished(outcome) if job.attempt > 0 && world.now().since(job.ended_at) < EPILOGUE => {
-                (Stage::Ended(outcome), None)
-            }
+            JobState::Finished(outcome) if job.attempt > 0 => (Stage::Ended(outcome), None),
             JobState::Finished(_) => return None,
         };
         let runtime = world.interventions().iter().rev().find_map(|one| match &one.command {

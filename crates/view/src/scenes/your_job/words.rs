@@ -2,6 +2,7 @@
 
 use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::queue::{Cause, Why};
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{minute, node_names, unit};
 use switchyard_actions::your_job::{self, minutes};
@@ -13,6 +14,7 @@ use super::advice::{Advice, Change};
 use super::{EPILOGUE, Stage, Status};
 use crate::captions::{Caption, Focus, LabLink, Note, Offer, Shot, Tone, Topic, whole_minutes};
 use crate::cost::Cost;
+use crate::scenes::own_caption::ending;
 use crate::scenes::{Lead, Prediction};
 
 const LAB: LabLink =
@@ -45,13 +47,7 @@ pub(super) fn caption(status: &Status<'_>, advice: Option<&Advice>) -> Caption {
         Stage::Running => (running(status), vec![cancel], Some(status.runtime.min(status.job.spec.limit))),
         Stage::Ended(outcome) => (
             ended(status, *outcome),
-            vec![
-                Offer::new(
-                    "Add another",
-                    Intent::YourJob(JobIntent::AddFor(status.job.spec.account.clone())),
-                ),
-                Offer::new("Done", Intent::Home),
-            ],
+            [Offer::new("Done", Intent::Home)].into_iter().chain(ending(Scene::Llama3)).collect(),
             Some(EPILOGUE),
         ),
     };
@@ -173,24 +169,28 @@ pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
     let stretches = status.world.progress_strip(job.spec.id).unwrap_or_default().stretches;
     let pending = stretches.iter().filter(|stretch| stretch.kind == StretchKind::Pending);
     let waited = pending.fold(SimDuration::ZERO, |sum, stretch| sum + stretch.until.since(stretch.from));
-    let (label, wait, detail) = match status.stage {
-        Stage::Pending { expected_start: Some(start), .. } => {
-            ("Your expected wait", start.since(now), "If every job uses its full limit")
-        }
-        Stage::Pending { .. } => ("Your wait so far", waited, "No estimated start time"),
-        _ => ("Your job waited", waited, ""),
+    let (label, detail) = match status.stage {
+        Stage::Pending { expected_start: Some(start), .. } => (
+            "Your wait so far",
+            format!(
+                "{} more if jobs use their full limits, but most end sooner",
+                whole_minutes(start.since(now))
+            ),
+        ),
+        Stage::Pending { .. } => ("Your wait so far", "No estimated start time".to_owned()),
+        _ => ("Your job waited", String::new()),
     };
-    let (value, unit) = match wait.as_secs_f64() {
+    let (value, unit) = match waited.as_secs_f64() {
         secs @ ..59.5 => (secs, "s"),
         secs @ ..36_000.0 => (secs / 60.0, "min"),
         secs => (secs / 3_600.0, "h"),
     };
-    let about = "The time in the queue. Most jobs end before their limit, so the real wait is often shorter than expected.";
+    let about = "The time in the queue. The scheduler can only plan with time limits, because it doesn't know how long jobs will really run.";
     let number = Cost {
         label,
         value: format!("{value:.0}"),
         unit: unit.to_owned(),
-        detail: detail.to_owned(),
+        detail,
         about,
         tone: Tone::Plain,
         chart: None,
