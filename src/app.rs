@@ -112,6 +112,7 @@ pub(crate) fn plugin(app: &mut App) {
         crate::classroom::plugin,
         replay_check::plugin,
         crate::script::plugin,
+        crate::navigation::plugin,
         crate::text::plugin,
         crate::hero::plugin,
     ));

@@ -20,6 +20,7 @@ use crate::camera::{InputCapture, Orbit, Sight};
 use crate::gui::EguiContext;
 use crate::intents::IntentMessage;
 use crate::modes::Lesson;
+use crate::navigation::Location;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, Selected};
 use crate::web::guest::CurrentSurroundings;
@@ -81,7 +82,7 @@ fn read_keys(
     mut keyboard: MessageReader<KeyboardInput>,
     (held, browser): (Res<ButtonInput<KeyCode>>, Res<Browser>),
     (captured, page, scene): (Res<InputCapture>, Res<Page>, Res<CurrentScene>),
-    (around, selected): (Res<CurrentSurroundings>, Res<Selected>),
+    (around, location, selected): (Res<CurrentSurroundings>, Res<Location>, Res<Selected>),
     mut context: Single<&mut EguiContext>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
@@ -116,8 +117,12 @@ fn read_keys(
         // Without controls the host alone decides what happens and what is selected.
         let is_driven = around.0.controls == Controls::None;
         if key == Some(Key::Escape) {
-            let has_selection = !is_driven && !selected.0.is_empty();
-            if around.0.framed && !has_selection && !has_overlay(context.get_mut(), &page.0) {
+            // egui closes its own menus.
+            if egui::Popup::is_any_open(context.get_mut()) {
+                continue;
+            }
+            let can_go_up = !is_driven && (!selected.0.is_empty() || location.0.parent().is_some());
+            if around.0.framed && !can_go_up && !has_overlay(context.get_mut(), &page.0) {
                 browser.run(Command::ReleaseKeyboard);
                 continue;
             }
@@ -153,6 +158,7 @@ fn has_overlay(ctx: &egui::Context, page: &PageState) -> bool {
 
 pub(crate) fn has_dialog(ctx: &egui::Context, page: &PageState) -> bool {
     page.help
+        || page.settings
         || page.new_cluster
         || page.replay_check
         || page.menu.is_some()

@@ -41,6 +41,7 @@ mod modules {
     pub(crate) mod labs;
     pub(crate) mod link;
     pub(crate) mod modes;
+    pub(crate) mod navigation;
     pub(crate) mod now;
     pub(crate) mod open_scene;
     pub(crate) mod panels;

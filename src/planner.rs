@@ -22,7 +22,7 @@ use crate::driver::{Notice, Purpose, Simulation, StartRun};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::intents::Routed;
 use crate::modes::{NewClusterForm, SwitchState};
-use crate::panels::{Drawing, Page, PanelIntents};
+use crate::panels::{Drawing, Page, PanelIntents, Shown};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 use crate::worker::Worker;
@@ -313,11 +313,11 @@ fn exported(planner: &Planner, view: Option<&PlannerView>) -> Value {
 fn draw(
     mut contexts: EguiContexts,
     (planning, simulation, free): (Res<Planning>, Res<Simulation>, Res<FreeRect>),
-    mut intents: ResMut<PanelIntents>,
+    (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
 ) -> Result {
     // The dialog of files takes the form's place while it is open.
     if let (Some(view), Some(_), None) = (&planning.view, free.0, simulation.intake.dialog()) {
-        new_cluster_ui(contexts.ctx_mut()?, view, &mut intents.0);
+        new_cluster_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
     }
     Ok(())
 }

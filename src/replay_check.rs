@@ -16,7 +16,7 @@ use crate::camera::FreeRect;
 use crate::driver::{Notice, Simulation, StartRun};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::intents::Routed;
-use crate::panels::{Drawing, Page, PanelIntents};
+use crate::panels::{Drawing, Page, PanelIntents, Shown};
 use crate::planner::Planning;
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
@@ -144,11 +144,11 @@ fn exported(view: &CheckView) -> Value {
 fn draw(
     mut contexts: EguiContexts,
     (check, simulation, free): (Res<ReplayCheck>, Res<Simulation>, Res<FreeRect>),
-    mut intents: ResMut<PanelIntents>,
+    (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
 ) -> Result {
     // The dialog of files takes the view's place while it is open.
     if let (Some((view, _)), Some(_), None) = (&check.view, free.0, simulation.intake.dialog()) {
-        replay_check_ui(contexts.ctx_mut()?, view, &mut intents.0);
+        replay_check_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
     }
     Ok(())
 }

@@ -164,6 +164,8 @@ pub(crate) enum Command<'a> {
     PushAddress(&'a str),
     /// Names the run that addresses describe from now on.
     SetRun(u64),
+    /// Gives Back and Forward the intents that lead to each level of the breadcrumb, as JSON.
+    SetLevels(&'a str),
     /// An empty title stands for the page's own.
     SetTitle(&'a str),
     /// Puts the index of a demonstration's slide in the address.
@@ -176,6 +178,8 @@ pub(crate) enum Command<'a> {
         fragment: &'a str,
         about: &'a str,
         report: &'a str,
+        /// The `Options` of `web/shell/share.mjs`, as JSON.
+        options: &'a str,
     },
     OpenManual,
     OpenEssay,

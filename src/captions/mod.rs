@@ -223,11 +223,6 @@ fn narrate(
             wanted.focus.shot = Shot::Cluster;
             wanted.focus.notes.retain(|note| !matches!(note.anchor, Anchor::Entry(..)));
         }
-        if (page.0.open_node.is_some() || wanted.topic == Topic::Today && orbit.is_zoomed())
-            && wanted.offers.len() < 3
-        {
-            wanted.offers.insert(0, Offer::new("Zoom out", Intent::Home));
-        }
     }
     wanted.focus.shows_gap |= captions.strip == Some(true);
     wanted.focus.hides_strip =

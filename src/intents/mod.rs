@@ -83,6 +83,14 @@ fn send(world: &mut World, message: impl Message) {
     debug_assert!(id.is_some(), "a message type is not registered");
 }
 
+/// Routes the intents that another one is shorthand for.
+fn route_steps(world: &mut World, steps: Vec<Intent>) {
+    for step in steps {
+        reactions::notify(world, &step);
+        route(world, step);
+    }
+}
+
 /// This `match` has no wildcard, so a new intent doesn't compile until it has a handler.
 fn route(world: &mut World, intent: Intent) {
     match intent {
@@ -112,7 +120,13 @@ fn route(world: &mut World, intent: Intent) {
         Intent::CompareWithout(reference) => send(world, BaselineMessage::Choose(reference)),
         Intent::ShowStrip(is_open) => world.resource_mut::<Captions>().show_strip(is_open),
         Intent::ExplainNext => send(world, TourMessage::Next),
-        Intent::Share => send(world, Share),
+        Intent::Share => send(world, Share::Link),
+        Intent::ShareEmbed => send(world, Share::Embed),
+        Intent::GoHome => route_steps(world, crate::navigation::way_home(world)),
+        Intent::OpenTool(tab) => {
+            let steps = crate::navigation::open_tool(world, tab);
+            route_steps(world, steps);
+        }
 
         Intent::OpenFilePicker => send(world, OpenDialog::FilePicker),
         Intent::OpenEssay => send(world, OpenDialog::Essay),
@@ -134,12 +148,8 @@ fn route(world: &mut World, intent: Intent) {
             // A part is drawn, or told apart from its neighbors, only while it is selected.
             let part = thing.filter(|thing| inside.is_some() || thing.part().is_some());
             let closer = thing.filter(|_| part.is_none()).map(Intent::Show);
-            for step in
-                [Intent::Home, Intent::OpenNode(inside), Intent::Select(part)].into_iter().chain(closer)
-            {
-                reactions::notify(world, &step);
-                route(world, step);
-            }
+            let steps = [Intent::Home, Intent::OpenNode(inside), Intent::Select(part)];
+            route_steps(world, steps.into_iter().chain(closer).collect());
         }
         Intent::InferenceExample => {
             send(world, DriverMessage(intent));
@@ -157,6 +167,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::ShowMenu(_)
         | Intent::TakePen(_)
         | Intent::ToggleHelp
+        | Intent::ShowLegend(_)
         | Intent::ToggleCaptions
         | Intent::ToggleProjector
         | Intent::ReadMessage(_)

@@ -88,9 +88,10 @@ pub(crate) fn share_round(browser: &Browser, lab: &Base, session: &Session) {
 }
 
 fn share(browser: &Browser, link: &Link, about: &str, report: &str) {
+    let options = "{}";
     match Writer::default().write(link) {
-        Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report }),
-        Err(why) => browser.run(Command::Share { fragment: "", about: &why.to_string(), report }),
+        Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report, options }),
+        Err(why) => browser.run(Command::Share { fragment: "", about: &why.to_string(), report, options }),
     }
 }
 
@@ -126,7 +127,7 @@ pub(super) fn follow(
         page.0.set_dock(Some(tab));
     }
     let mut touched = interactions.read().count() > 0;
-    let shares = share_requests.read().count() > 0;
+    let share_tab = share_requests.read().last().copied();
     if simulation.is_placeholder || page.0.is_following {
         return;
     }
@@ -177,13 +178,21 @@ pub(super) fn follow(
         address::follow(&browser, link.as_ref().unwrap_or(&Link::default()), playback.playing, touched);
     }
     set(link);
-    if shares {
+    if let Some(tab) = share_tab {
+        let scene = simulation.scene();
+        let options = &serde_json::json!({
+            "opensEmbed": tab == Share::Embed,
+            "canExport": true,
+            "canHandOut": scene.and_then(|scene| scene.session.as_ref()?.exercise()).is_some(),
+            "standaloneScene": scene.filter(|scene| scene.covers_cluster()).map(|scene| scene.id.title()),
+        })
+        .to_string();
         let origin = cache.link.as_ref().map(|link| &link.origin);
         let report = &report(origin, time.world());
         let about = origin.map_or("", Origin::about);
         match written() {
-            Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report }),
-            Err(why) => browser.run(Command::Share { fragment: "", about: &why, report }),
+            Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report, options }),
+            Err(why) => browser.run(Command::Share { fragment: "", about: &why, report, options }),
         }
     }
 }

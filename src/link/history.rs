@@ -4,6 +4,7 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{FullPage, Tab};
 use switchyard_actions::scenes::Scene;
 use switchyard_link::Presentation;
+use switchyard_view::breadcrumb::{Crumb, tool_name};
 use switchyard_view::present::DEMONSTRATIONS;
 
 use super::{Opener, address};
@@ -11,6 +12,7 @@ use crate::browser::{Browser, Command};
 use crate::driver::Simulation;
 use crate::labs::Labs;
 use crate::modes::Lesson;
+use crate::navigation::Location;
 use crate::panels::Page;
 use crate::present::Presenter;
 
@@ -57,12 +59,15 @@ impl Place {
     }
 }
 
+/// The place, the run's number, the tab and the name of the form that fills the page.
+type Seen = (Place, u64, Option<Tab>, Option<&'static str>);
+
 /// This runs before the current link is updated, so that link still describes the place that is being left.
 pub(super) fn follow(
     (simulation, page, browser): (Res<Simulation>, Res<Page>, Res<Browser>),
     (labs, lesson, presenter): (Res<Labs>, Res<State<Lesson>>, Res<Presenter>),
     mut opener: NonSendMut<Opener>,
-    mut seen: Local<Option<(Place, u64, Option<Tab>)>>,
+    mut seen: Local<Option<Seen>>,
 ) {
     if opener.is_opening() {
         return;
@@ -76,7 +81,8 @@ pub(super) fn follow(
         (None, None) => Place::Cluster,
     };
     let (given, has_entry) = (opener.opened_text.take(), std::mem::take(&mut opener.has_entry));
-    let now = (place.clone(), simulation.run, page.0.open_tab());
+    let workspace = page.0.workspace().map(|(name, _)| name);
+    let now = (place.clone(), simulation.run, page.0.open_tab(), workspace);
     if given.is_none() && seen.as_ref() == Some(&now) {
         return;
     }
@@ -91,8 +97,27 @@ pub(super) fn follow(
     let is_dropped = labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked_base);
     let title = match place {
         Place::Lesson(_) if is_dropped && *lesson == Lesson::Lab => "Your lab".to_owned(),
+        Place::Cluster if let Some(name) = workspace.or(page.0.open_tab().and_then(tool_name)) => {
+            name.to_owned()
+        }
         _ => place.title(simulation.scene().map(|scene| scene.id.with_tab(page.0.open_tab()))),
     };
     address::move_to(&browser, place, given, adds_entry);
     browser.run(Command::SetTitle(&title));
+}
+
+/// Tells the browser which levels Back goes up through before it leaves the place.
+pub(super) fn follow_levels(
+    (location, page, lesson): (Res<Location>, Res<Page>, Res<State<Lesson>>),
+    (opener, browser): (NonSend<Opener>, Res<Browser>),
+    mut sent: Local<Vec<Crumb>>,
+) {
+    // Pages have their own entries. Labs and slides move the camera by themselves, which must add none.
+    let is_directed = (lesson.is_active() || page.0.projector) && page.0.workspace().is_none();
+    let levels = if page.0.full_page.is_some() || is_directed { &[][..] } else { &location.0.crumbs };
+    if !opener.is_opening() && *sent != levels {
+        *sent = levels.to_vec();
+        let intents = Vec::from_iter(levels.iter().map(|level| &level.intents[..]));
+        browser.run(Command::SetLevels(&serde_json::to_string(&intents).unwrap_or_default()));
+    }
 }

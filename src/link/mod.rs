@@ -22,9 +22,12 @@ thread_local! {
     static INBOX: RefCell<Option<open::Request>> = const { RefCell::new(None) };
 }
 
-/// Opens the Share dialog with the link of what is shown.
-#[derive(Message)]
-pub(crate) struct Share;
+/// Opens Share or export for what is shown, at this tab.
+#[derive(Message, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Share {
+    Link,
+    Embed,
+}
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_message::<Share>();
@@ -32,7 +35,10 @@ pub(crate) fn plugin(app: &mut App) {
     let opening = (open::begin, open::work.run_if(in_state(LinkState::Opening))).chain();
     app.add_systems(OnExit(LinkState::Opening), open::finish);
     app.add_systems(Update, opening.in_set(BeforeSimulate::OpenLink));
-    app.add_systems(Update, (history::follow, current::follow).chain().in_set(AppSystems::Publish));
+    app.add_systems(
+        Update,
+        (history::follow, history::follow_levels, current::follow).chain().in_set(AppSystems::Publish),
+    );
 }
 
 fn receive(mut opener: NonSendMut<Opener>) {

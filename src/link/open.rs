@@ -207,6 +207,9 @@ impl Shown<'_> {
     fn move_to(&mut self, link: &Link, is_from_history: bool) {
         self.page.0.full_page = link.page.filter(|_| self.page.0.controls == Controls::Full);
         self.page.0.is_blank = false;
+        if link.page.is_some() {
+            (self.page.0.new_cluster, self.page.0.replay_check, self.page.0.settings) = (false, false, false);
+        }
         let is_lesson = link.questions || matches!(link.origin.base, Base::Incident(_));
         if let Some(presentation) = link.present {
             self.page.0.projector = true;

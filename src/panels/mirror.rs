@@ -145,6 +145,7 @@ impl PageSources<'_> {
             subjects.find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
         PageView {
             state: page.0,
+            breadcrumb: default(),
             scene: scene_view.clone(),
             bar: ActionBarView::of(world, self.pace()),
             metrics: MetricsView {

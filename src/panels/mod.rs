@@ -25,7 +25,6 @@ use switchyard_sim::Endpoint;
 use switchyard_terminal::Session;
 use switchyard_view::clues::CluePlaces;
 use switchyard_view::embed::Controls;
-use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
 use switchyard_view::page::PageState;
@@ -41,6 +40,7 @@ use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::hero::Hero;
 use crate::intents::IntentMessage;
 use crate::modes::Lesson;
+use crate::navigation::Location;
 use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
 use crate::script::Scripting;
@@ -124,7 +124,7 @@ fn carry_out(
     mut messages: MessageReader<PageMessage>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
-    (scene, sight, orbit, captions): (Res<CurrentScene>, Res<Sight>, Res<Orbit>, Res<Captions>),
+    (scene, sight, location, captions): (Res<CurrentScene>, Res<Sight>, Res<Location>, Res<Captions>),
     (lesson, browser): (Res<State<Lesson>>, Res<Browser>),
     mut look: ResMut<Look>,
     mut page: ResMut<Page>,
@@ -186,19 +186,19 @@ fn carry_out(
             PageMessage::Dismiss if page.0.apply(&Intent::Dismiss) => {}
             PageMessage::Dismiss => {
                 let reported = simulation.intake.dialog().is_some();
-                let next = match page.0.open_node {
-                    _ if reported => Intent::CloseImport,
-                    Some(_) if selected.0.is_empty() => Intent::OpenNode(None),
-                    None if selected.0.is_empty() && captions.holds_view() => Intent::Home,
-                    None if selected.0.is_empty()
-                        && orbit.is_zoomed()
-                        && Hall::of(scene.0.racks.len()).is_some() =>
-                    {
-                        Intent::Home
-                    }
-                    _ => Intent::Select(None),
+                // A lab's step may depend on its view, and the editor is a scene of its own.
+                let closes_details =
+                    page.0.open_tab().is_some_and(|tab| tab != Tab::Script) && *lesson.get() != Lesson::Lab;
+                let steps = match location.0.parent() {
+                    _ if reported => vec![Intent::CloseImport],
+                    _ if !selected.0.is_empty() => vec![Intent::Select(None)],
+                    Some(parent) => parent.intents.clone(),
+                    None if closes_details => vec![Intent::ToggleDock],
+                    None if captions.shown().focus.has_strip() => vec![Intent::ShowStrip(false)],
+                    None if captions.holds_view() => vec![Intent::Home],
+                    None => vec![Intent::Select(None)],
                 };
-                intents.write(IntentMessage(next));
+                intents.write_batch(steps.into_iter().map(IntentMessage));
             }
         }
     }

@@ -9,6 +9,7 @@ mod intents;
 mod links_and_files;
 mod long_visits;
 mod modes;
+mod navigation;
 mod random_actions;
 mod scenes;
 mod scripts;

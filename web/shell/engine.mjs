@@ -75,7 +75,7 @@ function askToRetry(cause) {
   const advice = location.protocol === 'file:'
     ? 'Check that you have the whole Switchyard folder, and try again.'
     : 'Check your connection and try again. If the site was updated since you opened it, reload the page.';
-  const retry = make('button', { className: 'first', onclick: () => dialog?.close('retry') }, 'Try again');
+  const retry = make('button', { className: 'gold', onclick: () => dialog?.close('retry') }, 'Try again');
   const cancel = make('button', { onclick: () => dialog?.close() }, 'Cancel');
   const card = make('div', { className: 'card' },
     make('h1', {}, title),

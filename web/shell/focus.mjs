@@ -49,7 +49,7 @@ export function keepFocus(update, paintedId) {
     if (paintedId && isUsable(painted) && (painted !== before.painted || active === canvas)) return painted;
     const kept = isUsable(active) && (painted || active !== before.painted) ? active : null;
     if (usesPointer) return kept ?? canvas;
-    if (dialog && dialog !== before.dialog) return dialog.querySelector('.popup button') ?? dialog;
+    if (dialog && dialog !== before.dialog) return dialog.querySelector('.popup button, [data-autofocus]') ?? dialog;
     if (hadLab && !before.hadLab) return controls.querySelector('section');
     if (!dialog && before.dialog && !kept) return opener;
     // A control that has gone leaves the focus to its region, where a screen reader can read on.

@@ -30,7 +30,7 @@ function build(kind) {
   const bar = make('progress', { hidden: kind === 'fetch' || kind === 'trace', ariaLabel: kind === 'reading' ? 'File reading progress' : 'Simulation progress' });
   const row = Object.entries(buttons).map(([name, words]) => {
     const onclick = name === 'pick' ? () => pickFile() : () => { pressed = name; };
-    return make('button', { onclick, className: name === 'pick' ? 'first' : '' }, words);
+    return make('button', { onclick, className: name === 'pick' ? 'gold' : '' }, words);
   });
   const card = make('div', { className: 'card', role: 'dialog', ariaLabel: title }, make('h1', {}, title), make('p', { className: 'fine' }, about), bar, status, make('div', { className: 'buttons' }, ...row));
   card.onkeydown = (event) => { if (event.key === 'Escape') pressed = 'cancel'; };

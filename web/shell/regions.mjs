@@ -41,7 +41,8 @@ export function fillRegions(source, latest) {
 
 /** Dialogs come first, from the bottom one to the top one. The scene has no rank, and comes last. @param {Item} region */
 function rank({ role, attributes }) {
-  if (role === 'dialog') return 'inert' in attributes ? -2 : -1;
+  if (role === 'dialog' && 'inert' in attributes) return -3;
+  if (role === 'dialog') return 'aria-modal' in attributes ? -2 : -1;
   return Number(attributes['data-rank'] ?? Number.MAX_SAFE_INTEGER);
 }
 

@@ -1,40 +1,65 @@
-// The Share dialog. It is HTML: a browser copies or shares only within a real click, and text in a canvas can't be selected.
+// Share or export. Its Link and Embed tabs are here, because a browser copies or shares only within a real click.
+// crates/panels/src/export.rs has the Export tab.
 
 import { make } from './make.mjs';
 import { publicAddressField } from './public-address.mjs';
 import { embedPanel } from './share/embed.mjs';
 import { linkPanel } from './share/link.mjs';
-import { choice } from './share/widgets.mjs';
+
+const TITLE = 'Share or export';
+
+/**
+ * @typedef {object} Options
+ * @property {boolean} [opensEmbed]
+ * @property {boolean} [canExport]
+ * @property {boolean} [canHandOut] whether the scene can become an exercise
+ * @property {string | null} [standaloneScene] the scene's name, if it has no cluster for a hero or a figure to show
+ */
 
 /**
  * @param {string} fragment empty if the run fits into no link
  * @param {string} about what the link carries, or why there is none
  * @param {string} report
+ * @param {string} options the `Options`, as JSON
  */
-export function share(fragment, about, report) {
+export function share(fragment, about, report, options = '{}') {
+  /** @type {Options} */
+  const { opensEmbed, canExport, canHandOut, standaloneScene } = JSON.parse(options);
   document.getElementById('share')?.remove();
   const link = linkPanel(fragment, about, report);
   /** Made on demand, because its preview downloads and runs a second simulation. @type {typeof link | undefined} */
   let embed;
+  let isEmbed = Boolean(opensEmbed && fragment);
   const body = make('div', {});
-  const mode = choice('Share as', { link: 'Link', embed: 'Embed' }, show);
+  const [linkTab, embedTab] = ['Link', 'Embed'].map((name, index) => make('button', { onclick() { isEmbed = index === 1; show(); } }, name));
   function show() {
-    if (mode.value === 'embed') embed ??= embedPanel(fragment);
-    const panel = (mode.value === 'embed' && embed) || link;
+    if (isEmbed) embed ??= embedPanel(fragment, standaloneScene);
+    const panel = (isEmbed && embed) || link;
+    [linkTab.ariaPressed, embedTab.ariaPressed] = [String(!isEmbed), String(isEmbed)];
     if (body.firstChild !== panel.element) body.replaceChildren(panel.element);
     panel.update();
   }
   show();
 
-  const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: () => dialog.close() }, '×');
-  const title = make('div', { className: 'title' }, make('h1', {}, 'Share'), fragment && mode.element);
-  const card = make('div', { className: 'card' }, title, body, fragment && publicAddressField(show), close);
-  const dialog = make('dialog', { id: 'share', ariaLabel: 'Share' }, card);
+  /** @param {object} intent */
+  function continueWith(intent) {
+    dialog.close();
+    window.wasmBindings.switchyard_html('intents', '', JSON.stringify([intent]));
+  }
+  const exportTab = make('button', { hidden: !canExport, ariaPressed: 'false', onclick: () => continueWith({ export: 'open' }) }, 'Export');
+  if (canHandOut) {
+    const handOut = make('button', { title: 'Turn this into an exercise for students', onclick: () => continueWith({ teach: 'hand_out' }) }, 'Hand out');
+    link.element.querySelector('.buttons')?.append(handOut);
+  }
+  const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: () => dialog.close() });
+  const tabs = make('div', { className: 'segments tabs' }, linkTab, fragment && embedTab, exportTab);
+  const card = make('div', { className: 'card' }, make('h1', {}, TITLE), tabs, body, fragment && publicAddressField(show), close);
+  const dialog = make('dialog', { id: 'share', ariaLabel: TITLE }, card);
   dialog.onclose = () => dialog.remove();
   dialog.onpointerdown = (event) => { if (event.target === dialog) dialog.close(); };
   // The app listens on the document, and would take the clipboard for its own fields.
   dialog.oncopy = dialog.oncut = dialog.onpaste = (event) => event.stopPropagation();
   document.body.append(dialog);
   dialog.showModal();
-  link.element.querySelector('button')?.focus({ preventScroll: true });
+  (isEmbed ? embedTab : link.element.querySelector('button'))?.focus({ preventScroll: true });
 }

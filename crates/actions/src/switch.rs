@@ -43,7 +43,7 @@ impl SwitchView {
                 asked: None,
                 act: "Add teams".to_owned(),
                 intent: Intent::ShowNewCluster(true),
-                words: "All jobs share one queue. Give teams their own quotas in New cluster.".to_owned(),
+                words: "All jobs share one queue. Give teams their own quotas in Build a cluster.".to_owned(),
             };
         } else if kubernetes::is_wanted(world) {
             let [spreading, packing] = match kind {

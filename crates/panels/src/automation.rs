@@ -2,18 +2,17 @@
 
 use egui::{Grid, RichText, ScrollArea, Ui, vec2};
 use switchyard_actions::intent::Intent;
+use switchyard_actions::words::capitalised;
 use switchyard_sim::Command;
 use switchyard_sim::operations::Mode;
-use switchyard_view::automation::AutomationView;
+use switchyard_view::automation::{AutomationView, DaemonSettings};
 
-use crate::access::Accessible;
+use crate::control::{Control, Look};
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::panel_layout::MIDDLE;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, muted, small, strong, toggle};
-
-const RULE: &str = "Never act on missing data";
+use crate::widgets::{medium_font, muted, segments_frame, small, strong, toggle};
 
 pub(crate) fn automation_ui(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
     ui.spacing_mut().item_spacing = vec2(8.0, 4.0);
@@ -36,26 +35,29 @@ pub(crate) fn automation_ui(ui: &mut Ui, view: &AutomationView, out: &mut Outbox
 
 fn switches(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
     Grid::new("daemons").spacing(vec2(6.0, 4.0)).show(ui, |ui| {
-        for &(daemon, name, about, current) in &view.daemons {
-            ui.label(RichText::new(name).font(medium_font(13.0))).on_hover_text(about);
-            for mode in Mode::ALL {
-                let button = ui
-                    .selectable_label(mode == current, mode.word())
-                    .named(|| format!("{name}: {}", mode.word()));
-                if button.on_hover_text(about).clicked() && mode != current {
-                    out.push(Intent::Do(Command::SetDaemon { daemon, mode }));
+        for &(daemon, name, about, current) in &view.settings.daemons {
+            ui.label(RichText::new(name).font(medium_font(15.0))).on_hover_text(about);
+            segments_frame(ui).show(ui, |ui| {
+                ui.spacing_mut().item_spacing.x = 0.0;
+                for mode in Mode::ALL {
+                    let (name, label) = (format!("{name}: {}", mode.word()), capitalised(mode.word()));
+                    let option =
+                        Control::new(&name, Look::Quiet).label(&label).size(14.0).selected(mode == current);
+                    let (id, rect) = ui.allocate_space(vec2(62.0, 30.0));
+                    if option.show(ui, id, rect).on_hover_text(about).clicked() && mode != current {
+                        out.push(Intent::Do(Command::SetDaemon { daemon, mode }));
+                    }
                 }
-            }
+            });
             ui.end_row();
         }
     });
     ui.horizontal(|ui| {
-        let (is_kept, colours) = (!view.acts_on_absent_evidence, UiColours::of(ui));
-        let hint = "When this is off, the daemons treat a missing reading as a bad one.";
-        if toggle(ui, is_kept, RULE).on_hover_text(hint).clicked() {
+        let (is_kept, colours) = (!view.settings.acts_on_absent_evidence, UiColours::of(ui));
+        if toggle(ui, is_kept, DaemonSettings::RULE).on_hover_text(DaemonSettings::ABOUT_RULE).clicked() {
             out.push(Intent::Do(Command::ActOnAbsentEvidence(is_kept)));
         }
-        ui.label(RichText::new(RULE).color(if is_kept { colours.text } else { colours.bad }));
+        ui.label(RichText::new(DaemonSettings::RULE).color(if is_kept { colours.text } else { colours.bad }));
     });
 }
 
@@ -65,18 +67,18 @@ fn trials(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
     }
     ui.horizontal_wrapped(|ui| {
         for (words, commands) in &view.trials {
-            if ui.button(words).clicked() {
+            if Control::new(words, Look::Raised).size(14.0).add(ui).clicked() {
                 commands.iter().for_each(|command| out.push(Intent::Do(command.clone())));
             }
         }
     });
     if view.findings.is_empty() {
-        for (_, name, about, _) in &view.daemons {
+        for (_, name, about, _) in &view.settings.daemons {
             ui.label(small(ui, format!("{name}: {}", about.split_inclusive('.').next().unwrap_or(about))));
         }
     }
     for finding in &view.findings {
-        ui.label(RichText::new(finding).size(12.5));
+        ui.label(finding);
     }
 }
 
@@ -91,7 +93,7 @@ fn figures(ui: &mut Ui, view: &AutomationView, _: &mut Outbox) {
         for row in &view.figures {
             ui.end_row();
             ui.label(muted(ui, &row.name)).on_hover_text(row.about);
-            ui.label(strong(&row.shown, 13.5));
+            ui.label(strong(&row.shown, 15.0));
             ui.label(muted(ui, &row.other));
         }
     });

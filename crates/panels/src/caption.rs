@@ -1,12 +1,18 @@
 //! The caption band at the top: a title, a supporting line, and up to three buttons.
 
-use egui::{Rangef, Rect, Ui, vec2};
+use egui::{Color32, Context, FontId, Id, Rangef, Rect, Ui, vec2};
 use switchyard_actions::intent::Intent;
-use switchyard_view::captions::{Caption, LabLink};
+use switchyard_view::captions::{Caption, LabLink, Topic};
+use switchyard_view::embed::Controls;
 
-use crate::header::navigation_rect;
+use crate::control::SMALLEST_TEXT;
+use crate::header::HeaderPlaces;
 use crate::html::{self, group, text};
+use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, PanelLayout};
+use crate::widgets::strong_font;
+
+const LAB_LINK: &str = "Try the lab";
 
 /// Where the parts of a caption may go.
 #[derive(Clone, Copy)]
@@ -20,34 +26,77 @@ pub(crate) struct CaptionRoom {
     pub(crate) button_height: f32,
     /// Whether the text is aligned left with the buttons below it, rather than centered with the buttons beside it.
     pub(crate) is_stacked: bool,
+    /// Whether the caption has to lead out of a close-up, because there is no breadcrumb.
+    offers_zoom_out: bool,
 }
 
-pub(crate) fn caption_room(band: Rect, layout: &PanelLayout, has_scene_name: bool) -> CaptionRoom {
-    let is_stacked = layout.stacked_actions.is_some() || band.width() < 600.0;
-    let (top, largest_title, button_height) = match layout.kind {
-        LayoutKind::Desktop => (13.0, 26.0, 30.0),
-        LayoutKind::Tablet => (0.0, 26.0, 32.0),
-        LayoutKind::Phone => (0.0, 22.0, if band.height() > 130.0 { 44.0 } else { 36.0 }),
-        LayoutKind::Compact => (8.0, 20.0, 30.0),
+fn is_stacked(kind: LayoutKind, width: f32) -> bool {
+    kind == LayoutKind::Phone || width < 600.0
+}
+
+const fn button_height(kind: LayoutKind) -> f32 {
+    if matches!(kind, LayoutKind::Phone) { 36.0 } else { 30.0 }
+}
+
+/// A lab aims the camera by itself, so only an open node counts there.
+fn offers_zoom_out(view: &PageView) -> bool {
+    let is_close_up = view.breadcrumb.is_close_up || view.cards.step.is_some();
+    view.state.controls == Controls::Minimal
+        && (view.state.open_node.is_some() || is_close_up && view.lab.is_none())
+}
+
+pub(crate) fn caption_room(ctx: &Context, view: &PageView, band: Rect, layout: &PanelLayout) -> CaptionRoom {
+    let (top, largest_title) = match layout.kind {
+        LayoutKind::Desktop => (13.0, 26.0),
+        LayoutKind::Tablet => (0.0, 26.0),
+        LayoutKind::Phone => (0.0, 22.0),
+        LayoutKind::Compact => (if layout.header.is_some() { 0.0 } else { 8.0 }, 20.0),
     };
     let rect = Rect::from_min_max(band.min + vec2(16.0, top), band.max - vec2(16.0, 3.0));
-    let shared = layout.header.filter(|header| header.bottom() > band.top());
-    let navigation = shared.map(|header| navigation_rect(header, layout.kind));
-    let left = match layout.kind {
-        LayoutKind::Desktop if has_scene_name => 280.0,
-        LayoutKind::Desktop => 150.0,
-        _ => rect.left(),
-    };
+    let header = (layout.kind == LayoutKind::Desktop).then(|| HeaderPlaces::of(ctx));
     CaptionRoom {
         rect,
-        title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 8.0)),
-        body_top: navigation.map_or(0.0, |navigation| {
-            navigation.bottom() + if layout.kind == LayoutKind::Desktop { 7.0 } else { 1.0 }
-        }),
+        title: header.map_or(rect.x_range(), |header| header.headline_range(ctx, view)),
+        body_top: header.map_or(0.0, |header| header.buttons.bottom() + 7.0),
         largest_title,
-        button_height,
-        is_stacked,
+        button_height: button_height(layout.kind),
+        is_stacked: is_stacked(layout.kind, band.width()),
+        offers_zoom_out: offers_zoom_out(view),
     }
+}
+
+/// The height that a small page's caption needs at its smallest size. It only shrinks when the story is over, so that the
+/// scene doesn't move with each sentence.
+pub(crate) fn caption_height(ctx: &Context, view: &PageView, caption: &Caption) -> f32 {
+    let page = ctx.content_rect();
+    let kind = LayoutKind::of(page, view.state.controls);
+    if kind == LayoutKind::Desktop {
+        return 0.0;
+    }
+    let lines = |text: &str, font, width: f32| {
+        let galley = ctx.fonts_mut(|fonts| fonts.layout(text.to_owned(), font, Color32::PLACEHOLDER, width));
+        if text.is_empty() { 0.0 } else { galley.rows.len() as f32 }
+    };
+    let (width, font) = (page.width() - 40.0, FontId::proportional(SMALLEST_TEXT));
+    let has_link = caption.lab.is_some() && view.state.controls == Controls::Full;
+    let buttons = caption.offers.len() + usize::from(offers_zoom_out(view));
+    let body = if !is_stacked(kind, page.width()) {
+        let taken = 120.0 * (buttons + usize::from(has_link)) as f32;
+        17.5 * lines(&caption.body, font, (width - taken).max(0.4 * width))
+    } else if buttons > 0 {
+        17.5 * lines(&caption.body, font, width) + button_height(kind) + 3.0
+    } else {
+        17.5 * lines(&format!("{} {}", caption.body, if has_link { LAB_LINK } else { "" }), font, width)
+    };
+    let margins = if view.state.controls == Controls::Full { 6.0 } else { 14.0 };
+    let needed = 22.0 * lines(&caption.title, strong_font(18.0), width) + body + margins;
+    let story = Id::new((&view.breadcrumb.run_name, view.lab.as_ref().map(|lab| &lab.step), width as u32));
+    ctx.data_mut(|data| {
+        let kept = data.get_temp_mut_or(Id::new("caption height"), (story, needed));
+        let continues = kept.0 == story && caption.topic != Topic::Headline;
+        *kept = (story, if continues { needed.max(kept.1) } else { needed });
+        kept.1
+    })
 }
 
 pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room: CaptionRoom) {
@@ -57,8 +106,11 @@ pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room:
         let button = button.sends(&offer.intent).set("data-key", &offer.label);
         if offer.intent == Intent::Undo { button.repeats() } else { button }
     });
-    let offers = group("div.offers", buttons).with(lab.map(|lab| {
-        text("a", "Try the lab").set("title", format!("{}: {}", lab.title, lab.question)).lab_link(lab.name)
+    let zoom_out = room
+        .offers_zoom_out
+        .then(|| text("button", "Zoom out").sends_all(&[Intent::Select(None), Intent::Home]));
+    let offers = group("div.offers", zoom_out).with(buttons).with(lab.map(|lab| {
+        text("a", LAB_LINK).set("title", format!("{}: {}", lab.title, lab.question)).lab_link(lab.name)
     }));
     let heading = text("h2", &caption.title).set_some("data-goal-met", caption.goal_met);
     let title = group("div.title", (!caption.title.is_empty()).then_some(heading));

@@ -128,7 +128,7 @@ impl<'a> Control<'a> {
         if is_selected && self.look != Look::Gold {
             paint_selection(ui, rect);
         }
-        let room = rect.size() - vec2(self.decoration() + 6.0, 0.0);
+        let room = rect.size() - vec2(self.decoration() + 6.0, -2.0);
         let size = [self.size, self.size - 1.0, self.size - 2.0]
             .into_iter()
             .find(|size| text_width(ui, self.label, self.font(*size)) <= room.x)

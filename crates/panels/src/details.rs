@@ -140,7 +140,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
         TabView::Now(view) => crate::now::now_ui(ui, view, out),
         TabView::Script => {}
-        TabView::Policy => crate::policy::policy_ui(ui, &page.bar.policy, out),
+        TabView::Policy => {}
         TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
         TabView::Selected(None) => {
             ui.label(muted(ui, "Select a rack, node, replica or job in the scene."));

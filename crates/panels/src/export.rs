@@ -1,4 +1,4 @@
-//! The dialog from which the run is saved as files.
+//! The Export tab of Share or export. `web/shell/share.mjs` has the other two, which need the clipboard.
 
 use egui::Context;
 use switchyard_actions::intent::{ExportIntent, Intent};
@@ -16,7 +16,7 @@ pub fn export_ui(ctx: &Context, export: &Export, has_baseline: bool, has_clip: b
     let mut parts = vec![
         text("p.muted", export.title()),
         text("hr", ""),
-        row("Picture", "The cluster alone, at any size up to 4K.").with([picture]),
+        row("Picture", "The cluster alone at up to 4K, or with its caption and metrics.").with([picture]),
         row("Clip", about_clip).with(has_clip.then(|| button("Create", "Create a clip", ExportIntent::Clip))),
         text("hr", ""),
     ];
@@ -36,8 +36,16 @@ pub fn export_ui(ctx: &Context, export: &Export, has_baseline: bool, has_clip: b
             text("code", export.command()),
         ]);
     }
-    Dialog::new("export", "Export", Intent::Export(ExportIntent::Close))
-        .show(ctx, vec![group("div.scroller", parts)]);
+    let close = Intent::Export(ExportIntent::Close);
+    let tab =
+        |label, intent| text("button", label).sends_all(&[close.clone(), intent]).set("aria-pressed", false);
+    let tabs = [
+        tab("Link", Intent::Share),
+        tab("Embed", Intent::ShareEmbed),
+        text("button", "Export").set("aria-pressed", true),
+    ];
+    Dialog::new("export", "Share or export", close)
+        .show(ctx, vec![group("div.segments", tabs), group("div.scroller", parts)]);
 }
 
 fn row(title: &str, about: &str) -> Element {

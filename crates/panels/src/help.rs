@@ -1,54 +1,61 @@
-//! The dialog that lists the keyboard shortcuts and the legend.
+//! The Shortcuts dialog.
 
 use egui::Context;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap;
-use switchyard_view::legend::{self, LegendView};
-use switchyard_view::scene_state::Kind;
 
-use crate::html::{Dialog, Element, group, icon, path, text};
-use crate::legend::{entry, swatches};
-use crate::marks::mark_icon;
-use crate::ui_colours::UiColours;
+use crate::html::{Dialog, Element, group, text};
 
-const FILES: &str = "Drop a file anywhere on the page to run it: a scenario, a lab, or a trace (SWF, sacct, CSV or JSON). Gzipped files work too.";
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Section {
+    Actions,
+    Playback,
+    Views,
+    Page,
+}
 
-const TILE: &str = "M2 2h10v10H2z";
-/// The shapes of GPUs and pending jobs: the SVG element, its path, and what it means.
-const SHAPES: [(&str, &str, &str); 5] = [
-    ("path.solid.job", TILE, "Lit tile: a working GPU, in its job's color"),
-    ("path.idle", TILE, "Gray outline: an idle GPU"),
-    ("path.job", "M0 3h14v8H0zM3 7h3M8 7h3", "Colored outline: reserved for the first job in the queue"),
-    (
-        "path.solid.job",
-        "M1 8h2v5H1zM4.5 8h2v5h-2zM10 1h2v12h-2z",
-        "Pending job: one column per GPU; height shows its time limit",
-    ),
-    (
-        "path",
-        "M1 6q1-2 4-2.5M9 3.5q3 .5 4 2.5M13 8q-1 2-4 2.5M5 10.5Q2 10 1 8",
-        "Dashed ring: this job has already started in the baseline",
-    ),
-];
+impl Section {
+    const fn of(intent: &Intent) -> Self {
+        match intent {
+            Intent::KillNode
+            | Intent::KillLeader
+            | Intent::OpenMenu
+            | Intent::KillOrRestartSelected
+            | Intent::PartitionDuringWrite
+            | Intent::TakePen(_)
+            | Intent::Heal
+            | Intent::ToggleBackfill
+            | Intent::ShowPolicies(_)
+            | Intent::Undo => Section::Actions,
+            Intent::PlayPause
+            | Intent::RunTo(_)
+            | Intent::GoLive
+            | Intent::Faster
+            | Intent::Slower
+            | Intent::SameStartAgain => Section::Playback,
+            Intent::OpenTab(_) | Intent::ToggleDock => Section::Views,
+            _ => Section::Page,
+        }
+    }
+}
 
-pub(crate) fn help_ui(ctx: &Context, view: &LegendView) {
-    let colors = UiColours::of_context(ctx);
-    let rest = [
-        text("h3", format!("Jobs are colored by {}", view.by.name())),
-        swatches(view, colors),
-        group(
-            "ul.legend",
-            SHAPES.map(|(tag, data, words)| entry(icon([text(tag, "").set("d", data)]), words)),
-        ),
-        group("ul.legend", legend::MARKS.map(|(mark, words)| entry(mark_icon(mark, colors), words))),
-        text("h3", "Messages (visible when paused or at low speed)"),
-        group("ul.legend.messages", legend::MESSAGES.map(|(kind, words)| entry(message_icon(kind), words))),
-        keys(keymap::CAMERA.into_iter().chain(keymap::PANELS)),
-        text("p.muted", FILES),
+pub(crate) fn help_ui(ctx: &Context) {
+    let keys_of = |section| {
+        let rows = keymap::ROWS.iter().filter(|row| Section::of(&row.intent) == section);
+        keys(rows.map(|row| (row.key.label(), row.words)))
+    };
+    let sections = [
+        ("Actions", keys_of(Section::Actions)),
+        ("Playback", keys_of(Section::Playback)),
+        ("Views", keys_of(Section::Views)),
+        ("Page", keys_of(Section::Page)),
+        ("Camera", keys(keymap::CAMERA.into_iter())),
+        ("Controls", keys(keymap::PANELS.into_iter())),
     ];
-    let columns = [keys(keymap::ROWS.iter().map(|row| (row.key.label(), row.words))), group("div", rest)];
-    Dialog::new("help", "Shortcuts and legend", Intent::ToggleHelp)
-        .show(ctx, vec![group("div.scroller", columns).set("tabindex", 0)]);
+    let sections =
+        group("div.sections", sections.map(|(title, keys)| group("div", [text("h3", title), keys])));
+    Dialog::new("help", "Shortcuts", Intent::ToggleHelp)
+        .show(ctx, vec![group("div.scroller", [sections]).set("tabindex", 0)]);
 }
 
 /// The help for a scene that has its own shortcuts, and no cluster to explain.
@@ -59,17 +66,4 @@ pub(crate) fn shortcuts_ui(ctx: &Context, shortcuts: &[(&str, &str)]) {
 
 fn keys<'a>(rows: impl Iterator<Item = (impl Into<String>, &'a str)>) -> Element {
     group("dl", rows.flat_map(|(key, words)| [text("dt", key), text("dd.muted", words)]))
-}
-
-/// A flat version of the message's shape in the scene.
-fn message_icon(kind: Kind) -> Element {
-    icon([path(match kind {
-        Kind::Append(_) => "M1 1.5h12v3H1zM1 5.5h12v3H1zM1 9.5h12v3H1z",
-        Kind::Heartbeat => "M4 7a3 3 0 0 0 6 0a3 3 0 0 0-6 0",
-        Kind::Answer => "M4 3.5L13 7l-9 3.5z",
-        Kind::Vote => "M2 2h10v10H2zM4 4v6h6V4z",
-        Kind::Snapshot => "M5.5 1h3q3 0 3 3v6q0 3-3 3h-3q-3 0-3-3V4q0-3 3-3",
-        Kind::Lease => "M1 7a6 6 0 0 0 12 0A6 6 0 0 0 1 7M3 7a4 4 0 0 1 8 0a4 4 0 0 1-8 0",
-        Kind::Start => "M0 1.5L13 7L0 12.5z",
-    })])
 }

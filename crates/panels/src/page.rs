@@ -11,6 +11,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::backfill_gap::BackfillGap;
+use switchyard_view::breadcrumb::Breadcrumb;
 use switchyard_view::captions::Caption;
 use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
@@ -41,7 +42,6 @@ use crate::lab::worksheet_ui;
 use crate::menu::menu_ui;
 use crate::outbox::Outbox;
 use crate::panel_layout::{DETAILS_WIDTH, LayoutKind};
-use crate::scene_tools::scene_tools_ui;
 use crate::tab::TabView;
 use crate::ui_colours::UiColours;
 use crate::widgets::show_scroll_bars;
@@ -50,6 +50,7 @@ use crate::widgets::show_scroll_bars;
 #[derive(Debug)]
 pub struct PageView {
     pub state: PageState,
+    pub breadcrumb: Breadcrumb,
     pub scene: SceneView,
     pub bar: ActionBarView,
     pub metrics: MetricsView,
@@ -152,19 +153,13 @@ impl PageUi {
         let strip = parts.draw_strip(metrics, &mut free, out);
         parts.draw_timeline(bar.timeline, strip.time_axis, out);
         let add_job = parts.draw_add_job(free, out);
-        let breadcrumb = cards_ui(
-            ctx,
-            (cards, view.legend.by.palette()),
-            (card_places, free),
-            parts.is_interactive(),
-            out,
-        );
+        cards_ui(ctx, (cards, view.legend.by.palette()), card_places, out);
         dialogs_ui(ctx, view, out);
 
         Drawn {
             free,
             caption: parts.layout.caption,
-            breadcrumb: breadcrumb.or(add_job),
+            breadcrumb: add_job,
             gap: strip.gap,
             editor,
             is_animated,
@@ -184,7 +179,7 @@ impl PageUi {
         }
     }
 
-    /// Draws Details and the tools that come with it. Returns the room for the script editor, if that is open.
+    /// Draws Details. Returns the room for the script editor, if that is open.
     fn draw_details(&mut self, parts: &Parts<'_>, free: &mut Rect, out: &mut Outbox) -> Option<Rect> {
         let &Parts { ctx, view, contents, layout, backdrop, .. } = parts;
         let mut editor = None;
@@ -198,9 +193,6 @@ impl PageUi {
                     self.resize_ui(ui, place);
                 }
             });
-        }
-        if view.tab.is_some() && layout.kind == LayoutKind::Desktop && view.lab.is_none() {
-            *free = scene_tools_ui(ctx, view, *free, out);
         }
         editor
     }
@@ -230,10 +222,17 @@ impl PageUi {
 
 /// Draws the dialogs on top of all panels.
 pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
+    crate::header::main_menu_ui(ctx, view);
+    if view.state.settings {
+        crate::cluster_settings::cluster_settings_ui(ctx, view);
+    }
+    if view.state.legend {
+        crate::legend::legend_ui(ctx, &view.legend);
+    }
     if view.state.help {
         match &view.scene.cover {
             Some(cover) => shortcuts_ui(ctx, cover.shortcuts),
-            None => help_ui(ctx, &view.legend),
+            None => help_ui(ctx),
         }
     }
     if let Some(import) = &view.import {

@@ -1,13 +1,14 @@
 //! Where the caption, the scene, the metrics, Details and the action bar are, on pages of every size.
 //!
-//! The bands depend on the size of the page alone, so nothing moves when a caption changes. All lengths are logical pixels.
+//! The header and the bar depend on the size of the page alone, so no control moves when a caption changes.
+//! All lengths are logical pixels.
 
 use egui::Rect;
 use switchyard_view::embed::Controls;
 
 use crate::control::{take_bottom, take_right, take_top};
 
-/// A page that is lower than this has no header, and only one row of actions.
+/// A page that is lower than this has a thin header, and only one row of actions.
 const LOW: f32 = 560.0;
 /// Narrower pages are laid out for phones.
 pub const MIDDLE: f32 = 700.0;
@@ -42,6 +43,14 @@ pub(crate) enum LayoutKind {
 }
 
 impl LayoutKind {
+    pub(crate) const fn header_height(self) -> f32 {
+        match self {
+            LayoutKind::Desktop => 60.0,
+            LayoutKind::Tablet | LayoutKind::Phone => 44.0,
+            LayoutKind::Compact => 32.0,
+        }
+    }
+
     pub(crate) fn of(page: Rect, controls: Controls) -> Self {
         match page.width() {
             _ if controls != Controls::Full || page.height() < LOW => LayoutKind::Compact,
@@ -58,6 +67,8 @@ pub(crate) struct Contents {
     pub controls: Controls,
     /// Whether there is a caption. Only an embed without controls can do without one.
     pub caption: bool,
+    /// The height that the caption needs at its smallest size, if that is more than usual.
+    pub caption_height: f32,
     /// Whether a lab or an incident is being played.
     pub lab: bool,
     /// Whether the lab's step has too many buttons for one row of a small page.
@@ -118,26 +129,27 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         contents.investigation || contents.attempts || contents.details && contents.worksheet.is_some();
     let mut rest = page;
     let header = (contents.controls == Controls::Full).then(|| match kind {
-        LayoutKind::Desktop => page.with_max_y(page.top() + 60.0),
-        LayoutKind::Compact => page.with_max_y(page.top() + 44.0),
-        LayoutKind::Tablet | LayoutKind::Phone => take_top(&mut rest, 48.0),
+        LayoutKind::Desktop => page.with_max_y(page.top() + kind.header_height()),
+        _ => take_top(&mut rest, kind.header_height()),
     });
     let caption = contents.caption.then(|| {
-        let height = match kind {
+        let usual: f32 = match kind {
             LayoutKind::Desktop => 96.0,
             LayoutKind::Tablet => 84.0,
-            LayoutKind::Phone if is_tall && !is_crowded => 148.0,
-            LayoutKind::Phone => 124.0,
-            LayoutKind::Compact if is_narrow && contents.controls == Controls::None => 84.0,
+            LayoutKind::Phone if contents.lab && is_tall && !is_crowded => 148.0,
+            LayoutKind::Phone if contents.lab => 124.0,
+            LayoutKind::Phone => 96.0,
+            LayoutKind::Compact if is_narrow && contents.controls != Controls::Minimal => 84.0,
             LayoutKind::Compact if is_narrow && page.height() >= LOW => 140.0,
             LayoutKind::Compact if is_narrow => 116.0,
+            LayoutKind::Compact if header.is_some() => 64.0,
             LayoutKind::Compact => 78.0,
         };
-        take_top(&mut rest, height)
+        take_top(&mut rest, usual.max(contents.caption_height.min(0.3 * page.height()).round()))
     });
     let stacked_actions = match kind {
         LayoutKind::Phone if is_crowded && !contents.many_buttons => Some(44.0),
-        LayoutKind::Phone if is_tall || contents.lab || contents.wide_control => Some(96.0),
+        LayoutKind::Phone => Some(92.0),
         LayoutKind::Compact if is_narrow && contents.investigation => Some(40.0),
         LayoutKind::Compact
             if is_narrow && (contents.lab || contents.wide_control)
@@ -145,13 +157,12 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         {
             Some(84.0)
         }
-        LayoutKind::Phone => Some(44.0),
         LayoutKind::Compact if is_narrow => Some(40.0),
         _ => None,
     };
     let bar = (contents.controls != Controls::None).then(|| {
         let one_row = if kind == LayoutKind::Compact { 54.0 } else { 72.0 };
-        take_bottom(&mut rest, stacked_actions.map_or(one_row, |actions| actions + 58.0))
+        take_bottom(&mut rest, stacked_actions.map_or(one_row, |actions| actions + 52.0))
     });
     let mut layout = PanelLayout {
         kind,
@@ -278,6 +289,7 @@ mod tests {
             Contents {
                 controls: Controls::Full,
                 caption: true,
+                caption_height: 0.0,
                 lab: false,
                 many_buttons: false,
                 worksheet: None,
@@ -334,7 +346,7 @@ mod tests {
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
             let verdict = verdict && LayoutKind::of(page(width, height), controls) == LayoutKind::Desktop;
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, investigation: false, attempts: false, lead: verdict, table: false, wide_control: wide_diagram, focused, details, details_width };
+            let contents = Contents { controls, caption: true, caption_height: 0.0, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, investigation: false, attempts: false, lead: verdict, table: false, wide_control: wide_diagram, focused, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

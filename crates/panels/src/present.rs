@@ -5,12 +5,13 @@ use egui::{
 };
 use switchyard_actions::intent::{Intent, PresentIntent, RaftIntent};
 use switchyard_view::captions::{Caption, Topic};
+use switchyard_view::embed::Controls;
 use switchyard_view::present::{DEMONSTRATIONS, PresentView};
 
 use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width};
-use crate::header::logo;
+use crate::header::home_link;
 use crate::html::{self, group, text};
 use crate::outbox::Outbox;
 use crate::page::{Drawn, PageUi, PageView, area};
@@ -39,7 +40,7 @@ impl PageUi {
         let band = take_top(&mut free, if is_narrow { 136.0 } else { 106.0 });
         let bottom = take_bottom(&mut free, if is_narrow { 124.0 } else { 84.0 });
         let frame = Frame::new().fill(UiColours::of_context(ctx).panel);
-        area(ctx, "caption", band, frame, |ui| sentence_ui(ui, caption, is_narrow));
+        area(ctx, "caption", band, frame, |ui| sentence_ui(ui, view, caption, is_narrow));
         if let PresentView::Slides { figure: Some(figure), .. } = bar {
             area(ctx, "diagram", free, frame, |ui| figure_ui(ui, figure));
         }
@@ -62,7 +63,7 @@ impl PageUi {
                 .shrink2(vec2(if is_narrow { 12.0 } else { 32.0 }, if is_narrow { 12.0 } else { 20.0 }));
             match bar {
                 PresentView::Choice { .. } if view.scene.name.is_some() => {
-                    controls_ui(ui, &view.scene.controls, room, out);
+                    controls_ui(ui, &view.scene, room, false, out);
                 }
                 PresentView::Choice { next } => choice_ui(ui, room, *next, is_narrow, out),
                 PresentView::Slides { phases, current, is_last, .. } => {
@@ -121,12 +122,13 @@ pub fn blank_ui(ctx: &Context, out: &mut Outbox) {
     });
 }
 
-fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool) {
+fn sentence_ui(ui: &Ui, view: &PageView, caption: &Caption, is_narrow: bool) {
+    let (is_whole, is_close_up) = (view.scene.presents_whole_caption, view.breadcrumb.is_close_up);
     let band = ui.max_rect();
     let (middle, side) = if is_narrow {
         (band.top() + 24.0, 12.0)
     } else {
-        (band.center().y, if caption.topic == Topic::RaftStep { 140.0 } else { 80.0 })
+        (band.center().y, if is_whole || is_close_up { 140.0 } else { 80.0 })
     };
     // A slide's supporting line is its subject. That of other captions is too long for the back row.
     let subject = if caption.topic == Topic::LabStep { &caption.body } else { "" };
@@ -135,13 +137,15 @@ fn sentence_ui(ui: &Ui, caption: &Caption, is_narrow: bool) {
         if is_narrow { "div.slide.narrow" } else { "div.slide" },
         [text("p.muted", subject), text("h2", sentence)],
     )
-    .with((caption.topic == Topic::RaftStep).then(|| text("p.muted", &caption.body)));
+    .with(is_whole.then(|| text("p.muted", &caption.body)));
     html::show(ui, "caption", band.shrink2(vec2(side, 4.0)), slide);
     let row = Rect::from_x_y_ranges(band.left() + 24.0..=band.right() - 8.0, middle - 22.0..=middle + 22.0);
-    let can_undo = caption.topic == Topic::RaftStep && !caption.offers.is_empty();
+    let can_undo = is_whole && !caption.offers.is_empty();
     let undo = can_undo.then(|| text("button.quiet", "Undo").sends(&Intent::Undo).repeats());
     let exit = text("button.quiet", "Exit").sends(&Intent::ToggleProjector);
-    html::show(ui, "header", row, group("div.masthead", [group("div", [logo()])]).with(undo).with([exit]));
+    let zoom_out = is_close_up.then(|| text("button.quiet", "Zoom out").sends(&Intent::Home));
+    let home = group("div.breadcrumb", (view.state.controls == Controls::Full).then(home_link));
+    html::show(ui, "header", row, group("div.masthead", [home]).with(undo.or(zoom_out)).with([exit]));
 }
 
 fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox) {

@@ -1,7 +1,7 @@
 //! Raft by hand: the diagram, the selection's card, and the column beside them. `web/raft.css` lays them out.
 
 use egui::{Context, Frame, Rect, Ui, vec2};
-use switchyard_actions::intent::{Intent, RaftIntent, TeachIntent};
+use switchyard_actions::intent::{Intent, RaftIntent};
 use switchyard_actions::raft_by_hand::{Logs, Move, Selection, violation_title};
 use switchyard_actions::words::capitalised;
 use switchyard_view::scenes::StripChart;
@@ -29,17 +29,11 @@ pub(crate) fn stage_area(
 ) -> Rect {
     let veil = UiColours::of_context(ctx).backdrop.gamma_multiply(0.95);
     area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
-        let links = [
-            text("button", "Hand out")
-                .sends(&Intent::Teach(TeachIntent::HandOut))
-                .set("title", "Give students this state, with a goal"),
-            crate::metrics::lab_link(RaftStage::LAB),
-        ];
         let side = if has_history {
             Some(history(stage))
         } else {
             column(stage, room, is_interactive)
-                .map(|column| column.with(links.into_iter().filter(|_| is_interactive)))
+                .map(|column| column.with(is_interactive.then(|| crate::metrics::lab_link(RaftStage::LAB))))
         };
         // The timeline reaches into the bottom of the room.
         html::show(

@@ -1,6 +1,6 @@
 //! The playback speed, as a logarithmic slider.
 
-use egui::{Align2, FontId, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
+use egui::{Align2, FontId, Key, Rect, Response, Sense, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::pace;
 use switchyard_view::action_bar::ActionBarView;
@@ -14,21 +14,21 @@ use crate::widgets::medium_font;
 /// For a menu: the slider, below the requested and the actual speed. Returns the slider.
 pub(crate) fn speed_ui(ui: &mut Ui, view: &ActionBarView, out: &mut Outbox) -> Response {
     let rect =
-        ui.allocate_exact_size(vec2(ui.available_width(), 54.0), Sense::hover()).0.shrink2(vec2(8.0, 4.0));
+        ui.allocate_exact_size(vec2(ui.available_width(), 54.0), Sense::hover()).0.shrink2(vec2(10.0, 4.0));
     let (colors, painter) = (UiColours::of(ui), ui.painter());
     painter.text(
         rect.min,
         Align2::LEFT_TOP,
         format!("Speed: {}", pace::words(view.pace.speed)),
-        medium_font(13.0),
+        medium_font(15.0),
         colors.text,
     );
     if let Some(actual) = &view.actual_speed {
         painter.text(
             rect.right_top(),
             Align2::RIGHT_TOP,
-            format!("Actual speed: {actual}"),
-            FontId::proportional(13.0),
+            format!("Actual: {actual}"),
+            FontId::proportional(14.0),
             colors.muted,
         );
     }
@@ -40,7 +40,7 @@ fn slider(ui: &Ui, rect: Rect, speed: f64, out: &mut Outbox) -> Response {
     let response = response.on_hover_text("Speed: simulated seconds per second ([ and ])");
     response.widget_info(|| egui::WidgetInfo::slider(true, speed, "Speed"));
     step_without_pointer(ui, &response, speed, out);
-    let (from, to) = (rect.left() + 5.0, rect.right() - 5.0);
+    let (from, to) = (rect.left() + 8.0, rect.right() - 8.0);
     let x_of = |speed: f64| egui::lerp(from..=to, pace::position(speed) as f32);
     if let Some(at) = response.interact_pointer_pos() {
         let wished = pace::at(f64::from((at.x - from) / (to - from)));
@@ -51,20 +51,16 @@ fn slider(ui: &Ui, rect: Rect, speed: f64, out: &mut Outbox) -> Response {
     let colours = UiColours::of(ui);
     let painter = ui.painter();
     let middle = rect.center().y;
-    painter.hline(from..=to, middle, Stroke::new(1.5, colours.line_strong));
-    for step in pace::STEPS {
-        let real_time = (step - 1.0).abs() < 1e-9;
-        let reach = if real_time { 5.0 } else { 3.0 };
-        painter.vline(x_of(step), middle - reach..=middle + reach, Stroke::new(1.0, colours.line_strong));
+    let handle = pos2(x_of(speed), middle);
+    for (end, color) in [(pos2(to, middle), colours.line_strong), (handle, colours.muted)] {
+        painter.rect_filled(Rect::from_min_max(pos2(from, middle), end).expand(2.5), 2.5, color);
     }
-    let handle = Rect::from_center_size(pos2(x_of(speed), middle), vec2(8.0, 14.0));
-    let colour = if response.hovered() || response.dragged() { colours.text } else { colours.muted };
-    painter.rect_filled(handle, 2.0, colour);
+    painter.circle_filled(handle, 7.5, colours.muted);
     response
 }
 
 /// The index of the first step that is at least this fast.
-pub(crate) fn tick(speed: f64) -> usize {
+fn tick(speed: f64) -> usize {
     pace::STEPS.partition_point(|step| *step < speed * 0.999)
 }
 

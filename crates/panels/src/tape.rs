@@ -1,32 +1,25 @@
 //! The timeline along the action bar: a line with marks for what happened. Dragging it goes back in time.
 
-use egui::{
-    Align2, Color32, Context, CornerRadius, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2,
-    vec2,
-};
+use egui::{Context, CornerRadius, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
+use switchyard_actions::mark::Mark;
 use switchyard_view::tape::TapeView;
 
 use crate::access;
-use crate::control::take_right;
+use crate::control::SMALLEST_TEXT;
 use crate::focus::slider_key;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::area_at;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, strong_font, tooltip};
+use crate::widgets::strong_font;
 
-/// Room for the button that returns to the present.
-const LIVE: f32 = 66.0;
-/// Width of the branch selector.
-const BRANCHES: f32 = 220.0;
 /// An arrow key moves by this fraction of the run.
 const STEPS: f32 = 100.0;
 /// The height of the bands of terms.
-const BAND: f32 = 15.0;
-/// The heights of the rows that appear above the line: terms with job starts, and buttons.
-const HISTORY: f32 = 30.0;
-const BUTTONS: f32 = 30.0;
+const BAND: f32 = 19.0;
+/// The height of the terms and job starts that appear above the line.
+const HISTORY: f32 = 34.0;
 /// A click this close to a mark goes to that mark.
 const SNAP: f32 = 8.0;
 
@@ -35,7 +28,7 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
     let memory = Id::new("timeline is expanded");
     let is_expanded =
         expands && !view.counts_steps && ctx.data(|data| data.get_temp(memory)).unwrap_or(false);
-    let whole = line.with_min_y(line.top() - if is_expanded { HISTORY + BUTTONS } else { 0.0 });
+    let whole = line.with_min_y(line.top() - if is_expanded { HISTORY } else { 0.0 });
     // It straddles the edge of the action bar, so it lies above its neighbors.
     area_at(
         ctx,
@@ -52,31 +45,14 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
             }
             paint_line(ui.painter(), track, view, colors);
             let slider = seek_ui(ui, if is_expanded { track.union(history) } else { track }, view, out);
-            let mut has_focus = slider.has_focus();
-            if is_expanded {
-                let buttons = buttons_ui(ui, whole.with_max_y(whole.top() + BUTTONS), view, out);
-                has_focus |= buttons.iter().any(|button| {
-                    button.has_focus() || egui::Popup::is_id_open(ctx, button.id.with("popup"))
-                });
-            }
             // Don't expand when the pointer merely crosses the line on its way to a button.
             let rests = is_expanded || ui.input(|input| input.pointer.time_since_last_movement() > 0.2);
             let is_hovered = rests && ui.rect_contains_pointer(whole);
-            ui.data_mut(|data| data.insert_temp(memory, is_hovered || has_focus || slider.dragged()));
+            ui.data_mut(|data| {
+                data.insert_temp(memory, is_hovered || slider.has_focus() || slider.dragged())
+            });
         },
     );
-}
-
-fn buttons_ui(ui: &mut Ui, mut row: Rect, view: &TapeView, out: &mut Outbox) -> Vec<Response> {
-    let live = take_right(&mut row, LIVE);
-
-    let mut buttons = Vec::new();
-    if view.branches.len() > 1 {
-        buttons.push(branches_ui(ui, take_right(&mut row, BRANCHES).shrink2(vec2(6.0, 4.0)), view, out));
-    }
-
-    buttons.push(live_ui(ui, live, view, out));
-    buttons
 }
 
 fn paint_line(painter: &Painter, track: Rect, view: &TapeView, colors: &UiColours) {
@@ -92,10 +68,16 @@ fn paint_line(painter: &Painter, track: Rect, view: &TapeView, colors: &UiColour
         if (mark.at - earlier) * track.width() >= 12.0 {
             earlier = mark.at;
             painter.circle_filled(at(mark.at), 8.0, colors.panel);
-            paint_mark(painter, Rect::from_center_size(at(mark.at), vec2(11.0, 11.0)), mark.mark, colors);
+            if mark.mark == Mark::Switch {
+                let corners = [vec2(0.0, -5.0), vec2(5.0, 0.0), vec2(0.0, 5.0), vec2(-5.0, 0.0)];
+                let diamond = corners.map(|corner| at(mark.at) + corner).to_vec();
+                painter.add(egui::Shape::convex_polygon(diamond, colors.muted, Stroke::NONE));
+            } else {
+                paint_mark(painter, Rect::from_center_size(at(mark.at), vec2(11.0, 11.0)), mark.mark, colors);
+            }
         }
     }
-    painter.circle_filled(at(view.shown), 5.5, if view.live { colors.text } else { colors.info });
+    painter.circle_filled(at(view.shown), 6.0, if view.live { colors.text } else { colors.info });
 }
 
 /// What the pointer, keys and screen readers do with the timeline.
@@ -167,7 +149,8 @@ fn paint_history(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiCol
             continue;
         };
         painter.rect_filled(rect, CornerRadius::ZERO, colours.term(term));
-        let name = painter.layout_no_wrap(format!("term {term}"), strong_font(12.0), colours.on_term);
+        let name =
+            painter.layout_no_wrap(format!("term {term}"), strong_font(SMALLEST_TEXT), colours.on_term);
         if name.size().x + 8.0 < rect.width() {
             let at = pos2(rect.left() + 4.0, rect.center().y - name.size().y / 2.0);
             painter.galley(at, name, colours.on_term);
@@ -184,69 +167,4 @@ fn paint_history(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiCol
         let ends = [pos2(x(left), tape.top()), pos2(x(left), tape.bottom())];
         painter.extend(egui::Shape::dashed_line(&ends, Stroke::new(1.0, colours.muted), 3.0, 3.0));
     }
-}
-
-fn live_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Response {
-    let colours = UiColours::of(ui);
-    let response = ui.interact(rect, ui.id().with("live"), Sense::click());
-    response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, !view.live, "Live"));
-    let pill = Rect::from_center_size(rect.center(), vec2(46.0, 18.0));
-    let (fill, edge, words) = match view.live {
-        true => (Color32::TRANSPARENT, Stroke::new(1.0, colours.line_strong), colours.muted),
-        false => (colours.raised, Stroke::new(1.0, colours.info), colours.text),
-    };
-    let edge = if response.has_focus() { Stroke::new(2.0, colours.info) } else { edge };
-    ui.painter().rect(pill, CornerRadius::same(9), fill, edge, egui::StrokeKind::Inside);
-    ui.painter().text(pill.center(), Align2::CENTER_CENTER, "Live", strong_font(12.0), words);
-    let about = match view.live {
-        true => "You are watching live.".to_owned(),
-        false => format!(
-            "You are viewing the cluster as it was {}. {}",
-            view.behind,
-            tooltip("Return to the present", &Intent::GoLive)
-        ),
-    };
-    if response.clicked() && !view.live {
-        out.push(Intent::GoLive);
-    }
-    response.on_hover_text(about)
-}
-
-fn branches_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Response {
-    let colours = UiColours::of(ui);
-    let response = ui.interact(rect, ui.id().with("branches"), Sense::click());
-    let name = view.branches.get(view.branch).map_or("", String::as_str);
-    response.widget_info(|| {
-        egui::WidgetInfo::labeled(egui::WidgetType::ComboBox, true, format!("Timeline: {name}"))
-    });
-    ui.painter().rect(
-        rect,
-        CornerRadius::same(4),
-        colours.raised,
-        Stroke::new(1.0, if response.has_focus() { colours.info } else { colours.line_strong }),
-        egui::StrokeKind::Inside,
-    );
-    let words = match rect.width() > 150.0 {
-        true => format!("Timeline {}: {name}", view.branch + 1),
-        false => format!("Timeline {}", view.branch + 1),
-    };
-    let inner = rect.shrink2(vec2(7.0, 0.0));
-    ui.painter().with_clip_rect(inner).text(
-        inner.left_center(),
-        Align2::LEFT_CENTER,
-        words,
-        medium_font(12.0),
-        colours.text,
-    );
-    egui::Popup::menu(&response).show(|ui| {
-        for (place, name) in view.branches.iter().enumerate() {
-            if ui.selectable_label(place == view.branch, format!("Timeline {}: {name}", place + 1)).clicked()
-            {
-                out.push(Intent::SwitchBranch(place));
-            }
-        }
-    });
-    response.on_hover_text(
-        "Making a change after rewinding, or undoing an action, starts a new timeline. The old ones are kept.",
-    )
 }

@@ -117,7 +117,7 @@ impl<'a> Context<'a> {
     pub(super) fn fabric(&self, command: &str) -> Result<&'a Fabric, Complaint> {
         self.world.fabric().ok_or_else(|| {
             Complaint(format!(
-                "{command}: this cluster has no hardware model\nChoose a hardware preset under New cluster, or set \"hardware\" in the scenario."
+                "{command}: this cluster has no hardware model\nChoose a hardware preset under Build a cluster, or set \"hardware\" in the scenario."
             ))
         })
     }

@@ -5,6 +5,8 @@ use switchyard_actions::policy::PolicyView;
 use switchyard_actions::words::{clock, clock_millis, counted, day};
 use switchyard_sim::World;
 
+use crate::automation::DaemonSettings;
+
 /// From this share of the requested speed on, the actual speed isn't worth mentioning.
 const KEEPS_UP: f64 = 0.85;
 
@@ -18,6 +20,7 @@ pub struct ActionBarView {
     /// The actual speed, if this computer can't keep up with the requested one.
     pub actual_speed: Option<String>,
     pub policy: PolicyView,
+    pub daemons: DaemonSettings,
     /// The cluster's label, such as `32 nodes, Slurm`.
     pub cluster: String,
     /// Whether the run's trace has recorded waits, so that the replay check is offered.
@@ -35,6 +38,7 @@ impl ActionBarView {
             day: None,
             actual_speed: None,
             policy: PolicyView::of(world),
+            daemons: DaemonSettings::of(world),
             cluster: format!("{}, {scheduler}", counted(nodes, "node")),
         };
         view.follow(world, pace);

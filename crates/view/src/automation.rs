@@ -12,10 +12,29 @@ const FINDINGS_SHOWN: usize = 3;
 const IDLE_LIMIT: SimDuration = SimDuration::from_secs(12 * 3_600);
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct AutomationView {
+pub struct DaemonSettings {
     /// Each daemon with its name, description and mode.
     pub daemons: [(Daemon, &'static str, &'static str, Mode); 3],
     pub acts_on_absent_evidence: bool,
+}
+
+impl DaemonSettings {
+    pub const RULE: &str = "Never act on missing data";
+    pub const ABOUT_RULE: &str = "When this is off, the daemons treat a missing reading as a bad one.";
+
+    pub fn of(world: &World) -> Self {
+        let operations = world.operations();
+        DaemonSettings {
+            daemons: Daemon::ALL
+                .map(|daemon| (daemon, daemon_name(daemon), about(daemon), operations.mode(daemon))),
+            acts_on_absent_evidence: operations.acts_on_absent_evidence(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct AutomationView {
+    pub settings: DaemonSettings,
     /// Labels and commands for injecting or clearing faults.
     pub trials: Vec<(String, Vec<Command>)>,
     /// Metrics. Empty while faults are hidden, because the numbers would reveal them.
@@ -73,9 +92,7 @@ impl AutomationView {
         });
         let is_open = !world.has_hidden_faults();
         AutomationView {
-            daemons: Daemon::ALL
-                .map(|daemon| (daemon, daemon_name(daemon), about(daemon), operations.mode(daemon))),
-            acts_on_absent_evidence: operations.acts_on_absent_evidence(),
+            settings: DaemonSettings::of(world),
             trials: if is_open { trials(world) } else { Vec::new() },
             figures: if is_open { figures(operations.tally(), other, world.price()) } else { Vec::new() },
             other: baseline.map(|baseline| baseline.label.clone()),

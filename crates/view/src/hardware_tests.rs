@@ -98,10 +98,6 @@ fn an_open_h100_names_its_parts() {
     assert_eq!(["GPU ", "NVSwitch ", "CPU", "7"].map(count), [8, 4, 2, 1]);
     insta::assert_snapshot!(hardware_labels::callouts(&scene)[1].detail, @"18 links per GPU, 450 GB/s each way");
     assert!(scene.hardware.open.unwrap().link_traffic.iter().all(Option::is_some));
-    assert_eq!(
-        cards.trail.iter().map(|crumb| &*crumb.label).collect::<Vec<_>>(),
-        ["Cluster", "Rack R1", "n1"]
-    );
     assert_eq!(cards.node.unwrap().tenants[0].share, "GPUs 0–7");
 }
 

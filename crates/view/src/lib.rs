@@ -8,6 +8,7 @@ pub mod action_bar;
 pub mod announce;
 pub mod automation;
 pub mod backfill_gap;
+pub mod breadcrumb;
 pub mod captions;
 pub mod cards;
 pub mod changes;

@@ -200,7 +200,7 @@ fn cluster(world: &World) -> MenuGroup {
         (Intent::ShowSubmitJob(true), "Submit a job"),
         (Intent::ShowNewReservation(true), "Reserve nodes"),
         (Intent::OpenTab(Tab::Automation), "Set up automation"),
-        (Intent::ShowNewCluster(true), "New cluster"),
+        (Intent::ShowNewCluster(true), "Build a cluster"),
     ];
     if world.fabric().is_some() {
         acts.insert(2, (Intent::Select(Some(Thing::Part(Part::Leaf(0)))), "Show the network"));

@@ -18,14 +18,19 @@ pub struct PageState {
     /// Whether Details shows the selection. The view behind it comes back when the selection is cleared.
     inspecting: bool,
     pub new_cluster: bool,
+    /// Whether that form was opened to try a change to a checked replay.
+    is_what_if: bool,
     pub replay_check: bool,
+    /// Whether the settings of the scheduler and the daemons are open.
+    pub settings: bool,
+    pub legend: bool,
     /// The node that has been pulled out of its rack.
     pub open_node: Option<NodeId>,
     /// The form for a job or a reservation, while one is open.
     pub form: Option<FormKind>,
     /// How much of the page is shown around the scene.
     pub controls: Controls,
-    /// Whether the help on shortcuts and icons is shown.
+    /// Whether the shortcuts are shown.
     pub help: bool,
     captions_off: bool,
     /// Whether the page is enlarged for a projector.
@@ -59,13 +64,29 @@ impl PageState {
 
     /// The view for a link: `Some(None)` if Details was closed, and nothing if it was never touched.
     pub fn dock(&self) -> Option<Option<Tab>> {
+        if self.settings {
+            return Some(Some(Tab::Policy));
+        }
         (self.inspecting || self.open.is_some()).then(|| self.open_tab())
     }
 
     pub fn set_dock(&mut self, dock: Option<Option<Tab>>) {
+        self.settings = dock == Some(Some(Tab::Policy));
+        let dock = dock.filter(|_| !self.settings);
         self.inspecting = dock == Some(Some(Tab::Selected));
         let dock = dock.filter(|_| !self.inspecting);
         (self.open, self.tab) = (dock.map(|tab| tab.is_some()), dock.flatten().unwrap_or_default());
+    }
+
+    /// The name of the form that fills the page, and the intent that closes it.
+    pub const fn workspace(&self) -> Option<(&'static str, Intent)> {
+        if self.new_cluster {
+            Some((if self.is_what_if { "What if" } else { "Build a cluster" }, Intent::ShowNewCluster(false)))
+        } else if self.replay_check {
+            Some(("Replay check", Intent::ShowReplayCheck(false)))
+        } else {
+            None
+        }
     }
 
     /// Whether captions follow the consequences of actions and point at them in the scene.
@@ -75,13 +96,19 @@ impl PageState {
 
     /// Applies an intent to the page, and returns whether it was handled.
     pub fn apply(&mut self, intent: &Intent) -> bool {
+        // These open something that the settings would cover.
+        self.settings &= !matches!(
+            intent,
+            Intent::OpenTab(_) | Intent::ToggleDock | Intent::CloseDetails | Intent::ShowPage(Some(_))
+        );
         match intent {
+            Intent::OpenTab(Tab::Policy) => self.settings = true,
             Intent::OpenTab(Tab::Selected) => self.inspecting = true,
             Intent::OpenTab(tab) => (self.tab, self.open, self.inspecting) = (*tab, Some(true), false),
             Intent::ToggleDock => (self.open, self.inspecting) = (Some(self.open_tab().is_none()), false),
             Intent::CloseDetails => (self.open, self.inspecting) = (self.open.map(|_| false), false),
             Intent::ShowNewCluster(show) => {
-                self.new_cluster = *show;
+                (self.new_cluster, self.is_what_if) = (*show, self.replay_check);
                 self.replay_check &= !*show;
             }
             Intent::ShowReplayCheck(show) => {
@@ -103,19 +130,20 @@ impl PageState {
                 (self.projector, self.is_blank) = (!self.projector, false);
                 self.captions_off &= !self.projector;
             }
-            Intent::ShowPolicies(true) => self.set_dock(Some(Some(Tab::Policy))),
-            Intent::ShowPolicies(false) if self.open_tab() == Some(Tab::Policy) => self.set_dock(Some(None)),
-            Intent::ShowPolicies(false) => {}
+            Intent::ShowPolicies(show) => self.settings = *show,
+            Intent::ShowLegend(show) => self.legend = *show,
             Intent::ShowPage(page) => self.full_page = *page,
             Intent::ShowMenu(place) => self.menu = *place,
             Intent::TakePen(direction) => (self.pen, self.menu) = (*direction, None),
+            Intent::Dismiss if self.help => self.help = false,
+            Intent::Dismiss if self.legend => self.legend = false,
+            Intent::Dismiss if self.settings => self.settings = false,
             Intent::Dismiss if self.full_page.is_some() => self.full_page = None,
             Intent::Dismiss if self.menu.is_some() => self.menu = None,
             Intent::Dismiss if self.pen.is_some() => self.pen = None,
             Intent::Dismiss if self.new_cluster => self.new_cluster = false,
             Intent::Dismiss if self.replay_check => self.replay_check = false,
             Intent::Dismiss if self.form.is_some() => self.form = None,
-            Intent::Dismiss if self.help => self.help = false,
             Intent::ReadMessage(number) => self.message = *number,
             Intent::FilterEvents(filter) => self.filter = *filter,
             Intent::GanttBy(lane) => self.lanes = *lane,
@@ -174,10 +202,14 @@ mod tests {
         page.apply(&Intent::ToggleHelp);
         assert!(page.apply(&Intent::Dismiss) && !page.help);
         assert!(!page.apply(&Intent::Dismiss), "now it is for what lies below");
-        page.apply(&Intent::ShowPolicies(true));
-        page.apply(&Intent::ShowPolicies(true));
-        assert_eq!(page.open_tab(), Some(Tab::Policy));
+    }
+
+    #[test]
+    fn the_policy_tab_of_a_link_opens_the_settings() {
+        let mut page = PageState::default();
+        page.set_dock(Some(Some(Tab::Policy)));
+        assert_eq!((page.settings, page.open_tab(), page.dock()), (true, None, Some(Some(Tab::Policy))));
         page.apply(&Intent::ShowPolicies(false));
-        assert_eq!(page.open_tab(), None);
+        assert_eq!((page.settings, page.dock()), (false, None));
     }
 }

@@ -108,11 +108,14 @@ impl Platform for Shell {
             Command::SetAddress(fragment) => shell::set_address(fragment),
             Command::PushAddress(fragment) => shell::push_address(fragment),
             Command::SetRun(run) => shell::set_run(&run.to_string()),
+            Command::SetLevels(levels) => shell::set_levels(levels),
             Command::SetTitle(title) => shell::set_title(title),
             Command::SetSlide(index) => shell::set_slide(index),
             Command::HideOpening => shell::hide_opening(),
             Command::ShowLinkError(message) => shell::notify(message),
-            Command::Share { fragment, about, report } => shell::share(fragment, about, report),
+            Command::Share { fragment, about, report, options } => {
+                shell::share(fragment, about, report, options)
+            }
             Command::OpenEssay => shell::open_essay(),
             Command::OpenManual => shell::open_manual(),
             Command::OpenInNewTab(url) => shell::open(url, "_blank", "noopener,noreferrer"),

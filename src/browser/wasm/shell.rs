@@ -49,7 +49,7 @@ extern "C" {
     #[wasm_bindgen(js_name = openEssay)]
     pub(super) fn open_essay();
     pub(super) fn notify(sentence: &str);
-    pub(super) fn share(fragment: &str, about: &str, report: &str);
+    pub(super) fn share(fragment: &str, about: &str, report: &str, options: &str);
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "progress"])]
@@ -148,6 +148,8 @@ extern "C" {
     pub(super) fn push_address(fragment: &str);
     #[wasm_bindgen(js_name = setRun)]
     pub(super) fn set_run(run: &str);
+    #[wasm_bindgen(js_name = setLevels)]
+    pub(super) fn set_levels(levels: &str);
     #[wasm_bindgen(js_name = setTitle)]
     pub(super) fn set_title(title: &str);
     #[wasm_bindgen(js_name = setSlide)]

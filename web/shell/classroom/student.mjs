@@ -231,7 +231,7 @@ function showLabs() {
     const sum = (/** @type {'points' | 'possible'} */ key) => work.labs.reduce((sum, { standing }) => sum + (standing?.[key] ?? 0), 0);
     list.replaceChildren(...work.labs.map((lab) => row(work, lab)));
     total.textContent = work.version > 1 ? phrase('your_score', { points: sum('points'), possible: sum('possible') }) : '';
-    submit.classList.toggle('first', work.labs.every((lab) => work.isFinished(lab)));
+    submit.classList.toggle('gold', work.labs.every((lab) => work.isFinished(lab)));
     identity.update();
   };
   work.save();

@@ -50,7 +50,7 @@ addEventListener('keydown', ({ key }) => key === 'Escape' && document.querySelec
  */
 export function showDialog(title, ...contents) {
   closeDialog();
-  const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: closeDialog }, '×');
+  const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: closeDialog });
   const status = make('p', { className: 'fine', role: 'status' });
   const card = make('div', { className: 'card' }, make('h1', { dir: 'auto' }, title), ...contents, status, close);
   return openDialog(make('dialog', { id: 'classroom', ariaLabel: title, onclose: closeDialog }, card));
@@ -131,7 +131,7 @@ export function button(label, action, properties) {
   return made;
 }
 
-export const MAIN = { className: 'first' };
+export const MAIN = { className: 'gold' };
 export const QUIET = { className: 'plain' };
 
 /** @param {(Node | string)[]} all */

@@ -16,9 +16,9 @@ const HERO_JOBS = { running: '#8160dc', reserved: '#429cec', yours: '#e567ad' };
 /** The author's colors by role, kept for the next dialog. @type {Map<string, string>} */
 const picked = new Map();
 
-/** @param {string} fragment */
-export function embedPanel(fragment) {
-  const kinds = kindsFor(fragment);
+/** @param {string} fragment @param {string | null} [standaloneScene] */
+export function embedPanel(fragment, standaloneScene) {
+  const kinds = kindsFor(fragment, standaloneScene);
   const kind = make('select', { onchange: showKind }, ...kinds.map(({ name }) => make('option', {}, name)));
   const theme = choice('Theme', { '': 'Match my page', light: 'Light', dark: 'Dark' }, update);
   const format = choice('Format', Object.fromEntries(Object.keys(FORMATS).map((name) => [name, name])), update);
@@ -60,7 +60,7 @@ export function embedPanel(fragment) {
   }
 
   showKind();
-  const buttons = make('div', { className: 'buttons' }, make('button', { className: 'first', onclick: copy }, 'Copy embed code'));
+  const buttons = make('div', { className: 'buttons' }, make('button', { className: 'gold', onclick: copy }, 'Copy embed code'));
   const element = make('div', { className: 'embed' },
     make('div', { className: 'options' }, make('label', {}, 'Embed as', kind), make('div', {}, make('h2', {}, 'Theme'), theme.element), palette),
     preview,

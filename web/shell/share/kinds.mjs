@@ -21,16 +21,20 @@ export function downloadOf(attributes) {
   return `Readers download ${attributes.state ? 'up to 6' : 'about 2'} MB after your page has loaded.`;
 }
 
-/** @param {string} state the fragment of the run's link @returns {Kind[]} */
-export function kindsFor(state) {
+/**
+ * @param {string} state the fragment of the run's link
+ * @param {string | null} [standaloneScene] the scene's name, if it has no cluster
+ * @returns {Kind[]}
+ */
+export function kindsFor(state, standaloneScene) {
   /** @type {Kind[]} */
   const always = [
     { name: '3D cluster', attributes: { state }, colors: { ...JOBS, ...CARD } },
     { name: 'Hero for a front page', attributes: { hero: '' }, colors: HERO },
   ];
-  // Only the app can ask its reader for files, or show Raft by hand or a very large cluster.
+  // Only the app can ask its reader for files, or show a standalone scene or a very large cluster.
   const keys = new URLSearchParams(state);
-  if (keys.get('scene') === 'raft') return [{ ...always[0], name: 'Raft by hand' }];
+  if (standaloneScene) return [{ ...always[0], name: standaloneScene }];
   if ([...keys.keys()].some((key) => /^(trace|incident)/.test(key)) || Number(keys.get('nodes')) > FIGURE_NODES) return always;
   return [
     ...always,

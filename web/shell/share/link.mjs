@@ -19,6 +19,7 @@ export function linkPanel(fragment, about, report) {
 
   function update() {
     field.ariaLabel = shown.name;
+    [field.rows, field.wrap] = shown === asLink ? [1, 'off'] : [5, 'soft'];
     field.value = shown.text();
   }
 
@@ -34,6 +35,6 @@ export function linkPanel(fragment, about, report) {
     const onclick = () => navigator.share({ title: document.title, url: url() }).catch((error) => (error.name === 'AbortError' ? undefined : showAndCopy(asLink)));
     buttons.unshift(make('button', { onclick }, 'Send…'));
   }
-  buttons[0].className = 'first';
-  return { element: make('div', {}, make('p', {}, about), field, make('div', { className: 'buttons' }, ...buttons), status), update };
+  buttons[0].className = 'gold';
+  return { element: make('div', {}, make('p', {}, about), make('div', { className: 'buttons' }, ...buttons), field, status), update };
 }

@@ -12,7 +12,7 @@ import { copyText } from '../report.mjs';
 export function choice(name, labels, onchange) {
   const values = Object.keys(labels);
   const inputs = values.map((value, index) => make('input', { type: 'radio', name, value, checked: index === 0, onchange }));
-  const element = make('div', { className: 'choice', role: 'radiogroup', ariaLabel: name }, ...inputs.map((input) => make('label', {}, input, labels[input.value])));
+  const element = make('div', { className: 'segments choice', role: 'radiogroup', ariaLabel: name }, ...inputs.map((input) => make('label', {}, input, labels[input.value])));
   return {
     element,
     get value() { return inputs.find(({ checked }) => checked)?.value ?? values[0]; },

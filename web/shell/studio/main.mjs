@@ -1,4 +1,4 @@
-// The dialog that exports a picture of the scene alone, or a clip of the last action.
+// The dialog that exports a picture of the scene, or a clip of the last action.
 
 import { button, buttons, field, hint, MAIN, say, showDialog } from '../classroom/widgets.mjs';
 import { make } from '../make.mjs';
@@ -47,12 +47,18 @@ function show(name, isClip) {
     make('div', { className: 'size', hidden: !isClip }, field('Format', format), field('Seconds', seconds)),
     make('div', { className: 'size' }, field('Size', preset), field('Width', width), field('Height', height)),
     make('label', {}, option, isClip ? 'Captions and labels' : 'Transparent background'));
+  const asOnScreen = make('input', { type: 'checkbox', onchange: () => { fields.hidden = asOnScreen.checked; } });
+  const screenshot = make('label', { className: 'answer', hidden: isClip }, asOnScreen, 'With the caption and metrics, as on screen');
   const canvas = make('canvas', { hidden: true, role: 'img', ariaLabel: 'Preview' });
   const progress = make('progress', { hidden: true, ariaLabel: 'Progress' });
   let job = new AbortController();
   const cancel = button('Cancel', () => job.abort(new Error('Canceled.')), { hidden: true });
 
   async function save() {
+    if (asOnScreen.checked) {
+      window.wasmBindings.switchyard_html('intents', '', JSON.stringify([{ export: { save: 'scene' } }]));
+      return;
+    }
     if (![seconds, width, height].every((input) => input.reportValidity())) return;
     const size = { width: width.valueAsNumber, height: height.valueAsNumber };
     Object.assign(canvas, size, { hidden: false });
@@ -76,7 +82,7 @@ function show(name, isClip) {
   }
 
   const about = isClip ? 'The clip starts a second before your last action. Your run stays as it is.' : 'The picture shows the cluster from where you are looking now, without any controls.';
-  const dialog = showDialog(isClip ? 'Export a clip' : 'Export a picture', hint(about), fields, canvas, progress, buttons(button('Save', save, MAIN), cancel));
+  const dialog = showDialog(isClip ? 'Export a clip' : 'Export a picture', hint(about), screenshot, fields, canvas, progress, buttons(button('Save', save, MAIN), cancel));
   dialog.addEventListener('close', () => cancel.click());
   dialog.querySelector('.close')?.addEventListener('click', () => cancel.click());
 }

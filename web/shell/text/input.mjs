@@ -79,7 +79,7 @@ function onClick(event) {
   if (!control || (control.matches('a') && (event.ctrlKey || event.metaKey || event.shiftKey))) return;
   event.preventDefault();
   // This closes the header's menu, so a dialog that it opens must return the focus to the menu's button.
-  if (control.matches('.popup [data-sets]:focus')) focusOpener();
+  if (control.matches('.popup [data-sets]:not([aria-expanded]):focus')) focusOpener();
   send(control, control.getAttribute('value') ?? '');
 }
 

@@ -82,9 +82,9 @@ pub enum Intent {
     PartitionDuringWrite,
     /// The run goes back to just before the visitor's last action, which stays available as a branch.
     Undo,
-    /// Open or close the New cluster dialog.
+    /// Open or close Build a cluster.
     ShowNewCluster(bool),
-    /// An action in the New cluster form.
+    /// An action in Build a cluster.
     Planner(PlannerIntent),
     /// The replay check opens or closes.
     ShowReplayCheck(bool),
@@ -146,11 +146,15 @@ pub enum Intent {
     Enter(Arc<str>),
     /// Tab-complete this line in the terminal.
     Complete(Arc<str>),
-    /// Open or close the Scheduler view.
+    /// Open or close the settings of the scheduler and the daemons.
     ShowPolicies(bool),
     /// Open a page over the cluster, or return to the cluster.
     ShowPage(Option<FullPage>),
     OpenScene(Scene),
+    /// Go to the first scene. If that is open already, it keeps its run.
+    GoHome,
+    /// Open a view of Details that has a card in Scenes. A lab, or a scene without a cluster, gives way to the first scene.
+    OpenTool(Tab),
     /// Glide to an object, or back to the whole cluster. This opens or closes a node as needed.
     LookAt(Option<Thing>),
     /// Choose what job colors represent.
@@ -201,6 +205,8 @@ pub enum Intent {
     OpenNode(Option<NodeId>),
     /// Show or hide the keyboard shortcuts.
     ToggleHelp,
+    /// Open or close the legend.
+    ShowLegend(bool),
     /// Switch between the dark and light themes.
     ToggleTheme,
     /// Open the Details panel at this view.
@@ -253,6 +259,8 @@ pub enum Intent {
     Export(ExportIntent),
     /// Open the dialog with a link to the current view.
     Share,
+    /// Open the same dialog at the code that embeds the current view.
+    ShareEmbed,
     /// Open the manual in a new tab.
     OpenManual,
     /// The essay that is published with the manual opens in a new tab.

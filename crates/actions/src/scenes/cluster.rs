@@ -9,7 +9,7 @@ pub(super) static DEFINITION: Definition = Definition {
     ..Definition::new(
         "cluster",
         "A small cluster",
-        "Break 32 nodes and watch them recover.",
+        "Break it and watch it recover.",
         SceneRun::Generated { plan: ClusterPlan::first, adjustable: &[] },
     )
 };

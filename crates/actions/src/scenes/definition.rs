@@ -12,10 +12,8 @@ type ReadKeys = fn(KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError>
 pub struct Definition {
     /// Its name in links, which is its [`Scene`] variant in snake case.
     pub name: &'static str,
-    /// The title of its card and of the browser's tab.
+    /// Its name on its card, in the breadcrumb and on the browser's tab.
     pub title: &'static str,
-    /// Its name beside the logo.
-    pub heading: &'static str,
     /// The sentence on its card.
     pub about: &'static str,
     pub picture: Picture,
@@ -42,7 +40,6 @@ impl Definition {
         Definition {
             name,
             title,
-            heading: title,
             about,
             picture: Picture::Drawing,
             run,

@@ -6,13 +6,12 @@ use switchyard_settings::table;
 use super::{Definition, Picture, SceneRun};
 
 pub(super) static DEFINITION: Definition = Definition {
-    heading: "Training at scale",
     picture: Picture::Screenshot,
     display_keys: "speed=600",
     ..Definition::new(
         "llama3",
         "Llama 3's 16,384 GPUs",
-        "See one failed node stop a giant training job.",
+        "One failure stops the whole run.",
         SceneRun::Generated { plan: ClusterPlan::llama3, adjustable: &[&table::CHECKPOINT, &table::SPARES] },
     )
 };

@@ -6,12 +6,11 @@ use switchyard_settings::table;
 use super::{Definition, SceneRun};
 
 pub(super) static DEFINITION: Definition = Definition {
-    heading: "Inference",
     display_keys: "t=5h&speed=600",
     ..Definition::new(
         "inference",
         "Inference beside training",
-        "Demand surges every morning. Can you keep up?",
+        "Keep up with the morning rush.",
         SceneRun::Generated { plan: ClusterPlan::inference, adjustable: &[&table::SERVICE] },
     )
 };

@@ -18,7 +18,7 @@ pub(super) static DEFINITION: Definition = Definition {
     ..Definition::new(
         "jobs",
         "Jobs by hand",
-        "Type a few jobs, and see how each policy runs them.",
+        "Type a few jobs and pick a policy.",
         SceneRun::Custom { opens_at: SimTime::ZERO },
     )
 };

@@ -9,7 +9,8 @@
 //!      a new control needs no new intent.
 //!    - In `crates/view/src/scenes/`, `model` returns the `SceneModel` for its captions, camera, strip and controls.
 //! 2. Add a line to [`scene_list!`](crate::scene_list).
-//! 3. Add its picture to `assets/pictures.svg`, as `picture-NAME`.
+//! 3. Add its picture to `assets/pictures.svg`, as `picture-NAME`, and its card to
+//!    `crates/panels/src/full_page/scenes.rs`.
 //!
 //! `quotas` is the smallest example, and `nvl72` is the smallest with a session. `src/tests/scenes.rs` tests every scene
 //! in the list. Mention it in `docs/open/page.md`, `docs/embed/links.md` and the device check (`web/check/checks.js`),
@@ -37,7 +38,7 @@ pub use self::open::{OpenScene, SceneKeys};
 pub use self::session::{Driver, Exercise, KeyError, KeyLookup, Response, SceneSession, Steps};
 use crate::intent::Tab;
 
-/// Calls a macro with each scene's variant and module, in the order of the Scenes page.
+/// Calls a macro with each scene's variant and module.
 #[macro_export]
 macro_rules! scene_list {
     ($callback:ident) => {

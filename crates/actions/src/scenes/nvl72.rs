@@ -22,7 +22,7 @@ pub(super) static DEFINITION: Definition = Definition {
     ..Definition::new(
         "nvl72",
         "NVL72 racks",
-        "Wait for one fast rack, or start now on two?",
+        "Wait for one rack, or start on two?",
         SceneRun::Custom { opens_at: SimTime::from_secs(600) },
     )
 };

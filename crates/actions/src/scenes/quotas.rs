@@ -5,13 +5,12 @@ use switchyard_settings::cluster_plan::ClusterPlan;
 use super::{Definition, SceneRun};
 
 pub(super) static DEFINITION: Definition = Definition {
-    heading: "Quotas",
     // The language team has lent two thirds of its quota by then, and waits for it for the next 40 minutes.
     card_keys: "t=228min&speed=10",
     ..Definition::new(
         "quotas",
         "Kubernetes quotas",
-        "Lend idle GPUs to another team, then take them back.",
+        "Lend idle GPUs, then reclaim them.",
         SceneRun::Generated { plan: ClusterPlan::quotas, adjustable: &[] },
     )
 };

@@ -13,12 +13,7 @@ pub(super) static DEFINITION: Definition = Definition {
     session: Some(read),
     link_for: example_link,
     display_keys: "speed=1&paused=1",
-    ..Definition::new(
-        "raft",
-        "Raft by hand",
-        "Deliver, drop or delay every message yourself.",
-        SceneRun::Covered,
-    )
+    ..Definition::new("raft", "Raft by hand", "Deliver or drop every message.", SceneRun::Covered)
 };
 
 /// At a speed of 1×, a step stays for this many seconds.

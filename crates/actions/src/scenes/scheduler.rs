@@ -8,7 +8,7 @@ pub(super) static DEFINITION: Definition = Definition {
     ..Definition::new(
         "scheduler",
         "Write a scheduler",
-        "Change one line of code and try to beat Slurm.",
+        "Change one line and try to beat Slurm.",
         SceneRun::TabOf(Scene::Cluster, Tab::Script),
     )
 };

@@ -8,7 +8,7 @@ use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 18] = [
+const REGIONS: [(&str, &str); 16] = [
     ("caption", "What is happening"),
     ("diagram", "Diagram"),
     ("verdict", "Your answer"),
@@ -25,8 +25,6 @@ const REGIONS: [(&str, &str); 18] = [
     ("timeline", "Timeline"),
     ("navigation", "Navigation"),
     ("details", "Details"),
-    ("scene top", "Scene tools"),
-    ("scene bottom", "Stepping"),
 ];
 const OTHERS: &str = "";
 /// Items are on the same line if their centers are within this many logical pixels vertically.

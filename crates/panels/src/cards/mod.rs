@@ -1,19 +1,18 @@
-//! The breadcrumb and the cards about an open node or a selected job. They take their room from the scene and the metrics.
+//! The cards about an open node or a selected job. They take their room from the scene and the metrics.
 
 mod node;
 mod step;
 mod strip;
 
-use egui::{Align2, Color32, Context, Frame, Rect, Ui, pos2, vec2};
+use egui::{Context, Frame, Rect, Ui, vec2};
 use switchyard_actions::intent::Palette;
-use switchyard_view::cards::{Cards, Crumb};
+use switchyard_view::cards::Cards;
 
-use crate::access::Accessible;
-use crate::control::{Control, Look, paint_text, take_bottom, take_left, take_right, take_top, text_width};
+use crate::control::{take_bottom, take_right, take_top};
 use crate::outbox::Outbox;
 use crate::page::area;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, paint_card, strong_font};
+use crate::widgets::paint_card;
 
 const COLUMN_WIDTH: f32 = 290.0;
 /// A scene this wide can spare a column.
@@ -22,7 +21,6 @@ const WIDE_SCENE: f32 = 820.0;
 const LOWEST_SCENE: f32 = 190.0;
 const GAP: f32 = 10.0;
 const PADDING: f32 = 12.0;
-const TRAIL_HEIGHT: f32 = 34.0;
 
 /// Where the cards are.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -57,14 +55,12 @@ impl CardPlaces {
     }
 }
 
-/// Returns the breadcrumb's rectangle, which labels in the scene keep clear of.
 pub(crate) fn cards_ui(
     ctx: &Context,
     (cards, palette): (&Cards, Palette),
-    (places, free): (CardPlaces, Rect),
-    has_controls: bool,
+    places: CardPlaces,
     out: &mut Outbox,
-) -> Option<Rect> {
+) {
     let colors = UiColours::of_context(ctx);
     let color = |number: u8| colors.job(palette, number);
     if let Some(column) = places.column {
@@ -94,7 +90,6 @@ pub(crate) fn cards_ui(
             strip::ui(ui, rect, card, color(card.color));
         });
     }
-    (has_controls && !cards.trail.is_empty()).then(|| trail_ui(ctx, &cards.trail, free, out))
 }
 
 fn card_area(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&Ui, Rect)) {
@@ -102,48 +97,4 @@ fn card_area(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&Ui, Rect))
         paint_card(ui, rect);
         add(ui, rect.shrink2(vec2(PADDING, 8.0)));
     });
-}
-
-fn trail_ui(ctx: &Context, trail: &[Crumb], free: Rect, out: &mut Outbox) -> Rect {
-    const SEPARATOR: f32 = 10.0;
-    let label_width = |crumb: &Crumb| {
-        ctx.fonts_mut(|fonts| {
-            fonts.layout_no_wrap(crumb.label.clone(), strong_font(14.0), Color32::PLACEHOLDER).size().x
-        }) + 20.0
-    };
-    let width: f32 = trail.iter().map(|crumb| label_width(crumb) + SEPARATOR).sum();
-    let size = vec2((width - SEPARATOR + 4.0).min(free.width() - 2.0 * GAP), TRAIL_HEIGHT);
-    let rect = Rect::from_min_size(free.min + vec2(GAP, 8.0), size);
-    area(ctx, "breadcrumb", rect, Frame::NONE, |ui| {
-        let colors = UiColours::of(ui);
-        paint_card(ui, rect);
-        let mut row = rect.shrink(2.0);
-        for (index, crumb) in trail.iter().enumerate() {
-            let width = label_width(crumb).min(row.width());
-            let cell = take_left(&mut row, width);
-            if crumb.intents.is_empty() {
-                let align = if text_width(ui, &crumb.label, strong_font(14.0)) < cell.width() {
-                    Align2::CENTER_CENTER
-                } else {
-                    Align2::LEFT_CENTER
-                };
-                paint_text(ui, cell, align, &crumb.label, strong_font(14.0), colors.text);
-                continue;
-            }
-            let button =
-                Control::new(&crumb.label, Look::Link).size(14.0).show(ui, ui.id().with(index), cell);
-            if button.explained("Zoom back out").clicked() {
-                out.extend(crumb.intents.iter().cloned());
-            }
-            let gap = take_left(&mut row, SEPARATOR);
-            ui.painter().text(
-                pos2(gap.center().x, gap.center().y - 1.0),
-                Align2::CENTER_CENTER,
-                ">",
-                medium_font(13.0),
-                colors.faint,
-            );
-        }
-    });
-    rect
 }

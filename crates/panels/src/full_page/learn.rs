@@ -39,7 +39,7 @@ pub(super) fn course(view: LearnView<'_>, behind: &PageView) -> Contents {
         subtitle: view
             .subtitle("Each lab in the course gives you a goal. Try it first, and then get the rule."),
         body: group("div.course", body),
-        footer: vec![progress(view.list), other_links(behind.state.projector)],
+        footer: vec![progress(view.list), other_links(behind)],
     }
 }
 
@@ -124,9 +124,13 @@ fn progress(list: &LabList) -> Element {
         .with(list.0.iter().any(|lab| lab.is_done || lab.is_started).then(reset))
 }
 
-fn other_links(is_presenting: bool) -> Element {
+fn other_links(behind: &PageView) -> Element {
+    let is_presenting = behind.state.projector;
+    let copy =
+        behind.lab.as_ref().and_then(|lab| lab.step_number).map(|_| {
+            leaves(text("button.quiet", "Copy and edit this lab"), Intent::Teach(TeachIntent::CopyLab))
+        });
     let links = [
-        text("a.button.quiet", "Scenes").page_link(FullPage::Scenes),
         text("a.button.quiet", "Sandbox").lab_link("sandbox"),
         leaves(text("button.quiet", "Guided tour"), Intent::ExplainNext),
         text("a.button.quiet", "Glossary").page_link(FullPage::Glossary),
@@ -138,7 +142,7 @@ fn other_links(is_presenting: bool) -> Element {
         leaves(text("button.quiet", "Edit a lab"), Intent::Teach(TeachIntent::Edit)),
         leaves(text("button", "Share as assignment"), Intent::Teach(TeachIntent::Assign)),
     ];
-    group("div.links", links)
+    group("div.links", copy).with(links)
 }
 
 pub(super) fn glossary(view: LearnView<'_>) -> Contents {

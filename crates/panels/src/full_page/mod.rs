@@ -9,7 +9,9 @@ use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_actions::scenes::Scene;
 
 pub use self::learn::LearnView;
-use crate::html::{self, Element, group, picture, text};
+pub use self::scenes::tool_link;
+use crate::header::page_header;
+use crate::html::{self, Element, group, text};
 use crate::page::PageView;
 
 #[derive(Clone, Copy, Debug)]
@@ -30,10 +32,6 @@ struct Contents {
 }
 
 pub fn full_page_ui(ctx: &Context, view: FullPageView<'_>) {
-    let brand = group("a.brand", [picture("logo"), text("span", "Switchyard").set("translate", "no")]);
-    let brand = brand.sends(&Intent::ShowPage(None)).set("href", "index.html");
-    let back = if view.behind.lab.is_some() { "Back to the lab" } else { "Back to the cluster" };
-    let back = text("button.quiet.close", back).sends(&Intent::ShowPage(None)).set("data-closes", "");
     let Contents { title, subtitle, body, footer } = match view.page {
         FullPage::Learn => learn::course(view.learn, view.behind),
         FullPage::Glossary => learn::glossary(view.learn),
@@ -41,9 +39,16 @@ pub fn full_page_ui(ctx: &Context, view: FullPageView<'_>) {
         FullPage::Files => files::files(),
     };
 
-    let header = group("div.header", [brand, back, text("h2", title), subtitle]);
-    let page =
-        group("div.page", [header, body, group("div.footer", footer)]).set("data-key", view.page.link());
+    let close = Intent::ShowPage((view.page == FullPage::Glossary).then_some(FullPage::Learn));
+    let has_card = view.page == FullPage::Scenes && scenes::has_current_card(view.scene, view.behind);
+    let resume = (!has_card).then(|| {
+        text("button", format!("Resume {}", view.behind.breadcrumb.run_name)).sends(&Intent::ShowPage(None))
+    });
+    let parts =
+        [page_header(ctx, view.behind, title, &close), group("div.subtitle", [subtitle]).with(resume), body];
+    let page = group("div.page", parts)
+        .with((!footer.is_empty()).then(|| group("div.footer", footer)))
+        .set("data-key", view.page.link());
     html::show_overlay(ctx, "page", view.page.title(), true, page);
 }
 

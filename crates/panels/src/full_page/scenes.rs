@@ -1,82 +1,137 @@
-//! Scenes: a card for each ready-made run, and the choice of scheduler.
+//! Scenes: a card for each place, in three groups.
 
-use egui::Context;
-use switchyard_actions::intent::{FullPage, Intent};
-use switchyard_actions::policy::PolicyView;
+use egui::{Context, Theme};
+use switchyard_actions::intent::{FullPage, Intent, Tab};
 use switchyard_actions::scenes::{Picture, Scene};
+use switchyard_view::breadcrumb::tool_name;
 
-use super::{Contents, leaves};
+use super::Contents;
 use crate::html::{Element, group, picture, text};
 use crate::page::PageView;
 
-pub(super) fn scenes(ctx: &Context, current: Option<Scene>, behind: &PageView) -> Contents {
-    let theme = if ctx.global_style().visuals.dark_mode { "dark" } else { "light" };
-    let cards = Scene::ALL.map(|scene| {
-        let picture = match scene.definition().picture {
-            Picture::Screenshot => text("img.picture", "")
-                .set("src", format!("scenes/{}-{theme}.webp", scene.name()))
-                .set("alt", ""),
-            Picture::Drawing => picture(scene.name()),
-        };
-        let is_here = current == Some(scene);
-        let intent = if is_here { Intent::ShowPage(None) } else { Intent::OpenScene(scene) };
-        card(picture, scene.title(), scene.definition().about, is_here).link(&scene.link(), &intent)
-    });
-    let files = card(
-        picture("files"),
-        FullPage::Files.title(),
-        "Replay your job history, or forecast your queue.",
-        false,
-    );
-    let body = group("div.scenes", cards).with([files.page_link(FullPage::Files)]);
-    // A lab's text depends on its scheduler.
-    let scheduler = group(
-        "div",
-        (behind.lab.is_none() && behind.scene.cover.is_none())
-            .then(|| scheduler_menu(ctx, &behind.bar.policy))
-            .into_iter()
-            .flatten(),
-    );
-    let others = [
-        text("p.muted", "New to scheduling?"),
-        text("a", "Start with a lab").page_link(FullPage::Learn),
-        leaves(text("button.apart", "Build a cluster"), Intent::ShowNewCluster(true)),
-    ];
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Card {
+    Scene(Scene),
+    Files,
+    /// A view of Details, with the name of its picture and its sentence.
+    Tool(Tab, &'static str, &'static str),
+}
+
+const GROUPS: [(&str, [Card; 4]); 3] = [
+    (
+        "Break things",
+        [
+            Card::Scene(Scene::Cluster),
+            Card::Scene(Scene::Llama3),
+            Card::Tool(Tab::Automation, "outage", "Find the cause of an outage."),
+            Card::Scene(Scene::Raft),
+        ],
+    ),
+    (
+        "Share the GPUs",
+        [
+            Card::Scene(Scene::Jobs),
+            Card::Scene(Scene::Quotas),
+            Card::Scene(Scene::Inference),
+            Card::Scene(Scene::Nvl72),
+        ],
+    ),
+    (
+        "Ask your own questions",
+        [
+            Card::Files,
+            Card::Tool(Tab::Now, "forecast", "Get a forecast from a queue snapshot."),
+            Card::Tool(Tab::Compare, "compare", "Run the same jobs in two ways."),
+            Card::Scene(Scene::Scheduler),
+        ],
+    ),
+];
+
+/// The link that opens the first scene at this view of Details.
+pub fn tool_link(tab: Tab) -> String {
+    let name = serde_json::to_string(&tab).unwrap_or_default();
+    format!("{}&tab={}", Scene::HOME.link(), name.trim_matches('"'))
+}
+
+/// The card of the place that the page covers.
+fn current_card(scene: Option<Scene>, behind: &PageView) -> Option<Card> {
+    let open = behind.state.open_tab().filter(|_| behind.scene.cover.is_none());
+    let mut cards = GROUPS.into_iter().flat_map(|(_, cards)| cards);
+    let tool = cards.find(|card| matches!(card, Card::Tool(tab, ..) if Some(*tab) == open));
+    tool.or(scene.map(Card::Scene)).filter(|_| behind.lab.is_none())
+}
+
+pub(super) fn has_current_card(scene: Option<Scene>, behind: &PageView) -> bool {
+    current_card(scene, behind).is_some()
+}
+
+pub(super) fn scenes(ctx: &Context, scene: Option<Scene>, behind: &PageView) -> Contents {
+    let current = current_card(scene, behind);
+    let paused = format!("Paused at {}", behind.bar.clock.to_lowercase());
+    let mut body = Vec::new();
+    for (title, cards) in GROUPS {
+        body.push(text("h3.muted", title));
+        body.extend(cards.map(|card| card.element(ctx, (Some(card) == current).then_some(&paused))));
+    }
     Contents {
-        title: "Choose a scene to explore.",
-        subtitle: text("p", "Each one is a live simulation that you can pause, change and break."),
-        body,
-        footer: vec![scheduler, group("div", others)],
+        title: "Choose a scene.",
+        subtitle: text("p", "Each one is a live simulation that you can pause and change."),
+        body: group("div.scenes", body),
+        footer: Vec::new(),
     }
 }
 
-fn card(picture: Element, title: &str, about: &str, is_here: bool) -> Element {
-    let state = if is_here {
-        group("span.here", [text("span.mark.done", ""), text("span", "You are here")])
-    } else {
-        text("span.button.gold", "Open").set("aria-hidden", true)
-    };
-    group("a.tile", [picture, group("div", [text("h3", title), state, text("p.muted", about)])])
-}
-
-fn scheduler_menu(ctx: &Context, policy: &PolicyView) -> Vec<Element> {
-    let chosen =
-        policy.systems.iter().find(|system| system.is_chosen).map_or("Custom", |system| system.title);
-    let (button, is_open) = text("button.menu", chosen)
-        .set("aria-label", format!("Scheduler: {chosen}"))
-        .disclosure(ctx, "schedulers");
-    let mut parts = vec![text("p.muted", "Scheduler in this scene"), button];
-    if is_open {
-        let options = policy.systems.iter().map(|system| {
-            let option = group("button.quiet", [text("b", system.title), text("span", system.meaning)])
-                .set("aria-pressed", system.is_chosen);
-            match system.is_chosen {
-                true => option.sends(&Intent::ShowPage(None)),
-                false => leaves(option, Intent::SetPolicy(system.policy.clone())),
+impl Card {
+    /// `paused` says where its run stands, if that is the one behind the page.
+    fn element(self, ctx: &Context, paused: Option<&str>) -> Element {
+        let (picture, title, about, link, intent) = match self {
+            Card::Scene(scene) => (
+                scene_picture(ctx, scene),
+                scene.title(),
+                scene.definition().about,
+                scene.link(),
+                Intent::OpenScene(scene),
+            ),
+            Card::Files => {
+                let (page, about) = (FullPage::Files, "Replay your cluster's job history.");
+                (picture("files"), page.title(), about, page.link().to_owned(), Intent::ShowPage(Some(page)))
             }
-        });
-        let options = group("div.tile.options", options);
-        parts.push(options.with([leaves(text("button.quiet", "All policies"), Intent::ShowPolicies(true))]));
+            Card::Tool(tab, name, about) => (
+                picture(name),
+                tool_name(tab).unwrap_or(tab.name()),
+                about,
+                tool_link(tab),
+                Intent::OpenTool(tab),
+            ),
+        };
+        let words = group("div", [text("b", title), text("p.muted", paused.unwrap_or(about))])
+            .with(paused.map(|_| text("span.button.gold", "Resume")));
+        let card = group("a.tile", [picture, words]);
+        match paused {
+            Some(_) => card.link(&link, &Intent::ShowPage(None)).set("aria-current", true),
+            None => card.link(&link, &intent),
+        }
     }
-    parts
+}
+
+fn scene_picture(ctx: &Context, scene: Scene) -> Element {
+    let theme = if ctx.theme() == Theme::Dark { "dark" } else { "light" };
+    match scene.definition().picture {
+        Picture::Screenshot => {
+            text("img.picture", "").set("src", format!("scenes/{}-{theme}.webp", scene.name())).set("alt", "")
+        }
+        Picture::Drawing => picture(scene.name()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_scene_has_a_card() {
+        for scene in Scene::ALL {
+            assert!(GROUPS.iter().any(|(_, cards)| cards.contains(&Card::Scene(scene))), "{scene:?}");
+        }
+    }
 }

@@ -34,7 +34,7 @@ impl<'a> Dialog<'a> {
     }
 
     pub(crate) fn show(self, ctx: &Context, parts: Vec<Element>) {
-        let close = text("button.quiet", "").sends(&self.close).set("data-closes", "");
+        let close = text("button.close", "").sends(&self.close).set("data-closes", "");
         let close = close.set("aria-label", "Close").set("title", "Close (Esc)");
         let heading = group("div.top", [text("h2", self.title), text("span.muted", self.subtitle), close]);
         let backdrop = text("div.backdrop", "");

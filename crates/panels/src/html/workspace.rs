@@ -1,10 +1,10 @@
 //! A dialog that fills the page, and the parts that such dialogs share. `web/workspace.css` lays them out.
 
 use egui::Context;
-use switchyard_actions::intent::Intent;
 
 use super::{Element, group, show_overlay, text, value};
-use crate::header::logo;
+use crate::header::page_header;
+use crate::page::PageView;
 
 /// The name of the value that says which dropdown is open.
 const OPEN_DROPDOWN: &str = "open dropdown";
@@ -12,20 +12,24 @@ const OPEN_DROPDOWN: &str = "open dropdown";
 pub(crate) struct Workspace<'a> {
     /// The name of the dialog's HTML block.
     pub name: &'static str,
-    pub title: &'a str,
-    pub close: Intent,
+    pub headline: &'a str,
     pub body: Vec<Element>,
     pub footer: Vec<Element>,
 }
 
 impl Workspace<'_> {
-    pub(crate) fn show(self, ctx: &Context) {
-        const BACK: &str = "Back to the cluster";
-        let brand = group("div.brand", [logo(), text("b", "Switchyard")]).set("aria-hidden", true);
-        let back = text("button.quiet", BACK).sends(&self.close).set("data-closes", "");
-        let top = group("div.top", [brand, text("h2", self.title), back]);
-        let parts = [top, group("div.panes.scroller", self.body), group("div.bottom", self.footer)];
-        show_overlay(ctx, self.name, self.title, true, group("div.overlay.workspace", parts));
+    /// `behind` is the page that it covers, which provides the header.
+    pub(crate) fn show(self, ctx: &Context, behind: Option<&PageView>) {
+        let (title, close) = behind.and_then(|view| view.state.workspace()).unzip();
+        let header = behind.zip(close).map(|(view, close)| page_header(ctx, view, self.headline, &close));
+        let parts = [group("div.panes.scroller", self.body), group("div.bottom", self.footer)];
+        show_overlay(
+            ctx,
+            self.name,
+            title.unwrap_or(self.headline),
+            true,
+            group("div.overlay.workspace", header).with(parts),
+        );
     }
 }
 

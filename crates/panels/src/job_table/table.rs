@@ -2,7 +2,7 @@
 //! `web/shell/job-table.mjs` reports what is typed or pasted.
 
 use egui::Ui;
-use switchyard_actions::intent::{Intent, TeachIntent};
+use switchyard_actions::intent::Intent;
 use switchyard_actions::job_table::{JobTable, Minutes, Rule, TableIntent, color, letter};
 use switchyard_actions::words::capitalised;
 use switchyard_view::scenes::TableView;
@@ -125,8 +125,6 @@ fn tools(table: &JobTable) -> Element {
         text("span.muted", if has_room { "or paste rows" } else { "The table is full." })
             .set("data-key", "paste"),
         button("Undo", Intent::Undo).repeats(),
-        button("Hand out", Intent::Teach(TeachIntent::HandOut))
-            .set("title", "Ask students to schedule these jobs themselves"),
     ])
 }
 

@@ -1,4 +1,4 @@
-//! The New cluster form, which fills the page: fields on the left, and What if and the preview on the right.
+//! Build a cluster, which fills the page: fields on the left, and What if and the preview on the right.
 
 mod answer;
 mod fields;
@@ -11,23 +11,23 @@ use switchyard_view::planner::PlannerView;
 
 use crate::html::{self, Element, Workspace, text};
 use crate::outbox::Outbox;
+use crate::page::PageView;
 
 const SUBTITLE: &str = "Choose the hardware and the workload, then test a change before you make it.";
 const IMPORT: &str = "Import a slurm.conf, kubectl dump, job trace or hardware file to fill in the matching fields. \
     Your files never leave the browser.";
 
-pub fn new_cluster_ui(ctx: &Context, view: &PlannerView, out: &mut Outbox) {
+pub fn new_cluster_ui(ctx: &Context, view: &PlannerView, behind: Option<&PageView>, out: &mut Outbox) {
     let settings = html::pane("Settings", fields::form(ctx, view, out));
     let analysis = html::pane("Preview and what-if analysis", what_if::what_if(ctx, view, out))
         .with(view.preview.as_ref().map(|preview| preview::preview(ctx, preview, &view.totals)));
     Workspace {
         name: "new cluster",
-        title: "New cluster",
-        close: Intent::ShowNewCluster(false),
+        headline: "Describe a cluster, and try a change.",
         body: vec![text("p.intro.muted", SUBTITLE), settings, analysis],
         footer: footer(ctx, view, out),
     }
-    .show(ctx);
+    .show(ctx, behind);
 }
 
 fn button(label: &str, intent: PlannerIntent) -> Element {

@@ -9,9 +9,9 @@ use switchyard_view::embed::Controls;
 
 use super::{PageUi, PageView, Stage, area, layer, panel};
 use crate::action_bar::{BarOutput, action_bar_ui};
-use crate::caption::{caption_room, caption_ui};
+use crate::caption::{caption_height, caption_room, caption_ui};
 use crate::cards::CardPlaces;
-use crate::header::{header_ui, navigation_rect, scene_name};
+use crate::header::{HeaderPlaces, header_ui};
 use crate::lab::{board_ui, diagram_ui, has_many_buttons, has_worksheet, verdict_ui};
 use crate::metrics::{fits_changes, is_large_column, is_row, metrics_ui};
 use crate::outbox::Outbox;
@@ -61,6 +61,7 @@ impl<'a> Parts<'a> {
         let contents = Contents {
             controls,
             caption: has_caption,
+            caption_height: caption_height(ctx, view, caption),
             lab: view.lab.is_some(),
             many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
             worksheet: worksheet.map(|_| {
@@ -149,7 +150,7 @@ impl<'a> Parts<'a> {
         if !contents.investigation {
             paint_fade(ctx, layout.free, backdrop);
         }
-        let room = caption_room(band, &layout, scene_name(view, band.width()).is_some());
+        let room = caption_room(ctx, view, band, &layout);
         area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(backdrop), |ui| {
             caption_ui(ui, &self.trimmed_caption(), lab_link, room);
         });
@@ -191,9 +192,8 @@ impl<'a> Parts<'a> {
         if let Some(place) = layout.bar {
             panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, &layout, stage.around, out));
         }
-        if let Some(header) = layout.header {
-            let place = navigation_rect(header, layout.kind);
-            area(ctx, "navigation", place, Frame::NONE, |ui| header_ui(ui, view, layout.kind, out));
+        if layout.header.is_some() {
+            area(ctx, "navigation", HeaderPlaces::of(ctx).buttons, Frame::NONE, |ui| header_ui(ui, view));
             ctx.set_sublayer(layer("caption"), layer("navigation"));
         }
         bar
@@ -268,7 +268,9 @@ impl<'a> Parts<'a> {
             && !contents.lead
             && caption.focus.shot == Shot::Cluster
             && free.height() >= 150.0;
+        // A phone has it in the action bar.
         (has_queue
+            && layout.kind != LayoutKind::Phone
             && self.is_interactive()
             && view.lab.is_none()
             && view.tab.is_none()

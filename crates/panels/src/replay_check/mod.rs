@@ -10,9 +10,10 @@ use switchyard_view::replay_check::{CheckView, Fit, Remedy, Results};
 
 use crate::html::{self, Element, Workspace, group, text};
 use crate::outbox::Outbox;
+use crate::page::PageView;
 use crate::real_size::RealSize;
 
-pub fn replay_check_ui(ctx: &Context, view: &CheckView, out: &mut Outbox) {
+pub fn replay_check_ui(ctx: &Context, view: &CheckView, behind: Option<&PageView>, out: &mut Outbox) {
     let is_settled = view.progress.is_none() && view.problem.is_none();
     let body = match &view.results {
         Some(results) => vec![
@@ -27,14 +28,7 @@ pub fn replay_check_ui(ctx: &Context, view: &CheckView, out: &mut Outbox) {
     // A later replay reports in the footer, so that the control that caused it stays where it is.
     let footer =
         if is_settled || view.results.is_none() { footer(view.results.as_deref()) } else { status(view) };
-    Workspace {
-        name: "replay check",
-        title: "Replay check",
-        close: Intent::ShowReplayCheck(false),
-        body,
-        footer,
-    }
-    .show(ctx);
+    Workspace { name: "replay check", headline: "How close is the replay?", body, footer }.show(ctx, behind);
 }
 
 fn button(tag: &'static str, label: &str, intent: CheckIntent) -> Element {

@@ -1,17 +1,33 @@
 //! Arranges a scene's controls in the action bar, and Add a job beside the queue.
 
-use egui::{Context, Frame, Rangef, Rect, Ui, vec2};
-use switchyard_view::scenes::{Button, ButtonIcon, Choice, SceneControl};
+use egui::{Context, Frame, Rangef, Rect, Sense, Ui, vec2};
+use switchyard_actions::intent::{CutDirection, Intent};
+use switchyard_view::scenes::{Button, ButtonIcon, Choice, SceneControl, SceneView};
 
 use super::inputs::{menu_button_ui, segments_ui, slider_ui, stepper_ui, switch_ui};
-use crate::control::{Control, Look, take_bottom, take_left, take_top};
+use crate::access::Accessible;
+use crate::control::{
+    Control, Look, menu, menu_item, paint_frame, take_bottom, take_left, take_right, take_top,
+};
 use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::area;
+use crate::ui_colours::UiColours;
 
 const GAP: f32 = 8.0;
-/// A single row that is narrower than this leaves the [`menu_sliders`] to the menu.
+/// The gap on a small page.
+const SMALL_GAP: f32 = 4.0;
+const ARROW_WIDTH: f32 = 32.0;
+/// A single row that is narrower than this leaves the [`menu_sliders`] to the cluster's settings.
 const ROOMY: f32 = 590.0;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Row {
+    /// The only row. `can_draw` is whether the scene has a cluster to draw a partition on.
+    Centered { can_draw: bool },
+    /// One of two rows, which fill the width.
+    Stretched,
+}
 
 /// The sliders that a small page may have no room for.
 pub(crate) fn menu_sliders(controls: &[SceneControl]) -> impl Iterator<Item = &Choice> {
@@ -26,19 +42,22 @@ const fn minor_slider(control: &SceneControl) -> Option<&Choice> {
 }
 
 /// Draws the controls in one row, or in two if `room` is high enough. A main control that comes first then has a row to itself.
-pub(crate) fn controls_ui(ui: &Ui, controls: &[SceneControl], mut room: Rect, out: &mut Outbox) {
-    let mut controls: Vec<_> = controls.iter().collect();
-    if room.height() < 80.0 {
-        controls.retain(|control| room.width() >= ROOMY || minor_slider(control).is_none());
-        return row_ui(ui, &controls, room, false, out);
+pub(crate) fn controls_ui(ui: &Ui, scene: &SceneView, mut room: Rect, has_add_job: bool, out: &mut Outbox) {
+    let add_job = has_add_job.then_some(SceneControl::Button(Button::ADD_JOB));
+    let is_one_row = room.height() < 80.0;
+    let has_sliders = !has_add_job && (!is_one_row || room.width() >= ROOMY);
+    let own = scene.controls.iter().filter(|control| has_sliders || minor_slider(control).is_none());
+    let controls: Vec<_> = own.chain(&add_job).collect();
+    if is_one_row {
+        return row_ui(ui, &controls, room, Row::Centered { can_draw: scene.cover.is_none() }, out);
     }
     let (first, second) = controls.split_at(match controls.first() {
         Some(SceneControl::Button(_)) | None => controls.len().div_ceil(2),
         Some(_) => 1,
     });
-    let height = (room.height() - GAP) / 2.0;
-    row_ui(ui, first, take_top(&mut room, height), true, out);
-    row_ui(ui, second, take_bottom(&mut room, height), true, out);
+    let height = (room.height() - SMALL_GAP) / 2.0;
+    row_ui(ui, first, take_top(&mut room, height), Row::Stretched, out);
+    row_ui(ui, second, take_bottom(&mut room, height), Row::Stretched, out);
 }
 
 /// The least width that a control needs, and the width that it prefers. Neither depends on its value.
@@ -46,11 +65,12 @@ fn widths(ui: &Ui, control: &SceneControl) -> Rangef {
     match control {
         // These buttons change their labels, which must not move the other controls.
         SceneControl::Button(Button { icon: ButtonIcon::Next, .. }) => Rangef::new(84.0, 144.0),
-        SceneControl::Button(Button { icon: ButtonIcon::Partition, .. }) => Rangef::new(72.0, 190.0),
+        SceneControl::Button(Button { icon: ButtonIcon::Partition, .. }) => Rangef::new(72.0, 218.0),
         SceneControl::Button(button) => Rangef::new(72.0, full_button(button, Look::Gold).width(ui) + 8.0),
+        SceneControl::Switch { switch, .. } if switch.name.len() > 8 => Rangef::new(100.0, 124.0),
         SceneControl::Switch { .. } => Rangef::new(80.0, 124.0),
         SceneControl::Slider(choice) if choice.is_main => Rangef::new(170.0, 480.0),
-        SceneControl::Slider(_) => Rangef::new(100.0, 210.0),
+        SceneControl::Slider(_) => Rangef::new(100.0, 190.0),
         SceneControl::Stepper(_) => Rangef::new(120.0, 180.0),
         SceneControl::Segments(choice) if choice.options.len() > 3 => Rangef::new(96.0, 420.0),
         SceneControl::Segments(_) => Rangef::new(160.0, 340.0),
@@ -58,9 +78,10 @@ fn widths(ui: &Ui, control: &SceneControl) -> Rangef {
     }
 }
 
-fn row_ui(ui: &Ui, controls: &[&SceneControl], room: Rect, stretches: bool, out: &mut Outbox) {
+fn row_ui(ui: &Ui, controls: &[&SceneControl], room: Rect, kind: Row, out: &mut Outbox) {
+    let stretches = kind == Row::Stretched;
     let widths: Vec<Rangef> = controls.iter().map(|control| widths(ui, control)).collect();
-    let gap = if room.width() < 470.0 && !stretches { 5.0 } else { GAP };
+    let gap = if room.width() < 470.0 || stretches { SMALL_GAP } else { GAP };
     let least = widths.iter().map(|width| width.min + gap).sum::<f32>() - gap;
     let slack: f32 = widths.iter().map(|width| width.span()).sum();
     let growth = ((room.width() - least) / slack).min(if stretches { f32::MAX } else { 1.0 });
@@ -69,6 +90,13 @@ fn row_ui(ui: &Ui, controls: &[&SceneControl], room: Rect, stretches: bool, out:
         let cell = take_left(&mut row, egui::lerp(width, growth).floor());
         take_left(&mut row, gap);
         match control {
+            SceneControl::Button(button)
+                if button.icon == ButtonIcon::Partition
+                    && growth >= 0.25
+                    && kind == (Row::Centered { can_draw: true }) =>
+            {
+                partition_ui(ui, button, cell, growth, out)
+            }
             SceneControl::Button(button) => button_ui(ui, button, cell, growth, out),
             SceneControl::Switch { switch, is_main } => switch_ui(ui, switch, *is_main, cell, out),
             SceneControl::Slider(choice) => slider_ui(ui, choice, cell, out),
@@ -90,14 +118,38 @@ const fn full_button(button: &Button, look: Look) -> Control<'static> {
 }
 
 /// `growth` goes from 0 at its least width to 1 at its preferred one. The icon goes first, and then the full label.
+fn fitted(ui: &Ui, button: &Button, look: Look, cell: Rect, growth: f32) -> Control<'static> {
+    let full = full_button(button, look);
+    if growth >= 0.85 {
+        full
+    } else if full.icon(None).size(14.0).width(ui) - 12.0 <= cell.width() {
+        full.icon(None)
+    } else {
+        full.icon(None).label(button.short)
+    }
+}
+
 fn button_ui(ui: &Ui, button: &Button, cell: Rect, growth: f32, out: &mut Outbox) {
-    let full = full_button(button, if button.is_main { Look::Gold } else { Look::Raised });
-    let control = match growth {
-        ..0.5 => full.icon(None).label(button.short).size(14.0),
-        ..0.85 => full.icon(None).size(14.0),
-        _ => full,
-    };
-    control.sends(ui, cell, button.intent.clone(), button.about, out);
+    let look = if button.is_main { Look::Gold } else { Look::Raised };
+    fitted(ui, button, look, cell, growth).sends(ui, cell, button.intent.clone(), button.about, out);
+}
+
+/// Partition the network, with an arrow that offers to draw the partition instead.
+fn partition_ui(ui: &Ui, button: &Button, mut cell: Rect, growth: f32, out: &mut Outbox) {
+    const NAME: &str = "More ways to partition";
+    paint_frame(ui, &ui.interact(cell, ui.id().with("partition"), Sense::hover()), Look::Raised);
+    let arrow = take_right(&mut cell, ARROW_WIDTH);
+    fitted(ui, button, Look::Plain, cell, growth).sends(ui, cell, button.intent.clone(), button.about, out);
+    ui.painter().vline(arrow.left(), arrow.y_range().shrink(10.0), (1.0, UiColours::of(ui).line_strong));
+    let arrow = Control::icon_only(NAME, Icon::Down, Look::Plain).show(ui, ui.id().with(NAME), arrow);
+    menu(&arrow.on_hover_text(NAME), |ui| {
+        let about = "Draw a line between hosts, or circle a group of them, to cut them off from the rest";
+        [("Draw a partition", CutDirection::Both), ("Draw a one-way partition", CutDirection::Out)]
+            .map(|(label, direction)| {
+                menu_item(ui, label, Intent::TakePen(Some(direction)), out).explained(about)
+            })
+            .into()
+    });
 }
 
 /// Draws Add a job in the corner of the scene where the queue ends, and returns its place.

@@ -32,7 +32,7 @@ pub(super) fn switch_ui(ui: &Ui, view: &SwitchView, is_main: bool, rect: Rect, o
     let is_small = rect.width() < text_width(ui, view.name, medium_font(15.0)) + SWITCH_SIZE.x + 20.0;
     let (track, gap, size) =
         if is_small { (vec2(24.0, 16.0), 3.0, SMALLEST_TEXT) } else { (SWITCH_SIZE, 8.0, 15.0) };
-    let room = vec2(rect.width() - track.x - gap - 4.0, rect.height());
+    let room = vec2(rect.width() - track.x - gap - 4.0, rect.height() + 2.0);
     let label = wrapped(ui, view.name, medium_font(size), ink, room, Align::Min);
     let left = rect.center().x - (label.size().x + gap + track.x) / 2.0;
     let track =

@@ -4,9 +4,10 @@ use egui::{Shape, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
+use switchyard_actions::timeline::StopCondition;
 use switchyard_panels::UiColours;
 
-use crate::harness::{Open, SIZES, Shown, finished, page, yard};
+use crate::harness::{Open, SIZES, Shown, finished, page, set, yard};
 
 fn with_tab(tab: Tab) -> Open {
     Open { tab: Some(tab), ..Open::default() }
@@ -110,8 +111,11 @@ fn the_main_controls_are_there_at_every_width() {
             ("Partition the network", Intent::PartitionDuringWrite),
             ("Backfill", Intent::ToggleBackfill),
             ("Play", Intent::PlayPause),
-            ("Restart", Intent::SameStartAgain),
         ];
+        if width < 600.0 {
+            set(&page, "Menu", None);
+            page.run_steps(2);
+        }
         assert_eq!(page.state().intents_of("Learn"), [Intent::Lab(LabIntent::ShowList)]);
         assert_eq!(page.state().intents_of("Details"), [Intent::ToggleDock]);
         let mut taken = vec![page.state().blocks.iter().find(|block| block.name == "header").unwrap().rect];
@@ -124,6 +128,17 @@ fn the_main_controls_are_there_at_every_width() {
             assert_eq!(page.state().sent, [intent], "{name} at {width}");
         }
         assert!(taken.iter().all(|rect| page.ctx.content_rect().contains_rect(*rect)), "{width}: {taken:?}");
+        for (name, intent) in
+            [("Restart", Intent::SameStartAgain), ("Step", Intent::RunTo(StopCondition::Event))]
+        {
+            if page.query_by_label(name).is_none() {
+                page.get_by_label("Clock").click();
+                page.run_steps(4);
+            }
+            page.get_by_label(name).click();
+            page.run_steps(2);
+            assert_eq!(page.state().sent, [intent], "{name} at {width}");
+        }
     }
 }
 

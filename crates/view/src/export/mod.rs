@@ -88,7 +88,6 @@ impl Export {
             row("Schedule", "When and where each job ran.", &[File::Starts][..]),
             row("Metrics", "Wait times, slowdown, utilization and GPU-hours so far.", &[File::Metrics]),
             row("Charts", charts, &[File::ChartsSvg, File::ChartsPng]),
-            row("Scene", "A screenshot, with the caption and the metrics.", &[File::Scene]),
             row("Scenario", scenario, &[File::Scenario]),
         ];
         if self.slide.is_some() {

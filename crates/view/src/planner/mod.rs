@@ -1,4 +1,4 @@
-//! The New cluster form: what has been entered, what is impossible about it, and the what-if question that is being answered.
+//! The Build a cluster form: what has been entered, what is impossible about it, and the what-if question that is being answered.
 
 mod other;
 
@@ -242,7 +242,7 @@ impl Planner {
                     self.record_validity(OTHER_KEY, row.trim(), parsed);
                 }
             }
-            (_, None) => return Err(format!("The New cluster form has no field \"{key}\".")),
+            (_, None) => return Err(format!("The Build a cluster form has no field \"{key}\".")),
         }
         // A field that is no longer shown can't be corrected.
         let shown = rows::editable(self);

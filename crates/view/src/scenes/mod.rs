@@ -53,10 +53,12 @@ pub struct SceneView {
     /// An editable table of jobs, which is laid out together with the strip.
     pub table: Option<TableView>,
     pub controls: Vec<SceneControl>,
-    /// Replaces the cluster's name at the end of the bar. A small page lists its items in the header's menu.
+    /// Replaces the cluster's name at the end of the bar. A small page lists its items in the cluster's settings.
     pub size: Option<Menu>,
     /// What a presenter's clicker does in this scene. If `None`, it steps through the demonstrations.
     pub clicker: Option<Clicker>,
+    /// Whether Present shows the whole caption, with its supporting line and its buttons.
+    pub presents_whole_caption: bool,
     /// What Export offers as a picture for a slide.
     pub slide: Option<Arc<dyn StripChart>>,
     /// Whether the queue and the control plane appear only when they are the subject.
@@ -74,8 +76,6 @@ pub struct Cover {
     pub tape: TapeView,
     /// The keys that the help dialog lists, and what they do.
     pub shortcuts: &'static [(&'static str, &'static str)],
-    /// The label, intent and tooltip of the first item in the header's menu.
-    pub menu_item: (&'static str, Intent, &'static str),
 }
 
 /// The leading number, and what goes with it.
@@ -169,7 +169,7 @@ impl<'a> Run<'a> {
     }
 
     fn heading(self) -> Option<&'static str> {
-        self.scene.map(|scene| scene.id.definition().heading)
+        self.scene.map(|scene| scene.id.title())
     }
 
     fn session<T: SceneSession>(self) -> Option<&'a T> {

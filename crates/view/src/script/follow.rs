@@ -73,6 +73,7 @@ impl Follow {
                 | Intent::OpenNode(_)
                 | Intent::ColourBy(_)
                 | Intent::ToggleHelp
+                | Intent::ShowLegend(_)
                 | Intent::ToggleTheme
                 | Intent::OpenTab(_)
                 | Intent::ToggleDock

@@ -174,6 +174,13 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
             .as_ref()
             .and_then(|gap| switchyard_view::backfill_gap::BackfillGap::of(world, gap, &|_| 0)),
         cards: Cards::default(),
+        breadcrumb: switchyard_view::breadcrumb::Breadcrumb::of(
+            "A small cluster",
+            world,
+            &state,
+            open.selected,
+            None,
+        ),
         state,
         bar: ActionBarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),
         metrics: MetricsView { cost, ..MetricsView::of(world, &now) },

@@ -46,7 +46,7 @@ fn views() -> Vec<PlannerView> {
 #[test]
 fn each_kind_of_answer_is_shown() {
     for view in views() {
-        assert_complete(&|ctx, out| new_cluster_ui(ctx, &view, out));
+        assert_complete(&|ctx, out| new_cluster_ui(ctx, &view, None, out));
     }
 }
 
@@ -56,7 +56,7 @@ fn all_edits_of_a_frame_come_before_its_start() {
     planner.set("policy", "kueue").unwrap();
     planner.set("teams", "a=128,b=64").unwrap();
     let values = [("Team 1: Quota", "96"), ("Team 2: May borrow", "8"), ("start", "")];
-    let (_, intents) = frame(&|ctx, out| new_cluster_ui(ctx, &planner.view(), out), &values);
+    let (_, intents) = frame(&|ctx, out| new_cluster_ui(ctx, &planner.view(), None, out), &values);
     let teams = PlannerIntent::Set("teams".into(), "a=96,b=64+8".into());
     assert_eq!(intents[1..], [teams, PlannerIntent::Start].map(Intent::Planner));
 }

@@ -38,6 +38,6 @@ fn views(header: &str) -> Vec<CheckView> {
 #[test]
 fn each_kind_of_verdict_is_shown() {
     for view in [views("; MaxProcs: 100\n"), views("")].concat() {
-        assert_complete(&|ctx, out| replay_check_ui(ctx, &view, out));
+        assert_complete(&|ctx, out| replay_check_ui(ctx, &view, None, out));
     }
 }

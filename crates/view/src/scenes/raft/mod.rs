@@ -8,7 +8,7 @@ mod routes;
 use std::sync::Arc;
 
 use switchyard_actions::events::decisions::letter;
-use switchyard_actions::intent::{Intent, RaftIntent, TeachIntent};
+use switchyard_actions::intent::{Intent, RaftIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::raft_by_hand::{Group, Logs, Member, Move, Outcome, Selection, Session};
 use switchyard_actions::scenes::Scene;
@@ -94,12 +94,8 @@ impl SceneModel for Raft {
                 clock: format!("Step {}", stage.step),
                 tape: tape(session),
                 shortcuts: &SHORTCUTS,
-                menu_item: (
-                    "Hand out",
-                    Intent::Teach(TeachIntent::HandOut),
-                    "Give students this state, with a goal",
-                ),
             }),
+            presents_whole_caption: true,
             replicas: Some(stage),
             hides_scheduler: true,
             ..SceneView::default()

@@ -1,0 +1,81 @@
+//! The header's menu. A phone's has Learn, Details and the cluster's settings in place of Present and Shortcuts.
+
+use egui::{Context, Theme, vec2};
+use switchyard_actions::intent::{Colouring, Intent, LabIntent};
+use switchyard_actions::words::capitalised;
+
+use super::{HeaderPlaces, details_intent, has_details, leaving_workspace};
+use crate::html::{self, Element, group, text};
+use crate::page::PageView;
+use crate::panel_layout::LayoutKind;
+
+pub(super) const IS_OPEN: &str = "menu";
+/// The width of `.popup` in `web/dialogs.css`.
+const WIDTH: f32 = 258.0;
+
+pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
+    if html::value(ctx, IS_OPEN).is_none_or(|is_open| is_open.parse() != Ok(true)) {
+        return;
+    }
+    let places = HeaderPlaces::of(ctx);
+    let has_cluster = view.scene.cover.is_none();
+    let in_scene = |intent| {
+        let close = view.state.full_page.map(|_| Intent::ShowPage(None));
+        Vec::from_iter(close.into_iter().chain(leaving_workspace(view, intent)))
+    };
+    let mut items = Vec::new();
+    if places.is_narrow {
+        items.push(item("Learn", &leaving_workspace(view, Intent::Lab(LabIntent::ShowList))));
+        items.extend(has_details(view).then(|| item("Details", &[details_intent(view)])));
+    }
+    // A desktop has them in the action bar, unless a lab has taken their place.
+    if has_details(view) && (places.kind != LayoutKind::Desktop || view.lab.is_some()) {
+        items.push(item("Cluster settings", &[Intent::ShowPolicies(true)]));
+    }
+    items.push(item("Share or export", &[Intent::Share]));
+    if !places.is_narrow || view.state.projector {
+        let label = if view.state.projector { "Stop presenting" } else { "Present" };
+        items.push(item(label, &in_scene(Intent::ToggleProjector)));
+    }
+    items.extend(
+        (!view.state.new_cluster).then(|| item("Build a cluster", &in_scene(Intent::ShowNewCluster(true)))),
+    );
+    items.push(text("hr", ""));
+    if has_cluster {
+        let colors = Colouring::ALL.map(|by| (by.name(), by == view.legend.by, Intent::ColourBy(by)));
+        items.push(submenu(ctx, "Color by", &colors));
+    }
+    let is_dark = ctx.theme() == Theme::Dark;
+    let captions = text("button", "Captions").sends(&Intent::ToggleCaptions);
+    items.extend([
+        submenu(
+            ctx,
+            "Theme",
+            &[("dark", is_dark, Intent::ToggleTheme), ("light", !is_dark, Intent::ToggleTheme)],
+        ),
+        captions.set("role", "switch").set("aria-checked", view.state.captions()),
+        text("hr", ""),
+    ]);
+    items.extend(has_cluster.then(|| item("Legend", &[Intent::ShowLegend(true)])));
+    items.extend((!places.is_narrow).then(|| item("Shortcuts", &[Intent::ToggleHelp])));
+    items.extend(view.has_manual.then(|| item("Manual", &[Intent::OpenManual])));
+    let backdrop = text("div.backdrop", "").sets(IS_OPEN, false);
+    let popup = html::popup(places.row.right_bottom() + vec2(-WIDTH, 6.0), backdrop, items);
+    html::show_overlay(ctx, "menu", "Menu", false, popup);
+}
+
+fn item(label: &str, intents: &[Intent]) -> Element {
+    text("button", label).sends_all(intents).sets(IS_OPEN, false)
+}
+
+/// A setting that unfolds into its options. Each has a name, whether it is chosen, and the intent that chooses it.
+fn submenu(ctx: &Context, name: &str, options: &[(&str, bool, Intent)]) -> Element {
+    let chosen = capitalised(options.iter().find(|option| option.1).map_or("", |option| option.0));
+    let button = group("button.menu", [text("span", name), text("span.muted", &chosen)]);
+    let (button, is_open) = button.set("aria-label", format!("{name}: {chosen}")).disclosure(ctx, name);
+    let options = options.iter().filter(|_| is_open).map(|(label, is_chosen, intent)| {
+        let intents = if *is_chosen { &[] } else { std::slice::from_ref(intent) };
+        item(&capitalised(label), intents).set("aria-pressed", is_chosen)
+    });
+    group("div.submenu", [button]).with(options)
+}
