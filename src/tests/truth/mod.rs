@@ -50,6 +50,7 @@ struct Visit {
     run: u64,
     /// What was done, for the message of a failure.
     log: Vec<String>,
+    terminal_asked: Option<(usize, u64)>,
 }
 
 impl Visit {
@@ -63,7 +64,13 @@ impl Visit {
             app.frame();
         }
         let replays = [(); 2].map(|()| Replay::new(app.simulation().time()));
-        let mut visit = Visit { run: app.simulation().run, app, replays, log: vec![link.to_owned()] };
+        let mut visit = Visit {
+            run: app.simulation().run,
+            app,
+            replays,
+            terminal_asked: None,
+            log: vec![link.to_owned()],
+        };
         visit.press(Intent::CloseDetails);
         visit.press(Intent::Play);
         visit
@@ -143,6 +150,10 @@ impl Visit {
     }
 
     fn check(&mut self) {
+        // The terminal is slow, so it is asked once per step, and again as time passes.
+        let moment = (self.log.len(), self.secs() as u64 / 100);
+        let asks_terminal = self.app.simulation().playback.goal.is_none()
+            && self.terminal_asked.replace(moment) != Some(moment);
         let (resources, simulation) = (self.app.app.world(), self.app.simulation());
         if std::mem::replace(&mut self.run, simulation.run) != simulation.run {
             self.replays = [(); 2].map(|()| Replay::new(simulation.time()));
@@ -161,9 +172,12 @@ impl Visit {
             page: resources.resource::<Shown>().page.as_ref().unwrap(),
             caption: resources.resource::<Captions>().shown(),
         };
-        let verdict = claims::check(&oracle)
-            .and_then(|()| agreement::comparisons(&oracle))
-            .and_then(|()| agreement::nodes(&oracle, &resources.resource::<CurrentScene>().0));
+        let verdict = claims::check(&oracle).and_then(|()| agreement::comparisons(&oracle)).and_then(|()| {
+            match asks_terminal {
+                true => agreement::nodes(&oracle, &resources.resource::<CurrentScene>().0),
+                false => Ok(()),
+            }
+        });
         if let Err(problem) = verdict {
             let (text, now) = (oracle.caption.text(), oracle.world.now().as_secs_f64());
             panic!("{problem}\nat {now} s, under {text:?}\nafter {}", self.log.join("\n      "));
