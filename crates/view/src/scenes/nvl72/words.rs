@@ -1,12 +1,14 @@
 //! The caption and the leading number of the NVL72 scene.
 
+use std::cmp::Reverse;
+
 use switchyard_actions::intent::Intent;
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::scenes::nvl72::RackJob;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, minute};
 use switchyard_drawing::{BarStyle, Color, Swatch};
-use switchyard_model::Outcome;
+use switchyard_model::{Outcome, SharedSort};
 use switchyard_sim::{JobState, World};
 
 use super::RackUse;
@@ -44,6 +46,9 @@ pub(super) fn caption(world: &World, job: RackJob, racks: &[RackUse]) -> Caption
         caption.offers.push(Offer::new("Watch again", Intent::SameStartAgain));
         caption.offers.extend(ending(Scene::Raft));
     }
+    // Only the first few notes are drawn.
+    let mut racks: Vec<_> = racks.iter().collect();
+    racks.shared_sort_by_key(|rack| Reverse((rack.has_failed, rack.yours, rack.idle)));
     for rack in racks {
         let (tone, text) = match record.state {
             _ if rack.has_failed => (Tone::Bad, "NVSwitch failed".to_owned()),
@@ -56,7 +61,8 @@ pub(super) fn caption(world: &World, job: RackJob, racks: &[RackUse]) -> Caption
     let reservation = world.plan().and_then(|plan| plan.head_reservation());
     let yours = reservation.filter(|first| first.job == RackJob::ID && record.state == JobState::Pending);
     if let Some(node) = yours.and_then(|first| first.nodes.first()) {
-        caption.focus.notes.push(Note::at(Thing::Node(*node), Tone::Plain, "Reserved for you"));
+        let place = caption.focus.notes.len().min(2);
+        caption.focus.notes.insert(place, Note::at(Thing::Node(*node), Tone::Plain, "Reserved for you"));
     }
     caption
 }
