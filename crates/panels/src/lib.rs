@@ -78,7 +78,6 @@ mod ui_colours;
 mod widgets;
 
 pub use action_bar::Enlarge;
-pub use backfill_gap::{GapPlace, paint_node_ties};
 pub use egui::Theme;
 pub use full_page::{FullPageView, LearnView, full_page_ui, tool_link};
 pub use hover_tag::{HoverTag, hover_tag_ui};

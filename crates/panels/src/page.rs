@@ -29,7 +29,6 @@ use switchyard_view::tape::TapeView;
 
 use self::parts::Parts;
 use crate::action_bar::Enlarge;
-use crate::backfill_gap::GapPlace;
 use crate::cards::cards_ui;
 use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
@@ -101,8 +100,6 @@ pub struct Drawn {
     pub caption: Option<Rect>,
     /// The control that is on top of the scene, which labels keep clear of.
     pub breadcrumb: Option<Rect>,
-    /// The nodes in the time strip of backfill.
-    pub gap: Vec<GapPlace>,
     /// The room for the script editor, while that is open.
     pub editor: Option<Rect>,
 
@@ -150,8 +147,8 @@ impl PageUi {
             parts.draw_metrics(place, free, out);
         }
         let editor = self.draw_details(&parts, &mut free, out);
-        let strip = parts.draw_strip(metrics, &mut free, out);
-        parts.draw_timeline(bar.timeline, strip.time_axis, out);
+        let time_axis = parts.draw_strip(metrics, &mut free, out);
+        parts.draw_timeline(bar.timeline, time_axis, out);
         let add_job = parts.draw_add_job(free, out);
         cards_ui(ctx, (cards, view.legend.by.palette()), card_places, out);
         dialogs_ui(ctx, view, out);
@@ -160,7 +157,6 @@ impl PageUi {
             free,
             caption: parts.layout.caption,
             breadcrumb: add_job,
-            gap: strip.gap,
             editor,
             is_animated,
             enlarge: bar.enlarge,

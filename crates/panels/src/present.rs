@@ -96,18 +96,11 @@ impl PageUi {
         });
         let room = StripRoom { shows_gap: caption.focus.has_strip(), has_lead: true, is_interactive: true };
         let has_strip = room.shows_gap || matches!(bar, PresentView::Choice { .. });
-        let gap = if has_strip { strip_area(ctx, view, room, &mut free, out).gap } else { Vec::new() };
-        crate::page::dialogs_ui(ctx, view, out);
-        Drawn {
-            free,
-            caption: Some(band),
-            breadcrumb: None,
-            gap,
-            editor: None,
-
-            is_animated: false,
-            enlarge: None,
+        if has_strip {
+            strip_area(ctx, view, room, &mut free, out);
         }
+        crate::page::dialogs_ui(ctx, view, out);
+        Drawn { free, caption: Some(band), breadcrumb: None, editor: None, is_animated: false, enlarge: None }
     }
 }
 

@@ -122,18 +122,15 @@ fn gap(has_backfill: bool) -> BackfillGap {
 }
 
 #[test]
-fn a_reservation_on_eight_nodes_has_four_rows_and_keeps_the_job_in_the_gap() {
+fn a_reservation_on_eight_nodes_has_three_rows_and_keeps_the_job_in_the_gap() {
     let rows = |gap: &BackfillGap| -> Vec<_> {
-        gap.rows.iter().map(|row| (row.nodes.len(), row.bar.as_ref().map(|bar| bar.kind))).collect()
+        gap.rows.iter().map(|row| (row.nodes, row.bar.as_ref().map(|bar| bar.kind))).collect()
     };
     let (on, off) = (gap(true), gap(false));
-    assert_eq!(
-        rows(&on),
-        [(5, Some(BarKind::Running)), (1, Some(BarKind::Backfilled)), (1, Some(BarKind::Running)), (1, None)]
-    );
+    assert_eq!(rows(&on), [(6, Some(BarKind::Running)), (1, Some(BarKind::Backfilled)), (1, None)]);
     assert_eq!(on.rows[1].spare.as_deref(), Some("1 h 29 min"));
     assert_eq!(on.rows[1].bar.as_ref().unwrap().name, "Job 8");
-    assert_eq!((off.rows.len(), rows(&off)[3], &off.detail), (4, (2, Some(BarKind::WouldFit)), &on.detail));
+    assert_eq!((off.rows.len(), rows(&off)[1], &off.times), (2, (2, Some(BarKind::WouldFit)), &on.times));
 }
 
 #[test]

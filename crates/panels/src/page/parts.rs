@@ -17,7 +17,7 @@ use crate::metrics::{fits_changes, is_large_column, is_row, metrics_ui};
 use crate::outbox::Outbox;
 use crate::panel_layout::{Contents, LayoutKind, PanelLayout, places};
 use crate::raft_by_hand::stage_area;
-use crate::scene_layout::{DrawnStrip, StripRoom, add_job_area, column_ui, strip_area};
+use crate::scene_layout::{StripRoom, add_job_area, column_ui, strip_area};
 use crate::tape::timeline_ui;
 use crate::ui_colours::UiColours;
 
@@ -224,7 +224,12 @@ impl<'a> Parts<'a> {
     }
 
     /// The strip makes way for cards that have taken the room of the `metrics`.
-    pub(super) fn draw_strip(&self, metrics: Option<Rect>, free: &mut Rect, out: &mut Outbox) -> DrawnStrip {
+    pub(super) fn draw_strip(
+        &self,
+        metrics: Option<Rect>,
+        free: &mut Rect,
+        out: &mut Outbox,
+    ) -> Option<Rangef> {
         let room = StripRoom {
             shows_gap: self.caption.focus.has_strip(),
             has_lead: self.layout.metrics.is_none(),
@@ -234,7 +239,7 @@ impl<'a> Parts<'a> {
         if !has_charts_instead && (self.is_overview && metrics == self.layout.metrics || room.shows_gap) {
             strip_area(self.ctx, self.view, room, free, out)
         } else {
-            DrawnStrip::default()
+            None
         }
     }
 

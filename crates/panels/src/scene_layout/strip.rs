@@ -10,13 +10,13 @@ use super::inputs::{stepped_to, stepper_ui};
 use super::lead::{ROW_HEIGHT, row_ui};
 use crate::access::Accessible;
 use crate::action_bar::grid;
-use crate::backfill_gap::{self, GapPlace};
+use crate::backfill_gap;
 use crate::control::{paint_text, take_bottom, take_left, take_top};
 use crate::drawing;
 use crate::outbox::Outbox;
 use crate::page::{PageView, area};
 use crate::ui_colours::UiColours;
-use crate::widgets::{close_button_at, medium_font, strong_font};
+use crate::widgets::{medium_font, strong_font};
 
 /// The minimum height of a scene that has a strip.
 const LOWEST_SCENE: f32 = 200.0;
@@ -35,29 +35,21 @@ pub(crate) struct StripRoom {
     pub is_interactive: bool,
 }
 
-#[derive(Default)]
-pub(crate) struct DrawnStrip {
-    pub gap: Vec<GapPlace>,
-    /// Where the timeline has to be to line up with the chart.
-    pub time_axis: Option<Rangef>,
-}
-
-/// Draws the strip at the bottom of `free`, and takes that room from the scene.
+/// Draws the strip at the bottom of `free`, and takes that room from the scene. Returns where the timeline has to be to line
+/// up with the chart.
 pub(crate) fn strip_area(
     ctx: &Context,
     view: &PageView,
     room: StripRoom,
     free: &mut Rect,
     out: &mut Outbox,
-) -> DrawnStrip {
-    let mut drawn = DrawnStrip::default();
+) -> Option<Rangef> {
     if let Some(table) = &view.scene.table {
-        drawn.time_axis = crate::job_table::areas(ctx, (view, table), room, free, out);
-        return drawn;
+        return crate::job_table::areas(ctx, (view, table), room, free, out);
     }
     let strip = view.scene.strip.as_ref().filter(|_| !room.shows_gap);
     if free.height() < LOWEST_SCENE || strip.is_none() && !room.shows_gap {
-        return drawn;
+        return None;
     }
     let (is_narrow, margin) = (free.width() < NARROW, if free.width() < 700.0 { 8.0 } else { 24.0 });
     let steppers = strip.filter(|_| room.is_interactive).map_or(&[][..], |strip| &strip.steppers);
@@ -68,21 +60,17 @@ pub(crate) fn strip_area(
         });
     extra += if lead.is_some() { ROW_HEIGHT } else { 0.0 };
     let share = if extra > ROW_HEIGHT { 0.25 } else { 0.36 };
-    let chart = strip.map_or(backfill_gap::height(free.height()), |strip| {
+    let chart = strip.map_or(backfill_gap::HEIGHT, |strip| {
         strip.height.min(share * (free.height() - extra)).max(92.0).round()
     });
     let mut card = take_bottom(free, chart + extra + 12.0).shrink2(vec2(margin, 0.0));
     card.max.y -= 12.0;
+    let mut time_axis = None;
     area(ctx, "strip", card, Frame::NONE, |ui| {
         let colors = UiColours::of(ui);
         ui.painter().rect(card, 9.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
         let Some(strip) = strip else {
-            let corner = Align2::RIGHT_TOP.align_size_within_rect(vec2(32.0, 26.0), card.shrink(1.0));
-            if room.is_interactive && close_button_at(ui, corner, "Close the strip").clicked() {
-                out.push(Intent::ShowStrip(false));
-            }
-            drawn.gap = backfill_gap::gap_ui(ui, view, card);
-            return;
+            return backfill_gap::gap_ui(ui, view, card, room.is_interactive, out);
         };
         let mut rest =
             card.shrink2(if margin > 8.0 && chart > 120.0 { vec2(18.0, 10.0) } else { vec2(10.0, 6.0) });
@@ -100,10 +88,10 @@ pub(crate) fn strip_area(
             handle_ui(ui, choice, row.into(), &stops, out);
         }
         if room.is_interactive {
-            drawn.time_axis = seek_ui(ui, strip, places.plot.into(), view.tape.shown, out);
+            time_axis = seek_ui(ui, strip, places.plot.into(), view.tape.shown, out);
         }
     });
-    drawn
+    time_axis
 }
 
 /// Draws the steppers, and removes the space that they use from `rest`.

@@ -7,7 +7,7 @@ mod chart;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use switchyard_actions::words::{counted, deadline, minute, node_name, unit};
+use switchyard_actions::words::{counted, deadline, minute, unit};
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 use switchyard_scene::reservation::{first_reservation, jobs_on, latest_end, pending, places, runs_anywhere};
 use switchyard_scheduler::Reservation;
@@ -16,8 +16,6 @@ use switchyard_sim::{JobRecord, JobState, World};
 use crate::captions::whole_minutes;
 use crate::inference::running_jobs;
 
-/// Beyond this many rows, those that become free at the most similar times are merged.
-const MOST_ROWS: usize = 4;
 /// Smaller differences in time come from launching and reporting, not from the schedule.
 const TOLERANCE: SimDuration = SimDuration::from_secs(30);
 /// For this long after backfill is turned on, single jobs are followed. Then its overall effect matters more.
@@ -35,24 +33,21 @@ pub struct Gap {
 /// A [`Gap`] as the strip below the scene shows it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BackfillGap {
-    /// The color of the first pending job, and two lines about its start.
+    /// The first pending job's color and name, and a line about its start.
     pub color: u8,
+    pub job: String,
     pub title: String,
-    pub detail: String,
-    /// Evenly spaced times, from now to the start of the first pending job.
-    pub times: [String; 4],
+    /// The present, and the start of that job.
+    pub times: [String; 2],
     pub rows: Vec<GapRow>,
     /// How many of the rows are reserved. One more may follow, for a job that runs beside the reservation.
     pub reserved_rows: usize,
-    /// The row of the job that the caption follows.
-    pub filler_row: Option<usize>,
 }
 
 /// Some of the reserved nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GapRow {
-    /// Each node with its name, and the color of the job on it.
-    pub nodes: Vec<(NodeId, String, Option<u8>)>,
+    pub nodes: usize,
     pub bar: Option<GapBar>,
     /// The length of the idle time before the first pending job starts, if there is any.
     pub spare: Option<String>,
@@ -61,8 +56,7 @@ pub struct GapRow {
 #[derive(Clone, Debug, PartialEq)]
 pub struct GapBar {
     pub kind: BarKind,
-    /// The job's color index, or `None` if the bar stands for several jobs.
-    pub color: Option<u8>,
+    pub color: u8,
     /// The bar's length as a fraction of the time until the reserved start. It can exceed 1 for a job outside the reservation.
     pub share: f32,
     pub name: String,
@@ -114,20 +108,15 @@ fn groups<'a>(world: &'a World, reservation: &Reservation) -> Vec<Group<'a>> {
     by_job.into_iter().rev().map(|((free_at, _), nodes)| Group { nodes, free_at }).collect()
 }
 
-/// Merges groups until they fit. Idle nodes and the filler are what the strip is about, so they keep rows of their own.
-fn merged<'a>(mut groups: Vec<Group<'a>>, gap: &Gap) -> Vec<Group<'a>> {
-    let is_plain = |group: &Group<'_>| group.nodes[0].1.is_some_and(|job| Some(job.spec.id) != gap.filler);
-    while groups.len() > MOST_ROWS - usize::from(gap.is_beside) {
-        let pairs =
-            (1..groups.len()).filter(|index| is_plain(&groups[index - 1]) && is_plain(&groups[*index]));
-        let Some(index) = pairs.min_by_key(|index| groups[index - 1].free_at.since(groups[*index].free_at))
-        else {
-            break;
-        };
-        let merged = groups.remove(index);
-        groups[index - 1].nodes.extend(merged.nodes);
-    }
-    groups
+/// Puts the busy nodes in one group. Idle nodes and the filler are what the strip is about, so they keep rows of their own.
+fn merged<'a>(groups: Vec<Group<'a>>, gap: &Gap) -> Vec<Group<'a>> {
+    let is_busy = |group: &Group<'_>| group.nodes[0].1.is_some_and(|job| Some(job.spec.id) != gap.filler);
+    let (busy, others): (Vec<_>, Vec<_>) = groups.into_iter().partition(is_busy);
+    let busy = busy.into_iter().reduce(|mut all, group| {
+        all.nodes.extend(group.nodes);
+        all
+    });
+    busy.into_iter().chain(others).collect()
 }
 
 impl Gap {
@@ -156,12 +145,8 @@ impl Gap {
 impl BackfillGap {
     pub fn of(world: &World, gap: &Gap, color_of: &dyn Fn(&JobRecord) -> u8) -> Option<Self> {
         let (now, reservation) = (world.now(), &gap.reservation);
-        let (first, length) = (world.names().job_phrase(reservation.job), reservation.at.since(now));
+        let job = world.names().job_title(reservation.job);
         let groups = merged(groups(world, reservation), gap);
-        let time = |third: u64| match third {
-            0 => format!("Now, {}", minute(now, now)),
-            _ => deadline(now + SimDuration::from_micros(length.as_micros().saturating_mul(third) / 3), now),
-        };
         let mut rows: Vec<_> =
             groups.iter().map(|group| GapRow::of(world, reservation, group, color_of)).collect();
         let reserved_rows = rows.len();
@@ -180,21 +165,11 @@ impl BackfillGap {
         }
         Some(BackfillGap {
             color: color_of(world.cluster_state().job(reservation.job)?),
-            title: format!("Reserved for {first}"),
-            detail: format!(
-                "{} at {}",
-                counted(reservation.nodes.len() as u64, "node"),
-                deadline(reservation.at, now)
-            ),
-            times: [0, 1, 2, 3].map(time),
+            title: format!("{job} gets {}", counted(reservation.nodes.len() as u64, "node")),
+            job,
+            times: [format!("Now, {}", minute(now, now)), deadline(reservation.at, now)],
             rows,
             reserved_rows,
-            filler_row: gap.filler.map(|filler| {
-                groups
-                    .iter()
-                    .position(|group| group.jobs().iter().any(|job| job.spec.id == filler))
-                    .unwrap_or(reserved_rows)
-            }),
         })
     }
 
@@ -204,9 +179,9 @@ impl BackfillGap {
             let bar = row.bar.as_ref().map(|bar| format!("{} {}{}", bar.name, bar.detail, bar.aside));
             let parts: Vec<String> =
                 bar.into_iter().chain(row.spare.as_ref().map(|time| format!("idle for {time}"))).collect();
-            format!(" {}: {}.", counted(row.nodes.len() as u64, "node"), parts.join(", then "))
+            format!(" {}: {}.", counted(row.nodes as u64, "node"), parts.join(", then "))
         });
-        format!("{}: {}.{}", self.title, self.detail, rows.collect::<String>())
+        format!("{} at {}.{}", self.title, self.times[1], rows.collect::<String>())
     }
 }
 
@@ -222,7 +197,7 @@ impl GapRow {
             |end: SimTime| (end.since(now).as_secs_f64() / reservation.at.since(now).as_secs_f64()) as f32;
         let bar = |job: &JobRecord, kind, end, detail| GapBar {
             kind,
-            color: Some(color_of(job)),
+            color: color_of(job),
             share: share(end),
             name: world.names().job_title(job.spec.id),
             detail,
@@ -234,7 +209,7 @@ impl GapRow {
         let bar = match group.jobs()[..] {
             [] => candidate(world, reservation, group).map(|job| {
                 end = now + job.spec.limit;
-                bar(job, BarKind::WouldFit, end, "would fit".to_owned())
+                bar(job, BarKind::WouldFit, end, "would fit here".to_owned())
             }),
             [job] if has_skipped(world, job, reservation.job) => Some(bar(
                 job,
@@ -242,22 +217,18 @@ impl GapRow {
                 end,
                 if world.setting().backfill { "fits in the gap" } else { "was backfilled" }.to_owned(),
             )),
-            [job] => Some(bar(job, BarKind::Running, end, format!("may run until {}", deadline(end, now)))),
-            ref jobs => Some(GapBar {
-                kind: BarKind::Running,
-                color: None,
-                share: share(end),
-                name: counted(jobs.len() as u64, "job"),
-                detail: format!("end by {}", deadline(end, now)),
-                aside: String::new(),
-            }),
+            ref jobs @ [first, ..] => {
+                let bar = bar(
+                    first,
+                    BarKind::Running,
+                    end,
+                    format!("may run for another {}", whole_minutes(end.since(now))),
+                );
+                Some(if jobs.len() == 1 { bar } else { GapBar { name: "Their jobs".to_owned(), ..bar } })
+            }
         };
         GapRow {
-            nodes: group
-                .nodes
-                .iter()
-                .map(|(node, job)| (*node, node_name(world.fleet(), *node), job.map(color_of)))
-                .collect(),
+            nodes: group.nodes.len(),
             bar,
             spare: Some(reservation.at.since(end)).filter(|spare| *spare > TOLERANCE).map(whole_minutes),
         }
