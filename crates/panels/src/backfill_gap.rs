@@ -31,17 +31,17 @@ pub(crate) fn gap_ui(ui: &Ui, view: &PageView, card: Rect, can_close: bool, out:
     }
     ui.interact(rest, ui.id().with("strip"), Sense::hover())
         .picture(|| view.gap.as_ref().map_or(NO_GAP.to_owned(), BackfillGap::description));
-    let mut canvas = drawing::canvas(ui, rest);
-    if let Some(gap) = &view.gap {
-        gap.draw(&mut canvas);
-    } else {
-        canvas.fit_text(
-            canvas.bounds,
-            Align::Center,
-            &[NO_GAP, "There is no gap to fill."],
-            14.0,
-            Color::Muted,
-        );
-    }
-    drawing::paint_in_palette(ui, canvas, view.legend.by.palette());
+    drawing::strip_chart(ui, rest, view.legend.by.palette(), |canvas| {
+        if let Some(gap) = &view.gap {
+            gap.draw(canvas);
+        } else {
+            canvas.fit_text(
+                canvas.bounds,
+                Align::Center,
+                &[NO_GAP, "There is no gap to fill."],
+                14.0,
+                Color::Muted,
+            );
+        }
+    });
 }

@@ -6,12 +6,13 @@ use egui::{Color32, FontFamily, Rect, Theme, Ui};
 use switchyard_actions::intent::Palette;
 use switchyard_drawing::{Canvas, Color, Swatch};
 
+use crate::control::SMALLEST_TEXT;
 use crate::fonts::{MEDIUM, STRONG};
 use crate::ui_colours::{UiColours, ink_on};
 use screen::Fonts;
 
 fn fonts() -> Fonts {
-    Fonts { plain: FontFamily::Name(MEDIUM.into()), bold: FontFamily::Name(STRONG.into()) }
+    Fonts { plain: FontFamily::Name(MEDIUM.into()), bold: FontFamily::Name(STRONG.into()), smallest: 0.0 }
 }
 
 /// An empty canvas that covers `rect`.
@@ -30,14 +31,23 @@ pub(crate) fn paint_job(ui: &Ui, canvas: Canvas, job: Color32) {
     });
 }
 
-/// Paints a canvas whose jobs have the colors that they have in the scene.
-pub(crate) fn paint_in_palette(ui: &Ui, canvas: Canvas, palette: Palette) {
+/// Draws and paints a strip's chart, with text as large as the page's, and with jobs in the colors of `palette`.
+pub(crate) fn strip_chart<T>(
+    ui: &Ui,
+    rect: Rect,
+    palette: Palette,
+    draw: impl FnOnce(&mut Canvas) -> T,
+) -> T {
+    let fonts = Fonts { smallest: SMALLEST_TEXT, ..fonts() };
+    let mut canvas = screen::canvas(ui.painter(), rect, fonts.clone());
+    let result = draw(&mut canvas);
     let job = |number| UiColours::of(ui).job(palette, number);
-    screen::paint(ui.painter(), canvas, &fonts(), &|role| match role {
+    screen::paint(ui.painter(), canvas, &fonts, &|role| match role {
         Color::Account(number) => job(number),
         Color::OnAccount(number) => ink_on(job(number)),
         _ => color(ui, role),
     });
+    result
 }
 
 /// Paints a legend that has a place of its own.

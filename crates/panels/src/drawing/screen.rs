@@ -9,11 +9,13 @@ use switchyard_drawing::{Canvas, Color, Dash, Geometry, Point, Shape, outline};
 pub(super) struct Fonts {
     pub(super) plain: FontFamily,
     pub(super) bold: FontFamily,
+    /// Smaller text is enlarged to this size.
+    pub(super) smallest: f32,
 }
 
 impl Fonts {
     fn id(&self, size: f64, is_bold: bool) -> FontId {
-        FontId::new(size as f32, if is_bold { &self.bold } else { &self.plain }.clone())
+        FontId::new(self.smallest.max(size as f32), if is_bold { &self.bold } else { &self.plain }.clone())
     }
 }
 

@@ -1,7 +1,7 @@
 //! The card below the cluster: a chart, its steppers, and the leading number if that has no column.
 
 use egui::{Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Colouring, Intent};
 use switchyard_actions::words::minute;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::scenes::{Choice, Strip};
@@ -80,9 +80,8 @@ pub(crate) fn strip_area(
         if !steppers.is_empty() {
             steppers_ui(ui, steppers, &mut rest, is_narrow, out);
         }
-        let mut canvas = drawing::canvas(ui, rest);
-        let places = strip.chart.draw(&mut canvas);
-        drawing::paint(ui, canvas);
+        let places =
+            drawing::strip_chart(ui, rest, Colouring::Account.palette(), |canvas| strip.chart.draw(canvas));
         ui.interact(rest, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
         if let Some(((row, stops), choice)) = places.handle.zip(steppers.last()) {
             handle_ui(ui, choice, row.into(), &stops, out);
