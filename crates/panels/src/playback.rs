@@ -103,7 +103,7 @@ impl<'a> Playback<'a> {
         let PageView { bar, tape, .. } = self.view;
         let time = |separator| bar.day.iter().fold(bar.clock.clone(), |clock, day| clock + separator + day);
         // The time is text of its own, because a screen reader would repeat a focused button's name whenever it changed.
-        ui.interact(rect, ui.id().with("time"), Sense::hover())
+        ui.interact(rect.with_max_x(rect.left() + 0.5), ui.id().with("time"), Sense::hover())
             .reads(|| if tape.counts_steps { bar.clock.clone() } else { format!("Time {}", time(", ")) });
         let label = time("\n");
         let button =

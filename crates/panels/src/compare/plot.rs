@@ -21,11 +21,8 @@ const REACH: f64 = 3.0;
 
 pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut Shown, out: &mut Outbox) {
     let Finished { results, names, .. } = finished;
-    ui.horizontal_wrapped(|ui| {
-        for (place, plot) in results.plots.iter().enumerate() {
-            ui.selectable_value(&mut shown.plot, place, &plot.title);
-        }
-    });
+    let titles = Vec::from_iter(results.plots.iter().map(|plot| plot.title.as_str()));
+    shown.plot = crate::widgets::segmented(ui, &titles, Some(shown.plot)).unwrap_or(shown.plot);
     let hint = format!("Showing {}. Click the chart to open the scene at that time.", results.workload);
     ui.label(small(ui, hint));
     let Some(plot) = results.plots.get(shown.plot) else { return };

@@ -1,6 +1,7 @@
 //! Decides which parts the page has in this frame, and draws those that keep no state.
 
 use egui::{Color32, Context, Frame, Id, LayerId, Mesh, Rangef, Rect, vec2};
+use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::{BoardView, LabView};
 use switchyard_view::captions::{Caption, Shot, Topic};
 use switchyard_view::cards::Cards;
@@ -61,7 +62,7 @@ impl<'a> Parts<'a> {
         let contents = Contents {
             controls,
             caption: has_caption,
-            caption_height: caption_height(ctx, view, caption),
+            caption_height: 0.0,
             lab: view.lab.is_some(),
             many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
             worksheet: worksheet.map(|_| {
@@ -98,7 +99,12 @@ impl<'a> Parts<'a> {
         let layout = places(ctx.content_rect(), contents);
 
         let backdrop = UiColours::of_context(ctx).backdrop;
-        Parts { ctx, view, caption, stage, contents, layout, has_verdict_strip, is_overview, backdrop }
+        let mut parts =
+            Parts { ctx, view, caption, stage, contents, layout, has_verdict_strip, is_overview, backdrop };
+        // The caption's height depends on its buttons, which depend on where Your changes fits.
+        parts.contents.caption_height = caption_height(ctx, view, &parts.trimmed_caption());
+        parts.layout = places(ctx.content_rect(), parts.contents);
+        parts
     }
 
     pub(super) fn is_interactive(&self) -> bool {
@@ -135,6 +141,10 @@ impl<'a> Parts<'a> {
             caption.offers.retain(|offer| {
                 !self.view.metrics.changes.replaces(offer) || topic == Topic::NoQuorum && offer.is_main
             });
+        }
+        // Only an embed has neither the arrow on Partition the network nor the cluster's settings.
+        if self.contents.controls == Controls::Full {
+            caption.offers.retain(|offer| !matches!(offer.intent, Intent::TakePen(Some(_))));
         }
         caption.offers.truncate(3);
         caption
