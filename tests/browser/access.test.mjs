@@ -76,14 +76,14 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   await page.keyboard.press('Space');
   assert.equal(await focused(visited), 'button Play');
   await page.keyboard.press('Tab');
-  assert.equal(await focused(visited), 'button Restart');
+  assert.equal(await focused(visited), 'button Step');
   await page.keyboard.press('?');
-  assert.equal(await focused(visited), 'dialog Shortcuts and legend');
+  assert.equal(await focused(visited), 'dialog Shortcuts');
   assert.ok((await tree(visited)).every((node) => node.role !== 'region'), 'nothing behind it can be reached');
   await page.keyboard.press('Escape');
-  assert.equal(await focused(visited), 'button Restart');
+  assert.equal(await focused(visited), 'button Step');
   await activate(visited, 'button', 'Menu');
-  assert.equal(await focused(visited), 'button Look inside a node');
+  assert.equal(await focused(visited), 'button Share or export');
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Menu');
   assert.ok((await tree(visited)).every((node) => !node.is.expanded));
@@ -155,7 +155,7 @@ test('on a phone the terminal is a real text field, and what is typed stays text
   const visited = await visitReady(t, { settings: PHONE });
   const { page } = visited;
   await visited.act('pause');
-  await visited.tap(...await visited.locate('Details'));
+  for (const name of ['Menu', 'Details']) await visited.tap(...await visited.locate(name));
   await visited.tap(...await visited.locate('Terminal'));
   await visited.tap(...await visited.locate('Command line'));
   assert.equal(await focused(visited), 'textbox Command line');

@@ -81,7 +81,7 @@ test('Tab goes through HTML and painted controls, and the focus follows the step
     await visited.key('Tab');
     stops.push(await focused(visited));
   } while (stops.lastIndexOf('Next') < 1 && stops.length < 30);
-  assert.match(stops.join(), /^Next,Try[^,]*,(Play|Pause),Restart,Speed[^,]*,Exit lab,.*Learn,Details,Menu,Switchyard.*,Next$/);
+  assert.match(stops.join(), /^Next,Try[^,]*,(Play|Pause),Step,Restart,Speed[^,]*,Clock,Exit lab,.*Learn,Details,Menu,Switchyard.*,Next$/);
   await visited.key('Enter');
   await visited.untilText(/step\s2\s/);
   assert.equal(await focused(visited), await visited.page.locator('.steps button:not(.quiet)').first().textContent());
@@ -92,7 +92,7 @@ test('menus and dialogs work by keyboard, return the focus, and pass axe-core', 
   const visited = await visitReady(t, { hash: PAUSED });
   const { page } = visited;
   await page.evaluate(AXE);
-  for (const name of ['Export', 'Your files', 'Shortcuts and legend']) {
+  for (const name of ['Legend', 'Shortcuts']) {
     await page.getByRole('button', { name: 'Menu' }).focus();
     await visited.key('Space');
     assert.deepEqual(await page.evaluate(axeFindings), []);
@@ -102,6 +102,12 @@ test('menus and dialogs work by keyboard, return the focus, and pass axe-core', 
     assert.deepEqual(await page.evaluate(axeFindings), [], name);
     await visited.key('Escape');
     assert.equal(await focused(visited), 'Menu', name);
+  }
+  for (const [intent, name] of /** @type {const} */ ([[{ export: 'open' }, 'Share or export'], [{ show_policies: true }, 'Cluster settings'], [{ show_page: 'scenes' }, 'Scenes']])) {
+    await visited.act(intent);
+    await visited.untilText(/./, name);
+    assert.deepEqual(await page.evaluate(axeFindings), [], name);
+    await visited.key('Escape');
   }
   const { jobs } = await visited.state();
   await visited.act({ show_submit_job: true });

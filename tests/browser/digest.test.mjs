@@ -63,14 +63,14 @@ test('one run, three ways: command line, from 1x up, fast throughout', async (t)
   assert.equal(await inTheBrowser(t, [3600, 3600, 3600]), native);
 });
 
-test('the same under Kubernetes, chosen on the Scenes page', async (t) => {
+test('the same under Kubernetes, chosen in the settings', async (t) => {
   const at = 12 * SECOND;
   const commands = [{ at, do: { crash_replica: 'A' } }, { at, do: { crash_node: 'n3' } }, { at, do: { set_policy: 'kubernetes' } }];
   const { digest: native } = await onTheCommandLine(BUILT_IN, commands, END_SECS);
   const chooseKubernetes = async (/** @type {Visit} */ visited) => {
     await visited.press(/^Cluster:/);
-    await visited.press('Scheduler: Slurm');
-    await visited.press('Kubernetes');
+    await visited.press('Scheduler: Kubernetes');
+    await visited.press('Close');
   };
   assert.equal(await inTheBrowser(t, [3600, 3600, 3600], chooseKubernetes), native);
 });

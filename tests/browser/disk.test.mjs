@@ -40,7 +40,7 @@ test('Share and assignments warn about a local link, and take a public address',
   await address.fill('https://example.org/sim?embed=1#v=1');
   assert.equal(await warning.count(), 0);
   assert.equal(await copy('Copy link'), 'https://example.org/sim/#v=1&seed=3');
-  await page.getByRole('radio', { name: 'Embed' }).check();
+  await page.getByRole('button', { name: 'Embed' }).click();
   assert.match(await copy('Copy embed code'), /"https:\/\/example.org\/sim\/embed.js"/);
   await page.keyboard.press('Escape');
 

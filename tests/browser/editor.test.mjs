@@ -17,7 +17,7 @@ test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns 
   const { page } = visited;
   const { click, field, sees, copied, reach } = user(visited);
   await reach('try');
-  await visited.press('Menu');
+  await visited.press('Learn');
   await visited.press('Copy and edit this lab');
   await field('Title').fill('Fallos');
   await click('Edit step 2');

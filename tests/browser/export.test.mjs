@@ -9,6 +9,7 @@ import { PNG } from 'pngjs';
 import { useBrowser } from './harness/browser.mjs';
 import { temporaryFolder } from './harness/published.mjs';
 import { CHECKOUT, CLI } from './harness/first-yard.mjs';
+import { saveScreenshot, shareAs } from './harness/studio.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -33,7 +34,7 @@ async function visitWithDownloads(t) {
     assert.equal(program, 'switchyard');
     const run = JSON.parse(String(execFileSync(CLI[0], [...CLI.slice(1), command, join(folder, file), ...flags, '--json'], { stdio: 'pipe', cwd: CHECKOUT })));
     assert.equal(run.digest, (await visited.state()).digest);
-    assert.match(await visited.text('Export'), new RegExp(run.digest));
+    assert.match(await visited.text('Share or export'), new RegExp(run.digest));
     return run;
   }
   return { visited, download, runCommand };
@@ -55,9 +56,8 @@ test('tables, pictures and the command are of the run that is shown', async (t) 
   await visited.act('toggle_backfill');
   await visited.frames(2);
   await visited.seek(1800);
-  await visited.press('Menu');
-  await visited.press(/^Export/);
-  await visited.untilText(/This run and its baseline/, 'Export');
+  await shareAs(visited, 'Export');
+  await visited.untilText(/This run and its baseline/, 'Share or export');
   await visited.until('the baseline has caught up', (state) => state.baseline?.at_micros === state.now_micros);
   const run = await runCommand();
 
@@ -77,7 +77,7 @@ test('tables, pictures and the command are of the run that is shown', async (t) 
       save.scene(name, part);
     } };
   });
-  assert.ok(colours(await download('Scene as PNG')) > 1000);
+  assert.ok(colours(await saveScreenshot(visited)) > 1000);
 
   await visited.key('Escape');
   await visited.until('time goes on', (state) => state.playing);
@@ -94,13 +94,13 @@ test('limits that are changed by hand in a dropped trace are repeated with its j
 
   await visited.key('s');
   await visited.press('Time limits: Exact');
+  await visited.key('Escape');
   await visited.act({ select: { job: 1 } });
   await visited.press('More info');
   await visited.fill('Time limit in minutes', '1\n');
   await visited.untilText(/timed out/);
 
-  await visited.press('Menu');
-  await visited.press(/^Export/);
+  await shareAs(visited, 'Export');
   await download('Jobs as JSON');
   assert.equal((await runCommand()).finished, 1);
   assert.match(String(await download('Scenario as JSON')), /"set_limits":"exact".*"limit":"60 s"/s);

@@ -45,7 +45,7 @@ test('a visitor opens a node, reads what an NVSwitch does, breaks one, and is to
   await visited.untilCaption(/NVSwitch 2 on n\d+ failed, so .* aborted\..* lost [\d.]+ GPU-hours/);
   await visited.keepPicture('nvswitch-failed');
 
-  await visited.press('Cluster');
+  await visited.press('A small cluster');
   await visited.until('the node is closed', (now) => now.hardware.open === null && now.selected === null);
   assertNoErrors(visited);
 });

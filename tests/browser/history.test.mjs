@@ -25,11 +25,25 @@ async function arrive(visited, title, address) {
 /** @type {(visited: import('./harness/visit.mjs').Visit, by: number) => Promise<void>} */
 const go = ({ page }, by) => page.evaluate((by) => history.go(by), by);
 
-test('Back leads from a lab to Learn, and on to the run as it was left', async (t) => {
+test('Back leads out of a node, from a lab to Learn, and on to the run as it was left', async (t) => {
   const visited = await visitReady(t);
   await visited.act('pause');
   await visited.act('kill_node');
-  const { digest } = await visited.runTo(900);
+  await visited.runTo(900);
+  const at = (/** @type {RegExp} */ level) => visited.untilText(level, 'Breadcrumb');
+  await visited.act({ open_node: 2 });
+  await at(/Node n03$/);
+  await visited.act('kill_leader');
+  const { digest } = await visited.runTo(960);
+  await visited.act({ open_node: 2 });
+  await at(/Node n03$/);
+  for (const [by, level] of /** @type {const} */ ([[-1, /Rack R1$/], [-1, /cluster$/], [1, /Rack R1$/]])) {
+    await go(visited, by);
+    await at(level);
+  }
+  await visited.press('Switchyard');
+  await at(/cluster$/);
+  assert.equal((await visited.state()).digest, digest, 'going up undoes nothing');
   await visited.press('Learn');
   await arrive(visited, 'Learn', /^#v=1&page=learn$/);
   await visited.press('Start the lab');
@@ -48,14 +62,14 @@ test('Back leads from a lab to Learn, and on to the run as it was left', async (
 
 test('Scenes opens from its address, and Details offers only the views of the chosen scene', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&page=scenes' });
-  await visited.untilText(/A small cluster\nYou are here/);
+  await visited.untilText(/A small cluster\nPaused at/);
   await visited.press('Kubernetes quotas');
   assert.equal((await arrive(visited, 'Kubernetes quotas', /^#v=1&scene=quotas&t=228min&speed=10$/)).policy, 'kueue');
   await visited.press('Details');
   await visited.press('Pending');
   await visited.untilText(/Pending\nQueues\nGantt\nScheduler\nScript/, 'Details');
   await go(visited, -1);
-  await visited.untilText(/Kubernetes quotas\nYou are here/);
+  await visited.untilText(/Kubernetes quotas\nPaused at/);
   await visited.press('Write a scheduler');
   await arrive(visited, 'Write a scheduler', /scene=scheduler/);
   await visited.untilText(/Pending\nGantt\nScheduler\nScript/, 'Details');

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
+import { shareAs } from './harness/studio.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -35,7 +36,7 @@ test('a pasted round robin exercise is revealed with a clicker, and survives a r
   await visited.ready();
   await untilWaits(visited, '? ? ? ?');
   await visited.press('Menu');
-  await visited.press('Presenter view');
+  await visited.press('Present');
   await page.locator('.slide').waitFor();
   for (let press = 0; press < 3; press += 1) await page.keyboard.press('PageDown');
   await untilWaits(visited, '? 1 ? ?');
@@ -55,7 +56,7 @@ test('on a phone, an invalid cell keeps the schedule, an edit can be undone, and
   assert.equal(await page.getByLabel('Nodes of job B').inputValue(), '4');
   await visited.press('Undo');
   await untilWaits(visited, '0 35 0 55 0 45 22.5');
-  await visited.press('Hand out');
+  await shareAs(visited, 'Hand out');
   await page.getByRole('button', { name: 'Create link' }).click();
   const link = await page.locator('#classroom [readonly]').first().inputValue();
   await page.keyboard.press('Escape');

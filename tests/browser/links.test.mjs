@@ -30,7 +30,7 @@ test('the address is clean until the visitor acts, follows without history, and 
   for (const intent of ['pause', { open_tab: 'queue' }, { select: { rack: 2 } }, 'frame']) await visited.act(intent);
   await page.waitForFunction(() => /paused=1&tab=queue&sel=rack:2&cam=/.test(location.hash));
   const [before, link] = [await visited.state(), await linkOf(visited)];
-  assert.equal(await page.evaluate(() => history.length), entries);
+  assert.equal(await page.evaluate(() => history.length), entries + 1, 'only zooming in on the rack adds an entry');
 
   await page.reload();
   await visited.ready();
@@ -159,7 +159,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   await visited.act('pause');
   const before = await visited.until('the pause', (state) => state.digest);
   await visited.press('Menu');
-  await visited.press('Share');
+  await visited.press('Share or export');
   await page.locator('#share').getByText(/stay private/).waitFor();
   const copied = [];
   for (const [name, said] of [['Copy link', 'Link'], ['Copy report', 'Report']]) {
@@ -198,7 +198,7 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   assert.equal((await visited.state()).seed, 56);
   const link = 'v=1&t=30&paused=1&tab=raft&sel=node:1&cam=-23,29.5,2.5,0,1,0';
   await openLink(visited, link);
-  for (const name of ['Menu', 'Share']) await visited.tap(...(await visited.locate(name)));
+  for (const name of ['Menu', 'Share or export']) await visited.tap(...(await visited.locate(name)));
   await page.getByRole('button', { name: 'Send…' }).tap();
   await page.getByRole('button', { name: 'Copy link' }).tap();
   await page.getByText('Copy the selected text manually').waitFor();
@@ -207,10 +207,10 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   assertNoErrors(visited);
 });
 
-test('the menu leads to the manual and the essay', PUBLISHED, async (t) => {
+test('the menu leads to the manual, and Learn to the essay', PUBLISHED, async (t) => {
   const visited = await visitReady(t);
-  for (const [item, folder] of [['Manual', 'manual'], ['Essay: Why is my job pending?', 'essay']]) {
-    await visited.press('Menu');
+  for (const [place, item, folder] of [['Menu', 'Manual', 'manual'], ['Learn', 'Why is my job pending?', 'essay']]) {
+    await visited.press(place);
     const [tab] = await Promise.all([visited.page.waitForEvent('popup'), visited.press(item)]);
     await tab.waitForURL(`**/${folder}/index.html`);
     await tab.close();

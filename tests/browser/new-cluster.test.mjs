@@ -111,7 +111,7 @@ test('a slurm.conf without a trace gets generated jobs', async (t) => {
 test('a kept run and a link with a question bring the form back', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=4&workload=small&failure_rate=900&paused=1&what_if=checkpoint:1h' });
   assert.equal((await answerTo(visited, 'checkpoint=1h')).cluster, '1 rack, 4 nodes, 32 GPUs');
-  await visited.press('Back to the cluster');
+  await visited.key('Escape');
   await visited.settle();
   const { digest } = await visited.state();
   const kept = JSON.parse(await visited.page.evaluate(() => window.wasmBindings.switchyard_run()));

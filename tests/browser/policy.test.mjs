@@ -59,8 +59,7 @@ test('the keyboard opens the list, walks it and chooses', async (t) => {
   await visited.key('Escape');
   await visited.key('s');
   await visited.frames(4);
-  await visited.key('ArrowDown');
-  await visited.key('Enter');
+  for (const key of ['Enter', 'ArrowDown', 'Enter']) await visited.key(key);
   const asked = await visited.until('the next in the list is asked for', (state) => state.policy_asked !== before.policy);
   assert.equal(asked.policy_asked, 'easy-aggregate');
   assert.equal(asked.selected, null, 'nothing behind the list was touched');
@@ -74,7 +73,9 @@ test('the list opens during a lab too, and Escape gives the keys back', async (t
   await visited.act({ lab: { open: 'backfill' } });
   await visited.until('the lab', (state) => state.lab?.ready);
   await visited.key('s');
+  await visited.press(/^Policy:/);
   await visited.locate(/^EASY backfill/);
+  await visited.key('Escape');
   await visited.key('Escape');
   await visited.key('b');
   await visited.until('the key works', (state) => state.backfill);

@@ -65,7 +65,7 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   assert.equal((await visited.runTo(14 * DAY + 600)).pending, 2, 'the scene has the inferred outage');
   await visited.page.waitForURL(/trace_calibrate=1/);
 
-  await visited.press('Menu');
+  await visited.press(/^Cluster:/);
   await visited.press('Replay check');
   await visited.press('Watch the replay');
   await visited.until('the replay', (state) => state.replay_check === null && state.playing && state.now_micros < 14 * DAY * 1e6);

@@ -9,6 +9,7 @@ import { runDroppedTrace } from './harness/dump.mjs';
 import { visitHost } from './harness/host.mjs';
 import { documented, ownServer, PUBLISHED } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
+import { saveScreenshot, shareAs } from './harness/studio.mjs';
 import { preparedTab, Visit } from './harness/visit.mjs';
 
 useBrowser();
@@ -52,12 +53,12 @@ async function useCompare(visited) {
 
 /** @param {Visit} visited */
 async function useExport(visited) {
-  await visited.press('Menu');
-  await visited.press(/^Export/);
-  for (const button of ['Schedule as CSV', 'Charts as PNG', 'Scene as PNG']) {
+  await shareAs(visited, 'Export');
+  for (const button of ['Schedule as CSV', 'Charts as PNG']) {
     const [download] = await Promise.all([visited.page.waitForEvent('download'), visited.press(button)]);
     assert.equal(await download.failure(), null);
   }
+  await saveScreenshot(visited);
   await visited.act('dismiss');
 }
 

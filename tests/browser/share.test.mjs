@@ -8,6 +8,7 @@ import { siteAddress, useBrowser } from './harness/browser.mjs';
 import { untilStatus } from './harness/element.mjs';
 import { AXE, axeFindings } from './harness/figures.mjs';
 import { visitHost } from './harness/host.mjs';
+import { shareAs } from './harness/studio.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -22,8 +23,7 @@ test('Share previews an embed and writes its code', async (t) => {
   const choose = (/** @type {string} */ name) => page.getByRole('radio', { name, exact: true }).check();
   const embedAs = (/** @type {string} */ name) => page.getByLabel('Embed as').selectOption(name);
   const code = (/** @type {string} */ format) => choose(format).then(() => page.getByLabel('Embed code').inputValue());
-  for (const name of ['Menu', 'Share']) await visited.press(name);
-  await choose('Embed');
+  await shareAs(visited, 'Embed');
 
   await t.test('for the 3D cluster', async () => {
     await page.getByRole('button', { name: 'Copy embed code' }).click();
@@ -67,7 +67,7 @@ test('Share previews an embed and writes its code', async (t) => {
 
   await t.test('it fits a phone, and axe finds nothing', async () => {
     await page.setViewportSize({ width: 320, height: 640 });
-    for (const name of ['Link', 'Embed']) await choose(name);
+    for (const name of ['Link', 'Embed']) await page.getByRole('button', { name, exact: true }).click();
     await untilStatus(page, 'ready');
     assert.ok(await page.locator('#share > .card').evaluate((card) => card.scrollWidth <= card.clientWidth));
     await page.evaluate(AXE);
@@ -88,6 +88,7 @@ test('the code of every kind of embed has its final size before the script arriv
 });
 
 test('only the 3D cluster shows a run that needs files or is very large', () => {
+  assert.deepEqual(kindsFor('v=1&scene=raft', 'Raft by hand').map(({ name }) => name), ['Raft by hand']);
   for (const state of ['v=1&trace=0123abcd', 'v=1&incident=7', 'v=1&nodes=257']) {
     assert.deepEqual(kindsFor(state).filter(({ attributes }) => attributes.state).map(({ name }) => name), ['3D cluster']);
   }

@@ -1,4 +1,4 @@
-// Works the dialog that exports pictures and clips.
+// Works Share or export, and its dialog for pictures and clips.
 
 import { readFile } from 'node:fs/promises';
 
@@ -26,4 +26,27 @@ export async function saveFrom(dialog, fields = {}) {
   for (const [label, value] of Object.entries(fields)) await dialog.getByLabel(label).fill(`${value}`);
   const [download] = await Promise.all([dialog.page().waitForEvent('download'), dialog.getByRole('button', { name: 'Save' }).click()]);
   return readFile(await download.path());
+}
+
+/**
+ * Opens Share or export from the menu, and presses one of its buttons.
+ * @param {import('./visit.mjs').Visit} visited
+ * @param {string} name
+ */
+export async function shareAs(visited, name) {
+  for (const item of ['Menu', 'Share or export']) await visited.press(item);
+  await visited.frame.locator('#share').getByRole('button', { name, exact: true }).click();
+}
+
+/**
+ * Saves the picture with its caption and metrics, from the Export tab.
+ * @param {import('./visit.mjs').Visit} visited
+ */
+export async function saveScreenshot(visited) {
+  await visited.press('Create a picture');
+  const dialog = visited.frame.getByRole('dialog', { name: 'Export a picture' });
+  await dialog.getByLabel('as on screen').check();
+  const png = await saveFrom(dialog);
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  return png;
 }

@@ -106,7 +106,9 @@ function onDialogKey(event) {
   } else if (event.key === 'Enter' && closest(event, 'input') && submit instanceof HTMLElement) {
     submit.click();
   } else if (step && items.length > 0) {
-    const next = items[items.findIndex((item) => item.matches(':focus')) + step];
+    // The arrows start from the chosen option, as in a native list.
+    const current = items.find((item) => item.matches(':focus')) ?? items.find((item) => item.matches('[aria-pressed="true"]'));
+    const next = items[(current ? items.indexOf(current) : -1) + step];
     if (next instanceof HTMLElement) next.focus();
   } else {
     return;
