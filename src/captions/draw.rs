@@ -157,10 +157,7 @@ fn names(scene: &SceneState, is_overview: bool, is_on_replicas: bool) -> Vec<Lab
 impl Drawn {
     fn caption(&mut self, labeling: &mut Labeling<'_>, focus: &Focus, priority: Priority) {
         for &(from, to, tone) in &focus.arrows {
-            if let Some((from, to)) = labeling.find(Anchor::Thing(from)).zip(labeling.find(Anchor::Thing(to)))
-            {
-                labeling.overlay.arrow(from, to, tone);
-            }
+            labeling.arrow(from, to, tone);
         }
         let subject =
             |note: &Note| (note.text.clone(), labeling.find(note.anchor).unwrap_or(egui::Rect::ZERO));

@@ -1,11 +1,14 @@
 //! Finds the subjects of the labels on the page, hands them to the overlay, and records what it drew.
 
+use switchyard_actions::thing::Thing;
 use switchyard_panels::{Overlay, ScreenLabel};
-use switchyard_view::captions::{Anchor, anchor_bounds, scenery_bounds};
+use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
+use switchyard_view::layout::control::wire;
 use switchyard_view::layout::labels::Label;
 use switchyard_view::layout::pick::Bounds;
 use switchyard_view::scene_notes::SceneNote;
-use switchyard_view::scene_state::SceneState;
+use switchyard_view::scene_state::{Role, SceneState};
+use switchyard_view::staging::Formation;
 
 use crate::camera::{OnPage, Sight};
 
@@ -21,6 +24,20 @@ pub(super) struct Labeling<'a> {
 impl Labeling<'_> {
     pub(super) fn find(&self, anchor: Anchor) -> Option<egui::Rect> {
         on_screen(&anchor_bounds(self.scene, anchor)?, self.sight)
+    }
+
+    pub(super) fn arrow(&mut self, from: Thing, to: Thing, tone: Tone) -> Option<()> {
+        let (start, end) = (self.find(Anchor::Thing(from))?, self.find(Anchor::Thing(to))?);
+        if let (Formation::Ring, Thing::Replica(from), Thing::Replica(to)) =
+            (self.scene.staging.formation, from, to)
+        {
+            let port = |id| self.sight.on_page(wire(self.scene, self.scene.replica(id)?)[1]);
+            let follower = if self.scene.replica(from)?.role == Role::Leader { end } else { start };
+            self.overlay.message_arrow([port(from)?, port(to)?], follower, tone);
+        } else {
+            self.overlay.arrow(start, end, tone);
+        }
+        Some(())
     }
 
     pub(super) fn project(&self, boxes: &[Bounds]) -> Vec<egui::Rect> {

@@ -11,12 +11,13 @@ use bevy_window::Window;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_lessons::lab::{Diagram, LabView};
 use switchyard_model::SimTime;
-use switchyard_panels::MIDDLE;
+use switchyard_panels::{MIDDLE, TabView};
 use switchyard_view::announce;
 use switchyard_view::captions::{
     Anchor, Caption, Focus, Narrator, Offer, Shot, Topic, headline, inside_node, ringed,
 };
 use switchyard_view::embed::Controls;
+use switchyard_view::raft::bring_replicas_forward;
 
 pub(crate) use self::draw::Drawn;
 use self::explain::Explanation;
@@ -58,6 +59,8 @@ pub(crate) struct Captions {
     pub(crate) has_looked_away: bool,
     /// Whether the visitor has opened or closed the action's strip. Otherwise, it follows the caption.
     strip: Option<bool>,
+    /// Whether the Raft tab has brought the replicas forward.
+    pub(crate) shows_log: bool,
 }
 
 impl Captions {
@@ -77,6 +80,7 @@ impl Captions {
     pub(crate) fn holds_view(&self) -> bool {
         let Caption { topic, focus, .. } = self.shown();
         topic.follows_run()
+            && !self.shows_log
             && (focus.has_strip()
                 || matches!(topic, Topic::YourJob(_) | Topic::YourChoice)
                 || focus.shot != Shot::Cluster)
@@ -139,7 +143,8 @@ fn notice_interruptions(
         seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now;
     let acted = asked && now.interventions != before.interventions;
     if selects || now.course.0 != before.course.0 {
-        captions.is_selection_newer = !selected.0.is_empty() || page.0.open_node.is_some();
+        captions.is_selection_newer =
+            !selected.0.is_empty() || page.0.open_node.is_some() || page.0.entry().is_some();
     } else if acted {
         captions.is_selection_newer = false;
     }
@@ -196,6 +201,7 @@ fn narrate(
     }
     captions.notice.take_if(|(_, left)| *left <= 0.0);
     let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
+    let details = shown.page.as_ref().and_then(|page| page.tab.as_ref());
     // A notice keeps repairs and Undo, so that several actions can be undone in a row.
     let undo = captions.story.offers.iter().filter(|offer| offer.reverts() && labs.view().is_none());
     let mut wanted = (captions.notice.as_ref())
@@ -208,6 +214,12 @@ fn narrate(
             scripting.state.challenge_caption(&lab.text, world, page.0.open_tab() == Some(Tab::Script))
         })
         .or_else(|| labs.view().map(|lab| lab_step(lab, world, playing)))
+        .or_else(|| match details {
+            Some(TabView::Raft(log)) if captions.is_selection_newer || page.0.entry().is_none() => {
+                log.caption(world)
+            }
+            _ => None,
+        })
         .or_else(|| {
             let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));
             let inside = || Some(inside_node(world, page.0.open_node?, has_touch));
@@ -223,6 +235,18 @@ fn narrate(
             wanted.focus.shot = Shot::Cluster;
             wanted.focus.notes.retain(|note| !matches!(note.anchor, Anchor::Entry(..)));
         }
+    }
+    captions.shows_log = details.is_some_and(|view| view.tab().parent() == Tab::Raft)
+        && labs.view().is_none()
+        && page.0.open_node.is_none()
+        && page.0.pen.is_none()
+        && wanted.topic != Topic::Explanation
+        && !orbit.is_pinned();
+    if captions.shows_log {
+        bring_replicas_forward(world, &mut wanted.focus);
+    }
+    if let Some(details) = details {
+        details.adjust_offers(&mut wanted);
     }
     wanted.focus.shows_gap |= captions.strip == Some(true);
     wanted.focus.hides_strip =

@@ -74,6 +74,7 @@ pub(super) fn update_scene(
     let staging = Attention {
         focus,
         things: &things,
+        shows_log: captions.shows_log,
         lab: labs.view(),
         hides_scheduler: observed.scene.hides_scheduler,
         has_details: page.0.open_tab().is_some(),

@@ -173,6 +173,8 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::ReadMessage(_)
         | Intent::FilterEvents(_)
         | Intent::GanttBy(_)
+        | Intent::FindJobs(_)
+        | Intent::SelectEntry(_)
         | Intent::SortQueue(_)
         | Intent::FilterQueue(_) => send(world, PageMessage::Apply(intent)),
 

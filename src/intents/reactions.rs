@@ -96,11 +96,12 @@ pub(super) fn notify(world: &mut World, intent: &Intent) {
         }
         Intent::Select(thing) => {
             send(world, Picked::Only);
+            send(world, PageMessage::Apply(Intent::SelectEntry(None)));
             if let Some(thing) = thing {
                 send(world, PageMessage::Selected(*thing));
             }
         }
-        Intent::SelectAlso(_) => send(world, Picked::Also),
+        Intent::SelectAlso(_) | Intent::SelectEntry(_) => send(world, Picked::Also),
         Intent::OpenNode(node) => {
             send(world, Picked::OpenNode);
             send(world, PageMessage::NodeOpened(*node));

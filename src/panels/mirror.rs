@@ -10,6 +10,7 @@ use switchyard_panels::{PageView, TabView};
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
 use switchyard_view::backfill_gap::BackfillGap;
+use switchyard_view::captions::Topic;
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::diagram::DiagramView;
@@ -22,6 +23,7 @@ use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::Subject;
+use switchyard_view::scenes::SceneControl;
 use switchyard_view::situation::Situation;
 use switchyard_view::tape::TapeView;
 
@@ -52,6 +54,7 @@ struct Made {
     page: PageState,
     selected: Vec<Thing>,
     colours: Colouring,
+    is_playing: bool,
     /// The terminal's change counter.
     typed: u32,
     at: f64,
@@ -95,6 +98,7 @@ pub(super) fn refresh(
         page: page.0,
         selected: selected.0.clone(),
         colours: simulation.scene_builder.job_colours().by,
+        is_playing: simulation.playback.playing,
         typed: details.terminal.0.changes(),
         at: time.elapsed_secs_f64(),
     };
@@ -197,6 +201,15 @@ impl PageSources<'_> {
             }
             _ => {
                 let accounts = simulation.scene_builder.accounts();
+                // The job that the caption follows is open in the list, in place of its strip.
+                let topic = self.observed.scene.caption.as_ref().map(|caption| caption.topic);
+                let is_followed =
+                    tab == Tab::Queue && matches!(topic, Some(Topic::YourJob(_) | Topic::YourChoice));
+                let yours = world
+                    .your_job()
+                    .filter(|_| is_followed)
+                    .and_then(|job| InspectorView::of(world, accounts, Thing::Job(job)));
+                let inspector = inspector.or(yours.as_ref());
                 TabView::of(tab, time, accounts, &page.0, &details.terminal.0, inspector, earlier)
             }
         };
@@ -207,6 +220,11 @@ impl PageSources<'_> {
                     line.words = attributed(world, planned, line.secs, command);
                 }
             }
+        }
+        if let TabView::Raft(log) = &mut view
+            && !simulation.playback.playing
+        {
+            log.follow_messages(world);
         }
         if let TabView::Invariants(invariants) = &mut view {
             invariants.tell_cost(details.check_cost.0);
@@ -232,6 +250,9 @@ impl PageSources<'_> {
             (view.bar.clock, view.tape) = (cover.clock.clone(), cover.tape.clone());
         }
         view.bar.can_check = simulation.source.has_recorded_waits();
+        if view.tab.as_ref().is_some_and(TabView::has_main_button) {
+            view.scene.controls.iter_mut().for_each(SceneControl::demote);
+        }
         view.baseline_progress = baseline.progress();
         view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
         if view.lab.as_ref() != labs.view() {

@@ -1,11 +1,102 @@
 //! Descriptions of Raft log entries.
 
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, Outcome};
 use switchyard_raft::Payload;
-use switchyard_sim::{Entry, NodeState, Op, Order, World};
+use switchyard_sim::{Entry, Event, NodeState, Op, Order, World};
 
+use crate::commands::describe_order;
 use crate::inference::is_scaled_down;
 use crate::words::{counted, node_name, node_names};
+
+/// An index and a term identify an entry, even where the logs disagree.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct EntryId {
+    pub index: u64,
+    pub term: u64,
+}
+
+impl EntryId {
+    pub const fn of(entry: &switchyard_raft::Entry) -> Self {
+        EntryId { index: entry.index, term: entry.term }
+    }
+}
+
+/// A short name for an entry, such as "Start job 58 on n29", in parts so that the job can stand out.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct EntryLabel {
+    pub action: String,
+    pub job: String,
+    pub place: String,
+    /// What committing it does to its job: "Job 64 joins the queue".
+    pub effect: Option<String>,
+}
+
+impl fmt::Display for EntryLabel {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}{}", self.action, self.job, self.place)
+    }
+}
+
+impl EntryLabel {
+    pub fn of(world: &World, entry: &switchyard_raft::Entry) -> Self {
+        let plain = |action: &str| EntryLabel { action: action.to_owned(), ..Self::default() };
+        let decoded = match &entry.payload {
+            Payload::Membership(_) => return plain("Change the membership"),
+            Payload::Nothing => return plain(&election(world, entry.term)),
+            Payload::Command(data) => Entry::decode(data),
+        };
+        let Some((job, verb, effect)) = decoded.as_ref().and_then(job_action) else {
+            return plain(told(world, entry).trim_end_matches('.'));
+        };
+        let place = match &decoded {
+            Some(Entry::Start { placement, .. }) => match &placement.0[..] {
+                [only] => format!(" on {}", node_name(world.fleet(), only.node)),
+                several => format!(" on {}", counted(several.len() as u64, "node")),
+            },
+            _ => String::new(),
+        };
+        let effect = Some(format!("{} {effect}", world.names().job_title(job)));
+        EntryLabel { action: format!("{verb} "), job: world.names().job_phrase(job), place, effect }
+    }
+}
+
+fn election(world: &World, wanted: u64) -> String {
+    let leader = world.landmarks().iter().rev().find_map(|record| match record.event {
+        Event::LeaderElected { replica, term } if term == wanted => Some(replica.letter()),
+        _ => None,
+    });
+    leader.map_or_else(|| "A new term begins".to_owned(), |letter| format!("{letter} becomes the leader"))
+}
+
+/// The job that an entry is about, with the action as a command and as its effect.
+fn job_action(entry: &Entry) -> Option<(JobId, &'static str, &'static str)> {
+    Some(match entry {
+        Entry::Request(request) => match &request.op {
+            Op::Submit(spec) => (spec.id, "Submit", "joins the queue"),
+            Op::Order { order, .. } => match *order {
+                Order::Cancel(job) => (job, "Cancel", "is canceled"),
+                Order::Hold(job) => (job, "Hold", "is put on hold"),
+                Order::Release(job) => (job, "Release", "is released"),
+                Order::Requeue(job) => (job, "Stop", "is stopped"),
+                Order::SetLimit { job, .. } => (job, "Update", "gets its new limit"),
+                _ => return None,
+            },
+            _ => return None,
+        },
+        Entry::Start { job, .. } => (*job, "Start", "starts"),
+        Entry::Finish { job, .. } => (*job, "End", "counts as ended"),
+        Entry::Preempt { job, .. } => (*job, "Preempt", "is preempted"),
+        Entry::Bind { job, pods, .. } if pods.is_empty() => (*job, "Unbind", "loses its pods"),
+        Entry::Bind { job, .. } => (*job, "Bind", "gets its pods bound"),
+        Entry::Admit { job, .. } => (*job, "Admit", "is admitted"),
+        Entry::Revoke { job, .. } => (*job, "Evict", "loses its quota"),
+        Entry::Requeue { job, .. } => (*job, "Requeue", "rejoins the queue"),
+        Entry::Node { .. } | Entry::Gpus { .. } => return None,
+    })
+}
 
 /// Describes a log entry in one sentence.
 pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
@@ -28,9 +119,8 @@ pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
             Op::Order { order: Order::Cancel(job), .. } if is_scaled_down(world, job) => {
                 format!("The autoscaler removes {}.", world.names().job_phrase(job))
             }
-            Op::Order { .. } | Op::Drain { .. } => {
-                "An operator command for a job, node or replica.".to_owned()
-            }
+            Op::Order { order, .. } => describe_order(fleet, world.names(), order).committed,
+            Op::Drain { node, .. } => describe_order(fleet, world.names(), Order::Drain(node)).committed,
             Op::SetLimits(_) => "The time limits of pending jobs change.".to_owned(),
             Op::CreateReservation(reservation) => format!("Reservation {} is created.", reservation.name),
             Op::DeleteReservation(name) => format!("Reservation {name} is deleted."),

@@ -158,7 +158,7 @@ pub fn axis_mark(world: &World, event: &Event) -> Option<Mark> {
 }
 
 /// The object that an event refers to.
-fn about(world: &World, event: &Event) -> Option<Thing> {
+pub fn about(world: &World, event: &Event) -> Option<Thing> {
     match event {
         Event::Intervened(command) => describe_command(world.fleet(), world.names(), command).target,
         Event::Ordered(order) => Some(describe_order(world.fleet(), world.names(), *order).target),

@@ -4,7 +4,7 @@ use switchyard_model::{ReplicaId, SimTime};
 use switchyard_raft::{AppendOutcome, Body, Index, Message, RawNode, Term};
 use switchyard_sim::{Flight, Replica, World, replica_of};
 
-use crate::entry::word;
+use crate::entry::EntryLabel;
 use crate::words::{clock_millis, span};
 
 /// Maximum number of a message's entries to list individually.
@@ -140,7 +140,7 @@ fn closely(world: &World, flight: &Flight, message: &Message) -> MessageView {
     let (title, outlook) = match &message.body {
         Body::Append { prev_index, prev_term, entries, commit, .. } => {
             fields.push(("Previous entry", place(*prev_index, *prev_term)));
-            fields.push(("Entries", named(entries)));
+            fields.push(("Entries", named(world, entries)));
             fields.push(("Leader's commit index", commit.to_string()));
             let agrees = receiver.is_some_and(|node| node.log().term_at(*prev_index) == Some(*prev_term));
             if agrees && !entries.is_empty() {
@@ -254,9 +254,12 @@ fn place(index: Index, term: Term) -> String {
     if index == 0 { "the start of the log".to_owned() } else { format!("entry {index} from term {term}") }
 }
 
-fn named(entries: &[switchyard_raft::Entry]) -> String {
-    let names: Vec<String> =
-        entries.iter().take(NAMED).map(|entry| format!("{} {}", entry.index, word(entry))).collect();
+fn named(world: &World, entries: &[switchyard_raft::Entry]) -> String {
+    let names: Vec<String> = entries
+        .iter()
+        .take(NAMED)
+        .map(|entry| format!("{} ({})", entry.index, EntryLabel::of(world, entry)))
+        .collect();
     match entries.len() {
         0 => "none".to_owned(),
         count if count > NAMED => format!("{} and {} more", names.join(", "), count - NAMED),
@@ -298,7 +301,7 @@ mod tests {
         );
         let read = read.unwrap();
         assert_eq!(read.title, "AppendEntries");
-        assert!(read.fields.contains(&("Entries", format!("{last} job"))), "{:?}", read.fields);
+        assert!(read.fields.contains(&("Entries", format!("{last} (Submit job 7)"))), "{:?}", read.fields);
         assert!(read.outlook.ends_with("so it will append the new entry."), "{}", read.outlook);
         let fill = read.fills.unwrap();
         assert_eq!((fill.replica.letter(), fill.first, fill.last), (row.ends.1, last, last));

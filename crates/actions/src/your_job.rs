@@ -82,6 +82,19 @@ pub fn record(world: &World) -> Option<&JobRecord> {
     world.cluster_state().job(world.your_job()?)
 }
 
+/// The visitor's job, if it hasn't ended and their last action was to add or change it.
+pub fn just_added(world: &World) -> Option<&JobRecord> {
+    record(world).filter(|job| is_last_action(world) && !matches!(job.state, JobState::Finished(_)))
+}
+
+pub fn is_last_action(world: &World) -> bool {
+    match world.interventions().last().map(|last| &last.command) {
+        Some(Command::SubmitJob(job)) => job.yours,
+        Some(Command::Order(Order::SetLimit { job, .. })) => world.your_job() == Some(*job),
+        _ => false,
+    }
+}
+
 /// The reason that the last scheduling pass gave for leaving the visitor's job pending.
 pub fn reason(world: &World) -> Option<&Reason> {
     Some(&world.plan()?.waiting.iter().find(|waiting| Some(waiting.job) == world.your_job())?.reason)

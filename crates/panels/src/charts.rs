@@ -1,8 +1,8 @@
-//! Metrics over time, with marks for what was done and one cursor for all.
+//! A metric over time, with marks for what was done.
 
 use std::ops::RangeInclusive;
 
-use egui::{Align, Id, Layout, Rect, Response, RichText, Sense, Shape, Stroke, Ui, Vec2, pos2, vec2};
+use egui::{Rect, Sense, Shape, Stroke, Ui, Vec2, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
 use switchyard_drawing::{Axis, Color, Plot, legend, time_step};
@@ -13,46 +13,10 @@ use crate::drawing;
 use crate::marks::{mark_colour, paint_mark};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::medium_font;
 
-/// The minimum size of a chart.
-const LEAST: Vec2 = vec2(250.0, 130.0);
-
-/// The charts, in two columns if `room` is wide enough. They take most of its height, so that what follows peeks out. A click
-/// goes to that moment.
-pub(crate) fn charts_ui(ui: &mut Ui, view: &ChartsView, room: Vec2, out: &mut Outbox) {
-    let columns = if room.x >= 2.0 * LEAST.x { 2 } else { 1 };
-    let rows = view.charts.len().div_ceil(columns);
-    let height = (0.85 * room.y / rows as f32).clamp(LEAST.y, 220.0);
-    for row in view.charts.chunks(columns) {
-        row_ui(ui, view, row, (columns, height), out);
-    }
-}
-
-fn row_ui(ui: &mut Ui, view: &ChartsView, row: &[Chart], (columns, height): (usize, f32), out: &mut Outbox) {
-    ui.allocate_ui(vec2(ui.available_width(), height), |ui| {
-        ui.spacing_mut().item_spacing.x = 24.0;
-        ui.columns(columns, |columns| {
-            for (ui, chart) in columns.iter_mut().zip(row) {
-                ui.spacing_mut().item_spacing.x = 8.0;
-                chart_ui(ui, view, chart, height, out);
-            }
-        });
-    });
-}
-
-fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mut Outbox) {
-    let colours = UiColours::of(ui);
-    ui.spacing_mut().item_spacing.y = 2.0;
-    let top = ui.cursor().top();
-    ui.spacing_mut().interact_size.y = 20.0;
-    ui.horizontal(|ui| {
-        ui.label(RichText::new(chart.title).font(medium_font(13.0))).on_hover_text(chart.about);
-        ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-            ui.label(RichText::new(&chart.now).font(medium_font(13.0))).on_hover_text(chart.about);
-        });
-    });
-    let size = vec2(ui.available_width(), (height - (ui.cursor().top() - top)).max(70.0));
+/// A click goes to that moment.
+pub(crate) fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mut Outbox) {
+    let (colours, size) = (UiColours::of(ui), vec2(ui.available_width(), height));
     let (rect, response) = ui.allocate_exact_size(size, Sense::CLICK);
     let (mut canvas, lines) = (drawing::canvas(ui, rect), chart.drawing());
     let mut bounds = rect.with_min_y(rect.top() + 6.0);
@@ -78,7 +42,7 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
 
     let secs_at = |at: egui::Pos2| plot.values(at.into()).0.min(view.end * 3_600.0);
     let hovered = response.hover_pos().map(secs_at);
-    if let Some(secs) = shared_cursor(&response, hovered) {
+    if let Some(secs) = hovered {
         lines.draw_cursor(&mut canvas, &plot, secs, Color::Muted);
     }
     drawing::paint(ui, canvas);
@@ -90,18 +54,6 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
         response.on_hover_text_at_pointer(readings(chart, secs / 3_600.0));
     }
     time_marks(ui, marks, frame, 2, x);
-}
-
-/// The time under the pointer in any of the charts. `hovered` is that of this chart.
-fn shared_cursor(chart: &Response, hovered: Option<f64>) -> Option<f64> {
-    let (id, pass) = (Id::new("chart cursor"), chart.ctx.cumulative_pass_nr());
-    chart.ctx.data_mut(|data| {
-        if let Some(secs) = hovered {
-            data.insert_temp(id, (pass, secs));
-        }
-        // The charts before the hovered one only learn of it in the next pass.
-        data.get_temp::<(u64, f64)>(id).filter(|(set_in, _)| set_in + 1 >= pass).map(|(_, secs)| secs)
-    })
 }
 
 /// The time, and the value of each curve at that time.

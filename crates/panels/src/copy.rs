@@ -3,8 +3,8 @@
 use egui::{Rect, Ui};
 use switchyard_actions::words::span;
 use switchyard_view::compare::Stage;
-use switchyard_view::queue_table::QueueView;
-use switchyard_view::raft::{Cell, RaftView};
+use switchyard_view::jobs::JobsView;
+use switchyard_view::raft::LogTable;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look};
@@ -30,10 +30,14 @@ pub(crate) fn copy_ui(ui: &Ui, rect: Rect, page: &PageView, view: &TabView) {
     }
 }
 
+pub(crate) fn has_tables(page: &PageView, view: &TabView) -> bool {
+    tables(page, view).is_some()
+}
+
 /// `None` for a view without tables. Writing them out can take a while, so that is left to the returned function.
 fn tables<'a>(page: &'a PageView, view: &'a TabView) -> Option<Box<dyn Fn() -> Table + 'a>> {
     Some(match view {
-        TabView::Queue(view) if !view.is_empty() => Box::new(|| pending(view)),
+        TabView::Jobs(view) => Box::new(|| jobs(view)),
         TabView::Charts(_) if page.ledger.is_some() || page.baseline.is_some() => Box::new(|| metrics(page)),
         TabView::Raft(view) => Box::new(|| logs(view)),
         TabView::Events(view) => {
@@ -76,7 +80,8 @@ fn table<T>(
     std::iter::once(headings).chain(items.into_iter().map(row)).collect()
 }
 
-fn pending(view: &QueueView) -> Table {
+fn jobs(list: &JobsView) -> Table {
+    let view = &list.queue;
     if view.filter.groups() {
         return table(
             row![view.filter.name(), "Jobs", "GPUs", "CPUs", "Longest wait"],
@@ -95,13 +100,38 @@ fn pending(view: &QueueView) -> Table {
         "Pending",
         "Priority",
         "Reason",
-        view.start_heading()
+        view.start_heading(),
+        "State"
     ];
-    table(headings, view.rows(0..view.len()), |job| {
+    table(headings, (0..list.len()).filter_map(|row| list.row(row)), |job| {
+        let state = job.state.name();
+        let Some(job) = &job.pending else {
+            return row![
+                job.name,
+                job.spec.account,
+                job.units,
+                span(job.spec.limit),
+                "",
+                "",
+                job.reason,
+                "",
+                state
+            ];
+        };
         let priority = job.priority.map(|priority| priority.to_string()).unwrap_or_default();
         let (name, reason, start) =
             (job.waiter.name(), job.waiter.reason(), view.start_words(&job.waiter.expected()));
-        row![name, job.spec.account, job.units, job.limit(), job.waits(view.now), priority, reason, start]
+        row![
+            name,
+            job.spec.account,
+            job.units,
+            job.limit(),
+            job.waits(view.now),
+            priority,
+            reason,
+            start,
+            state
+        ]
     })
 }
 
@@ -119,15 +149,11 @@ fn metrics(page: &PageView) -> Table {
     baseline.chain(ledger).collect::<Vec<_>>().join(&Vec::new())
 }
 
-fn logs(view: &RaftView) -> Table {
-    let indexes = (view.first..).take(view.columns).map(|index| index.to_string());
-    table([row!["Replica", "Role", "Commit index"], indexes.collect()].concat(), &view.rows, |replica| {
-        let entries = replica.cells.iter().map(|cell| match cell {
-            Cell::Empty => String::new(),
-            Cell::InSnapshot => "snapshot".to_owned(),
-            Cell::Entry { term, word, .. } => format!("{word} (term {term})"),
-        });
-        [row![replica.letter, replica.role, replica.commit], entries.collect()].concat()
+fn logs(view: &LogTable) -> Table {
+    let replicas = view.replicas.iter().map(|replica| format!("{} ({})", replica.letter, replica.role));
+    table([row!["Index", "Term", "Entry"], replicas.collect()].concat(), &view.entries, |entry| {
+        let holdings = entry.holdings.iter().map(|holding| holding.name().to_owned());
+        [row![entry.id.index, entry.id.term, entry.label], holdings.collect()].concat()
     })
 }
 

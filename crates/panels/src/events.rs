@@ -2,22 +2,28 @@
 
 use std::sync::Arc;
 
-use egui::{Align, Galley, Layout, Link, Rect, ScrollArea, TextStyle, Ui, UiBuilder, vec2};
+use egui::{
+    Align2, CursorIcon, FontId, Galley, Id, Rect, ScrollArea, Sense, Stroke, Ui, Vec2, WidgetInfo,
+    WidgetType, vec2,
+};
 use switchyard_actions::events::{EventFilter, EventLine, EventsView};
 use switchyard_actions::intent::Intent;
+use switchyard_actions::mark::Mark;
 
 use crate::access::Accessible;
+use crate::control::{paint_note, text_width};
 use crate::focus::scroll_to_if_focused;
-use crate::marks::mark_ui;
+use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
-use crate::widgets::muted;
+use crate::ui_colours::UiColours;
+use crate::widgets::{muted, segmented, show_scroll_bars};
 
 /// The height of a row with one line of text.
-const ROW: f32 = 22.0;
+const ROW: f32 = 30.0;
 /// Room for the mark between the time and the sentence, with its gaps.
-const MARK: f32 = 30.0;
-/// Room for the floating scroll bar.
+const MARK: f32 = 36.0;
+/// Room for the scroll bar.
 const SCROLL_BAR: f32 = 8.0;
 
 /// The events. Sentences wrap, so rows differ in height; only those near the viewport get widgets.
@@ -27,9 +33,11 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
         return;
     }
     ui.spacing_mut().item_spacing.y = 0.0;
-    let (font, colour) = (TextStyle::Body.resolve(ui.style()), ui.visuals().text_color());
-    let time_font = TextStyle::Monospace.resolve(ui.style());
-    let indent = ui.painter().layout_no_wrap("00:00:00.000".to_owned(), time_font, colour).size().x + MARK;
+    show_scroll_bars(ui);
+    let (font, colour) = (FontId::proportional(15.0), ui.visuals().text_color());
+    // An election is over within a second, so its events need the milliseconds.
+    let digits = if view.filter == EventFilter::Raft { 12 } else { 8 };
+    let indent = text_width(ui, &"00:00:00.000"[..digits], FontId::proportional(14.0)).ceil() + MARK;
     let list = ScrollArea::vertical().auto_shrink(false).show_viewport(ui, |ui, viewport| {
         let (origin, width) = (ui.cursor().min, ui.available_width());
         // A row beyond each edge gives the Tab key somewhere to go.
@@ -38,14 +46,17 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
         for (place, line) in view.lines.iter().enumerate() {
             let wrap = (width - indent - SCROLL_BAR).max(60.0);
             let words = ui.painter().layout(line.words.clone(), font.clone(), colour, wrap);
-            let height = (words.size().y + 6.0).max(ROW);
+            let height = (words.size().y + 11.0).max(ROW);
             if top + height >= near.min && top <= near.max {
-                let rect = Rect::from_min_size(origin + vec2(0.0, top + 3.0), vec2(width, height - 3.0));
-                let row =
-                    UiBuilder::new().id_salt(place).max_rect(rect).layout(Layout::left_to_right(Align::Min));
-                line_ui(&mut ui.new_child(row), line, words, out);
-            } else {
-                ui.skip_ahead_auto_ids(1);
+                let row = Rect::from_min_size(origin + vec2(0.0, top), vec2(width, height));
+                line_ui(
+                    ui,
+                    ui.id().with(place),
+                    (row, indent),
+                    (line, line.at.get(..digits).unwrap_or(&line.at)),
+                    words,
+                    out,
+                );
             }
             top += height;
         }
@@ -57,27 +68,47 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
     note_overflow(ui, &list);
 }
 
-fn line_ui(ui: &mut Ui, line: &EventLine, words: Arc<Galley>, out: &mut Outbox) {
-    let time = Link::new(muted(ui, &line.at).monospace());
-    if scroll_to_if_focused(ui.add(time)).explained("Jump to this time").clicked() {
-        out.push(Intent::Pause);
-        out.push(Intent::Seek { secs: line.secs });
-    }
-    mark_ui(ui, line.mark);
-    let Some(thing) = line.thing else {
-        ui.label(words);
-        return;
+/// A row's time jumps to the event, and its sentence selects what it is about. A line joins the marks of the rows.
+fn line_ui(
+    ui: &Ui,
+    id: Id,
+    (row, indent): (Rect, f32),
+    (line, time): (&EventLine, &str),
+    words: Arc<Galley>,
+    out: &mut Outbox,
+) {
+    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let link = |rect: Rect, name: &str, about: &str| {
+        let response = scroll_to_if_focused(ui.interact(rect, id.with(about), Sense::click()));
+        response.widget_info(|| WidgetInfo::labeled(WidgetType::Link, true, name));
+        if response.hovered() {
+            painter.hline(rect.x_range(), rect.bottom(), Stroke::new(1.0, colors.muted));
+        }
+        response.on_hover_cursor(CursorIcon::PointingHand).explained(about).clicked()
     };
-    if scroll_to_if_focused(ui.add(Link::new(words))).explained("Select the affected object").clicked() {
-        out.push(Intent::Select(Some(thing)));
+    let time = paint_note(ui, row.with_max_y(row.top() + ROW), Align2::LEFT_CENTER, time);
+    if link(time, &line.at, &format!("Jump to {}", line.at)) {
+        out.extend([Intent::Pause, Intent::Seek { secs: line.secs }]);
+    }
+    let dot = row.min + vec2(indent - MARK / 2.0, ROW / 2.0);
+    painter.vline(dot.x, row.y_range(), Stroke::new(2.0, colors.line));
+    if line.mark == Mark::Job {
+        painter.circle_filled(dot, 4.0, colors.faint);
+    } else {
+        painter.circle_filled(dot, 10.0, colors.panel);
+        paint_mark(painter, Rect::from_center_size(dot, Vec2::splat(14.0)), line.mark, colors);
+    }
+    let text = Rect::from_min_size(row.min + vec2(indent, 5.0), words.size());
+    painter.galley(text.min, words, colors.text);
+    if line.thing.is_none() {
+        ui.interact(text, id, Sense::hover()).reads(|| line.words.clone());
+    } else if link(text, &line.words, "Select the affected object") {
+        out.push(Intent::Select(line.thing));
     }
 }
 
-/// Draws the event filter buttons, in a right-to-left layout.
 pub(crate) fn filter_ui(ui: &mut Ui, chosen: EventFilter, out: &mut Outbox) {
-    for filter in EventFilter::ALL.into_iter().rev() {
-        if ui.selectable_label(filter == chosen, filter.name()).clicked() {
-            out.push(Intent::FilterEvents(filter));
-        }
-    }
+    let all = EventFilter::ALL;
+    let pressed = segmented(ui, &all.map(EventFilter::name), all.iter().position(|filter| *filter == chosen));
+    out.extend(pressed.map(|index| Intent::FilterEvents(all[index])));
 }

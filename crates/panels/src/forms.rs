@@ -1,36 +1,20 @@
 //! The dialogs that submit a job and create a reservation.
 
-use egui::{Context, Ui, vec2};
+use egui::Context;
 use switchyard_actions::intent::Intent;
 use switchyard_view::forms::{FormView, JobForm, Request, ReservationForm, SizeUnit};
 
-use crate::control::{Control, Look};
 use crate::html::{self, Dialog, Element, group, text};
 use crate::outbox::Outbox;
 
 pub(crate) fn form_ui(ctx: &Context, view: &FormView, out: &mut Outbox) {
     let (title, close, parts) = match view {
-        FormView::Job(form) => ("Submit a job", Intent::ShowSubmitJob(false), job(ctx, form, out)),
+        FormView::Job(form) => ("Add a job", Intent::ShowSubmitJob(false), job(ctx, form, out)),
         FormView::Reservation(form) => {
             ("Reserve nodes", Intent::ShowNewReservation(false), reservation(ctx, form, out))
         }
     };
     Dialog::new("form", title, close).show(ctx, vec![group("div.scroller", parts).set("data-key", title)]);
-}
-
-/// The buttons that open the forms, in the room that is left in a row laid out from the right.
-pub(crate) fn open_buttons_ui(ui: &mut Ui, out: &mut Outbox) {
-    for (label, name, intent) in [
-        ("Reserve", "Reserve nodes", Intent::ShowNewReservation(true)),
-        ("Submit", "Submit a job", Intent::ShowSubmitJob(true)),
-    ] {
-        let control = Control::new(name, Look::Quiet).label(label).size(14.0);
-        // The menu also opens both forms, so a narrow panel can do without.
-        if ui.available_width() >= control.width(ui) {
-            let (_, rect) = ui.allocate_space(vec2(control.width(ui), ui.available_height()));
-            control.sends(ui, rect, intent, name, out);
-        }
-    }
 }
 
 fn job(ctx: &Context, form: &JobForm, out: &mut Outbox) -> Vec<Element> {

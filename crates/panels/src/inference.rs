@@ -1,9 +1,8 @@
-//! The Inference view: the results of a service's day, and its GPU-hours. Outside the inference scene, it also has that
-//! scene's chart and slider.
+//! Inference in the Metrics tab: a service's day, its results, and its GPU-hours.
 
 use std::sync::Arc;
 
-use egui::{Align2, FontId, Id, Rect, Sense, Stroke, Ui, Vec2, pos2, vec2};
+use egui::{Align2, Id, Rect, Sense, Ui, Vec2, vec2};
 use switchyard_actions::accounts::TRAINING;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
@@ -12,40 +11,37 @@ use switchyard_view::inference::{InferenceView, early_slider};
 use switchyard_view::scenes::Strip;
 
 use crate::access::Accessible;
-use crate::action_bar::grid;
-use crate::control::{take_left, take_right};
+use crate::control::{Control, Look};
 use crate::drawing;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
 use crate::price::price_ui;
 use crate::scene_layout::{seek_ui, slider_ui};
+use crate::table::text_row;
 use crate::ui_colours::UiColours;
-use crate::widgets::{has_keys, medium_font, muted, paint_label, strong_font};
+use crate::widgets::{has_keys, muted};
 
 /// The label and the tooltip of the button that opens the example.
 const EXAMPLE: (&str, &str) = (
     "Inference beside training",
     "Start a cluster that serves a model by day, and lends its GPUs to training at night",
 );
-/// From this width on, related things share a row.
-const WIDE: f32 = 480.0;
 /// The height of everything but the chart, in a wide panel.
 const OTHER_ROWS: f32 = 232.0;
-const ROW: f32 = 19.0;
 
-/// If the scene `has_strip`, that shows the first service's day.
+/// If the scene `has_slider`, that controls the first service.
 pub(crate) fn inference_ui(
     ui: &mut Ui,
     view: Option<&InferenceView>,
     can_restart: bool,
-    has_strip: bool,
+    has_slider: bool,
     out: &mut Outbox,
 ) {
     let Some(view) = view else {
         ui.label(muted(
             ui,
-            "This run has no inference service. Add one in New cluster, or open the example.",
+            "This run has no inference service. Add one in Build a cluster, or open the example.",
         ));
         if can_restart && ui.button(EXAMPLE.0).explained(EXAMPLE.1).clicked() {
             out.push(Intent::OpenScene(Scene::Inference));
@@ -56,8 +52,8 @@ pub(crate) fn inference_ui(
     scrolling(ui, &mut |ui| {
         ui.spacing_mut().item_spacing.y = 2.0;
         let index = service_ui(ui, view);
-        if let Some(service) = view.services().nth(index).filter(|_| index > 0 || !has_strip) {
-            if can_restart {
+        if let Some(service) = view.services().nth(index) {
+            if can_restart && (index > 0 || !has_slider) {
                 let rect = allocate(ui, if has_keys(ui) { 36.0 } else { 44.0 });
                 slider_ui(ui, &early_slider(service), rect, out);
             }
@@ -81,7 +77,7 @@ fn service_ui(ui: &mut Ui, view: &InferenceView) -> usize {
     if count > 1 {
         ui.horizontal_wrapped(|ui| {
             for (index, service) in view.services().enumerate() {
-                let button = ui.add(egui::Button::selectable(index == chosen, &*service.name));
+                let button = Control::new(&service.name, Look::Quiet).selected(index == chosen).add(ui);
                 if button.named(|| format!("Service: {}", service.name)).clicked() {
                     chosen = index;
                 }
@@ -105,87 +101,44 @@ fn chart_ui(ui: &mut Ui, view: &InferenceView, index: usize, height: f32, out: &
 }
 
 fn results_ui(ui: &mut Ui, results: &[(&str, String, String)]) {
-    let is_wide = ui.available_width() >= WIDE;
-    let mut rect = allocate(ui, if is_wide { 36.0 } else { 72.0 });
-    let width = rect.width();
-    let cells = match is_wide {
-        true => [0.21, 0.17, 0.34, 0.28].map(|share| take_left(&mut rect, share * width)).to_vec(),
-        false => grid(rect, 4, 2),
-    };
-    for ((label, value, about), cell) in results.iter().zip(cells) {
-        paint_label(ui, cell.min, Align2::LEFT_TOP, label);
-        let at = cell.min + vec2(0.0, 14.0);
-        ui.painter().text(at, Align2::LEFT_TOP, value, strong_font(14.0), UiColours::of(ui).text);
-        ui.interact(cell, ui.id().with(label), Sense::hover())
+    let width = 0.42 * ui.available_width();
+    for (label, value, about) in results {
+        text_row(ui, 0.0, label, &[(value, width, UiColours::of(ui).text)])
             .reads(|| format!("{label}: {value}"))
             .explained(about);
     }
 }
 
 fn table_ui(ui: &mut Ui, view: &InferenceView, out: &mut Outbox) {
-    let (colors, width) = (UiColours::of(ui), ui.available_width());
-    ui.spacing_mut().item_spacing.y = 0.0;
-    if has_keys(ui) {
-        ui.spacing_mut().interact_size.y = 22.0;
-    }
-    let top = ui.cursor().min;
-    price_ui(ui, view.price, out);
-    let beside_price = Rect::from_min_max(top, pos2(top.x + width, ui.cursor().top()));
-    let header = if width >= WIDE { beside_price } else { allocate(ui, ROW) };
-    let column = if width >= WIDE { 80.0 } else { 58.0 };
-    let cells = |ui: &Ui, mut row: Rect, texts: [&str; 3], font: &FontId, color| {
-        for text in texts.into_iter().rev().filter(|text| !text.is_empty()) {
-            ui.painter().text(
-                take_right(&mut row, column).right_center(),
-                Align2::RIGHT_CENTER,
-                text,
-                font.clone(),
-                color,
-            );
-        }
-    };
-    let cost = if view.price.is_some() { "Cost" } else { "" };
-    cells(ui, header, ["GPU-hours", cost, "Share"], &medium_font(12.0), colors.muted);
-    for (index, row) in view.rows.iter().enumerate() {
-        let is_total = index + 1 == view.rows.len();
-        let mut rect = allocate(ui, if is_total { ROW + 3.0 } else { ROW });
-        let painter = ui.painter();
-        if index == 0 || is_total {
-            painter.hline(rect.x_range(), rect.top() + 1.0, Stroke::new(1.0, colors.line));
-        }
-        ui.interact(rect, ui.id().with(index), Sense::hover()).reads(|| {
-            let cost = if row.cost.is_empty() { String::new() } else { format!(" ({})", row.cost) };
-            format!("{}: {} GPU-hours{cost}, {}", row.label, row.gpu_hours, row.share)
-        });
-        if !is_total {
-            let mark = Rect::from_center_size(
-                take_left(&mut rect, 20.0).left_center() + vec2(6.0, 1.0),
-                Vec2::splat(12.0),
-            );
-            match index {
-                0 => drop(painter.rect_filled(mark, 2.0, colors.account(TRAINING))),
-                1..=3 => paint_mark(
-                    painter,
-                    mark,
-                    [Mark::Serving, Mark::Loading, Mark::Evicting][index - 1],
-                    colors,
-                ),
-                _ => drop(painter.rect_stroke(mark, 2.0, (1.0, colors.faint), egui::StrokeKind::Inside)),
-            }
-        }
-        let size = if width >= WIDE { 13.0 } else { 12.0 };
-        let font = if is_total { strong_font(size) } else { FontId::proportional(size) };
-        let (at, label) = (
-            rect.left_center() + vec2(0.0, 1.0),
-            if is_total && width < WIDE { "Total" } else { &row.label },
-        );
-        painter.text(at, Align2::LEFT_CENTER, label, font.clone(), colors.text);
-        cells(
+    let colors = UiColours::of(ui);
+    let row_ui = |ui: &mut Ui, name: &str, [hours, cost, share]: [&str; 3], ink| {
+        let cost = view.price.map(|_| (cost, 72.0, ink));
+        text_row(
             ui,
-            rect.translate(vec2(0.0, 1.0)),
-            [&row.gpu_hours, &row.cost, &row.share],
-            &font,
-            colors.text,
-        );
+            20.0,
+            name,
+            &Vec::from_iter([Some((hours, 74.0, ink)), cost, Some((share, 54.0, ink))].into_iter().flatten()),
+        )
+    };
+    ui.add_space(10.0);
+    row_ui(ui, "", ["GPU-hours", "Cost", "Share"], colors.muted);
+    for (index, row) in view.rows.iter().enumerate() {
+        let response =
+            row_ui(ui, &row.label, [&row.gpu_hours, &row.cost, &row.share], colors.text).reads(|| {
+                let cost = if row.cost.is_empty() { String::new() } else { format!(" ({})", row.cost) };
+                format!("{}: {} GPU-hours{cost}, {}", row.label, row.gpu_hours, row.share)
+            });
+        let (painter, mark) =
+            (ui.painter(), Align2::LEFT_CENTER.align_size_within_rect(Vec2::splat(12.0), response.rect));
+        match index {
+            _ if index + 1 == view.rows.len() => {}
+            0 => drop(painter.rect_filled(mark, 2.0, colors.account(TRAINING))),
+            1..=3 => {
+                paint_mark(painter, mark, [Mark::Serving, Mark::Loading, Mark::Evicting][index - 1], colors)
+            }
+            _ => drop(painter.rect_stroke(mark, 2.0, (1.0, colors.faint), egui::StrokeKind::Inside)),
+        }
     }
+    ui.add_space(8.0);
+    price_ui(ui, view.price, out);
 }

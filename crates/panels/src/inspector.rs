@@ -3,67 +3,74 @@
 mod limit;
 mod priority;
 
-use egui::{Align, Align2, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
+use egui::{Align, Align2, Layout, Rect, RichText, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_view::captions::glossary::about_thing;
-use switchyard_view::inspector::{FreeBars, InspectorView, Tone};
+use switchyard_view::inspector::{Act, FreeBars, InspectorView, Tone};
 
 use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
+use crate::control::{Control, Look};
+use crate::details::answer_ui;
 use crate::outbox::Outbox;
+use crate::page::scrolling;
 use crate::ui_colours::UiColours;
-use crate::widgets::{
-    chip, close_at_right, intent_button, medium_font, muted, paint_label, rule, strong, swatch,
-};
+use crate::widgets::{chip, medium_font, muted, paint_label, rule, tooltip};
 
-pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
-    title(ui, view, out);
-    if let Some(with) = &view.with {
-        ui.label(muted(ui, with));
-    }
-    rule(ui);
-    ScrollArea::vertical().auto_shrink([false, true]).show_with_keys(ui, |ui| {
-        ui.spacing_mut().item_spacing.y = 6.0;
-        ui.label(strong(&view.headline, 15.5));
-        ui.label(&view.detail);
-        if !view.evidence.is_empty() {
-            ui.label(muted(ui, &view.evidence));
+/// The headline usually describes the selection. If a lab has taken it, the inspector `needs_summary`.
+pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, needs_summary: bool, out: &mut Outbox) {
+    scrolling(ui, &mut |ui| {
+        ui.spacing_mut().item_spacing.y = 10.0;
+        chips_ui(ui, view);
+        if needs_summary {
+            answer_ui(ui, None, &view.headline);
         }
-        if let Some(priority) = &view.priority {
-            priority::priority_ui(ui, priority, out);
-        }
-        if let Some(limit) = &view.limit {
-            limit::limit_ui(ui, limit, out);
-        }
-        if let Some(bars) = &view.bars {
-            free_bars(ui, bars);
-        }
-        ui.add_space(2.0);
+        ui.label(RichText::new(&view.detail).size(15.0));
+        actions_ui(ui, view, |_| true, out);
         rule(ui);
-        facts(ui, view, out);
+        ui.scope(|ui| fields_ui(ui, view, out));
         rule(ui);
-        ui.horizontal_wrapped(|ui| {
-            if let Some(node) = view.opens {
-                intent_button(ui, "Open node", Intent::OpenNode(Some(node)), out);
-            }
-            for act in &view.acts {
-                intent_button(ui, &act.words, act.intent.clone(), out);
-            }
-        });
         ui.label(muted(ui, about_thing(view.thing).1));
     });
 }
 
-fn title(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
-    ui.horizontal(|ui| {
-        if let Some(account) = view.account {
-            swatch(ui, UiColours::of(ui).account(account), 12.0);
-        }
-        ui.label(strong(&view.title, 16.0)).heading();
-        if close_at_right(ui) {
-            out.push(Intent::Select(None));
+pub(crate) fn actions_ui(
+    ui: &mut Ui,
+    view: &InspectorView,
+    is_shown: impl Fn(&Act) -> bool,
+    out: &mut Outbox,
+) {
+    let open = view.opens.map(|node| ("Open node", Intent::OpenNode(Some(node))));
+    let actions = view.acts.iter().filter(|act| is_shown(act)).map(|act| (&*act.words, act.intent.clone()));
+    ui.horizontal_wrapped(|ui| {
+        for (label, intent) in open.into_iter().chain(actions) {
+            let button = Control::new(label, Look::Outlined).size(14.0).add(ui).shortcut(&intent);
+            if button.on_hover_text(tooltip(label, &intent)).clicked() {
+                out.push(intent);
+            }
         }
     });
+    if let Some(with) = &view.with {
+        ui.label(muted(ui, with));
+    }
+}
+
+pub(crate) fn fields_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
+    if let Some(priority) = &view.priority {
+        priority::priority_ui(ui, priority, out);
+    }
+    if let Some(limit) = &view.limit {
+        limit::limit_ui(ui, limit, out);
+    }
+    facts(ui, view, out);
+    if !view.evidence.is_empty() {
+        ui.label(muted(ui, &view.evidence));
+    }
+    if let Some(bars) = &view.bars {
+        free_bars(ui, bars);
+    }
+}
+
+fn chips_ui(ui: &mut Ui, view: &InspectorView) {
     if view.chips.is_empty() {
         return;
     }
@@ -82,39 +89,35 @@ fn title(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
 }
 
 /// The width of the left column, in logical pixels.
-const LABELS: f32 = 100.0;
+const LABELS: f32 = 120.0;
+
+/// A label, and a column in which its value wraps.
+pub(crate) fn field_ui(ui: &mut Ui, label: &str, value: &mut dyn FnMut(&mut Ui)) {
+    ui.horizontal_top(|ui| {
+        ui.allocate_ui_with_layout(vec2(LABELS, 18.0), Layout::top_down(Align::Min), |ui| {
+            ui.set_min_width(LABELS);
+            ui.label(muted(ui, label));
+        });
+        ui.vertical(value);
+    });
+}
 
 fn facts(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
-    ui.spacing_mut().item_spacing.y = 4.0;
+    ui.spacing_mut().item_spacing.y = 8.0;
     ui.spacing_mut().interact_size.y = 18.0;
-    let mut last = "";
-    for fact in &view.facts {
-        ui.horizontal_top(|ui| {
-            // Don't repeat the label on consecutive rows.
-            let label = if fact.label == last { "" } else { fact.label };
-            ui.allocate_ui_with_layout(vec2(LABELS, 18.0), Layout::left_to_right(Align::Min), |ui| {
-                ui.set_min_width(LABELS);
-                ui.label(muted(ui, label));
-            });
-            // Use a separate column so that long values wrap within it.
-            ui.vertical(|ui| {
-                let words = RichText::new(&fact.value).font(medium_font(13.0));
-                match fact.link {
-                    Some(thing) => {
-                        if ui.add(egui::Link::new(words)).clicked() {
-                            out.push(Intent::Select(Some(thing)));
-                        }
-                    }
-                    None => {
-                        let value = ui.add(egui::Label::new(words).wrap());
-                        if let Some(about) = &fact.about {
-                            value.explained(about);
-                        }
-                    }
+    for facts in view.facts.chunk_by(|one, next| one.label == next.label) {
+        field_ui(ui, facts[0].label, &mut |ui| {
+            for fact in facts {
+                let text = RichText::new(&fact.value).font(medium_font(14.0));
+                let value = if fact.link.is_some() { ui.link(text) } else { ui.label(text) };
+                if fact.link.is_some() && value.clicked() {
+                    out.push(Intent::Select(fact.link));
                 }
-            });
+                if let Some(about) = &fact.about {
+                    value.explained(about);
+                }
+            }
         });
-        last = fact.label;
     }
 }
 

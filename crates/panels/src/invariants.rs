@@ -1,59 +1,34 @@
-//! The Invariants tab: each invariant, its violations, and switches to break the rules that protect it.
+//! The invariants in the Raft tab: each invariant, its violations, and switches to break the rules that protect it.
 
-use egui::{Align, Label, Layout, RichText, ScrollArea, Sense, Ui, vec2};
+use egui::{Label, RichText, Sense, Ui};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
 use switchyard_sim::Sabotage;
 use switchyard_view::invariants::{InvariantRow, InvariantsView};
 
 use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
-use crate::panel_layout::MIDDLE;
+use crate::page::scrolling;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, muted, rule, toggle};
-
-/// The fraction of the width used by the invariants column.
-const INVARIANTS: f32 = 0.5;
+use crate::widgets::{muted, rule, strong_font, toggle};
 
 pub(crate) fn invariants_ui(ui: &mut Ui, view: &InvariantsView, out: &mut Outbox) {
-    let wide = ui.available_width() >= MIDDLE;
-    ui.spacing_mut().item_spacing.y = 4.0;
-    if wide {
-        ui.horizontal_top(|ui| {
-            column(ui, INVARIANTS, |ui| drop(ui.label(muted(ui, "Invariant"))));
-            let words = "Rules that protect it. Turn one off to see what happens.";
-            column(ui, 1.0 - INVARIANTS, |ui| drop(ui.label(muted(ui, words))));
-        });
-        rule(ui);
-    }
-    ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
-        for row in &view.rows {
-            if wide {
-                ui.horizontal_top(|ui| {
-                    column(ui, INVARIANTS, |ui| invariant(ui, row, out));
-                    column(ui, 1.0 - INVARIANTS, |ui| rules(ui, row, out));
-                });
-            } else {
-                invariant(ui, row, out);
-                if !row.rules.is_empty() {
-                    ui.label(muted(ui, "Rules that protect it. Turn one off to see what happens."));
-                }
-                rules(ui, row, out);
-            }
-            rule(ui);
+    scrolling(ui, &mut |ui| {
+        if view.rows.iter().all(|row| row.broke.is_none()) {
+            ui.label(muted(
+                ui,
+                "Each switch is a rule that protects an invariant. Turn one off to see what breaks.",
+            ));
         }
+        for row in &view.rows {
+            rule(ui);
+            invariant(ui, row, out);
+            rules(ui, row, out);
+            ui.add_space(2.0);
+        }
+        rule(ui);
         ui.label(muted(ui, &view.summary));
-    });
-}
-
-/// One of two columns beside each other.
-fn column(ui: &mut Ui, share: f32, add: impl FnOnce(&mut Ui)) {
-    let width = (ui.max_rect().width() - 24.0) * share;
-    ui.allocate_ui_with_layout(vec2(width, 0.0), Layout::top_down(Align::Min), |ui| {
-        ui.set_width(width);
-        add(ui);
     });
 }
 
@@ -61,7 +36,7 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     ui.horizontal(|ui| {
         mark_ui(ui, if row.broke.is_none() { Mark::Check } else { Mark::Cross })
             .reads(|| if row.broke.is_none() { "Holds:" } else { "Violated:" }.to_owned());
-        ui.add(Label::new(RichText::new(row.name).font(medium_font(14.0))).wrap());
+        ui.add(Label::new(RichText::new(row.name).font(strong_font(15.0))).wrap());
     });
     ui.label(row.statement);
     if let Some(broke) = &row.broke {

@@ -4,7 +4,9 @@
 
 mod parts;
 
-use egui::{Area, Context, CursorIcon, Frame, Id, LayerId, Order, Rect, ScrollArea, Sense, Stroke, Ui, vec2};
+use egui::{
+    Area, Context, CursorIcon, Frame, Id, LayerId, Margin, Order, Rect, ScrollArea, Sense, Stroke, Ui, vec2,
+};
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::Tab;
 use switchyard_actions::thing::Thing;
@@ -43,7 +45,7 @@ use crate::outbox::Outbox;
 use crate::panel_layout::{DETAILS_WIDTH, LayoutKind};
 use crate::tab::TabView;
 use crate::ui_colours::UiColours;
-use crate::widgets::show_scroll_bars;
+use crate::widgets::{paint_card, show_scroll_bars};
 
 /// Everything that the page shows, except for the caption.
 #[derive(Debug)]
@@ -183,7 +185,12 @@ impl PageUi {
             let frame = Frame::new().fill(backdrop).inner_margin(vec2(8.0, 2.0));
             area(ctx, "details", *free, frame, |ui| editor = Some(crate::script::room_ui(ui, out)));
         } else if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
-            panel(ctx, "details", place, |ui| {
+            let margin = match layout.kind {
+                LayoutKind::Desktop => Margin { left: 8, right: 24, top: 4, bottom: 14 },
+                _ => Margin { bottom: 6, ..Margin::ZERO },
+            };
+            area(ctx, "details", place, Frame::new().fill(backdrop).inner_margin(margin), |ui| {
+                paint_card(ui, ui.max_rect());
                 editor = details_ui(ui, view, tab, contents.controls, out);
                 if layout.kind == LayoutKind::Desktop {
                     self.resize_ui(ui, place);
@@ -205,10 +212,14 @@ impl PageUi {
 
     /// The left edge of Details can be dragged.
     fn resize_ui(&mut self, ui: &Ui, panel: Rect) {
-        let edge = ui.interact(panel.with_max_x(panel.left() + 8.0), ui.id().with("resize"), Sense::DRAG);
+        let edge = ui.interact(panel.with_max_x(panel.left() + 12.0), ui.id().with("resize"), Sense::DRAG);
         let edge = edge.on_hover_and_drag_cursor(CursorIcon::ResizeHorizontal);
         if edge.hovered() || edge.dragged() {
-            ui.painter().vline(panel.left() + 1.0, panel.y_range(), Stroke::new(2.0, UiColours::of(ui).info));
+            ui.painter().vline(
+                panel.left() + 8.0,
+                ui.max_rect().y_range(),
+                Stroke::new(2.0, UiColours::of(ui).info),
+            );
         }
         if let Some(pointer) = edge.interact_pointer_pos().filter(|_| edge.dragged()) {
             self.details_width = panel.right() - pointer.x + 4.0;

@@ -1,232 +1,273 @@
-//! The logs of all replicas side by side, painted as cells, with the messages between them.
+//! The Raft tab: a row for each log entry, and a column for each replica.
 
-use egui::{Align, Layout, ScrollArea, Sense, Ui, vec2};
-use switchyard_actions::intent::Intent;
+use std::f32::consts::TAU;
+
+use egui::text::{LayoutJob, TextWrapping};
+use egui::{
+    Align, Align2, Color32, FontId, Id, Pos2, Rect, Sense, Stroke, StrokeKind, TextFormat, Ui, Vec2,
+    WidgetInfo, WidgetType, vec2,
+};
+use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
+use switchyard_actions::timeline::StopCondition;
 use switchyard_actions::words::{counted, grouped};
-use switchyard_drawing::raft::{Grid, Safety};
-use switchyard_drawing::{Bar, BarStyle, Canvas, Color, Label, Rect, Swatch, legend, point};
-use switchyard_view::raft::{Cell, RaftRow, RaftView};
+use switchyard_view::raft::{EntryRow, Fate, Holding, LogTable, RaftRow};
 
 use crate::access::Accessible;
-use crate::drawing;
-use crate::focus::KeyboardScroll;
-use crate::message::{aside_ui, message_ui, messages_ui};
+use crate::control::{
+    Control, Look, paint_note, paint_selection, paint_text, take_bottom, take_left, take_right, text_width,
+};
+use crate::details::column_in;
+use crate::marks::{Icon, paint_mark};
+use crate::message::{message_ui, messages_ui};
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
-use crate::widgets::rule;
+use crate::page::{PageView, scrolling};
+use crate::table::{INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, row_button, rows_ui};
+use crate::ui_colours::{GOLD, UiColours};
+use crate::widgets::strong_font;
 
-/// Width of a cell with its gap.
-const CELL: f64 = 50.0;
-/// Width of the replica names on the left, with and without the time left on their election timers.
-const NAMES: f64 = 126.0;
-const SHORT_NAMES: f64 = 92.0;
-/// Below this width, the names give up room to the log.
-const NARROW: f64 = 440.0;
-/// Height of the term bands and indexes on top.
-const HEAD: f64 = 36.0;
-/// Height of a line of text below the logs.
-const LINE: f64 = 18.0;
-
-/// Width of the list of messages beside the logs.
-const MESSAGES: f32 = 230.0;
-/// Width of the selected message.
-const MESSAGE: f32 = 290.0;
-/// From this width on, the messages fit beside the logs.
-const WIDE: f32 = 900.0;
-
-/// The logs, with the messages below them or, in a wide panel, beside them.
-pub(crate) fn raft_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
-    let height = ui.available_height();
-    if ui.available_width() < WIDE {
-        ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
-            if let Some(message) = &view.message {
-                ui.scope(|ui| message_ui(ui, message, out));
-                rule(ui);
-            }
-            logs(ui, view, height, out);
-            rule(ui);
-            messages_ui(ui, view, out);
-        });
-        return;
+/// The summary of the invariants, which unfolds into their list, and Next message.
+pub(crate) fn tools_ui(ui: &Ui, mut row: Rect, page: &PageView, shows_invariants: bool, out: &mut Outbox) {
+    let is_roomy = row.width() >= ROOMY;
+    let next = Control::new("Next message", page.main_look()).icon(is_roomy.then_some(Icon::Step)).size(14.0);
+    let next_place = take_right(&mut row, next.width(ui));
+    let (holding, all) = page.metrics.invariants;
+    let (mark, summary) = match &page.metrics.sabotage {
+        _ if holding < all => {
+            (Mark::Cross, format!("{} violated", counted((all - holding) as u64, "invariant")))
+        }
+        Some(_) => (Mark::Broken, "A safety rule is off".to_owned()),
+        None => (Mark::Check, format!("All {all} invariants hold")),
+    };
+    let icon = Align2::LEFT_CENTER.align_size_within_rect(Vec2::splat(14.0), take_left(&mut row, 15.0));
+    paint_mark(ui.painter(), icon, mark, UiColours::of(ui));
+    let mut control = Control::new(&summary, Look::Plain).with_menu();
+    if control.size(14.0).width(ui) - 14.0 > row.width() {
+        control = control.label("Invariants");
     }
-    let aside = MESSAGES + if view.message.is_some() { MESSAGE } else { 0.0 };
-    let logs_width = ui.available_width() - aside - 20.0;
-    ui.horizontal_top(|ui| {
-        ui.allocate_ui_with_layout(vec2(logs_width, height), Layout::top_down(Align::Min), |ui| {
-            ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| logs(ui, view, height, out));
-        });
-        ui.add_space(6.0);
-        aside_ui(ui, view, MESSAGES - 12.0, out);
+    let place = row.with_max_x(row.right().min(row.left() + control.width(ui) - 6.0));
+    let button = control.selected(shows_invariants).show(ui, ui.id().with("invariants"), place);
+    if button
+        .explained("Safety properties that are checked throughout the run, and the rules that protect them")
+        .clicked()
+    {
+        out.push(Intent::OpenTab(if shows_invariants { Tab::Raft } else { Tab::Invariants }));
+    }
+    let about = "Run until the next Raft message other than a heartbeat, then pause";
+    if next.sends(ui, next_place, Intent::RunTo(StopCondition::Word), about, out).clicked() {
+        out.extend(page.state.entry().map(|_| Intent::SelectEntry(None)));
+    }
+}
+
+pub(crate) fn raft_ui(ui: &mut Ui, view: &LogTable, out: &mut Outbox) {
+    if let Some(message) = &view.message {
+        return scrolling(ui, &mut |ui| message_ui(ui, message, out));
+    }
+    let mut rest = ui.available_rect_before_wrap();
+    let legend = (rest.height() >= 220.0).then(|| take_bottom(&mut rest, 32.0));
+    let messages = (rest.height() >= 130.0).then(|| take_bottom(&mut rest, 32.0));
+    table_ui(&mut column_in(ui, "log", rest), view, out);
+    if let Some(row) = messages {
+        paint_divider(ui, rest);
+        messages_ui(ui, row.with_min_y(row.top() + 4.0), view, out);
+    }
+    if let Some(row) = legend {
+        legend_ui(ui, row, UiColours::of(ui).term(view.entries.first().map_or(1, |entry| entry.id.term)));
+    }
+}
+
+/// The widths of the columns, other than the entry's.
+#[derive(Clone, Copy)]
+struct Widths {
+    index: f32,
+    term: f32,
+    replica: f32,
+}
+
+fn table_ui(ui: &mut Ui, view: &LogTable, out: &mut Outbox) {
+    let (is_roomy, mut headings, count) =
+        (ui.available_width() >= ROOMY, heading_row(ui), view.replicas.len() as f32);
+    let newest = view.entries.first().map_or(0, |entry| entry.id.index).to_string();
+    let widths = Widths {
+        index: (9.0 * newest.len() as f32 + 10.0).max(if is_roomy { 52.0 } else { 42.0 }),
+        term: if is_roomy { 48.0 } else { 0.0 },
+        replica: (0.36 * headings.width() / count).clamp(18.0, 36.0).floor(),
+    };
+    let mut letters = take_right(&mut headings, widths.replica * count);
+    for (name, width) in [("Index", widths.index), ("Term", widths.term), ("Entry", 48.0)] {
+        if width > 0.0 {
+            paint_note(ui, take_left(&mut headings, width), Align2::LEFT_CENTER, name);
+        }
+    }
+    for replica in &view.replicas {
+        replica_ui(ui, take_left(&mut letters, widths.replica), replica, out);
+    }
+    let selected = view.subject.map(|index| SelectedRow {
+        index,
+        key: Id::new(view.entries[index].id),
+        extra_height: 0.0,
+    });
+    rows_ui(ui, view.entries.len(), selected, &mut |ui, index, row| {
+        entry_ui(ui, view, index, (row, widths), out)
     });
 }
 
-fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
-    // The canvas is open at the bottom, because the legend may wrap.
-    let mut canvas = drawing::canvas(ui, ui.available_rect_before_wrap().with_max_y(f32::INFINITY));
-    let (Rect { left, top, width, .. }, rows) = (canvas.bounds, view.rows.len());
-    let row = ((f64::from(height) - HEAD - 3.0 * LINE) / rows.max(1) as f64).clamp(22.0, 30.0);
-    let names = if width < NARROW { SHORT_NAMES } else { NAMES };
-    let (columns, bottom) = (((width - names) / CELL).max(1.0) as usize, top + HEAD + row * rows as f64);
-    let grid = Grid::new(
-        Rect::between(left, top + LINE, left + names + CELL * columns as f64, bottom),
-        names,
-        rows,
-        columns,
-    );
-    let sheet = Sheet { view, grid, skip: view.columns.saturating_sub(columns) };
-
-    let color = Color::Term(view.bands.last().and_then(|band| band.terms.last().copied()).unwrap_or(1));
-    let items = [
-        (Swatch::Entry(color, Safety::Committed), "Committed"),
-        (Swatch::Entry(color, Safety::Durable), "On disk"),
-        (Swatch::Entry(color, Safety::Volatile), "In memory only"),
-        (Swatch::Wedge, "Matches the leader up to here"),
-    ];
-    let end =
-        bottom + LINE + legend(&mut canvas, Rect::new(left, bottom + LINE, width, f64::INFINITY), &items);
-    ui.allocate_response(vec2(width as f32, (end - top) as f32), Sense::hover()).picture(|| {
-        format!("The logs of the Raft replicas, with {} committed", counted(view.committed, "entry"))
-    });
-    // This label comes first, so that it replaces those of the entries below it.
-    let in_flight = sheet.in_flight();
-    if let Some(bar) = &in_flight {
-        bar.label(&mut canvas, "in flight", &["in flight"]);
-    }
-    view.diagram(sheet.skip).draw_rows(&mut canvas, &grid);
-    in_flight.iter().for_each(|bar| bar.draw(&mut canvas, "in flight"));
-    sheet.terms(&mut canvas);
-    sheet.commit_line(&mut canvas);
-    for (number, replica) in view.rows.iter().enumerate() {
-        sheet.replica_ui(ui, &mut canvas, number, replica, out);
-    }
-    drawing::paint(ui, canvas);
-}
-
-/// What this tab adds to the diagram.
-struct Sheet<'a> {
-    view: &'a RaftView,
-    grid: Grid,
-    /// The number of leading log columns that are hidden because they don't fit.
-    skip: usize,
-}
-
-impl Sheet<'_> {
-    fn cell(&self, row: usize, column: usize) -> Rect {
-        self.grid.cell(row, column.saturating_sub(self.skip))
-    }
-
-    /// The cell of a log index, unless it is too old to be shown.
-    fn cell_at(&self, row: usize, index: u64) -> Option<Rect> {
-        Some(self.grid.cell(row, index.checked_sub(self.view.first + self.skip as u64)? as usize))
-    }
-
-    /// The terms above the columns. Where logs disagree, each column is shared by its terms.
-    fn terms(&self, canvas: &mut Canvas) {
-        for band in self.view.bands.iter().filter(|band| band.to > self.skip) {
-            let columns = band.from.max(self.skip)..band.to;
-            let span = if band.terms.len() > 1 { 1 } else { columns.len() };
-            let width = (CELL * span as f64 - 3.0) / band.terms.len() as f64;
-            for column in columns.step_by(span) {
-                for (place, term) in band.terms.iter().enumerate() {
-                    let left = self.cell(0, column).left + 1.5 + place as f64 * width;
-                    let bar = Bar::new(
-                        Rect::new(left, canvas.bounds.top, width, 16.0),
-                        Color::Term(*term),
-                        BarStyle::Solid,
-                    );
-                    bar.draw(canvas, "term");
-                    bar.label(canvas, "term", &[&format!("term {term}"), &term.to_string()]);
-                }
-            }
+fn replica_ui(ui: &Ui, cell: Rect, replica: &RaftRow, out: &mut Outbox) {
+    let (colors, letter, radius) = (UiColours::of(ui), replica.letter, (cell.width() / 2.0 - 1.0).min(11.5));
+    let ink = match replica.mark {
+        Some(Mark::Crown) => {
+            ui.painter().circle_filled(cell.center(), radius, GOLD);
+            colors.on_accent
         }
+        Some(Mark::Cross) => colors.bad,
+        Some(_) => colors.warn,
+        None => colors.text,
+    };
+    if let Some(left) = replica.timer {
+        paint_timer(ui, cell.center(), radius, left);
     }
-
-    /// The replica's button, the tooltips of its entries, and how far its log matches the leader's.
-    fn replica_ui(&self, ui: &Ui, canvas: &mut Canvas, number: usize, row: &RaftRow, out: &mut Outbox) {
-        let response =
-            ui.interact(self.grid.name(number).into(), ui.id().with(("replica", number)), Sense::click());
-        let name = format!("Replica {} ({})", row.letter, row.role);
-        response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, true, &name));
-        if response.hovered() || response.has_focus() {
-            ui.painter().rect_filled(response.rect, 4, UiColours::of(ui).panel_alt);
-        }
-        let on_disk = format!("{} on disk", counted(row.durable, "entry"));
-        let about = match row.mark {
-            Some(Mark::Cross) => format!("Replica {} is down, with {on_disk}.", row.letter),
-            _ => format!(
-                "Replica {} is in term {}, with {on_disk}, {} committed and {} applied.",
-                row.letter,
-                row.term,
-                grouped(row.commit),
-                grouped(row.applied)
-            ),
-        };
-        if response.explained(&about).clicked() {
-            out.push(Intent::Select(Some(Thing::Replica(row.id))));
-        }
-        // A replica that has fallen behind the visible columns must not look as if it had lost its log.
-        if row.durable > 0 && row.cells.iter().skip(self.skip).all(|cell| *cell == Cell::Empty) {
-            let first = self.grid.cell(number, 0);
-            let label = Label::start(first.left + 6.0, first.center().y).halo();
-            canvas.label("behind", label.plain(&format!("Behind, with {on_disk}"), Color::Muted));
-            return;
-        }
-        for (column, cell) in row.cells.iter().enumerate().skip(self.skip) {
-            let hovered = ui.interact(
-                self.cell(number, column).into(),
-                ui.id().with(("cell", number, column)),
-                Sense::hover(),
-            );
-            hovered.on_hover_ui(|ui| drop(ui.label(cell_in_words(self.view, column, *cell))));
-        }
-        if let Some(cell) = row.matched.and_then(|index| self.cell_at(number, index)) {
-            canvas.wedge("match", point(cell.right(), cell.bottom() - 6.0));
-        }
+    ui.painter().text(cell.center(), Align2::CENTER_CENTER, letter, strong_font(14.0), ink);
+    let (name, on_disk) = (format!("Replica {letter} ({})", replica.role), counted(replica.durable, "entry"));
+    let mut about = format!("{name} has {on_disk} on disk.");
+    if replica.term > 0 {
+        let (term, commit, applied) = (replica.term, grouped(replica.commit), grouped(replica.applied));
+        about += &format!(" It is in term {term}, with {commit} committed and {applied} applied.");
     }
-
-    /// The cells that the selected message is going to fill.
-    fn in_flight(&self) -> Option<Bar> {
-        let fill = self.view.message.as_ref()?.fills?;
-        let row = self.view.rows.iter().position(|row| row.id == fill.replica)?;
-        let (first, last) =
-            (self.cell_at(row, fill.first).unwrap_or(self.grid.cell(row, 0)), self.cell_at(row, fill.last)?);
-        Some(Bar::new(
-            Rect::between(first.left, first.top, last.right(), last.bottom()),
-            Color::Now,
-            BarStyle::Planned,
-        ))
-    }
-
-    /// One line through all logs. Everything to its left is committed.
-    fn commit_line(&self, canvas: &mut Canvas) {
-        let Some(below) = self.cell_at(self.view.rows.len(), self.view.committed + 1) else { return };
-        let ends = [point(below.left, canvas.bounds.top + LINE), point(below.left, below.top)];
-        canvas.line("commit", &ends).stroke(Color::Ink, 2.0, 1.0);
-        let text = format!("{} committed", counted(self.view.committed, "entry"));
-        canvas.label(
-            "commit",
-            Label::middle(below.left, below.top + LINE / 2.0).nudged().bold(&text, Color::Ink),
+    if let Some(matched) = replica.matched {
+        about += &format!(
+            " Its log matches the leader's up to entry {matched}, and its election timer has {} left.",
+            replica.timer_words
         );
     }
+    let button = ui.interact(cell, ui.id().with(letter), Sense::click());
+    button.widget_info(|| WidgetInfo::labeled(WidgetType::Button, true, &name));
+    if button.explained(&about).clicked() {
+        out.push(Intent::Select(Some(Thing::Replica(replica.id))));
+    }
 }
 
-fn cell_in_words(view: &RaftView, column: usize, cell: Cell) -> String {
-    let index = view.first + column as u64;
-    let (term, safety) = match cell {
-        Cell::Empty => return format!("This replica does not have entry {index} yet."),
-        Cell::InSnapshot => return format!("Entry {index} has been compacted into a snapshot."),
-        Cell::Entry { term, safety, .. } => (term, safety),
+fn paint_timer(ui: &Ui, center: Pos2, radius: f32, left: f32) {
+    let point = |step: u8| center + radius * Vec2::angled(TAU * (left * f32::from(step) / 24.0 - 0.25));
+    ui.painter().line((0..=24).map(point).collect(), Stroke::new(1.5, UiColours::of(ui).faint));
+}
+
+fn entry_ui(ui: &Ui, view: &LogTable, index: usize, (row, widths): (Rect, Widths), out: &mut Outbox) {
+    let (colors, entry, is_selected) = (UiColours::of(ui), &view.entries[index], view.subject == Some(index));
+    let (id, mut rest) = (ui.id().with(entry.id), row.shrink2(vec2(INSET, 0.0)));
+    if is_selected {
+        paint_selection(ui, row);
+    } else if view
+        .entries
+        .get(index + 1)
+        .is_some_and(|older| (older.id.index + 1, older.id.term) != (entry.id.index, entry.id.term))
+    {
+        paint_divider(ui, rest);
+    }
+    let (first, number) = (take_left(&mut rest, widths.index), entry.id.index.to_string());
+    let button = row_button(
+        ui,
+        id,
+        (row, first.with_max_x(first.right() - 8.0)),
+        &format!("Entry {number}"),
+        is_selected,
+    );
+    if button.on_hover_text(format!("Term {}. {}", entry.id.term, entry.sentence)).clicked() {
+        out.push(Intent::SelectEntry((!is_selected).then_some(entry.id)));
+    }
+    ui.interact(rest, id.with("cells"), Sense::hover()).reads(|| {
+        let copies = view
+            .replicas
+            .iter()
+            .zip(&entry.holdings)
+            .map(|(replica, has)| format!("{}: {}", replica.letter, has.name()));
+        format!("{}, term {}. {}", entry.label, entry.id.term, Vec::from_iter(copies).join(", "))
+    });
+    let (font, ink) = if is_selected {
+        (strong_font(15.0), colors.text)
+    } else {
+        (FontId::proportional(15.0), colors.muted)
     };
-    let safety = match safety {
-        Safety::Committed => "committed",
-        Safety::Durable => "on disk",
-        Safety::Volatile => "in memory only",
+    paint_text(ui, first, Align2::LEFT_CENTER, &number, font, ink);
+    for holding in entry.holdings.iter().rev() {
+        paint_holding(
+            ui,
+            take_right(&mut rest, widths.replica).center(),
+            *holding,
+            colors.term(entry.id.term),
+        );
+    }
+    if widths.term > 0.0 {
+        paint_cell(
+            ui,
+            take_left(&mut rest, widths.term),
+            Align::Min,
+            &entry.id.term.to_string(),
+            colors.muted,
+        );
+    }
+    paint_label(ui, rest.with_max_x(rest.right() - 4.0), entry, view.quorum);
+}
+
+/// The entry's name, followed by its progress if there is room.
+fn paint_label(ui: &Ui, cell: Rect, entry: &EntryRow, quorum: usize) {
+    let (ink, label, font) = (UiColours::of(ui).text, &entry.label, FontId::proportional(15.0));
+    let mut job = LayoutJob { wrap: TextWrapping::truncate_at_width(cell.width()), ..LayoutJob::default() };
+    job.append(&label.action, 0.0, TextFormat::simple(font.clone(), ink));
+    job.append(&label.job, 0.0, TextFormat::simple(strong_font(15.0), ink));
+    if text_width(ui, &label.to_string(), strong_font(15.0)) <= cell.width() {
+        job.append(&label.place, 0.0, TextFormat::simple(font, ink));
+    }
+    let text = ui.painter().layout_job(job);
+    let size = text.size();
+    ui.painter().galley((cell.left_center() - vec2(0.0, size.y / 2.0)).round(), text, ink);
+    let note = match entry.fate {
+        Fate::Committed => return,
+        Fate::Superseded => "Superseded".to_owned(),
+        Fate::Undecided if entry.copies >= quorum => "Has a quorum".to_owned(),
+        Fate::Undecided => format!("{} of {quorum} copies", entry.copies),
     };
-    let said = match view.entries.get(column).and_then(Option::as_ref) {
-        Some((written, said)) if *written == term => said.as_str(),
-        _ => "Another leader wrote a different entry at this index. One of the two will be overwritten.",
+    if size.x + text_width(ui, &note, FontId::proportional(14.0)) + 10.0 <= cell.width() {
+        paint_note(ui, cell, Align2::RIGHT_CENTER, &note);
+    }
+}
+
+fn paint_holding(ui: &Ui, at: Pos2, holding: Holding, color: Color32) {
+    let (painter, square) = (ui.painter(), Rect::from_center_size(at, Vec2::splat(14.0)));
+    match holding {
+        Holding::Committed => painter.rect_filled(square, 3.0, color),
+        Holding::Stored => painter.rect_stroke(square, 3.0, Stroke::new(2.0, color), StrokeKind::Inside),
+        Holding::InMemory => painter.circle_filled(at, 3.0, color),
+        Holding::Missing => {
+            painter.hline(at.x - 4.0..=at.x + 4.0, at.y, Stroke::new(1.5, UiColours::of(ui).faint))
+        }
     };
-    format!("Entry {index}, term {term}, {safety}\n{said}")
+}
+
+/// Shows as many keys as fit.
+fn legend_ui(ui: &Ui, mut row: Rect, color: Color32) {
+    for (holding, about) in [
+        (
+            Some(Holding::Committed),
+            "A majority has stored the entry, so it can't be lost. Each term has its own color.",
+        ),
+        (Some(Holding::Stored), "The entry is on this replica's disk, but it isn't committed."),
+        (Some(Holding::InMemory), "This replica hasn't written the entry to its disk yet."),
+        (Some(Holding::Missing), "This replica doesn't have the entry."),
+        (None, "A follower starts an election if its timer runs out before it hears from the leader."),
+    ] {
+        let name = holding.map_or("Election timer", Holding::name);
+        let width = text_width(ui, name, FontId::proportional(14.0)) + 23.0;
+        if width > row.width() {
+            return;
+        }
+        let mut cell = take_left(&mut row, width + 12.0);
+        ui.interact(cell, ui.id().with(name), Sense::hover()).on_hover_text(about);
+        let at = take_left(&mut cell, 22.0).center() - vec2(1.0, 0.0);
+        match holding {
+            Some(holding) => paint_holding(ui, at, holding, color),
+            None => paint_timer(ui, at, 7.0, 0.75),
+        }
+        paint_note(ui, cell, Align2::LEFT_CENTER, name);
+    }
 }

@@ -14,7 +14,7 @@ use switchyard_view::gantt::GanttView;
 use switchyard_view::inference::{InferenceView, Outlook};
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::queues::QueuesView;
-use switchyard_view::raft::RaftView;
+use switchyard_view::raft::LogTable;
 
 use crate::outbox::Outbox;
 use crate::{events, fonts, gantt, inference, invariants, queues, raft, style, terminal};
@@ -89,10 +89,9 @@ fn the_views_fit_the_side_panel() {
         assert!(seen.iter().any(|words| words.contains(part)), "{part}: {seen:?}");
     };
 
-    let view = RaftView::of(&world, None);
+    let view = LogTable::of(&world, None, None);
     let seen = check("raft", |ui, out| raft::raft_ui(ui, &view, out));
-    assert!(["leader", "down"].iter().all(|role| seen.iter().any(|words| words == role)), "{seen:?}");
-    for part in ["Behind, with", "Matches the leader"] {
+    for part in ["Submit job ", "Committed"] {
         has(&seen, part);
     }
     let view = InvariantsView::of(&world);
@@ -101,7 +100,7 @@ fn the_views_fit_the_side_panel() {
     has(&check("events", |ui, out| events::events_ui(ui, &view, out)), "is not responding");
     for lanes in LaneOf::ALL {
         let view = GanttView::of(&world, &Accounts::of(world.jobs()), lanes);
-        has(&check(lanes.name(), |ui, out| gantt::gantt_ui(ui, &view, None, true, out)), "Backfilled");
+        has(&check(lanes.name(), |ui, out| gantt::gantt_ui(ui, &view, None, out)), "Backfilled");
     }
     let mut view = Session::default().view();
     (view.transcript, view.is_waiting) = ("one line of output\n".repeat(100), true);
@@ -110,7 +109,7 @@ fn the_views_fit_the_side_panel() {
     while world.raft_flights().is_empty() {
         world.step();
     }
-    let view = RaftView::of(&world, Some(world.raft_flights()[0].0.number));
+    let view = LogTable::of(&world, None, Some(world.raft_flights()[0].0.number));
     has(&check("message", |ui, out| raft::raft_ui(ui, &view, out)), "Arrives");
 }
 

@@ -1,26 +1,28 @@
-//! What the open tab of the dock shows.
+//! What the open tab of Details shows.
 
 use std::sync::Arc;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::EventsView;
-use switchyard_actions::intent::Tab;
+use switchyard_actions::intent::{Intent, JobIntent, Tab};
 use switchyard_actions::policy::is_snapshot;
+use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_sim::World;
 use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::automation::AutomationView;
+use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::charts::ChartsView;
 use switchyard_view::compare::CompareView;
 use switchyard_view::gantt::GanttView;
 use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::invariants::InvariantsView;
+use switchyard_view::jobs::JobsView;
 use switchyard_view::now::NowView;
 use switchyard_view::page::PageState;
-use switchyard_view::queue_table::QueueView;
 use switchyard_view::queues::QueuesView;
-use switchyard_view::raft::RaftView;
+use switchyard_view::raft::LogTable;
 
 #[derive(Clone, Debug)]
 #[allow(clippy::large_enum_variant, reason = "only one tab is open at a time")]
@@ -29,8 +31,7 @@ pub enum TabView {
     Charts(ChartsView),
     /// Where and when jobs ran.
     Gantt(GanttView),
-    /// The pending jobs.
-    Queue(QueueView),
+    Jobs(JobsView),
     /// The queues, if the scheduler has any.
     Queues {
         view: Option<QueuesView>,
@@ -39,7 +40,7 @@ pub enum TabView {
     /// One day of the services, if the run has any.
     Inference(Option<Box<InferenceView>>),
     /// The replicas' Raft logs.
-    Raft(RaftView),
+    Raft(LogTable),
     /// The operator's command line.
     Terminal(TerminalView),
     /// The event log.
@@ -55,7 +56,7 @@ pub enum TabView {
     /// The editor for a scheduler script, which the browser draws.
     Script,
     Policy,
-    /// The inspector, which is a tab on narrow pages.
+    /// The inspector of a selection that has no row in the job list.
     Selected(Option<InspectorView>),
 }
 
@@ -72,15 +73,18 @@ impl TabView {
         before: Option<&TabView>,
     ) -> Self {
         let world = time.world();
+        // An incident offers its checks in the inspector.
+        let is_listed = |view: &InspectorView| {
+            matches!(view.thing, Thing::Job(job) if world.cluster_state().job(job).is_some())
+                && !world.has_hidden_faults()
+        };
         match tab {
             Tab::Charts => TabView::Charts(ChartsView::of(world, time.history().world())),
             Tab::Gantt => TabView::Gantt(GanttView::of(world, accounts, page.lanes)),
-            Tab::Queue => {
-                let before = before.and_then(|view| match view {
-                    TabView::Queue(view) => Some(view),
-                    _ => None,
-                });
-                TabView::Queue(QueueView::of(world, accounts, page.sort, page.part, before))
+            Tab::Selected if !inspector.is_some_and(is_listed) => TabView::Selected(inspector.cloned()),
+            Tab::Queue | Tab::Selected => {
+                let before = if let Some(TabView::Jobs(view)) = before { Some(view) } else { None };
+                TabView::Jobs(JobsView::of(world, accounts, page, inspector, before))
             }
             Tab::Queues => TabView::Queues {
                 view: QueuesView::of(world, accounts),
@@ -89,7 +93,7 @@ impl TabView {
             Tab::Inference => {
                 TabView::Inference(InferenceView::of(world, time.history().world(), None).map(Box::new))
             }
-            Tab::Raft => TabView::Raft(RaftView::of(world, page.message)),
+            Tab::Raft => TabView::Raft(LogTable::of(world, page.entry(), page.message)),
             Tab::Terminal => TabView::Terminal(terminal.view()),
             Tab::Events => TabView::Events(EventsView::of(world, page.filter)),
             Tab::Invariants => TabView::Invariants(InvariantsView::of(world)),
@@ -98,15 +102,39 @@ impl TabView {
             Tab::Now => TabView::Now(Arc::default()),
             Tab::Script => TabView::Script,
             Tab::Policy => TabView::Policy,
-            Tab::Selected => TabView::Selected(inspector.cloned()),
         }
     }
 
-    pub(crate) const fn tab(&self) -> Tab {
+    /// Whether the view has the page's gold button.
+    pub fn has_main_button(&self) -> bool {
+        match self {
+            TabView::Jobs(view) => view.open.as_ref().is_some_and(|job| job.inspector.repair.is_some()),
+            TabView::Raft(_) | TabView::Invariants(_) | TabView::Compare(_) => true,
+            _ => false,
+        }
+    }
+
+    /// Keeps the caption from repeating this view's buttons, or from competing with its gold one.
+    pub fn adjust_offers(&self, caption: &mut Caption) {
+        let shows_selection =
+            matches!(self, TabView::Selected(Some(_)) | TabView::Jobs(JobsView { open: Some(_), .. }));
+        if shows_selection && caption.topic == Topic::Selection {
+            caption.offers.retain(|offer| offer.intent == Intent::GoLive);
+        } else if shows_selection {
+            caption.offers.retain(|offer| {
+                !matches!(offer.intent, Intent::ShowSubmitJob(_) | Intent::YourJob(JobIntent::Cancel))
+            });
+        }
+        for offer in &mut caption.offers {
+            offer.is_main &= !self.has_main_button();
+        }
+    }
+
+    pub const fn tab(&self) -> Tab {
         match self {
             TabView::Charts(_) => Tab::Charts,
             TabView::Gantt(_) => Tab::Gantt,
-            TabView::Queue(_) => Tab::Queue,
+            TabView::Jobs(_) => Tab::Queue,
             TabView::Queues { .. } => Tab::Queues,
             TabView::Inference(_) => Tab::Inference,
             TabView::Raft(_) => Tab::Raft,

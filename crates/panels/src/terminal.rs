@@ -1,11 +1,13 @@
 //! The terminal: what was printed, and the line that is typed.
 
 use egui::text::{CCursor, CCursorRange};
-use egui::{Button, Color32, EventFilter, FontId, Id, Key, RichText, TextEdit, TextStyle, Ui, vec2};
+use egui::{EventFilter, FontId, Id, Key, RichText, TextEdit, Ui, vec2};
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_terminal::{PROMPT, TerminalView};
 
 use crate::access::Accessible;
+use crate::control::{Control, Look, take_right};
+use crate::details::column_in;
 use crate::focus::{is_entered, is_key_pressed_for, is_pressed};
 use crate::html::{self, Element, group, measured_height, text};
 use crate::outbox::Outbox;
@@ -30,7 +32,10 @@ struct Typed {
 
 /// Lines of output that contain one of the `highlights` stand out.
 pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String], out: &mut Outbox) {
-    let font = FontId::monospace(12.0);
+    let (font, screen) = (FontId::monospace(14.0), ui.available_rect_before_wrap());
+    let screen = if screen.height() > 250.0 { screen.with_max_y(screen.bottom() - 12.0) } else { screen };
+    ui.painter().rect_filled(screen, 6.0, UiColours::of(ui).backdrop);
+    let ui = &mut column_in(ui, "screen", screen.shrink2(vec2(8.0, 5.0)));
     let row = ui.spacing().interact_size.y;
     ui.spacing_mut().item_spacing.y = 0.0;
     let (whole, key) = (ui.available_rect_before_wrap(), Id::new("terminal output"));
@@ -170,25 +175,22 @@ fn cursor_to_end(ui: &Ui, field: Id, line: &str) {
     }
 }
 
-/// Draws the command shortcuts and the Copy button, in a right-to-left layout.
-pub(crate) fn shortcuts_ui(ui: &mut Ui, view: &TerminalView, roomy: bool, out: &mut Outbox) {
-    let copy = Button::new("Copy");
-    let copied = ui.add_enabled(!view.transcript.is_empty(), copy).on_hover_text("Copy the terminal output");
-    if copied.clicked() {
-        ui.copy_text(view.transcript.clone());
-    }
-    // The most useful commands come first, so they are the ones that stay when there is little room.
-    let (font, mut room) = (TextStyle::Monospace.resolve(ui.style()), ui.available_width());
-    let padding = 2.0 * ui.spacing().button_padding.x + ui.spacing().item_spacing.x;
-    let fits = |line: &&&str| {
-        room -=
-            ui.painter().layout_no_wrap((**line).to_owned(), font.clone(), Color32::WHITE).size().x + padding;
-        room >= 0.0
-    };
-    let shown = view.suggestions.iter().take(if roomy { 5 } else { 3 }).take_while(fits).count();
-    for &line in view.suggestions[..shown].iter().rev() {
-        if ui.button(RichText::new(line).monospace()).clicked() {
+/// Buttons for common commands, and Copy. The most useful commands come first, so they stay when there is little room.
+pub(crate) fn shortcuts_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
+    let copy = Control::new("Copy", Look::Quiet).size(14.0);
+    for &line in view.suggestions.iter() {
+        let command = Control::new(line, Look::Outlined).size(14.0);
+        if command.width(ui) + copy.width(ui) > ui.available_width() {
+            break;
+        }
+        if command.add(ui).clicked() {
             out.push(Intent::Enter(line.into()));
         }
+    }
+    let place = take_right(&mut ui.max_rect(), copy.width(ui));
+    if !view.transcript.is_empty()
+        && copy.show(ui, ui.id().with("copy"), place).explained("Copy the terminal output").clicked()
+    {
+        ui.copy_text(view.transcript.clone());
     }
 }

@@ -9,6 +9,8 @@ pub enum Formation {
     Row,
     /// One column for each side of a partition, so that the logs line up.
     Columns,
+    /// An upright ring in which each replica keeps its place, with room in the middle for their messages.
+    Ring,
 }
 
 /// Which parts of the scene are shown, and how they are arranged. The default is the first screen.

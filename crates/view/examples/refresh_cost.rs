@@ -22,9 +22,11 @@ use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::gantt::{GanttView, Lanes};
 use switchyard_view::inspector::InspectorView;
+use switchyard_view::jobs::{JobsView, Search};
 use switchyard_view::metrics::MetricsView;
+use switchyard_view::page::PageState;
 use switchyard_view::queue_table::{QueueView, Sort};
-use switchyard_view::raft::RaftView;
+use switchyard_view::raft::LogTable;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::situation::{Context, Situation};
 use switchyard_view::tape::TapeView;
@@ -57,6 +59,14 @@ fn measure(world: World) {
     };
     time("queue", || queue(Sort::default()));
     time("queue by limit", || queue(Sort::default().after(Column::Limit)));
+    for (name, search) in [("jobs", ""), ("jobs, with a new search", "vision")] {
+        let mut page = PageState::default();
+        page.search = Search::new(search);
+        time(name, || {
+            let view = JobsView::of(&world, &accounts, &page, None, None);
+            (0..ROWS).for_each(|row| drop(black_box(view.row(row))));
+        });
+    }
     time("Gantt by node", || drop(black_box(GanttView::of(&world, &accounts, LaneOf::Node))));
     time("Gantt by job", || {
         let view = GanttView::of(&world, &accounts, LaneOf::Job);
@@ -66,7 +76,7 @@ fn measure(world: World) {
     time("charts", || drop(black_box(ChartsView::of(&world, &world))));
     time("events", || drop(black_box(EventsView::of(&world, EventFilter::All))));
     time("elections among the events", || drop(black_box(EventsView::of(&world, EventFilter::Raft))));
-    time("Raft", || drop(black_box(RaftView::of(&world, None))));
+    time("Raft", || drop(black_box(LogTable::of(&world, None, None))));
     time("the last job in line", || {
         drop(black_box(first.and_then(|job| InspectorView::of(&world, &accounts, Thing::Job(job)))));
     });

@@ -39,8 +39,7 @@ pub struct Breadcrumb {
 /// The name of a view in Details that has its own card in Scenes.
 pub const fn tool_name(tab: Tab) -> Option<&'static str> {
     match tab {
-        Tab::Compare => Some("Side by side"),
-        Tab::Automation => Some("What really breaks"),
+        Tab::Compare | Tab::Automation => Some(tab.name()),
         _ => None,
     }
 }
@@ -105,5 +104,8 @@ fn levels(world: &World, page: &PageState, selected: Option<Thing>, zoom: Option
     };
     let selected = selected.filter(|_| selected != innermost);
     levels.extend(selected.map(|thing| crumb(thing_name(world, thing), [Intent::Select(Some(thing))])));
+    levels.extend(
+        page.entry().map(|entry| crumb(format!("Entry {}", entry.index), [Intent::SelectEntry(Some(entry))])),
+    );
     levels
 }

@@ -3,7 +3,7 @@
 use switchyard_actions::baseline::{BaselineView, Point};
 use switchyard_actions::events::{axis_mark, sentence};
 use switchyard_actions::mark::Mark;
-use switchyard_actions::words::{grouped, percent, span};
+use switchyard_actions::words::{capitalised, counted, counted_are, grouped, percent, span, unit};
 use switchyard_drawing::{Area, Axis, Color, Dash, Line, LineChart, steps};
 use switchyard_engine::metric::Metric;
 use switchyard_engine::run_source::axis_begin;
@@ -54,6 +54,10 @@ pub struct Curve {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
     pub title: &'static str,
+    pub question: &'static str,
+    pub answer: String,
+    /// In a comparison, whether the run on screen is worse where its curve is the higher one.
+    pub is_more_worse: Option<bool>,
     /// The metric's definition.
     pub about: &'static str,
     /// The value now, with its unit.
@@ -93,10 +97,16 @@ impl Chart {
             };
             match (curve.shows, chart.lines.first()) {
                 (Shows::Busy | Shows::Carved, _) => chart.areas.push(Area::under(&points, color, 0.18)),
-                (Shows::Other, Some(shown)) => chart.areas.extend([
-                    Area::between(&shown.points, &points, Color::Ink, 0.1),
-                    Area::between(&points, &shown.points, Color::Ink, 0.1),
-                ]),
+                (Shows::Other, Some(shown)) => {
+                    for (is_more, upper, lower) in
+                        [(true, &shown.points, &points), (false, &points, &shown.points)]
+                    {
+                        let is_worse = self.is_more_worse == Some(is_more);
+                        let (color, opacity) =
+                            if is_worse { (Color::Failed, 0.3) } else { (Color::Ink, 0.1) };
+                        chart.areas.push(Area::between(upper, lower, color, opacity));
+                    }
+                }
                 _ => {}
             }
             chart.lines.push(Line { dash, width: 1.5, ..Line::new(&curve.name, color, points) });
@@ -121,6 +131,9 @@ pub struct ChartsView {
 }
 
 impl ChartsView {
+    /// The index of the chart of wait times. The Metrics tab opens with it, because the live charts lack it.
+    pub const WAIT: usize = 2;
+
     /// Builds charts up to the latest state (`newest`), with current values from the displayed state (`world`).
     pub fn of(world: &World, newest: &World) -> Self {
         let (now, last) = (world.figures(), newest.figures());
@@ -134,10 +147,17 @@ impl ChartsView {
             let points = samples().map(|sample| [hours(sample.at), value(sample)]).collect();
             Curve { name: name.to_owned(), shows, points }
         };
-        let gpus = world.fleet().has_gpus();
+        let (gpus, unit) = (world.fleet().has_gpus(), unit(world.fleet()));
         let share = |part: u32, whole: u32| f64::from(part) * 100.0 / f64::from(whole.max(1));
         let utilisation = Chart {
             title: if gpus { "GPU utilization" } else { "CPU utilization" },
+            question: "How busy is the cluster?",
+            answer: format!(
+                "{} of {} are allocated to jobs.",
+                grouped(now.busy.into()),
+                counted(all.into(), unit)
+            ),
+            is_more_worse: None,
             about: "The share of all GPUs that are allocated to a job. Nodes that are down count as idle.",
             now: percent(now.busy.into(), all.into()),
             unit: "%",
@@ -147,6 +167,13 @@ impl ChartsView {
         };
         let jobs = Chart {
             title: "Jobs",
+            question: "Is the cluster keeping up?",
+            answer: format!(
+                "{} running, with {} pending.",
+                counted_are(now.running.into(), "job"),
+                grouped(now.pending.into())
+            ),
+            is_more_worse: None,
             about: "Running and pending jobs, according to the committed log.",
             now: format!("{} running, {} pending", grouped(now.running.into()), grouped(now.pending.into())),
             unit: "",
@@ -159,6 +186,12 @@ impl ChartsView {
         };
         let wait = Chart {
             title: "Mean wait per start",
+            question: "How long do jobs wait?",
+            answer: match world.mean_wait() {
+                Some(wait) => format!("On average, a job started after {}.", span(wait)),
+                None => "No job has started yet.".to_owned(),
+            },
+            is_more_worse: None,
             about: Metric::MeanWaitPerStart.definition(),
             now: world.mean_wait().map_or_else(|| "no jobs started".to_owned(), span),
             unit: " min",
@@ -168,6 +201,9 @@ impl ChartsView {
         };
         let fragmentation = Chart {
             title: "Fragmentation",
+            question: "How scattered is the free capacity?",
+            answer: format!("{} free on partly used nodes.", counted_are(now.carved.into(), unit)),
+            is_more_worse: None,
             about: Metric::Fragmentation.definition(),
             now: percent(now.carved.into(), all.into()),
             unit: "%",
@@ -187,61 +223,77 @@ impl ChartsView {
     /// Charts of a run and its baseline, starting shortly before they diverge.
     pub fn with_baseline(world: &World, baseline: &BaselineView) -> Self {
         let [shown, other] = baseline.courses().map(|course| &course.curve[..]);
-        let chart = |title, about, unit, digits: usize, value: &dyn Fn(&Point) -> f64| {
-            let last = |points: &[Point]| format!("{:.digits$}{unit}", points.last().map_or(0.0, value));
-            let curve = |name: &str, shows, points: &[Point]| Curve {
-                name: name.to_owned(),
-                shows,
-                points: points.iter().map(|point| [hours(point.at), value(point)]).collect(),
+        let chart =
+            |(title, question), about, is_more_worse, unit, digits: usize, value: &dyn Fn(&Point) -> f64| {
+                let last = |points: &[Point]| format!("{:.digits$}{unit}", points.last().map_or(0.0, value));
+                let curve = |name: &str, shows, points: &[Point]| Curve {
+                    name: name.to_owned(),
+                    shows,
+                    points: points.iter().map(|point| [hours(point.at), value(point)]).collect(),
+                };
+                let values = || shown.iter().chain(other).map(value);
+                let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
+                Chart {
+                    title,
+                    about,
+                    question,
+                    answer: format!(
+                        "{title}: {}. {}: {}.",
+                        last(shown),
+                        capitalised(&baseline.label),
+                        last(other)
+                    ),
+                    is_more_worse,
+                    now: instead(&last(shown), &last(other), &baseline.label),
+                    unit,
+                    bottom: (least - 0.15 * (most - least)).min(most - 1.0).floor().max(0.0),
+                    top: None,
+                    curves: vec![
+                        curve("this run", Shows::Shown, shown),
+                        curve(&baseline.label, Shows::Other, other),
+                    ],
+                }
             };
-            let values = || shown.iter().chain(other).map(value);
-            let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
-            Chart {
-                title,
-                about,
-                now: instead(&last(shown), &last(other)),
-                unit,
-                bottom: (least - 0.15 * (most - least)).min(most - 1.0).floor().max(0.0),
-                top: None,
-                curves: vec![
-                    curve("this run", Shows::Shown, shown),
-                    curve(&baseline.label, Shows::Other, other),
-                ],
-            }
-        };
         // Use the mean, because a single sample swings with every large job.
         let [mean_here, mean_there] =
             baseline.courses().map(|course| world.units().saturating_sub(course.idle).to_string());
         let busy = if world.fleet().has_gpus() { "Busy GPUs" } else { "Busy CPUs" };
-        let charts = vec![
-            chart(
-                "Pending jobs",
-                "Jobs that have been accepted and are waiting to start.",
-                "",
-                0,
-                &|point| point.pending.into(),
+        let pending = chart(
+            ("Pending jobs", "Is the queue longer?"),
+            "Jobs that have been accepted and are waiting to start.",
+            Some(true),
+            "",
+            0,
+            &|point| point.pending.into(),
+        );
+        let wait = chart(
+            ("Total wait time", "Do jobs wait longer?"),
+            "Time spent pending since the two runs diverged, summed over all jobs.",
+            Some(true),
+            " h",
+            1,
+            &|point| point.waited.as_secs_f64() / 3_600.0,
+        );
+        let running = chart(
+            ("Running jobs", "Are fewer jobs running?"),
+            "Jobs that have started and not yet ended.",
+            None,
+            "",
+            0,
+            &|point| point.running.into(),
+        );
+        let about = "The number allocated to jobs. The mean covers the time since the two runs diverged.";
+        let busy = Chart {
+            now: format!("mean {}", instead(&mean_here, &mean_there, &baseline.label)),
+            answer: format!(
+                "{busy} on average: {mean_here}. {}: {mean_there}.",
+                capitalised(&baseline.label)
             ),
-            chart(
-                "Total wait time",
-                "Time spent pending since your last change, summed over all jobs.",
-                " h",
-                1,
-                &|point| point.waited.as_secs_f64() / 3_600.0,
-            ),
-            chart("Running jobs", "Jobs that have started and not yet ended.", "", 0, &|point| {
-                point.running.into()
-            }),
-            Chart {
-                now: format!("mean {}", instead(&mean_here, &mean_there)),
-                ..chart(
-                    busy,
-                    "The number allocated to jobs. The mean covers the time since your last change.",
-                    "",
-                    0,
-                    &|point| point.busy.into(),
-                )
-            },
-        ];
+            ..chart((busy, "Is the cluster less busy?"), about, Some(false), "", 0, &|point| {
+                point.busy.into()
+            })
+        };
+        let charts = vec![busy, pending, wait, running];
         let end = hours(baseline.difference.at);
         ChartsView {
             charts,
@@ -265,8 +317,8 @@ pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
         .collect()
 }
 
-fn instead(here: &str, there: &str) -> String {
-    if here == there { format!("{here} in both runs") } else { format!("{here} vs. {there}") }
+fn instead(here: &str, there: &str, label: &str) -> String {
+    if here == there { format!("{here} in both runs") } else { format!("{here} ({there} {label})") }
 }
 
 pub(crate) fn hours(at: SimTime) -> f64 {

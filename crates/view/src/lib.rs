@@ -32,6 +32,7 @@ pub mod import;
 pub mod inference;
 pub mod inspector;
 pub mod invariants;
+pub mod jobs;
 pub mod ledger;
 pub mod menu;
 pub mod metrics;

@@ -1,5 +1,6 @@
 //! UI state that is separate from the run, such as the open tab, help and filters.
 
+use switchyard_actions::entry::EntryId;
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{CutDirection, FullPage, Intent, LaneOf, MenuPlace, PresentIntent, Tab};
 use switchyard_actions::queue::QueueFilter;
@@ -7,6 +8,7 @@ use switchyard_model::NodeId;
 
 use crate::embed::Controls;
 use crate::forms::FormKind;
+use crate::jobs::Search;
 use crate::queue_table::Sort;
 
 /// Which parts of the page are open, and their settings.
@@ -54,12 +56,19 @@ pub struct PageState {
     pub sort: Sort,
     /// Which part of the queue is shown.
     pub part: QueueFilter,
+    pub search: Search,
+    entry: Option<EntryId>,
 }
 
 impl PageState {
     /// The view that Details shows; nothing while it is closed.
     pub fn open_tab(&self) -> Option<Tab> {
         if self.inspecting { Some(Tab::Selected) } else { (self.open == Some(true)).then_some(self.tab) }
+    }
+
+    /// The selected entry of the Raft log, while the log is in view.
+    pub fn entry(&self) -> Option<EntryId> {
+        self.entry.filter(|_| self.open_tab() == Some(Tab::Raft))
     }
 
     /// The view for a link: `Some(None)` if Details was closed, and nothing if it was never touched.
@@ -149,6 +158,9 @@ impl PageState {
             Intent::GanttBy(lane) => self.lanes = *lane,
             Intent::SortQueue(column) => self.sort = self.sort.after(*column),
             Intent::FilterQueue(part) => self.part = *part,
+            Intent::FindJobs(text) => self.search = Search::new(text),
+            Intent::SelectEntry(entry) => self.entry = *entry,
+            Intent::Dismiss if self.entry().is_some() => self.entry = None,
             _ => return false,
         }
         true
@@ -158,6 +170,7 @@ impl PageState {
     pub const fn forget_run(&mut self) {
         self.is_following = false;
         (self.part, self.message, self.menu, self.open_node) = (QueueFilter::All, None, None, None);
+        (self.search, self.entry) = (Search::EMPTY, None);
         if matches!(self.full_page, Some(FullPage::Scenes | FullPage::Files)) {
             self.full_page = None;
         }

@@ -27,6 +27,8 @@ pub struct Attention<'a> {
     /// The size of the scene, in logical pixels.
     pub room: Vec2,
     pub is_portrait: bool,
+    /// Whether the Raft tab has brought the replicas forward.
+    pub shows_log: bool,
 }
 
 impl Attention<'_> {
@@ -51,7 +53,13 @@ impl Attention<'_> {
             && !has_columns
             && lab.is_none_or(|lab| lab.hidden.is_empty() && lab.diagram.is_none());
         Staging {
-            formation: if has_columns { Formation::Columns } else { Formation::Row },
+            formation: if self.shows_log && focus.shot == Shot::ControlPlane {
+                Formation::Ring
+            } else if has_columns {
+                Formation::Columns
+            } else {
+                Formation::Row
+            },
             is_narrow,
             is_low: !is_portrait && (170.0..260.0).contains(&room.y) && room.x > 2.0 * room.y,
             is_portrait,

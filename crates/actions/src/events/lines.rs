@@ -27,6 +27,8 @@ pub struct EventsView {
     /// What is shown.
     pub filter: EventFilter,
     pub lines: Vec<EventLine>,
+    /// The run so far, in a sentence.
+    pub summary: String,
     /// Text that says how many earlier events are omitted. Empty if none are.
     pub earlier: String,
 }
@@ -59,6 +61,7 @@ impl EventsView {
         EventsView {
             filter,
             lines,
+            summary: summary(world),
             earlier: if earlier > 0 {
                 format!("{} not shown", counted(earlier, "earlier event"))
             } else {
@@ -66,6 +69,17 @@ impl EventsView {
             },
         }
     }
+}
+
+fn summary(world: &World) -> String {
+    let elections =
+        world.landmarks().iter().filter(|record| matches!(record.event, Event::LeaderElected { .. }));
+    format!(
+        "The cluster has had {}, {} and {}.",
+        counted(world.attempts().len() as u64, "job start"),
+        counted(world.counts().requeued.into(), "requeue"),
+        counted(elections.count() as u64, "election")
+    )
 }
 
 fn line(world: &World, record: &Record) -> EventLine {

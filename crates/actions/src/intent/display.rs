@@ -156,16 +156,16 @@ impl Tab {
     pub const fn name(self) -> &'static str {
         match self {
             Tab::Selected => "Selection",
-            Tab::Charts => "Charts",
-            Tab::Gantt => "Gantt",
-            Tab::Queue => "Pending",
+            Tab::Charts => "Metrics",
+            Tab::Gantt => "Schedule",
+            Tab::Queue => "Jobs",
             Tab::Queues => "Queues",
-            Tab::Raft => "Log",
+            Tab::Raft => "Raft",
             Tab::Terminal => "Terminal",
             Tab::Events => "Events",
             Tab::Invariants => "Invariants",
-            Tab::Automation => "Automation",
-            Tab::Compare => "Compare",
+            Tab::Automation => "What really breaks",
+            Tab::Compare => "Side by side",
             Tab::Now => "Forecast",
             Tab::Script => "Script",
             Tab::Inference => "Inference",
@@ -173,14 +173,18 @@ impl Tab {
         }
     }
 
-    /// The five tabs of Details, each with its views.
-    pub const GROUPS: [(&'static str, &'static [Tab]); 5] = [
-        ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Inference, Tab::Gantt, Tab::Now, Tab::Policy, Tab::Script]),
-        ("Metrics", &[Tab::Charts, Tab::Compare]),
-        ("Raft", &[Tab::Raft, Tab::Invariants]),
-        ("Events", &[Tab::Events, Tab::Automation]),
-        ("Terminal", &[Tab::Terminal]),
-    ];
+    /// The tabs of Details.
+    pub const ROW: [Tab; 6] = [Tab::Queue, Tab::Gantt, Tab::Raft, Tab::Charts, Tab::Events, Tab::Terminal];
+
+    /// The tab that this view is part of, or else the view itself.
+    pub const fn parent(self) -> Tab {
+        match self {
+            Tab::Queues => Tab::Queue,
+            Tab::Invariants => Tab::Raft,
+            Tab::Inference => Tab::Charts,
+            _ => self,
+        }
+    }
 }
 
 /// A page that covers the cluster, and has its own address.

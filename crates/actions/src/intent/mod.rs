@@ -27,6 +27,7 @@ use switchyard_model::{NodeId, Price};
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
 use crate::baseline::Reference;
+use crate::entry::EntryId;
 use crate::events::EventFilter;
 use crate::job_table::TableIntent;
 use crate::kept_run::KeptRun;
@@ -225,6 +226,10 @@ pub enum Intent {
     SortQueue(Column),
     /// Which part of the queue is shown.
     FilterQueue(QueueFilter),
+    /// Search the job list by name, team or user.
+    FindJobs(Arc<str>),
+    /// Select an entry of the Raft log, or clear that selection.
+    SelectEntry(Option<EntryId>),
     /// Open or close the Details panel.
     ToggleDock,
     CloseDetails,

@@ -28,9 +28,11 @@ pub enum Column {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QueueFilter {
-    /// Each job.
+    /// Stuck, pending and running jobs.
     #[default]
     All,
+    /// Only the pending jobs.
+    Pending,
     /// One row per account with pending jobs.
     ByAccount,
     /// A row for each kind of reason.
@@ -43,12 +45,13 @@ pub enum QueueFilter {
 
 impl QueueFilter {
     /// The queue's top-level views, in display order.
-    pub const WAYS: [QueueFilter; 3] = [Self::All, Self::ByAccount, Self::ByReason];
+    pub const WAYS: [QueueFilter; 4] = [Self::All, Self::Pending, Self::ByAccount, Self::ByReason];
 
     /// The display name of the matching view in [`WAYS`](Self::WAYS).
     pub const fn name(self) -> &'static str {
         match self {
-            Self::All => "All jobs",
+            Self::All => "Active jobs",
+            Self::Pending => "Pending jobs",
             Self::ByAccount | Self::Account(_) => "By team",
             Self::ByReason | Self::Cause(_) => "By reason",
         }

@@ -91,6 +91,10 @@ impl Waiter {
         }
     }
 
+    pub const fn names(&self) -> &Names {
+        &self.names
+    }
+
     /// How its reason names jobs and times.
     pub fn wording(&self) -> Wording {
         Wording::new(&self.names, self.now)

@@ -9,19 +9,19 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_view::gantt::{JobLane, JobLanes, Kind};
 
-use super::{Scale, backfilled_mark, block, span_of, told, words_on};
+use super::{Scale, backfilled_mark, block, span_of, told};
 use crate::charts::time_of;
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
-use crate::ui_colours::UiColours;
+use crate::ui_colours::{UiColours, ink_on};
 use crate::widgets::{has_keys, medium_font};
 
 /// Width of the job ID column.
 pub(super) const NAMES: f32 = 58.0;
 /// Row height when using a mouse. `TALL_LANE` is for touch.
-const LANE: f32 = 16.0;
-const TALL_LANE: f32 = 24.0;
+const LANE: f32 = 22.0;
+const TALL_LANE: f32 = 28.0;
 /// The fraction of visible rows given to started jobs, until the user scrolls.
 const STARTED: f32 = 0.6;
 
@@ -84,7 +84,7 @@ fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: 
     }
     let colour = if lane.attempt == 0 { colours.muted } else { colours.text };
     let name = pos2(scale.lanes.left() - 6.0, rect.center().y);
-    all.text(name, Align2::RIGHT_CENTER, &lane.name, medium_font(12.0), colour);
+    all.text(name, Align2::RIGHT_CENTER, &lane.name, medium_font(14.0), colour);
     let painter = all.with_clip_rect(all.clip_rect().intersect(scale.lanes));
     for stretch in &lane.stretches {
         let (left, right) = (scale.x(stretch.hours.0), scale.x(stretch.hours.1));
@@ -110,7 +110,7 @@ fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: 
     let write = |x: f32, align: Align2, words: &str, colour| {
         let room =
             if align == Align2::LEFT_CENTER { scale.lanes.right() - x } else { x - scale.lanes.left() };
-        let mut job = LayoutJob::simple_singleline(words.to_owned(), medium_font(12.0), colour);
+        let mut job = LayoutJob::simple_singleline(words.to_owned(), medium_font(14.0), colour);
         job.wrap = TextWrapping::truncate_at_width(room);
         let words = painter.layout_job(job);
         if room >= 24.0 {
@@ -134,7 +134,7 @@ fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: 
         }
         [first, ..] if first.kind == Kind::Reserved => {
             let bar = scale.x(first.hours.0).max(scale.lanes.left());
-            if scale.lanes.right() - bar > 56.0 {
+            if scale.lanes.right() - bar > 66.0 {
                 write(bar + 6.0, Align2::LEFT_CENTER, "reserved", colours.text);
             }
         }
@@ -142,7 +142,7 @@ fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: 
             let left = scale.x(first.hours.0).max(scale.lanes.left());
             let room = scale.x(first.hours.1) - left;
             let colour = colours.account(lane.account);
-            let colour = if first.kind == Kind::Runs { words_on(colour) } else { colours.text };
+            let colour = if first.kind == Kind::Runs { ink_on(colour) } else { colours.text };
             if room > 80.0 {
                 write(left + 14.0, Align2::LEFT_CENTER, &format!("attempt {}", lane.attempt), colour);
             }

@@ -1,36 +1,39 @@
-//! Gantt rows by node, grouped by rack.
+//! Gantt rows by node, grouped by rack, with each node's faults.
 
-use egui::{Align2, CornerRadius, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
+use egui::{Align2, Color32, Painter, Rect, ScrollArea, Sense, Stroke, StrokeKind, Ui, Vec2, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_view::gantt::{Bar, Kind, NodeLanes};
 
-use super::{Scale, backfilled_mark, block, span_of, told, words_on};
+use super::{Scale, backfilled_mark, block, span_of, told};
 use crate::access::Accessible;
+use crate::details::column_in;
+use crate::focus::KeyboardScroll;
+use crate::marks::paint_mark;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
-use crate::widgets::medium_font;
+use crate::ui_colours::{UiColours, ink_on};
+use crate::widgets::{medium_font, paint_hatch, show_scroll_bars};
 
 /// Width of the rack name column.
-pub(super) const NAMES: f32 = 40.0;
-/// Minimum height for showing a name.
-const NAME: f32 = 13.0;
+pub(super) const NAMES: f32 = 34.0;
+/// The height that a label needs.
+const LABEL: f32 = 15.0;
+/// The chart scrolls rather than make a node's row lower than this.
+const LEAST_LANE: f32 = 9.0;
+/// A larger cluster is shown whole, because its jobs span many rows.
+const MOST_SCROLLED: f32 = 256.0;
+/// From this height of a row on, the jobs that share a node get their own bars.
+const DIVIDED_LANE: f32 = 48.0;
 
-struct Places<'a> {
-    scale: &'a Scale,
+struct Chart<'a> {
     view: &'a NodeLanes,
-}
-
-impl Places<'_> {
-    fn y(&self, lane: f32) -> f32 {
-        self.scale.lanes.top() + self.scale.lanes.height() * lane / self.view.nodes.max(1.0)
-    }
-
-    fn bar(&self, at: Pos2) -> Option<&Bar> {
-        let lanes = self.scale.lanes;
-        let lane = (at.y - lanes.top()) / lanes.height() * self.view.nodes;
-        self.view.at(self.scale.hours(at.x), lane)
-    }
+    scale: &'a Scale,
+    painter: Painter,
+    colors: &'static UiColours,
+    top: f32,
+    lane: f32,
+    /// The places of the labels and marks so far.
+    taken: Vec<Rect>,
 }
 
 pub(super) fn lanes_ui(
@@ -40,70 +43,152 @@ pub(super) fn lanes_ui(
     selected: Option<Thing>,
     out: &mut Outbox,
 ) {
-    let (place, colours) = (Places { scale, view }, UiColours::of(ui));
-    names(ui.painter(), &place, colours);
-    let response = ui.interact(scale.lanes, ui.id().with("lanes"), Sense::CLICK).picture(|| {
-        "A chart of the jobs on each node over time. Choose By job for the same information as text."
-            .to_owned()
+    let least = if view.nodes <= MOST_SCROLLED { LEAST_LANE } else { 0.0 };
+    let lane = ((scale.lanes.height() - 1.0) / view.nodes.max(1.0)).max(least);
+    let bounds = scale.lanes.with_min_x(scale.lanes.left() - NAMES).with_max_x(scale.lanes.right() + 8.0);
+    let ui = &mut column_in(ui, "nodes", bounds);
+    ui.shrink_clip_rect(bounds);
+    show_scroll_bars(ui);
+    ScrollArea::vertical().auto_shrink(false).min_scrolled_height(0.0).show_with_keys(ui, |ui| {
+        let (rect, response) =
+            ui.allocate_exact_size(vec2(ui.available_width(), lane * view.nodes), Sense::CLICK);
+        let (painter, colors) = (ui.painter_at(scale.lanes), UiColours::of(ui));
+        let mut chart = Chart { view, scale, painter, colors, top: rect.top(), lane, taken: Vec::new() };
+        chart.paint_racks(ui.painter());
+        chart.paint(selected);
+        let response = response.picture(|| {
+            let faults = String::from_iter(view.bands.iter().take(8).map(|band| format!(" {}.", band.label)));
+            format!("A chart of the jobs on each node over time.{faults} Choose By job for the jobs as text.")
+        });
+        let Some(at) = response.hover_pos().or(response.interact_pointer_pos()) else { return };
+        let mark = view.marks.iter().find(|(node, mark)| chart.mark_rect(node.0, mark.hours).contains(at));
+        let (thing, text) = match (mark, view.at(scale.hours(at.x), (at.y - chart.top) / lane)) {
+            (Some((node, mark)), _) => (Thing::Node(*node), mark.words.clone()),
+            (None, Some(bar)) => {
+                let (title, what) = (view.names.job_title(bar.job), told(bar.kind, bar.backfilled));
+                (Thing::Job(bar.job), format!("{title}\n{what} from {}", span_of(bar.hours)))
+            }
+            (None, None) => return,
+        };
+        if response.on_hover_text_at_pointer(text).clicked() {
+            out.push(Intent::Select(Some(thing)));
+        }
     });
-    let painter = ui.painter_at(scale.lanes);
-    for bar in &view.bars {
-        paint(&painter, &place, bar, selected == Some(Thing::Job(bar.job)), colours);
-    }
-    let under = response.hover_pos().and_then(|at| place.bar(at));
-    if let Some(bar) = under {
-        if response.clicked() {
-            out.push(Intent::Select(Some(Thing::Job(bar.job))));
-        }
-        let words = format!(
-            "{}\n{} from {}",
-            view.names.job_title(bar.job),
-            told(bar.kind, bar.backfilled),
-            span_of(bar.hours)
-        );
-        response.on_hover_text_at_pointer(words);
-    }
 }
 
-fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, colours: &UiColours) {
-    let corner = |hours, lane| pos2(place.scale.x(hours), place.y(lane));
-    let whole = Rect::from_min_max(corner(bar.hours.0, bar.lanes.0), corner(bar.hours.1, bar.lanes.1));
-    let gap = if whole.height() > 4.0 { 1.0 } else { 0.0 };
-    let rect = Rect::from_min_max(whole.min, pos2(whole.max.x.max(whole.min.x + 1.0), whole.max.y - gap));
-    let colour = colours.account(bar.account);
-    block(painter, rect, bar.kind, colour, colours);
-    if selected {
-        painter.rect_stroke(rect, CornerRadius::ZERO, Stroke::new(1.5, colours.text), StrokeKind::Inside);
+impl Chart<'_> {
+    fn rect(&self, hours: (f64, f64), lanes: (f32, f32)) -> Rect {
+        let (left, [top, bottom]) =
+            (self.scale.x(hours.0), [lanes.0, lanes.1].map(|lane| self.top + lane * self.lane));
+        let gap = if bottom - top > 5.0 { 1.5 } else { 0.0 };
+        Rect::from_min_max(
+            pos2(left, top),
+            pos2((self.scale.x(hours.1) - gap / 2.0).max(left + 1.0), bottom - gap),
+        )
     }
-    let seen = rect.intersect(place.scale.lanes);
-    let begins = (seen.left() - rect.left()).abs() < 0.5;
-    if matches!(bar.kind, Kind::Ran | Kind::Runs) && bar.backfilled && begins {
-        backfilled_mark(painter, rect, colours);
+
+    fn mark_rect(&self, node: u32, hours: f64) -> Rect {
+        Rect::from_center_size(
+            pos2(self.scale.x(hours), self.top + (node as f32 + 0.5) * self.lane),
+            Vec2::splat(16.0),
+        )
     }
-    if bar.kind != Kind::UntilLimit && seen.height() >= NAME && seen.width() > 34.0 {
-        let text = if bar.kind == Kind::Runs { words_on(colour) } else { colours.text };
-        let indent = if bar.backfilled && begins { 14.0 } else { 5.0 };
-        let names = &place.view.names;
-        let name = names.job(bar.job);
-        let has_title = names.has_label(bar.job);
-        let phrase = if has_title { names.job_phrase(bar.job) } else { name.clone() };
-        let reserved = (bar.kind == Kind::Reserved).then(|| format!("reserved for {phrase}"));
-        let labels = reserved.into_iter().chain(has_title.then(|| names.job_title(bar.job))).chain([name]);
-        let mut labels = labels.map(|words| painter.layout_no_wrap(words, medium_font(12.0), text));
-        if let Some(label) = labels.find(|label| indent + label.size().x + 2.0 <= seen.width()) {
-            painter.galley(seen.left_center() + vec2(indent, -label.size().y / 2.0), label, text);
+
+    fn paint(&mut self, selected: Option<Thing>) {
+        let (view, colors, is_divided) = (self.view, self.colors, self.lane >= DIVIDED_LANE);
+        for bar in view.shared.iter().filter(|_| !is_divided) {
+            let rect = self.rect(bar.hours, (bar.node as f32, bar.node as f32 + 1.0));
+            block(&self.painter, rect, bar.kind, colors.faint, colors);
+        }
+        let bars = || view.bars.iter().filter(|bar| is_divided || !bar.is_partial());
+        for bar in bars() {
+            block(
+                &self.painter,
+                self.rect(bar.hours, bar.lanes),
+                bar.kind,
+                colors.account(bar.account),
+                colors,
+            );
+        }
+        for bar in view.bars.iter().filter(|bar| selected == Some(Thing::Job(bar.job))) {
+            let lanes = if is_divided { bar.lanes } else { (bar.lanes.0.floor(), bar.lanes.1.ceil()) };
+            self.painter.rect_stroke(
+                self.rect(bar.hours, lanes),
+                3.0,
+                Stroke::new(2.0, colors.text),
+                StrokeKind::Middle,
+            );
+        }
+        self.scale.paint_lines(&self.painter, colors);
+        self.paint_faults();
+        bars().for_each(|bar| self.label(bar));
+    }
+
+    fn paint_faults(&mut self) {
+        let (view, colors) = (self.view, self.colors);
+        let color = |is_fault| if is_fault { colors.bad } else { colors.info };
+        for band in &view.bands {
+            let rect = self.rect(band.hours, band.lanes).intersect(self.scale.lanes);
+            self.painter.rect_filled(rect, 2.0, color(band.is_fault).gamma_multiply(0.25));
+            if rect.height() >= 4.0 {
+                paint_hatch(&self.painter, rect, Stroke::new(1.0, color(band.is_fault).gamma_multiply(0.7)));
+            }
+        }
+        for (node, mark) in view.marks.iter().rev() {
+            let rect = self.mark_rect(node.0, mark.hours);
+            self.painter.circle_filled(rect.center(), 9.0, colors.panel);
+            paint_mark(&self.painter, rect.shrink(2.0), mark.mark, colors);
+            self.taken.push(rect);
+        }
+        for band in view.bands.iter().take(16) {
+            let rect = self.rect(band.hours, band.lanes);
+            let room = rect.with_min_x(rect.left().max(self.scale.x(self.scale.now)) + 16.0);
+            self.write(room, band.label.clone(), color(band.is_fault), colors.panel);
         }
     }
-}
 
-fn names(painter: &Painter, place: &Places<'_>, colours: &UiColours) {
-    let mut free = f32::NEG_INFINITY;
-    for group in &place.view.groups {
-        let middle = place.y((group.lanes.0 + group.lanes.1) / 2.0);
-        if middle - NAME / 2.0 >= free {
-            let at = pos2(place.scale.lanes.left() - 6.0, middle);
-            painter.text(at, Align2::RIGHT_CENTER, &group.name, medium_font(12.0), colours.muted);
-            free = middle + NAME / 2.0;
+    fn label(&mut self, bar: &Bar) {
+        let (mut room, names) = (self.rect(bar.hours, bar.lanes), &self.view.names);
+        let is_marked = bar.backfilled && matches!(bar.kind, Kind::Ran | Kind::Runs);
+        if is_marked {
+            backfilled_mark(&self.painter, room, self.colors);
+        }
+        if bar.kind == Kind::UntilLimit || room.height() < LABEL {
+            return;
+        }
+        room.min.x = room.left().max(self.scale.lanes.left()) + if is_marked { 15.0 } else { 6.0 };
+        let ink =
+            if bar.kind == Kind::Runs { ink_on(self.colors.account(bar.account)) } else { self.colors.text };
+        if !self.write(room, names.job_title(bar.job), ink, Color32::TRANSPARENT) {
+            self.write(room, names.job(bar.job), ink, Color32::TRANSPARENT);
+        }
+    }
+
+    /// Writes at the left of `room`, unless the text is too long or would touch another label. Returns whether it did.
+    fn write(&mut self, room: Rect, text: String, ink: Color32, background: Color32) -> bool {
+        let (text, lanes) = (self.painter.layout_no_wrap(text, medium_font(14.0), ink), self.scale.lanes);
+        let middle = room.center().y.min(self.top + self.lane * self.view.nodes - 8.0).max(self.top + 8.0);
+        let place = Align2::LEFT_CENTER.anchor_size(pos2(room.left(), middle), text.size());
+        let padded = place.expand2(vec2(3.0, -1.5));
+        let fits = padded.right() <= room.right().min(lanes.right())
+            && self.taken.iter().all(|other| !other.intersects(padded));
+        if fits {
+            self.painter.rect_filled(padded, 3.0, background);
+            self.painter.galley(place.min.round(), text, ink);
+            self.taken.push(padded);
+        }
+        fits
+    }
+
+    fn paint_racks(&self, painter: &Painter) {
+        let mut free = self.top;
+        for group in &self.view.groups {
+            let middle = self.top + self.lane * group.lanes.0.midpoint(group.lanes.1);
+            if middle - LABEL / 2.0 >= free {
+                let at = pos2(self.scale.lanes.left() - NAMES, middle);
+                painter.text(at, Align2::LEFT_CENTER, &group.name, medium_font(14.0), self.colors.muted);
+                free = middle + LABEL;
+            }
         }
     }
 }

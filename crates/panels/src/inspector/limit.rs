@@ -13,7 +13,7 @@ pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
     let (id, about) = (Id::new("time limit"), Id::new((view.job.0, view.limit.as_micros())));
     let draft = ui.data(|data| data.get_temp::<(Id, String)>(id)).filter(|(of, _)| *of == about);
     let mut text = draft.map_or_else(|| view.text(), |(_, text)| text);
-    ui.horizontal(|ui| {
+    ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing.x = 4.0;
         ui.label(muted(ui, "Time limit"));
         step_ui(ui, view, &mut text, false);

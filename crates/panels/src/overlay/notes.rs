@@ -28,6 +28,16 @@ impl Overlay {
         self.subjects.extend((0..=24_u8).map(|step| around(f32::from(step) / 24.0, 12.0)));
     }
 
+    /// A straight arrow between two replicas in the ring. A note about `follower` goes beside the arrow.
+    pub fn message_arrow(&mut self, [from, to]: [Pos2; 2], follower: Rect, tone: Tone) {
+        let (start, end) = (from.lerp(to, 0.04), from.lerp(to, 0.96));
+        let color = UiColours::of_context(self.painter.ctx()).tone(tone);
+        paint_curve(&self.painter, [start, start, start.lerp(end, 0.5), end], color);
+        let around = |share, size| Rect::from_center_size(from.lerp(to, share), Vec2::splat(size));
+        self.arrows.push((follower, around(0.5, 4.0)));
+        self.subjects.extend((0..=24_u8).map(|step| around(f32::from(step) / 24.0, 6.0)));
+    }
+
     /// Paints a note about `subject` if there is room for it, and returns its place.
     pub fn note(&mut self, SceneNote { note, detail, priority }: &SceneNote, subject: Rect) -> Option<Rect> {
         if self.remaining == 0 && *priority != Priority::Required || !self.free.intersects(subject) {
@@ -122,6 +132,10 @@ fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> Cubic
         let lift = vec2(0.0, -0.25 * (end.x - start.x).abs());
         [start, start.lerp(end, 0.25) + lift, start.lerp(end, 0.75) + lift, end]
     };
+    paint_curve(painter, points, color)
+}
+
+fn paint_curve(painter: &Painter, points: [Pos2; 4], color: Color32) -> CubicBezierShape {
     let (tip, way) = (points[3], (points[3] - points[2]).normalized());
     let shaft = [points[0], points[1], points[2], tip - 8.0 * way];
     let curve =

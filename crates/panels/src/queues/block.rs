@@ -94,7 +94,7 @@ const fn state_name(state: JobState, is_borrowed: bool) -> &'static str {
 
 /// As much of the label and the detail as fits. A narrow block shows only the job's number.
 fn paint_labels(ui: &Ui, rect: Rect, block: &Block, ink: Color32) {
-    let size = if rect.height() >= 50.0 { 15.0 } else { 12.0 };
+    let size = if rect.height() >= 50.0 { 15.0 } else { 14.0 };
     let (font, room) =
         (strong_font(size), rect.shrink2(vec2(if rect.width() > 70.0 { 10.0 } else { 4.0 }, 0.0)));
     let number = block.number.as_deref();
@@ -106,7 +106,7 @@ fn paint_labels(ui: &Ui, rect: Rect, block: &Block, ink: Color32) {
         }
         return;
     }
-    let detail_font = FontId::proportional(size.min(13.0));
+    let detail_font = FontId::proportional(14.0);
     let fits = |text: &&str| {
         !text.is_empty() && rect.height() >= 40.0 && text_width(ui, text, detail_font.clone()) <= room.width()
     };
@@ -135,7 +135,7 @@ pub(super) fn note(ui: &Ui, left_center: Pos2, width: f32, text: &str) {
 
 /// Centered text, if it fits.
 pub(super) fn centered(ui: &Ui, rect: Rect, text: &str, color: Color32) {
-    let font = medium_font(if rect.height() >= 50.0 { 14.0 } else { 12.0 });
+    let font = medium_font(14.0);
     if text_width(ui, text, font.clone()) + 4.0 <= rect.width() {
         ui.painter().text(rect.center(), Align2::CENTER_CENTER, text, font, color);
     }

@@ -94,8 +94,7 @@ fn quota_ui(ui: &Ui, quota: Rect, row: &QueueRow, unit: f32, has_column: bool, c
 /// Text above the left and the right end of a box. The right end gets the first text that fits.
 fn paint_captions(ui: &Ui, inside: Rect, left: &str, right: &[String]) {
     let (colors, is_large) = (UiColours::of(ui), inside.height() >= 50.0);
-    let (y, font) =
-        (inside.top() - if is_large { 22.0 } else { 14.0 }, medium_font(if is_large { 14.0 } else { 12.0 }));
+    let (y, font) = (inside.top() - if is_large { 22.0 } else { 14.0 }, medium_font(14.0));
     let end = label(ui, pos2(inside.left(), y), inside.width(), left, font.clone(), colors.text);
     if let Some(text) =
         right.iter().find(|text| end + 8.0 + text_width(ui, text, font.clone()) <= inside.right())
@@ -115,7 +114,7 @@ fn node_ui(ui: &Ui, lane: usize, inside: Rect, node: &NodeRow, choice: &mut Choi
         if pod.is_terminating() {
             ui.painter().rect_stroke(place, 4.0, Stroke::new(2.5, colors.bad), StrokeKind::Outside);
             let below = pos2(place.left(), place.bottom() + if place.height() >= 50.0 { 20.0 } else { 12.0 });
-            label(ui, below, place.width().max(60.0), "Evicted", medium_font(13.0), colors.bad);
+            label(ui, below, place.width().max(60.0), "Evicted", medium_font(14.0), colors.bad);
         }
     }
     let mut idle = inside;
@@ -173,7 +172,7 @@ fn pending_ui(ui: &Ui, mut lane: Rect, view: &QueuesView, row: &QueueRow, unit: 
         };
         let (mut at, font) = (
             cell.left_bottom() + vec2(3.0, 8.0),
-            medium_font(if cell.height() >= 50.0 { 15.0 } else { 12.0 }),
+            medium_font(if cell.height() >= 50.0 { 15.0 } else { 14.0 }),
         );
         for (text, color) in [(has.as_deref(), colors.ok), (last.map(|step| &*step.text), colors.bad)] {
             let Some(text) = text else { continue };
@@ -216,7 +215,7 @@ pub(super) fn meters_ui(ui: &Ui, mut column: Rect, meters: &[Meter]) {
             baseline,
             Align2::RIGHT_CENTER,
             &meter.detail,
-            FontId::proportional(13.0),
+            FontId::proportional(14.0),
             colors.muted,
         );
         if let Some(fraction) = meter.fraction {

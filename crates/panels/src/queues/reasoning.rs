@@ -82,7 +82,7 @@ fn step_ui(ui: &mut Ui, number: usize, step: &Step, is_chosen: bool, padding: f3
     };
     let room = vec2(width - NUMBER_WIDTH - 6.0, f32::MAX);
     let text = wrapped(ui, &step.text, medium_font(15.0), color, room, Align::Min);
-    let detail = wrapped(ui, &step.detail, FontId::proportional(13.0), colors.muted, room, Align::Min);
+    let detail = wrapped(ui, &step.detail, FontId::proportional(14.0), colors.muted, room, Align::Min);
     let height = text.size().y + 2.0 + detail.size().y + 2.0 * padding;
     let (rect, response) = ui.allocate_exact_size(vec2(width, height), Sense::click());
     response.widget_info(|| {
@@ -103,7 +103,7 @@ fn step_ui(ui: &mut Ui, number: usize, step: &Step, is_chosen: bool, padding: f3
         12.0,
         Stroke::new(1.3, if color == colors.text { colors.line_strong } else { color }),
     );
-    painter.text(center, Align2::CENTER_CENTER, number.to_string(), medium_font(13.0), colors.muted);
+    painter.text(center, Align2::CENTER_CENTER, number.to_string(), medium_font(14.0), colors.muted);
     let at = (rect.min + vec2(NUMBER_WIDTH, padding)).round();
     painter.galley(at + vec2(0.0, text.size().y + 2.0), detail, colors.muted);
     painter.galley(at, text, color);

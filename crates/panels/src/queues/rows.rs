@@ -236,7 +236,7 @@ fn pending_ui(
     let mut jobs: Vec<&Block> = row.pending.iter().collect();
     jobs.sort_by_key(|job| !job.is_next);
     jobs.splice(jobs.len()..jobs.len(), victims.iter().copied());
-    let (font, whole) = (medium_font(13.0), lane.width());
+    let (font, whole) = (medium_font(14.0), lane.width());
     let reserved = text_width(ui, &format!("+{}", jobs.len()), font.clone()) + 8.0;
     for (position, job) in jobs.iter().enumerate() {
         let left = jobs.len() - position;

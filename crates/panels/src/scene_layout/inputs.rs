@@ -121,7 +121,7 @@ pub(crate) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) 
 }
 
 /// If the value needs its name to be understood, `has_title` puts that above it.
-pub(super) fn stepper_ui(ui: &Ui, choice: &Choice, mut rect: Rect, has_title: bool, out: &mut Outbox) {
+pub(crate) fn stepper_ui(ui: &Ui, choice: &Choice, mut rect: Rect, has_title: bool, out: &mut Outbox) {
     background(ui, choice, rect);
     let (colors, side) = (UiColours::of(ui), rect.height().min(0.27 * rect.width()));
     for (verb, icon, index, place) in [

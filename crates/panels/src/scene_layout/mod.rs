@@ -6,6 +6,6 @@ mod lead;
 mod strip;
 
 pub(crate) use bar::{add_job_area, controls_ui, menu_sliders};
-pub(crate) use inputs::{menu_button_ui, slider_ui};
+pub(crate) use inputs::{menu_button_ui, slider_ui, stepper_ui};
 pub(crate) use lead::column_ui;
 pub(crate) use strip::{StripRoom, seek_ui, strip_area};

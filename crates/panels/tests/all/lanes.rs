@@ -96,7 +96,7 @@ fn a_phone_has_the_tools_of_a_tab_above_it() {
 #[test]
 fn the_queue_is_counted_by_account_and_a_row_shows_its_jobs() {
     let mut page = open(yard(1_800), Tab::Queue);
-    page.get_by_label("Group jobs").click();
+    page.get_by_label("Filter jobs").click();
     page.run_steps(3);
     page.get_by_label("By reason").click();
     assert_eq!(sent(&mut page), [Intent::FilterQueue(QueueFilter::ByReason)]);

@@ -4,7 +4,7 @@ use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::thing::Thing;
-use switchyard_sim::{Command, Sabotage, World};
+use switchyard_sim::{Command, Order, Sabotage, World};
 use switchyard_view::queue_table::{QueueView, Sort};
 
 use crate::harness::{Open, SIZES, Shown, page, pass, until_entries, yard};
@@ -49,15 +49,18 @@ fn a_message_is_read_at_the_moment_that_is_shown() {
     let mut world = yard(60);
     let number = until_entries(&mut world);
     let now = world.now().as_secs_f64();
-    let view = switchyard_view::raft::RaftView::of(&world, None);
+    let view = switchyard_view::raft::LogTable::of(&world, None, None);
     let row = view.messages.iter().find(|row| row.number == number).unwrap();
     let label = format!("{} to {}, {}", row.ends.0, row.ends.1, row.brief);
-    let wished = press(&mut open(world.clone(), Tab::Raft, None), &label);
-    assert_eq!(wished, [Intent::Pause, Intent::Seek { secs: now }, Intent::ReadMessage(Some(number))]);
+    let mut page = open(world.clone(), Tab::Raft, None);
+    let newest = view.entries[0].id;
+    assert_eq!(press(&mut page, &format!("Entry {}", newest.index)), [Intent::SelectEntry(Some(newest))]);
+    let menu = format!("{} messages in flight", view.messages.len());
+    assert_eq!(press(&mut page, &menu), [Intent::Pause, Intent::Seek { secs: now }]);
+    assert_eq!(press(&mut page, &label), [Intent::ReadMessage(Some(number))]);
     let mut page = open(world, Tab::Raft, Some(number));
     page.get_by_label("AppendEntries");
     assert_eq!(press(&mut page, "Done"), [Intent::ReadMessage(None)]);
-    assert_eq!(press(&mut page, "Resume"), [Intent::Play]);
 }
 
 #[test]
@@ -66,9 +69,27 @@ fn the_queue_says_why_and_a_click_selects_the_job() {
     let queue = QueueView::of(&world, &Accounts::of(world.jobs()), Sort::default(), QueueFilter::All, None);
     let first = queue.row(0).unwrap();
     let mut page = open(world, Tab::Queue, None);
-    assert!(page.get_all_by_label(&first.waiter.reason()).count() > 0);
-    let wished = press(&mut page, &first.spec.id.to_string());
+    assert!(
+        page.query_all_by(|node| node.value().is_some_and(|row| row.ends_with(&first.waiter.reason())))
+            .count()
+            > 0
+    );
+    let wished = press(&mut page, &format!("Job {}", first.spec.id));
     assert_eq!(wished, [Intent::Select(Some(Thing::Job(first.spec.id)))]);
+}
+
+#[test]
+fn a_job_selected_in_the_scene_scrolls_into_view_with_its_actions() {
+    let world = yard(1_800);
+    let running = world.attempts().since(world.now()).pop().unwrap();
+    let job = world.attempts().get(running).unwrap().job;
+    let open = Open { tab: Some(Tab::Selected), selected: Some(Thing::Job(job)), ..Open::default() };
+    let mut page = page(world, SIZES[0], open);
+    assert_eq!(press(&mut page, "Cancel job"), [Intent::Do(Command::Order(Order::Cancel(job)))]);
+    assert!(page.query_by_label("Request").is_none());
+    press(&mut page, "All fields");
+    page.get_by_label("Request");
+    assert_eq!(press(&mut page, &format!("Job {job}")), [Intent::OpenTab(Tab::Queue), Intent::Select(None)]);
 }
 
 #[test]
@@ -100,8 +121,7 @@ fn a_click_anywhere_in_the_terminal_lets_one_type() {
 #[test]
 fn a_chart_shows_the_values_under_the_pointer_and_a_click_goes_to_that_time() {
     let mut page = open(yard(600), Tab::Charts, None);
-    // The middle of the chart below this title.
-    let pos = page.get_by_label("Mean wait per start").rect().left_center() + egui::vec2(150.0, 60.0);
+    let pos = page.get_by_label_contains("Chart of Mean wait per start").rect().center();
     page.hover_at(pos);
     page.run_steps(6);
     page.get_by_label_contains("\nmean wait: ");

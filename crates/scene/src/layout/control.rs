@@ -25,6 +25,8 @@ const COLUMN_PITCH: f32 = 0.6;
 /// them.
 const COLUMNS_Z: f32 = 1.3;
 const Z_PER_LEVEL: f32 = 1.75;
+/// The height of one level of the ring, which leaves room for a crown.
+const RING_PITCH: f32 = 1.05;
 
 /// The middle of the timer ring, in a replica's own frame.
 pub const TIMER: Vec3 = vec3(-0.428, 0.19, REPLICA.z / 2.0 + 0.012);
@@ -65,11 +67,29 @@ pub fn row_pose(scene: &SceneState, position: f32) -> Pose {
     }
 }
 
+/// The first replica is on top, and the others follow clockwise.
+fn ring_pose(index: usize, count: usize) -> Pose {
+    let (level, lowest) = (index.min(count - index), count / 2);
+    let side = if index == 0 || 2 * index == count {
+        0.0
+    } else if 2 * index < count {
+        1.0
+    } else {
+        -1.0
+    };
+    let x = side * if level == lowest { 1.2 } else { 1.75 };
+    let z = COLUMNS_Z + Z_PER_LEVEL * (lowest as f32 * RING_PITCH / COLUMN_PITCH + 1.0);
+    Pose { at: vec3(x, (lowest - level) as f32 * RING_PITCH, z), yaw: 0.0, scale: COLUMN_SCALE }
+}
+
 /// Where each replica belongs in the current formation.
 pub fn formation(scene: &SceneState) -> Vec<Pose> {
     let replicas = &scene.replicas;
     if scene.staging.formation == Formation::Row {
         return (0..replicas.len()).map(|index| row_pose(scene, index as f32)).collect();
+    }
+    if scene.staging.formation == Formation::Ring {
+        return (0..replicas.len()).map(|index| ring_pose(index, replicas.len())).collect();
     }
     // The leader goes on top, where there is room for its crown.
     let rank = |replica: &Replica| (!matches!(replica.role, Role::Leader | Role::StaleLeader), replica.id);
@@ -118,6 +138,8 @@ pub fn glide(scene: &mut SceneState, before: &SceneState, share: f32) -> bool {
 pub fn wire(scene: &SceneState, replica: &Replica) -> [Vec3; 2] {
     let side = if replica.is_in_minority { 1.0 } else { -1.0 };
     let ends = match scene.staging.formation {
+        Formation::Ring if replica.pose.at.x.abs() < 0.1 => [vec3(0.0, 0.0, TIMER.z); 2],
+        Formation::Ring => [TIMER.with_x(-replica.pose.at.x.signum() * REPLICA.x / 2.0); 2],
         Formation::Row => [0.0, 0.27].map(|z| vec3(0.0, 0.01, REPLICA.z / 2.0 + z)),
         Formation::Columns => [0.0, if scene.staging.is_narrow { 0.06 } else { 0.15 }]
             .map(|x| TIMER.with_x(side * (REPLICA.x / 2.0 + x))),
@@ -132,6 +154,15 @@ pub fn inner_edge(replica: &Replica) -> Vec3 {
 
 /// The lines between the replicas. None crosses a partition.
 pub fn links(scene: &SceneState) -> Vec<[Vec3; 2]> {
+    if scene.staging.formation == Formation::Ring {
+        let Some(leader) = scene.replicas.iter().find(|replica| replica.role == Role::Leader) else {
+            return Vec::new();
+        };
+        let followers =
+            scene.replicas.iter().filter(|other| matches!(other.role, Role::Follower | Role::Learner));
+        return followers.map(|follower| [leader, follower].map(|end| wire(scene, end)[1])).collect();
+    }
+
     let mut lines: Vec<[Vec3; 2]> = scene.replicas.iter().map(|replica| wire(scene, replica)).collect();
     let has_columns = scene.staging.formation == Formation::Columns;
     for (index, replica) in scene.replicas.iter().enumerate() {

@@ -58,7 +58,7 @@ pub fn walls(scene: &SceneState) -> Vec<Wall> {
                 height: 1.4,
             });
         }
-        Formation::Columns => {}
+        Formation::Columns | Formation::Ring => {}
     }
     walls
 }

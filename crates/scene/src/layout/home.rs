@@ -151,6 +151,7 @@ fn control_plane(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let (side, top, bottom, pitch) = match scene.staging.formation {
         Formation::Row => (0.85, 3.4, -0.6, HOME_PITCH_DEG),
         Formation::Columns if scene.staging.is_narrow => (0.75, 0.85, -0.3, 20.0),
+        Formation::Ring => (0.74, 1.05, -0.12, 20.0),
         Formation::Columns => (0.9, 1.1, -0.24, 20.0),
     };
     let corners = [vec3(-side, top, REPLICA.z / 2.0), vec3(side, bottom, REPLICA.z / 2.0)];

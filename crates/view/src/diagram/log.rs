@@ -50,7 +50,7 @@ pub struct LogView {
 impl LogView {
     /// A demonstration has no job of the visitor's, so it follows the entry on which the logs disagree.
     pub(super) fn of(world: &World, is_demonstration: bool) -> Self {
-        let raft = RaftView::of(world, None);
+        let raft = RaftView::of(world);
         let is_job = |cell: &Cell| matches!(cell, Cell::Entry { word: SUBMISSION, .. });
         let job = raft
             .rows

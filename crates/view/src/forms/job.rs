@@ -6,8 +6,9 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::{VISITOR, spread_gpus};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, span};
+use switchyard_actions::your_job::{self, JobSize};
 use switchyard_model::{Destination, JobConstraints, JobId, Profile, SimDuration};
-use switchyard_sim::{Command, DetailedJob, World};
+use switchyard_sim::{Command, DetailedJob, Order, World};
 
 use super::{Request, parse_count, parse_length, slurm_text};
 
@@ -70,6 +71,8 @@ pub struct JobProblems {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JobForm {
     id: JobId,
+    /// The job that the visitor has just added, with its size and time limit. The form starts from it, and replaces it.
+    replaces: Option<(JobId, JobSize, SimDuration)>,
     nodes: u32,
     gpus_per_node: u32,
     /// The number of nodes with `gpus_per_node` GPUs that a job may use.
@@ -105,6 +108,8 @@ impl JobForm {
             .filter(|one| one.end > now && one.users.iter().any(|user| **user == *VISITOR));
         JobForm {
             id: world.next_job_id(),
+            replaces: your_job::just_added(world)
+                .map(|job| (job.spec.id, JobSize::of(world, &job.spec), job.spec.limit)),
             nodes: most_nodes.min(gpus.len() as u32),
             gpus_per_node,
             gpu_nodes: most_nodes.min(gpus.iter().filter(|gpus| **gpus == gpus_per_node).count() as u32),
@@ -124,13 +129,16 @@ impl JobForm {
         self.reservations.iter().map(|(name, ..)| name)
     }
 
-    /// The form's initial values: a job of two nodes, so that it has traffic to show.
+    /// The form's initial values. A new job has two nodes, so that it has traffic to show.
     pub fn draft(&self) -> JobDraft {
-        let (size, unit) = match self.has_gpus() {
-            true => (self.gpus_per_node * self.gpu_nodes.min(2), SizeUnit::Gpus),
-            false => (self.nodes.min(2), SizeUnit::Nodes),
+        let (size, unit) = match self.replaces {
+            Some((_, JobSize::Gpus(gpus), _)) => (gpus, SizeUnit::Gpus),
+            Some((_, JobSize::Nodes(nodes), _)) => (nodes, SizeUnit::Nodes),
+            None if self.has_gpus() => (self.gpus_per_node * self.gpu_nodes.min(2), SizeUnit::Gpus),
+            None => (self.nodes.min(2), SizeUnit::Nodes),
         };
         let minutes = self.longest.map_or(30, |longest| (longest.as_micros() / 60_000_000).clamp(1, 30));
+        let minutes = self.replaces.map_or(minutes, |(_, _, limit)| limit.as_micros().div_ceil(60_000_000));
         JobDraft {
             size: size.to_string(),
             unit,
@@ -182,7 +190,7 @@ impl JobForm {
             }
             (nodes, None) => counted(nodes.into(), "whole node"),
         };
-        Ok(Request {
+        let mut request = Request {
             summary: format!("Job {} will request {shape} for {}.", self.id, span(duration)),
             command_line,
             intents: vec![
@@ -191,7 +199,12 @@ impl JobForm {
                 Intent::OpenTab(switchyard_actions::intent::Tab::Selected),
                 Intent::ShowSubmitJob(false),
             ],
-        })
+        };
+        if let Some((old, ..)) = self.replaces {
+            request.summary += " It replaces the job that you just added.";
+            request.intents.insert(0, Intent::Order(Order::Cancel(old)));
+        }
+        Ok(request)
     }
 
     fn size(&self, draft: &JobDraft, reserved_nodes: Option<u32>) -> Result<u32, String> {

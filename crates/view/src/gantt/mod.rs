@@ -1,20 +1,23 @@
 //! The Gantt chart: past, running and planned jobs over time, by node or by job.
 
-mod busy;
+mod faults;
 mod jobs;
 mod nodes;
 mod stacks;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::LaneOf;
+use switchyard_actions::queue::Waiters;
+use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::World;
 
-use crate::charts::hours;
+use crate::charts::{TimeMark, hours, marks};
+use crate::inspector::InspectorView;
 
-pub use busy::Busy;
+pub use faults::Band;
 pub use jobs::{JobLane, JobLanes, Stretch};
-pub use nodes::{Bar, Group, NodeLanes};
+pub use nodes::{Bar, Group, NodeLanes, SharedBar};
 
 /// Possible lengths of the visible history, in minutes. The chart uses the shortest that fits the run, or
 /// else the longest.
@@ -53,8 +56,10 @@ pub struct GanttView {
     pub now: f64,
     /// The reserved start time and ID of the first job in the queue.
     pub shadow: Option<(f64, JobId)>,
-    /// Utilization over time.
-    pub busy: Busy,
+    /// When the first job in the queue starts, in a sentence.
+    pub answer: String,
+    /// Actions and elections.
+    pub marks: Vec<TimeMark>,
     pub lanes: Lanes,
 }
 
@@ -71,7 +76,7 @@ impl GanttView {
         let reservation = world.plan().and_then(|plan| plan.head_reservation());
         // Show the reservation with enough of its bar to see. Without backfill there is none, but the queue may reach far.
         let least = match reservation {
-            Some(first) => 1.2 * first.at.since(now).as_secs_f64(),
+            Some(first) => 1.45 * first.at.since(now).as_secs_f64(),
             None if world.counts().pending > 1 => 3_600.0,
             None => 0.0,
         };
@@ -83,7 +88,8 @@ impl GanttView {
             window,
             now: hours(now),
             shadow: reservation.map(|first| (hours(first.at), first.job)),
-            busy: Busy::of(world, begin),
+            answer: answer(world, accounts),
+            marks: marks(world),
             lanes: match lane {
                 LaneOf::Node => Lanes::Nodes(NodeLanes::of(world, accounts, begin, window)),
                 LaneOf::Job => Lanes::Jobs(Box::new(JobLanes::of(world, accounts, begin))),
@@ -105,4 +111,10 @@ impl GanttView {
             Lanes::Jobs(lanes) => lanes.waiting() > 1,
         }
     }
+}
+
+fn answer(world: &World, accounts: &Accounts) -> String {
+    let first = Waiters::of(world).all().next();
+    let view = first.and_then(|first| InspectorView::of(world, accounts, Thing::Job(first.job)));
+    view.map_or_else(|| "No jobs are pending.".to_owned(), |view| view.headline)
 }

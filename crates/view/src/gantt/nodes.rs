@@ -2,11 +2,12 @@
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::words::rack_name;
-use switchyard_model::{Fleet, JobId, Names, NodeId, SimTime};
+use switchyard_model::{Fleet, JobId, Names, NodeId, SharedSort, SimTime};
 use switchyard_sim::World;
 
 use super::stacks::Stacks;
-use super::{Kind, hours};
+use super::{Band, Kind, faults, hours};
+use crate::charts::TimeMark;
 
 /// Maximum number of bars drawn. The chart says how many were omitted.
 const BARS: usize = 6_000;
@@ -26,6 +27,22 @@ pub struct Bar {
     pub lanes: (f32, f32),
 }
 
+impl Bar {
+    /// Whether it covers only a part of a node.
+    pub fn is_partial(&self) -> bool {
+        self.lanes.1 - self.lanes.0 < 0.99
+    }
+}
+
+/// A time during which small jobs use a node. It replaces their own bars where those would be too thin to read.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SharedBar {
+    pub node: u32,
+    /// Either `Runs` for the past, or `UntilLimit`.
+    pub kind: Kind,
+    pub hours: (f64, f64),
+}
+
 /// The nodes of a rack.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Group {
@@ -38,6 +55,9 @@ pub struct Group {
 pub struct NodeLanes {
     /// All bars, earliest first.
     pub bars: Vec<Bar>,
+    pub shared: Vec<SharedBar>,
+    pub marks: Vec<(NodeId, TimeMark)>,
+    pub bands: Vec<Band>,
     /// The rows' groups, one for each rack.
     pub groups: Vec<Group>,
     /// How many nodes there are.
@@ -53,7 +73,11 @@ impl NodeLanes {
     /// Builds the bars for all activity since `begin` that falls within `window`.
     pub(super) fn of(world: &World, accounts: &Accounts, begin: SimTime, window: (f64, f64)) -> Self {
         let now = world.now();
+        let marks = faults::marks(world, begin);
         let mut view = NodeLanes {
+            shared: Vec::new(),
+            bands: faults::bands(world, &marks, window),
+            marks,
             bars: Vec::new(),
             names: world.names().clone(),
             groups: groups(world.fleet()),
@@ -96,6 +120,7 @@ impl NodeLanes {
             view.add(&bar, &lanes);
         }
         view.bound();
+        view.shared = shared(&view.bars);
         view
     }
 
@@ -133,6 +158,23 @@ impl NodeLanes {
         };
         self.bars.iter().rev().find(within)
     }
+}
+
+fn shared(bars: &[Bar]) -> Vec<SharedBar> {
+    let mut shared = Vec::from_iter(bars.iter().filter(|bar| bar.is_partial()).map(|bar| SharedBar {
+        node: bar.lanes.0 as u32,
+        kind: if bar.kind == Kind::UntilLimit { bar.kind } else { Kind::Runs },
+        hours: bar.hours,
+    }));
+    shared.shared_sort_by(|one, other| one.node.cmp(&other.node).then(one.hours.0.total_cmp(&other.hours.0)));
+    shared.dedup_by(|next, bar| {
+        let overlaps = (next.node, next.kind) == (bar.node, bar.kind) && next.hours.0 <= bar.hours.1;
+        if overlaps {
+            bar.hours.1 = bar.hours.1.max(next.hours.1);
+        }
+        overlaps
+    });
+    shared
 }
 
 fn groups(fleet: &Fleet) -> Vec<Group> {
@@ -175,6 +217,28 @@ mod tests {
         assert_eq!(view.at(whole.now - 0.001, 3.5), None, "job 9 has ended");
         assert_eq!(view.groups.iter().map(|group| group.name.as_str()).collect::<Vec<_>>(), ["R1", "R2"]);
         assert!(whole.window.0.abs() < 1e-9 && whole.window.1 > at);
+    }
+
+    #[test]
+    fn small_jobs_share_a_bar_and_a_failed_part_is_marked_on_its_node() {
+        use switchyard_actions::{fault_display::offered, thing::Thing};
+        let mut world = switchyard_engine::run_source::RunSource::first().world().unwrap();
+        world.run_until(SimTime::from_secs(600), u64::MAX);
+        let part = Thing::Part(switchyard_fabric::Part::NvSwitch(NodeId(14), 0));
+        world.apply(switchyard_sim::Command::Inject(offered(&world, part, true).remove(0))).unwrap();
+        let (whole, view) = lanes(&world);
+        assert_eq!(Vec::from_iter(view.marks.iter().map(|(node, _)| *node)), [NodeId(14)]);
+        assert_eq!(
+            Vec::from_iter(view.bands.iter().map(|band| (band.lanes, band.hours.0))),
+            [((14.0, 15.0), whole.now)]
+        );
+
+        let small = Vec::from_iter(view.bars.iter().filter(|bar| bar.is_partial()));
+        assert!(view.shared.len() < small.len());
+        for bar in small {
+            let covers = |one: &SharedBar| one.hours.0 <= bar.hours.0 && bar.hours.1 <= one.hours.1;
+            assert!(view.shared.iter().any(|one| one.node == bar.lanes.0 as u32 && covers(one)), "{bar:?}");
+        }
     }
 
     #[test]

@@ -20,6 +20,7 @@ use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, StretchKind, Wo
 use super::caption::{DETAIL_CHARS, HEADLINE_CHARS, fits};
 use super::{FreeBars, InspectorView, Tone, act, command_act, model_replica};
 use crate::captions::hours_unit;
+use crate::jobs::{Stuck, waits_for_leases};
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
     let mut view = InspectorView::new(world, Thing::Job(job));
@@ -267,7 +268,11 @@ fn free_bars(world: &World, record: &JobRecord) -> Option<FreeBars> {
 
 fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
     let (fleet, now) = (world.fleet(), world.now());
-    view.chip("running", Tone::Plain, None);
+    let stuck = Stuck::of_job(world, record.spec.id);
+    match stuck {
+        Some(_) => view.chip("stuck", Tone::Bad, None),
+        None => view.chip("running", Tone::Plain, None),
+    }
     if record.backfilled {
         view.chip("backfilled", Tone::Plain, Some(Mark::Backfilled));
     }
@@ -275,11 +280,15 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
     let progress = super::speed::progress(world, record.spec.id);
     let nodes: Vec<NodeId> = record.placement.nodes().collect();
     let units = counted(units_of(fleet, &record.placement.total()).into(), unit(fleet));
-    let is_dead = |node: &&NodeId| world.agents().get(node.index()).is_some_and(|agent| !agent.is_up());
-    if let Some(dead) = nodes.iter().find(is_dead) {
-        view.say(format!("has lost node {}", node_name(fleet, *dead)));
-        view.detail =
-            "The scheduler still lists it as running until it is sure that the node has stopped.".into();
+    if let Some(stuck) = stuck {
+        view.say(format!("is stuck because {}", stuck.reason(world)));
+        view.detail = match stuck.silent_node().filter(|_| waits_for_leases(world)) {
+            Some(_) => {
+                "A silent node might still be running, so the scheduler waits for its lease to expire.".into()
+            }
+            None => format!("It holds {units} without doing any work."),
+        };
+        view.repair = stuck.repair(world);
     } else {
         view.say(match progress {
             Some(_) => "is running".to_owned(),

@@ -9,7 +9,7 @@ mod model_replica;
 pub(crate) mod part;
 pub mod priority;
 mod service;
-mod speed;
+pub(crate) mod speed;
 #[cfg(test)]
 mod tests;
 
@@ -116,6 +116,8 @@ pub struct InspectorView {
     pub facts: Vec<Fact>,
     /// The available actions.
     pub acts: Vec<Act>,
+    /// The action that repairs what a stuck job is waiting for.
+    pub repair: Option<Act>,
     /// The node that shows the thing when it is opened.
     pub opens: Option<NodeId>,
 }
@@ -168,6 +170,7 @@ impl InspectorView {
         if world.has_hidden_faults() {
             // The checks matter more than the facts.
             view.facts.truncate(2);
+            view.repair = None;
             let tools = incident::tools::of_thing(world, thing).into_iter();
             (view.acts, view.limit) = (tools.map(|tool| act(tool.intent(), &tool.name)).collect(), None);
         }
@@ -203,6 +206,7 @@ impl InspectorView {
             facts: Vec::new(),
             acts: vec![act(Intent::Frame, "Zoom in")],
             opens: thing.node(),
+            repair: None,
         }
     }
 

@@ -2,11 +2,12 @@
 
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, moment, relative, span};
-use switchyard_model::{JobId, NodeId};
+use switchyard_model::JobId;
 use switchyard_sim::{JobState, ProgressStrip, StretchKind, World};
 
 use super::{InspectorView, Tone};
 use crate::hardware_words::{bottleneck_sentence, longer, step_time};
+use crate::jobs::Stuck;
 
 fn is_shown(world: &World, job: JobId) -> bool {
     !world.has_hidden_faults() && !world.is_model_replica(job)
@@ -28,8 +29,7 @@ pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
         view.link("Bottleneck", &bottleneck.title, thing);
     }
     // A lost node is more urgent than a slow step.
-    let is_dead = |node: NodeId| world.agents().get(node.index()).is_some_and(|agent| !agent.is_up());
-    if record.placement.nodes().any(is_dead) {
+    if Stuck::of_job(world, job).is_some_and(|stuck| stuck != Stuck::Fault) {
         return;
     }
     let size =
@@ -56,7 +56,7 @@ pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
 
 /// With hardware or failures, the time limit counts work, so a job that is slowed down or writes checkpoints may end after
 /// start plus limit. Its progress then gives the end.
-pub(super) fn progress(world: &World, job: JobId) -> Option<ProgressStrip> {
+pub(crate) fn progress(world: &World, job: JobId) -> Option<ProgressStrip> {
     let counts_work = world.fabric().is_some() || world.reliability().is_some();
     (counts_work && is_shown(world, job)).then(|| world.progress_strip(job))?
 }

@@ -86,7 +86,7 @@ fn a_silent_node_is_unknown_before_it_is_down() {
     insta::assert_snapshot!(view(&world, Thing::Node(NodeId(0))).headline, @"Node n1 is healthy and running job 7.");
     insta::assert_snapshot!(view(&world, Thing::Slot(NodeId(0), 0)).headline, @"GPU 0 on n1 is running job 7.");
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
-    insta::assert_snapshot!(view(&world, Thing::Job(JobId(7))).headline, @"Job 7 has lost node n1.");
+    insta::assert_snapshot!(view(&world, Thing::Job(JobId(7))).headline, @"Job 7 is stuck because node n1 is down.");
     let now = view(&world, Thing::Node(NodeId(0)));
     insta::assert_snapshot!(now.headline, @"Node n1 is dead, but not yet marked down.");
     pass(&mut world, 15);

@@ -49,7 +49,7 @@ impl Listing {
         }
         listing.priorities = priorities(world, waiters);
         listing.is_scripted = listing.priorities.is_some() && world.policy().script().is_some();
-        if filter != QueueFilter::All {
+        if !matches!(filter, QueueFilter::All | QueueFilter::Pending) {
             let (places, tally) = filter::chosen(waiters, accounts, filter);
             listing.tally = Some(tally);
             listing.order = Some(sort::sorted(waiters, places, sort).into());

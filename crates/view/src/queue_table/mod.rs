@@ -13,20 +13,16 @@ use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::policy::{Expected, start_label};
 use switchyard_actions::queue::{QueueFilter, Waiter, Waiters, Why};
 use switchyard_actions::words::{counted, span, unit};
-use switchyard_model::{JobSpec, Shape, SimDuration, SimTime};
+use switchyard_model::{JobId, JobSpec, Shape, SimDuration, SimTime};
 pub use switchyard_scene::words::score_text;
 use switchyard_scheduler::Reason;
-use switchyard_sim::World;
+use switchyard_sim::{JobState, World};
 
 use listing::Listing;
 
 pub use filter::{Group, Tally};
 pub use sort::Sort;
-
-/// Possible lengths of the expected start axis, in minutes.
-const AXES: [u64; 9] = [15, 30, 60, 120, 240, 480, 1_440, 2_880, 10_080];
-/// The axis is sized to fit this many jobs from the front of the queue.
-const FIRST: usize = 40;
+pub(crate) use sort::compare_requests;
 
 /// The row of a pending job.
 #[derive(Clone, Debug, PartialEq)]
@@ -48,25 +44,29 @@ pub struct QueueRow {
 }
 
 impl QueueRow {
-    /// The expected start as a fraction of an axis that begins at `now`. Values above 1 are past its end.
-    pub fn start_on(&self, now: SimTime, axis: SimDuration) -> Option<f32> {
-        let Expected::At(at) = self.waiter.expected() else { return None };
-        Some(at.since(now).as_secs_f64() as f32 / axis.as_secs_f64() as f32)
-    }
-
-    /// Why it is pending, without the list of what it requests on each node.
+    /// Why it is pending, in a few words.
     pub fn short_reason(&self) -> String {
-        match &self.waiter.why {
-            Why::Reason(Reason::Resources(shortage) | Reason::FragmentedResources(shortage))
-                if !shortage.ask.whole_nodes && self.waiter.assessment.is_none() =>
-            {
-                match (shortage.ask.shape, shortage.fits) {
-                    (Shape::Tasks { .. }, _) => self.waiter.reason(),
-                    (_, 0) => "No node has room for it.".to_owned(),
-                    (Shape::Nodes { nodes, .. }, fits) => format!("Needs {nodes} nodes; fits on {fits}."),
+        let sentence = || self.waiter.reason().trim_end_matches('.').to_owned();
+        let (Why::Reason(reason), None) = (&self.waiter.why, &self.waiter.assessment) else {
+            return sentence();
+        };
+        match reason {
+            Reason::Resources(shortage) | Reason::FragmentedResources(shortage) => match shortage.ask.shape {
+                Shape::Nodes { nodes, .. } if nodes > shortage.fits => {
+                    let (missing, more) =
+                        (nodes - shortage.fits, if shortage.fits > 0 { "more " } else { "" });
+                    match shortage.ask.whole_nodes {
+                        true => format!("Needs {}", counted(missing.into(), &format!("{more}idle node"))),
+                        false => format!("Needs room on {}", counted(missing.into(), &format!("{more}node"))),
+                    }
                 }
+                _ => sentence(),
+            },
+            Reason::BehindHead { head, .. } => format!("Behind {}", self.waiter.names().job_phrase(*head)),
+            Reason::WouldDelayReservation { head, .. } => {
+                format!("Would delay {}", self.waiter.names().job_phrase(*head))
             }
-            _ => self.waiter.reason(),
+            _ => sentence(),
         }
     }
 
@@ -87,8 +87,6 @@ impl QueueRow {
 pub struct QueueView {
     /// The time up to which waits are measured.
     pub now: SimTime,
-    /// How far into the future the axis of expected starts reaches.
-    pub axis: SimDuration,
     /// A one-sentence summary of the queue.
     pub summary: String,
     pub sort: Sort,
@@ -96,8 +94,10 @@ pub struct QueueView {
     pub filter: QueueFilter,
     start_label: &'static str,
     has_gpus: bool,
-    waiters: Waiters,
-    accounts: Accounts,
+    /// The length of the highest job number.
+    digits: usize,
+    pub(crate) waiters: Waiters,
+    pub(crate) accounts: Accounts,
     listing: Listing,
 }
 
@@ -115,12 +115,12 @@ impl QueueView {
         let listing = Listing::of(world, &waiters, accounts, (sort, filter), before);
         QueueView {
             now: world.now(),
-            axis: axis(world.now(), &waiters),
             summary: summary(world, accounts, filter, listing.tally),
             sort,
             filter,
             start_label: start_label(waiters.starts_are_bounds()),
             has_gpus: world.fleet().has_gpus(),
+            digits: world.cluster_state().newest().map_or(0, |job| job.to_string().len()),
             waiters,
             accounts: accounts.clone(),
             listing,
@@ -166,9 +166,9 @@ impl QueueView {
         start.short(self.waiters.names(), self.now)
     }
 
-    /// The number of characters in the longest job name that isn't a plain number.
+    /// The number of characters in the longest job name.
     pub fn longest_name(&self) -> usize {
-        self.waiters.names().jobs().map(|(_, name)| name.len()).max().unwrap_or(0)
+        self.waiters.names().jobs().map(|(_, name)| name.len()).fold(self.digits, usize::max)
     }
 
     pub fn is_empty(&self) -> bool {
@@ -177,18 +177,32 @@ impl QueueView {
 
     /// The row at this index, counting from the top.
     pub fn row(&self, row: usize) -> Option<QueueRow> {
-        let place = match &self.listing.order {
-            Some(order) => *order.get(row)? as usize,
-            None => row,
-        };
+        self.row_at(self.place_at(row)?)
+    }
+
+    /// The queue position of the job in this row.
+    pub(crate) fn place_at(&self, row: usize) -> Option<usize> {
+        self.listing.order.as_ref().map_or(Some(row), |order| Some(*order.get(row)? as usize))
+    }
+
+    /// A pending job's row, whether or not it passes the filter.
+    pub(crate) fn row_for(&self, job: JobId) -> Option<QueueRow> {
+        self.waiters.record(job).filter(|record| record.state == JobState::Pending)?;
+        self.row_at(self.waiters.place_of(job)?)
+    }
+
+    pub(crate) fn units_of(&self, spec: &JobSpec) -> u32 {
+        if self.has_gpus { spec.shape.total().gpus } else { spec.shape.total().cpus }
+    }
+
+    fn row_at(&self, place: usize) -> Option<QueueRow> {
         let waiter = self.waiters.get(place)?;
         let record = self.waiters.record(waiter.job)?;
-        let total = record.spec.shape.total();
         Some(QueueRow {
             place: place + 1,
             spec: Arc::clone(&record.spec),
             account: self.accounts.color_of(&record.spec),
-            units: if self.has_gpus { total.gpus } else { total.cpus },
+            units: self.units_of(&record.spec),
             queued_at: record.queued_at(),
             waiter,
             priority: self
@@ -207,21 +221,13 @@ impl QueueView {
     }
 
     /// The row of a job.
-    pub fn row_of(&self, job: switchyard_model::JobId) -> Option<usize> {
+    pub fn row_of(&self, job: JobId) -> Option<usize> {
         let place = self.waiters.place_of(job)?;
         match &self.listing.order {
             Some(order) => order.iter().position(|other| *other as usize == place),
             None => Some(place),
         }
     }
-}
-
-/// The shortest axis that covers the expected starts of the first jobs in the queue.
-fn axis(now: SimTime, waiters: &Waiters) -> SimDuration {
-    let first = (0..FIRST.min(waiters.len())).filter_map(|place| waiters.get(place)?.planned);
-    let latest = first.map(|at| at.since(now)).max().unwrap_or_default();
-    let axes = AXES.map(|minutes| SimDuration::from_secs(minutes * 60));
-    axes.into_iter().find(|axis| *axis >= latest).unwrap_or(axes[AXES.len() - 1])
 }
 
 fn summary(world: &World, accounts: &Accounts, filter: QueueFilter, part: Option<Tally>) -> String {
@@ -253,7 +259,7 @@ mod tests {
     use super::*;
     use switchyard_actions::queue::{Cause, Column};
     use switchyard_actions::testing::{job, pass, world};
-    use switchyard_model::{JobId, NodeId};
+    use switchyard_model::NodeId;
     use switchyard_sim::{Command, Order};
 
     fn view(world: &World) -> QueueView {

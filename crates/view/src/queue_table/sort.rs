@@ -1,5 +1,7 @@
 //! The order in which the rows of the queue are shown.
 
+use std::cmp::Ordering;
+
 use switchyard_actions::queue::{Column, Waiters};
 use switchyard_model::{JobSpec, SimTime};
 
@@ -41,24 +43,30 @@ pub(super) fn sorted(waiters: &Waiters, places: impl IntoIterator<Item = u32>, s
         Some(Entry { spec: &record.spec, queued_at: record.queued_at(), start, place })
     };
     let mut all: Vec<Entry<'_>> = places.into_iter().filter_map(entry).collect();
-    let size = |one: &Entry<'_>| {
-        let total = one.spec.shape.total();
-        (total.gpus, total.cpus)
-    };
     let compare = |one: &Entry<'_>, other: &Entry<'_>| match sort.by {
         Column::Place => one.place.cmp(&other.place),
-        Column::Job => one.spec.id.cmp(&other.spec.id),
-        Column::Account => {
-            one.spec.account.cmp(&other.spec.account).then_with(|| one.spec.user.cmp(&other.spec.user))
-        }
-        Column::Size => size(one).cmp(&size(other)),
-        Column::Limit => one.spec.limit.cmp(&other.spec.limit),
         Column::Wait => other.queued_at.cmp(&one.queued_at),
         Column::Start => one.start.cmp(&other.start),
+        by => compare_requests(by, one.spec, other.spec),
     };
     all.sort_by(|one, other| {
         let order = if sort.falls { compare(other, one) } else { compare(one, other) };
         order.then_with(|| one.place.cmp(&other.place))
     });
     all.into_iter().map(|entry| entry.place).collect()
+}
+
+/// Compares by a column that doesn't depend on the queue.
+pub(crate) fn compare_requests(by: Column, one: &JobSpec, other: &JobSpec) -> Ordering {
+    let size = |spec: &JobSpec| {
+        let total = spec.shape.total();
+        (total.gpus, total.cpus)
+    };
+    match by {
+        Column::Job => one.id.cmp(&other.id),
+        Column::Account => (&one.account, &one.user).cmp(&(&other.account, &other.user)),
+        Column::Size => size(one).cmp(&size(other)),
+        Column::Limit => one.limit.cmp(&other.limit),
+        Column::Place | Column::Wait | Column::Start => Ordering::Equal,
+    }
 }

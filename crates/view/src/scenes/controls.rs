@@ -19,6 +19,15 @@ pub enum SceneControl {
     Menu(Menu),
 }
 
+impl SceneControl {
+    /// Leaves the gold to a button elsewhere on the page.
+    pub const fn demote(&mut self) {
+        if let SceneControl::Button(Button { is_main, .. }) | SceneControl::Switch { is_main, .. } = self {
+            *is_main = false;
+        }
+    }
+}
+
 /// A button that opens a list.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Menu {

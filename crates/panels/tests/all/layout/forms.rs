@@ -1,8 +1,8 @@
-//! The forms for a job and a reservation: reached from the Queue view, and filled in.
+//! The forms for a job and a reservation: reached from Details, and filled in.
 
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::intent::{Intent, JobIntent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_panels::Theme;
@@ -21,13 +21,18 @@ fn with_form(kind: FormKind) -> Harness<'static, Shown> {
 }
 
 #[test]
-fn the_queue_opens_the_forms_and_the_first_screen_does_not() {
+fn details_adds_a_job_and_reserves_nodes() {
     for size in SIZES {
-        let mut queue = page(yard(60), size, Open { tab: Some(Tab::Queue), ..Open::default() });
-        queue.get_by_label("Submit a job").click();
-        queue.run_steps(2);
-        assert_eq!(queue.state().sent, [Intent::ShowSubmitJob(true)], "{size:?}");
-        assert!(page(yard(60), size, Open::default()).query_by_label("Submit a job").is_none());
+        for (tab, label, intent) in [
+            (Tab::Queue, "Add a job", Intent::YourJob(JobIntent::Add)),
+            (Tab::Gantt, "Reserve nodes", Intent::ShowNewReservation(true)),
+        ] {
+            let mut page = page(yard(60), size, Open { tab: Some(tab), ..Open::default() });
+            // A phone also has Add a job in its action bar, which is below Details.
+            page.get_all_by_label(label).min_by_key(|button| button.rect().top() as u32).unwrap().click();
+            page.run_steps(2);
+            assert_eq!(page.state().sent, [intent], "{size:?}");
+        }
     }
 }
 

@@ -109,13 +109,20 @@ fn every_view_of_details() {
     let message = Some(until_entries(&mut with));
     let pending = Thing::Job(with.plan().unwrap().waiting.first().unwrap().job);
     let view = |tab| Open { tab: Some(tab), ..Open::default() };
-    let views = Tab::GROUPS.into_iter().flat_map(|(_, views)| views).chain([&Tab::Selected]);
+    let views = Tab::ROW.iter().chain(&[
+        Tab::Queues,
+        Tab::Invariants,
+        Tab::Inference,
+        Tab::Compare,
+        Tab::Automation,
+        Tab::Selected,
+    ]);
     let mut opens: Vec<_> = views.map(|tab| (tab.name().to_owned(), view(*tab))).collect();
     opens.push(("Log with a message".to_owned(), Open { message, ..view(Tab::Raft) }));
     for lanes in [LaneOf::Node, LaneOf::Job].into_iter().filter(|lanes| *lanes != LaneOf::default()) {
         opens.push((format!("Gantt by {lanes:?}"), Open { lanes, ..view(Tab::Gantt) }));
     }
-    for part in [QueueFilter::ByAccount, QueueFilter::ByReason] {
+    for part in [QueueFilter::Pending, QueueFilter::ByAccount, QueueFilter::ByReason] {
         opens.push((format!("Queue {part:?}"), Open { part, ..view(Tab::Queue) }));
     }
     for thing in [Thing::Rack(RackId(0)), Thing::Node(NodeId(0)), Thing::Replica(ReplicaId(0)), pending] {

@@ -10,10 +10,10 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::queue::{Waiters, Why};
-use switchyard_actions::your_job::{self, JobSize, LIMITS};
+use switchyard_actions::your_job::{self, JobSize, LIMITS, is_last_action};
 use switchyard_model::{JobId, Outcome, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
-use switchyard_sim::{Command, JobRecord, JobState, Order, World};
+use switchyard_sim::{Command, JobRecord, JobState, World};
 
 use self::advice::Advice;
 use super::{Choice, Run, SceneView, Strip};
@@ -102,14 +102,6 @@ pub(super) fn offer_to_follow(view: &mut SceneView, world: &World, story: Option
     {
         caption.offers.insert(0, Offer::new("Follow your job", Intent::YourJob(JobIntent::Follow)));
         view.caption = Some(caption);
-    }
-}
-
-fn is_last_action(world: &World) -> bool {
-    match world.interventions().last().map(|last| &last.command) {
-        Some(Command::SubmitJob(job)) => job.yours,
-        Some(Command::Order(Order::SetLimit { job, .. })) => world.your_job() == Some(*job),
-        _ => false,
     }
 }
 

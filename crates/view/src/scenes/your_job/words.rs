@@ -57,6 +57,9 @@ pub(super) fn caption(status: &Status<'_>, advice: Option<&Advice>) -> Caption {
     if offers.len() == 1 {
         offers.insert(0, Offer::new("Stop following", Intent::Home));
     }
+    if matches!(status.stage, Stage::Pending { .. }) {
+        offers.push(Offer::new("All fields", Intent::ShowSubmitJob(true)));
+    }
     offers.push(Offer::new("Undo", Intent::Undo));
     Caption {
         offers,
