@@ -203,7 +203,7 @@ impl Planner<'_> {
         if amount <= self.ledger.unused(self.entry.queue, key) {
             about(job, &format!("needs {missing} that {} has lent out.", self.queue_name()))
         } else {
-            about(job, &format!("needs quota for another {missing}."))
+            about(job, &format!("is {missing} over the available quota."))
         }
     }
 

@@ -83,7 +83,7 @@ impl Shortage {
         let need = pieces(&self.ask);
         match (self.ask.whole_nodes, self.fits) {
             (true, fits) => write!(f, "Needs {need}; {} free.", are(fits)),
-            (false, 0) => write!(f, "Needs {need}; no room."),
+            (false, 0) => write!(f, "Needs {need}, but no node has that much free."),
             (false, fits) => write!(f, "Needs {need}; room for only {fits}."),
         }
     }

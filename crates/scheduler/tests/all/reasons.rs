@@ -42,7 +42,7 @@ fn fragmented_resources() {
     assert!(matches!(reason(&plan, 2), Reason::FragmentedResources(_)));
     let scattered = "9 GPUs are free on 3 busy nodes. That is enough in total, but too fragmented.";
     assert_eq!(told(&plan, 2), ["Needs 1 node; none are free.", scattered, "Resources"]);
-    insta::assert_snapshot!(told(&plan, 3)[0], @"Needs 2 nodes with 4 GPUs and 4 CPUs each; no room.");
+    insta::assert_snapshot!(told(&plan, 3)[0], @"Needs 2 nodes with 4 GPUs and 4 CPUs each, but no node has that much free.");
 }
 
 /// Job 1 takes half the processors until 140, job 2 waits for all of them, job 3 would fit but asks for 500 s.

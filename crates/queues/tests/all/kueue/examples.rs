@@ -135,7 +135,7 @@ fn quota_without_room_is_explained_and_times_out() {
             "NoRoom: No node has room for its pod. 0/2 nodes are available: 2 Insufficient nvidia.com/gpu.",
         ]
     );
-    insta::assert_snapshot!(why(&scheduler, 4)[2], @"NoQuota: Job 4 needs quota for another 3 GPUs. Jobs in default don't preempt one another.");
+    insta::assert_snapshot!(why(&scheduler, 4)[2], @"NoQuota: Job 4 is 3 GPUs over the available quota. Jobs in default don't preempt one another.");
     assert_eq!(scheduler.wake_at(SimTime::ZERO), Some(SimTime::from_secs(1800)));
     assert_eq!(
         lines(&cycle(&mut scheduler, 1800)[0].steps),
@@ -170,7 +170,7 @@ fn an_elastic_job_is_explained_by_its_smallest_size() {
     submit(&mut scheduler, elastic);
     let steps = why(&scheduler, 2);
     assert!(steps[0].starts_with("Check: Try job 2 with only 3 pods."), "{steps:?}");
-    assert!(steps[3].starts_with("NoQuota: Job 2 needs quota for another 2 GPUs."), "{steps:?}");
+    assert!(steps[3].starts_with("NoQuota: Job 2 is 2 GPUs over the available quota."), "{steps:?}");
 }
 
 #[test]
