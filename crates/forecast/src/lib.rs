@@ -1,4 +1,4 @@
-//! Forecasts for a real cluster, for `switchyard now` and the page's Forecast view. Its names are internal to Switchyard.
+//! Forecasts for a real cluster, for `switchyard now` and the page. Its names are internal to Switchyard.
 //!
 //! A [`LiveCluster`] is what a snapshot's files say. A [`Forecaster`] simulates it forward and answers a [`Question`] with an
 //! [`Answer`]: why jobs are pending, when they will start, which users wait longest, and what would help.

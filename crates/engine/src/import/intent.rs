@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ImportIntent {
-    /// Opens the dialog.
+    /// Opens Your files.
     Show,
     PickFolder,
     /// Selects the named file over others of its kind. A scenario or lab starts playing.

@@ -35,7 +35,7 @@ use crate::scenario_file;
 /// [`MOST_BYTES`].
 pub const MOST_FILES: usize = 200;
 
-const CANCELED: &str = "Reading was canceled; open \"Your files\" in the menu to continue";
+const CANCELED: &str = "Reading was canceled; open \"Your files\" again to continue";
 
 /// An imported file that starts playing without asking the user.
 #[derive(Debug)]

@@ -26,7 +26,7 @@ pub struct ReportLine {
     pub first: String,
 }
 
-/// A cluster that the import dialog offers to run.
+/// A cluster that Your files offers to run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FleetOffer {
     pub choice: FleetChoice,
