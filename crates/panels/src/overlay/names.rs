@@ -124,9 +124,11 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
             Align2::RIGHT_CENTER.anchor_size(at - vec2(2.0, 0.0), size)
         }
     };
-    // The timeline reaches this far into the scene.
-    let overlap = rect.bottom() - (free.bottom() - 9.0);
-    let rect = if (0.0..=9.0).contains(&overlap) { rect.translate(vec2(0.0, -overlap)) } else { rect };
+    // The queue's labels are close to the bottom edge and the timeline, so they may move up a little.
+    let lifts = if rect.bottom() > free.bottom() - 12.0 { 0..=8_u8 } else { 0..=0 };
+    let rect = lifts
+        .map(|step| rect.translate(vec2(0.0, -2.0 * f32::from(step))))
+        .find(|rect| overlay.has_room(*rect))?;
     // These belong on or right next to their subjects.
     let is_attached = matches!(
         kind,

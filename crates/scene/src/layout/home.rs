@@ -109,7 +109,8 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     };
     // The margins hold the labels.
     let is_tight = scene.staging.is_low && (!scene.staging.hides_queue || nvl72::are_turned(scene));
-    let margin = Vec2::new(0.04 * free.x, if is_tight { 44.0 } else { (0.1 * free.y).min(50.0) });
+    let share = if scene.staging.shows_gap { 0.15 } else { 0.1 };
+    let margin = Vec2::new(0.04 * free.x, if is_tight { 44.0 } else { (share * free.y).min(50.0) });
     let points = cluster_points(scene);
     let fitted = |share: f32| {
         fit_within(camera_reach(scene), &points, 1.0, angles, share * (free - margin), canvas_height)

@@ -170,9 +170,12 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
     }
     if let Some(first) = scene.replicas.first() {
         out.push(match hall.is_some() || scene.staging.is_narrow && !scene.staging.is_low {
+            true if plan.is_tiered() => {
+                Label::new(first.pose.world(vec3(-0.65, 0.72, 0.0)), "Raft replicas", LabelKind::Aside)
+            }
             true => Label::new(
                 first.pose.world(vec3(-0.6, -0.2, 0.6)),
-                if plan.is_tiered() { "Raft replicas" } else { "Control plane (Raft replicas)" },
+                "Control plane (Raft replicas)",
                 LabelKind::Aside,
             ),
             false => Label::new(
@@ -195,11 +198,13 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
             format!("Job queue{count}"),
             LabelKind::Aside,
         ));
-        out.push(Label::new(
-            lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),
-            "Scheduler",
-            LabelKind::Part,
-        ));
+        out.extend((!plan.is_tiered()).then(|| {
+            Label::new(
+                lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),
+                "Scheduler",
+                LabelKind::Part,
+            )
+        }));
     }
     out
 }

@@ -56,7 +56,11 @@ pub fn inscribed_bounds(scene: &SceneState) -> Vec<Bounds> {
 
 /// The racks and pending jobs that a label would hide. Distant racks show too little to matter.
 pub fn scenery_bounds(scene: &SceneState) -> Vec<Bounds> {
-    let racks = full_racks(scene).map(|placed| rack_bounds(&placed));
+    // A label on a rack's lid hides nothing.
+    let racks = full_racks(scene).map(|placed| rack_bounds(&placed)).map(|Bounds { pose, size }| Bounds {
+        pose: pose.child(Vec3::Z * size.z / 2.0),
+        size: size.with_z(0.0),
+    });
     let jobs = lane_blocks(scene).into_iter().map(|block| block.bounds());
     racks.chain(jobs).collect()
 }
