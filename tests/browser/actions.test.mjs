@@ -18,7 +18,7 @@ test('every action shows its cost and can be undone', async (t) => {
   /** @param {number[]} moments when the actions were taken, the last one first */
   async function assertUndone(...moments) {
     for (const secs of moments) {
-      await visited.press('Undo', 'What is happening');
+      await visited.press('Undo', 'Metrics');
       await visited.until(`a return to ${secs} s`, (state) => state.now_micros / 1e6 === secs);
       await visited.untilCaption(/^Your last action was undone/);
     }
@@ -76,7 +76,7 @@ test('every action shows its cost and can be undone', async (t) => {
     await visited.runTo(690);
     const minority = await visited.untilCaption(/^The majority elected [ABC]\. Replicas D and E can't commit\./);
     await visited.untilNote(/entry 132 reached only 2 replicas/);
-    await visited.press('Heal', 'What is happening');
+    await visited.press('Heal: Network partitioned', 'Metrics');
     await visited.runTo(692);
     await visited.untilCaption(/^Replicas D and E replaced entry 132/);
     await visited.act('undo');
@@ -108,7 +108,10 @@ test('every action shows its cost and can be undone', async (t) => {
     const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
     assert.equal(baseline?.without.digest, untouched.digest);
     await visited.untilCaption(new RegExp(`^${pending} jobs are pending\\. With backfill, it would be ${untouched.pending}\\.`));
-    await visited.untilText(new RegExp(`Extra wait time: [\\d.]+ hours.*\nPending jobs: ${pending}, untouched ${untouched.pending}\n`), 'Metrics');
+    await visited.untilText(new RegExp(`Pending jobs: ${pending}, or ${untouched.pending} with backfill\n`), 'Metrics');
+    await visited.press('Close the strip');
+    await visited.press('Show the gap: Backfill off');
+    await visited.untilText(/Job \d+ gets \d+ nodes/, 'Scene chart');
     await assertUndone(START);
   });
   assertNoErrors(visited);

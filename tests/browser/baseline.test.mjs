@@ -47,6 +47,10 @@ test('backfill off and on again: the page says the difference that the command l
     assert.equal(page.without.digest, (await onTheCommandLine(FIRST_SCREEN, done.slice(0, -1), to)).digest);
     await visited.untilText(from === 600 ? /20 jobs are pending\. With backfill, it would be 4\./ : /Without backfill, it would be \d+\./);
   }
+  await visited.press('The same run without backfill');
+  await visited.press('Compare to the run without your changes');
+  await visited.untilCaption(/without your changes/i);
+  await visited.untilText(/Pending jobs: \d+, or \d+ without your changes/, 'Metrics');
   assertNoErrors(visited);
 });
 
@@ -56,14 +60,13 @@ test('a click swaps the courses, and another one stops the worker', async (t) =>
   assert.equal(visited.page.workers().length, 0);
   await visited.act({ kill: { rack: 2 } });
   const both = await compareAt(visited, 1200);
-  await visited.press('Details');
   for (const course of [both.without, both.with]) {
-    if (course === both.without) await visited.press('Baseline', 'Scene tools');
-    await visited.press(course === both.without ? 'Show baseline' : 'Back to your run');
+    if (course === both.without) await visited.press(/^The same run/, 'Metrics');
+    await visited.press(course === both.without ? 'Watch the run without your changes' : 'Back to your run');
     await visited.until('the other course', (state) => state.digest === course.digest && state.baseline?.swapped === (course === both.without));
   }
   const closed = new Promise((resolve) => visited.page.workers()[0].once('close', resolve));
-  await visited.press('Baseline', 'Scene tools');
+  await visited.press(/^The same run/, 'Metrics');
   await visited.press('Stop comparing');
   await closed;
   await visited.until('no comparison', (state) => state.baseline === null);
@@ -83,11 +86,11 @@ test('a run that was kept over a reload has its baseline', async (t) => {
 test('a phone has the explanation, the switch and the difference', async (t) => {
   const visited = await visitReady(t, { settings: PHONE });
   await atTheFirstMoment(visited);
-  await visited.untilText(/Lit tiles are GPUs at work\. Tap a node to look inside\./);
+  await visited.untilText(/Lit tiles are GPUs at work, colored by team\. Tap a node to look inside\./);
   await visited.press('Backfill');
   await compareAt(visited, 1800);
   await visited.untilText(/20 jobs are pending\. With backfill, it would be 4\./, 'What is happening');
-  await visited.untilText(/Pending jobs: 20, untouched 4/, 'Metrics');
+  await visited.untilText(/Pending jobs: 20, or 4 with backfill/, 'Metrics');
   await visited.press('Details');
   await visited.press('Metrics');
   await visited.untilText(/Mean wait since the change: 12 min in this run, 6 min with backfill/);

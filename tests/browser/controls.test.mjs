@@ -57,11 +57,11 @@ test('a click counts even if its control is gone in the next frame', async (t) =
 
 test("a caption's button stays under a resting pointer when the words change", async (t) => {
   const visited = await visitReady(t, { hash: PAUSED });
-  await visited.act('kill_node');
-  const [x, y] = await visited.locate('Undo');
+  await visited.act({ your_job: 'add' });
+  const [x, y] = await visited.locate('Cancel job');
   await visited.page.mouse.move(x, y);
   await visited.page.locator('.caption p').evaluate((line) => line.replaceChildren('Short.'));
-  assert.ok(Math.abs((await visited.locate('Undo'))[0] - x) < 2);
+  assert.ok(Math.abs((await visited.locate('Cancel job'))[0] - x) < 2);
 });
 
 test('a selection holds the caption, but a resting pointer does not', async (t) => {

@@ -104,7 +104,7 @@ async function checkAllSizes(t, visited) {
       const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region));
       const names = permanent(first).map((part) => part.name);
       for (const name of ['Kill a node', 'Kill the leader', 'Partition the network', 'Backfill', 'Play', 'Timeline', 'Menu']) assert.ok(names.includes(name), name);
-      assert.ok([killed, details].every((all) => all.some((part) => part.name === 'Undo')));
+      assert.ok([killed, details].every((all) => all.some((part) => ['Undo', 'Your changes (1)'].includes(part.name))));
       const states = Object.entries({ 'first screen': first, 'node killed': killed, 'Details open': details });
       assert.deepEqual(states.flatMap(([state, all]) => collisions(all, width, height).map((problem) => `${state}: ${problem}`)), []);
       for (const [state, all] of states) assert.deepEqual(permanent(all), permanent(first), state);

@@ -20,9 +20,10 @@ for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 
     const slider = await visit.page.getByRole('slider', { name: 'Load' }).boundingBox();
     assert.ok(slider);
     await visit.click(slider.x + slider.width - 4, slider.y + slider.height / 2);
-    await visit.untilCaption(/You made jobs arrive/);
+    await visit.untilCaption(/You set the load to 200%/);
     await visit.act('kill_node');
     await visit.act('kill_node');
+    if (viewport.width < 700) await visit.press(/^Your changes/);
     await visit.press('Repair all');
     await visit.untilCaption(/You repaired 2 faults/);
     assert.doesNotMatch(await visit.text(), /Repair all/);
