@@ -113,6 +113,7 @@ pub(crate) fn plugin(app: &mut App) {
         replay_check::plugin,
         crate::script::plugin,
         crate::navigation::plugin,
+        crate::files::plugin,
         crate::text::plugin,
         crate::hero::plugin,
     ));

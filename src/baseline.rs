@@ -158,7 +158,7 @@ pub(crate) fn plugin(app: &mut App) {
         .add_message::<BaselineMessage>();
     app.add_systems(
         Update,
-        (follow, open_scene::advance, observe)
+        (follow, crate::files::update, open_scene::advance, observe)
             .chain()
             .after(AppSystems::Simulate)
             .before(AppSystems::Mirror)

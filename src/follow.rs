@@ -91,10 +91,6 @@ fn advance(
     following.0.take_if(|_| !page.0.is_following);
     let Some(Followed { follow, loading, .. }) = &mut following.0 else { return };
     let back = IntentMessage(Intent::Script(ScriptIntent::Edit));
-    if page.0.open_tab() == Some(Tab::Script) {
-        intents.write(back);
-        return;
-    }
     let Some(mut start) = loading.take() else { return };
     redraw.wake();
     let began = Instant::now();

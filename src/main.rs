@@ -30,6 +30,7 @@ mod modules {
     pub(crate) mod compare;
     pub(crate) mod driver;
     pub(crate) mod export;
+    pub(crate) mod files;
     pub(crate) mod follow;
     #[cfg_attr(not(target_arch = "wasm32"), path = "tests/gui.rs")]
     pub(crate) mod gui;

@@ -43,7 +43,7 @@ fn locate(
     let name = lab
         .as_deref()
         .or(tab.and_then(tool_name).filter(|_| has_cluster))
-        .or(simulation.scene().map(|scene| scene.id.with_tab(tab).title()))
+        .or(page.0.scene(simulation.scene().map(|scene| scene.id)).map(Scene::title))
         .unwrap_or("Your cluster");
     let zoom = zoom(&orbit, &scene.0, &free, sight.canvas).filter(|_| has_cluster);
     location.0 = Breadcrumb::of(name, simulation.world(), &page.0, selected.thing(), zoom);

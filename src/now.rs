@@ -1,41 +1,45 @@
-//! Connects the Forecast view with its web worker, the scene and the example.
+//! Connects the forecast with its web worker, the scene and the example.
 
 use std::sync::Arc;
 
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{Intent, NowIntent, Tab};
+use switchyard_actions::intent::{NowIntent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_view::announce::Topic;
+use switchyard_view::layout::pick::bounds_of;
 use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, SCRIPT, SCRIPT_NAME};
+use switchyard_view::scenes::ScenePanel;
 
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
+use crate::camera::{FreeRect, OnPage, Sight};
 use crate::driver::{Notice, Simulation, open_snapshot};
+use crate::gui::{EguiContexts, EguiPrimaryContextPass};
+use crate::intents::Routed;
 use crate::intents::reactions::Picked;
-use crate::intents::{IntentMessage, Routed};
 use crate::labs::fetch;
 use crate::modes::{Forecasting, SwitchState};
+use crate::panels::{Drawing, Page};
 use crate::redraw::RedrawState;
-use crate::scene::Selected;
+use crate::scene::{CurrentScene, Selected};
+use crate::situation::Observed;
 use crate::web::StateExtras;
 use crate::worker::Worker;
 
 #[derive(Resource, Default)]
 pub(crate) struct Now {
     state: NowState,
-    view: Arc<NowView>,
+    pub(crate) view: Arc<NowView>,
+    /// Increases whenever the view changes.
+    pub(crate) revision: u32,
+    /// Whether the visitor has asked about anything, or the first pending job has been selected for them.
+    has_subject: bool,
     worker: Option<Worker<Forecaster>>,
     /// The scene's run, branch and action count, and whether its time has advanced.
     followed: Option<(u64, usize, usize, bool)>,
     selected: Option<Thing>,
-}
-
-impl Now {
-    pub(crate) fn view(&self) -> Arc<NowView> {
-        Arc::clone(&self.view)
-    }
 }
 
 /// The forecast's intents that work without a snapshot.
@@ -48,6 +52,10 @@ pub(crate) enum ForecastFile {
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Now>().add_message::<ForecastFile>();
     app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Now>| *now = Now::default());
+    app.add_systems(
+        EguiPrimaryContextPass,
+        label_partitions.after(Drawing).run_if(in_state(Forecasting::On)),
+    );
     let systems = (
         handle_files,
         follow_snapshot,
@@ -61,11 +69,14 @@ fn handle_files(
     mut requests: MessageReader<ForecastFile>,
     browser: Res<Browser>,
     mut notices: MessageWriter<Notice>,
+    mut simulation: ResMut<Simulation>,
 ) {
     match fetch::take(EXAMPLE) {
         Some(Ok(bytes)) => open_snapshot("example.txt", &bytes),
         Some(Err(why)) => {
-            notices.write(Notice(format!("The example can't be opened: {}.", why.message)));
+            let problem = format!("The sample can't be opened: {}.", why.message);
+            simulation.intake.import.show_problem(&problem);
+            notices.write(Notice(problem));
         }
         None => {}
     }
@@ -87,17 +98,21 @@ fn handle_files(
 fn follow_snapshot(
     mut now: ResMut<Now>,
     (simulation, browser): (Res<Simulation>, Res<Browser>),
-    mut intents: MessageWriter<IntentMessage>,
+    (mut page, mut run): (ResMut<Page>, Local<u64>),
     mut commands: Commands,
 ) {
+    let is_new_run = std::mem::replace(&mut *run, simulation.run) != simulation.run;
     let Some(live) = simulation.source.live() else {
+        if is_new_run && page.0.scene_tab == Some(Tab::Now) {
+            page.0.scene_tab = None;
+        }
         commands.switch_to(Forecasting::Off);
         return;
     };
     if now.state.live().is_none_or(|known| !Arc::ptr_eq(known, live)) {
         let worker = Some(Worker::start(&browser, &simulation.source));
         *now = Now { state: NowState::new(Some(Arc::clone(live))), worker, ..default() };
-        intents.write(IntentMessage(Intent::OpenTab(Tab::Now)));
+        page.0.set_dock(Some(Some(Tab::Now)));
         commands.switch_to(Forecasting::On);
     }
 }
@@ -110,7 +125,7 @@ fn idle(mut intents: ResMut<Messages<Routed<NowIntent>>>, mut extras: ResMut<Sta
 
 fn update(
     now: ResMut<Now>,
-    (simulation, selected): (Res<Simulation>, Res<Selected>),
+    (simulation, page, mut selected): (Res<Simulation>, Res<Page>, ResMut<Selected>),
     (mut intents, mut picks): (MessageReader<Routed<NowIntent>>, MessageReader<Picked>),
     mut announcements: MessageWriter<Announce>,
     mut redraw: ResMut<RedrawState>,
@@ -135,6 +150,11 @@ fn update(
     for Routed(intent) in intents.read() {
         news = now.state.apply(intent);
         changed = true;
+        // The search decides which job the answer is about.
+        if matches!(intent, NowIntent::Find(_)) && !selects {
+            (now.selected, now.has_subject) = (None, true);
+            selected.0.clear();
+        }
     }
     match now.selected {
         Some(Thing::Job(job)) if selects => now.state.select(Some(job)),
@@ -145,13 +165,49 @@ fn update(
     if let Some(reply) = worker.receive() {
         (news, changed) = (news.or(now.state.receive(reply)), true);
     }
+    now.has_subject |= selects;
+    if changed
+        && !now.has_subject
+        && page.0.shows(Tab::Now)
+        && let Some(first) = now.state.view().answer.and_then(|answer| Some(answer.rows.first()?.job))
+    {
+        (now.selected, now.has_subject) = (Some(Thing::Job(first)), true);
+        selected.0 = vec![Thing::Job(first)];
+        now.state.select(Some(first));
+    }
     announcements.write_batch(news.map(|words| Announce(Topic::Answer, words)));
     if changed || selects {
         now.state.request().into_iter().for_each(|question| worker.send(question));
         now.view = Arc::new(now.state.view());
+        now.revision += 1;
         redraw.wake();
     }
     extras.set("now", || exported(&now.view).unwrap_or_default());
+}
+
+fn label_partitions(
+    mut contexts: EguiContexts,
+    (observed, scene, sight, free): (Res<Observed>, Res<CurrentScene>, Res<Sight>, Res<FreeRect>),
+) -> Result {
+    let (Some(ScenePanel::Forecast(forecast)), Some(free)) = (&observed.scene.panel, free.0) else {
+        return Ok(());
+    };
+    let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
+    let painter = contexts.ctx_mut()?.layer_painter(egui::LayerId::background());
+    let on_page = |rack| {
+        let corners: Option<Vec<_>> = bounds_of(&scene.0, Thing::Rack(rack))?
+            .corners()
+            .into_iter()
+            .map(|corner| sight.on_page(corner))
+            .collect();
+        Some(egui::Rect::from_points(&corners?))
+    };
+    for partition in &forecast.partitions {
+        if let [Some(first), Some(last)] = partition.racks.map(on_page) {
+            switchyard_panels::paint_partition(&painter, free, [first, last], &partition.label);
+        }
+    }
+    Ok(())
 }
 
 /// For `switchyard_state()`: counts only, since a snapshot's names stay in the tab.

@@ -8,6 +8,7 @@ use switchyard_view::scenes::{Run, SceneViewer};
 
 use crate::driver::{FrameCost, Simulation};
 use crate::modes::Lesson;
+use crate::panels::Page;
 use crate::redraw::RedrawState;
 
 /// Predictions get a third of each frame within these bounds, so that they also finish on a machine that draws slowly.
@@ -37,6 +38,7 @@ impl Simulation {
             source: &self.source,
             time: self.time(),
             goal,
+            forecast: None,
             colors: self.scene_builder.job_colours(),
         }
     }
@@ -44,13 +46,15 @@ impl Simulation {
 
 pub(crate) fn advance(
     (simulation, lesson, time): (Res<Simulation>, Res<State<Lesson>>, Res<Time<Real>>),
-    cost: Res<FrameCost>,
+    (cost, page): (Res<FrameCost>, Res<Page>),
     mut slot: NonSendMut<SceneSlot>,
     mut redraw: ResMut<RedrawState>,
 ) {
     let is_guided = lesson.is_active() || simulation.is_on_detour();
     // A lab or a detour has its own captions for the cluster.
     let scene = simulation.scene().filter(|scene| !is_guided || scene.covers_cluster()).map(|scene| scene.id);
+    let scene =
+        if page.0.scene_tab.is_some_and(|tab| page.0.shows(tab)) { page.0.scene(scene) } else { scene };
     if slot.viewer.scene != scene {
         slot.viewer = SceneViewer::new(scene);
     }

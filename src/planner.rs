@@ -159,7 +159,7 @@ fn update(
     });
     if std::mem::replace(&mut form.files, import.revision()) != import.revision() {
         form.planner.take_files(import);
-        // The form shows what the files filled in, so their dialog is only needed for problems.
+        // The form shows what the files filled in, so Your files is only needed for problems.
         if import.is_clean() && planning.view.is_some() {
             simulation.intake.import.close();
         }
@@ -316,7 +316,7 @@ fn draw(
     (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
 ) -> Result {
     // The dialog of files takes the form's place while it is open.
-    if let (Some(view), Some(_), None) = (&planning.view, free.0, simulation.intake.dialog()) {
+    if let (Some(view), Some(_), false) = (&planning.view, free.0, simulation.intake.is_shown()) {
         new_cluster_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
     }
     Ok(())

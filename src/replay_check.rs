@@ -146,8 +146,8 @@ fn draw(
     (check, simulation, free): (Res<ReplayCheck>, Res<Simulation>, Res<FreeRect>),
     (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
 ) -> Result {
-    // The dialog of files takes the view's place while it is open.
-    if let (Some((view, _)), Some(_), None) = (&check.view, free.0, simulation.intake.dialog()) {
+    // Your files takes the view's place while it is open.
+    if let (Some((view, _)), Some(_), false) = (&check.view, free.0, simulation.intake.is_shown()) {
         replay_check_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
     }
     Ok(())

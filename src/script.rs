@@ -1,4 +1,4 @@
-//! Connects the Script view with its editor, which is HTML, with its web worker, and with the run.
+//! Connects Write a scheduler with its editor, which is HTML, with its web worker, and with the run.
 
 use bevy::prelude::*;
 use bevy_window::Window;
@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use switchyard_actions::intent::{ScriptIntent, Tab};
 use switchyard_engine::compare::scoreboard::{CustomError, Scorer};
 use switchyard_lessons::lab::Session;
-use switchyard_panels::EditorPlace;
+use switchyard_panels::{EditorPlace, EditorRoom};
 use switchyard_view::script::{Effect, ScriptState, Setting, sample};
 
 use crate::app::AppSystems;
@@ -27,7 +27,7 @@ use crate::worker::Worker;
 pub(crate) struct Scripting {
     pub(crate) state: ScriptState,
     /// Where the last drawing left room for the editor.
-    pub(crate) room: Option<egui::Rect>,
+    pub(crate) room: Option<EditorRoom>,
     /// The scoring worker, and whether a reply is pending. An idle one is kept, because it knows the jobs and the rivals' scores.
     worker: Option<(Worker<Scorer>, bool)>,
     /// The revision that the browser shows.
@@ -58,7 +58,7 @@ fn update(
     let session = labs.session(simulation.run);
     let task = session.and_then(|session| crate::classroom::task(session, &browser));
     let position = session.and_then(challenge_position).unwrap_or_default();
-    let is_open = page.0.open_tab() == Some(Tab::Script);
+    let is_open = page.0.shows(Tab::Script);
     let (run, source, world) = (simulation.run, &simulation.source, simulation.world());
     let setting = Setting { run, source, world, task: task.as_ref(), position, is_open };
     let mut effects = state.follow(setting);
@@ -113,9 +113,16 @@ fn place_editor(
         [rect.left(), rect.top(), rect.width(), rect.height()].map(|length| (length * scale).round() as i32)
     };
     let place = scripting.room.map_or(Value::Null, |room| {
-        let EditorPlace { hole, is_blocked } = EditorPlace::of(context.get_mut(), room);
+        let EditorPlace { hole, is_blocked } = EditorPlace::of(context.get_mut(), room.rect);
         let sample = sample(&scene.0, selected.thing()).unwrap_or_default();
-        json!({ "box": in_pixels(room), "hole": hole.map(in_pixels), "is_blocked": is_blocked, "sample": sample })
+        json!({
+            "box": in_pixels(room.rect),
+            "corner": room.corner.map(|size| [size.x * scale, size.y * scale]),
+            "has_bar": room.has_bar,
+            "hole": hole.map(in_pixels),
+            "is_blocked": is_blocked,
+            "sample": sample,
+        })
     });
     if *told != place {
         browser.run(Command::PlaceScript(&place.to_string()));

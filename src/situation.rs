@@ -9,16 +9,19 @@
 //! `crates/view/src/staging.rs` decides which objects are in the scene and how they are arranged.
 
 use bevy::prelude::*;
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::switch::UsualLoad;
 use switchyard_model::{Price, SimTime};
 use switchyard_view::captions::{Caption, describe, scenario_caption};
-use switchyard_view::scenes::SceneView;
+use switchyard_view::scenes::{Run, SceneView};
 use switchyard_view::situation::{Context, Situation};
 
 use crate::baseline::Baseline;
 use crate::captions::Captions;
 use crate::driver::Simulation;
+use crate::files::Files;
 use crate::modes::Lesson;
+use crate::now::Now;
 use crate::open_scene::SceneSlot;
 
 /// While the run plays, the situation is derived this often, in seconds.
@@ -38,7 +41,10 @@ pub(crate) struct Inputs {
     /// The time and position of the run, the time of its baseline, and the work on its predictions. Only a change in these can wait for the next update.
     progress: (SimTime, u64, Option<SimTime>, u64),
     run: u64,
+    scene: Option<Scene>,
     scene_revision: u64,
+    /// The revisions of the files and the forecast.
+    results: [u32; 2],
     branch: usize,
     interventions: usize,
     leaders_term: Option<u64>,
@@ -52,6 +58,7 @@ pub(crate) struct Inputs {
 pub(crate) fn observe(
     (simulation, baseline, lesson): (Res<Simulation>, Res<Baseline>, Res<State<Lesson>>),
     (time, captions, mut slot): (Res<Time<Real>>, Res<Captions>, NonSendMut<SceneSlot>),
+    (files, forecast): (Res<Files>, Res<Now>),
     mut last: Local<Option<(Inputs, f64)>>,
     mut observed: ResMut<Observed>,
 ) {
@@ -64,6 +71,8 @@ pub(crate) fn observe(
             slot.slices,
         ),
         run: simulation.run,
+        scene: slot.viewer.scene,
+        results: [files.revision, forecast.revision],
         scene_revision: simulation.scene_revision(),
         branch: simulation.time().history().current(),
         interventions: world.interventions().len(),
@@ -93,7 +102,15 @@ pub(crate) fn observe(
     // A dropped scenario speaks for itself until something happens in it, and again at its end.
     let of_the_file = simulation.is_scenario_file.then(|| scenario_caption(scenario, world)).flatten();
     let story = of_the_file.or_else(|| describe(world, &situation, context));
-    observed.scene = slot.viewer.view(simulation.as_run(), &situation, story.as_ref(), inputs.may_follow);
+    observed.scene = match &files.scene {
+        Some(files) => files.clone().view(),
+        None => slot.viewer.view(
+            Run { forecast: Some(&forecast.view), ..simulation.as_run() },
+            &situation,
+            story.as_ref(),
+            inputs.may_follow,
+        ),
+    };
     observed.story = observed.scene.caption.clone().or(story);
     observed.situation = Some(situation);
 }

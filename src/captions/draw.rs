@@ -62,7 +62,9 @@ fn draw(
     (mut drawn, mut hall): (ResMut<Drawn>, HallOverlay),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
-    let Some(free) = free.0.filter(|_| !simulation.is_covered()) else { return Ok(()) };
+    let Some(free) = free.0.filter(|_| !simulation.is_covered() && page.0.full_page.is_none()) else {
+        return Ok(());
+    };
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let painter = ctx.layer_painter(egui::LayerId::background());
     let (scene, focus, lab) = (&scene.0, &captions.shown().focus, labs.view());

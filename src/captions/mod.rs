@@ -8,7 +8,7 @@ mod labeling;
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::intent::{FullPage, Intent, Tab};
 use switchyard_lessons::lab::{Diagram, LabView};
 use switchyard_model::SimTime;
 use switchyard_panels::{MIDDLE, TabView};
@@ -211,7 +211,7 @@ fn narrate(
         .or_else(|| following.caption(&simulation))
         .or_else(|| {
             let lab = labs.view().filter(|lab| lab.task.is_some())?;
-            scripting.state.challenge_caption(&lab.text, world, page.0.open_tab() == Some(Tab::Script))
+            scripting.state.challenge_caption(&lab.text, world, page.0.shows(Tab::Script))
         })
         .or_else(|| labs.view().map(|lab| lab_step(lab, world, playing)))
         .or_else(|| match details {
@@ -221,11 +221,15 @@ fn narrate(
             _ => None,
         })
         .or_else(|| {
+            let is_described = observed.scene.panel.as_ref()?.describes(inspector.map(|view| view.thing));
+            observed.scene.caption.clone().filter(|_| is_described && page.0.open_node.is_none())
+        })
+        .or_else(|| {
             let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));
             let inside = || Some(inside_node(world, page.0.open_node?, has_touch));
             selection.or_else(inside).filter(|_| captions.is_selection_newer)
         })
-        .or_else(|| scripting.state.caption(world, page.0.open_tab() == Some(Tab::Script), playing))
+        .or_else(|| scripting.state.caption(world, page.0.shows(Tab::Script), playing))
         .unwrap_or_else(|| {
             if page.0.captions() { captions.story.clone() } else { without_words(&captions.story, headline) }
         });
@@ -265,6 +269,12 @@ fn narrate(
         wanted.offers.push(Offer::new("Return to the present", Intent::GoLive));
     }
 
+    // The cards of Your files say what the notices about them would.
+    if page.0.full_page == Some(FullPage::Files)
+        && let Some(own) = &observed.scene.caption
+    {
+        wanted = own.clone();
+    }
     let before = captions.shown().clone();
     let interrupts = std::mem::take(&mut captions.is_interrupted);
     let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));

@@ -16,7 +16,7 @@ use switchyard_engine::sizes::FIRST_SEED;
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::{LateStart, World as SimWorld};
-use switchyard_view::import::{Dialog, ImportDialog};
+use switchyard_view::import::FileList;
 use switchyard_workload::demand::Demand;
 
 use super::new_run::{self, Start};
@@ -71,7 +71,7 @@ pub(crate) enum Purpose {
 /// The files opened in this session, and the state of reading them.
 #[derive(Default)]
 pub(crate) struct Intake {
-    pub(crate) import: ImportDialog,
+    pub(crate) import: FileList,
     /// The result of a [`Purpose::Link`] request.
     pub(crate) for_link: Option<Result<RunSource, String>>,
     reading: Reading,
@@ -97,10 +97,9 @@ impl Intake {
             .then_some((self.reading.share, &self.reading.words))
     }
 
-    pub(crate) fn dialog(&self) -> Option<Dialog> {
-        let progress = self.progress().map(|(share, words)| (share, words.to_owned()));
-        let files = self.import.view().filter(|_| self.wanted.is_none());
-        (files.is_some() || progress.is_some()).then_some(Dialog { files, progress })
+    /// Whether Your files or a progress dialog is in front of everything else.
+    pub(crate) fn is_shown(&self) -> bool {
+        self.import.view().is_some() || self.progress().is_some()
     }
 
     /// Requests a run's files, replacing any earlier request.
@@ -122,13 +121,13 @@ impl Intake {
         self.import.cancel();
     }
 
-    pub(super) fn close(&mut self) {
+    pub(crate) fn close(&mut self) {
         self.cancel();
         self.import.close();
     }
 
     /// Applies an import intent, except [`ImportIntent::Run`], which `new_run` handles.
-    pub(super) fn apply(&mut self, browser: &Browser, intent: &ImportIntent) {
+    pub(crate) fn apply(&mut self, browser: &Browser, intent: &ImportIntent) {
         match intent {
             ImportIntent::PickFolder => browser.run(Command::PickFolder),
             ImportIntent::Cancel => self.cancel(),

@@ -23,6 +23,7 @@ pub(crate) use frame::FrameCost;
 pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
+pub(crate) use reading::Reading;
 pub(crate) use retake::Retake;
 use switchyard_actions::baseline::{Swap, undo};
 use switchyard_actions::intent::Intent;

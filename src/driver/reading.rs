@@ -11,7 +11,7 @@ use crate::worker::Worker;
 
 /// A file read in a web worker. Dropping this cancels the request.
 #[derive(Default)]
-pub(super) struct Reading {
+pub(crate) struct Reading {
     /// The worker. It is kept between requests, because it caches the last trace.
     worker: Option<Worker<Reader>>,
     receiver: Option<Receiver>,
@@ -21,11 +21,11 @@ pub(super) struct Reading {
 }
 
 impl Reading {
-    pub(super) const fn is_under_way(&self) -> bool {
+    pub(crate) const fn is_under_way(&self) -> bool {
         self.receiver.is_some()
     }
 
-    pub(super) fn begin(&mut self, browser: &Browser, request: Request) {
+    pub(crate) fn begin(&mut self, browser: &Browser, request: Request) {
         (self.words, self.share) = (progress_label(&request), 0.0);
         let worker = self.worker.get_or_insert_with(|| Worker::start(browser, &RunSource::yard(None, 0)));
         worker.send_with_files(request.clone());
@@ -33,7 +33,7 @@ impl Reading {
     }
 
     /// Takes what the worker has sent, until `deadline`.
-    pub(super) fn poll(&mut self, deadline: Instant) -> Option<Result<Answer, Error>> {
+    pub(crate) fn poll(&mut self, deadline: Instant) -> Option<Result<Answer, Error>> {
         let (worker, receiver) = (self.worker.as_ref()?, self.receiver.as_mut()?);
         self.share = worker.progress().unwrap_or(self.share);
         while let Some(chunk) = worker.chunk() {

@@ -7,12 +7,14 @@ use switchyard_scene::cues::{FAST, is_hectic};
 use switchyard_view::layout::control::glide;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::scene_builder::Subject;
+use switchyard_view::scenes::ScenePanel;
 use switchyard_view::staging::{Attention, Staging};
 
 use super::Simulation;
 use crate::camera::{FreeRect, Orbit, Sight};
 use crate::captions::Captions;
 use crate::export::Studio;
+use crate::files::Files;
 use crate::hero::Hero;
 use crate::labs::Labs;
 use crate::panels::Page;
@@ -58,6 +60,7 @@ pub(super) fn update_scene(
     (orbit, free, labs, observed): (Res<Orbit>, Res<FreeRect>, Res<Labs>, Res<Observed>),
     (clock, reduced, sight): (Res<Time<Real>>, Res<ReducedMotion>, Res<Sight>),
     (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
+    mut files: ResMut<Files>,
     mut is_gliding: Local<bool>,
     mut settled: Local<Option<Source>>,
     mut frames: Local<u32>,
@@ -86,6 +89,16 @@ pub(super) fn update_scene(
     }
     .staging();
     let staging = observed.scene.staging.unwrap_or(Staging { is_hero: hero.is_some(), ..staging });
+    let panel = observed.scene.panel.as_ref();
+    let staging = panel.map_or(staging, |panel| panel.adjust(staging));
+    if let Some((_, cluster)) = &mut files.preview {
+        if let Some(preview) = cluster.changed_scene(staging) {
+            scene.0 = preview;
+        }
+        (*settled, *shown) = (None, None);
+        return;
+    }
+    scene_builder.awaited = panel.and_then(ScenePanel::awaited).cloned();
     (scene_builder.subject, scene_builder.staging) = (subject, staging);
     let source = Source {
         steps: world.steps(),

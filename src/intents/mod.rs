@@ -7,9 +7,10 @@ pub(crate) mod reactions;
 
 use bevy::prelude::*;
 use switchyard_actions::intent::{
-    CheckIntent, CompareIntent, ExportIntent, Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent,
-    ScriptIntent, Tab, TeachIntent,
+    CheckIntent, CompareIntent, ExportIntent, FleetChoice, ImportIntent, Intent, LabIntent, NowIntent,
+    PlannerIntent, PresentIntent, ScriptIntent, Tab, TeachIntent,
 };
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 
@@ -107,6 +108,26 @@ fn route(world: &mut World, intent: Intent) {
                 send(world, Routed(intent));
             }
         }
+        // A snapshot that is open already has its forecast.
+        Intent::OpenScene(scene)
+            if Scene::of_tab(Tab::Now) == Some(scene)
+                && world.resource::<Simulation>().source.is_snapshot() =>
+        {
+            route(world, Intent::ShowPage(None));
+            route(world, Intent::OpenTab(Tab::Now));
+        }
+        Intent::Import(ImportIntent::Run(FleetChoice::Now)) => {
+            send(world, DriverMessage(intent));
+            send(world, PageMessage::Apply(Intent::OpenTab(Tab::Now)));
+        }
+        // The cluster behind this scene can't be used, so another one has to start.
+        Intent::OpenTab(tab)
+            if let Some(scene) = Scene::of_tab(tab)
+                && world.resource::<Simulation>().is_covered() =>
+        {
+            send(world, Routed(scene))
+        }
+        Intent::OpenSampleFiles => send(world, crate::files::OpenSample),
         Intent::OpenScene(scene) => send(world, Routed(scene)),
         Intent::Check(intent) => send(world, Routed(intent)),
         Intent::Compare(intent) => send(world, Routed(intent)),

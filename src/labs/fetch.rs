@@ -21,7 +21,11 @@ pub(crate) fn request(browser: &Browser, path: &str) {
 
 /// The lab downloads that have finished since the last call.
 pub(super) fn arrived() -> Vec<Fetched> {
-    ARRIVED.with_borrow_mut(|arrived| arrived.extract_if(.., |(path, _)| path != EXAMPLE).collect())
+    ARRIVED.with_borrow_mut(|arrived| {
+        arrived
+            .extract_if(.., |(path, _)| path != EXAMPLE && !crate::files::SAMPLE.contains(&path.as_str()))
+            .collect()
+    })
 }
 
 /// Takes the download for this path, if it has finished.

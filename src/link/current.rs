@@ -124,6 +124,7 @@ pub(super) fn follow(
     extras.set("opening", || is_opening.into());
     // Set the tab last, since a new selection opens its own tab on a phone.
     if let Some(tab) = opener.tab.take() {
+        page.0.scene_tab.take_if(|_| tab.is_none());
         page.0.set_dock(Some(tab));
     }
     let mut touched = interactions.read().count() > 0;

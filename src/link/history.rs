@@ -82,7 +82,7 @@ pub(super) fn follow(
     };
     let (given, has_entry) = (opener.opened_text.take(), std::mem::take(&mut opener.has_entry));
     let workspace = page.0.workspace().map(|(name, _)| name);
-    let now = (place.clone(), simulation.run, page.0.open_tab(), workspace);
+    let now = (place.clone(), simulation.run, page.0.open_tab().or(page.0.scene_tab), workspace);
     if given.is_none() && seen.as_ref() == Some(&now) {
         return;
     }
@@ -100,7 +100,7 @@ pub(super) fn follow(
         Place::Cluster if let Some(name) = workspace.or(page.0.open_tab().and_then(tool_name)) => {
             name.to_owned()
         }
-        _ => place.title(simulation.scene().map(|scene| scene.id.with_tab(page.0.open_tab()))),
+        _ => place.title(page.0.scene(simulation.scene().map(|scene| scene.id))),
     };
     address::move_to(&browser, place, given, adds_entry);
     browser.run(Command::SetTitle(&title));

@@ -230,6 +230,7 @@ impl Shown<'_> {
         self.page.follow_run(self.simulation.run);
         self.page.0.open_node =
             display.open.filter(|node| self.simulation.world().fleet().node(*node).is_some());
+        self.page.0.scene_tab = None;
         self.page.0.set_dock(display.tab);
         for intent in [
             Intent::GanttBy(display.lanes.unwrap_or(Display::LANES)),

@@ -35,7 +35,6 @@ use crate::browser::Browser;
 use crate::compare::Comparison;
 use crate::driver::{CheckCost, Simulation};
 use crate::labs::Labs;
-use crate::now::Now;
 use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
 use crate::situation::{EVERY, Observed};
@@ -81,7 +80,6 @@ pub(super) struct DetailsSources<'w> {
     terminal: Res<'w, Terminal>,
     check_cost: Res<'w, CheckCost>,
     comparison: Res<'w, Comparison>,
-    now: Res<'w, Now>,
     outlook: NonSend<'w, DayOutlook>,
 }
 
@@ -139,7 +137,7 @@ impl PageSources<'_> {
         let PageSources { simulation, scene, page, selected, baseline, browser, .. } = self;
         let Observed { story, scene: scene_view, .. } = &*self.observed;
         let world = simulation.world();
-        let open = page.0.open_tab().filter(|_| scene_view.cover.is_none());
+        let open = page.0.open_tab().filter(|_| scene_view.cover.is_none() && scene_view.panel.is_none());
         let accounts = simulation.scene_builder.accounts();
         let inspector = InspectorView::of_selection(world, accounts, &selected.0);
         let subject = Subject { open: page.0.open_node, thing: selected.thing() };
@@ -181,7 +179,7 @@ impl PageSources<'_> {
             }),
             inspector,
             cards: Cards::of(world, simulation.scene_builder.job_colours(), subject, in_caption),
-            import: None,
+            loading: None,
             menu: page.0.menu.map(|place| MenuView::of(world, place)),
         }
     }
@@ -237,7 +235,12 @@ impl PageSources<'_> {
         let PageSources { simulation, baseline, labs, presenter, details, .. } = self;
         let Observed { story, scene: scene_view, .. } = &*self.observed;
         let world = simulation.world();
-        view.import = simulation.intake.dialog();
+        let is_in_files = simulation.intake.import.view().is_some();
+        view.loading = simulation
+            .intake
+            .progress()
+            .filter(|_| !is_in_files)
+            .map(|(share, label)| (share, label.to_owned()));
         if let Some(live) = simulation.source.live() {
             // The forecast names days, and the other views count them.
             view.bar.day = Some(format!(
@@ -266,8 +269,8 @@ impl PageSources<'_> {
         if let Some(TabView::Compare(compare)) = &mut view.tab {
             *compare = details.comparison.view();
         }
-        if let Some(TabView::Now(now)) = &mut view.tab {
-            *now = details.now.view();
+        if is_in_files {
+            (view.lab, view.diagram, view.form) = (None, None, None);
         }
     }
 }

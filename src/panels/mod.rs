@@ -185,10 +185,9 @@ fn carry_out(
             }
             PageMessage::Dismiss if page.0.apply(&Intent::Dismiss) => {}
             PageMessage::Dismiss => {
-                let reported = simulation.intake.dialog().is_some();
-                // A lab's step may depend on its view, and the editor is a scene of its own.
-                let closes_details =
-                    page.0.open_tab().is_some_and(|tab| tab != Tab::Script) && *lesson.get() != Lesson::Lab;
+                let reported = simulation.intake.is_shown();
+                // A lab's step may depend on its view.
+                let closes_details = page.0.open_tab().is_some() && *lesson.get() != Lesson::Lab;
                 let steps = match location.0.parent() {
                     _ if reported => vec![Intent::CloseImport],
                     _ if !selected.0.is_empty() => vec![Intent::Select(None)],
@@ -277,7 +276,12 @@ fn draw(
         page_ui.incident.follow(CluePlaces::of(investigation, &scene.0, &sight), &terminal.0);
     }
     // Labs and Details need the usual panels, which Present only enlarges.
-    let drawn = if page.0.projector && view.lab.is_none() && view.tab.is_none() && !page.0.is_following {
+    let drawn = if page.0.projector
+        && view.lab.is_none()
+        && view.tab.is_none()
+        && view.scene.panel.is_none()
+        && !page.0.is_following
+    {
         page_ui.present_ui(ctx, view, captions.shown(), &presenter.view(), &mut intents.0)
     } else {
         page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0)

@@ -1,6 +1,6 @@
 //! Runs that come from a link or a dropped file.
 
-use switchyard_actions::intent::{FleetChoice, Intent, Tab};
+use switchyard_actions::intent::{FleetChoice, FullPage, Intent, Tab};
 
 use super::TestApp;
 use super::fake_browser::FakeBrowser;
@@ -53,4 +53,32 @@ fn a_first_link_that_fails_leaves_the_default_cluster_running() {
     assert!(app.browser.contents().link_error.contains("no lab named"));
     assert!(!app.simulation().is_placeholder);
     assert_eq!(app.state()["playing"], true);
+}
+
+#[test]
+fn your_files_previews_the_sample_beside_a_bad_file_and_leaves_the_run_alone() {
+    let mut app = TestApp::paused();
+    let racks = |app: &TestApp| app.app.world().resource::<crate::scene::CurrentScene>().0.racks.len();
+    let digest = app.state()["digest"].clone();
+    offer_file("notes.txt", b"call the vendor".into());
+    app.run_until(|state| state["captions"]["title"] == "This file can't be used.");
+    assert_eq!(app.page().full_page, Some(FullPage::Files));
+
+    app.act([Intent::OpenSampleFiles]);
+    assert!((0..super::MAX_FRAMES).any(|_| {
+        app.frame();
+        racks(&app) == 4
+    }));
+    let files = app.app.world().resource::<crate::files::Files>().scene.clone().unwrap();
+    assert_eq!((files.list.rows.len(), &*files.next_step().label), (3, "Replay 691 jobs"));
+
+    app.act([Intent::Dismiss]);
+    app.run_until(|state| state["import"].is_null());
+    app.frame();
+    assert_eq!((racks(&app), &app.state()["digest"]), (8, &digest));
+    app.act([Intent::ShowPage(Some(FullPage::Files))]);
+    app.run_until(|state| state["import"].is_object());
+    app.act([files.next_step().intent]);
+    app.run_until(|state| state["replay_check"].is_object());
+    assert_eq!(app.page().full_page, None);
 }

@@ -89,7 +89,8 @@ fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
     let mut app = TestApp::paused();
     app.act([Intent::Now(NowIntent::OpenExample)]);
     app.run_until(|state| state["now"].is_object());
-    assert_eq!(app.page().open_tab(), Some(Tab::Now));
+    assert!(app.page().shows(Tab::Now));
+    assert!(app.state()["selected"].to_string().contains("4661"), "it opens on the first pending job");
     assert_eq!(running_workers(), 1);
 
     app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);

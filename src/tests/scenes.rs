@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use switchyard_actions::intent::{Intent, RaftIntent};
-use switchyard_actions::scenes::{Picture, Scene};
+use switchyard_actions::intent::{Intent, RaftIntent, Tab};
+use switchyard_actions::scenes::{Picture, Scene, SceneRun};
 use switchyard_view::scenes::{SceneControl, SceneView};
 
 use super::TestApp;
@@ -16,7 +16,7 @@ fn open(app: &mut TestApp, link: &str) {
 }
 
 fn current(app: &TestApp) -> Option<Scene> {
-    app.simulation().scene().map(|scene| scene.id.with_tab(app.page().open_tab()))
+    app.page().scene(app.simulation().scene().map(|scene| scene.id))
 }
 
 fn view(app: &TestApp) -> &SceneView {
@@ -46,7 +46,9 @@ fn every_scene_can_be_opened_linked_left_and_reopened() {
     };
     let mut app = TestApp::paused();
     assert_eq!(current(&app), Some(Scene::HOME));
-    for scene in Scene::ALL {
+    for scene in
+        Scene::ALL.into_iter().filter(|scene| !matches!(scene.definition().run, SceneRun::Any { .. }))
+    {
         open(&mut app, &format!("{}&t=0&paused=1", scene.link()));
         assert_eq!(current(&app), Some(scene));
 
@@ -64,6 +66,32 @@ fn every_scene_can_be_opened_linked_left_and_reopened() {
         assert_eq!(snapshot(&app), changed);
         app.act([Intent::SameStartAgain]);
         assert_eq!(current(&app), Some(scene), "Restart left the scene");
+    }
+}
+
+#[test]
+fn a_scene_for_any_run_opens_by_its_name_and_by_its_tab() {
+    let mut app = TestApp::paused();
+    for scene in Scene::ALL {
+        let SceneRun::Any { tab, .. } = scene.definition().run else { continue };
+        let shown = |app: &mut TestApp| {
+            app.frame();
+            (current(app), view(app).panel.is_some(), app.page().open_tab())
+        };
+        open(&mut app, &format!("{}&t=0&paused=1", scene.link()));
+        assert_eq!(shown(&mut app), (Some(scene), true, None));
+        open(&mut app, "v=1&nodes=4&t=0&paused=1");
+        assert_eq!(shown(&mut app), (None, false, None));
+
+        app.act([Intent::OpenTab(tab), Intent::OpenTab(Tab::Raft)]);
+        assert_eq!(shown(&mut app), (Some(scene), false, Some(Tab::Raft)));
+        app.act([Intent::ToggleDock]);
+        let link = switchyard_link();
+        app.act([Intent::CloseDetails]);
+        assert_eq!(shown(&mut app), (None, false, None));
+        open(&mut app, &link);
+        assert_eq!(shown(&mut app), (Some(scene), true, None));
+        assert_eq!(app.simulation().world().fleet().nodes().len(), 4);
     }
 }
 

@@ -1,4 +1,4 @@
-//! The Script view with its worker, links and labs.
+//! Write a scheduler with its worker, links and labs.
 
 use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent, Tab};
 
@@ -27,7 +27,7 @@ fn a_link_carries_the_script_of_a_challenge() {
     let mut app = TestApp::paused();
     open(&mut app, "v=1&lab=own-scheduler&step=mean-wait");
     app.run_until(|state| state["script"]["footer"]["title"] == "Challenge:");
-    assert_eq!(app.page().open_tab(), Some(Tab::Script));
+    assert!(app.page().shows(Tab::Script));
     run(&mut app, SHORTEST);
     assert_eq!(app.state()["script"]["footer"]["is_met"], true);
     app.act([Intent::Play]);

@@ -51,12 +51,12 @@ test('a folder, dropped or picked, runs start by start as the command runs it', 
   assert.deepEqual(files.map(({ standing }) => standing), ['unused', 'used', 'used', 'used', 'refused', 'used']);
   await visited.press('Remove all');
   await visited.until('an empty list', (state) => state.files.length === 0);
-  const [chooser] = await Promise.all([visited.page.waitForEvent('filechooser'), visited.press('Add a folder')]);
+  const [chooser] = await Promise.all([visited.page.waitForEvent('filechooser'), visited.press('Choose a folder')]);
   await chooser.setFiles(folder);
   assert.deepEqual((await visited.until('the list again', (state) => state.import)).files, files);
   await visited.press('Use etc/a.csv');
   await visited.untilText(/notes.txt, line 1/);
-  await visited.press('Run with slurm.conf');
+  await visited.press('Replay 12 jobs');
   await visited.act({ set_speed: 600 });
   await visited.until('the end', (state) => state.scenario === 'etc/a.csv' && state.done);
   const [trace, conf, starts] = ['a.csv', 'slurm.conf', 'starts.csv'].map((name) => join(folder, name));
@@ -104,7 +104,7 @@ test('a snapshot comes back from the worker and opens paused at its moment', asy
   const visited = await visitReady(t);
   await visited.dropBytes('now.txt.gz', gzipSync(await readFile(new URL('../../traces/snapshots/example.txt', import.meta.url))));
   const [, running] = await visited.untilText(/(\d+) jobs running, \d+ pending/);
-  await visited.press('Open the snapshot');
+  await visited.press('Open the forecast');
   const state = await visited.until('the cluster', (state) => state.scenario === 'now.txt.gz');
   assert.deepEqual([state.playing, state.running], [false, Number(running)]);
   await visited.act({ kill: { node: 0 } });

@@ -72,15 +72,15 @@ test('Scenes opens from its address, and Details offers only the views of the ch
   await visited.untilText(/Kubernetes quotas\nPaused at/);
   await visited.press('Write a scheduler');
   await arrive(visited, 'Write a scheduler', /scene=scheduler/);
-  await visited.untilText(/Pending\nGantt\nScheduler\nScript/, 'Details');
+  await visited.locate('Run your scheduler');
   await visited.act({ open_tab: 'now' });
-  await visited.untilText(/Take a snapshot/, 'Forecast panel');
+  await visited.untilText(/Take a snapshot/, 'Forecast');
   assertNoErrors(visited);
 });
 
 test("going back keeps a run of the visitor's own files, which never gets into the address", async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&page=files' });
-  await visited.untilText(/Drop files here/);
+  await visited.untilText(/Drop files anywhere/);
   await visited.dropBytes('own.json', JSON.stringify({ version: 1, name: 'own', seed: 1, workload: { jobs: [{ at: '0 s', nodes: 1, runs: '9 h', limit: '9 h' }] } }));
   await visited.until('its run', (state) => state.scenario === 'own');
   await visited.act({ show_page: 'scenes' });
@@ -95,12 +95,12 @@ test('Back returns to a forecast, and time stands still behind a page', async (t
   const { now_micros } = await opened(visited);
   await visited.settle();
   assert.equal((await visited.state()).now_micros, now_micros);
-  await visited.press('Open the example');
-  await visited.locate('Find a job or user');
+  await visited.press('Try a sample snapshot');
+  await visited.locate(/^Find a job/);
   await visited.act({ lab: { open: 'backfill' } });
   await arrive(visited, 'Backfill', /lab=backfill/);
   await go(visited, -1);
-  await visited.locate('Find a job or user');
+  await visited.locate(/^Find a job/);
   assertNoErrors(visited);
 });
 

@@ -100,7 +100,7 @@ test('the keyboard works the lists and sliders, and fields follow the form', asy
 test('a slurm.conf without a trace gets generated jobs', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=0&paused=1' });
   await visited.dropBytes('slurm.conf', 'ClusterName=c\nNodeName=gpu[1-6] CPUs=32 Gres=gpu:4\nPartitionName=batch Nodes=gpu[1-6]\n');
-  await visited.press('Use in a new cluster');
+  await visited.press('Generate jobs');
   await visited.untilText(/Policy: From slurm.conf/);
   await visited.press('Start cluster');
   const state = await visited.until('the new run', (state) => state.nodes.length === 6 && state.running > 0);

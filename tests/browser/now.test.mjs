@@ -1,4 +1,4 @@
-// The Forecast view gives the times of `switchyard now`, and follows the scene.
+// The forecast gives the times of `switchyard now`, and follows the scene.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -12,7 +12,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const PANEL = 'Forecast panel';
+const PANEL = 'Forecast';
 
 /** @param {string[]} words */
 async function now(...words) {
@@ -31,21 +31,26 @@ test('page and command give the same times for the example, with a drain from th
   const [download] = await Promise.all([visited.page.waitForEvent('download'), visited.press('Save the script')]);
   assert.equal(await readFile(await download.path(), 'utf8'), await now('--script'));
 
-  await visited.press('Open the example');
+  await visited.press('Open the sample');
   const { sentence, what_ifs: [drained] } = JSON.parse(await printed);
-  await visited.fill('Find a job or user', '4661');
-  await visited.untilText(exactly(sentence), PANEL);
+  await visited.untilCaption(/^Job 4661 could start between \S+ and 16:29/);
+  await visited.press('Try resuming the nodes');
+  await visited.untilText(/Likely start\n14:51/, PANEL);
+  await visited.press(/^Undo gpu07/);
+  await visited.fill(/^Find a job/, '4661');
+  await visited.press('Why');
+  await visited.untilText(exactly(sentence));
   await visited.untilText(/13:40:00/);
 
-  await visited.press('What if', PANEL);
+  await visited.press('What if');
   await visited.fill('What to drain', 'gpu[01-04]\n');
   await visited.untilText(exactly(`${drained.sentence}\n${drained.detail}`), PANEL);
   await visited.press('Undo gpu[01-04] drained');
   await visited.act({ enter: 'scontrol update nodename=gpu[01-04] state=drain reason=fans' });
   await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'gpu01,gpu02,gpu03,gpu04')), PANEL);
 
-  await visited.press('Pending jobs', PANEL);
-  await visited.press('Job 4661', PANEL);
+  await visited.press('Pending jobs');
+  await visited.press('Job 4661');
   await visited.until('the job is selected', (state) => JSON.stringify(state.selected).includes('4661'));
   assertNoErrors(visited);
 });
@@ -56,20 +61,25 @@ test('a dropped Kueue dump says why a job is pending, and what reclaim would cos
   const visited = await visitReady(t);
   await visited.drop(join(CHECKOUT, dump));
   await visited.untilText(/3 jobs running, 2 pending/);
-  await visited.press('Open the snapshot');
-  await visited.untilText(/This Kueue cluster has 2 pending jobs/, PANEL);
+  await visited.press('Open the forecast');
+  await visited.untilCaption(/^Job \S+ is waiting/);
+  await visited.key('Escape');
+  await visited.untilText(/This Kueue cluster has 2 pending jobs/);
 
   const { sentence, what_ifs: [reclaim] } = JSON.parse(await printed);
-  await visited.fill('Find a job or queue', 'ocean');
-  await visited.untilText(exactly(sentence), PANEL);
-  await visited.untilText(/How Kueue decided/, PANEL);
+  await visited.fill(/^Find a job/, 'ocean');
+  await visited.untilText(exactly(sentence));
+  await visited.untilText(/How Kueue decided/);
 
-  await visited.press('Turn on reclaim', PANEL);
+  await visited.press('What if');
+  await visited.press('Turn on reclaim');
   await visited.untilText(exactly(reclaim.summary), PANEL);
-  await visited.untilText(/genomics: 0 started, 1 preempted, 12\.0 GPU-hours lost/, PANEL);
-  await visited.press('Quotas', PANEL);
-  await visited.untilText(/the queues right after your changes/, PANEL);
+  await visited.page.getByRole('row', { name: /^genomics 0 1 12\.0 / }).waitFor();
+  await visited.press('Pending jobs');
+  await visited.press('Quotas');
+  await visited.untilText(/the queues right after your changes/);
 
+  await visited.key('Escape');
   await visited.key('3');
   await visited.press('Job climate/ocean');
   await visited.untilText(/Job climate\/ocean is waiting for quota/);

@@ -35,7 +35,7 @@ const untilFit = (visited, fit) => visited.until(`a ${fit} fit`, (state) => stat
 test('a history is checked, and its outage, weeks and results can be explored', async (t) => {
   const visited = await visitReady(t);
   await visited.dropBytes('history.swf', history('; MaxProcs: 8\n'));
-  await visited.press("Run on the trace's cluster");
+  await visited.press(/^Replay \d/);
   assert.equal((await untilFit(visited, 'good')).playing, false);
   await visited.untilText(/Can you trust a what-if\?\nProbably\./, 'Replay check');
   await visited.keepPicture('replay-check');
@@ -93,16 +93,17 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   assertNoErrors(visited);
 });
 
-test('a guessed cluster takes its real size in the file dialog and in the check, and a script gets no check', async (t) => {
+test('a guessed cluster takes its real size in Your files and in the check, and a script gets no check', async (t) => {
   const visited = await visitReady(t);
   await visited.dropBytes('history.swf', history(''));
-  await visited.locate('Run on a guessed cluster');
+  await visited.untilText(/A guessed cluster of/);
   await visited.act({ run_imported: { fleet: 'derived' } });
   assert.equal((await visited.until('the run', (state) => state.scenario === 'history.swf')).replay_check, null);
 
   await visited.act({ import: 'show' });
   await visited.fill('Real number of nodes', '2');
-  await visited.press('Run on your cluster');
+  await visited.untilText(/Your 2 nodes/);
+  await visited.press(/^Replay \d/);
   await visited.until('the check on two nodes', (state) => state.replay_check?.stage === 'done' && state.nodes.length === 2);
   await visited.fill('Real number of nodes', '1\n');
   assert.equal((await untilFit(visited, 'good')).nodes.length, 1);

@@ -1,4 +1,4 @@
-// The Script view: editing, running, errors, links, and the lab with its gradebook.
+// Write a scheduler: editing, running, errors, links, and the lab with its gradebook.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -48,14 +48,15 @@ test('the editor behaves like a text field, and keeps its text', async (t) => {
   assert.equal(await editor.inputValue(), typed);
   await keys.press('Escape');
   await keys.press('Tab');
-  assert.equal(await page.locator('#script .fields :focus').count(), 1);
+  assert.equal(await page.locator('#script :focus:not(textarea)').count(), 1);
   const state = await visited.state();
   assert.deepEqual([state.playing, state.backfill, state.replicas.every(({ up }) => up)], [false, true, true]);
 
-  await page.getByRole('combobox', { name: 'Examples' }).selectOption('Big jobs first');
+  await visited.press('Examples');
+  await visited.press('Big jobs first');
   assert.match(await editor.inputValue(), /job\.gpus/);
   await editor.press('Control+z');
-  await visited.press('Gantt');
+  await visited.press('Details');
   await editor.waitFor({ state: 'hidden' });
   await page.reload();
   await visited.ready();
@@ -67,7 +68,8 @@ test('the editor behaves like a text field, and keeps its text', async (t) => {
 test('a script drives the scene, travels in a link, and gives the digest of the command', async (t) => {
   const visited = await visitReady(t, { hash: OPEN });
   await run(visited, SHORTEST);
-  await visited.untilCaption(/^Your scheduler .* the mean wait/);
+  await visited.untilCaption(/^Cut the mean wait to .* Your mean wait/);
+  await visited.page.getByRole('button', { name: 'All scores' }).click();
   assert.match(await visited.page.getByRole('table', { name: 'Scoreboard' }).innerText(), /Same 2,000 jobs.*Yours.*\d+ min.*FCFS.*EASY.*Slurm/s);
   await visited.locate('Cluster: 32 nodes, your scheduler');
   // The digest below shows that following a job leaves the run as it was.
@@ -82,7 +84,7 @@ test('a script drives the scene, travels in a link, and gives the digest of the 
   assert.equal(digest, (await onTheCommandLine(BUILT_IN, commands, 900)).digest);
 
   const link = await visited.page.evaluate(() => window.wasmBindings.switchyard_link());
-  await visited.press('Pending');
+  await visited.act({ open_tab: 'queue' });
   await visited.untilText(/priority -\d+/i);
   const other = await visitReady(t, { hash: link });
   assert.equal(await editorOf(other).inputValue(), SHORTEST);
@@ -94,18 +96,25 @@ test('errors appear under their line, and the last script that worked keeps runn
   const visited = await visitReady(t, { hash: OPEN });
   const { page } = visited;
   await run(visited, SHORTEST);
-  const { policy_asked: working } = await visited.untilCaption(/^Your scheduler/);
+  const { policy_asked: working } = await visited.untilCaption(/Your mean wait/);
   for (const [body, words] of /** @type {const} */ ([['loop {}', /endless loop/], ['0.0 / 0.0', /NaN/], ['let = 1', /Expecting/], ['job.limit_mins', /Did you mean/]])) {
     await run(visited, `fn priority(job) {\n    ${body}\n}`);
     await page.locator('.sheet [role=alert]').filter({ hasText: words }).waitFor();
     const state = await visited.untilCaption(/error on line 2/);
     assert.equal(state.policy_asked, working);
   }
-  await page.getByText('Previous run').waitFor();
+  await page.getByText('From your last working script').waitFor();
   await page.getByRole('button', { name: 'Replace' }).click();
   assert.equal(await editorOf(visited).inputValue(), 'fn priority(job) {\n    job.limit_minutes\n}');
   await visited.press('Undo my edits');
   await page.locator('#script-error:empty').waitFor({ state: 'attached' });
+  assert.equal(await editorOf(visited).inputValue(), SHORTEST);
+
+  await editorOf(visited).fill('fn priority(job) { job.pending_minutes }');
+  await visited.press('Run your scheduler');
+  await page.getByRole('button', { name: /^Attempt 2/ }).waitFor();
+  await page.getByRole('button', { name: /^Attempt 1/ }).click();
+  await visited.until('the first attempt is back', (state) => state.policy_asked === working);
   assert.equal(await editorOf(visited).inputValue(), SHORTEST);
   assertNoErrors(visited);
 });
@@ -116,7 +125,7 @@ test('on a phone, the editor fills the screen while it is being typed in', async
   await editorOf(visited).tap();
   assert.equal((await view.boundingBox())?.y, 0);
   await visited.page.getByRole('button', { name: 'Run', exact: true }).tap();
-  await visited.untilCaption(/^Your scheduler/);
+  await visited.untilCaption(/Your mean wait/);
   assert.ok(((await view.boundingBox())?.y ?? 0) > 100);
   assertNoErrors(visited);
 });

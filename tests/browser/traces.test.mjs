@@ -64,7 +64,7 @@ test('the Run button opens a trace with a quiet beginning where it is busy, and 
   const drop = () => visited.dropBytes('quiet.swf', `; MaxProcs: 8\n${jobs.join('')}`);
   await visited.act({ set_speed: 1 });
   await drop();
-  await visited.press("Run on the trace's cluster");
+  await visited.press(/^Replay \d/);
   const busy = await visited.until('the busy day', (state) => state.scenario === 'quiet.swf' && state.now_micros >= 2 * DAY * 1e6);
   assert.deepEqual([busy.finished, busy.running, busy.pending, busy.playing], [1, 2, 3, true]);
   assert.match(busy.notice, /^Skipping ahead to day 3/);

@@ -37,7 +37,7 @@ export async function publishedPage(site, compressor, address) {
   const style = addAsset(files, 'page.css', await styleSheet(html, files));
   for (const name of files.keys()) if (name === bindings || /^(shell|fonts|worker)\//.test(name)) files.delete(name);
 
-  const fetched = [...files].filter(([name]) => /^(labs|incidents|snapshots)\//.test(name));
+  const fetched = [...files].filter(([name]) => /^(labs|incidents|snapshots|sample)\//.test(name));
   for (const [name, bytes] of fetched) files.set(`${name}.data.js`, asScript(bytes));
   const version = sha256([app.path, ...fetched.sort()].join()).slice(0, 16);
 

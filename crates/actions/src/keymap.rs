@@ -65,7 +65,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('6'), Intent::OpenTab(Tab::Events), "Events"),
     row(Key::Char('7'), Intent::OpenTab(Tab::Invariants), "Invariants"),
     row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Compare"),
-    row(Key::Char('9'), Intent::OpenTab(Tab::Now), "Jobs: Forecast"),
+    row(Key::Char('9'), Intent::OpenTab(Tab::Now), "When will my job start?"),
     row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "Automation"),
     row(Key::Char('d'), Intent::ToggleDock, "Open or close Details"),
     row(Key::Char('?'), Intent::ToggleHelp, "Show these shortcuts"),

@@ -178,7 +178,7 @@ fn meaning(policy: &Policy) -> String {
 fn own_meaning(policy: &Policy) -> String {
     let order = policy.order.name();
     match policy.has_backfill() {
-        _ if policy.script().is_some() => "Your script, which is under Details > Jobs > Script.".to_owned(),
+        _ if policy.script().is_some() => "Your script, from Write a scheduler.".to_owned(),
         _ if policy.textbook().is_some() => format!("Defined by this scenario: {order} order."),
         _ if policy.discipline.queue_kind().is_some() => {
             format!("Defined by this scenario: {}.", kubernetes::scheduler_name(policy))

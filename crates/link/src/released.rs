@@ -7,8 +7,8 @@ use switchyard_actions::scenes::{OpenScene, Scene, jobs, nvl72};
 use switchyard_engine::run_source::RunSource;
 
 /// The scenes whose names are only shorthand for their settings. The page writes those settings instead.
-const SHORTHANDS: [Scene; 5] =
-    [Scene::Cluster, Scene::Llama3, Scene::Inference, Scene::Quotas, Scene::Scheduler];
+const SHORTHANDS: [Scene; 6] =
+    [Scene::Cluster, Scene::Llama3, Scene::Inference, Scene::Quotas, Scene::Forecast, Scene::Scheduler];
 
 pub(super) fn is_shorthand(scene: Scene) -> bool {
     SHORTHANDS.contains(&scene)

@@ -3,6 +3,7 @@
 use egui::{Rect, Ui, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_view::embed::{Controls, Surroundings};
+use switchyard_view::scenes::ScenePanel;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, take_left, take_right};
@@ -74,6 +75,9 @@ pub(crate) fn action_bar_ui(
     match &view.lab {
         _ if view.state.is_following => crate::script::way_back_ui(ui, center),
         Some(lab) => steps_ui(ui, lab, center),
+        None if let Some(ScenePanel::Forecast(forecast)) = &view.scene.panel => {
+            crate::forecast::controls_ui(ui, forecast, center, out);
+        }
         None => controls_ui(ui, &view.scene, center, is_phone && view.scene.name.is_none(), out),
     }
     match &view.lab {

@@ -65,9 +65,6 @@ fn tables<'a>(page: &'a PageView, view: &'a TabView) -> Option<Box<dyn Fn() -> T
                 finished.results.tables.iter().map(|one| table(row![one.title], &one.rows, Clone::clone));
             tables.collect::<Vec<_>>().join(&Vec::new())
         }),
-        TabView::Now(view) if let (Some(live), Some(answer)) = (&view.live, &view.answer) => {
-            Box::new(|| crate::now::list::table(live, answer))
-        }
         _ => return None,
     })
 }
@@ -157,7 +154,7 @@ fn logs(view: &LogTable) -> Table {
     })
 }
 
-fn tab_separated(table: &Table) -> String {
+pub(crate) fn tab_separated(table: &Table) -> String {
     let line = |row: &Vec<String>| row.iter().map(|text| cell(text)).collect::<Vec<_>>().join("\t") + "\n";
     table.iter().map(line).collect()
 }

@@ -29,14 +29,8 @@ impl PageView {
     }
 }
 
-/// An embed shows only the view that its host or its lab asked for. Returns the room for the script editor, if that is open.
-pub(crate) fn details_ui(
-    ui: &mut Ui,
-    page: &PageView,
-    view: &TabView,
-    controls: Controls,
-    out: &mut Outbox,
-) -> Option<Rect> {
+/// An embed shows only the view that its host or its lab asked for.
+pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out: &mut Outbox) {
     let card = ui.max_rect();
     let (is_wide, is_high) = (card.width() >= ROOMY + 40.0, card.height() >= HIGH);
     let is_cramped = |lab: &LabView| card.height() < LOW_IN_LAB || lab.is_focused && !is_wide;
@@ -90,7 +84,6 @@ pub(crate) fn details_ui(
         answer_ui(ui, Some(question), answer);
     }
     view_ui(ui, page, view, (controls, has_tabs), out);
-    matches!(view, TabView::Script).then(|| crate::script::room_ui(ui, out))
 }
 
 pub(crate) fn column_in(ui: &mut Ui, name: &str, rect: Rect) -> Ui {
@@ -152,8 +145,6 @@ fn view_ui(
         }
         TabView::Automation(view) => crate::automation::automation_ui(ui, view, out),
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
-        TabView::Now(view) => crate::now::now_ui(ui, view, out),
-        TabView::Script => {}
         TabView::Policy => {}
         TabView::Selected(Some(view)) => inspector::inspector_ui(ui, view, page.lab.is_some(), out),
         TabView::Selected(None) => {

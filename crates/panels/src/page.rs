@@ -5,7 +5,7 @@
 mod parts;
 
 use egui::{
-    Area, Context, CursorIcon, Frame, Id, LayerId, Margin, Order, Rect, ScrollArea, Sense, Stroke, Ui, vec2,
+    Area, Context, CursorIcon, Frame, Id, LayerId, Margin, Order, Rect, ScrollArea, Sense, Stroke, Ui,
 };
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::Tab;
@@ -19,7 +19,6 @@ use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
 use switchyard_view::embed::Surroundings;
 use switchyard_view::forms::FormView;
-use switchyard_view::import::Dialog;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::LegendView;
@@ -33,16 +32,18 @@ use self::parts::Parts;
 use crate::action_bar::Enlarge;
 use crate::cards::cards_ui;
 use crate::details::details_ui;
+use crate::files::loading_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
 use crate::help::{help_ui, shortcuts_ui};
 use crate::html::measured_height;
-use crate::import::import_ui;
 use crate::incident::IncidentUi;
 use crate::lab::worksheet_ui;
 use crate::menu::menu_ui;
 use crate::outbox::Outbox;
 use crate::panel_layout::{DETAILS_WIDTH, LayoutKind};
+use crate::scene_panel::scene_panel_ui;
+use crate::script::EditorRoom;
 use crate::tab::TabView;
 use crate::ui_colours::UiColours;
 use crate::widgets::{paint_card, show_scroll_bars};
@@ -76,8 +77,8 @@ pub struct PageView {
     pub baseline_progress: Option<u8>,
     /// The ledger of GPU-hours, while the charts are open.
     pub ledger: Option<LedgerView>,
-    /// The import dialog, if open.
-    pub import: Option<Dialog>,
+    /// The fraction read and a label, while files are loading outside Your files.
+    pub loading: Option<(f32, String)>,
     /// The actions for a thing, while that menu is open.
     pub menu: Option<MenuView>,
     /// The form for a job or a reservation, while one is open.
@@ -103,7 +104,7 @@ pub struct Drawn {
     /// The control that is on top of the scene, which labels keep clear of.
     pub breadcrumb: Option<Rect>,
     /// The room for the script editor, while that is open.
-    pub editor: Option<Rect>,
+    pub editor: Option<EditorRoom>,
 
     /// Whether a diagram is moving by itself, and so needs another frame.
     pub is_animated: bool,
@@ -148,7 +149,8 @@ impl PageUi {
         if let Some(place) = metrics {
             parts.draw_metrics(place, free, out);
         }
-        let editor = self.draw_details(&parts, &mut free, out);
+        self.draw_details(&parts, out);
+        let editor = scene_panel_ui(ctx, view, &parts.layout, &mut free, out);
         let time_axis = parts.draw_strip(metrics, &mut free, out);
         parts.draw_timeline(bar.timeline, time_axis, out);
         let add_job = parts.draw_add_job(free, out);
@@ -177,27 +179,21 @@ impl PageUi {
         }
     }
 
-    /// Draws Details. Returns the room for the script editor, if that is open.
-    fn draw_details(&mut self, parts: &Parts<'_>, free: &mut Rect, out: &mut Outbox) -> Option<Rect> {
+    fn draw_details(&mut self, parts: &Parts<'_>, out: &mut Outbox) {
         let &Parts { ctx, view, contents, layout, backdrop, .. } = parts;
-        let mut editor = None;
-        if contents.attempts {
-            let frame = Frame::new().fill(backdrop).inner_margin(vec2(8.0, 2.0));
-            area(ctx, "details", *free, frame, |ui| editor = Some(crate::script::room_ui(ui, out)));
-        } else if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
+        if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
             let margin = match layout.kind {
                 LayoutKind::Desktop => Margin { left: 8, right: 24, top: 4, bottom: 14 },
                 _ => Margin { bottom: 6, ..Margin::ZERO },
             };
             area(ctx, "details", place, Frame::new().fill(backdrop).inner_margin(margin), |ui| {
                 paint_card(ui, ui.max_rect());
-                editor = details_ui(ui, view, tab, contents.controls, out);
+                details_ui(ui, view, tab, contents.controls, out);
                 if layout.kind == LayoutKind::Desktop {
                     self.resize_ui(ui, place);
                 }
             });
         }
-        editor
     }
 
     fn worksheet_area(&mut self, ctx: &Context, lab: &LabView, place: Rect, has_strip: bool) {
@@ -242,8 +238,8 @@ pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
             None => help_ui(ctx),
         }
     }
-    if let Some(import) = &view.import {
-        import_ui(ctx, import, out);
+    if let Some(progress) = &view.loading {
+        loading_ui(ctx, progress);
     }
     if let Some(form) = &view.form {
         form_ui(ctx, form, out);
@@ -266,7 +262,7 @@ pub(crate) fn layer(name: &str) -> LayerId {
 }
 
 /// An opaque area with a line along its top and its left edge.
-fn panel(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&mut Ui)) {
+pub(crate) fn panel(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&mut Ui)) {
     let colors = UiColours::of_context(ctx);
     area(ctx, name, rect, Frame::new().fill(colors.panel), add);
     let (painter, line) = (ctx.layer_painter(layer(name)), Stroke::new(1.0, colors.line));

@@ -93,8 +93,8 @@ pub(crate) struct Contents {
     pub focused: bool,
     pub details: bool,
     pub details_width: f32,
-    /// Whether a scheduler challenge covers the scene.
-    pub attempts: bool,
+    /// Whether the scene lays out everything between the caption and the bar by itself.
+    pub scene_panel: bool,
     /// Whether the scene has a leading number. That moves into the strip unless the metrics are in a column.
     pub lead: bool,
     /// Whether a table of jobs needs the room below the scene.
@@ -126,7 +126,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     let (is_narrow, is_tall) = (page.width() < ONE_ROW, page.height() >= TALL);
     // A phone has little room for a worksheet and Details together, so the bands give up what they can.
     let is_crowded =
-        contents.investigation || contents.attempts || contents.details && contents.worksheet.is_some();
+        contents.investigation || contents.scene_panel || contents.details && contents.worksheet.is_some();
     let mut rest = page;
     let header = (contents.controls == Controls::Full).then(|| match kind {
         LayoutKind::Desktop => page.with_max_y(page.top() + kind.header_height()),
@@ -179,7 +179,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     };
     let is_beside = kind == LayoutKind::Desktop
         || kind == LayoutKind::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
-    if contents.attempts {
+    if contents.scene_panel {
         return layout;
     }
     if contents.quiz && !contents.details {
@@ -303,7 +303,7 @@ mod tests {
                 focused: false,
                 details: false,
                 details_width: DETAILS_WIDTH,
-                attempts: false,
+                scene_panel: false,
                 lead: false,
                 table: false,
                 wide_control: false,
@@ -346,7 +346,7 @@ mod tests {
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
             let verdict = verdict && LayoutKind::of(page(width, height), controls) == LayoutKind::Desktop;
-            let contents = Contents { controls, caption: true, caption_height: 0.0, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, investigation: false, attempts: false, lead: verdict, table: false, wide_control: wide_diagram, focused, details, details_width };
+            let contents = Contents { controls, caption: true, caption_height: 0.0, lab, many_buttons, worksheet, diagram, wide_diagram, racks_above_diagram, scene_beside_diagram: racks_above_diagram && focused, verdict, quiz: false, investigation: false, scene_panel: false, lead: verdict, table: false, wide_control: wide_diagram, focused, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::EventsView;
 use switchyard_actions::intent::{Intent, JobIntent, Tab};
-use switchyard_actions::policy::is_snapshot;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_sim::World;
@@ -19,7 +18,6 @@ use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::jobs::JobsView;
-use switchyard_view::now::NowView;
 use switchyard_view::page::PageState;
 use switchyard_view::queues::QueuesView;
 use switchyard_view::raft::LogTable;
@@ -51,10 +49,6 @@ pub enum TabView {
     Automation(AutomationView),
     /// Policies side by side.
     Compare(Arc<CompareView>),
-    /// A forecast from a cluster snapshot.
-    Now(Arc<NowView>),
-    /// The editor for a scheduler script, which the browser draws.
-    Script,
     Policy,
     /// The inspector of a selection that has no row in the job list.
     Selected(Option<InspectorView>),
@@ -99,9 +93,10 @@ impl TabView {
             Tab::Invariants => TabView::Invariants(InvariantsView::of(world)),
             Tab::Automation => TabView::Automation(AutomationView::of(world, None)),
             Tab::Compare => TabView::Compare(Arc::default()),
-            Tab::Now => TabView::Now(Arc::default()),
-            Tab::Script => TabView::Script,
-            Tab::Policy => TabView::Policy,
+            Tab::Policy | Tab::Now | Tab::Script => {
+                debug_assert_eq!(tab, Tab::Policy, "a scene's tab name never opens Details");
+                TabView::Policy
+            }
         }
     }
 
@@ -143,8 +138,6 @@ impl TabView {
             TabView::Invariants(_) => Tab::Invariants,
             TabView::Automation(_) => Tab::Automation,
             TabView::Compare(_) => Tab::Compare,
-            TabView::Now(_) => Tab::Now,
-            TabView::Script => Tab::Script,
             TabView::Policy => Tab::Policy,
             TabView::Selected(_) => Tab::Selected,
         }
@@ -156,7 +149,6 @@ pub fn hidden_tabs(world: &World) -> Vec<Tab> {
     let applies = [
         (Tab::Queues, world.policy().discipline.queue_kind().is_some()),
         (Tab::Inference, world.services().is_some()),
-        (Tab::Now, is_snapshot(world)),
         (Tab::Automation, AutomationView::is_in_use(world)),
     ];
     applies.into_iter().filter(|(_, applies)| !applies).map(|(tab, _)| tab).collect()

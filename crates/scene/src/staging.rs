@@ -44,6 +44,8 @@ pub struct Staging {
     pub shows_gap: bool,
     pub pinned_job: Option<JobId>,
     pub spotlight: Option<JobId>,
+    /// Whether the jobs on reserved nodes share the spotlight.
+    pub lights_reserved_nodes: bool,
     /// Whether one thing fills the picture.
     pub is_close_up: bool,
     /// Whether the queue leads up to a single rack from the left, as in Jobs by hand.

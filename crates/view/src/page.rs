@@ -4,6 +4,7 @@ use switchyard_actions::entry::EntryId;
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{CutDirection, FullPage, Intent, LaneOf, MenuPlace, PresentIntent, Tab};
 use switchyard_actions::queue::QueueFilter;
+use switchyard_actions::scenes::Scene;
 use switchyard_model::NodeId;
 
 use crate::embed::Controls;
@@ -19,6 +20,8 @@ pub struct PageState {
     open: Option<bool>,
     /// Whether Details shows the selection. The view behind it comes back when the selection is cleared.
     inspecting: bool,
+    /// The tab name of the open scene, if that is one that works on any run. Details hides it without closing it.
+    pub scene_tab: Option<Tab>,
     pub new_cluster: bool,
     /// Whether that form was opened to try a change to a checked replay.
     is_what_if: bool,
@@ -76,12 +79,33 @@ impl PageState {
         if self.settings {
             return Some(Some(Tab::Policy));
         }
-        (self.inspecting || self.open.is_some()).then(|| self.open_tab())
+        let tab = self.open_tab().or(self.scene_tab);
+        (tab.is_some() || self.open.is_some()).then_some(tab)
+    }
+
+    /// The scene that the visitor is in, given the one that the run belongs to.
+    pub fn scene(&self, of_run: Option<Scene>) -> Option<Scene> {
+        self.scene_tab.and_then(Scene::of_tab).or(of_run)
+    }
+
+    /// Whether the scene with this tab name is open, and neither Details nor a replay has its room.
+    pub fn shows(&self, tab: Tab) -> bool {
+        self.scene_tab == Some(tab) && self.open_tab().is_none() && !self.is_following
+    }
+
+    const fn leave_files(&mut self) {
+        if matches!(self.full_page, Some(FullPage::Files)) {
+            self.full_page = None;
+        }
     }
 
     pub fn set_dock(&mut self, dock: Option<Option<Tab>>) {
         self.settings = dock == Some(Some(Tab::Policy));
         let dock = dock.filter(|_| !self.settings);
+        if let Some(tab) = dock.flatten().filter(|tab| Scene::of_tab(*tab).is_some()) {
+            (self.scene_tab, self.open, self.inspecting) = (Some(tab), Some(false), false);
+            return;
+        }
         self.inspecting = dock == Some(Some(Tab::Selected));
         let dock = dock.filter(|_| !self.inspecting);
         (self.open, self.tab) = (dock.map(|tab| tab.is_some()), dock.flatten().unwrap_or_default());
@@ -113,12 +137,22 @@ impl PageState {
         match intent {
             Intent::OpenTab(Tab::Policy) => self.settings = true,
             Intent::OpenTab(Tab::Selected) => self.inspecting = true,
+            Intent::OpenTab(tab) if Scene::of_tab(*tab).is_some() => {
+                self.set_dock(Some(Some(*tab)));
+                self.leave_files();
+            }
             Intent::OpenTab(tab) => (self.tab, self.open, self.inspecting) = (*tab, Some(true), false),
             Intent::ToggleDock => (self.open, self.inspecting) = (Some(self.open_tab().is_none()), false),
-            Intent::CloseDetails => (self.open, self.inspecting) = (self.open.map(|_| false), false),
+            // Labs and host pages close whatever they have opened as a tab this way.
+            Intent::CloseDetails => {
+                (self.open, self.inspecting, self.scene_tab) = (self.open.map(|_| false), false, None)
+            }
             Intent::ShowNewCluster(show) => {
                 (self.new_cluster, self.is_what_if) = (*show, self.replay_check);
                 self.replay_check &= !*show;
+                if *show {
+                    self.leave_files();
+                }
             }
             Intent::ShowReplayCheck(show) => {
                 self.replay_check = *show;
@@ -171,7 +205,7 @@ impl PageState {
         self.is_following = false;
         (self.part, self.message, self.menu, self.open_node) = (QueueFilter::All, None, None, None);
         (self.search, self.entry) = (Search::EMPTY, None);
-        if matches!(self.full_page, Some(FullPage::Scenes | FullPage::Files)) {
+        if matches!(self.full_page, Some(FullPage::Scenes)) {
             self.full_page = None;
         }
     }

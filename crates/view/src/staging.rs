@@ -96,6 +96,7 @@ impl Attention<'_> {
             spotlight: focus.spotlight.filter(|_| focus.shows_gap || focus.pinned_job.is_some()),
             is_close_up: matches!(focus.shot, Shot::Close(_)),
             is_hero: false,
+            lights_reserved_nodes: false,
             has_queue_beside: false,
         }
     }

@@ -80,15 +80,14 @@ const PICTURES = {
   },
   'forecast.webp': async (visited) => {
     await visited.key('9');
-    await visited.press('Open the example');
-    await visited.fill('Find a job or user', '4661');
-    await visited.untilText(/should start around/, 'Forecast panel');
+    await visited.press('Open the sample');
+    await visited.untilText(/Try resuming/, 'Forecast');
   },
   'reclaim.webp': async (visited) => {
     await visited.drop(join(CHECKOUT, 'traces/snapshots/kueue.yaml'));
-    await visited.press('Open the snapshot');
-    await visited.fill('Find a job or queue', 'ocean');
-    await visited.untilText(/How Kueue decided/, 'Forecast panel');
+    await visited.press('Open the forecast');
+    await visited.fill(/^Find a job/, 'ocean');
+    await visited.untilText(/How Kueue decided/);
   },
   'what-if.webp': async (visited) => {
     await openLink(visited, 'v=1&hardware=dgx-h100&nodes=64&load=90&workload=training&failure_rate=6.5&checkpoint=4h&nic_failover=off&what_if=checkpoint:best');

@@ -2,7 +2,7 @@
 
 export const APP = 'index.html';
 /** A host may change these in the published folder, so an unexpected hash doesn't prove that they are from another build. */
-export const EDITABLE = /^(labs|incidents|snapshots)\//;
+export const EDITABLE = /^(labs|incidents|snapshots|sample)\//;
 const HASH = 'Switchyard-SHA-256';
 
 /** @param {Response | undefined} copy from `copyOf` */

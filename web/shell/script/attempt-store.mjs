@@ -6,7 +6,7 @@ import { options } from '../options.mjs';
 
 /**
  * @typedef {{ secs: number, text: string, excess: string | null }} Wait `excess` is by how much it misses the goal
- * @typedef {{ script: string, waits: Wait[], is_met: boolean }} Scored `waits` has the mean and the longest
+ * @typedef {{ script: string, waits: Wait[], is_met: boolean, backfill?: boolean }} Scored `waits` has the mean and the longest
  * @typedef {Scored & { number: number }} Attempt
  * @typedef {{ lab: string, step: string }} Key
  * @typedef {Key & { attempts: Attempt[], drafts: string[] }} Work
@@ -44,6 +44,18 @@ function save(work) {
   unsaved.set(activeProfile(), keep(storage, NAME + activeProfile(), all) ? undefined : all);
 }
 
+/**
+ * The built-in policies' scores identify the jobs, so rewording a lab loses no attempts.
+ * @param {import('./attempts.mjs').Challenge} challenge
+ * @returns {Key}
+ */
+export function keyOf({ rivals, step, goals }) {
+  return { lab: rivals.map(({ waits }) => waits[0].secs.toFixed(3)).join(), step: [step, ...goals.map((goal) => goal?.secs.toFixed(3))].join() };
+}
+
+/** @param {Partial<Scored>} one @param {Partial<Scored>} other */
+export const isSameAttempt = (one, other) => one.script === other.script && Boolean(one.backfill) === Boolean(other.backfill);
+
 /** @param {Key} key @returns {Work} */
 export function workOf(key) {
   return allWork().find(({ lab, step }) => lab === key.lab && step === key.step) ?? { ...key, attempts: [], drafts: [] };
@@ -55,14 +67,14 @@ export function challengesMet(key) {
 }
 
 /** A script that has been run before keeps its number. @param {Key} key @param {Scored} result */
-export function addAttempt(key, { script, waits, is_met }) {
+export function addAttempt(key, { script, waits, is_met, backfill }) {
   const { attempts, drafts } = workOf(key);
-  const known = attempts.find((attempt) => attempt.script === script);
+  const known = attempts.find((attempt) => isSameAttempt(attempt, { script, backfill }));
   if (known) Object.assign(known, { waits, is_met });
   else {
     const number = (attempts.at(-1)?.number ?? 0) + 1;
     if (attempts.length >= MOST_ATTEMPTS) attempts.splice(Math.max(0, attempts.findIndex((attempt) => !attempt.is_met)), 1);
-    attempts.push({ script, waits, is_met, number });
+    attempts.push({ script, waits, is_met, backfill, number });
   }
   save({ ...key, attempts, drafts: drafts.filter((draft) => draft !== script) });
 }

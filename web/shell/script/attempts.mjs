@@ -1,7 +1,7 @@
 // A lab's challenge: the list of attempts, and their chart. The scores come from crates/view/src/script/attempt.rs.
 
 import { make } from '../make.mjs';
-import { addAttempt, addDraft, challengesMet, isSaved, workOf } from './attempt-store.mjs';
+import { addAttempt, addDraft, challengesMet, isSaved, keyOf, workOf } from './attempt-store.mjs';
 import { showChart } from './chart.mjs';
 import { field, load } from './editor.mjs';
 
@@ -18,6 +18,7 @@ import { field, load } from './editor.mjs';
  * @property {string} jobs such as "600 jobs"
  * @property {Goal[]} goals for the mean and the longest wait
  * @property {{ name: string, waits: Wait[] }[]} rivals
+ * @property {number} baseline the index of Slurm among the rivals
  * @property {Result | null} result of the last script that worked
  */
 
@@ -40,9 +41,8 @@ export function showAttempts(challenge, run) {
     for (const part of [rows, note, tally]) part.replaceChildren();
     return showChart(undefined);
   }
-  const { goals, rivals, result, count } = challenge;
-  // The built-in policies' scores identify the jobs, so rewording a lab loses no attempts.
-  const key = { lab: rivals.map(({ waits }) => waits[0].secs.toFixed(3)).join(), step: [challenge.step, ...goals.map((goal) => goal?.secs.toFixed(3))].join() };
+  const { goals, result, count } = challenge;
+  const key = keyOf(challenge);
   if (result?.is_attempt) addAttempt(key, result);
   const { attempts, drafts } = workOf(key);
   const current = attempts.find(({ script }) => script === result?.script);

@@ -1,4 +1,4 @@
-// The Script view. It is HTML over the canvas, so that editing works as it does in any text field. src/script.rs drives it.
+// The script editor and its scores. They are HTML over the canvas, so that editing works as it does in any text field. src/script.rs drives them.
 
 import { keep, load as stored } from '../classroom/service.mjs';
 import { element } from '../elements.mjs';
@@ -6,12 +6,13 @@ import { manualPage } from '../link.mjs';
 import { make } from '../make.mjs';
 import { options } from '../options.mjs';
 import { attemptList, showAttempts } from './attempts.mjs';
-import { footer, moveHints, scoreboard, showFooter } from './board.mjs';
 import { chart } from './chart.mjs';
 import { edit, editor, field, load, replaceAll, showError, showSample } from './editor.mjs';
+import { hintButton, hintList, nextHint, setHints } from './hints.mjs';
+import { scores, showScores } from './scores.mjs';
 
 /** @import { Challenge } from './attempts.mjs' */
-/** @import { Board, Footer } from './board.mjs' */
+/** @import { Board } from './board.mjs' */
 /** @import { ScriptError } from './editor.mjs' */
 
 /**
@@ -30,37 +31,37 @@ import { edit, editor, field, load, replaceAll, showError, showSample } from './
  * @property {boolean} is_challenge whether a lab has set the goal
  * @property {Challenge | null} challenge
  * @property {Board} board
- * @property {Footer} footer
+ * @property {{ hints: string[] }} footer
+ * @property {Challenge | null} goal the challenge outside a lab
+ * @property {number} submits how often the action bar's Run has been pressed
+ * @property {number} hints how often it has asked for a hint
+ * @property {[number, number]} example the index of the example that it chose last, and how many it has chosen
  */
 
-/** @typedef {{ box: number[], hole: number[] | null, is_blocked: boolean, sample: string }} Place */
+/** @typedef {{ box: number[], corner: number[] | null, has_bar: boolean, hole: number[] | null, is_blocked: boolean, sample: string }} Place */
 
 const RHAI_BOOK = 'https://rhai.rs/book/language/';
 const isTouch = matchMedia('(pointer: coarse)');
 
-const examples = make('select', { ariaLabel: 'Examples', onchange: chooseExample });
-const examplesLabel = make('label', { className: 'examples' }, make('span', {}, 'Examples:'), examples);
-const runButton = make('button', { type: 'button', className: 'first run', title: 'Run the script (Ctrl+Enter or Cmd+Enter)', onclick: run }, 'Run');
+const runButton = make('button', { type: 'button', className: 'gold', title: 'Run the script (Ctrl+Enter or Cmd+Enter)', onclick: run }, 'Run');
 runButton.setAttribute('aria-keyshortcuts', 'Control+Enter Meta+Enter');
 const done = make('button', { type: 'button', className: 'done', onclick: () => setTyping(false) }, 'Done');
-const names = make('p', {});
+const namesLabel = make('p', {});
+const names = make('div', {});
 const manual = manualPage('teach/schedulers.html');
 const help = make('a', { href: manual ?? RHAI_BOOK, target: '_blank', rel: 'noopener' }, manual ? 'Help' : 'Rhai help');
-const board = make('div', { className: 'scoreboard' });
-const heading = make('h2', {});
+const attemptName = make('span', {});
 /** Repeats the page's title while the editor covers it. */
 const headline = make('p', { className: 'headline' });
-const code = make('div', { className: 'code pane' }, make('header', {}, heading, examplesLabel, done, runButton), editor);
+const code = make('div', { className: 'code pane' }, make('header', {}, make('h2', {}, 'Your scheduler'), attemptName, help, hintButton, done, runButton), hintList, editor);
 const section = make(
   'section',
-  { id: 'script', ariaLabel: 'Write your own scheduler', hidden: true },
+  { id: 'script', ariaLabel: 'Write a scheduler', hidden: true },
   headline,
-  make('div', { className: 'workbench' }, code, chart, attemptList),
-  board,
-  footer,
+  make('div', { className: 'workbench' }, code, chart, attemptList, scores),
 );
 const output = make('pre', { className: 'output', role: 'log', ariaLabel: 'Script output', tabIndex: 0, hidden: true });
-editor.append(output, make('div', { className: 'fields' }, names, help));
+editor.append(output, make('div', { className: 'fields' }, namesLabel, names));
 
 /** @type {View | undefined} */
 let view;
@@ -82,28 +83,21 @@ export function show(json) {
   if (next.output !== before?.output) output.textContent = next.output;
   output.hidden = !next.output;
   wantsFocus ||= next.focuses !== (before?.focuses ?? 0);
-  if (next.examples.length + 1 !== examples.length) {
-    examples.replaceChildren(make('option', { hidden: true }, 'Choose one'), ...next.examples.map(([name]) => make('option', {}, name)));
-  }
-  examplesLabel.hidden = next.examples.length === 0;
-  board.ariaBusy = String(next.is_busy);
-  board.replaceChildren(scoreboard(next.board));
-  showFooter(next.footer);
+  setHints(next.footer.hints);
   showChallenge(next, before);
+  const attempt = showScores(next, restore);
+  attemptName.textContent = attempt ? `Attempt ${attempt}` : '';
+  if (before) followBar(next, before);
   followText();
   takeFocus();
 }
 
 /** @param {View} next @param {View | undefined} before */
 function showChallenge({ is_challenge, challenge }, before) {
-  if (is_challenge !== before?.is_challenge) {
-    section.classList.toggle('challenge', is_challenge);
-    heading.textContent = is_challenge ? 'Your scheduler' : 'Write your own scheduler';
-    moveHints(is_challenge ? { button: heading, list: editor } : undefined);
-  }
+  section.classList.toggle('challenge', is_challenge);
   if (JSON.stringify(challenge) === JSON.stringify(before?.challenge)) return;
   if (challenge?.step !== before?.challenge?.step) section.scrollTop = 0;
-  section.classList.toggle('solved', Boolean(challenge?.result?.is_attempt && challenge.result.is_met));
+  runButton.classList.toggle('gold', !(challenge?.result?.is_attempt && challenge.result.is_met));
   headline.textContent = challenge?.headline ?? '';
   showAttempts(challenge, run);
 }
@@ -117,6 +111,9 @@ export function place(json) {
   if (!next) return setTyping(false);
   const [left, top, width, height] = next.box;
   for (const [name, length] of Object.entries({ left, top, width, height })) section.style.setProperty(`--${name}`, `${length}px`);
+  section.classList.toggle('has-bar', next.has_bar);
+  section.classList.toggle('has-corner', Boolean(next.corner));
+  for (const [axis, name] of ['width', 'height'].entries()) section.style.setProperty(`--corner-${name}`, `${next.corner?.[axis] ?? 0}px`);
   // The canvas paints its menus and tooltips below this element, so they need a hole.
   const [x, y, w, h] = next.hole ?? [];
   section.style.clipPath = next.hole ? `path(evenodd, "M0 0h${width}v${height}H0Z M${x - left} ${y - top}h${w}v${h}h${-w}Z")` : '';
@@ -147,28 +144,44 @@ function saveDraft(from = base) {
   for (const storage of /** @type {const} */ (['sessionStorage', 'localStorage'])) keep(storage, 'script', { base, text: field.value });
 }
 
-/** Updates what depends on the text and the caret: the name of the example, and the fields that the function can use. */
+/** Lists the fields that the function around the caret can use. */
 function followText() {
   if (!view) return;
-  examples.selectedIndex = view.examples.findIndex(([, text]) => text.trimEnd() === field.value.trimEnd()) + 1;
   const defined = [...field.value.matchAll(/\bfn\s+(\w+)/g)];
   const within = (defined.filter(({ index }) => index <= field.selectionStart).at(-1) ?? defined[0])?.[1];
   const [, label, fields] = view.fields.find(([name]) => name === within) ?? view.fields[0];
-  if (names.firstChild?.textContent === label) return;
+  const prompt = `${label} these fields. Click one to insert it.`;
+  if (namesLabel.textContent === prompt) return;
+  namesLabel.textContent = prompt;
   const chip = (/** @type {[string, string]} */ [name, about]) => {
     const insert = () => edit(field.selectionStart, field.selectionEnd, name);
-    return make('button', { type: 'button', title: about, tabIndex: -1, onclick: insert }, name);
+    return make('button', { type: 'button', className: 'outlined', title: about, tabIndex: -1, onclick: insert }, name);
   };
-  names.replaceChildren(make('span', {}, label), ...fields.map(chip));
+  names.replaceChildren(...fields.map(chip));
 }
 
-function chooseExample() {
-  const text = view?.examples[examples.selectedIndex - 1]?.[1];
-  if (text === undefined) return;
+/** Carries out what the action bar's controls have asked for. @param {View} next @param {View} before */
+function followBar(next, before) {
+  if (next.hints !== before.hints) {
+    nextHint();
+    section.scrollTop = 0;
+  }
+  const example = next.example[1] !== before.example[1] && next.examples[next.example[0]];
+  if (example) replaceScript(example[1]);
+  if (next.submits !== before.submits) run();
+}
+
+/** Undo in the editor brings the previous text back. @param {string} text */
+function replaceScript(text) {
   replaceAll(text);
-  // Arrow keys go on through the examples.
-  examples.focus({ preventScroll: true });
-  setTyping(false);
+  // A phone's keyboard would hide the result.
+  if (isTouch.matches) field.blur();
+}
+
+/** @param {import('./attempt-store.mjs').Attempt} attempt */
+function restore({ script, backfill = false }) {
+  replaceScript(script);
+  window.wasmBindings.switchyard_act(JSON.stringify({ script: { restore: { script, backfill } } }));
 }
 
 function run() {

@@ -1,4 +1,5 @@
 // The behavior of charts, dropdowns and fields that a description can't express. See crates/panels/src/html/.
+import { copy } from '../save.mjs';
 
 /** Tells the app how much room each chart has. */
 const charts = new ResizeObserver((entries) => {
@@ -48,6 +49,8 @@ export function watchWidgets(controls) {
     if (!(target instanceof HTMLElement)) return;
     const id = target.closest('[data-focuses]')?.getAttribute('data-focuses');
     if (id) document.getElementById(id)?.focus();
+    const command = target.closest('[data-copies]')?.getAttribute('data-copies');
+    if (command) copy(command);
     const dropdown = target.closest('.dropdown');
     if (dropdown instanceof HTMLElement) onDropdownClick(dropdown);
   });

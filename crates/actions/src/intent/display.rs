@@ -203,7 +203,7 @@ impl FullPage {
             FullPage::Learn => "Learn",
             FullPage::Glossary => "Glossary",
             FullPage::Scenes => "Scenes",
-            FullPage::Files => "Your own files",
+            FullPage::Files => "Your files",
         }
     }
 

@@ -172,14 +172,16 @@ pub enum Intent {
     TakePen(Option<CutDirection>),
     /// Open the browser's file picker.
     OpenFilePicker,
+    /// Add a sample job history and its `slurm.conf` to Your files.
+    OpenSampleFiles,
     /// Start a run with the imported trace.
     RunImported {
         /// The cluster to run it on.
         fleet: FleetChoice,
     },
-    /// Close the import report.
+    /// Leave Your files.
     CloseImport,
-    /// An action in the import dialog.
+    /// An action in Your files.
     Import(ImportIntent),
     /// Start the default scenario with this seed.
     NewRun {
@@ -257,9 +259,9 @@ pub enum Intent {
     Raft(RaftIntent),
     Lab(LabIntent),
     Compare(CompareIntent),
-    /// An action in the Script view.
+    /// An action in Write a scheduler.
     Script(ScriptIntent),
-    /// An action in the Forecast view.
+    /// An action in the forecast.
     Now(NowIntent),
     Export(ExportIntent),
     /// Open the dialog with a link to the current view.

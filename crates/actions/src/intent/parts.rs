@@ -107,14 +107,22 @@ pub enum BoardIntent {
     Undo,
 }
 
-/// What a visitor may ask of the Script view.
+/// What a visitor may ask of the script editor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ScriptIntent {
-    /// Opens the view, and moves the focus to its editor.
+    /// Opens Write a scheduler on the current run, and moves the focus to its editor.
     Edit,
     /// Scores this script, and then lets it schedule the cluster if it had no error.
     Run(Arc<str>),
+    /// Runs an earlier attempt again, with the backfill setting that it had.
+    Restore { script: Arc<str>, backfill: bool },
+    /// Runs the text that is in the editor.
+    Submit,
+    /// Shows the next hint, or hides them all after the last.
+    Hint,
+    /// Puts the example with this index into the editor.
+    Example(usize),
     /// Stops scoring.
     Cancel,
     /// Puts the last script that worked back into the editor.

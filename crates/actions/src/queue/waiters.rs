@@ -112,7 +112,7 @@ impl Waiter {
     pub fn expected(&self) -> Expected {
         match &self.assessment {
             Some(Assessment { start: None, .. }) => {
-                Expected::Unknown("The snapshot doesn't show when it could start. See the Forecast view.")
+                Expected::Unknown("The snapshot doesn't show when it could start. See the forecast.")
             }
             _ => Expected::of(self.planned, &self.why),
         }

@@ -61,8 +61,9 @@ pub enum SceneRun {
     Custom { opens_at: SimTime },
     /// The scene covers the cluster, which stands still behind it, and plays its own [`Steps`](super::Steps).
     Covered,
-    /// Another scene's run, while Details shows this tab.
-    TabOf(Scene, Tab),
+    /// The scene works on whichever run is open, such as a lab or the visitor's own cluster. Its card starts the run of the
+    /// `default` scene. Links, keys and labs open it on any other run as `tab`.
+    Any { default: Scene, tab: Tab },
 }
 
 /// The picture on a scene's card.

@@ -18,6 +18,7 @@
 
 mod cluster;
 mod definition;
+mod forecast;
 mod hall;
 mod inference;
 pub mod jobs;
@@ -50,6 +51,7 @@ macro_rules! scene_list {
             Jobs => jobs,
             Quotas => quotas,
             Nvl72 => nvl72,
+            Forecast => forecast,
             Scheduler => scheduler,
         }
     };
@@ -103,7 +105,7 @@ impl Scene {
     pub fn plan(self) -> Option<ClusterPlan> {
         match self.definition().run {
             SceneRun::Generated { plan, .. } => Some(plan()),
-            SceneRun::TabOf(scene, _) => scene.plan(),
+            SceneRun::Any { default, .. } => default.plan(),
             SceneRun::Custom { .. } | SceneRun::Covered => None,
         }
     }
@@ -122,9 +124,10 @@ impl Scene {
         plan.entries().eq(given.plan.entries())
     }
 
-    /// The scene that the visitor is in while this one is open and Details shows `tab`.
-    pub fn with_tab(self, tab: Option<Tab>) -> Scene {
-        let is_shown = |other: &Scene| matches!(other.definition().run, SceneRun::TabOf(scene, own) if (scene, Some(own)) == (self, tab));
-        Self::ALL.into_iter().find(is_shown).unwrap_or(self)
+    /// The scene that a tab's name stands for, if it isn't a view in Details.
+    pub fn of_tab(tab: Tab) -> Option<Scene> {
+        Self::ALL
+            .into_iter()
+            .find(|scene| matches!(scene.definition().run, SceneRun::Any { tab: own, .. } if own == tab))
     }
 }

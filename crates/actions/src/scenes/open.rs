@@ -48,7 +48,7 @@ impl OpenScene {
         let stays = match self.id.definition().run {
             SceneRun::Generated { .. } => self.id.generates(source),
             SceneRun::Custom { .. } => true,
-            SceneRun::Covered | SceneRun::TabOf(..) => false,
+            SceneRun::Covered | SceneRun::Any { .. } => false,
         };
         stays.then(|| self.keys().open())?
     }

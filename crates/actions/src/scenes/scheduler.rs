@@ -1,4 +1,4 @@
-//! Write a scheduler: the small cluster, with the script editor open.
+//! Write a scheduler: a script editor beside the cluster that it schedules.
 
 use super::{Definition, Scene, SceneRun};
 use crate::intent::Tab;
@@ -9,6 +9,6 @@ pub(super) static DEFINITION: Definition = Definition {
         "scheduler",
         "Write a scheduler",
         "Change one line and try to beat Slurm.",
-        SceneRun::TabOf(Scene::Cluster, Tab::Script),
+        SceneRun::Any { default: Scene::Cluster, tab: Tab::Script },
     )
 };

@@ -95,7 +95,7 @@ pub struct LabView {
     /// Each goal, and whether it is met.
     pub goals: Vec<(String, bool)>,
     pub settings: Vec<(String, Vec<Control>)>,
-    /// The script to write, which the Script view shows.
+    /// The script to write, which the editor shows.
     pub task: Option<Task>,
     pub measured: Option<Measured>,
     /// Further reading, as titles and addresses.

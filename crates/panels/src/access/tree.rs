@@ -8,8 +8,10 @@ use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 16] = [
+const REGIONS: [(&str, &str); 19] = [
     ("caption", "What is happening"),
+    ("files", "Your files"),
+    ("forecast", "Forecast"),
     ("diagram", "Diagram"),
     ("verdict", "Your answer"),
     ("worksheet", "Lab"),
@@ -18,6 +20,7 @@ const REGIONS: [(&str, &str); 16] = [
     ("pen hint", "Draw a partition"),
     ("actions", "Actions"),
     ("add job", "Queue"),
+    ("editor", "Editor"),
     ("jobs", "Job table"),
     ("strip", "Scene chart"),
     ("metrics", "Metrics"),

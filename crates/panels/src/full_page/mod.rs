@@ -1,6 +1,5 @@
-//! The pages that cover the cluster: Learn, the glossary, Scenes, and Your own files.
+//! The pages that cover the cluster: Learn, the glossary and Scenes.
 
-mod files;
 mod learn;
 mod scenes;
 
@@ -36,7 +35,8 @@ pub fn full_page_ui(ctx: &Context, view: FullPageView<'_>) {
         FullPage::Learn => learn::course(view.learn, view.behind),
         FullPage::Glossary => learn::glossary(view.learn),
         FullPage::Scenes => scenes::scenes(ctx, view.scene, view.behind),
-        FullPage::Files => files::files(),
+        // It has the frame of a scene.
+        FullPage::Files => return,
     };
 
     let close = Intent::ShowPage((view.page == FullPage::Glossary).then_some(FullPage::Learn));

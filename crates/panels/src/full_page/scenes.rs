@@ -40,7 +40,7 @@ const GROUPS: [(&str, [Card; 4]); 3] = [
         "Ask your own questions",
         [
             Card::Files,
-            Card::Tool(Tab::Now, "forecast", "Get a forecast from a queue snapshot."),
+            Card::Scene(Scene::Forecast),
             Card::Tool(Tab::Compare, "compare", "Run the same jobs in two ways."),
             Card::Scene(Scene::Scheduler),
         ],

@@ -57,7 +57,7 @@ impl<'a> Parts<'a> {
         let board = lab.and_then(|lab| lab.board.as_ref());
         let has_caption = controls != Controls::None || view.state.captions();
         // A close-up needs the room and has its own cards, and an embed without a caption is only a picture.
-        let is_overview = has_caption && view.state.open_node.is_none() && !view.shows_attempts();
+        let is_overview = has_caption && view.state.open_node.is_none() && view.scene.panel.is_none();
         let lead = view.scene.lead.as_ref().filter(|_| is_overview);
         let contents = Contents {
             controls,
@@ -89,14 +89,16 @@ impl<'a> Parts<'a> {
             quiz: lab.is_some_and(|lab| lab.quiz.is_some()),
             investigation: investigation.is_some(),
             focused: lab.is_some_and(|lab| lab.is_focused) || view.scene.cover.is_some(),
-            details: view.tab.is_some(),
+            details: view.tab.is_some() || view.docks_editor(),
             details_width: page.details_width,
-            attempts: view.shows_attempts(),
+            scene_panel: view.scene.panel.is_some() && !view.docks_editor(),
             lead: lead.is_some(),
             table: view.scene.table.is_some(),
             wide_control: view.scene.name.is_some(),
         };
-        let layout = places(ctx.content_rect(), contents);
+        let mut layout = places(ctx.content_rect(), contents);
+        // Such a panel has its own bar.
+        layout.bar.take_if(|_| view.hides_run());
 
         let backdrop = UiColours::of_context(ctx).backdrop;
         let mut parts =
@@ -212,7 +214,11 @@ impl<'a> Parts<'a> {
     /// The cards explain the scene, so they go when it does.
     pub(super) fn cards(&self) -> Option<&'a Cards> {
         let Contents { diagram, quiz, investigation, lead, .. } = self.contents;
-        let are_hidden = diagram || quiz || investigation || lead && self.view.selected.is_none();
+        let are_hidden = self.contents.scene_panel
+            || diagram
+            || quiz
+            || investigation
+            || lead && self.view.selected.is_none();
         (!are_hidden).then_some(&self.view.cards)
     }
 

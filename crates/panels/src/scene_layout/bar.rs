@@ -109,6 +109,7 @@ fn row_ui(ui: &Ui, controls: &[&SceneControl], room: Rect, kind: Row, out: &mut 
 
 const fn full_button(button: &Button, look: Look) -> Control<'static> {
     Control::new(button.name, look).icon(Some(match button.icon {
+        ButtonIcon::None => return Control::new(button.name, look),
         ButtonIcon::Cross => Icon::Close,
         ButtonIcon::Crown => Icon::Crown,
         ButtonIcon::Partition => Icon::Partition,

@@ -49,6 +49,8 @@ pub struct SceneBuilder {
     /// The open node and the selection, whose hardware is drawn in more detail.
     pub subject: Subject,
     pub staging: Staging,
+    /// The nodes to mark instead of the scheduler's reservation.
+    pub awaited: Option<Reservation>,
     stalls: Vec<Stall>,
     job_colours: JobColours,
     traffic: traffic::TrafficCache,
@@ -107,7 +109,7 @@ impl SceneBuilder {
         animations.extend(self.losses(world, messages));
         let (queue, staging, first_index) = (self.queue(world), self.staging, control::first_index(world));
         self.stalls = world.stalls().collect();
-        let awaited = staging.shows_gap.then(|| first_reservation(world)).flatten();
+        let awaited = self.awaited.clone().or_else(|| staging.shows_gap.then(|| first_reservation(world))?);
         let mut services = services(world);
         if !staging.shows_services && services.iter().all(|service| service.state == ServiceState::Up) {
             services.clear();
@@ -159,6 +161,15 @@ impl SceneBuilder {
         if staging.shows_cables && has_room {
             scene.spines = vec![glows, glows * 0.8];
         }
+        scene
+    }
+
+    /// A cluster that hasn't started yet, with these jobs in its queue.
+    pub fn preview(&mut self, world: &World, jobs: &[Job]) -> SceneState {
+        let mut scene = self.scene(world, false);
+        scene.queue.extend(
+            jobs.iter().map(|job| footprint::waiting(world, &job.spec, self.accounts().color_of(&job.spec))),
+        );
         scene
     }
 

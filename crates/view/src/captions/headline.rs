@@ -26,12 +26,11 @@ pub fn headline(world: &World, controls: Controls, coloring: Colouring, has_touc
     let unit = unit(world.fleet());
     let key = format!("Lit tiles are {unit}s at work, colored by {}.", coloring.name());
     if world.environment().initial.is_some() {
-        let body =
-            "Press Play to see what could happen next. The Forecast view shows the range of start times.";
+        let body = "Press Play to see what could happen next. The forecast shows the range of start times.";
         if is_at_snapshot(world) {
             return Caption::new(Topic::Headline, AT_SNAPSHOT, body);
         }
-        let body = "The Forecast view shows the range of start times.";
+        let body = "The forecast shows the range of start times.";
         return Caption::new(Topic::Headline, "This is one possible outcome for your cluster.", body);
     }
     if controls == Controls::None {

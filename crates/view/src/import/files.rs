@@ -1,4 +1,4 @@
-//! Describes the user's files for the import dialog, notices and scripts.
+//! Describes the user's files for their cards, notices and scripts.
 
 use std::sync::Arc;
 
@@ -12,18 +12,17 @@ use switchyard_inputs::site_files::Role;
 use switchyard_lessons::incident::Incident;
 use switchyard_settings::quotas::team_names;
 
-use super::ImportDialog;
+use super::FileList;
 use super::size::describe_offer;
 
 /// Maximum number of files mentioned in a notice.
 const MOST_TOLD: usize = 4;
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct Dialog {
-    /// The list of files. `None` while a run is loading.
-    pub files: Option<Arc<FilesView>>,
-    /// The fraction read so far, and a progress label.
-    pub progress: Option<(f32, String)>,
+/// The trace that would be replayed.
+#[derive(Debug, PartialEq, Eq)]
+pub struct ChosenTrace {
+    pub name: Arc<str>,
+    pub has_skipped_rows: bool,
 }
 
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -40,6 +39,13 @@ pub struct FilesView {
     pub hint: &'static str,
     /// Whether the New cluster form can use any of the files.
     pub can_plan: bool,
+    /// The name of the newest lab, or of the scenario if that has its trace.
+    pub playable: Option<Arc<str>>,
+    pub trace: Option<ChosenTrace>,
+    /// Whether the trace records when its jobs started.
+    pub has_waits: bool,
+    /// The name of the main file among those that describe the cluster.
+    pub configuration: Option<Arc<str>>,
 }
 
 #[derive(Debug, PartialEq, Eq, Serialize)]
@@ -48,6 +54,9 @@ pub struct FileRow {
     pub standing: Standing,
     /// The file's type, or why it was skipped.
     pub role: String,
+    /// The file's type in a few words.
+    #[serde(skip)]
+    pub kind: &'static str,
     /// The button label for [`Use`](switchyard_engine::import::ImportIntent::Use), where that would change something.
     #[serde(skip)]
     pub action: Option<&'static str>,
@@ -64,6 +73,8 @@ pub enum Standing {
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Section {
+    /// The file on whose card it is.
+    pub file: Arc<str>,
     pub title: String,
     pub lines: Vec<String>,
 }
@@ -78,22 +89,9 @@ pub enum ImportView {
     Read(TraceReport),
 }
 
-impl FilesView {
-    /// A summary of the list, for screens too small to show all of it.
-    pub fn tally(&self) -> String {
-        let refused = self.rows.iter().filter(|row| row.standing == Standing::Refused).count();
-        let notes: usize = self.sections.iter().map(|section| section.lines.len()).sum();
-        let parts = [
-            (refused > 0).then(|| format!("{refused} of {} skipped", self.rows.len())),
-            (notes > 0).then(|| count(notes as u64, "note")),
-        ];
-        parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
-    }
-}
-
 type Said = (Standing, String, Option<&'static str>);
 
-impl ImportDialog {
+impl FileList {
     pub(super) fn files_view(&self) -> FilesView {
         let rows: Vec<FileRow> = self.entries().iter().map(|entry| self.row(entry)).collect();
         let mut problems = self.problems.clone();
@@ -125,17 +123,42 @@ impl ImportDialog {
             _ if self.queues().is_some() => {
                 "Add a job trace or a kubectl dump, or generate jobs for these queues."
             }
-            _ => {
-                "Add a trace (sacct, SWF, CSV or JSON), a folder containing slurm.conf, a queue snapshot, a \
-                 scenario or a lab. For a closer replay, add the output of sacctmgr show event and sacctmgr show \
-                 reservation, each with Start=DATE. Your files never leave the browser."
-            }
+            _ => "Add a job trace, a folder with slurm.conf, or a queue snapshot.",
         };
         let can_plan = !offers.is_empty()
             || self.site().is_some()
             || self.hardware().is_some()
             || self.queues().is_some();
-        FilesView { problems, rows, sections: self.sections(&offers), offers, size, hint, can_plan }
+        let trace = self.trace().map(|trace| ChosenTrace {
+            name: trace.file.as_str().into(),
+            has_skipped_rows: !trace.skipped.is_empty(),
+        });
+        let scenario =
+            self.scenario().filter(|_| matches!(self.scenario_source(), Some(Ok(_)))).map(|(file, _)| file);
+        let lab = self.entries().iter().rfind(|entry| entry.kind == Some(Kind::Lab)).map(|entry| &entry.file);
+        let playable = lab.or(scenario).map(|file| Arc::clone(&file.name));
+        let has_waits = self.trace().is_some_and(|trace| trace.has_waits);
+        let configuration = self.configuration().map(|file| Arc::clone(&file.name));
+        FilesView {
+            problems,
+            rows,
+            sections: self.sections(&offers),
+            offers,
+            size,
+            hint,
+            can_plan,
+            playable,
+            trace,
+            has_waits,
+            configuration,
+        }
+    }
+
+    fn configuration(&self) -> Option<&InputFile> {
+        let site = self.site()?;
+        site.fleet_file
+            .as_ref()
+            .or_else(|| site.files.iter().find(|file| matches!(site.role(file), Role::Main)))
     }
 
     fn row(&self, Entry { file, kind, .. }: &Entry) -> FileRow {
@@ -187,7 +210,14 @@ impl ImportDialog {
             }
             Some(Kind::Site | Kind::Fleet | Kind::Refused(_)) => self.site_row(file),
         };
-        FileRow { name: Arc::clone(&file.name), standing, role, action }
+        let kind = match kind {
+            _ if standing == Standing::Refused => "Can't be used",
+            Some(Kind::Trace(trace)) if trace.has_waits => "Job history",
+            Some(Kind::Trace(_)) => "Job trace",
+            Some(Kind::Site) if self.configuration() == Some(file) => "Cluster and scheduler",
+            _ => "",
+        };
+        FileRow { name: Arc::clone(&file.name), standing, role, kind, action }
     }
 
     fn site_row(&self, file: &InputFile) -> Said {
@@ -228,10 +258,14 @@ impl ImportDialog {
 
     fn sections(&self, offers: &[FleetOffer]) -> Vec<Section> {
         let mut sections: Vec<Section> = Vec::new();
-        let mut add = |title: String, lines: Vec<String>| {
+        let mut add = |file: Option<&InputFile>, title: String, lines: Vec<String>| {
             let lines: Vec<_> =
                 lines.iter().filter(|line| !line.is_empty()).map(|line| with_period(line)).collect();
-            sections.extend((!lines.is_empty()).then_some(Section { title, lines }));
+            sections.extend(file.filter(|_| !lines.is_empty()).map(|file| Section {
+                file: Arc::clone(&file.name),
+                title,
+                lines,
+            }));
         };
         let told = |lines: &[ReportLine], lead: &str, thing: &str| -> Vec<String> {
             let one = |ReportLine { count, words, first }: &_| {
@@ -241,6 +275,7 @@ impl ImportDialog {
         };
         if let Some(TraceReport { file, skipped, changed, unused, notes, .. }) = self.trace() {
             add(
+                self.traces().last(),
                 format!("Notes on {file}"),
                 [
                     told(skipped, "Skipped ", "row"),
@@ -255,7 +290,11 @@ impl ImportDialog {
         if let Some(site) = self.site().filter(|_| self.read_snapshot().is_none()) {
             // The first notes are about ignored files, whose rows already give the reason.
             let in_rows = site.unused.iter().filter(|(_, why)| why.is_some()).count();
-            add("Notes on slurm.conf".to_owned(), site.notes.iter().skip(in_rows).cloned().collect());
+            add(
+                self.configuration().or(site.files.first()),
+                "Notes on slurm.conf".to_owned(),
+                site.notes.iter().skip(in_rows).cloned().collect(),
+            );
         }
         for offer in offers {
             let title = match offer.choice {
@@ -265,7 +304,12 @@ impl ImportDialog {
                 FleetChoice::Derived => "On the trace's cluster",
                 FleetChoice::Yard => "On the default cluster",
             };
-            add(title.to_owned(), [told(&offer.changed, "", "job"), offer.notes.clone()].concat());
+            let file = match offer.choice {
+                FleetChoice::Now => self.read_snapshot().and_then(|source| source.files().next()),
+                FleetChoice::Described => self.configuration().or(self.traces().last()),
+                FleetChoice::Derived | FleetChoice::Yard => self.traces().last(),
+            };
+            add(file, title.to_owned(), [told(&offer.changed, "", "job"), offer.notes.clone()].concat());
         }
         sections
     }

@@ -1,6 +1,7 @@
-//! The "Your files" dialog: when it is open, and what it shows.
+//! The files that the visitor has opened, and whether Your files shows them.
 
 mod files;
+mod preview;
 mod size;
 #[cfg(test)]
 mod tests;
@@ -8,16 +9,17 @@ mod tests;
 use std::ops::Deref;
 use std::sync::Arc;
 
-pub use files::{Dialog, FileRow, FilesView, ImportView, Section, Standing};
+pub use files::{ChosenTrace, FileRow, FilesView, ImportView, Section, Standing};
+pub use preview::{Arrivals, Preview, PreviewCluster};
 pub use size::{parse_size, size_prompt};
 use switchyard_engine::import::{Answer, Import, ImportIntent, MOST_FILES, Play, Request};
 use switchyard_engine::run_source::{BrowserClock, RunSource};
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 
-/// The opened files with their dialog. It lends the files read-only, so that every change also updates the dialog.
+/// The opened files with their descriptions. It lends the files read-only, so that every change also updates those.
 #[derive(Debug, Default)]
-pub struct ImportDialog {
+pub struct FileList {
     import: Import,
     is_open: bool,
     /// Whether it stays open when the next run starts, because it has more to say.
@@ -27,7 +29,7 @@ pub struct ImportDialog {
     report: Option<ImportView>,
 }
 
-impl Deref for ImportDialog {
+impl Deref for FileList {
     type Target = Import;
 
     fn deref(&self) -> &Import {
@@ -35,8 +37,8 @@ impl Deref for ImportDialog {
     }
 }
 
-impl ImportDialog {
-    /// Adds files that were opened together at this time, and opens the dialog.
+impl FileList {
+    /// Adds files that were opened together at this time, and opens Your files.
     pub fn add(&mut self, files: Vec<InputFile>, clock: BrowserClock) {
         self.import.clock = Some(clock);
         let explain = |InputFile { name, .. }| {
@@ -118,7 +120,7 @@ impl ImportDialog {
         self.view.problems.is_empty() && self.view.rows.iter().all(|row| row.standing != Standing::Refused)
     }
 
-    /// The dialog's contents, or `None` while it is closed.
+    /// The list, or `None` while Your files is closed.
     pub fn view(&self) -> Option<Arc<FilesView>> {
         self.is_open.then(|| Arc::clone(&self.view))
     }
@@ -127,12 +129,12 @@ impl ImportDialog {
         &self.view.rows
     }
 
-    /// The result of the latest import, or `None` while the dialog is closed.
+    /// The result of the latest import, or `None` while Your files is closed.
     pub fn report(&self) -> Option<&ImportView> {
         self.report.as_ref().filter(|_| self.is_open)
     }
 
-    /// Whether the dialog is open and the latest import didn't fail. A script whose file was refused must not get the run of an
+    /// Whether Your files is open and the latest import didn't fail. A script whose file was refused must not get the run of an
     /// earlier file.
     pub const fn is_on_offer(&self) -> bool {
         self.is_open && !matches!(self.report, Some(ImportView::Failed { .. }))

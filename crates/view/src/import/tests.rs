@@ -28,7 +28,7 @@ fn unread(files: &[File<'_>]) -> Vec<InputFile> {
 }
 
 /// Each reply goes through JSON, as it does on its way from a worker.
-fn read(import: &mut ImportDialog) -> (String, Option<Play>) {
+fn read(import: &mut FileList) -> (String, Option<Play>) {
     while let Some(request) = import.request() {
         let mut receiver = Receiver::new(request.clone());
         let reply = Reader::default().handle(&request, &mut |output| {
@@ -42,27 +42,27 @@ fn read(import: &mut ImportDialog) -> (String, Option<Play>) {
     import.finish().unwrap()
 }
 
-fn add(import: &mut ImportDialog, files: &[File<'_>]) -> (String, Option<Play>) {
+fn add(import: &mut FileList, files: &[File<'_>]) -> (String, Option<Play>) {
     import.add(unread(files), CLOCK);
     read(import)
 }
 
-fn of(files: &[File<'_>]) -> ImportDialog {
-    let mut import = ImportDialog::default();
+fn of(files: &[File<'_>]) -> FileList {
+    let mut import = FileList::default();
     add(&mut import, files);
     import
 }
 
-fn apply(import: &mut ImportDialog, intent: &ImportIntent) {
+fn apply(import: &mut FileList, intent: &ImportIntent) {
     import.apply(intent);
     read(import);
 }
 
-fn standings(import: &ImportDialog) -> Vec<Standing> {
+fn standings(import: &FileList) -> Vec<Standing> {
     import.rows().iter().map(|row| row.standing).collect()
 }
 
-fn machines(import: &ImportDialog) -> &str {
+fn machines(import: &FileList) -> &str {
     import.view.offers[0].about.split_once(", ").unwrap().1
 }
 
@@ -86,7 +86,7 @@ fn a_trace_is_reported_by_reason_and_offered_two_clusters() {
         ["1 rack, 2 nodes, 16 CPUs", "8 racks, 32 nodes, 256 GPUs"]
     );
     assert!(fleets[0].changed.is_empty() && !fleets[1].changed.is_empty());
-    let (news, _) = add(&mut ImportDialog::default(), &[("t.swf", &SWF.replace("5 -1 8", "5 x 8"))]);
+    let (news, _) = add(&mut FileList::default(), &[("t.swf", &SWF.replace("5 -1 8", "5 x 8"))]);
     assert!(
         news.starts_with("t.swf: read 2 jobs. Skipped 1 row with errors: t.swf, line 3, field 4"),
         "{news}"
@@ -124,7 +124,7 @@ fn a_guessed_cluster_is_called_a_guess_and_takes_its_real_size() {
 fn the_order_of_files_and_whether_they_come_together_change_nothing() {
     for order in (0..120).step_by(5) {
         let (mut left, mut code) = (vec![JOBS, MAIN, NODES, GRES, NOTES], order);
-        let (mut files, mut apart) = (Vec::new(), ImportDialog::default());
+        let (mut files, mut apart) = (Vec::new(), FileList::default());
         for count in (1..=5).rev() {
             files.push(left.remove(code % count));
             add(&mut apart, &files[5 - count..]);
@@ -174,7 +174,7 @@ fn of_several_traces_or_clusters_the_last_counts_until_another_is_chosen() {
 #[test]
 fn after_a_refusal_the_visitor_is_offered_the_earlier_trace_and_a_script_is_not() {
     let mut import = of(&[JOBS, NOTES]);
-    assert!(import.is_on_offer() && import.view.tally().starts_with("1 of 2 skipped · "));
+    assert!(import.is_on_offer() && standings(&import) == [Used, Refused]);
     let (news, _) = add(&mut import, &[("b.csv", "foo,bar,baz\n1,2,3\n")]);
     assert!(
         news.contains("rename the columns") && news.contains("foo,bar,baz") && !news.contains("--"),
@@ -306,7 +306,7 @@ fn the_offer_warns_of_work_that_the_partitions_time_limit_cuts_off() {
 }
 
 #[test]
-fn a_canceled_cluster_is_read_when_the_dialog_opens_again() {
+fn a_canceled_cluster_is_read_when_the_list_opens_again() {
     let mut import = of(&[JOBS, MAIN, NODES, GRES]);
     import.apply(&ImportIntent::Remove(GRES.0.into()));
     assert!(matches!(import.request(), Some(Request::Sites(_))));

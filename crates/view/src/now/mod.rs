@@ -1,14 +1,16 @@
-//! The Forecast view: a snapshot of a real cluster played forward, as `switchyard now` does it.
+//! The forecast: a snapshot of a real cluster played forward, as `switchyard now` does it.
 //!
 //! [`NowState`] lives in the page and a [`Forecaster`] in a web worker; [`Question`] and [`Step`] go between them.
 
 mod acts;
+mod blockers;
 mod state;
 #[cfg(test)]
 mod tests;
 
 use std::sync::Arc;
 
+pub use blockers::{Blocker, Blockers};
 pub use state::NowState;
 pub use switchyard_forecast::{
     Answer, Change, ChangeKind, Forecaster, LIMIT_BASED_START, Line, LiveCluster, Question, Range, Row,
@@ -56,13 +58,17 @@ pub struct NowView {
     /// The cluster read from the snapshot, if there is one.
     pub live: Option<Arc<LiveCluster>>,
     pub find: String,
-    /// The changes made in this tab.
+    /// The changes made under What if.
     pub changes: Vec<Change>,
     /// Why the last change was refused, or the forecast failed.
     pub problem: Option<String>,
     /// A note on how the forecast relates to the scene, once the scene has changed.
     pub scene_note: &'static str,
     pub answer: Option<Arc<Answer>>,
+    /// Whether the answer is about the whole queue, rather than a job or a search.
+    pub is_about_queue: bool,
+    /// What the answer's job is waiting for, unless a what-if may have changed that.
+    pub blockers: Option<Arc<Blockers>>,
     /// The answer's queues, with a caption that says which moment they show.
     pub queues: Option<Arc<(&'static str, QueuesView)>>,
     /// Whether the answer is to an earlier question.
@@ -76,6 +82,12 @@ pub struct NowView {
 }
 
 impl NowView {
+    /// The row of the pending job that the answer is about.
+    pub fn row(&self) -> Option<&Row> {
+        let answer = self.answer.as_deref()?;
+        answer.rows.iter().find(|row| Some(row.job) == answer.job)
+    }
+
     /// Where a moment lies on the axis, from 0 to 1.
     pub fn on_axis(&self, at: SimTime) -> f32 {
         let now = self.live.as_ref().map_or(at, |live| live.initial.at);

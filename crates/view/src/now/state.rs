@@ -1,4 +1,4 @@
-//! What the visitor asks in the Forecast view, and what the worker has answered.
+//! What the visitor asks of the forecast, and what the worker has answered.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use switchyard_format::{capital, quoted};
 use switchyard_model::{JobId, Price, SimDuration};
 use switchyard_sim::Intervention;
 
-use super::{Answer, Change, ChangeKind, LiveCluster, NowView, Question, Step, acts};
+use super::{Answer, Blockers, Change, ChangeKind, LiveCluster, NowView, Question, Step, acts};
 use crate::queues::QueuesView;
 
 /// Maximum number of jobs listed. The rest can be found by searching.
@@ -64,9 +64,20 @@ impl NowState {
         std::mem::replace(&mut self.price, price) != price
     }
 
-    /// Focuses the tab on the job selected in the scene.
+    /// Focuses the forecast on the job selected in the scene.
     pub fn select(&mut self, job: Option<JobId>) {
         self.job = job.filter(|job| self.live().is_some_and(|live| live.reported(*job).is_some()));
+        self.list_selected_job();
+    }
+
+    /// A pending job's times come with its row, so this searches for a selected job that the list leaves out.
+    fn list_selected_job(&mut self) {
+        if let (Some(job), Some(live), Some(answer)) = (self.job, &self.view.live, &self.view.answer)
+            && live.reported(job).is_some_and(|reported| reported.started.is_none())
+            && answer.rows.iter().all(|row| row.job != job)
+        {
+            self.view.find = live.label(job);
+        }
     }
 
     /// Syncs with the scene's actions. `has_moved` is whether the scene has advanced past the snapshot's time.
@@ -138,7 +149,13 @@ impl NowState {
                 let news = (!asked.remedies).then(|| format!("{} {what_if}{costs}", answer.headline));
                 self.view.queues = queues(self.live()?, &answer).map(Arc::new);
                 self.view.axis = axis(self.live()?, &answer);
+                let (seed, draws) = (asked.seed, answer.draws);
+                self.view.is_about_queue = asked.job.is_none() && asked.find.is_empty();
                 (self.view.answer, self.answered) = (Some(answer.into()), Some(asked));
+                let row = self.view.row().filter(|row| row.beside.is_empty() && row.unknowns.is_empty());
+                self.view.blockers =
+                    row.and_then(|row| Blockers::of(self.live()?, row, seed, draws)).map(Arc::new);
+                self.list_selected_job();
                 news
             }
             Err(why) => {

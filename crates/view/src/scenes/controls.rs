@@ -56,6 +56,7 @@ pub struct Button {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ButtonIcon {
+    None,
     Cross,
     Crown,
     Partition,

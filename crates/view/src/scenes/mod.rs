@@ -5,11 +5,14 @@
 
 mod cluster;
 mod controls;
+pub mod files;
+pub mod forecast;
 mod hall;
 mod inference;
 mod jobs;
 mod nvl72;
 mod own_caption;
+mod panel;
 mod quotas;
 pub mod raft;
 mod scheduler;
@@ -28,9 +31,12 @@ use switchyard_sim::World;
 
 pub use self::controls::{Button, ButtonIcon, Choice, Clicker, Menu, SceneControl};
 pub use self::jobs::TableView;
+pub(crate) use self::own_caption::ending;
+pub use self::panel::ScenePanel;
 use crate::captions::{Caption, LabLink};
 use crate::cost::Cost;
 use crate::job_colors::JobColours;
+use crate::now::NowView;
 use crate::situation::Situation;
 use crate::staging::Staging;
 use crate::tape::TapeView;
@@ -48,6 +54,8 @@ pub struct SceneView {
     pub cover: Option<Cover>,
     /// A diagram of replicas and their messages, which is drawn over the cluster.
     pub replicas: Option<Arc<raft::RaftStage>>,
+    /// Takes the place of the metrics, the leading number and the strip.
+    pub panel: Option<ScenePanel>,
     pub lead: Option<Lead>,
     pub strip: Option<Strip>,
     /// An editable table of jobs, which is laid out together with the strip.
@@ -161,6 +169,8 @@ pub struct Run<'a> {
     /// The moment that the run is hurrying to.
     pub goal: Option<SimTime>,
     pub colors: &'a JobColours,
+    /// What the forecast's worker has answered.
+    pub forecast: Option<&'a Arc<NowView>>,
 }
 
 impl<'a> Run<'a> {
@@ -234,6 +244,9 @@ impl SceneViewer {
         may_follow: bool,
     ) -> SceneView {
         let mut view = self.model.view(run, now, story);
+        if view.panel.is_some() {
+            return view;
+        }
         // An aside explains the live charts' comparison, which a scene with its own leading number doesn't show.
         if view.lead.is_some()
             && let Some(caption) =

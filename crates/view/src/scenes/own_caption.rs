@@ -34,7 +34,7 @@ pub(super) fn unless_upstaged(
 }
 
 /// The buttons of a caption that states a story's result.
-pub(super) fn ending(next: Scene) -> [Offer; 2] {
+pub(crate) fn ending(next: Scene) -> [Offer; 2] {
     [
         Offer::new("Share", Intent::Share),
         Offer::new(format!("Next: {}", next.title()), Intent::OpenScene(next)),

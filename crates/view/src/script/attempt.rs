@@ -1,9 +1,9 @@
-//! A lab's challenge: the verdict on the last script, and the JSON that `web/shell/script/attempts.mjs` stores and plots.
+//! A challenge: the verdict on the last script, and the JSON that `web/shell/script/attempts.mjs` stores and plots.
 
 use serde_json::{Value, json};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::words::counted;
-use switchyard_engine::compare::scoreboard::{RIVALS, Score, Scores};
+use switchyard_engine::compare::scoreboard::{BASELINE, RIVALS, Score, Scores};
 use switchyard_format::{rounded, spelled};
 use switchyard_lessons::lab::Challenge;
 use switchyard_scheduler::Script;
@@ -96,10 +96,16 @@ impl Judge<'_> {
 
 impl ScriptState {
     fn judge(&self) -> Option<Judge<'_>> {
-        let (challenge, scores) = (self.challenge.as_deref()?, self.scores.as_ref()?);
+        let (challenge, scores) = (self.goal(), self.scores.as_ref()?);
         let bounds = challenge.bounds(&scores.rivals);
         let goals = [MEAN, LONGEST].map(|axis| Some(bounds.iter().find(|(index, _)| *index == axis)?.1));
         Some(Judge { challenge, scores, goals, mistake: self.mistake.as_deref() })
+    }
+
+    /// The most that the mean and the longest wait may be, in seconds.
+    pub(super) fn limits(&self) -> Option<[f64; 2]> {
+        let [mean, longest] = self.judge()?.goals;
+        Some([mean?, longest?])
     }
 
     /// The goal until the visitor has run a script, and then the verdict.
@@ -111,7 +117,7 @@ impl ScriptState {
 
     /// Replaces the caption of a lab's step, whose text is `instructions`.
     pub fn challenge_caption(&self, instructions: &str, world: &World, is_open: bool) -> Option<Caption> {
-        let judge = self.judge()?;
+        let judge = self.challenge.as_ref().and_then(|_| self.judge())?;
         let goal = format!("Challenge {}: {}", self.position.0, judge.goal());
         let mut caption = if let Some(failure) = &self.failure {
             Caption { body: goal, ..self.failure_caption(failure, world, true) }
@@ -142,7 +148,8 @@ impl ScriptState {
                 "script": script.text(),
                 "waits": judge.waits(score),
                 "is_met": self.is_met(),
-                "is_attempt": self.is_attempt,
+                "is_attempt": self.is_attempt || self.challenge.is_none(),
+                "backfill": self.has_backfill,
                 "histogram": judge.histogram(score[LONGEST]),
                 "job": scores.longest.filter(|longest| longest.start > longest.submit).map(|longest| longest.job.to_string()),
             })
@@ -153,6 +160,7 @@ impl ScriptState {
             "headline": self.headline(&judge),
             "jobs": counted(scores.jobs as u64, "job"),
             "goals": judge.goals.map(|goal| goal.map(|secs| json!({ "secs": secs, "text": rounded(secs) }))),
+            "baseline": BASELINE,
             "rivals": Vec::from_iter(rivals),
             "result": result,
         }))

@@ -1,4 +1,6 @@
-//! What the Script view shows, as the JSON that `web/shell/script/main.mjs` describes.
+//! What the editor shows, as the JSON that `web/shell/script/main.mjs` describes.
+
+use std::sync::LazyLock;
 
 use serde_json::{Value, json};
 use switchyard_actions::words::counted;
@@ -14,7 +16,7 @@ use super::{ScriptState, fields};
 const STARTER: usize = 1;
 
 /// The challenge outside a lab.
-pub(super) fn open_challenge() -> Challenge {
+static OPEN_CHALLENGE: LazyLock<Challenge> = LazyLock::new(|| {
     let hints = [
         "Starting short jobs first lowers the mean wait, and so does the Backfill switch.",
         "To protect long jobs, let the priority grow with `job.pending_minutes`.",
@@ -26,14 +28,22 @@ pub(super) fn open_challenge() -> Challenge {
         hints: hints.map(str::to_owned).into(),
         ..Challenge::default()
     }
+});
+
+/// The name and text of each example.
+pub fn examples() -> impl Iterator<Item = [&'static str; 2]> {
+    Script::EXAMPLES.iter().chain(&Script::PREEMPTIVE_EXAMPLES).map(|example| [example.name, example.text])
 }
 
 impl ScriptState {
+    /// The lab's challenge, or else the scene's.
+    pub(super) fn goal(&self) -> &Challenge {
+        self.challenge.as_deref().unwrap_or(&OPEN_CHALLENGE)
+    }
+
     pub fn view(&self) -> Value {
         // One of the examples would give a lab's answer away.
-        let examples =
-            Script::EXAMPLES.iter().chain(&Script::PREEMPTIVE_EXAMPLES).filter(|_| self.challenge.is_none());
-        let examples: Vec<_> = examples.map(|example| [example.name, example.text]).collect();
+        let examples: Vec<_> = examples().filter(|_| self.challenge.is_none()).collect();
         let error = self.failure.as_ref().map(|failure| {
             let (error, script) = (&failure.error, &*failure.script);
             let fields::Explained { message, hint, column, replacement } = fields::explain(error, script);
@@ -64,7 +74,11 @@ impl ScriptState {
             "error": error,
             "output": output,
             "is_challenge": self.challenge.is_some(),
-            "challenge": self.challenge_view(),
+            "challenge": self.challenge.as_ref().and_then(|_| self.challenge_view()),
+            "goal": self.challenge.is_none().then(|| self.challenge_view()),
+            "submits": self.submits,
+            "hints": self.hints,
+            "example": self.example,
             "board": self.board(),
             "footer": self.footer(),
         })
@@ -112,8 +126,7 @@ impl ScriptState {
     }
 
     fn footer(&self) -> Value {
-        let open_ended = open_challenge();
-        let challenge = self.challenge.as_deref().unwrap_or(&open_ended);
+        let challenge = self.goal();
         let is_met = self.failure.is_none() && self.is_met();
         let (title, text) = match (&self.failure, &self.scores) {
             (Some(failure), _) => {

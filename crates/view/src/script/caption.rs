@@ -1,21 +1,18 @@
-//! The headline about a script: what it does to the waits, or why it didn't run.
+//! The headline about a script: its goal, and how close it came or why it didn't run.
 
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::policy::{policy_title, policy_wanted};
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::counted;
-use switchyard_engine::compare::scoreboard::{BASELINE, LongestWait, RIVALS, Scores};
-use switchyard_format::{amount, rounded};
+use switchyard_engine::compare::scoreboard::{BASELINE, RIVALS, Scores};
+use switchyard_format::rounded;
 use switchyard_sim::{Command, DecodedCommand, World};
 
 use super::{Failure, Purpose, ScriptState, Stage};
 use crate::captions::{Caption, Offer, Topic};
 use crate::queue_table::score_text;
 use crate::scene_state::SceneState;
-
-/// A job starves if it waits this many times as long as any job does under the baseline, and at least an hour.
-const STARVATION: f64 = 1.5;
-const HOUR: f64 = 3_600.0;
+use crate::scenes::ending;
 
 impl ScriptState {
     /// The caption, unless the visitor has since done something that has its own story.
@@ -25,24 +22,47 @@ impl ScriptState {
             Some(DecodedCommand::Plain(Command::SetBackfill(_)) | DecodedCommand::TimeLimits(_)) => is_open,
             Some(DecodedCommand::Plain(_) | DecodedCommand::ArrivalRate(_)) => false,
         };
-        if let Some(failure) = &self.failure {
-            let matters = is_open && (is_latest || failure.stage != Stage::Replay);
-            return (matters || is_latest && failure.stage == Stage::Live)
-                .then(|| self.failure_caption(failure, world, is_open));
-        }
         if !is_open {
+            let failure =
+                self.failure.as_ref().filter(|failure| is_latest && failure.stage == Stage::Live)?;
+            return Some(self.failure_caption(failure, world, false));
+        }
+        let goal = self.limits().map_or_else(
+            || "Write a scheduler that beats Slurm.".to_owned(),
+            |[mean, longest]| {
+                if mean < 1.0 {
+                    return "Start every job without a wait.".to_owned();
+                }
+                format!("Cut the mean wait to {}, with no wait over {}.", rounded(mean), rounded(longest))
+            },
+        );
+        let news = match &self.failure {
+            Some(failure) if is_latest || failure.stage != Stage::Replay => {
+                Some(self.failure_caption(failure, world, true))
+            }
+            _ => matches!(self.scoring, Some((_, Purpose::Run))).then(scoring),
+        };
+        if let Some(news) = news {
+            return Some(Caption { title: goal, body: news.text(), ..news });
+        }
+        if !is_latest {
             return None;
         }
-        if matches!(self.scoring, Some((_, Purpose::Run))) {
-            return Some(scoring());
-        }
-        if self.live.is_none() {
-            let body = "Edit the script or choose an example. Then press Run to let it schedule these jobs.";
-            return is_latest.then(|| Caption::new(Topic::Script, "Can you write a better scheduler?", body));
-        }
-        let scores = self.scores.as_ref().filter(|_| is_latest && self.live == self.working)?;
-        let mut caption = verdict(scores, world)?;
-        if let Some(longest) = scores.longest.filter(|longest| longest.start > longest.submit) {
+        let scores = self.scores.as_ref().filter(|_| self.live.is_some() && self.live == self.working);
+        let Some((scores, body)) =
+            scores.and_then(|scores| Some((scores, verdict(scores, self.limits()?, world)?)))
+        else {
+            return Some(Caption::new(
+                Topic::Script,
+                goal,
+                "Edit the script or choose an example, and then run it on these jobs.",
+            ));
+        };
+        let mut caption = Caption::new(Topic::Script, goal, body);
+        if self.is_solved() {
+            (caption.title, caption.goal_met) = ("Your scheduler meets the goal.".to_owned(), Some(true));
+            caption.offers = ending(Scene::Forecast).into();
+        } else if let Some(longest) = scores.longest.filter(|longest| longest.start > longest.submit) {
             let label = format!("Follow job {}", world.job_name(longest.job));
             caption.offers.push(Offer::new(label, Intent::Script(ScriptIntent::Follow)));
         }
@@ -98,43 +118,20 @@ pub(super) fn scoring() -> Caption {
     Caption { offers, ..Caption::new(Topic::Script, "Scoring your script…", body) }
 }
 
-/// Compares a script's waits with the baseline's.
-pub(super) fn verdict(scores: &Scores, world: &World) -> Option<Caption> {
-    let ([mean, longest, _], [other_mean, other_longest, _]) = (scores.own?, *scores.rivals.get(BASELINE)?);
-    let (other, jobs) = (RIVALS[BASELINE].1, counted(scores.jobs as u64, "job"));
-    let ratio = if (mean - other_mean).abs() < 1.0 { 1.0 } else { mean / other_mean };
-    let effect = match ratio {
-        0.47..0.53 => "halves the mean wait".to_owned(),
-        ..0.98 => format!("cuts the mean wait by {:.0}%", 100.0 * (1.0 - ratio)),
-        ..1.02 => format!("matches the mean wait of {other}"),
-        ..1.95 => format!("raises the mean wait by {:.0}%", 100.0 * (ratio - 1.0)),
-        ..1_000.0 => format!("multiplies the mean wait by {}", amount(ratio)),
-        _ => format!("raises the mean wait to {}", rounded(mean)),
-    };
-    let starved = scores.longest.filter(|_| longest >= (STARVATION * other_longest).max(HOUR));
-    Some(if let Some(LongestWait { job, baseline_wait: wait_there, .. }) = starved {
-        let (job, conjunction) = (world.names().job(job), if ratio < 1.02 { "but" } else { "and" });
-        let there = if wait_there < 1.0 {
-            "starts at once".to_owned()
-        } else {
-            format!("waits {}", rounded(wait_there))
-        };
-        Caption::new(
-            Topic::Script,
-            format!("Your scheduler {effect} {conjunction} starves job {job}."),
-            format!("In a replay of all {jobs}, it waits {}. With {other}, it {there}.", rounded(longest)),
-        )
-    } else {
-        let [mean, longest, other_mean, other_longest] =
-            [mean, longest, other_mean, other_longest].map(rounded);
-        Caption::new(
-            Topic::Script,
-            format!("Your scheduler {effect}."),
-            format!(
-                "In a replay of all {jobs}, the mean wait is {mean} and the maximum is {longest}. With {other}, they are \
-                 {other_mean} and {other_longest}."
-            ),
-        )
+/// Compares a script's mean and longest wait with their limits.
+pub(super) fn verdict(scores: &Scores, limits: [f64; 2], world: &World) -> Option<String> {
+    let (own, rival) = (scores.own?, scores.rivals.get(BASELINE)?);
+    let (mean, longest) = (rounded(own[0]), rounded(own[1]));
+    let job = scores
+        .longest
+        .map_or_else(|| "one job".to_owned(), |longest| format!("job {}", world.job_name(longest.job)));
+    Some(match (own[0] <= limits[0], own[1] <= limits[1]) {
+        (true, true) => {
+            format!("Your mean wait is {mean}. With {}, it is {}.", RIVALS[BASELINE].1, rounded(rival[0]))
+        }
+        (true, false) => format!("Your mean wait is low enough, but {job} still waits {longest}."),
+        (false, true) => format!("Your mean wait is still {mean}, but no job waits too long."),
+        (false, false) => format!("Your mean wait is still {mean}, and {job} waits {longest}."),
     })
 }
 

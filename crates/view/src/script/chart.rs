@@ -13,6 +13,8 @@ const STRETCH: f64 = 0.92;
 #[serde(default)]
 struct Request {
     size: [f64; 2],
+    /// If set, draws the scene's compact plot against this one of the rivals.
+    baseline: Option<usize>,
     goals: [Option<f64>; 2],
     rivals: Vec<(String, [f64; 2])>,
     attempts: Vec<[f64; 2]>,
@@ -30,6 +32,12 @@ struct Request {
 pub fn draw_chart(request: &str) -> Option<String> {
     let request: Request = serde_json::from_str(request).ok()?;
     let mut canvas = Canvas::new(Rect::new(0.0, 0.0, request.size[0], request.size[1]), STRETCH);
+    if let Some(baseline) = request.baseline {
+        let (goal, rival) = ([request.goals[0]?, request.goals[1]?], request.rivals.get(baseline)?);
+        let points = super::goal_plot::draw(&mut canvas, goal, rival, &request.attempts, request.current);
+        let points: Vec<_> = points.iter().map(|at| [at.x, at.y]).collect();
+        return Some(json!({ "svg": svg::markup(&canvas.finish()), "points": points }).to_string());
+    }
     let labels = request.goals.map(|goal| goal.map(rounded));
     let goals = [0, 1].map(|axis| request.goals[axis].zip(labels[axis].as_deref()));
     if let Some((step, counts, job)) = &request.histogram {

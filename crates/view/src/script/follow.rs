@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::pace;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, shape, span};
@@ -53,6 +53,9 @@ impl Follow {
 
     /// Whether an intent only changes how the replay is watched. Any other one returns to the visitor's own run first.
     pub const fn allows(intent: &Intent) -> bool {
+        if matches!(intent, Intent::OpenTab(Tab::Script | Tab::Now)) {
+            return false;
+        }
         matches!(
             intent,
             Intent::PlayPause

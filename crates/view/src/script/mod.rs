@@ -1,4 +1,4 @@
-//! The Script view: which script is being scored, what came of it, and when it takes over the cluster.
+//! Write a scheduler: which script is being scored, what came of it, and when it takes over the cluster.
 //!
 //! The text being edited belongs to the browser (`web/shell/script/`), which draws the JSON of [`ScriptState::view`]. A script
 //! is scored on the whole workload first, and only one that passes reaches the live cluster.
@@ -9,11 +9,13 @@ mod caption;
 mod chart;
 mod fields;
 mod follow;
+mod goal_plot;
 #[cfg(test)]
 mod tests;
 
 use std::sync::Arc;
 
+pub use board::examples;
 pub use caption::sample;
 pub use chart::draw_chart;
 pub use follow::Follow;
@@ -144,6 +146,13 @@ pub struct ScriptState {
     runs: u32,
     reverts: u32,
     focuses: u32,
+    /// How often the action bar has asked the editor to run its text, and to show a hint.
+    submits: u32,
+    hints: u32,
+    /// The index of the example that was last chosen in the action bar, and how many have been chosen.
+    example: (usize, u32),
+    /// Whether backfill was on for `scores`.
+    has_backfill: bool,
     /// Changes whenever the view may have.
     revision: u32,
 }
@@ -160,12 +169,12 @@ impl ScriptState {
     /// Whether the last script that ran meets the challenge.
     pub fn is_met(&self) -> bool {
         let (Some(script), Some(scores)) = (&self.working, &self.scores) else { return false };
-        let open_ended = board::open_challenge();
-        self.challenge
-            .as_deref()
-            .unwrap_or(&open_ended)
-            .grade_with(script, scores, self.mistake.as_deref())
-            .is_met
+        self.goal().grade_with(script, scores, self.mistake.as_deref()).is_met
+    }
+
+    /// Whether the goal is met, and no later attempt has failed or is being scored.
+    fn is_solved(&self) -> bool {
+        self.failure.is_none() && !self.is_busy() && self.is_met()
     }
 
     /// Keeps up with the run, once a frame.
@@ -280,6 +289,28 @@ impl ScriptState {
                 self.runs += 1;
                 self.try_script(text, Purpose::Run, setting).into_iter().collect()
             }
+            ScriptIntent::Restore { script, backfill } => {
+                let switch = (backfill_wanted(setting.world) != *backfill)
+                    .then_some(Intent::Do(Command::SetBackfill(*backfill)));
+                // The script is scored in the next frame, when the cluster has that setting.
+                switch
+                    .into_iter()
+                    .chain([Intent::Script(ScriptIntent::Run(Arc::clone(script)))])
+                    .map(Effect::Send)
+                    .collect()
+            }
+            ScriptIntent::Submit => {
+                self.submits += 1;
+                Vec::new()
+            }
+            ScriptIntent::Hint => {
+                self.hints += 1;
+                Vec::new()
+            }
+            ScriptIntent::Example(index) => {
+                self.example = (*index, self.example.1 + 1);
+                Vec::new()
+            }
             ScriptIntent::Revert => {
                 (self.reverts, self.failure) = (self.reverts + 1, None);
                 self.cancel().into_iter().collect()
@@ -316,7 +347,7 @@ impl ScriptState {
             policy,
             limits: candidate.limits,
         });
-        self.scores = Some(scores);
+        (self.scores, self.has_backfill) = (Some(scores), candidate.backfill);
         let Some(script) = script else { return Vec::new() };
         self.mistake = self.challenge.as_ref().and_then(|challenge| challenge.reservation_mistake(&script));
         (self.working, self.followed) = (Some(script.clone()), Some(candidate));

@@ -1,4 +1,4 @@
-//! Drives the Script view on a real world, with a worker that answers at once.
+//! Drives the script editor on a real world, with a worker that answers at once.
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::testing::pass;
@@ -90,7 +90,11 @@ fn a_script_is_scored_and_then_schedules_the_cluster() {
     assert_eq!(page.row(0), "Yours | Not run yet | – | – | –");
     page.run(SHORTEST);
     assert_eq!(page.row(0), "Yours | 41 min | best | 1.1 h | best | 100%");
-    assert!(page.caption().starts_with("Your scheduler cuts the mean wait by 31%."), "{}", page.caption());
+    assert!(
+        page.caption().starts_with("Your scheduler meets the goal. Your mean wait is 41 min."),
+        "{}",
+        page.caption()
+    );
     assert_eq!(page.state.view()["footer"]["is_met"], true);
 
     let scene = SceneBuilder::new(page.world.jobs()).scene(&page.world, false);
@@ -118,8 +122,7 @@ fn a_script_with_an_error_changes_neither_the_cluster_nor_the_scores() {
         let error = &page.state.view()["error"];
         assert!(error["line"] == line && error["message"].as_str().unwrap().contains(words), "{error}");
         assert!(
-            page.caption()
-                .starts_with(&format!("Your script didn't run because of an error on line {line}."))
+            page.caption().contains(&format!("Your script didn't run because of an error on line {line}."))
         );
         assert_eq!(page.row(0), "Yours | Previous run | 41 min | 1.1 h | 100%");
         assert_eq!(page.world.policy().script().unwrap().text(), SHORTEST);
@@ -151,7 +154,7 @@ fn a_script_from_elsewhere_is_shown_with_its_error_in_the_live_cluster() {
         (&view["error"]["column"], &view["error"]["replacement"]),
         (&9.into(), &"limit_minutes".into())
     );
-    assert!(page.caption().starts_with("Your script stopped because of an error on line 2."));
+    assert!(page.caption().contains("Your script stopped because of an error on line 2."));
     page.run(SHORTEST);
     assert!(page.state.view()["error"].is_null() && page.world.script_error().is_none());
 }
@@ -175,19 +178,19 @@ fn the_backfill_switch_scores_the_script_again() {
 }
 
 #[test]
-fn the_headline_follows_the_results() {
+fn the_verdict_names_the_part_of_the_goal_that_is_missed() {
     let world = Page::open().world;
     let title = |mean: f64, longest: f64| {
         let (own, rivals) = (Some([mean, longest, 0.9]), vec![[1_000.0, 7_200.0, 0.9]; 3]);
         let job =
             LongestWait { job: JobId(121), submit: SimTime::ZERO, start: SimTime::ZERO, baseline_wait: 60.0 };
         let scores = Scores { jobs: 600, own, rivals, longest: Some(job), ..Scores::default() };
-        caption::verdict(&scores, &world).unwrap().title
+        caption::verdict(&scores, [800.0, 9_000.0], &world).unwrap()
     };
-    assert_eq!(title(500.0, 20_000.0), "Your scheduler halves the mean wait but starves job 121.");
-    assert_eq!(title(1_005.0, 10_000.0), "Your scheduler matches the mean wait of Slurm backfill.");
-    assert_eq!(title(1_400.0, 20_000.0), "Your scheduler raises the mean wait by 40% and starves job 121.");
-    assert_eq!(title(3_400.0, 100.0), "Your scheduler multiplies the mean wait by 3.4.");
+    assert_eq!(title(720.0, 18_000.0), "Your mean wait is low enough, but job 121 still waits 5 h.");
+    assert_eq!(title(1_200.0, 7_200.0), "Your mean wait is still 20 min, but no job waits too long.");
+    assert_eq!(title(1_200.0, 18_000.0), "Your mean wait is still 20 min, and job 121 waits 5 h.");
+    assert_eq!(title(720.0, 7_200.0), "Your mean wait is 12 min. With Slurm backfill, it is 17 min.");
 }
 
 #[test]

@@ -162,6 +162,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         source: &source,
         time,
         goal: None,
+        forecast: None,
         colors: &JobColours::for_world(world),
     };
     let scene = SceneViewer::new(None).view(run, &now, story.as_ref(), true);
@@ -194,7 +195,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         baseline: baseline.cloned(),
         baseline_progress: None,
         ledger: (open.tab == Some(Tab::Charts)).then(|| LedgerView::of(world)),
-        import: None,
+        loading: None,
         menu: None,
         form: None,
         has_manual: true,

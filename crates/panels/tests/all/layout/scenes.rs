@@ -38,6 +38,7 @@ fn every_scene_fits_every_page() {
             source: &source,
             time: &time,
             goal: None,
+            forecast: None,
             colors: &colors,
         };
         while open.advance(run) {}

@@ -65,6 +65,7 @@ struct Drawn {
     /// Whether reservations are the subject, and so get wider frames.
     shows_gap: bool,
     spotlight: Option<JobId>,
+    lights_reserved_nodes: bool,
     /// Whether the traffic cones are drawn smaller. In a close-up, a cone of the usual size would hide the GPUs.
     has_small_cones: bool,
     /// The node whose bay is empty, because its drawer is out.
@@ -102,6 +103,7 @@ impl Drawn {
             is_apart: rack.is_apart(),
             shows_gap: scene.staging.shows_gap || scene.staging.spotlight.is_some(),
             spotlight: scene.staging.spotlight.or(scene.staging.selected_job),
+            lights_reserved_nodes: scene.staging.lights_reserved_nodes,
             has_small_cones: scene.staging.is_close_up,
             open: around.open.filter(is_here),
             lifted: around.lifted.filter(|job| runs_here(rack, *job)),

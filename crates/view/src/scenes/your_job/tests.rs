@@ -29,6 +29,7 @@ fn shown(source: &RunSource, world: &World) -> SceneView {
         source,
         time: &Timeline::new(world.clone()),
         goal: None,
+        forecast: None,
         colors: &JobColours::default(),
     };
     SceneViewer::new(None).view(run, &Situation::of(world, Context::of(&source.scenario, None)), None, true)

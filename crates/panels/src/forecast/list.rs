@@ -32,22 +32,21 @@ enum Column {
 /// Each column's rank, minimum width, name and description. The highest ranks are hidden first.
 #[rustfmt::skip]
 const COLUMNS: [(Column, u8, f32, &str, &str); 12] = [
-    (Column::Place, 7, 38.0, "#", "Position in the queue"),
-    (Column::Job, 0, 62.0, "job", "Job ID"),
-    (Column::User, 2, 66.0, "user", "The user who submitted the job"),
-    (Column::Asks, 4, 112.0, "request", "Nodes × resources per node, and the time limit"),
-    (Column::Why, 5, 176.0, "reason", "The main reason the job was pending when the snapshot was taken"),
-    (Column::About, 0, 72.0, "expected", "The median start time across runs with sampled runtimes, \
+    (Column::Place, 7, 42.0, "#", "Position in the queue"),
+    (Column::Job, 0, 68.0, "Job", "Job ID"),
+    (Column::User, 2, 73.0, "User", "The user who submitted the job"),
+    (Column::Asks, 4, 123.0, "Request", "Nodes × resources per node, and the time limit"),
+    (Column::Why, 5, 194.0, "Reason", "The main reason the job was pending when the snapshot was taken"),
+    (Column::About, 0, 79.0, "Expected", "The median start time across runs with sampled runtimes, \
          if no other job is submitted"),
-    (Column::Calibrated, 1, 156.0, "80% range", "The job has an 80% chance of starting in this range, and a 90% \
+    (Column::Calibrated, 1, 172.0, "80% range", "The job has an 80% chance of starting in this range, and a 90% \
          chance of starting by its end. The range is calibrated on this cluster's history, so it allows for later submissions."),
-    (Column::Latest, 1, 120.0, "latest (no new jobs)", "The latest start in any run, if no other job is \
+    (Column::Latest, 1, 132.0, "Latest (no new jobs)", "The latest start in any run, if no other job is \
          submitted. This includes a run in which all jobs reach their time limits."),
-    (Column::ByLimits, 6, 104.0, "limit-based start", "The start time if every job runs to its time limit. \
-         The Pending view and the inspector show this one."),
-    (Column::WhatIf, 0, 72.0, "what if", "The median start time with your changes"),
-    (Column::Shift, 2, 112.0, "mean change", "How much your changes shift the start time on average, using the same sampled runtimes"),
-    (Column::Bar, 3, 76.0, "now", "The range of start times if no other job is submitted. A dot marks the median, \
+    (Column::ByLimits, 6, 114.0, "At time limits", "The start time if every job runs to its time limit. Details shows this one."),
+    (Column::WhatIf, 0, 79.0, "What if", "The median start time with your changes"),
+    (Column::Shift, 2, 123.0, "Mean change", "How much your changes shift the start time on average, using the same sampled runtimes"),
+    (Column::Bar, 3, 84.0, "Now", "The range of start times if no other job is submitted. A dot marks the median, \
          and a ring marks the median with your changes."),
 ];
 
@@ -73,7 +72,7 @@ impl<'a> List<'a> {
                     Column::WhatIf | Column::Shift if answer.what_ifs.is_empty() => continue,
                     Column::Calibrated if !is_calibrated => continue,
                     Column::Latest if is_calibrated => continue,
-                    Column::Job => (longest_id as f32 * 7.0 + 10.0).min(room * 0.3).max(least),
+                    Column::Job => (longest_id as f32 * 8.0 + 10.0).min(room * 0.3).max(least),
                     Column::About | Column::WhatIf if answer.reached.is_some() => least + 26.0,
                     _ => least,
                 };
@@ -102,11 +101,11 @@ impl<'a> List<'a> {
 
     pub(super) fn head_ui(&self, ui: &mut Ui) {
         let (row, colours) = (ui.allocate_space(vec2(ui.available_width(), 20.0)).1, UiColours::of(ui));
-        let font = FontId::proportional(12.0);
+        let font = FontId::proportional(14.0);
         for (place, cell) in self.cells(row) {
             let (column, name, about) = match COLUMNS[place] {
                 (Column::User, ..) if self.answer.queues.is_some() => {
-                    (Column::User, "queue", "The job's queue, or its namespace if it has no queue")
+                    (Column::User, "Queue", "The job's queue, or its namespace if it has no queue")
                 }
                 (column, _, _, name, about) => (column, name, about),
             };
@@ -127,7 +126,7 @@ impl<'a> List<'a> {
 
     pub(super) fn rows_ui(&self, ui: &mut Ui, out: &mut Outbox) {
         let (rows, colours) = (&self.answer.rows, UiColours::of(ui));
-        let height = if has_keys(ui) { 21.0 } else { 36.0 };
+        let height = if has_keys(ui) { 28.0 } else { 36.0 };
         let all = ui.allocate_space(vec2(ui.available_width(), height * rows.len() as f32)).1;
         for (place, row) in rows.iter().enumerate() {
             let rect =
@@ -138,12 +137,10 @@ impl<'a> List<'a> {
             }
             let response =
                 scroll_to_if_focused(ui.interact(rect, Id::new(("now job", row.job)), Sense::click()));
-            if self.answer.job == Some(row.job) || response.hovered() {
-                ui.painter().rect_filled(
-                    rect,
-                    3,
-                    if self.answer.job == Some(row.job) { colours.raised } else { colours.panel_alt },
-                );
+            if self.answer.job == Some(row.job) {
+                crate::control::paint_selection(ui, rect);
+            } else if response.hovered() {
+                ui.painter().rect_filled(rect, 3, colours.panel_alt);
             }
             self.cells(rect).for_each(|(place, cell)| self.paint_cell(ui, cell, COLUMNS[place].0, row));
             if response
@@ -152,6 +149,7 @@ impl<'a> List<'a> {
                 .clicked()
             {
                 out.push(Intent::Select(Some(Thing::Job(row.job))));
+                ui.close();
             }
         }
         if let more @ 1.. = self.answer.found - rows.len() {
@@ -186,7 +184,7 @@ impl<'a> List<'a> {
             ui,
             cell,
             cell_text(self.live, column, row),
-            if is_strong { strong_font(12.5) } else { FontId::proportional(12.5) },
+            if is_strong { strong_font(14.0) } else { FontId::proportional(14.0) },
             colour,
         );
     }
@@ -230,7 +228,7 @@ fn cell_text(live: &LiveCluster, column: Column, row: &Row) -> String {
 }
 
 /// The headings and rows of every column that has text.
-pub(crate) fn table(live: &LiveCluster, answer: &Answer) -> Vec<Vec<String>> {
+pub(super) fn table(live: &LiveCluster, answer: &Answer) -> Vec<Vec<String>> {
     let has_text = |column| answer.rows.iter().any(|row| !cell_text(live, column, row).is_empty());
     let columns: Vec<_> = COLUMNS.into_iter().filter(|(column, ..)| has_text(*column)).collect();
     let mut rows = vec![columns.iter().map(|(.., name, _)| (*name).to_owned()).collect()];

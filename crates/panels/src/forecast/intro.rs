@@ -1,0 +1,55 @@
+//! How to take a snapshot.
+
+use switchyard_actions::intent::{Intent, NowIntent};
+use switchyard_queues::Kind;
+use switchyard_view::now::{DUMP_COMMAND, ONE_LINE, dump_command};
+
+use crate::html::{Element, group, picture, text};
+use crate::scene_panel::command;
+
+/// The scene while it has no snapshot.
+pub(crate) fn intro() -> Element {
+    let drop = [
+        picture("forecast"),
+        text("h3", "Drop a snapshot anywhere on this page"),
+        text("button.outlined", "Choose files").sends(&Intent::OpenFilePicker),
+    ];
+    group(
+        "div.invitation",
+        [group("div.drop", drop), group("div.tile.padded", slurm()), group("div.tile.padded", kubernetes())],
+    )
+}
+
+pub(super) fn slurm() -> Vec<Element> {
+    vec![
+        text("h3", "Take a snapshot of Slurm"),
+        text(
+            "p.muted",
+            "Run this command or the script on a login node. Both are read-only, and the script's -a flag anonymizes user and job names.",
+        ),
+        command("Copy the Slurm command", ONE_LINE),
+        text(
+            "p.muted",
+            "The output of squeue --json and scontrol show node works too, ideally with slurm.conf and a sacct dump.",
+        ),
+        group("div.inline", [text("button", "Save the script").sends(&Intent::Now(NowIntent::SaveScript))]),
+    ]
+}
+
+pub(super) fn kubernetes() -> Vec<Element> {
+    let copy = |kind: Kind| {
+        text("button", format!("Copy for {}", kind.project()))
+            .set("data-copies", dump_command(kind))
+            .set("title", dump_command(kind))
+    };
+    vec![
+        text("h3", "Take a snapshot of Kubernetes"),
+        text("p.muted", "With kube-scheduler, run this command:"),
+        command("Copy for kube-scheduler", DUMP_COMMAND),
+        text(
+            "p.muted",
+            "Kueue, Volcano and KAI each have their own command. Add the scheduler's ConfigMap too.",
+        ),
+        group("div.inline", [Kind::Kueue, Kind::Volcano, Kind::Kai].map(copy)),
+    ]
+}

@@ -1,0 +1,128 @@
+//! When will my job start? The answer is beside the cluster, and its chart and reasons are below. `web/scene-panels.css` styles both.
+
+mod bar;
+mod card;
+mod intro;
+mod list;
+
+use egui::{Align2, Context, Painter, Rect, Stroke, pos2};
+use switchyard_actions::intent::{Intent, NowIntent};
+use switchyard_view::now::{Answer, NowView};
+use switchyard_view::scenes::forecast::{ForecastScene, try_label};
+
+pub(crate) use self::bar::controls_ui;
+pub(crate) use self::intro::intro;
+use crate::control::{take_bottom, take_right};
+use crate::html::{self, Element, group, text};
+use crate::scene_panel::block;
+use crate::ui_colours::UiColours;
+use crate::widgets::medium_font;
+
+/// The room below the racks for the names of their partitions.
+const BRACKET_HEIGHT: f32 = 30.0;
+
+pub(crate) fn forecast_ui(ctx: &Context, scene: &ForecastScene, free: &mut Rect) {
+    let size = free.size();
+    let (answer, card) = (column(scene), card::card(ctx, scene));
+    if size.x < 600.0 {
+        return block(
+            ctx,
+            "forecast",
+            take_bottom(free, (0.55 * size.y).round()),
+            group("div.cards", [answer, card]),
+        );
+    }
+    block(ctx, "forecast", take_right(free, (0.2 * size.x).clamp(200.0, 320.0).round()), answer);
+    let height = (0.45 * size.y).clamp(170.0, 320.0).min(0.7 * size.y).round();
+    block(ctx, "strip", take_bottom(free, height), card);
+    if !scene.partitions.is_empty() && free.height() >= 240.0 {
+        take_bottom(free, BRACKET_HEIGHT);
+    }
+}
+
+/// Names a partition below its first and last rack, if those are in one row and fully within `free`.
+pub fn paint_partition(painter: &Painter, free: Rect, [first, last]: [Rect; 2], label: &str) {
+    let (racks, colors) = (first.union(last), UiColours::of_context(painter.ctx()));
+    let text = painter.layout_no_wrap(label.to_owned(), medium_font(14.0), colors.muted);
+    let is_one_row = racks.height() < 1.3 * first.height();
+    if !is_one_row
+        || !free.contains_rect(racks)
+        || text.size().x > racks.width()
+        || free.width() < 600.0
+        || free.height() < 210.0
+    {
+        return;
+    }
+    let (left, right, y) =
+        (racks.left() + 0.12 * first.width(), racks.right() - 0.12 * last.width(), free.bottom());
+    painter.line(
+        vec![pos2(left, y - 6.0), pos2(left, y), pos2(right, y), pos2(right, y - 6.0)],
+        Stroke::new(1.5, colors.faint),
+    );
+    painter.galley(
+        Align2::CENTER_TOP.anchor_size(pos2(racks.center().x, y + 4.0), text.size()).min.round(),
+        text,
+        colors.muted,
+    );
+}
+
+fn column(scene: &ForecastScene) -> Element {
+    let view = &*scene.forecast;
+    let mut parts = Vec::from_iter(scene.summary.as_ref().map(|summary| {
+        let value = text(if summary.value.len() > 9 { "b.number.long" } else { "b.number" }, &summary.value);
+        group("div.lead", [text("h3", summary.label), value, text("p.muted", &summary.note)])
+    }));
+    let effect = view.answer.as_ref().and_then(|answer| answer.what_ifs.first());
+    if effect.is_some() || !view.changes.is_empty() {
+        parts.push(changes(view));
+    } else if let Some(answer) = view.answer.as_ref().filter(|answer| answer.found > 0) {
+        parts.push(remedy(view, answer));
+    }
+    parts.extend(view.progress.map(|share| html::progress("Forecast progress", share)));
+    parts.extend((!view.scene_note.is_empty()).then(|| text("p.muted", view.scene_note)));
+    if let Some(answer) = &view.answer {
+        if answer.is_limited() {
+            let label = if answer.reached.is_some() { "Extend the forecast" } else { "Refine the forecast" };
+            parts.push(
+                text("button.outlined", label)
+                    .sends(&Intent::Now(NowIntent::LookFurther))
+                    .set("title", "This takes about four times as long"),
+            );
+        }
+        parts.extend(answer.cautions.iter().map(|caution| text("p.warning", caution)));
+    }
+    group("div.forecast-answer", parts).set("aria-busy", view.is_stale)
+}
+
+/// Only the best remedy is offered here. What if lists the others.
+fn remedy(view: &NowView, answer: &Answer) -> Element {
+    let best = answer.remedies.iter().find_map(|line| Some((line, line.change.as_ref()?)));
+    let parts = match best {
+        Some((line, change)) => vec![
+            text("p.advice", &line.words).set("title", &line.detail),
+            text("button.gold", try_label(change)).sends(&Intent::Now(NowIntent::Try(change.clone()))),
+            text("p.muted", "This changes only the forecast."),
+        ],
+        None if view.progress.is_some() => vec![text("p.muted", "Trying some changes…")],
+        None => vec![text("p.muted", "No helpful change was found. You can try your own under What if.")],
+    };
+    group("div.stack", [text("h3", "What would help")]).with(parts)
+}
+
+fn changes(view: &NowView) -> Element {
+    let rows = view.changes.iter().enumerate().map(|(index, change)| {
+        let undo = text("button.outlined", "Undo").sends(&Intent::Now(NowIntent::Undo(index)));
+        group(
+            "div.change",
+            [text("span", change.to_string()), undo.set("aria-label", format!("Undo {change}"))],
+        )
+    });
+    let effect =
+        view.answer.iter().flat_map(|answer| match (answer.team_costs(0), answer.what_ifs.first()) {
+            // The average over the pending jobs leaves out the preempted ones, so the teams' costs replace it.
+            (Some(costs), _) => vec![text("p.advice", &costs.summary)],
+            (None, Some(line)) => vec![text("p.advice", &line.words), text("p.muted", &line.detail)],
+            (None, None) => Vec::new(),
+        });
+    group("div.stack", [text("h3", "Your changes")]).with(rows).with(effect)
+}

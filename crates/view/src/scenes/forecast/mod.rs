@@ -1,0 +1,99 @@
+//! When will my job start? It presents the answers of `crates/view/src/now/`.
+
+mod chart;
+mod partitions;
+mod words;
+
+use std::sync::Arc;
+
+use switchyard_actions::intent::{FullPage, Intent};
+use switchyard_actions::scenes::Scene;
+use switchyard_actions::thing::Thing;
+use switchyard_format::count;
+use switchyard_scheduler::Reservation;
+
+pub use self::chart::StartChart;
+pub use self::partitions::PartitionSpan;
+pub use self::words::{Summary, try_label};
+use super::{Menu, Run, SceneModel, ScenePanel, SceneView};
+use crate::captions::{Caption, Note, Tone, Topic};
+use crate::now::{LiveCluster, NowView};
+use crate::situation::Situation;
+
+#[derive(Debug)]
+pub struct ForecastScene {
+    pub live: Arc<LiveCluster>,
+    pub forecast: Arc<NowView>,
+    /// `None` until the first answer arrives.
+    pub summary: Option<Summary>,
+    pub chart: Option<StartChart>,
+    /// The nodes that the job is waiting for, while the cluster shows the moment of the snapshot.
+    pub highlight: Option<Reservation>,
+    pub partitions: Vec<PartitionSpan>,
+}
+
+#[derive(Debug)]
+struct Forecast;
+
+pub(super) fn model() -> impl SceneModel {
+    Forecast
+}
+
+impl SceneModel for Forecast {
+    fn view(&self, run: Run<'_>, _: &Situation, _: Option<&Caption>) -> SceneView {
+        let (name, world) = (Some(Scene::Forecast.title()), run.world());
+        let Some((forecast, live)) = run.forecast.and_then(|view| Some((view, view.live.as_ref()?))) else {
+            let body = "Drop a snapshot of your Slurm or Kubernetes cluster on this page, or try the sample.";
+            let caption = Caption::new(Topic::Headline, "Find out when a pending job will start.", body);
+            return SceneView {
+                name,
+                caption: Some(caption),
+                panel: Some(ScenePanel::SnapshotHelp),
+                ..SceneView::default()
+            };
+        };
+        let mut caption = words::caption(forecast, live);
+        let blockers = forecast.blockers.as_deref().filter(|_| world.now() == live.initial.at);
+        let highlight = blockers.zip(forecast.row()).map(|(blockers, row)| {
+            let text = format!(
+                "Job {} is waiting for {}",
+                live.label(row.job),
+                count(blockers.nodes.len() as u64, "node")
+            );
+            let middle = blockers.nodes.get(blockers.nodes.len() / 2);
+            caption.focus.notes.extend(middle.map(|node| Note::at(Thing::Node(*node), Tone::Info, text)));
+            caption.focus.subjects = blockers.nodes.iter().copied().map(Thing::Node).collect();
+            Reservation {
+                job: row.job,
+                at: row.start.by_limits.bound(),
+                nodes: blockers.nodes.clone(),
+                waits_for: Vec::new(),
+            }
+        });
+        let scene = ForecastScene {
+            live: Arc::clone(live),
+            forecast: Arc::clone(forecast),
+            summary: Summary::of(forecast, live),
+            chart: StartChart::of(forecast, live, run.colors.accounts()),
+            highlight,
+            partitions: PartitionSpan::all(world),
+        };
+        let items = [
+            ("Open other files", Intent::ShowPage(Some(FullPage::Files))),
+            ("Break this cluster", Intent::CloseDetails),
+            ("Scheduler settings", Intent::ShowPolicies(true)),
+        ];
+        SceneView {
+            name,
+            caption: Some(caption),
+            panel: Some(ScenePanel::Forecast(Arc::new(scene))),
+            size: Some(Menu {
+                label: format!("Snapshot, {}", live.clock.date(live.initial.at)),
+                about: "The snapshot that this forecast starts from",
+                items: items.map(|(label, intent)| (label.to_owned(), intent)).into(),
+            }),
+            hides_scheduler: true,
+            ..SceneView::default()
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! The forecast's headline and its leading number.
+
+use switchyard_actions::words::counted_are;
+use switchyard_format::grouped;
+
+use crate::captions::{Caption, Topic};
+use crate::now::{Answer, Change, ChangeKind, LiveCluster, NowView, Range, Row, Start};
+
+/// The leading number, and how far to trust it.
+#[derive(Debug)]
+pub struct Summary {
+    pub label: &'static str,
+    pub value: String,
+    pub note: String,
+    /// A short warning, and its reason.
+    pub caveat: [&'static str; 2],
+    /// Whether the explanation says more than the chart, because the times are guesses or missing.
+    pub leads_with_reason: bool,
+}
+
+/// Whether the files say enough for the job's start to be the headline.
+fn has_reliable_time(answer: &Answer, row: &Row) -> bool {
+    row.unknowns.is_empty() && answer.queues.is_none() && row.start.about.at().is_some()
+}
+
+impl Summary {
+    pub(super) fn of(view: &NowView, live: &LiveCluster) -> Option<Summary> {
+        let answer = view.answer.as_deref()?;
+        let later = [
+            "It could be later.",
+            "Real queues keep getting new jobs, and in tests about half of the jobs started after their range.",
+        ];
+        let Some(row) = view.row() else {
+            return Some(Summary {
+                label: if view.find.is_empty() { "Pending jobs" } else { "Matching pending jobs" },
+                value: grouped(answer.found as u64),
+                note: format!("In the snapshot at {}", live.time(live.initial.at)),
+                caveat: ["Jobs could start later.", "Real queues keep getting new jobs."],
+                leads_with_reason: !answer.unknowns.is_empty(),
+            });
+        };
+        let (is_reliable, changed) = (has_reliable_time(answer, row), row.beside.first());
+        let start = changed.map_or(row.start.about, |(range, _)| range.about);
+        Some(Summary {
+            label: if is_reliable { "Likely start" } else { "Start" },
+            value: switchyard_format::capital(&start.words(live)),
+            note: match start {
+                _ if changed.is_some() => format!("Without your changes: {}", row.start.about.words(live)),
+                Start::Never => "Unless something changes".to_owned(),
+                Start::At(_) if is_reliable => "If no other job is submitted".to_owned(),
+                Start::At(_) => "This is only a guess".to_owned(),
+                Start::After(_) | Start::Unknown => "There is no reliable time".to_owned(),
+            },
+            caveat: match row.calibrated {
+                _ if !is_reliable => ["", ""],
+                Some(_) if changed.is_none() => [
+                    "This range is calibrated.",
+                    "It is based on your cluster's history, so it allows for new jobs.",
+                ],
+                _ => later,
+            },
+            leads_with_reason: !is_reliable,
+        })
+    }
+}
+
+pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
+    let Some(answer) = view.answer.as_deref() else {
+        return match &view.problem {
+            Some(problem) => Caption::new(Topic::Headline, "The forecast failed.", problem),
+            None => Caption::new(Topic::Headline, "Computing the forecast…", live.summary()),
+        };
+    };
+    // The band has room for two of the answer's sentences. The card below the cluster has all of them.
+    let mut sentences = answer.headline.split_inclusive(". ").map(str::trim_end);
+    let [first, second] = [(); 2].map(|()| sentences.next().unwrap_or_default());
+    let Some(row) = view.row() else {
+        if view.is_about_queue && answer.queues.is_none() && answer.found > 0 {
+            return Caption::new(
+                Topic::Headline,
+                format!("{} pending.", counted_are(answer.found as u64, "job")),
+                first,
+            );
+        }
+        return Caption::of_parts(Topic::Headline, first, second);
+    };
+    let job = live.label(row.job);
+    if let Some((changed, _)) = row.beside.first() {
+        let is_reliable = has_reliable_time(answer, row);
+        let before = if is_reliable {
+            format!("Without them, it {}.", when(&row.start, live))
+        } else {
+            format!("Without them: {first}")
+        };
+        return Caption::of_parts(
+            Topic::Headline,
+            &format!("With your changes, job {job} {}.", when(changed, live)),
+            &before,
+        );
+    }
+    if !has_reliable_time(answer, row) {
+        return Caption::of_parts(Topic::Headline, first, second);
+    }
+    let start = match row.calibrated.map(|range| range.ends(live)) {
+        Some([from, to]) => format!("has an 80% chance of starting between {from} and {to}"),
+        None => when(&row.start, live),
+    };
+    let reason = match &view.blockers {
+        Some(blockers) => {
+            let nodes = switchyard_format::count(blockers.nodes.len() as u64, "node");
+            format!(
+                "It needs room on {nodes}, where {} in its way.",
+                counted_are(blockers.jobs.len() as u64, "running job")
+            )
+        }
+        None => row.why.split_inclusive(". ").next().unwrap_or_default().to_owned(),
+    };
+    Caption::of_parts(Topic::Headline, &format!("Job {job} {start}."), &reason)
+}
+
+/// The rest of a sentence that starts with "Job 4711".
+fn when(range: &Range, live: &LiveCluster) -> String {
+    let (Start::At(earliest), Start::At(latest)) = (range.earliest, range.latest) else {
+        return range.sentence(live);
+    };
+    if latest.since(live.initial.at).as_secs_f64() <= 60.0 {
+        "should start immediately".to_owned()
+    } else if latest.since(earliest).as_secs_f64() < 60.0 {
+        format!("should start around {}", range.about.words(live))
+    } else {
+        format!("could start between {} and {}", live.time(earliest), range.latest_words(live))
+    }
+}
+
+/// The label of the button that tries a remedy.
+pub const fn try_label(change: &Change) -> &'static str {
+    match change.0 {
+        ChangeKind::Resume => "Try resuming the nodes",
+        ChangeKind::Release => "Try releasing the hold",
+        ChangeKind::Top => "Try top priority",
+        ChangeKind::Limit => "Try this time limit",
+        ChangeKind::Move => "Try this partition",
+        ChangeKind::Reclaim => "Try reclaim",
+        ChangeKind::Policy | ChangeKind::Drain | ChangeKind::Cancel | ChangeKind::Hold => "Try this change",
+    }
+}

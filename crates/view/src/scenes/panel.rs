@@ -1,0 +1,54 @@
+//! The scenes that lay out the middle of the page themselves, instead of using the metrics column and the strip.
+
+use std::sync::Arc;
+
+use switchyard_actions::thing::Thing;
+use switchyard_scheduler::Reservation;
+
+use super::files::FilesScene;
+use super::forecast::ForecastScene;
+use crate::staging::Staging;
+
+#[derive(Clone, Debug)]
+pub enum ScenePanel {
+    Files(FilesScene),
+    /// Explains how to take a snapshot, while the forecast has none.
+    SnapshotHelp,
+    Forecast(Arc<ForecastScene>),
+    /// The script editor and its scores, which the browser draws.
+    Editor,
+}
+
+impl ScenePanel {
+    /// Whether the run is out of sight, so that its playback controls, labels and captions don't apply.
+    pub const fn hides_run(&self) -> bool {
+        matches!(self, ScenePanel::Files(_) | ScenePanel::SnapshotHelp)
+    }
+
+    /// The nodes to highlight in the cluster, and the job that is waiting for them.
+    pub fn awaited(&self) -> Option<&Reservation> {
+        if let ScenePanel::Forecast(forecast) = self { forecast.highlight.as_ref() } else { None }
+    }
+
+    /// Whether the scene's own caption already describes this selection.
+    pub const fn describes(&self, selected: Option<Thing>) -> bool {
+        matches!((self, selected), (ScenePanel::Forecast(_), None | Some(Thing::Job(_))))
+    }
+
+    /// Leaves out the parts of the cluster that the panel isn't about.
+    pub fn adjust(&self, staging: Staging) -> Staging {
+        match self {
+            ScenePanel::Files(_) | ScenePanel::SnapshotHelp => Staging {
+                hides_replicas: true,
+                is_portrait: staging.is_portrait,
+                is_narrow: staging.is_narrow,
+                ..Staging::default()
+            },
+            ScenePanel::Forecast(forecast) => {
+                let spotlight = forecast.highlight.as_ref().map(|reservation| reservation.job);
+                Staging { spotlight, lights_reserved_nodes: true, ..staging }
+            }
+            ScenePanel::Editor => Staging { hides_replicas: !staging.hides_queue, ..staging },
+        }
+    }
+}
