@@ -6,8 +6,10 @@ use bevy::ecs::message::MessageCursor;
 use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy_window::WindowFocused;
-use switchyard_actions::intent::{Intent, MenuPlace, PresentIntent};
+use switchyard_actions::intent::{Intent, MenuPlace, PresentIntent, Tab};
 use switchyard_actions::keymap::{Key, intent_of, key_of};
+use switchyard_actions::thing::Thing;
+use switchyard_scene::queries::job_of;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::racks::distant_pod;
 use switchyard_view::layout::stepping::{Direction, step_node, step_part};
@@ -17,6 +19,7 @@ use crate::app::InputSource;
 use crate::browser::{Browser, Command};
 use crate::camera::pointer::{Clicked, DOUBLE};
 use crate::camera::{InputCapture, Orbit, Sight};
+use crate::driver::Simulation;
 use crate::gui::EguiContext;
 use crate::intents::IntentMessage;
 use crate::modes::Lesson;
@@ -168,7 +171,7 @@ pub(crate) fn has_dialog(ctx: &egui::Context, page: &PageState) -> bool {
 
 fn read_clicks(
     mut clicks: MessageReader<Clicked>,
-    around: Res<CurrentSurroundings>,
+    (around, simulation): (Res<CurrentSurroundings>, Res<Simulation>),
     (scene, sight, orbit): (Res<CurrentScene>, Res<Sight>, Res<Orbit>),
     (page, selected, lesson): (Res<Page>, Res<Selected>, Res<State<Lesson>>),
     (time, mut opened_at): (Res<Time<Real>>, Local<Option<f32>>),
@@ -176,6 +179,8 @@ fn read_clicks(
 ) {
     // In Details and in labs, a click asks about a node, and a double click opens it.
     let (opens, open) = (page.0.open_tab().is_none() && !lesson.is_active(), page.0.open_node);
+    // Next to the job list, a busy GPU stands for its job.
+    let lists_jobs = page.0.open_tab() == Some(Tab::Queue) && open.is_none() && !lesson.is_active();
     for click in clicks.read().filter(|_| around.0.controls != Controls::None) {
         intents.write(IntentMessage(match (click.button, click.thing) {
             (MouseButton::Right, on) => {
@@ -195,6 +200,9 @@ fn read_clicks(
                 Intent::OpenNode(thing.node())
             }
             (_, None) if opens && open.is_some() && selected.0.is_empty() => Intent::OpenNode(None),
+            (_, Some(thing)) if lists_jobs && let Some(job) = job_of(simulation.world(), thing) => {
+                Intent::Select(Some(Thing::Job(job)))
+            }
             // A Shift-click on nothing must not clear the selection.
             (_, None) if click.adds => continue,
             (_, thing) => Intent::Select(thing),

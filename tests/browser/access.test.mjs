@@ -56,9 +56,7 @@ test('regions come in reading order, and every control of every tab has a name',
   assert.deepEqual(regions, ['What is happening', 'Actions', 'Queue', 'Metrics', 'Timeline', 'Navigation', 'Scene']);
   assert.equal(first.find((node) => node.name === 'Kill the leader')?.is.keyshortcuts, 'K');
   await activate(visited, 'button', 'Details');
-  assert.ok((await tree(visited)).some((node) => /^Invariants: (\d+)\/\1$/.test(node.name)));
-  // Each tab opens its first view, and the names after it are its other views.
-  for (const tab of ['Metrics', 'Compare', 'Raft', 'Invariants', 'Events', 'Terminal', 'Jobs', 'Gantt', 'Scheduler']) {
+  for (const tab of ['Metrics', 'Raft', 'All 30 invariants hold', 'Events', 'Terminal', 'Jobs', 'Schedule']) {
     await activate(visited, 'button', tab);
     const nodes = await tree(visited);
     assert.ok(nodes.some((node) => node.is.pressed === 'true' && node.name === tab), `${tab} is open`);
@@ -88,10 +86,10 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   assert.equal(await focused(visited), 'button Menu');
   assert.ok((await tree(visited)).every((node) => !node.is.expanded));
   await visited.act({ open_tab: 'charts' });
-  await visited.untilText(/./, 'Charts panel');
-  await page.getByRole('button', { name: 'Compare' }).focus();
+  await visited.untilText(/./, 'Metrics panel');
+  await page.getByRole('button', { name: 'Choose a metric' }).focus();
   await visited.frames(3);
-  for (const [key, next] of [['Tab', 'textbox Price'], ['Tab', 'button Color by'], ['Shift+Tab', 'textbox Price'], ['Shift+Tab', 'button Compare']]) {
+  for (const [key, next] of [['Tab', 'textbox Price'], ['Shift+Tab', 'button Choose a metric']]) {
     await page.keyboard.press(key);
     await visited.frames(20);
     assert.match(await focused(visited), new RegExp(`^${next}`), 'the axes of the charts are no stops');

@@ -97,6 +97,7 @@ test('limits that are changed by hand in a dropped trace are repeated with its j
   await visited.key('Escape');
   await visited.act({ select: { job: 1 } });
   await visited.press('More info');
+  await visited.press('All fields');
   await visited.fill('Time limit in minutes', '1\n');
   await visited.untilText(/timed out/);
 

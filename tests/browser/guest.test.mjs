@@ -88,7 +88,7 @@ test('with mouse and keys', async (t) => {
     await keyboard.type('k b');
     await figure.act('dismiss');
     await figure.act({ open_tab: 'queue' });
-    await figure.untilText(/^Job \d+$/m, 'Pending panel');
+    await figure.untilText(/^Job \d+$/m, 'Jobs panel');
     assert.equal(await page.inputValue('#before'), 'k b');
     const { playing, now_micros, backfill } = await figure.state();
     assert.deepEqual([playing, now_micros, backfill, await scrollOfHost(figure)], [false, 600e6, true, 0]);
@@ -106,12 +106,12 @@ test('with mouse and keys', async (t) => {
   });
 
   await t.test('a list takes the wheel only after a click, and only up to its end', async () => {
-    const top = await figure.text('Pending panel');
+    const top = await figure.text('Jobs panel');
     await scrollsHost(figure, () => wheelAt(520, 300));
-    assert.equal(await figure.text('Pending panel'), top);
+    assert.equal(await figure.text('Jobs panel'), top);
     await figure.click(5, 5);
     await wheelAt(480, 300, 100);
-    await eventually(figure, 'other rows', async () => (await figure.text('Pending panel')) !== top);
+    await eventually(figure, 'other rows', async () => (await figure.text('Jobs panel')) !== top);
     assert.equal(await scrollOfHost(figure), 0);
     await scrollsHost(figure, () => eventually(figure, 'the end of the list', () => wheelAt(480, 300, 150).then(() => scrollOfHost(figure))));
     await figure.press('Close');
@@ -227,9 +227,9 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
   await swipe([180, 260, 0, -20], [180, 320, 0, 10]);
   await eventually(figure, 'a zoom', () => camera(figure));
   await figure.act({ open_tab: 'queue' });
-  const [top] = await figure.untilText(/^Job \d+$/m, 'Pending panel');
+  const [top] = await figure.untilText(/^Job \d+$/m, 'Jobs panel');
   await swipe([...(await figure.locate(top)), 0, -30]);
-  await eventually(figure, 'other rows', async () => !(await figure.text('Pending panel')).split('\n').includes(top));
+  await eventually(figure, 'other rows', async () => !(await figure.text('Jobs panel')).split('\n').includes(top));
   await figure.tap(...(await figure.locate('Kill the leader')));
   await figure.until('no leader', (state) => state.leader === null);
   const [x, y] = await figure.onPage(44, 160);

@@ -66,8 +66,8 @@ test('Scenes opens from its address, and Details offers only the views of the ch
   await visited.press('Kubernetes quotas');
   assert.equal((await arrive(visited, 'Kubernetes quotas', /^#v=1&scene=quotas&t=228min&speed=10$/)).policy, 'kueue');
   await visited.press('Details');
-  await visited.press('Pending');
-  await visited.untilText(/Pending\nQueues\nGantt\nScheduler\nScript/, 'Details');
+  for (const control of ['Jobs', 'Filter jobs', 'Queues']) await visited.press(control);
+  await visited.untilText(/quota/, 'Queues panel');
   await go(visited, -1);
   await visited.untilText(/Kubernetes quotas\nPaused at/);
   await visited.press('Write a scheduler');

@@ -24,8 +24,10 @@ function serviceOf(link) {
 
 test('the example is short in the morning, and scaling up early fixes that at the same moment', async (t) => {
   const visited = await visitReady(t);
-  await visited.act({ open_tab: 'queue' });
+  await visited.act({ open_tab: 'charts' });
+  await visited.press('Choose a metric');
   assert.doesNotMatch(await visited.text(), /^Inference$/m);
+  await visited.press('Fragmentation');
   await visited.act({ show_page: 'scenes' });
   await visited.press('Inference beside training');
   await visited.untilCaption(/^Inference needs/);

@@ -56,8 +56,8 @@ test('captions and terminal output can be selected, found and copied, and so can
   await visited.act({ open_tab: 'queue' });
   await visited.press('Copy table');
   const rows = (await page.evaluate(() => navigator.clipboard.readText())).trimEnd().split('\n').map((row) => row.split('\t'));
-  const { pending, waiting } = await visited.state();
-  assert.deepEqual([rows[0].slice(0, 3), rows[1][0], rows.length], [['Job', 'Team', 'GPUs'], String(waiting[0][0]), pending + 1]);
+  const { pending, running, waiting } = await visited.state();
+  assert.deepEqual([rows[0].slice(0, 3), rows[1][0], rows.length], [['Job', 'Team', 'GPUs'], String(waiting[0][0]), pending + running + 1]);
   assertNoErrors(visited);
 });
 

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use switchyard_forecast::LIMIT_BASED_START;
 use switchyard_model::{Names, SimTime};
 use switchyard_scheduler::{Charge, NamedPolicy, Order, Policy, Reason};
 use switchyard_sim::{Command, World};
@@ -206,7 +205,7 @@ pub fn is_snapshot(world: &World) -> bool {
 
 /// The label for the start times of pending jobs. They aren't "expected", because most jobs end before their limits.
 pub const fn start_label(is_guaranteed: bool) -> &'static str {
-    if is_guaranteed { "Starts by" } else { LIMIT_BASED_START }
+    if is_guaranteed { "Starts by" } else { "Start if jobs use full limits" }
 }
 
 /// A job's expected start time, or the reason it is unknown.

@@ -2,7 +2,7 @@
 
 use egui::style::ScrollStyle;
 use egui::{
-    Align, Align2, Color32, CornerRadius, FontFamily, FontId, Frame, Id, Layout, Margin, Painter, Pos2, Rect,
+    Align, Align2, Color32, CornerRadius, FontFamily, FontId, Frame, Id, Margin, Painter, Pos2, Rect,
     Response, RichText, ScrollArea, Sense, Shape, Stroke, StrokeKind, TextEdit, Ui, Vec2, pos2, vec2,
 };
 use switchyard_actions::intent::Intent;
@@ -124,17 +124,6 @@ pub(crate) fn close_button(ui: &mut Ui, name: &str) -> Response {
 pub(crate) fn close_button_at(ui: &Ui, rect: Rect, name: &str) -> Response {
     let button = Control::icon_only(name, Icon::Close, Look::Quiet).show(ui, ui.unique_id().with(name), rect);
     button.on_hover_text(tooltip(name, &Intent::Dismiss)).shortcut(&Intent::Dismiss)
-}
-
-/// Puts a close button at the right end of a title's row. Returns whether it was pressed.
-pub(crate) fn close_at_right(ui: &mut Ui) -> bool {
-    ui.with_layout(Layout::right_to_left(Align::Center), |ui| close_button(ui, "Close").clicked()).inner
-}
-
-/// A square in the color of an account or a job.
-pub(crate) fn swatch(ui: &mut Ui, color: Color32, side: f32) {
-    let (rect, _) = ui.allocate_exact_size(Vec2::splat(side), Sense::hover());
-    paint_swatch(ui, rect, 2, color);
 }
 
 pub(crate) fn paint_swatch(ui: &Ui, rect: Rect, radius: u8, color: Color32) {

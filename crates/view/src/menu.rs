@@ -197,7 +197,7 @@ fn cluster(world: &World) -> MenuGroup {
         (Intent::ExplainNext, "Guided tour"),
         (Intent::TakePen(Some(CutDirection::Both)), "Draw a partition"),
         (Intent::Heal, "Heal the network"),
-        (Intent::ShowSubmitJob(true), "Submit a job"),
+        (Intent::ShowSubmitJob(true), "Add a job, with all fields"),
         (Intent::ShowNewReservation(true), "Reserve nodes"),
         (Intent::OpenTab(Tab::Automation), "Set up automation"),
         (Intent::ShowNewCluster(true), "Build a cluster"),

@@ -194,7 +194,6 @@ impl PageState {
             Intent::FilterQueue(part) => self.part = *part,
             Intent::FindJobs(text) => self.search = Search::new(text),
             Intent::SelectEntry(entry) => self.entry = *entry,
-            Intent::Dismiss if self.entry().is_some() => self.entry = None,
             _ => return false,
         }
         true

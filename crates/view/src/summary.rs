@@ -117,7 +117,7 @@ fn jobs_not_run(world: &World) -> Vec<String> {
     let verb = if refused == 1 { "was" } else { "were" };
     let refused = (refused > 0).then(|| format!("{} {verb} rejected.", counted(refused, "more job")));
     let left =
-        (left > 0).then(|| format!("{} can never start; the Queue view explains why.", counted(left, "job")));
+        (left > 0).then(|| format!("{} can never start; the Jobs tab explains why.", counted(left, "job")));
     refused.into_iter().chain(left).collect()
 }
 
@@ -193,7 +193,7 @@ mod tests {
         pass(&mut world, 10);
         let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
         insta::assert_snapshot!(summary.headline, @"The run finished: 1 job in 10 s.");
-        assert!(summary.caveats.starts_with("1 job can never start; the Queue view explains why."));
+        assert!(summary.caveats.starts_with("1 job can never start; the Jobs tab explains why."));
         assert_eq!(summary.utilisation, "90.0%");
     }
 

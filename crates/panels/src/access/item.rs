@@ -38,6 +38,7 @@ impl Item {
         item.set("aria-disabled", (node.is_disabled() && !is_text).then_some("true"));
         let toggled = node.toggled().map(|toggled| if toggled == Toggled::True { "true" } else { "false" });
         item.set(if role == "button" { "aria-pressed" } else { "aria-checked" }, toggled);
+        item.set("aria-expanded", node.is_expanded().map(|is_open| if is_open { "true" } else { "false" }));
         // The browser moves the focus, so its tab stops must be the widgets that egui can focus.
         let is_control = node.supports_action(Action::Click) && !item.is_text();
         let is_stop = node.supports_action(Action::Focus) && !node.is_disabled();

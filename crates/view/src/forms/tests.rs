@@ -137,3 +137,19 @@ fn a_job_moved_to_the_front_starts_first() {
         assert_eq!(world.cluster_state().job(JobId(next)).unwrap().state, JobState::Running);
     }
 }
+
+#[test]
+fn the_form_starts_from_the_job_that_was_just_added_and_replaces_it() {
+    let (mut world, mut job) = (h100(), Box::<switchyard_sim::DetailedJob>::default());
+    let hour = SimDuration::from_secs(3_600);
+    (job.nodes, job.runs, job.limit, job.yours) = (3, hour, hour, true);
+    world.apply(Command::SubmitJob(job)).unwrap();
+    pass(&mut world, 5);
+    let form = JobForm::of(&world);
+    let draft = form.draft();
+    assert_eq!((&*draft.size, draft.unit, &*draft.duration), ("3", SizeUnit::Nodes, "60 min"));
+    form.request(&draft).unwrap().intents[..2].iter().for_each(|intent| apply(&mut world, intent));
+    pass(&mut world, 30);
+    let states = Vec::from_iter(world.cluster_state().jobs().values().map(|job| job.state));
+    assert!(matches!(states[..], [JobState::Finished(_), JobState::Running]), "{states:?}");
+}

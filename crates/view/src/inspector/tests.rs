@@ -157,7 +157,7 @@ fn under_kubernetes_a_start_time_is_only_expected() {
     pass(&mut world, 60);
     let view = view(&world, Thing::Job(JobId(8)));
     assert!(view.headline.starts_with("Job 8 is pending and expected to start at 00:1"), "{}", view.headline);
-    assert!(fact(&view, "Limit-based start").starts_with("00:1"));
+    assert!(fact(&view, "Start if jobs use full limits").starts_with("00:1"));
     assert!(view.facts.iter().all(|fact| fact.label != "Starts by"));
 }
 

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::NowIntent;
 use switchyard_actions::policy::Expected;
+use switchyard_actions::policy::start_label;
 use switchyard_actions::queue::{QueueFilter, Waiters};
 use switchyard_actions::thing::Thing;
 use switchyard_engine::run_source::RunSource;
@@ -16,9 +17,7 @@ use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 use switchyard_sim::{Command, Event, JobState, Order, Scenario, World};
 use switchyard_test_data::{recording, recordings_in};
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::now::{
-    Answer, Change, ChangeKind, Forecaster, LIMIT_BASED_START, LiveCluster, NowState, Question,
-};
+use switchyard_view::now::{Answer, Change, ChangeKind, Forecaster, LiveCluster, NowState, Question};
 use switchyard_view::queue_table::{QueueView, Sort};
 use switchyard_view::queues::QueuesView;
 use switchyard_workload::kubernetes::Dump;
@@ -131,7 +130,7 @@ fn assert_views_agree(files: &Files) -> usize {
     let queues = QueuesView::of(world, &accounts);
     let now = files.ask(&["now", "--no-remedies"]);
     assert_eq!(table.len(), forecast.rows.len(), "{}", files.title);
-    assert_eq!(table.start_heading(), LIMIT_BASED_START);
+    assert_eq!(table.start_heading(), start_label(false));
     assert_eq!(queues.is_some(), live.queue_manager().is_some(), "{}", files.title);
 
     for (place, row) in forecast.rows.iter().enumerate() {
@@ -153,7 +152,7 @@ fn assert_views_agree(files: &Files) -> usize {
 
         let inspector = InspectorView::of(world, &accounts, Thing::Job(row.job)).unwrap();
         assert_eq!(inspector.title, format!("Job {name}"), "{about}");
-        let fact = inspector.facts.iter().find(|fact| fact.label == LIMIT_BASED_START).unwrap();
+        let fact = inspector.facts.iter().find(|fact| fact.label == start_label(false)).unwrap();
         assert_eq!(fact.value, waiter.expected().long(world.names(), world.now()), "{about}");
         assert!(start.as_ref().is_none_or(|start| fact.value.starts_with(start)), "{about}: {}", fact.value);
         // The caption gives Slurm's reasons a subject, as in "It needs 4 nodes".
