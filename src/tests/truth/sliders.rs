@@ -52,6 +52,8 @@ fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
     let mut visit = Visit::open("v=1&scene=llama3&checkpoint=2h&t=25min");
     visit.press(Intent::Pause);
     visit.press(Intent::KillNode);
+    // The advice doesn't use the comparison, which would simulate the hall several more times.
+    visit.press(Intent::CloseBaseline);
     visit.go_to(11_000.0);
     let (prediction, before, pins) =
         (advice(&mut visit), secs_lost(&visit), scene(&visit).numbered_nodes.clone());
@@ -67,6 +69,10 @@ fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
     let predicted = title.split_once("expected to lose ").unwrap().1;
     assert!(allows(predicted, secs_lost(&visit)), "the first frame has the answer");
     assert!(crate::link::fragment().contains("crash_node"));
+    while visit.app.simulation().world().interventions().is_empty() {
+        visit.wait(1);
+    }
+    visit.press(Intent::CloseBaseline);
     settle(&mut visit);
     let after = secs_lost(&visit);
     assert!(allows(predicted, after) && after < before, "{before} to {after}, not {predicted}");
