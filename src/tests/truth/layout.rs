@@ -5,8 +5,10 @@
 use bevy_window::Window;
 use egui::epaint::ClippedShape;
 use egui::{Rect, Shape, pos2};
+use rand::RngExt;
+use rand::seq::IndexedRandom;
 use serde_json::Value;
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 use switchyard_sim::Command;
@@ -15,11 +17,11 @@ use switchyard_view::scene_state::Health;
 
 use super::Visit;
 use crate::camera::{OnPage, Orbit, Sight};
+use crate::driver::Simulation;
 use crate::gui::{EguiContext, EguiOutput};
 use crate::scene::CurrentScene;
 
-pub(super) const SIZES: [(f32, f32); 4] =
-    [(1_280.0, 720.0), (390.0, 844.0), (640.0, 480.0), (1_920.0, 1_080.0)];
+const SIZES: [(f32, f32); 4] = [(1_280.0, 720.0), (390.0, 844.0), (640.0, 480.0), (1_920.0, 1_080.0)];
 /// The bounds of a glyph include its antialiased edge.
 const TOLERANCE: f32 = 1.5;
 
@@ -76,17 +78,35 @@ fn text_defects(shapes: &[ClippedShape], window: Rect, controls: &[Rect]) -> Vec
 }
 
 impl Visit {
-    pub(super) fn resize(&mut self, (width, height): (f32, f32)) {
+    fn resize(&mut self, (width, height): (f32, f32)) {
         let world = self.app.app.world_mut();
         world.query::<&mut Window>().single_mut(world).unwrap().resolution.set(width, height);
         self.log.push(format!("resized to {width}x{height}"));
         self.wait(4);
     }
 
-    #[expect(dead_code)]
-    pub(super) fn check_layout(&mut self) {
+    /// Checks the layout at a random size, and sometimes with a tab of Details. The run stands still meanwhile.
+    pub(super) fn look_around(&mut self, random: &mut impl RngExt) {
+        let was_playing = self.set_playing(false);
+        let tab = Tab::ROW.choose(random).filter(|_| random.random_bool(0.3));
+        if let Some(tab) = tab {
+            self.press(Intent::OpenTab(*tab));
+        }
+        self.resize(*SIZES.choose(random).unwrap());
         let defects = self.layout_defects();
         assert!(defects.is_empty(), "{defects:#?}\nafter {}", self.log.join("\n      "));
+        if tab.is_some() {
+            self.press(Intent::CloseDetails);
+        }
+        self.set_playing(was_playing);
+    }
+
+    /// Returns the previous value. Unlike the intents, this doesn't cancel a slow motion or a seek.
+    fn set_playing(&mut self, is_playing: bool) -> bool {
+        std::mem::replace(
+            &mut self.app.app.world_mut().resource_mut::<Simulation>().playback.playing,
+            is_playing,
+        )
     }
 
     fn layout_defects(&mut self) -> Vec<String> {
@@ -109,7 +129,10 @@ impl Visit {
         let (scene, sight, orbit) =
             (&world.resource::<CurrentScene>().0, world.resource::<Sight>(), world.resource::<Orbit>());
         // On its way and in a close-up, the camera may put anything behind a panel.
-        if orbit.is_zoomed() || orbit.now != orbit.goal {
+        if orbit.is_zoomed()
+            || orbit.now.target.distance(orbit.goal.target) > 0.01
+            || (orbit.now.distance - orbit.goal.distance).abs() > 0.1
+        {
             return Vec::new();
         }
         let state = self.app.state();

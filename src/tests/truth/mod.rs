@@ -194,6 +194,7 @@ fn play(seed: u64) {
         .collect();
     let scene = if seed % 25 == 9 { Scene::Llama3 } else { small[seed as usize % small.len()] };
     let mut visit = Visit::open(&scene.link());
+    let mut views = stream(seed, "sizes and tabs");
     for _ in 0..random.random_range(1..=20) {
         let (node, replica) = (NodeId(random.random_range(0..32)), ReplicaId(random.random_range(0..5)));
         let things = [Thing::Node(node), Thing::Replica(replica), Thing::Rack(RackId(node.0 % 4))];
@@ -236,10 +237,11 @@ fn play(seed: u64) {
             2 if let Some(change) = visit.metrics().changes.rows.choose(&mut extras)
                 && let Some((_, remedy)) = &change.remedy =>
             {
-                visit.press(remedy.clone())
+                visit.press(remedy.clone());
             }
             _ => {}
         }
+        visit.look_around(&mut views);
     }
 }
 
