@@ -101,8 +101,6 @@ pub struct Drawn {
     /// The area left for the scene.
     pub free: Rect,
     pub caption: Option<Rect>,
-    /// The control that is on top of the scene, which labels keep clear of.
-    pub breadcrumb: Option<Rect>,
     /// The room for the script editor, while that is open.
     pub editor: Option<EditorRoom>,
 
@@ -153,18 +151,11 @@ impl PageUi {
         let editor = scene_panel_ui(ctx, view, &parts.layout, &mut free, out);
         let time_axis = parts.draw_strip(metrics, &mut free, out);
         parts.draw_timeline(bar.timeline, time_axis, out);
-        let add_job = parts.draw_add_job(free, out);
+        parts.draw_add_job(free, out);
         cards_ui(ctx, (cards, view.legend.by.palette()), card_places, out);
         dialogs_ui(ctx, view, out);
 
-        Drawn {
-            free,
-            caption: parts.layout.caption,
-            breadcrumb: add_job,
-            editor,
-            is_animated,
-            enlarge: bar.enlarge,
-        }
+        Drawn { free, caption: parts.layout.caption, editor, is_animated, enlarge: bar.enlarge }
     }
 
     /// Draws a lab's worksheet, or an incident's cards.

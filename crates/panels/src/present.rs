@@ -100,7 +100,7 @@ impl PageUi {
             strip_area(ctx, view, room, &mut free, out);
         }
         crate::page::dialogs_ui(ctx, view, out);
-        Drawn { free, caption: Some(band), breadcrumb: None, editor: None, is_animated: false, enlarge: None }
+        Drawn { free, caption: Some(band), editor: None, is_animated: false, enlarge: None }
     }
 }
 

@@ -281,8 +281,8 @@ impl<'a> Parts<'a> {
         }
     }
 
-    /// Draws Add a job if the queue is in view, and returns its place.
-    pub(super) fn draw_add_job(&self, free: Rect, out: &mut Outbox) -> Option<Rect> {
+    /// Draws Add a job if the queue is in view.
+    pub(super) fn draw_add_job(&self, free: Rect, out: &mut Outbox) {
         let &Parts { ctx, view, caption, contents, layout, is_overview, .. } = self;
         let has_queue = is_overview
             && view.scene.name.is_none()
@@ -290,15 +290,17 @@ impl<'a> Parts<'a> {
             && caption.focus.shot == Shot::Cluster
             && free.height() >= 150.0;
         // A phone has it in the action bar.
-        (has_queue
+        if has_queue
             && layout.kind != LayoutKind::Phone
             && self.is_interactive()
             && view.lab.is_none()
             && view.tab.is_none()
             && view.selected.is_none()
             && view.state.pen.is_none()
-            && !view.state.is_following)
-            .then(|| add_job_area(ctx, free, layout.kind == LayoutKind::Phone, out))
+            && !view.state.is_following
+        {
+            add_job_area(ctx, free, out);
+        }
     }
 }
 

@@ -154,14 +154,12 @@ fn partition_ui(ui: &Ui, button: &Button, mut cell: Rect, growth: f32, out: &mut
 }
 
 /// Draws Add a job in the corner of the scene where the queue ends, and returns its place.
-pub(crate) fn add_job_area(ctx: &Context, free: Rect, is_touch: bool, out: &mut Outbox) -> Rect {
+pub(crate) fn add_job_area(ctx: &Context, free: Rect, out: &mut Outbox) {
     // In a small scene, it keeps as far into the corner as it can, so that it doesn't hide the queue.
-    let (size, margin, growth) = match is_touch {
-        true => (vec2(104.0, 44.0), vec2(12.0, 4.0), 1.0),
-        false if free.width() < 700.0 => (vec2(72.0, 26.0), vec2(6.0, 9.0), 0.0),
+    let (size, margin, growth) = match free.width() < 700.0 {
+        true => (vec2(80.0, 28.0), vec2(6.0, 9.0), 0.0),
         false => (vec2(104.0, 34.0), vec2(24.0, 14.0), 1.0),
     };
     let rect = Rect::from_min_size(free.left_bottom() + vec2(margin.x, -size.y - margin.y), size);
     area(ctx, "add job", rect, Frame::NONE, |ui| button_ui(ui, &Button::ADD_JOB, rect, growth, out));
-    rect
 }
