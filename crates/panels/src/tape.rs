@@ -48,9 +48,9 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
             // Don't expand when the pointer merely crosses the line on its way to a button.
             let rests = is_expanded || ui.input(|input| input.pointer.time_since_last_movement() > 0.2);
             let is_hovered = rests && ui.rect_contains_pointer(whole);
-            ui.data_mut(|data| {
-                data.insert_temp(memory, is_hovered || slider.has_focus() || slider.dragged())
-            });
+            // `has_focus` locks the context, so it can't be called within `data_mut`.
+            let stays_expanded = is_hovered || slider.has_focus() || slider.dragged();
+            ui.data_mut(|data| data.insert_temp(memory, stays_expanded));
         },
     );
 }
