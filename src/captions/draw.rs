@@ -5,7 +5,7 @@ use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_panels::{Overlay, hover_tag_ui, paint_inscriptions, paint_job_letters};
-use switchyard_view::captions::{Anchor, Focus, Note, Shot, inscribed_bounds, subject_bounds};
+use switchyard_view::captions::{Focus, Note, Shot, inscribed_bounds, subject_bounds};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::inscriptions::inscriptions;

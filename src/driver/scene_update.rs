@@ -8,7 +8,7 @@ use switchyard_view::layout::control::glide;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::scene_builder::Subject;
 use switchyard_view::scenes::ScenePanel;
-use switchyard_view::staging::{Attention, Staging};
+use switchyard_view::staging::{Attention, Staging, examined};
 
 use super::Simulation;
 use crate::camera::{FreeRect, Orbit, Sight};
@@ -72,7 +72,8 @@ pub(super) fn update_scene(
     let focus = &captions.shown().focus;
     let pointed_at =
         focus.subjects.iter().copied().find(|thing| thing.part().is_some() && thing.node().is_none());
-    let subject = Subject { open: page.0.open_node, thing: selected.thing().or(pointed_at) };
+    let thing = examined(world, &page.0, selected.thing(), labs.view().is_some());
+    let subject = Subject { open: page.0.open_node, thing: thing.or(pointed_at) };
     let things: Vec<_> = selected.thing().into_iter().chain(orbit.framed()).collect();
     let staging = Attention {
         focus,

@@ -25,6 +25,7 @@ use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::Subject;
 use switchyard_view::scenes::SceneControl;
 use switchyard_view::situation::Situation;
+use switchyard_view::staging::examined;
 use switchyard_view::tape::TapeView;
 
 use super::forecast::ForecastSteps;
@@ -140,7 +141,10 @@ impl PageSources<'_> {
         let open = page.0.open_tab().filter(|_| scene_view.cover.is_none() && scene_view.panel.is_none());
         let accounts = simulation.scene_builder.accounts();
         let inspector = InspectorView::of_selection(world, accounts, &selected.0);
-        let subject = Subject { open: page.0.open_node, thing: selected.thing() };
+        let subject = Subject {
+            open: page.0.open_node,
+            thing: examined(world, &page.0, selected.thing(), self.labs.view().is_some()),
+        };
         let mut subjects =
             story.iter().filter(|story| !story.focus.shows_gap).flat_map(|story| &story.focus.subjects);
         let in_caption =

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod close_up;
+mod details;
 mod fake_browser;
 mod history;
 mod idle;

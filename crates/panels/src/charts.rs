@@ -2,10 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use egui::{Rect, Sense, Shape, Stroke, Ui, Vec2, pos2, vec2};
-use switchyard_actions::intent::Intent;
+use egui::{Rect, Response, Sense, Shape, Stroke, Ui, Vec2, pos2, vec2};
+use switchyard_actions::intent::{Intent, Palette};
 use switchyard_actions::mark::Mark;
-use switchyard_drawing::{Axis, Color, Plot, legend, time_step};
+use switchyard_drawing::{Axis, Canvas, Color, Plot, legend, time_step};
 use switchyard_view::charts::{Chart, ChartsView, Curve, TimeMark};
 
 use crate::access::Accessible;
@@ -16,19 +16,31 @@ use crate::ui_colours::UiColours;
 
 /// A click goes to that moment.
 pub(crate) fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mut Outbox) {
-    let (colours, size) = (UiColours::of(ui), vec2(ui.available_width(), height));
+    let size = vec2(ui.available_width(), height);
     let (rect, response) = ui.allocate_exact_size(size, Sense::CLICK);
-    let (mut canvas, lines) = (drawing::canvas(ui, rect), chart.drawing());
+    drawing::strip_chart(ui, rect, Palette::Kinds, |canvas| {
+        plot_ui(ui, canvas, (view, chart), response, out)
+    });
+}
+
+fn plot_ui(
+    ui: &Ui,
+    canvas: &mut Canvas,
+    (view, chart): (&ChartsView, &Chart),
+    response: Response,
+    out: &mut Outbox,
+) {
+    let (colours, rect, lines) = (UiColours::of(ui), response.rect, chart.drawing());
     let mut bounds = rect.with_min_y(rect.top() + 6.0);
     if lines.lines.len() > 1 {
-        bounds.min.y += legend(&mut canvas, rect.into(), &lines.legend()) as f32;
+        bounds.min.y += legend(canvas, rect.into(), &lines.legend()) as f32;
     }
     let end = view.begin + (view.end - view.begin).max(1e-3) * 1.04;
-    let step = time_step((end - view.begin) * 3_600.0 / f64::from(size.x / 80.0).max(2.0));
+    let step = time_step((end - view.begin) * 3_600.0 / f64::from(rect.width() / 80.0).max(2.0));
     let time = Axis::stepped(view.begin * 3_600.0, end * 3_600.0, step, &|secs| {
         time_of(secs / 3_600.0, &(view.begin..=end))
     });
-    let plot = Plot::fit(&canvas, bounds.into(), time, chart.axis());
+    let plot = Plot::fit(canvas, bounds.into(), time, chart.axis());
     let (frame, x) = (Rect::from(plot.area), |hours: f64| plot.x(hours * 3_600.0) as f32);
     let marks = &view.marks[view.marks.partition_point(|mark| mark.hours < view.begin)
         ..view.marks.partition_point(|mark| mark.hours <= end)];
@@ -37,15 +49,14 @@ pub(crate) fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f3
         let stroke = Stroke::new(1.0, mark_colour(mark.mark, colours).gamma_multiply(0.5));
         ui.painter().extend(Shape::dashed_line(&ends, stroke, 1.5, 3.0));
     }
-    lines.draw(&mut canvas, &plot);
-    plot.now_line(&mut canvas, view.now * 3_600.0);
+    lines.draw(canvas, &plot);
+    plot.now_line(canvas, view.now * 3_600.0);
 
     let secs_at = |at: egui::Pos2| plot.values(at.into()).0.min(view.end * 3_600.0);
     let hovered = response.hover_pos().map(secs_at);
     if let Some(secs) = hovered {
-        lines.draw_cursor(&mut canvas, &plot, secs, Color::Muted);
+        lines.draw_cursor(canvas, &plot, secs, Color::Muted);
     }
-    drawing::paint(ui, canvas);
     if let Some(at) = response.interact_pointer_pos().filter(|_| response.clicked()) {
         out.push(Intent::Seek { secs: secs_at(at) });
     }

@@ -80,8 +80,9 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
     // An id for each view, or they would share one scroll position.
     let ui = &mut column_in(ui, view.tab().name(), rest.with_max_y((rest.bottom() - 6.0).max(rest.top())));
     group(ui, || format!("{} panel", view.tab().name()));
-    if let Some((question, answer)) = question(view).filter(|_| is_high && page.lab.is_none()) {
-        answer_ui(ui, Some(question), answer);
+    if let Some((question, answer)) = question(view).filter(|_| card.height() >= 300.0 && page.lab.is_none())
+    {
+        answer_ui(ui, is_high.then_some(question), answer);
     }
     view_ui(ui, page, view, (controls, has_tabs), out);
 }
@@ -145,7 +146,6 @@ fn view_ui(
         }
         TabView::Automation(view) => crate::automation::automation_ui(ui, view, out),
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
-        TabView::Policy => {}
         TabView::Selected(Some(view)) => inspector::inspector_ui(ui, view, page.lab.is_some(), out),
         TabView::Selected(None) => {
             ui.label(muted(ui, "Select a rack, node, replica or job in the scene."));

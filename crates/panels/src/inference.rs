@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use egui::{Align2, Id, Rect, Sense, Ui, Vec2, vec2};
 use switchyard_actions::accounts::TRAINING;
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, Palette};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::scenes::Scene;
 use switchyard_view::inference::{InferenceView, early_slider};
@@ -43,7 +43,9 @@ pub(crate) fn inference_ui(
             ui,
             "This run has no inference service. Add one in Build a cluster, or open the example.",
         ));
-        if can_restart && ui.button(EXAMPLE.0).explained(EXAMPLE.1).clicked() {
+        if can_restart
+            && Control::new(EXAMPLE.0, Look::Raised).size(14.0).add(ui).explained(EXAMPLE.1).clicked()
+        {
             out.push(Intent::OpenScene(Scene::Inference));
         }
         return;
@@ -92,9 +94,7 @@ fn chart_ui(ui: &mut Ui, view: &InferenceView, index: usize, height: f32, out: &
     let Some(chart) = view.chart(index) else { return };
     let strip = Strip { chart: Arc::new(chart), height, period: Some(view.day), steppers: Vec::new() };
     let rect = allocate(ui, height);
-    let mut canvas = drawing::canvas(ui, rect);
-    let plot = strip.chart.draw(&mut canvas).plot;
-    drawing::paint(ui, canvas);
+    let plot = drawing::strip_chart(ui, rect, Palette::Kinds, |canvas| strip.chart.draw(canvas).plot);
     ui.interact(rect, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
     let shown = view.now.since(view.day.from).as_secs_f64() / view.day.length().as_secs_f64();
     seek_ui(ui, &strip, plot.into(), shown.min(1.0) as f32, out);

@@ -7,6 +7,7 @@ use switchyard_sim::Sabotage;
 use switchyard_view::invariants::{InvariantRow, InvariantsView};
 
 use crate::access::Accessible;
+use crate::control::{Control, Look};
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
@@ -42,8 +43,13 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     if let Some(broke) = &row.broke {
         let bad = UiColours::of(ui).bad;
         ui.vertical(|ui| {
-            let words = RichText::new(format!("Violated at {}", broke.clock)).color(bad);
-            if ui.button(words).on_hover_text("Jump to this time").clicked() {
+            let words = format!("Violated at {}", broke.clock);
+            if Control::new(&words, Look::Outlined)
+                .size(14.0)
+                .add(ui)
+                .on_hover_text("Jump to this time")
+                .clicked()
+            {
                 out.push(Intent::Pause);
                 out.push(Intent::Seek { secs: broke.secs });
             }

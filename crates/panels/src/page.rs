@@ -174,7 +174,7 @@ impl PageUi {
         let &Parts { ctx, view, contents, layout, backdrop, .. } = parts;
         if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
             let margin = match layout.kind {
-                LayoutKind::Desktop => Margin { left: 8, right: 24, top: 4, bottom: 14 },
+                LayoutKind::Desktop => Margin { left: 8, right: 24, top: 4, bottom: 12 },
                 _ => Margin { bottom: 6, ..Margin::ZERO },
             };
             area(ctx, "details", place, Frame::new().fill(backdrop).inner_margin(margin), |ui| {

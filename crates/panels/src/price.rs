@@ -1,13 +1,13 @@
 //! The field in which the price of a GPU-hour is changed.
 
-use egui::{Align, Id, TextEdit, Ui};
+use egui::{Id, Ui};
 use switchyard_actions::intent::Intent;
 use switchyard_model::Price;
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::muted;
+use crate::widgets::{muted, text_field};
 
 /// `Price $ [2.50] per GPU-hour`. A valid price applies as it is typed, and an empty field removes the price.
 pub(crate) fn price_ui(ui: &mut Ui, price: Option<Price>, out: &mut Outbox) {
@@ -19,9 +19,9 @@ pub(crate) fn price_ui(ui: &mut Ui, price: Option<Price>, out: &mut Outbox) {
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 4.0;
         ui.label(muted(ui, "Price: $"));
-        let field = TextEdit::singleline(&mut text).id(id).char_limit(12).vertical_align(Align::Center);
+        let field = text_field(&mut text, "").id(id).char_limit(12);
         let field = ui
-            .add_sized([56.0, ui.spacing().interact_size.y], field)
+            .add_sized([68.0, ui.spacing().interact_size.y], field)
             .named(|| "Price in dollars per GPU-hour".into());
         match parse(&text) {
             Ok(typed) => {

@@ -40,7 +40,7 @@ pub(crate) fn tools_ui(ui: &Ui, mut row: Rect, page: &PageView, shows_invariants
         Some(_) => (Mark::Broken, "A safety rule is off".to_owned()),
         None => (Mark::Check, format!("All {all} invariants hold")),
     };
-    let icon = Align2::LEFT_CENTER.align_size_within_rect(Vec2::splat(14.0), take_left(&mut row, 15.0));
+    let icon = Align2::LEFT_CENTER.align_size_within_rect(Vec2::splat(14.0), take_left(&mut row, 19.0));
     paint_mark(ui.painter(), icon, mark, UiColours::of(ui));
     let mut control = Control::new(&summary, Look::Plain).with_menu();
     if control.size(14.0).width(ui) - 14.0 > row.width() {
@@ -65,7 +65,7 @@ pub(crate) fn raft_ui(ui: &mut Ui, view: &LogTable, out: &mut Outbox) {
         return scrolling(ui, &mut |ui| message_ui(ui, message, out));
     }
     let mut rest = ui.available_rect_before_wrap();
-    let legend = (rest.height() >= 220.0).then(|| take_bottom(&mut rest, 32.0));
+    let legend = (rest.height() >= 240.0).then(|| take_bottom(&mut rest, 32.0));
     let messages = (rest.height() >= 130.0).then(|| take_bottom(&mut rest, 32.0));
     table_ui(&mut column_in(ui, "log", rest), view, out);
     if let Some(row) = messages {

@@ -49,7 +49,6 @@ pub enum TabView {
     Automation(AutomationView),
     /// Policies side by side.
     Compare(Arc<CompareView>),
-    Policy,
     /// The inspector of a selection that has no row in the job list.
     Selected(Option<InspectorView>),
 }
@@ -94,8 +93,8 @@ impl TabView {
             Tab::Automation => TabView::Automation(AutomationView::of(world, None)),
             Tab::Compare => TabView::Compare(Arc::default()),
             Tab::Policy | Tab::Now | Tab::Script => {
-                debug_assert_eq!(tab, Tab::Policy, "a scene's tab name never opens Details");
-                TabView::Policy
+                debug_assert!(false, "{tab:?} opens a scene or a menu, and never Details");
+                TabView::Selected(None)
             }
         }
     }
@@ -138,7 +137,6 @@ impl TabView {
             TabView::Invariants(_) => Tab::Invariants,
             TabView::Automation(_) => Tab::Automation,
             TabView::Compare(_) => Tab::Compare,
-            TabView::Policy => Tab::Policy,
             TabView::Selected(_) => Tab::Selected,
         }
     }

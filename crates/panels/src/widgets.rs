@@ -54,7 +54,11 @@ pub(crate) fn card(ui: &Ui) -> Frame {
 
 /// Keeps scroll bars in sight, where nothing else says that there is more.
 pub(crate) fn show_scroll_bars(ui: &mut Ui) {
-    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
+    ui.spacing_mut().scroll = ScrollStyle { bar_width: 4.0, ..ScrollStyle::solid() };
+    // egui paints the handle with `bg_fill`, and buttons with `weak_bg_fill`.
+    let (colors, widgets) = (UiColours::of(ui), &mut ui.visuals_mut().widgets);
+    (widgets.inactive.bg_fill, widgets.hovered.bg_fill, widgets.active.bg_fill) =
+        (colors.faint, colors.muted, colors.text);
 }
 
 /// A list that scrolls once it is higher than `height`, whatever room its popup or dialog had before.

@@ -2,8 +2,8 @@
 
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{
-    Align2, Button, CornerRadius, Id, Painter, Rect, Response, ScrollArea, Sense, Stroke, StrokeKind,
-    TextWrapMode, Ui, UiBuilder, WidgetInfo, WidgetType, pos2, vec2,
+    Align2, CornerRadius, Id, Painter, Rect, Response, ScrollArea, Sense, Stroke, StrokeKind, Ui, UiBuilder,
+    WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
@@ -11,6 +11,7 @@ use switchyard_view::gantt::{JobLane, JobLanes, Kind};
 
 use super::{Scale, backfilled_mark, block, span_of, told};
 use crate::charts::time_of;
+use crate::control::{Control, Look};
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
@@ -69,7 +70,7 @@ pub(super) fn lanes_ui(
     });
     if held {
         let button = Rect::from_min_size(scale.lanes.right_bottom() - vec2(114.0, 42.0), vec2(100.0, 36.0));
-        if ui.put(button, Button::new("Back to now").wrap_mode(TextWrapMode::Extend)).clicked() {
+        if Control::new("Back to now", Look::Raised).size(14.0).show(ui, id, button).clicked() {
             ui.data_mut(|data| data.insert_temp(id, false));
         }
     }

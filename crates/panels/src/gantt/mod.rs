@@ -65,7 +65,7 @@ pub(crate) fn gantt_ui(ui: &mut Ui, view: &GanttView, selected: Option<Thing>, o
     }
     let (colors, mut rect) = (UiColours::of(ui), ui.available_rect_before_wrap());
     let lines = if rect.width() >= 490.0 { 1.0 } else { 2.0 };
-    let legend = (rect.height() >= 220.0).then(|| take_bottom(&mut rect, 8.0 + 20.0 * lines));
+    let legend = (rect.height() >= 270.0).then(|| take_bottom(&mut rect, 8.0 + 20.0 * lines));
     let names = match &view.lanes {
         Lanes::Nodes(_) => nodes::NAMES,
         Lanes::Jobs(_) => jobs::NAMES,

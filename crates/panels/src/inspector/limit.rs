@@ -1,12 +1,14 @@
 //! The field in which a job's time limit is changed.
 
-use egui::{Align, Button, Id, TextEdit, Ui, Vec2};
+use egui::{Align, Id, Ui};
 use switchyard_view::inspector::limit::LimitView;
 
 use crate::access::Accessible;
+use crate::control::{Control, Look};
 use crate::focus::is_entered;
+use crate::marks::Icon;
 use crate::outbox::Outbox;
-use crate::widgets::{muted, small};
+use crate::widgets::{muted, small, text_field};
 
 pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
     // What was typed is kept until another job or another limit is shown.
@@ -17,19 +19,15 @@ pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
         ui.spacing_mut().item_spacing.x = 4.0;
         ui.label(muted(ui, "Time limit"));
         step_ui(ui, view, &mut text, false);
-        let field = TextEdit::singleline(&mut text)
-            .id(id)
-            .char_limit(16)
-            .horizontal_align(Align::Center)
-            .vertical_align(Align::Center);
+        let field = text_field(&mut text, "").id(id).char_limit(16).horizontal_align(Align::Center);
         let field = ui
-            .add_sized([56.0, ui.spacing().interact_size.y], field)
+            .add_sized([64.0, ui.spacing().interact_size.y], field)
             .named(|| "Time limit in minutes".into());
         let entered = is_entered(ui, &field);
         step_ui(ui, view, &mut text, true);
         ui.label(muted(ui, "min"));
         let intent = view.intent(&text);
-        let set = ui.add_enabled(intent.is_some(), Button::new("Set")).named(|| "Set time limit".into());
+        let set = Control::new("Set time limit", look(intent.is_some())).label("Set").size(14.0).add(ui);
         if let Some(intent) = intent.filter(|_| entered || set.clicked()) {
             out.push(intent);
         }
@@ -41,11 +39,16 @@ pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
 }
 
 fn step_ui(ui: &mut Ui, view: &LimitView, text: &mut String, longer: bool) {
-    let (sign, name) =
-        if longer { ("+", "Increase time limit") } else { ("\u{2212}", "Decrease time limit") };
+    let (icon, name) =
+        if longer { (Icon::Plus, "Increase time limit") } else { (Icon::Minus, "Decrease time limit") };
     let next = view.step(text, longer);
-    let button = Button::new(sign).min_size(Vec2::splat(ui.spacing().interact_size.y));
-    if ui.add_enabled(next.is_some(), button).named(|| name.into()).clicked() {
-        *text = next.unwrap_or_default();
+    if Control::icon_only(name, icon, look(next.is_some())).add(ui).clicked()
+        && let Some(next) = next
+    {
+        *text = next;
     }
+}
+
+const fn look(is_enabled: bool) -> Look {
+    if is_enabled { Look::Outlined } else { Look::Disabled }
 }

@@ -4,6 +4,7 @@ use egui::Ui;
 use switchyard_view::inspector::priority::PriorityView;
 
 use crate::access::Accessible;
+use crate::control::{Control, Look};
 use crate::outbox::Outbox;
 use crate::widgets::muted;
 
@@ -12,7 +13,7 @@ pub(super) fn priority_ui(ui: &mut Ui, view: &PriorityView, out: &mut Outbox) {
         ui.label(muted(ui, "Priority"));
         ui.label(&view.text);
         for (label, about, intent) in &view.buttons {
-            if ui.button(*label).explained(about).clicked() {
+            if Control::new(label, Look::Outlined).size(14.0).add(ui).explained(about).clicked() {
                 out.push(intent.clone());
             }
         }

@@ -17,9 +17,6 @@ use crate::scene_layout::stepper_ui;
 use crate::ui_colours::UiColours;
 use crate::widgets::{rule, strong_font};
 
-/// The room between a step's time and its text, with the line down its middle.
-const RAIL: f32 = 40.0;
-
 pub(super) fn open_job_ui(ui: &mut Ui, page: &PageView, job: &OpenJob, color: Color32, out: &mut Outbox) {
     life_ui(ui, &job.life, color);
     ui.spacing_mut().item_spacing = Vec2::splat(8.0);
@@ -74,24 +71,27 @@ fn life_ui(ui: &mut Ui, life: &[Step], job_color: Color32) {
     let (colors, time_font) = (UiColours::of(ui), FontId::proportional(14.0));
     let times =
         life.iter().map(|step| text_width(ui, &step.time, time_font.clone())).fold(0.0, f32::max).ceil();
+    // A small card tightens the steps, so that the buttons below them stay in view.
+    let (size, margin, rail) =
+        if ui.available_width() < 400.0 { (14.0, 2.0, 26.0) } else { (15.0, 6.0, 40.0) };
     let mut previous: Option<(Pos2, Stroke)> = None;
     ui.spacing_mut().item_spacing.y = 0.0;
     for step in life {
-        let font = if step.kind == StepKind::Fault { strong_font(15.0) } else { FontId::proportional(15.0) };
+        let font = if step.kind == StepKind::Fault { strong_font(size) } else { FontId::proportional(size) };
         let ink = if step.kind == StepKind::Expected { colors.muted } else { colors.text };
-        let text = ui.painter().layout(step.text.clone(), font, ink, ui.available_width() - times - RAIL);
+        let text = ui.painter().layout(step.text.clone(), font, ink, ui.available_width() - times - rail);
         let (row, response) =
-            ui.allocate_exact_size(vec2(ui.available_width(), text.size().y + 12.0), Sense::hover());
+            ui.allocate_exact_size(vec2(ui.available_width(), text.size().y + 2.0 * margin), Sense::hover());
         response.reads(|| format!("{}: {}", step.time, step.text));
-        let (painter, dot) = (ui.painter(), row.min + vec2(times + RAIL / 2.0, 16.0));
+        let (painter, dot) = (ui.painter(), row.min + vec2(times + rail / 2.0, margin + 10.0));
         painter.text(
-            row.min + vec2(0.0, 16.0),
+            row.min + vec2(0.0, margin + 10.0),
             Align2::LEFT_CENTER,
             &step.time,
             time_font.clone(),
             colors.muted,
         );
-        painter.galley(row.min + vec2(times + RAIL, 6.0), text, ink);
+        painter.galley(row.min + vec2(times + rail, margin), text, ink);
 
         let stroke = match step.kind {
             StepKind::Started => Stroke::new(4.0, job_color),

@@ -4,6 +4,7 @@ use egui::{
     Align, Align2, FontId, Id, Rect, Sense, Shape, Stroke, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2,
     vec2,
 };
+use switchyard_actions::accounts::ADDED;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::policy::EXPECTED;
 use switchyard_actions::queue::{Column, QueueFilter};
@@ -73,6 +74,8 @@ impl Field {
         let pending = job.pending.as_ref();
         match self {
             Field::Job => job.name.clone(),
+            Field::Team if job.color == ADDED => "Your job".to_owned(),
+            Field::Team if job.spec.account.is_empty() => job.spec.user.to_string(),
             Field::Team => job.spec.account.to_string(),
             Field::Size => grouped(job.units.into()),
             Field::State => job.state.name().to_owned(),

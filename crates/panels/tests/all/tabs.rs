@@ -121,7 +121,8 @@ fn a_click_anywhere_in_the_terminal_lets_one_type() {
 #[test]
 fn a_chart_shows_the_values_under_the_pointer_and_a_click_goes_to_that_time() {
     let mut page = open(yard(600), Tab::Charts, None);
-    let pos = page.get_by_label_contains("Chart of Mean wait per start").rect().center();
+    // The middle of the chart below this question.
+    let pos = page.get_by_label("How long do jobs wait?").rect().left_center() + egui::vec2(255.0, 140.0);
     page.hover_at(pos);
     page.run_steps(6);
     page.get_by_label_contains("\nmean wait: ");

@@ -78,7 +78,7 @@ fn ring_pose(index: usize, count: usize) -> Pose {
         -1.0
     };
     let x = side * if level == lowest { 1.2 } else { 1.75 };
-    let z = COLUMNS_Z + Z_PER_LEVEL * (lowest as f32 * RING_PITCH / COLUMN_PITCH + 1.0);
+    let z = COLUMNS_Z + Z_PER_LEVEL * (lowest as f32 * RING_PITCH / COLUMN_PITCH - 0.4).max(1.0);
     Pose { at: vec3(x, (lowest - level) as f32 * RING_PITCH, z), yaw: 0.0, scale: COLUMN_SCALE }
 }
 
@@ -138,6 +138,10 @@ pub fn glide(scene: &mut SceneState, before: &SceneState, share: f32) -> bool {
 pub fn wire(scene: &SceneState, replica: &Replica) -> [Vec3; 2] {
     let side = if replica.is_in_minority { 1.0 } else { -1.0 };
     let ends = match scene.staging.formation {
+        // The lowest replicas connect at a back corner, so that no line crosses their fronts.
+        Formation::Ring if replica.pose.at.y < 0.1 => {
+            [REPLICA * vec3(-0.4 * replica.pose.at.x.clamp(-1.0, 1.0), 1.0, -0.5); 2]
+        }
         Formation::Ring if replica.pose.at.x.abs() < 0.1 => [vec3(0.0, 0.0, TIMER.z); 2],
         Formation::Ring => [TIMER.with_x(-replica.pose.at.x.signum() * REPLICA.x / 2.0); 2],
         Formation::Row => [0.0, 0.27].map(|z| vec3(0.0, 0.01, REPLICA.z / 2.0 + z)),

@@ -76,7 +76,7 @@ impl GanttView {
         let reservation = world.plan().and_then(|plan| plan.head_reservation());
         // Show the reservation with enough of its bar to see. Without backfill there is none, but the queue may reach far.
         let least = match reservation {
-            Some(first) => 1.45 * first.at.since(now).as_secs_f64(),
+            Some(first) => 1.3 * first.at.since(now).as_secs_f64(),
             None if world.counts().pending > 1 => 3_600.0,
             None => 0.0,
         };

@@ -221,11 +221,10 @@ mod tests {
 
     #[test]
     fn small_jobs_share_a_bar_and_a_failed_part_is_marked_on_its_node() {
-        use switchyard_actions::{fault_display::offered, thing::Thing};
         let mut world = switchyard_engine::run_source::RunSource::first().world().unwrap();
         world.run_until(SimTime::from_secs(600), u64::MAX);
-        let part = Thing::Part(switchyard_fabric::Part::NvSwitch(NodeId(14), 0));
-        world.apply(switchyard_sim::Command::Inject(offered(&world, part, true).remove(0))).unwrap();
+        let fault = r#"{"inject": {"fault": "nvswitch_failed", "node": "n14", "nvswitch": 0}}"#;
+        world.apply(serde_json::from_str(fault).unwrap()).unwrap();
         let (whole, view) = lanes(&world);
         assert_eq!(Vec::from_iter(view.marks.iter().map(|(node, _)| *node)), [NodeId(14)]);
         assert_eq!(

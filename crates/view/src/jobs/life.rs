@@ -111,7 +111,7 @@ impl<'a> Life<'a> {
         let has_same_limit = self.world.job(spec.id).is_some_and(|job| job.spec.limit == spec.limit);
         let text = match self.world.is_model_replica(spec.id) {
             true => "Requested by the autoscaler".to_owned(),
-            false if has_same_limit => format!("Submitted with a time limit of {}", span(spec.limit)),
+            false if has_same_limit => format!("Submitted with a limit of {}", span(spec.limit)),
             false => "Submitted".to_owned(),
         };
         self.add(spec.submit, StepKind::Queued, text);

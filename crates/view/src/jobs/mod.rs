@@ -10,7 +10,7 @@ mod tests;
 
 use std::sync::Arc;
 
-use switchyard_actions::accounts::Accounts;
+use switchyard_actions::accounts::{ADDED, Accounts};
 use switchyard_actions::intent::Tab;
 use switchyard_actions::queue::{Column, Line, QueueFilter, Why};
 use switchyard_actions::thing::Thing;
@@ -71,6 +71,7 @@ pub struct JobsView {
     pub queue: QueueView,
     pub search: Search,
     pub open: Option<OpenJob>,
+    yours: Option<JobId>,
     /// Jobs that the visitor asked for, but that the list wouldn't have. They come first.
     pinned: Vec<JobId>,
     stuck: Vec<JobId>,
@@ -107,6 +108,7 @@ impl JobsView {
             queue,
             search: page.search,
             open: None,
+            yours: world.your_job(),
             pinned: Vec::new(),
             stuck,
             found,
@@ -194,7 +196,7 @@ impl JobsView {
         Some(JobRow {
             spec: Arc::clone(&record.spec),
             name: self.queue.waiters.names().job(job),
-            color: self.queue.accounts.color_of(&record.spec),
+            color: if self.yours == Some(job) { ADDED } else { self.queue.accounts.color_of(&record.spec) },
             units: self.queue.units_of(&record.spec),
             state,
             reason,

@@ -145,7 +145,8 @@ impl NodeFace<'_> {
 
     fn material(&self, run: Run) -> MaterialId {
         let is_awaited = self.rack.lights_reserved_nodes && self.node.kept_for().is_some();
-        let is_dimmed = !is_awaited && self.rack.spotlight.is_some_and(|job| job != run.job);
+        let is_dimmed =
+            self.rack.is_dimmed || !is_awaited && self.rack.spotlight.is_some_and(|job| job != run.job);
         if is_dimmed { MaterialId::Dimmed(run.colour) } else { MaterialId::Run(run.colour) }
     }
 

@@ -27,6 +27,7 @@ use crate::palette::MaterialId;
 use crate::render::{Picture, Zone};
 use crate::scene_hardware::{Build, Condition, Instance};
 use crate::scene_state::{Health, Node, Rack, Run, SceneState, Slot};
+use crate::staging::Formation;
 
 /// How long a GPU takes to fill and to drain, and a dead node to slide out, in seconds.
 const RISE: f32 = 0.26;
@@ -65,6 +66,8 @@ struct Drawn {
     /// Whether reservations are the subject, and so get wider frames.
     shows_gap: bool,
     spotlight: Option<JobId>,
+    /// Whether the rack is only the background of the replicas.
+    is_dimmed: bool,
     lights_reserved_nodes: bool,
     /// Whether the traffic cones are drawn smaller. In a close-up, a cone of the usual size would hide the GPUs.
     has_small_cones: bool,
@@ -103,6 +106,7 @@ impl Drawn {
             is_apart: rack.is_apart(),
             shows_gap: scene.staging.shows_gap || scene.staging.spotlight.is_some(),
             spotlight: scene.staging.spotlight.or(scene.staging.selected_job),
+            is_dimmed: scene.staging.formation == Formation::Ring,
             lights_reserved_nodes: scene.staging.lights_reserved_nodes,
             has_small_cones: scene.staging.is_close_up,
             open: around.open.filter(is_here),
