@@ -139,7 +139,13 @@ fn route(world: &mut World, intent: Intent) {
         Intent::Now(intent) => send(world, Routed(intent)),
         Intent::CloseBaseline => send(world, BaselineMessage::Close),
         Intent::CompareWithout(reference) => send(world, BaselineMessage::Choose(reference)),
-        Intent::ShowStrip(is_open) => world.resource_mut::<Captions>().show_strip(is_open),
+        Intent::ShowStrip(is_open) => {
+            // Beside Details, the charts have the strip's place.
+            if is_open && world.resource::<crate::panels::Page>().0.open_tab().is_some() {
+                route(world, Intent::ToggleDock);
+            }
+            world.resource_mut::<Captions>().show_strip(is_open);
+        }
         Intent::ExplainNext => send(world, TourMessage::Next),
         Intent::Share => send(world, Share::Link),
         Intent::ShareEmbed => send(world, Share::Embed),

@@ -21,7 +21,7 @@ pub enum Mark {
     Cut,
     /// Healed or restarted: a plus sign.
     Mended,
-    /// A setting changed: a hollow square.
+    /// A setting changed: a diamond.
     Switch,
     /// An election: the flag of a candidate.
     Election,

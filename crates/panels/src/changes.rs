@@ -129,7 +129,7 @@ fn row_ui(ui: &Ui, change: &Change, mut row: Rect, out: &mut Outbox) -> Vec<Resp
         });
         paint_frame(ui, &response, Look::Plain);
         if response.clicked() {
-            out.extend([Intent::CloseDetails, Intent::ShowStrip(true)]);
+            out.push(Intent::ShowStrip(true));
         }
         buttons.push(
             response.on_hover_cursor(CursorIcon::PointingHand).explained("Show the gap that backfill fills"),

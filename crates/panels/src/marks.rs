@@ -53,9 +53,8 @@ pub(crate) fn mark_colour(mark: Mark, colours: &UiColours) -> Color32 {
         | Mark::HalfStarted
         | Mark::Evicting => colours.warn,
         Mark::Check | Mark::Mended => colours.ok,
-        Mark::Switch => colours.info,
         Mark::Serving | Mark::Loading => colours.text,
-        Mark::Job | Mark::Backfilled => colours.muted,
+        Mark::Switch | Mark::Job | Mark::Backfilled => colours.muted,
     }
 }
 
@@ -112,7 +111,7 @@ const fn parts(mark: Mark) -> &'static [Part] {
             Line(&[(0.5, 0.05), (0.5, 0.95)]),
         ],
         Mark::Mended => &[Line(&[(0.5, 0.12), (0.5, 0.88)]), Line(&[(0.12, 0.5), (0.88, 0.5)])],
-        Mark::Switch => &[Closed(&[(0.18, 0.18), (0.82, 0.18), (0.82, 0.82), (0.18, 0.82)])],
+        Mark::Switch => &[Fill(&[(0.5, 0.04), (0.96, 0.5), (0.5, 0.96), (0.04, 0.5)])],
         Mark::Election => {
             &[Line(&[(0.2, 0.05), (0.2, 1.0)]), Fill(&[(0.2, 0.1), (0.92, 0.1), (0.92, 0.54), (0.2, 0.54)])]
         }

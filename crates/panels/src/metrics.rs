@@ -58,7 +58,8 @@ fn row_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
         rest = card.shrink2(vec2(16.0, 8.0));
     }
     let changes = has_changes.then(|| take_right(&mut rest, BUTTON_WIDTH + 8.0));
-    if let Some(cost) = leading_cost(view).filter(|_| rest.width() >= 700.0) {
+    let cost = page.scene.lead.as_ref().map(|lead| &lead.number).or(leading_cost(view));
+    if let Some(cost) = cost.filter(|_| rest.width() >= 700.0) {
         cost_ui(ui, cost, take_left(&mut rest, 190.0), 26.0);
     }
     let width = (rest.width() - 16.0) / 2.0;
@@ -91,7 +92,7 @@ fn column_ui(ui: &Ui, page: &PageView, out: &mut Outbox) {
     } else if is_compared {
         changes::menu_button_ui(ui, page, take_bottom(&mut rest, 28.0), out);
     }
-    let (size, least) = if is_large { (28.0, 78.0) } else { (22.0, 50.0) };
+    let (size, least) = if is_large { (28.0, 82.0) } else { (22.0, 50.0) };
     let lab = if is_large && view.lab.is_some() { LAB_HEIGHT } else { 0.0 };
     if rest.height() - key - least >= 2.0 * 56.0 {
         let spare = rest.height() - key - least - lab - LEAST_CHARTS;
@@ -145,7 +146,7 @@ pub(crate) fn charts_ui(ui: &Ui, view: &MetricsView, mut rest: Rect) {
 /// A metric with its chart on the right. The other run's value goes below both if there is a line for it.
 fn inline_metric_ui(ui: &Ui, metric: &Metric, other: &str, mut rect: Rect) {
     let below = (rect.height() >= 66.0).then(|| take_bottom(&mut rect, 19.0));
-    let words = if below.is_some() { 96.0 } else { (0.6 * rect.width()).clamp(152.0, 230.0) };
+    let words = if below.is_some() { 96.0 } else { (0.6 * rect.width()).clamp(164.0, 240.0) };
     let (text, chart) = rect.split_left_right_at_x(rect.right().min(rect.left() + words));
     let value = paint_metric(ui, metric, other, text, if rect.height() >= 48.0 { 26.0 } else { 20.0 });
     let beside = Rect::from_min_max(pos2(value.right() + 8.0, rect.top() + 18.0), text.max);
@@ -230,7 +231,7 @@ pub(crate) fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) -> f32 {
         &cost.detail,
         FontId::proportional(14.0),
         colors.muted,
-        vec2(rect.width() + 12.0, f32::MAX),
+        vec2(rect.width() + 8.0, f32::MAX),
         Align::Min,
     );
     if !cost.detail.is_empty() && bottom + detail.size().y <= rect.bottom() + 2.0 {

@@ -252,7 +252,7 @@ mod tests {
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
         let line = &view.utilization.sparkline;
-        assert_eq!((&*view.other, line.marks.len()), ("with n1 working", 1));
+        assert_eq!((&*view.other, line.marks.len()), ("with n01 working", 1));
         assert_eq!(line.labels.clone().unwrap(), ["50%", "100%", "10 min ago"]);
         assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.8]), Some(&[1.0, 1.0])));
     }

@@ -66,6 +66,7 @@ fn a_closed_strip_stays_closed_until_its_change_reopens_it() {
         (Intent::KillNode, false),
         (Intent::ShowStrip(true), true),
         (Intent::ToggleDock, false),
+        (Intent::ShowStrip(true), true),
     ] {
         visit.press(intent.clone());
         visit.wait(1);

@@ -123,7 +123,9 @@ pub(crate) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) 
 /// If the value needs its name to be understood, `has_title` puts that above it.
 pub(crate) fn stepper_ui(ui: &Ui, choice: &Choice, mut rect: Rect, has_title: bool, out: &mut Outbox) {
     background(ui, choice, rect);
-    let (colors, side) = (UiColours::of(ui), rect.height().min(0.27 * rect.width()));
+    let title_width = if has_title { text_width(ui, choice.name, medium_font(SMALLEST_TEXT)) } else { 0.0 };
+    let beside_title = ((rect.width() - title_width) / 2.0).max(22.0);
+    let (colors, side) = (UiColours::of(ui), rect.height().min(0.27 * rect.width()).min(beside_title));
     for (verb, icon, index, place) in [
         ("Decrease", Icon::Minus, choice.current.wrapping_sub(1), take_left(&mut rect, side)),
         ("Increase", Icon::Plus, choice.current + 1, take_right(&mut rect, side)),

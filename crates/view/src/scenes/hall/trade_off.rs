@@ -36,10 +36,10 @@ impl StripChart for TradeOff {
                 .collect()
         });
         let (bounds, top) = (canvas.bounds, most.iter().map(|point| point.1).fold(1.0, f64::max).ceil());
-        let titles = ["Day's loss by checkpoint interval", "Day's loss by interval"];
+        let titles = ["Expected loss today, by interval", "Expected loss today"];
         let title = Label::start(bounds.left, bounds.top + 9.0).size(TEXT).nudged();
         let fitting = titles.into_iter().find(|text| canvas.text_width(text, TEXT, false) <= bounds.width);
-        canvas.label("title", title.plain(fitting.unwrap_or("Day's loss"), Color::Muted));
+        canvas.label("title", title.plain(fitting.unwrap_or("Loss"), Color::Muted));
 
         let area = Rect::between(
             bounds.left + 32.0,

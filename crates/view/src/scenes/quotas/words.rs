@@ -97,7 +97,7 @@ pub(super) fn lead(loans: &Loans<'_>, may_advise: bool) -> Lead {
     };
     let mut lead = Lead::new(number, LAB);
     if let Some(job) = unplaced {
-        lead.number.label = "Waiting for nodes";
+        lead.number.label = "An admitted job's wait";
         lead.number.about =
             "The age of the oldest job that has been admitted, but whose pods don't all fit on nodes yet.";
         lead.explanation = format!(
