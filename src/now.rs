@@ -204,7 +204,7 @@ fn label_partitions(
     };
     for partition in &forecast.partitions {
         if let [Some(first), Some(last)] = partition.racks.map(on_page) {
-            switchyard_panels::paint_partition(&painter, free, [first, last], &partition.label);
+            switchyard_panels::paint_partition(&painter, free, [first, last], &partition.labels);
         }
     }
     Ok(())

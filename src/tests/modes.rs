@@ -92,6 +92,9 @@ fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
     assert!(app.page().shows(Tab::Now));
     assert!(app.state()["selected"].to_string().contains("4661"), "it opens on the first pending job");
     assert_eq!(running_workers(), 1);
+    app.run_until(|state| state["captions"]["title"] == "Job 4661 could start between 14:20 and 16:29.");
+    let panel = &app.app.world().resource::<crate::situation::Observed>().scene.panel;
+    assert_eq!(panel.as_ref().unwrap().awaited().unwrap().nodes.len(), 4);
 
     app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);
     assert!(app.state()["now"].is_null());

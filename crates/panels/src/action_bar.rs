@@ -60,6 +60,7 @@ pub(crate) fn action_bar_ui(
         &mut row,
         match (is_desktop, is_embed) {
             (true, _) if view.lab.is_some() => playback.width(),
+            (true, _) if view.scene.panel.is_some() => 220.0,
             // The controls are centered only if that leaves them enough room.
             (true, _) => (inner.width() - playback.width() - 830.0).clamp(150.0, playback.width()),
             (false, true) => 36.0 * if around.full_screen.is_some() { 2.0 } else { 1.0 },

@@ -116,6 +116,7 @@ fn invitation() -> [Element; 3] {
             "p.muted",
             "When will a job start, and what happens if you drain some nodes? Open a snapshot of a Slurm or Kubernetes cluster to find out.",
         ),
+        html::picture("forecast"),
         group("div.inline", snapshots),
     ];
     [group("div.drop", drop), group("div.tile.padded", replay), group("div.tile.padded", forecast)]

@@ -131,7 +131,7 @@ fn other_ways_ui(ui: &Ui, ways: &[OtherWay], rect: Rect, out: &mut Outbox) {
             let margin = egui::Margin { left: 10, right: 10, top: 0, bottom: 8 };
             Frame::new()
                 .inner_margin(margin)
-                .show(ui, |ui| ui.add(egui::Label::new(muted(ui, &way.about)).wrap()));
+                .show(ui, |ui| ui.vertical(|ui| ui.add(egui::Label::new(muted(ui, &way.about)).wrap())));
             item
         };
         ways.iter().map(item).collect()

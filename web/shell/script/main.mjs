@@ -144,9 +144,10 @@ function saveDraft(from = base) {
   for (const storage of /** @type {const} */ (['sessionStorage', 'localStorage'])) keep(storage, 'script', { base, text: field.value });
 }
 
-/** Lists the fields that the function around the caret can use. */
+/** Updates what depends on the text and the caret, such as the fields that the function can use. */
 function followText() {
   if (!view) return;
+  section.classList.toggle('edited', field.value.trimEnd() !== view.working);
   const defined = [...field.value.matchAll(/\bfn\s+(\w+)/g)];
   const within = (defined.filter(({ index }) => index <= field.selectionStart).at(-1) ?? defined[0])?.[1];
   const [, label, fields] = view.fields.find(([name]) => name === within) ?? view.fields[0];

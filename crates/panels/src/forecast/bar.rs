@@ -58,7 +58,12 @@ pub(crate) fn controls_ui(ui: &mut Ui, scene: &ForecastScene, room: Rect, out: &
 
 fn popup(button: &Response, width: f32, add: &mut dyn FnMut(&mut Ui)) {
     let page = button.ctx.content_rect();
-    menu_with_width(button, width.min(page.width() - 32.0), |ui| {
+    // A popup that would stick out of the page covers the bar instead, so this one is anchored where it fits.
+    let (width, mut anchor) = (width.min(page.width() - 32.0), button.clone());
+    let left = (button.rect.center().x - width / 2.0).min(page.right() - width - 24.0).max(8.0);
+    anchor.rect = button.rect.translate(vec2(left - button.rect.left(), 0.0));
+    anchor.interact_rect = anchor.rect;
+    menu_with_width(&anchor, width, |ui| {
         egui::Frame::new().inner_margin(8).show(ui, |ui| {
             ui.reset_style();
             ui.style_mut().wrap_mode = Some(TextWrapMode::Wrap);

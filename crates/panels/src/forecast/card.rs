@@ -4,7 +4,7 @@ use egui::Context;
 use switchyard_view::now::{Answer, TeamCost};
 use switchyard_view::scenes::forecast::ForecastScene;
 
-use super::intro;
+use super::{intro, with_code};
 use crate::html::{self, Element, group, text};
 use crate::scene_panel::command;
 
@@ -55,7 +55,7 @@ pub(super) fn card(ctx: &Context, scene: &ForecastScene) -> Element {
 }
 
 fn reasons(answer: &Answer) -> Vec<Element> {
-    let mut parts = vec![text("p", &answer.headline), text("p.muted", &answer.why)];
+    let mut parts = vec![with_code("p", &answer.headline), with_code("p.muted", &answer.why)];
     let missing = answer.unknowns.iter().find_map(|unknown| unknown.command.as_ref());
     parts.extend(missing.map(|line| command("Copy the command for the missing input", line)));
     if let Some(report) = &answer.queues
@@ -97,7 +97,7 @@ fn assumptions(scene: &ForecastScene, answer: &Answer) -> Vec<Element> {
         [&answer.spread, &answer.calibration]
             .into_iter()
             .chain(&live.assumptions)
-            .map(|sentence| text("p.muted", sentence)),
+            .map(|sentence| with_code("p.muted", sentence)),
     );
     parts.extend([
         text("h3", "The same forecast on the command line"),

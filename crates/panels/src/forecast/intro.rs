@@ -25,7 +25,7 @@ pub(super) fn slurm() -> Vec<Element> {
         text("h3", "Take a snapshot of Slurm"),
         text(
             "p.muted",
-            "Run this command or the script on a login node. Both are read-only, and the script's -a flag anonymizes user and job names.",
+            "Save the script, and run it on a login node. It is read-only, and its -a flag anonymizes user and job names.",
         ),
         command("Copy the Slurm command", ONE_LINE),
         text(

@@ -41,16 +41,13 @@ pub(crate) fn forecast_ui(ctx: &Context, scene: &ForecastScene, free: &mut Rect)
 }
 
 /// Names a partition below its first and last rack, if those are in one row and fully within `free`.
-pub fn paint_partition(painter: &Painter, free: Rect, [first, last]: [Rect; 2], label: &str) {
+pub fn paint_partition(painter: &Painter, free: Rect, [first, last]: [Rect; 2], labels: &[String]) {
     let (racks, colors) = (first.union(last), UiColours::of_context(painter.ctx()));
-    let text = painter.layout_no_wrap(label.to_owned(), medium_font(14.0), colors.muted);
+    let mut texts =
+        labels.iter().map(|label| painter.layout_no_wrap(label.clone(), medium_font(14.0), colors.muted));
+    let Some(text) = texts.find(|text| text.size().x <= racks.width()) else { return };
     let is_one_row = racks.height() < 1.3 * first.height();
-    if !is_one_row
-        || !free.contains_rect(racks)
-        || text.size().x > racks.width()
-        || free.width() < 600.0
-        || free.height() < 210.0
-    {
+    if !is_one_row || !free.contains_rect(racks) || free.width() < 600.0 || free.height() < 210.0 {
         return;
     }
     let (left, right, y) =
@@ -89,7 +86,7 @@ fn column(scene: &ForecastScene) -> Element {
                     .set("title", "This takes about four times as long"),
             );
         }
-        parts.extend(answer.cautions.iter().map(|caution| text("p.warning", caution)));
+        parts.extend(answer.cautions.iter().map(|caution| with_code("p.warning", caution)));
     }
     group("div.forecast-answer", parts).set("aria-busy", view.is_stale)
 }
@@ -97,6 +94,15 @@ fn column(scene: &ForecastScene) -> Element {
 /// Only the best remedy is offered here. What if lists the others.
 fn remedy(view: &NowView, answer: &Answer) -> Element {
     let best = answer.remedies.iter().find_map(|line| Some((line, line.change.as_ref()?)));
+    if best.is_none()
+        && let Some(missing) = answer.unknowns.iter().find(|unknown| unknown.command.is_some())
+    {
+        let add = text("button.gold", "Add files").sends(&Intent::OpenFilePicker);
+        return group(
+            "div.stack",
+            [text("h3", "What is missing"), with_code("p.advice", &missing.sentence), add],
+        );
+    }
     let parts = match best {
         Some((line, change)) => vec![
             text("p.advice", &line.words).set("title", &line.detail),
@@ -121,8 +127,23 @@ fn changes(view: &NowView) -> Element {
         view.answer.iter().flat_map(|answer| match (answer.team_costs(0), answer.what_ifs.first()) {
             // The average over the pending jobs leaves out the preempted ones, so the teams' costs replace it.
             (Some(costs), _) => vec![text("p.advice", &costs.summary)],
+            // The headline already has the effect on one job.
+            (None, Some(line)) if answer.job.is_some() => {
+                vec![text("p.muted", &line.words), text("p.muted", &line.detail)]
+            }
             (None, Some(line)) => vec![text("p.advice", &line.words), text("p.muted", &line.detail)],
             (None, None) => Vec::new(),
         });
-    group("div.stack", [text("h3", "Your changes")]).with(rows).with(effect)
+    group("div.stack", [text("h3", "What if")]).with(rows).with(effect)
+}
+
+/// The forecast's sentences put commands between backticks.
+fn with_code(tag: &'static str, sentence: &str) -> Element {
+    if !sentence.contains('`') {
+        return text(tag, sentence);
+    }
+    group(
+        tag,
+        ["span", "code"].into_iter().cycle().zip(sentence.split('`')).map(|(tag, part)| text(tag, part)),
+    )
 }

@@ -96,16 +96,15 @@ impl<'a> Parts<'a> {
             table: view.scene.table.is_some(),
             wide_control: view.scene.name.is_some(),
         };
-        let mut layout = places(ctx.content_rect(), contents);
-        // Such a panel has its own bar.
-        layout.bar.take_if(|_| view.hides_run());
-
+        let layout = places(ctx.content_rect(), contents);
         let backdrop = UiColours::of_context(ctx).backdrop;
         let mut parts =
             Parts { ctx, view, caption, stage, contents, layout, has_verdict_strip, is_overview, backdrop };
         // The caption's height depends on its buttons, which depend on where Your changes fits.
         parts.contents.caption_height = caption_height(ctx, view, &parts.trimmed_caption());
         parts.layout = places(ctx.content_rect(), parts.contents);
+        // A panel that hides the run has its own bar.
+        parts.layout.bar.take_if(|_| view.hides_run());
         parts
     }
 

@@ -3,14 +3,12 @@
 //! [`NowState`] lives in the page and a [`Forecaster`] in a web worker; [`Question`] and [`Step`] go between them.
 
 mod acts;
-mod blockers;
 mod state;
 #[cfg(test)]
 mod tests;
 
 use std::sync::Arc;
 
-pub use blockers::{Blocker, Blockers};
 pub use state::NowState;
 pub use switchyard_forecast::{
     Answer, Change, ChangeKind, Forecaster, LIMIT_BASED_START, Line, LiveCluster, Question, Range, Row,
@@ -22,6 +20,8 @@ pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
 
 use crate::queues::QueuesView;
 
+/// The seed of the page's forecasts, which is also the command's default.
+pub const SEED: u64 = 0;
 /// The example snapshot's path on the website.
 pub const EXAMPLE: &str = "snapshots/example.txt";
 
@@ -67,8 +67,6 @@ pub struct NowView {
     pub answer: Option<Arc<Answer>>,
     /// Whether the answer is about the whole queue, rather than a job or a search.
     pub is_about_queue: bool,
-    /// What the answer's job is waiting for, unless a what-if may have changed that.
-    pub blockers: Option<Arc<Blockers>>,
     /// The answer's queues, with a caption that says which moment they show.
     pub queues: Option<Arc<(&'static str, QueuesView)>>,
     /// Whether the answer is to an earlier question.

@@ -7,7 +7,7 @@ use switchyard_format::{capital, quoted};
 use switchyard_model::{JobId, Price, SimDuration};
 use switchyard_sim::Intervention;
 
-use super::{Answer, Blockers, Change, ChangeKind, LiveCluster, NowView, Question, Step, acts};
+use super::{Answer, Change, ChangeKind, LiveCluster, NowView, Question, SEED, Step, acts};
 use crate::queues::QueuesView;
 
 /// Maximum number of jobs listed. The rest can be found by searching.
@@ -111,6 +111,7 @@ impl NowState {
             job: self.job,
             what_ifs: if changes.is_empty() { Vec::new() } else { vec![changes] },
             rows: ROWS,
+            seed: SEED,
             effort: self.effort,
             price: self.price,
             ..Question::default()
@@ -149,12 +150,8 @@ impl NowState {
                 let news = (!asked.remedies).then(|| format!("{} {what_if}{costs}", answer.headline));
                 self.view.queues = queues(self.live()?, &answer).map(Arc::new);
                 self.view.axis = axis(self.live()?, &answer);
-                let (seed, draws) = (asked.seed, answer.draws);
                 self.view.is_about_queue = asked.job.is_none() && asked.find.is_empty();
                 (self.view.answer, self.answered) = (Some(answer.into()), Some(asked));
-                let row = self.view.row().filter(|row| row.beside.is_empty() && row.unknowns.is_empty());
-                self.view.blockers =
-                    row.and_then(|row| Blockers::of(self.live()?, row, seed, draws)).map(Arc::new);
                 self.list_selected_job();
                 news
             }

@@ -68,38 +68,10 @@ fn the_example_of_a_host_list_has_the_clusters_names() {
 }
 
 #[test]
-fn only_the_jobs_that_explain_a_start_are_in_its_way() {
-    let job = |id: u32, limit: &str, rest: &str| {
-        format!(
-            "JobId={id} JobName=a UserId=bob(2) Priority=1 TimeLimit={limit} SubmitTime=2026-01-05T09:00:00 Partition=all NumNodes=1 NumCPUs=4 {rest}\n"
-        )
-    };
-    let running = |id, limit| {
-        job(
-            id,
-            limit,
-            &format!("JobState=RUNNING StartTime=2026-01-05T09:00:00 RunTime=00:10:00 NodeList=n{id}"),
-        )
-    };
-    let queue = [
-        running(1, "05:00:00"),
-        running(2, "01:00:00"),
-        running(3, "02:00:00"),
-        QUEUE.to_owned(),
-        job(8, "09:00:00", "JobState=PENDING"),
-    ]
-    .concat();
-    let live =
-        Arc::new(LiveCluster::read(&[("slurm.conf", CONF.as_bytes()), ("q.txt", queue.as_bytes())]).unwrap());
-    let (mut state, mut worker) = (NowState::new(Some(Arc::clone(&live))), Forecaster::new(live).unwrap());
-    let mut blockers = |job| {
-        state.select(Some(JobId(job)));
-        settle(&mut state, &mut worker);
-        state
-            .view()
-            .blockers
-            .map(|blockers| Vec::from_iter(blockers.jobs.iter().map(|blocker| blocker.job.0)))
-    };
-    assert_eq!(blockers(7), Some(vec![2, 3]));
-    assert_eq!(blockers(8), None, "it waits for job 7, and not for the first node that is free");
+fn a_selected_job_is_listed_even_if_the_search_left_it_out() {
+    let (mut state, mut worker) = opened();
+    state.apply(&NowIntent::Find("x".into()));
+    state.select(Some(JobId(7)));
+    settle(&mut state, &mut worker);
+    assert_eq!(state.view().row().map(|row| row.job), Some(JobId(7)));
 }

@@ -46,7 +46,9 @@ impl ScenePanel {
             },
             ScenePanel::Forecast(forecast) => {
                 let spotlight = forecast.highlight.as_ref().map(|reservation| reservation.job);
-                Staging { spotlight, lights_reserved_nodes: true, ..staging }
+                // A pending job isn't in the picture, so its selection would only dim everything.
+                let selected_job = staging.selected_job.filter(|_| forecast.forecast.row().is_none());
+                Staging { spotlight, selected_job, lights_reserved_nodes: spotlight.is_some(), ..staging }
             }
             ScenePanel::Editor => Staging { hides_replicas: !staging.hides_queue, ..staging },
         }

@@ -6,7 +6,7 @@ use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
 use switchyard_engine::compare::scoreboard::{BASELINE, RIVALS, Scores};
 use switchyard_format::rounded;
-use switchyard_sim::{Command, DecodedCommand, World};
+use switchyard_sim::{Command, World};
 
 use super::{Failure, Purpose, ScriptState, Stage};
 use crate::captions::{Caption, Offer, Topic};
@@ -15,14 +15,11 @@ use crate::scene_state::SceneState;
 use crate::scenes::ending;
 
 impl ScriptState {
-    /// The caption, unless the visitor has since done something that has its own story.
+    /// The goal while the editor is open. Otherwise, there is only a caption if the script has just failed in the cluster.
     pub fn caption(&self, world: &World, is_open: bool, is_playing: bool) -> Option<Caption> {
-        let is_latest = match world.interventions().last().map(|act| act.command.decode()) {
-            None | Some(DecodedCommand::Plain(Command::SetScript(_))) => true,
-            Some(DecodedCommand::Plain(Command::SetBackfill(_)) | DecodedCommand::TimeLimits(_)) => is_open,
-            Some(DecodedCommand::Plain(_) | DecodedCommand::ArrivalRate(_)) => false,
-        };
         if !is_open {
+            let is_latest =
+                world.interventions().last().is_none_or(|act| matches!(act.command, Command::SetScript(_)));
             let failure =
                 self.failure.as_ref().filter(|failure| is_latest && failure.stage == Stage::Live)?;
             return Some(self.failure_caption(failure, world, false));
@@ -37,17 +34,13 @@ impl ScriptState {
             },
         );
         let news = match &self.failure {
-            Some(failure) if is_latest || failure.stage != Stage::Replay => {
-                Some(self.failure_caption(failure, world, true))
-            }
-            _ => matches!(self.scoring, Some((_, Purpose::Run))).then(scoring),
+            Some(failure) => Some(self.failure_caption(failure, world, true)),
+            None => matches!(self.scoring, Some((_, Purpose::Run))).then(scoring),
         };
         if let Some(news) = news {
             return Some(Caption { title: goal, body: news.text(), ..news });
         }
-        if !is_latest {
-            return None;
-        }
+
         let scores = self.scores.as_ref().filter(|_| self.live.is_some() && self.live == self.working);
         let Some((scores, body)) =
             scores.and_then(|scores| Some((scores, verdict(scores, self.limits()?, world)?)))

@@ -2,10 +2,11 @@
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
-use switchyard_format::count;
 use switchyard_model::SimTime;
+use switchyard_scene::reservation::latest_end;
 
-use crate::now::{LiveCluster, NowView, Range, Row};
+use super::Blockers;
+use crate::now::{LiveCluster, NowView, Range, Row, SEED};
 
 const TEXT: f64 = 14.0;
 const MOST_LANES: usize = 5;
@@ -60,7 +61,12 @@ impl Lane {
 
 impl StartChart {
     /// `None` if there is no start time to show.
-    pub(super) fn of(view: &NowView, live: &LiveCluster, accounts: &Accounts) -> Option<StartChart> {
+    pub(super) fn of(
+        view: &NowView,
+        live: &LiveCluster,
+        blockers: Option<&Blockers<'_>>,
+        accounts: &Accounts,
+    ) -> Option<StartChart> {
         let answer = view.answer.as_deref()?;
         let Some(row) = view.row() else {
             let others: Vec<_> =
@@ -73,13 +79,19 @@ impl StartChart {
                 unchanged: None,
             });
         };
-        let (heading, others, total) = if let Some(blockers) = &view.blockers {
-            let lanes = blockers.jobs.iter().rev().take(MOST_LANES).rev().map(|blocker| Lane {
-                name: format!("Job {}", live.label(blocker.job)),
-                detail: format!("{}, {}", blocker.team, count(blocker.nodes, "node")),
-                times: [live.initial.at, blocker.end, blocker.limit],
-                latest: live.time(blocker.limit),
-                color: Some(accounts.number(&blocker.team)),
+        let (heading, others, total) = if let Some(blockers) = blockers {
+            let lanes = blockers.jobs.iter().rev().take(MOST_LANES).rev().filter_map(|job| {
+                Some(Lane {
+                    name: format!("Job {}", live.label(job.spec.id)),
+                    detail: job.spec.account.to_string(),
+                    times: [
+                        live.initial.at,
+                        live.likely_end(&job.spec, SEED, answer.draws)?,
+                        latest_end(job),
+                    ],
+                    latest: live.time(latest_end(job)),
+                    color: Some(accounts.color_of(&job.spec)),
+                })
             });
             ("In its way", lanes.collect(), blockers.jobs.len())
         } else {

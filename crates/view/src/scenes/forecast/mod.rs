@@ -1,5 +1,6 @@
 //! When will my job start? It presents the answers of `crates/view/src/now/`.
 
+mod blockers;
 mod chart;
 mod partitions;
 mod words;
@@ -12,6 +13,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_format::count;
 use switchyard_scheduler::Reservation;
 
+use self::blockers::Blockers;
 pub use self::chart::StartChart;
 pub use self::partitions::PartitionSpan;
 pub use self::words::{Summary, try_label};
@@ -52,29 +54,25 @@ impl SceneModel for Forecast {
                 ..SceneView::default()
             };
         };
-        let mut caption = words::caption(forecast, live);
-        let blockers = forecast.blockers.as_deref().filter(|_| world.now() == live.initial.at);
-        let highlight = blockers.zip(forecast.row()).map(|(blockers, row)| {
-            let text = format!(
-                "Job {} is waiting for {}",
-                live.label(row.job),
-                count(blockers.nodes.len() as u64, "node")
-            );
-            let middle = blockers.nodes.get(blockers.nodes.len() / 2);
-            caption.focus.notes.extend(middle.map(|node| Note::at(Thing::Node(*node), Tone::Info, text)));
-            caption.focus.subjects = blockers.nodes.iter().copied().map(Thing::Node).collect();
-            Reservation {
-                job: row.job,
-                at: row.start.by_limits.bound(),
-                nodes: blockers.nodes.clone(),
-                waits_for: Vec::new(),
-            }
-        });
+        let blockers = forecast.row().and_then(|row| Blockers::of(run.time.history().start(), row));
+        let mut caption = words::caption(forecast, live, blockers.as_ref());
+        let highlight = blockers
+            .as_ref()
+            .filter(|_| world.now() == live.initial.at)
+            .map(|blockers| blockers.reservation.clone());
+        if let Some(Reservation { job, nodes, .. }) = &highlight {
+            let text = format!("{} reserved for job {}", count(nodes.len() as u64, "node"), live.label(*job));
+            caption
+                .focus
+                .notes
+                .extend(nodes.last().map(|node| Note::at(Thing::Node(*node), Tone::Info, text)));
+            caption.focus.subjects = nodes.iter().copied().map(Thing::Node).collect();
+        }
         let scene = ForecastScene {
             live: Arc::clone(live),
             forecast: Arc::clone(forecast),
             summary: Summary::of(forecast, live),
-            chart: StartChart::of(forecast, live, run.colors.accounts()),
+            chart: StartChart::of(forecast, live, blockers.as_ref(), run.colors.accounts()),
             highlight,
             partitions: PartitionSpan::all(world),
         };

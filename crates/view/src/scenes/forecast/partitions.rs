@@ -9,7 +9,8 @@ use switchyard_sim::World;
 pub struct PartitionSpan {
     /// Its first and last rack.
     pub racks: [RackId; 2],
-    pub label: String,
+    /// A label, and a shorter one.
+    pub labels: [String; 2],
 }
 
 impl PartitionSpan {
@@ -41,7 +42,10 @@ impl PartitionSpan {
                 };
                 spans.push(PartitionSpan {
                     racks: [first.id, last.id],
-                    label: format!("Partition {} has {idle}", partition.name),
+                    labels: [
+                        format!("Partition {} has {idle}", partition.name),
+                        format!("{}: {idle}", partition.name),
+                    ],
                 });
             }
         }

@@ -3,6 +3,7 @@
 use switchyard_actions::words::counted_are;
 use switchyard_format::grouped;
 
+use super::Blockers;
 use crate::captions::{Caption, Topic};
 use crate::now::{Answer, Change, ChangeKind, LiveCluster, NowView, Range, Row, Start};
 
@@ -64,7 +65,7 @@ impl Summary {
     }
 }
 
-pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
+pub(super) fn caption(view: &NowView, live: &LiveCluster, blockers: Option<&Blockers<'_>>) -> Caption {
     let Some(answer) = view.answer.as_deref() else {
         return match &view.problem {
             Some(problem) => Caption::new(Topic::Headline, "The forecast failed.", problem),
@@ -105,9 +106,9 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
         Some([from, to]) => format!("has an 80% chance of starting between {from} and {to}"),
         None => when(&row.start, live),
     };
-    let reason = match &view.blockers {
+    let reason = match blockers {
         Some(blockers) => {
-            let nodes = switchyard_format::count(blockers.nodes.len() as u64, "node");
+            let nodes = switchyard_format::count(blockers.reservation.nodes.len() as u64, "node");
             format!(
                 "It needs room on {nodes}, where {} in its way.",
                 counted_are(blockers.jobs.len() as u64, "running job")
