@@ -67,7 +67,7 @@ test('tables, pictures and the command are of the run that is shown', async (t) 
   assert.ok(Math.abs(Number(metrics.mean_wait_s) - run.mean_wait_s) < 1e-5);
   assert.equal(Number(metrics.never_started), run.pending);
 
-  assert.match(String(await download('Charts as SVG')), new RegExp(`>${run.pending} vs\\. .*>with backfill<`, 's'));
+  assert.match(String(await download('Charts as SVG')), new RegExp(`>${run.pending} \\(\\d+ with backfill\\).*>with backfill<`, 's'));
   assert.ok(colours(await download('Charts as PNG')) > 50);
   // The harness draws a frame only on demand.
   await visited.page.evaluate(() => {

@@ -34,7 +34,10 @@ async function parts(visited) {
     // A view in Details scrolls. Rows that aren't wholly in sight are left out.
     const end = part.closest('[role=group]')?.closest('[aria-label="Details"]')?.getBoundingClientRect().bottom ?? bottom;
     if (bottom > end) return [];
-    return [{ region, name: part.ariaLabel ?? part.textContent, isControl: !part.matches('h2, p'), rect: [left, top, right, bottom] }];
+    // A link may follow a paragraph on its last line, so that line is checked by itself.
+    const last = part.matches('p') && [...part.getClientRects()].slice(1).pop();
+    const rects = last ? [[left, top, right, last.top], [last.left, last.top, last.right, bottom]] : [[left, top, right, bottom]];
+    return rects.map((rect) => ({ region, name: part.ariaLabel ?? part.textContent, isControl: !part.matches('h2, p'), rect }));
   }));
   const { notes, placed_labels: labels, bubbles: [band] } = (await visited.state()).captions;
   // The band spans the window, so it gives the size of the app's logical pixels.

@@ -55,7 +55,7 @@ pub(crate) fn action_bar_ui(
     let is_phone = layout.kind == LayoutKind::Phone;
     let transport = Playback::of(view, layout.kind);
     // Lay everything out before adding widgets, so that Tab can reach the actions before the playback controls.
-    let playback = take_left(&mut row, transport.width());
+    let playback = take_left(&mut row, transport.width(bar.width()));
     let end = take_right(
         &mut row,
         match (is_desktop, is_embed) {
@@ -87,7 +87,7 @@ pub(crate) fn action_bar_ui(
         _ => transport.ui(ui, playback, out),
     }
     let mut output = BarOutput {
-        timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(GAP, 0.0))),
+        timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(2.0, 0.0))),
         ..BarOutput::default()
     };
     match &view.lab {

@@ -22,6 +22,8 @@ const PLAY_WIDTH: f32 = 44.0;
 const ICON_WIDTH: f32 = 30.0;
 const SPEED_WIDTH: f32 = 66.0;
 const CLOCK_WIDTH: f32 = 92.0;
+/// On the narrowest phones, the clock gives the room for its arrow to the timeline.
+const NARROW_CLOCK_WIDTH: f32 = 64.0;
 const STATUS_WIDTH: f32 = 226.0;
 /// The room for a lab's Undo and Start over, which take the place of playback.
 const TOOLS_WIDTH: f32 = 160.0;
@@ -40,11 +42,12 @@ impl<'a> Playback<'a> {
         Playback { view, kind, status: lab.and_then(|lab| crate::incident::status(lab, &view.bar)) }
     }
 
-    pub(crate) fn width(&self) -> f32 {
+    pub(crate) fn width(&self, bar_width: f32) -> f32 {
         match self.kind {
             _ if self.status.is_some() => PLAY_WIDTH + ICON_WIDTH + STATUS_WIDTH,
             LayoutKind::Desktop => PLAY_WIDTH + 2.0 * ICON_WIDTH + SPEED_WIDTH + CLOCK_WIDTH,
             _ if self.view.lab.as_ref().is_some_and(LabView::hides_playback) => TOOLS_WIDTH,
+            LayoutKind::Phone if bar_width < 360.0 => PLAY_WIDTH + NARROW_CLOCK_WIDTH,
             LayoutKind::Phone => PLAY_WIDTH + CLOCK_WIDTH,
             LayoutKind::Tablet | LayoutKind::Compact => PLAY_WIDTH + ICON_WIDTH + CLOCK_WIDTH,
         }

@@ -1,17 +1,13 @@
 //! The row of choices and buttons above the results.
 
-use egui::{
-    Atom, AtomExt, Button, Id, Popup, PopupCloseBehavior, Rect, TextWrapMode, Ui, Vec2, WidgetInfo,
-    WidgetType, vec2,
-};
+use egui::{Id, Popup, PopupCloseBehavior, Ui, WidgetInfo, WidgetType};
 use switchyard_actions::intent::{CompareIntent, Intent};
 use switchyard_view::compare::{CompareView, Menu, Stage, TO_END};
 
 use crate::access::Accessible;
+use crate::control::{Control, Look, menu_choice};
 use crate::focus::KeyboardScroll;
-use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
 use crate::widgets::{gold_button, intent_button, scroll_area, small};
 
 pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
@@ -50,20 +46,13 @@ fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
 
 /// A menu item that closes its menu. Returns whether it was clicked.
 pub(crate) fn choice(ui: &mut Ui, chosen: bool, words: &str) -> bool {
-    let clicked = ui.add(Button::selectable(chosen, words)).clicked();
-    if clicked {
-        ui.close();
-    }
-    clicked
+    menu_choice(ui, words, chosen).clicked()
 }
 
 /// A button with an arrow, and the menu that it opens.
 pub(crate) fn dropdown(ui: &mut Ui, id: &str, label: &str, items: &mut dyn FnMut(&mut Ui)) {
-    let room_for_arrow = Atom::default().atom_size(vec2(12.0, 0.0));
-    let button = ui.add(Button::new((label, room_for_arrow)).wrap_mode(TextWrapMode::Truncate));
+    let button = Control::new(label, Look::Raised).size(14.0).with_menu().add(ui);
     button.widget_info(|| WidgetInfo::labeled(WidgetType::ComboBox, true, label));
-    let arrow = Rect::from_center_size(button.rect.right_center() - vec2(14.0, 0.0), Vec2::splat(9.0));
-    paint_icon(ui.painter(), arrow, Icon::Down, UiColours::of(ui).text);
     let height = ui.ctx().content_rect().height() * 0.45;
     let popup = Popup::menu(&button).id(Id::new(("compare", id))).gap(4.0);
     popup.close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {

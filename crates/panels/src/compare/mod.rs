@@ -126,7 +126,7 @@ fn decisions_ui(
 ) {
     if !results.decisions.is_empty() {
         ui.add_space(4.0);
-        ui.label(strong(format!("First decision that differs ({})", results.workload), 13.0)).heading();
+        ui.label(strong(format!("First decision that differs ({})", results.workload), 15.0)).heading();
     }
     for (other, decision) in (1..).zip(&results.decisions) {
         ui.label(&decision.words);

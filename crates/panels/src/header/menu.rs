@@ -71,8 +71,8 @@ fn item(label: &str, intents: &[Intent]) -> Element {
 /// A setting that unfolds into its options. Each has a name, whether it is chosen, and the intent that chooses it.
 fn submenu(ctx: &Context, name: &str, options: &[(&str, bool, Intent)]) -> Element {
     let chosen = capitalised(options.iter().find(|option| option.1).map_or("", |option| option.0));
-    let button = group("button.menu", [text("span", name), text("span.muted", &chosen)]);
-    let (button, is_open) = button.set("aria-label", format!("{name}: {chosen}")).disclosure(ctx, name);
+    let button = group("button.menu", [text("span", name), text("span.muted", chosen)]);
+    let (button, is_open) = button.disclosure(ctx, name);
     let options = options.iter().filter(|_| is_open).map(|(label, is_chosen, intent)| {
         let intents = if *is_chosen { &[] } else { std::slice::from_ref(intent) };
         item(&capitalised(label), intents).set("aria-pressed", is_chosen)

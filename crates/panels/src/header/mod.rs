@@ -70,7 +70,11 @@ pub(crate) fn page_header(ctx: &Context, view: &PageView, headline: &str, close:
     let (row, right) = (places.row, ctx.content_rect().right() - places.row.right());
     let escape = text("span", "").sends(close).set("data-closes", "").set("hidden", "");
     let tag = if places.kind == LayoutKind::Desktop { "div.page-header.one-row" } else { "div.page-header" };
-    group(tag, [masthead(ctx, view, places), text("h2", headline), escape])
+    let range = places.headline_range(ctx, view);
+    let headline = group("div.headline", [text("h2", headline)])
+        .set("--left", format!("{}px", range.min))
+        .set("--right", format!("{}px", ctx.content_rect().right() - range.max));
+    group(tag, [masthead(ctx, view, places), headline, escape])
         .set("--inset", format!("{0}px {right}px {0}px {1}px", row.top(), row.left()))
         .set("--row", format!("{}px", row.height()))
 }
