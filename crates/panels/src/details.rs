@@ -93,7 +93,7 @@ pub(crate) fn column_in(ui: &mut Ui, name: &str, rect: Rect) -> Ui {
 
 fn question(view: &TabView) -> Option<(&'static str, &str)> {
     match view {
-        TabView::Gantt(view) => Some(("What runs next?", &view.answer)),
+        TabView::Gantt(view) => Some(("When does the first job in the queue start?", &view.answer)),
         TabView::Events(view) => Some(("What has happened so far?", &view.summary)),
         TabView::Terminal(view) if view.transcript.is_empty() => {
             Some(("What would an operator see?", "Ask the cluster, with the commands of a real one."))

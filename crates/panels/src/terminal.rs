@@ -32,8 +32,8 @@ struct Typed {
 
 /// Lines of output that contain one of the `highlights` stand out.
 pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String], out: &mut Outbox) {
-    let (font, screen) = (FontId::monospace(14.0), ui.available_rect_before_wrap());
-    let screen = if screen.height() > 250.0 { screen.with_max_y(screen.bottom() - 12.0) } else { screen };
+    let (font, screen) = (FontId::monospace(14.0), ui.available_rect_before_wrap().expand2(vec2(8.0, 0.0)));
+    let screen = if screen.height() > 250.0 { screen.with_max_y(screen.bottom() - 6.0) } else { screen };
     ui.painter().rect_filled(screen, 6.0, UiColours::of(ui).backdrop);
     let ui = &mut column_in(ui, "screen", screen.shrink2(vec2(8.0, 5.0)));
     let row = ui.spacing().interact_size.y;

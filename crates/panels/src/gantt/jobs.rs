@@ -122,7 +122,8 @@ fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: 
         // The start time is unknown, so show the pending reason.
         [] => write(scale.lanes.left() + 6.0, Align2::LEFT_CENTER, &lane.why, colours.muted),
         [first, ..] if first.hours.0 > scale.window.1 => {
-            let at = time_of(first.hours.0, &(0.0..=1.0));
+            // The time is rounded up to the minute, as in the job list.
+            let at = time_of((first.hours.0 * 60.0).ceil() / 60.0, &(0.0..=1.0));
             // The text ends before the reservation's dashed line if that would cross it.
             let edge = scale.lanes.right() - 16.0;
             let line = scale.shadow.map(|at| scale.x(at)).filter(|x| (edge - 100.0..edge + 4.0).contains(x));

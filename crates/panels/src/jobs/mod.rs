@@ -8,6 +8,7 @@ use egui::{Id, Rect, Ui};
 use switchyard_actions::intent::{Intent, JobIntent, Tab};
 use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_view::jobs::{JobsView, Search};
+use switchyard_view::scenes::SceneControl;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, menu_choice, take_right};
@@ -97,7 +98,16 @@ pub(crate) fn tools_ui(
     {
         intents.extend(page.selected.map(|_| Intent::Select(None)));
         intents.extend(page.state.part.groups().then_some(Intent::FilterQueue(QueueFilter::All)));
-        intents.push(Intent::YourJob(JobIntent::Add));
+        // A scene with teams adds the job to one of their queues.
+        let for_team = page.scene.controls.iter().find_map(|control| match control {
+            SceneControl::Button(button)
+                if matches!(button.intent, Intent::YourJob(JobIntent::AddFor(_))) =>
+            {
+                Some(button.intent.clone())
+            }
+            _ => None,
+        });
+        intents.push(for_team.unwrap_or(Intent::YourJob(JobIntent::Add)));
     }
     if !intents.is_empty() {
         keep_list_open(page, out);

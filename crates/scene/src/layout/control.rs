@@ -78,7 +78,7 @@ fn ring_pose(index: usize, count: usize) -> Pose {
         -1.0
     };
     let x = side * if level == lowest { 1.2 } else { 1.75 };
-    let z = COLUMNS_Z + Z_PER_LEVEL * (lowest as f32 * RING_PITCH / COLUMN_PITCH - 0.4).max(1.0);
+    let z = COLUMNS_Z + Z_PER_LEVEL * (lowest as f32 * RING_PITCH / COLUMN_PITCH).max(1.0);
     Pose { at: vec3(x, (lowest - level) as f32 * RING_PITCH, z), yaw: 0.0, scale: COLUMN_SCALE }
 }
 
