@@ -99,7 +99,7 @@ test('limits that are changed by hand in a dropped trace are repeated with its j
   await visited.press('More info');
   await visited.press('All fields');
   await visited.fill('Time limit in minutes', '1\n');
-  await visited.untilText(/timed out/);
+  await visited.untilText(/: Timed out/, 'Jobs panel');
 
   await shareAs(visited, 'Export');
   await download('Jobs as JSON');
