@@ -52,8 +52,9 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
     rest.min.y += gap;
     let mut tools = has_tabs.then(|| take_top(&mut rest, if has_keys(ui) { 32.0 } else { 38.0 }));
     top.max.x += 10.0;
-    let square = |cell: Rect| Rect::from_center_size(cell.center(), vec2(ICON_BUTTON, ICON_BUTTON));
-    let close = (controls != Controls::None).then(|| square(take_right(&mut top, ICON_BUTTON)));
+    let square = |cell: Rect| Rect::from_center_size(cell.center(), vec2(cell.width(), ICON_BUTTON));
+    let close = (controls != Controls::None)
+        .then(|| square(take_right(&mut top, if card.width() < 340.0 { 24.0 } else { ICON_BUTTON })));
     // The tabs keep their places whether or not the view has something to copy.
     let copy = match &mut tools {
         Some(tools) if !is_wide => {
@@ -180,7 +181,7 @@ fn tools_ui(ui: &mut Ui, mut row: Rect, page: &PageView, view: &TabView, out: &m
 fn tabs_ui(ui: &Ui, mut row: Rect, open: Tab, out: &mut Outbox) {
     let size = if row.width() >= 400.0 { 16.0 } else { 14.0 };
     let width = |tab: Tab| text_width(ui, tab.name(), medium_font(size)).ceil();
-    let padding = ((row.width() + 6.0 - Tab::ROW.into_iter().map(width).sum::<f32>()) / 6.0).clamp(6.0, 28.0);
+    let padding = ((row.width() + 3.0 - Tab::ROW.into_iter().map(width).sum::<f32>()) / 6.0).clamp(6.0, 28.0);
     row.min.x -= padding / 2.0;
     for tab in Tab::ROW {
         let (cell, intent) = (take_left(&mut row, width(tab) + padding), Intent::OpenTab(tab));

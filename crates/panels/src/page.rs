@@ -173,9 +173,11 @@ impl PageUi {
     fn draw_details(&mut self, parts: &Parts<'_>, out: &mut Outbox) {
         let &Parts { ctx, view, contents, layout, backdrop, .. } = parts;
         if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
+            // The timeline reaches above the action bar.
+            let place = place.with_max_y(place.bottom() - layout.bar.map_or(0.0, |_| 8.0));
             let margin = match layout.kind {
-                LayoutKind::Desktop => Margin { left: 8, right: 24, top: 4, bottom: 12 },
-                _ => Margin { bottom: 6, ..Margin::ZERO },
+                LayoutKind::Desktop => Margin { left: 8, right: 24, top: 4, bottom: 4 },
+                _ => Margin::ZERO,
             };
             area(ctx, "details", place, Frame::new().fill(backdrop).inner_margin(margin), |ui| {
                 paint_card(ui, ui.max_rect());

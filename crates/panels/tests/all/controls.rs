@@ -29,9 +29,9 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
     };
     for light in [false, true] {
         let mut page = page(yard(60), SIZES[0], Open { light, ..with_tab(Tab::Queue) });
-        page.get_by_label("Gantt").focus();
+        page.get_by_label("Schedule").focus();
         page.run_steps(2);
-        let tab = page.get_by_label("Gantt").rect();
+        let tab = page.get_by_label("Schedule").rect();
         let ring = page.output().shapes.iter().find_map(|clipped| match &clipped.shape {
             Shape::Rect(ring) if ring.stroke.width >= 2.0 && ring.rect.contains(tab.center()) => {
                 Some(ring.stroke.color)
@@ -46,7 +46,7 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
 #[test]
 fn a_tab_does_not_inherit_the_scroll_position_of_another() {
     let fresh = page(yard(60), SIZES[0], with_tab(Tab::Invariants));
-    let mut page = page(yard(60), SIZES[0], with_tab(Tab::Policy));
+    let mut page = page(yard(60), SIZES[0], with_tab(Tab::Queue));
     let top = texts(&page);
     page.key_press(egui::Key::PageDown);
     page.run_steps(6);
@@ -93,10 +93,9 @@ fn a_resized_page_is_laid_out_as_a_fresh_one() {
 
 #[test]
 fn the_value_axis_has_a_unit() {
-    // Only one chart is visible on a phone.
-    for (size, lowest_tick) in [(SIZES[0], "0 min"), (SIZES[2], "0%")] {
+    for size in [SIZES[0], SIZES[2]] {
         let page = page(yard(1_800), size, with_tab(Tab::Charts));
-        assert!(texts(&page).iter().any(|(text, _)| text == lowest_tick), "{size:?}");
+        assert!(texts(&page).iter().any(|(text, _)| text == "0 min"), "{size:?}");
     }
 }
 
