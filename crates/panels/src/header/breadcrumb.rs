@@ -52,7 +52,8 @@ pub(crate) fn home_link() -> Element {
     let tracks = [path("M0 8h9l4-5.8h11M9 8l4 5.8h11"), path("M9 8h15")];
     let logo = group("svg.icon.tracks", tracks).set("viewBox", "0 0 24 16").set("aria-hidden", true);
     group("a", [logo])
-        .link(&Scene::HOME.link(), &Intent::GoHome)
+        .sends(&Intent::GoHome)
+        .set("href", "index.html")
         .set("aria-label", "Switchyard")
         .set("title", Scene::HOME.title())
 }
