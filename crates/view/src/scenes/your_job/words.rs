@@ -175,10 +175,7 @@ pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
     let (label, detail) = match status.stage {
         Stage::Pending { expected_start: Some(start), .. } => (
             "Your wait so far",
-            format!(
-                "{} more if jobs use their full limits, but most end sooner",
-                whole_minutes(start.since(now))
-            ),
+            format!("{} more if jobs use their full limits", whole_minutes(start.since(now))),
         ),
         Stage::Pending { .. } => ("Your wait so far", "No estimated start time".to_owned()),
         _ => ("Your job waited", String::new()),
@@ -198,7 +195,17 @@ pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
         tone: Tone::Plain,
         chart: None,
     };
-    Lead { prediction: advice.map(|advice| prediction(status, advice)), ..Lead::new(number, LAB) }
+    let explanation = match status.stage {
+        Stage::Pending { expected_start: Some(_), .. } => {
+            "Most jobs end before their limit, so the real wait is often shorter."
+        }
+        _ => "",
+    };
+    Lead {
+        explanation: explanation.to_owned(),
+        prediction: advice.map(|advice| prediction(status, advice)),
+        ..Lead::new(number, LAB)
+    }
 }
 
 fn prediction(status: &Status<'_>, advice: &Advice) -> Prediction {
