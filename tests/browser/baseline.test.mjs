@@ -91,6 +91,7 @@ test('a phone has the explanation, the switch and the difference', async (t) => 
   await compareAt(visited, 1800);
   await visited.untilText(/20 jobs are pending\. With backfill, it would be 4\./, 'What is happening');
   await visited.untilText(/Pending jobs: 20, or 4 with backfill/, 'Metrics');
+  await visited.press('Menu');
   await visited.press('Details');
   await visited.press('Metrics');
   await visited.untilText(/Mean wait since the change: 12 min in this run, 6 min with backfill/);

@@ -17,9 +17,16 @@ for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 
     await visit.untilCaption(/Your job completed/);
     await visit.press('Done');
 
-    const slider = await visit.page.getByRole('slider', { name: 'Load' }).boundingBox();
-    assert.ok(slider);
-    await visit.click(slider.x + slider.width - 4, slider.y + slider.height / 2);
+    if (viewport.width < 700) {
+      await visit.press('Menu');
+      await visit.press('Cluster settings');
+      for (let step = 0; step < 4; step += 1) await visit.press(/^Increase load/i);
+      await visit.act({ show_policies: false });
+    } else {
+      const slider = await visit.page.getByRole('slider', { name: 'Load' }).boundingBox();
+      assert.ok(slider);
+      await visit.click(slider.x + slider.width - 4, slider.y + slider.height / 2);
+    }
     await visit.untilCaption(/You set the load to 200%/);
     await visit.act('kill_node');
     await visit.act('kill_node');
