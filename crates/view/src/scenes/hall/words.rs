@@ -97,6 +97,7 @@ fn notes(world: &World, job: &JobSpec) -> Vec<Note> {
     let mut add = |node: Option<NodeId>, text| {
         notes.extend(node.map(|node| Note::at(Thing::Node(node), Tone::Plain, text)));
     };
+    let mut other_jobs = None;
     if let Some(run) = world.cluster_state().job(job.id).filter(|run| run.state == JobState::Running) {
         // A label has the most room at the edge of the hall: beside the fifth and the eighth pod.
         let from_rack = |first: usize| {
@@ -109,12 +110,13 @@ fn notes(world: &World, job: &JobSpec) -> Vec<Note> {
             from_rack(5 * RACKS_PER_POD - 16).find(is_own),
             format!("One training run ({})\non {gpus} of the {all} GPUs", world.names().job_phrase(job.id)),
         );
-        add(from_rack(7 * RACKS_PER_POD + 15).find(|node| !is_own(node)), "Other jobs".to_owned());
+        other_jobs = from_rack(7 * RACKS_PER_POD + 15).find(|node| !is_own(node));
     }
     if let Some(spares) = world.reliability().map(|settings| settings.spares).filter(|spares| *spares > 0) {
         let last = world.spares().last().or(world.fleet().nodes().last().map(|node| node.id));
         add(last, format!("{} of {} left", world.spares().count(), counted(spares.into(), "spare")));
     }
+    add(other_jobs, "Other jobs".to_owned());
     notes
 }
 
