@@ -42,7 +42,7 @@ test('a double-click does not press the control that replaces the first', async 
   assert.match(await visited.text(), /Kill a node/);
   await visited.click(640, 5);
   await doubleClick(visited, /^Cluster/);
-  assert.match(await visited.text(), /Choose a scene/);
+  assert.match(await visited.text(), /^Cluster settings/);
   assertNoErrors(visited);
 });
 

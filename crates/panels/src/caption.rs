@@ -106,8 +106,8 @@ pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room:
         let button = button.sends(&offer.intent).set("data-key", &offer.label);
         if offer.intent == Intent::Undo { button.repeats() } else { button }
     });
-    let zoom_out = room
-        .offers_zoom_out
+    let has_way_out = caption.offers.iter().any(|offer| offer.intent == Intent::OpenNode(None));
+    let zoom_out = (room.offers_zoom_out && !has_way_out)
         .then(|| text("button", "Zoom out").sends_all(&[Intent::Select(None), Intent::Home]));
     let offers = group("div.offers", zoom_out).with(buttons).with(lab.map(|lab| {
         text("a", LAB_LINK).set("title", format!("{}: {}", lab.title, lab.question)).lab_link(lab.name)
