@@ -41,7 +41,9 @@ const fn button_height(kind: LayoutKind) -> f32 {
 /// A lab aims the camera by itself, so only an open node counts there.
 fn offers_zoom_out(view: &PageView) -> bool {
     let is_close_up = view.breadcrumb.is_close_up || view.cards.step.is_some();
+    let is_covered = view.lab.as_ref().is_some_and(|lab| lab.quiz.is_some());
     view.state.controls == Controls::Minimal
+        && !is_covered
         && (view.state.open_node.is_some() || is_close_up && view.lab.is_none())
 }
 
