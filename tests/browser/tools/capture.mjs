@@ -121,8 +121,8 @@ const PICTURES = {
   },
   'scheduler.webp': async (visited) => {
     await visited.act({ open_tab: 'script' });
-    await visited.page.getByRole('button', { name: 'Run', exact: true }).click();
-    await visited.untilCaption(/^Your scheduler/);
+    await visited.press('Run your scheduler');
+    await visited.untilCaption(/Your mean wait/);
   },
 };
 

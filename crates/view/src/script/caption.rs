@@ -114,7 +114,13 @@ pub(super) fn scoring() -> Caption {
 /// Compares a script's mean and longest wait with their limits.
 pub(super) fn verdict(scores: &Scores, limits: [f64; 2], world: &World) -> Option<String> {
     let (own, rival) = (scores.own?, scores.rivals.get(BASELINE)?);
-    let (mean, longest) = (rounded(own[0]), rounded(own[1]));
+    // A near miss would read the same as its limit.
+    let [mean, longest] = [0, 1].map(|axis| match rounded(own[axis]) {
+        wait if own[axis] > limits[axis] && wait == rounded(limits[axis]) => {
+            format!("{} too long", rounded((own[axis] - limits[axis]).ceil()))
+        }
+        wait => wait,
+    });
     let job = scores
         .longest
         .map_or_else(|| "one job".to_owned(), |longest| format!("job {}", world.job_name(longest.job)));
