@@ -136,7 +136,7 @@ test('a dropped scenario stays out of the address, also when it is kept over a f
   const { page } = visited;
   await opened(visited);
   await visited.dropBytes('a.json', '{"version":1,"name":"secret"}');
-  await page.waitForFunction(() => !location.hash.includes('seed=5&t=1'));
+  await page.waitForFunction(() => !/seed=5&t=|page=files$/.test(location.hash));
   assert.equal(await page.evaluate(() => location.hash), '');
   assert.match(await linkOf(visited), /&z=/);
   await page.evaluate(() => window.switchyardShell.fail('context-lost'));
