@@ -104,7 +104,8 @@ async function checkAllSizes(t, visited) {
       await visited.untilCaption(/was undone/);
       await visited.act('dismiss');
 
-      const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region));
+      // A phone's bar keeps room for Your changes, which appears with the first action.
+      const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region) && !part.name.startsWith('Your changes'));
       const names = permanent(first).map((part) => part.name);
       for (const name of ['Kill a node', 'Kill the leader', 'Partition the network', 'Backfill', 'Play', 'Timeline', 'Menu']) assert.ok(names.includes(name), name);
       assert.ok([killed, details].every((all) => all.some((part) => ['Undo', 'Your changes (1)'].includes(part.name))));
