@@ -20,6 +20,7 @@ static OPEN_CHALLENGE: LazyLock<Challenge> = LazyLock::new(|| {
     let hints = [
         "Starting short jobs first lowers the mean wait, and so does the Backfill switch.",
         "To protect long jobs, let the priority grow with `job.pending_minutes`.",
+        "Make it grow faster as a job waits. Try `job.pending_minutes * job.pending_minutes / 10 - job.limit_minutes`.",
     ];
     Challenge {
         against: RIVALS[BASELINE].0.to_owned(),
