@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
-use switchyard_panels::{Overlay, hover_tag_ui, paint_inscriptions, paint_job_letters};
+use switchyard_panels::{Overlay, hover_tag_ui, paint_job_letters};
 use switchyard_view::captions::{Focus, Note, Shot, inscribed_bounds, subject_bounds};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
@@ -68,11 +68,11 @@ fn draw(
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let painter = ctx.layer_painter(egui::LayerId::background());
     let (scene, focus, lab) = (&scene.0, &captions.shown().focus, labs.view());
-    paint_inscriptions(&painter, free, &inscriptions(scene, &sight));
+    let mut labeling = Labeling { overlay: Overlay::new(ctx, free), scene, sight: &sight };
+    labeling.overlay.inscriptions(&inscriptions(scene, &sight));
     if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
         return Ok(());
     }
-    let mut labeling = Labeling { overlay: Overlay::new(ctx, free), scene, sight: &sight };
     let close_up = close_up_labels(scene);
     if close_up.is_some() {
         labeling.overlay.scenery = labeling.project(&callout_obstacles(scene));

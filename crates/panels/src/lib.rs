@@ -90,7 +90,7 @@ pub use job_table::{JobLetter, paint_job_letters};
 pub use new_cluster::new_cluster_ui;
 pub use outbox::Outbox;
 pub use overflow::take_overflows;
-pub use overlay::{Overlay, PULSE_SECS, ScreenLabel, paint_inscriptions};
+pub use overlay::{Overlay, PULSE_SECS, ScreenLabel};
 pub use page::{Drawn, PageUi, PageView, Stage};
 pub use panel_layout::MIDDLE;
 pub use pen::{PenView, pen_ui};

@@ -85,8 +85,8 @@ impl Visit {
         self.wait(4);
     }
 
-    /// Checks the layout at a random size, and sometimes with a tab of Details. The run stands still meanwhile.
-    pub(super) fn look_around(&mut self, random: &mut impl RngExt) {
+    /// Finds the defects at a random size, and sometimes with a tab of Details. The run stands still meanwhile.
+    pub(super) fn look_around(&mut self, random: &mut impl RngExt) -> Vec<String> {
         let was_playing = self.set_playing(false);
         let tab = Tab::ROW.choose(random).filter(|_| random.random_bool(0.3));
         if let Some(tab) = tab {
@@ -94,11 +94,12 @@ impl Visit {
         }
         self.resize(*SIZES.choose(random).unwrap());
         let defects = self.layout_defects();
-        assert!(defects.is_empty(), "{defects:#?}\nafter {}", self.log.join("\n      "));
+        self.log.extend(defects.iter().map(|defect| format!("defect: {defect}")));
         if tab.is_some() {
             self.press(Intent::CloseDetails);
         }
         self.set_playing(was_playing);
+        defects
     }
 
     /// Returns the previous value. Unlike the intents, this doesn't cancel a slow motion or a seek.

@@ -194,7 +194,7 @@ fn play(seed: u64) {
         .collect();
     let scene = if seed % 25 == 9 { Scene::Llama3 } else { small[seed as usize % small.len()] };
     let mut visit = Visit::open(&scene.link());
-    let mut views = stream(seed, "sizes and tabs");
+    let (mut views, mut defects) = (stream(seed, "sizes and tabs"), Vec::new());
     for _ in 0..random.random_range(1..=20) {
         let (node, replica) = (NodeId(random.random_range(0..32)), ReplicaId(random.random_range(0..5)));
         let things = [Thing::Node(node), Thing::Replica(replica), Thing::Rack(RackId(node.0 % 4))];
@@ -241,8 +241,9 @@ fn play(seed: u64) {
             }
             _ => {}
         }
-        visit.look_around(&mut views);
+        defects.extend(visit.look_around(&mut views));
     }
+    assert!(defects.is_empty(), "{}", visit.log.join("\n      "));
 }
 
 #[test]

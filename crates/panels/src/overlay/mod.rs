@@ -12,7 +12,7 @@ use egui::{Context, Id, LayerId, Order, Painter, Rect};
 use switchyard_view::captions::Anchor;
 
 pub use self::hall::PULSE_SECS;
-pub use self::names::{ScreenLabel, paint_inscriptions};
+pub use self::names::ScreenLabel;
 use self::placement::Slot;
 pub(crate) use self::placement::Surroundings;
 

@@ -66,21 +66,25 @@ impl Overlay {
         }
         painted
     }
-}
 
-pub fn paint_inscriptions(painter: &Painter, free: Rect, inscriptions: &[Inscription]) {
-    let colors = UiColours::of_theme(egui::Theme::Dark);
-    for Inscription { at, size, text, ink } in inscriptions {
-        let color = match ink {
-            Ink::Light => colors.text,
-            Ink::Dark => colors.on_term,
-            Ink::Gold => colors.accent,
-            Ink::Fault => colors.bad,
-        };
-        let text = painter.layout_no_wrap(text.clone(), strong_font(*size), color);
-        let rect = Rect::from_center_size(pos2(at.x, at.y), text.size());
-        if free.contains_rect(rect) {
-            painter.galley(rect.min, text, color);
+    /// Paints the text that is part of an object. It can't move, so it goes first.
+    pub fn inscriptions(&mut self, inscriptions: &[Inscription]) {
+        let painter = self.painter.clone();
+        let colors = UiColours::of_theme(egui::Theme::Dark);
+        for Inscription { at, size, text, ink } in inscriptions {
+            let color = match ink {
+                Ink::Light => colors.text,
+                Ink::Dark => colors.on_term,
+                Ink::Gold => colors.accent,
+                Ink::Fault => colors.bad,
+            };
+            let text = painter.layout_no_wrap(text.clone(), strong_font(*size), color);
+            let rect = Rect::from_center_size(pos2(at.x, at.y), text.size());
+            let letters = rect.shrink2(vec2(0.5, 0.22 * rect.height()));
+            if self.has_room(letters) {
+                painter.galley(rect.min, text, color);
+                self.labels.push(letters);
+            }
         }
     }
 }
@@ -125,10 +129,10 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
         }
     };
     // The queue's labels are close to the bottom edge and the timeline, so they may move up a little.
-    let lifts = if rect.bottom() > free.bottom() - 12.0 { 0..=8_u8 } else { 0..=0 };
+    let lifts = 0..=9_u8;
     let rect = lifts
         .map(|step| rect.translate(vec2(0.0, -2.0 * f32::from(step))))
-        .find(|rect| overlay.has_room(*rect))?;
+        .find(|rect| rect.bottom() <= free.bottom() - 10.0)?;
     // These belong on or right next to their subjects.
     let is_attached = matches!(
         kind,

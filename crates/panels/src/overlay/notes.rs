@@ -88,7 +88,7 @@ impl Overlay {
     fn place_note(&mut self, size: Vec2, subject: Rect, anchor: Anchor, priority: Priority) -> Option<Rect> {
         let labels: Vec<Rect> = self.taken().map(|rect| rect.expand(2.0)).collect();
         let around = Surroundings {
-            within: self.free.shrink(4.0),
+            within: self.free.shrink(4.0).with_max_y(self.free.bottom() - 9.0),
             subjects: &self.subjects,
             scenery: &self.scenery,
             labels: &labels,
