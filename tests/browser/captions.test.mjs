@@ -92,7 +92,9 @@ test('objects explain themselves by key, hover and click; jobs that backfill wou
 
   await visited.key('b');
   await visited.runTo(1200);
-  const state = await captioned(visited, /Circled jobs would have started by now\./);
+  await captioned(visited, /With backfill, it would be \d+\./);
+  await visited.settle();
+  const state = await visited.until('the circles are explained', ({ captions }) => captions.labels.some((text) => /^The circled jobs? would have started$/.test(text)));
   assert.ok(state.captions.ringed.length > 0 && state.captions.ringed.length < state.pending);
   assertNoErrors(visited);
 });
