@@ -10,9 +10,9 @@ import { Visit } from '../harness/visit.mjs';
 const NOON_MICROS = 43_200e6;
 const SCENES = [
   { name: 'Hall', scene: 'llama3', move: { edit_setting: { key: 'checkpoint', value: '10min' } }, answer: 'lost \\(estimate\\): \\d' },
-  { name: 'Inference, as advised', scene: 'inference', move: { edit_service: 'chat:early=45min' }, answer: 'Cost to training today: \\d' },
+  { name: 'Inference, as advised', scene: 'inference', move: { edit_service: 'chat:early=45min' }, answer: 'Cost to training today: [1-9]' },
   // The page hasn't replayed this step in the background yet.
-  { name: 'Inference, another value', scene: 'inference', move: { edit_service: 'chat:early=30min' }, answer: 'Cost to training today: \\d' },
+  { name: 'Inference, another value', scene: 'inference', move: { edit_service: 'chat:early=30min' }, answer: 'Cost to training today: [1-9]' },
 ];
 
 /**
