@@ -125,7 +125,7 @@ fn route(world: &mut World, intent: Intent) {
             if let Some(scene) = Scene::of_tab(tab)
                 && world.resource::<Simulation>().is_covered() =>
         {
-            send(world, Routed(scene))
+            send(world, Routed(scene));
         }
         Intent::OpenSampleFiles => send(world, crate::files::OpenSample),
         Intent::OpenScene(scene) => send(world, Routed(scene)),

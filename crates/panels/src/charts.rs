@@ -19,7 +19,7 @@ pub(crate) fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f3
     let size = vec2(ui.available_width(), height);
     let (rect, response) = ui.allocate_exact_size(size, Sense::CLICK);
     drawing::strip_chart(ui, rect, Palette::Kinds, |canvas| {
-        plot_ui(ui, canvas, (view, chart), response, out)
+        plot_ui(ui, canvas, (view, chart), response, out);
     });
 }
 

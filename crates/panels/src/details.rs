@@ -134,7 +134,7 @@ fn view_ui(
         TabView::Invariants(view) => invariants::invariants_ui(ui, view, out),
         // A lab's text may refer to any of the charts.
         TabView::Charts(view) => {
-            metrics_tab::metrics_tab_ui(ui, page, view, has_tools && page.lab.is_none(), out)
+            metrics_tab::metrics_tab_ui(ui, page, view, has_tools && page.lab.is_none(), out);
         }
         TabView::Inference(view) => {
             // A lab and an embed without controls keep their run.
@@ -166,7 +166,7 @@ fn tools_ui(ui: &mut Ui, mut row: Rect, page: &PageView, view: &TabView, out: &m
         TabView::Inference(_) => metrics_tab::tools_ui(ui, row, page, None, out),
         TabView::Events(view) => events::filter_ui(&mut column_in(ui, "tools", row), view.filter, out),
         TabView::Terminal(view) => {
-            terminal::shortcuts_ui(&mut row_in(ui, "tools", row, Align::Min), view, out)
+            terminal::shortcuts_ui(&mut row_in(ui, "tools", row, Align::Min), view, out);
         }
         TabView::Selected(Some(_)) => {
             let clear = Control::new("Deselect", Look::Quiet).size(14.0);

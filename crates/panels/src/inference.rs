@@ -134,7 +134,7 @@ fn table_ui(ui: &mut Ui, view: &InferenceView, out: &mut Outbox) {
             _ if index + 1 == view.rows.len() => {}
             0 => drop(painter.rect_filled(mark, 2.0, colors.account(TRAINING))),
             1..=3 => {
-                paint_mark(painter, mark, [Mark::Serving, Mark::Loading, Mark::Evicting][index - 1], colors)
+                paint_mark(painter, mark, [Mark::Serving, Mark::Loading, Mark::Evicting][index - 1], colors);
             }
             _ => drop(painter.rect_stroke(mark, 2.0, (1.0, colors.faint), egui::StrokeKind::Inside)),
         }

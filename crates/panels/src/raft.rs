@@ -109,7 +109,7 @@ fn table_ui(ui: &mut Ui, view: &LogTable, out: &mut Outbox) {
         extra_height: 0.0,
     });
     rows_ui(ui, view.entries.len(), selected, &mut |ui, index, row| {
-        entry_ui(ui, view, index, (row, widths), out)
+        entry_ui(ui, view, index, (row, widths), out);
     });
 }
 

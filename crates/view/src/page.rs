@@ -145,7 +145,7 @@ impl PageState {
             Intent::ToggleDock => (self.open, self.inspecting) = (Some(self.open_tab().is_none()), false),
             // Labs and host pages close whatever they have opened as a tab this way.
             Intent::CloseDetails => {
-                (self.open, self.inspecting, self.scene_tab) = (self.open.map(|_| false), false, None)
+                (self.open, self.inspecting, self.scene_tab) = (self.open.map(|_| false), false, None);
             }
             Intent::ShowNewCluster(show) => {
                 (self.new_cluster, self.is_what_if) = (*show, self.replay_check);

@@ -113,7 +113,7 @@ fn life_ui(ui: &mut Ui, life: &[Step], job_color: Color32) {
         }
         match step.kind {
             StepKind::Fault => {
-                paint_mark(painter, Rect::from_center_size(dot, Vec2::splat(12.0)), Mark::Cross, colors)
+                paint_mark(painter, Rect::from_center_size(dot, Vec2::splat(12.0)), Mark::Cross, colors);
             }
             StepKind::Expected => drop(painter.circle_stroke(dot, 4.0, Stroke::new(1.5, colors.muted))),
             _ => drop(painter.circle_filled(dot, 4.5, stroke.color)),

@@ -95,7 +95,7 @@ fn row_ui(ui: &Ui, controls: &[&SceneControl], room: Rect, kind: Row, out: &mut 
                     && growth >= 0.25
                     && kind == (Row::Centered { can_draw: true }) =>
             {
-                partition_ui(ui, button, cell, growth, out)
+                partition_ui(ui, button, cell, growth, out);
             }
             SceneControl::Button(button) => button_ui(ui, button, cell, growth, out),
             SceneControl::Switch { switch, is_main } => switch_ui(ui, switch, *is_main, cell, out),

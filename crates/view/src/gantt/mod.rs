@@ -43,7 +43,7 @@ pub enum Kind {
 
 #[derive(Clone, Debug)]
 pub enum Lanes {
-    Nodes(NodeLanes),
+    Nodes(Box<NodeLanes>),
     Jobs(Box<JobLanes>),
 }
 
@@ -91,7 +91,7 @@ impl GanttView {
             answer: answer(world, accounts),
             marks: marks(world),
             lanes: match lane {
-                LaneOf::Node => Lanes::Nodes(NodeLanes::of(world, accounts, begin, window)),
+                LaneOf::Node => Lanes::Nodes(Box::new(NodeLanes::of(world, accounts, begin, window))),
                 LaneOf::Job => Lanes::Jobs(Box::new(JobLanes::of(world, accounts, begin))),
             },
         }
