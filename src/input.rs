@@ -161,6 +161,7 @@ fn has_overlay(ctx: &egui::Context, page: &PageState) -> bool {
 
 pub(crate) fn has_dialog(ctx: &egui::Context, page: &PageState) -> bool {
     page.help
+        || page.legend
         || page.settings
         || page.new_cluster
         || page.replay_check
