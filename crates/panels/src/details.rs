@@ -97,7 +97,7 @@ fn question(view: &TabView) -> Option<(&'static str, &str)> {
         TabView::Gantt(view) => Some(("When does the first job in the queue start?", &view.answer)),
         TabView::Events(view) => Some(("What has happened so far?", &view.summary)),
         TabView::Terminal(view) if view.transcript.is_empty() => {
-            Some(("What would an operator see?", "Ask the cluster, with the commands of a real one."))
+            Some(("What would an operator see?", "Run Slurm or kubectl commands."))
         }
         _ => None,
     }

@@ -90,7 +90,7 @@ pub fn stuck_jobs(scene: &SceneState) -> Option<SceneNote> {
         count => counted_are(count as u64, "job"),
     };
     let names: Vec<String> = nodes.iter().take(3).map(|node| scene.node_name(*node)).collect();
-    let cause = if names.len() > 2 { "silent nodes".to_owned() } else { listed(&names) };
+    let cause = if names.len() > 2 { "unresponsive nodes".to_owned() } else { listed(&names) };
     let text = format!("{subject} stuck, waiting for {cause}");
     Some(SceneNote::new(Note::at(at, Tone::Bad, text), Priority::Optional))
 }

@@ -153,7 +153,7 @@ fn partition_ui(ui: &Ui, button: &Button, mut cell: Rect, growth: f32, out: &mut
     });
 }
 
-/// Draws Add a job in the corner of the scene where the queue ends, and returns its place.
+/// Draws Add a job in the corner of the scene where the queue ends.
 pub(crate) fn add_job_area(ctx: &Context, free: Rect, out: &mut Outbox) {
     // In a small scene, it keeps as far into the corner as it can, so that it doesn't hide the queue.
     let (size, margin, growth) = match free.width() < 700.0 {

@@ -79,7 +79,7 @@ impl SceneModel for Forecast {
         let items = [
             ("Open other files", Intent::ShowPage(Some(FullPage::Files))),
             ("Break this cluster", Intent::CloseDetails),
-            ("Scheduler settings", Intent::ShowPolicies(true)),
+            ("Cluster settings", Intent::ShowPolicies(true)),
         ];
         SceneView {
             name,

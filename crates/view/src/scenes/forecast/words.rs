@@ -50,7 +50,7 @@ impl Summary {
                 Start::Never => "Unless something changes".to_owned(),
                 Start::At(_) if is_reliable => "If no other job is submitted".to_owned(),
                 Start::At(_) => "This is only a guess".to_owned(),
-                Start::After(_) | Start::Unknown => "There is no reliable time".to_owned(),
+                Start::After(_) | Start::Unknown => "There is no reliable estimate".to_owned(),
             },
             caveat: match row.calibrated {
                 _ if !is_reliable => ["", ""],
