@@ -78,6 +78,8 @@ impl Overlay {
     }
 
     fn has_room(&self, rect: Rect) -> bool {
-        self.free.contains_rect(rect) && !self.taken().any(|other| other.intersects(rect))
+        // A name's outline reaches past its letters.
+        self.free.shrink2(egui::vec2(2.0, 0.0)).contains_rect(rect)
+            && !self.taken().any(|other| other.intersects(rect))
     }
 }

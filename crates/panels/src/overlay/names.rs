@@ -115,7 +115,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
         }
         LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
         LabelKind::More | LabelKind::Services | LabelKind::Circled => centered.translate(vec2(
-            (free.left() - centered.left()).max(0.0) + (free.right() - centered.right()).min(0.0),
+            (free.left() + 4.0 - centered.left()).max(0.0) + (free.right() - 4.0 - centered.right()).min(0.0),
             0.0,
         )),
         LabelKind::Position => centered.expand2(vec2(3.0, 0.0)),
