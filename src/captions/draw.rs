@@ -109,6 +109,9 @@ fn draw(
         let explains =
             page.0.captions() && !is_scripted && studio.is_none() && page.0.controls != Controls::None;
         drawn.labels.extend(labeling.notes(&state_notes(scene, focus, explains && !is_on_replicas)));
+        if explains && is_on_replicas {
+            drawn.labels.extend(labeling.notes(scene_notes::fenced_nodes(scene).as_slice()));
+        }
         let is_calm = labeling.overlay.is_empty() && focus.subjects.is_empty() && !is_on_replicas;
         if explains && !is_on_replicas {
             drawn.symbol(&mut labeling, free, !is_calm, (time.elapsed_secs(), simulation.playback.playing));

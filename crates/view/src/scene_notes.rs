@@ -68,7 +68,9 @@ pub fn selected_job(scene: &SceneState) -> Option<SceneNote> {
 
 /// Explains the outlines of the nodes that the first job is waiting for.
 pub fn reserved_nodes(scene: &SceneState) -> Option<SceneNote> {
-    let job = scene.names.job_phrase(scene.kept.as_ref()?.job);
+    // Without backfill, there is no reservation in the plan, but the nodes still wait for the first job.
+    let job = scene.kept.as_ref().map(|kept| kept.job).or(scene.queue.first().map(|first| first.job))?;
+    let job = scene.names.job_phrase(job);
     let (count, at) = find(scene, &|node| node.kept_for().is_some())?;
     let text = format!("{} reserved for {job}", counted(count, "node"));
     Some(SceneNote::new(Note::at(at, Tone::Info, text), Priority::Optional))
@@ -97,7 +99,12 @@ pub fn stuck_jobs(scene: &SceneState) -> Option<SceneNote> {
 
 /// Explains the fences for as long as there are any, since they would otherwise look like a drawing error.
 pub fn fenced_nodes(scene: &SceneState) -> Option<SceneNote> {
-    let (count, at) = find(scene, &|node| node.health == Health::Fenced)?;
+    let is_fenced = |node: &Node| node.health == Health::Fenced;
+    let (count, highest) = find(scene, &is_fenced)?;
+    // A close view of the replicas shows only the bottom of the racks behind them.
+    let middle = scene.racks.get(scene.racks.len() / 2).filter(|_| scene.staging.hides_queue);
+    let lowest = middle.and_then(|rack| rack.nodes.iter().find(|node| is_fenced(node)));
+    let at = lowest.map_or(highest, |node| Thing::Node(node.id));
     let text = match count {
         1 => "Fenced: this node's lease expired".to_owned(),
         _ => format!("Fenced: the leases of {} expired", counted(count, "node")),
