@@ -126,7 +126,7 @@ test('selecting a node explains it, panels keep their clicks', async (t) => {
   assert.match(await visited.text('What is happening'), /\nOpen node\n.+\nMore info$/s);
   await visited.keepPicture('selected');
   // The caption and the metrics lie over the scene, and a click on them must not reach it.
-  for (const [x, y] of [[220, 20], [1150, 560]]) await visited.click(x, y);
+  for (const [x, y] of [[220, 80], [1150, 560]]) await visited.click(x, y);
   assert.deepEqual((await visited.state()).selected, found);
   await visited.press('More info');
   await visited.untilText(/\bn\d\d\b/, 'Selection panel');
