@@ -87,9 +87,10 @@ test('the hall numbers its failures, and its controls replay them', async (t) =>
 
 test('on a phone, a tap on distant racks zooms in on their pod', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&nodes=2048&i=20:crash_node:n1400&t=30&paused=1', settings: PHONE });
-  const [left, , , bottom] = await pin(visited, 'n1401');
+  // This close to the right edge, the pin's name is left of its foot.
+  const [, , right, bottom] = await pin(visited, 'n1401');
   await visited.keepPicture('hall-phone');
-  await visited.tap(left + 11, bottom - 5);
+  await visited.tap(right - 11, bottom - 5);
   await visited.settle();
   assert.match((await camera(visited)) ?? '', /^-?\d/);
   await visited.keepPicture('hall-phone-pod');
