@@ -114,7 +114,7 @@ impl Platform for Shell {
             Command::HideOpening => shell::hide_opening(),
             Command::ShowLinkError(message) => shell::notify(message),
             Command::Share { fragment, about, report, options } => {
-                shell::share(fragment, about, report, options)
+                shell::share(fragment, about, report, options);
             }
             Command::OpenEssay => shell::open_essay(),
             Command::OpenManual => shell::open_manual(),
