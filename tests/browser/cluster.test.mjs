@@ -129,7 +129,7 @@ test('selecting a node explains it, panels keep their clicks', async (t) => {
   for (const [x, y] of [[220, 80], [1150, 560]]) await visited.click(x, y);
   assert.deepEqual((await visited.state()).selected, found);
   await visited.press('More info');
-  await visited.untilText(/\bn\d\d\b/, 'Selection panel');
+  await visited.untilText(/\bn\d\d\b.*\nSelection panel\n.*It has 8 GPUs/s, 'Details');
   await visited.key('Escape');
   await visited.until('nothing is selected', (state) => state.selected === null && state.captions.title.startsWith('Break this'));
   assertNoErrors(visited);
