@@ -194,7 +194,7 @@ mod tests {
     fn lanes(world: &World) -> (GanttView, NodeLanes) {
         let view = GanttView::of(world, &Accounts::of(world.jobs()), LaneOf::Node);
         let Lanes::Nodes(lanes) = &view.lanes else { panic!("{view:?}") };
-        (view.clone(), lanes.clone())
+        (view.clone(), NodeLanes::clone(lanes))
     }
 
     fn bars(view: &NodeLanes, kind: Kind) -> Vec<(u64, (f32, f32))> {
