@@ -78,7 +78,7 @@ test('the keyboard works the lists and sliders, and fields follow the form', asy
   await visited.fill('Nodes', '8');
 
   await page.getByRole('button', { name: 'Scheduler: Slurm' }).focus();
-  for (const key of ['Enter', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter']) await visited.key(key);
+  for (const key of ['Enter', 'ArrowDown', 'ArrowDown', 'Enter']) await visited.key(key);
   await page.waitForSelector('[aria-label="Scheduler: Kueue"][aria-expanded="false"]:focus');
   await visited.press('Add teams');
   await visited.fill('Team 1: Name', 'ocean');
