@@ -83,7 +83,8 @@ pub(crate) fn update(
     match (page.0.full_page == Some(FullPage::Files), intake.import.view().is_some()) {
         (true, false) if was_open => page.0.full_page = None,
         (true, false) => intake.apply(&browser, &ImportIntent::Show),
-        (false, true) if was_open => intake.close(),
+        // The files are still read after the visitor leaves, because a link may need them.
+        (false, true) if was_open => intake.import.close(),
         (false, true) => page.0.full_page = Some(FullPage::Files),
         _ => {}
     }
