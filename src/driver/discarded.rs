@@ -11,6 +11,9 @@ impl Simulation {
     pub(super) fn discard(&mut self, old: Simulation) {
         self.discarded = old.discarded;
         self.discarded.extend(old.time.into_worlds());
+        if let Some(twin) = old.twin {
+            self.discarded.extend(twin.into_time().into_worlds());
+        }
     }
 }
 

@@ -30,9 +30,9 @@ impl FrameCost {
         self.budget.secs().max(if is_seeking { SEEK_SECS } else { 0.0 })
     }
 
-    /// Records how long the simulation ran in this frame.
+    /// Adds to how long the simulation ran in this frame.
     pub(super) const fn simulated(&mut self, secs: f64) {
-        self.simulation = secs;
+        self.simulation += secs;
     }
 }
 

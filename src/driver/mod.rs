@@ -16,6 +16,7 @@ mod scene_update;
 mod scenes;
 mod start_over;
 mod swap;
+mod twin;
 
 use bevy::prelude::*;
 pub(crate) use check_cost::CheckCost;
@@ -28,8 +29,9 @@ pub(crate) use retake::Retake;
 use switchyard_actions::baseline::{Swap, undo};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::scenes::OpenScene;
+use switchyard_actions::scenes::{OpenScene, Worlds};
 use switchyard_actions::timeline::Timeline;
+use switchyard_actions::twin::Twin;
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
@@ -64,6 +66,8 @@ pub(crate) struct Notice(pub(crate) String);
 pub(crate) struct Simulation {
     /// The world with its past, and which moment is shown. Only this module may change it.
     time: Timeline,
+    /// A second world that follows `time`, if the scene has one.
+    twin: Option<Twin>,
     /// The visitor's own run, while `time` shows a detour.
     parked: Option<(Timeline, Playback)>,
     /// The worlds of earlier runs that have yet to be freed.
@@ -108,11 +112,24 @@ impl Simulation {
         Ok(Self::of(source, Timeline::new(world)))
     }
 
+    fn of_worlds(source: RunSource, worlds: Worlds) -> Self {
+        Simulation { twin: worlds.twin.map(Twin::new), ..Self::of(source, Timeline::new(worlds.main)) }
+    }
+
+    /// A new run of `source`, with the worlds that this run's scene derives from it, if it does.
+    fn restarted(&self, source: RunSource) -> Result<Self, IntentError> {
+        match self.scene().and_then(|scene| scene.worlds(&source)) {
+            Some(worlds) => Ok(Self::of_worlds(source, worlds.map_err(IntentError::CannotRun)?)),
+            None => Self::new(source),
+        }
+    }
+
     fn of(source: RunSource, time: Timeline) -> Self {
         let scene_builder = SceneBuilder::for_world(&time.history().at(SimTime::ZERO));
         Simulation {
             opened_at: time.world().now(),
             time,
+            twin: None,
             has_dropped_demand: false,
             is_placeholder: false,
             is_linked: false,
@@ -217,6 +234,7 @@ pub(crate) fn plugin(app: &mut App) {
         Update,
         (
             playback::advance.run_if(in_state(LinkState::Idle)).run_if(not(scenes::is_covered)),
+            twin::follow,
             scenes::play_steps,
             start_over::start_over,
             check_cost::measure,

@@ -86,6 +86,7 @@ impl Simulation {
     pub(super) fn go_to_busiest(&mut self) {
         let busiest = self.moments().busiest;
         if matches!(self.source.jobs, JobSource::File(_))
+            && !self.is_derived()
             && self.time.history().world().interventions().is_empty()
         {
             self.late_start = Some(busiest);
@@ -110,11 +111,12 @@ impl Simulation {
         let ((speed, playing, stop_at), selection) = (opening.playback(), opening.selection());
         let scene = opening.scene();
         let mut next = Simulation::of(opening.source, opening.time).in_scene(scene);
+        next.twin = opening.twin;
         (next.swap, next.opened_at, next.is_linked) = (opening.swap, opening.start, true);
         // Restart returns to the moment at which a scene asks its question.
         let question = next.scene().and_then(|scene| Link::read(&scene.id.link()).ok()?.moment.at);
         next.opened_at = question.filter(|at| *at <= next.world().now()).unwrap_or(next.opened_at);
-        if opening.link.origin.is_scenario() && opening.session.is_none() {
+        if opening.link.origin.is_scenario() && opening.session.is_none() && !next.is_derived() {
             next.is_scenario_file = true;
             next.playback.end = scenario_file::end(&next.source.scenario, next.world());
         }
@@ -175,6 +177,9 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
             rerun(current, edited(&current.source, key, value).map_err(IntentError::CannotRun)?)?
         }
         Intent::TakeUp(run) => kept(run)?.in_implied_scene(),
+        Intent::RunAgain { seed, .. } if current.is_derived() => {
+            current.restarted(source_again(current, *seed))?.in_scene_of(current)
+        }
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?.in_scene_of(current),
         Intent::SameStartAgain if current.is_scenario_file => {
             let mut next = scenario_file(current.source.clone())?.in_scene_of(current);
@@ -186,10 +191,10 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
             let paused = !current.playback.playing && !current.playback.ended;
             let source = source_again(current, current.source.scenario.seed);
             // Reuse the initial state, since replaying up to a late start can be slow.
-            let next = if current.world().began() > SimTime::ZERO {
+            let next = if current.world().began() > SimTime::ZERO && !current.is_derived() {
                 Simulation::of(source, Timeline::new(current.time.history().at(SimTime::ZERO)))
             } else {
-                Simulation::new(source)?
+                current.restarted(source)?
             };
             next.in_scene_of(current).opening_at(current.opened_at, paused)
         }
@@ -228,23 +233,33 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: 
 
 /// Runs a changed source with the visitor's actions, and heads for the moment that is shown.
 pub(super) fn rerun(current: &Simulation, source: RunSource) -> Result<Simulation, IntentError> {
+    let next = match with_same_jobs(current, &source) {
+        Some(world) => Simulation::of(source, Timeline::new(world)),
+        None => current.restarted(source)?,
+    };
+    Ok(catching_up(current, next, |_| true))
+}
+
+/// Sends a new run to the moment that is shown, with those of the visitor's actions that it `repeats`.
+pub(super) fn catching_up(
+    current: &Simulation,
+    mut next: Simulation,
+    repeats: fn(&Command) -> bool,
+) -> Simulation {
     let (world, playback) = (current.world(), &current.playback);
     let (newest, scenario) = (current.time.history().world(), &current.source.scenario);
     let mut actions = visitor_acts(newest, scenario);
     // A saved run has the visitor's later actions in its plan.
     let planned = newest.planned().filter(|one| !scenario.interventions.contains(one));
     actions.extend(planned.chain(current.time.upcoming()).cloned());
-    let mut next = match with_same_jobs(current, &source) {
-        Some(world) => Simulation::of(source, Timeline::new(world)),
-        None => Simulation::new(source)?,
-    };
+    actions.retain(|action| repeats(&action.command));
     next.time.repeat(actions);
     (next.opened_at, next.is_scenario_file) = (current.opened_at, current.is_scenario_file);
     next.playback.end = playback.end;
     next.playback.playing = playback.playing && playback.stop_at.is_none();
     next.go_to(playback.goal.or(playback.seek).unwrap_or(world.now()));
     next.catches_up_to = next.playback.goal;
-    Ok(next.in_scene_of(current))
+    next.in_scene_of(current)
 }
 
 /// The start of a run that differs from the current one only in its checkpoints or spares. Generating its mix of jobs
@@ -258,7 +273,10 @@ fn with_same_jobs(current: &Simulation, source: &RunSource) -> Option<SimWorld> 
         (planned.plan.spec.checkpoint, planned.plan.spec.spares) = (None, None);
         Some(planned)
     };
-    if current.is_on_detour() || other_settings(source)? != other_settings(&current.source)? {
+    if current.is_on_detour()
+        || current.is_derived()
+        || other_settings(source)? != other_settings(&current.source)?
+    {
         return None;
     }
     let start = current.time.history().start();

@@ -213,10 +213,16 @@ pub(crate) fn advance(
     let (real_secs, memory) = (time.delta_secs_f64(), MemoryWatch::new());
     let is_guarded = simulation.is_linked || simulation.playback.goal.is_some();
     let is_too_much = |world: &World| is_guarded && (memory.is_exceeded() || is_flooded(world));
+    if simulation.is_twin_behind() && simulation.playback.goal.is_none() {
+        return;
+    }
+    // A twin needs about as long again.
+    let share = if simulation.twin().is_some() { 0.5 } else { 1.0 };
+    let is_twin_done = simulation.twin().is_none_or(|twin| twin.time().world().is_done());
     if let Some(goal) = simulation.playback.goal {
         // A rerun already shows an estimate, so the page stays responsive while it catches up.
         let budget = if !simulation.is_catching_up() {
-            cost.budget(true)
+            share * cost.budget(true)
         } else if cost.elapsed_secs() > RERUN_SECS {
             MIN_RERUN_SECS
         } else {
@@ -251,7 +257,7 @@ pub(crate) fn advance(
         .filter(|at| *at <= until && *is_linked && playback.seek.is_none() && !lesson.is_active());
     let until = fault.unwrap_or(until);
     let speed = playback.pace;
-    let budget = cost.budget(playback.seek.is_some());
+    let budget = share * cost.budget(playback.seek.is_some());
     let began = Instant::now();
     // Slow motion follows the wall clock, and has too few events to need a budget.
     let slice = match playback.slow {
@@ -288,7 +294,7 @@ pub(crate) fn advance(
     playback.playing &= !(before < world.now() && playback.end == Some(world.now()));
     // Labs pause on their own, and a scenario may schedule actions after its last job.
     let has_goal = lesson.is_active() || world.now() < source.scenario.last_moment();
-    if !playback.ended && !has_goal && !world.jobs().is_empty() && world.is_done() {
+    if !playback.ended && !has_goal && !world.jobs().is_empty() && world.is_done() && is_twin_done {
         playback.ended = true;
         playback.playing = false;
     }

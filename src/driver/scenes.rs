@@ -3,11 +3,13 @@
 use bevy::prelude::*;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::scenes::{Driver, JobPalette, OpenScene, Response, Scene, SceneSession, Steps};
+use switchyard_actions::scenes::{
+    Driver, JobPalette, OpenScene, Response, Scene, SceneRun, SceneSession, Steps, Worlds,
+};
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::implied_scene;
 use switchyard_model::SimTime;
-use switchyard_sim::World as SimWorld;
+use switchyard_sim::{Command, DecodedCommand, World as SimWorld};
 
 use super::{Notice, Simulation, new_run};
 use crate::scene::Selected;
@@ -61,10 +63,18 @@ impl Simulation {
     /// Lets the open scene carry out an intent, if that has a meaning of its own there.
     pub(super) fn offer_to_scene(&mut self, intent: &Intent, selected: &mut ResMut<Selected>) -> Response {
         // The scene is set aside meanwhile, because it may replace this run.
-        let Some(mut scene) = self.scene.take() else { return Response::Ignored };
+        let entered = Scene::ALL.into_iter().find_map(|scene| match scene.definition().run {
+            SceneRun::Derived { enter } if self.scene().is_none_or(|open| open.id != scene) => enter(intent),
+            _ => None,
+        });
+        let (run, is_entering) = (self.run, entered.is_some());
+        let Some(mut scene) = entered.or_else(|| self.scene.take()) else { return Response::Ignored };
         let mut driver = PageDriver { id: scene.id, simulation: self, selected: selected.reborrow() };
         let response = scene.session.as_mut().map(|session| session.handle(intent, &mut driver));
-        self.scene = Some(scene);
+        // A scene that refused to open leaves the visitor where they were.
+        if !is_entering || self.run != run {
+            self.scene = Some(scene);
+        }
         response.unwrap_or(Response::Ignored)
     }
 }
@@ -115,6 +125,22 @@ impl Driver for PageDriver<'_> {
     fn rerun(&mut self, source: RunSource) -> Result<(), IntentError> {
         self.replace(new_run::rerun(self.simulation, source)?);
         Ok(())
+    }
+
+    fn rerun_from(&mut self, source: RunSource, worlds: Worlds) {
+        // The session has chosen each world's scheduler, so the visitor's earlier choices no longer apply.
+        let repeats = |command: &Command| {
+            !matches!(
+                command.decode(),
+                DecodedCommand::TimeLimits(_)
+                    | DecodedCommand::Plain(
+                        Command::SetPolicy(_) | Command::SetBackfill(_) | Command::SetScript(_)
+                    )
+            )
+        };
+        let mut next = new_run::catching_up(self.simulation, Simulation::of_worlds(source, worlds), repeats);
+        (next.is_scenario_file, next.playback.end) = (false, None);
+        self.replace(next);
     }
 }
 

@@ -14,7 +14,7 @@ impl Simulation {
 
     /// The baseline request for the displayed time, and whether the scene shows the baseline.
     pub(crate) fn baseline_request(&self) -> (Request, bool) {
-        if self.is_on_detour() {
+        if self.is_on_detour() || self.is_derived() {
             return (Request { acts: Vec::new(), at: self.world().now() }, false);
         }
         let scenario = &self.source.scenario;

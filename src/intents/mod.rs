@@ -249,6 +249,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::Llama3Cluster
         | Intent::EditService(_)
         | Intent::EditSetting { .. }
+        | Intent::SideBySide(..)
         | Intent::JobTable(_)
         | Intent::Show(_)
         | Intent::ColourBy(_)

@@ -129,6 +129,7 @@ const fn moves_on(intent: &Intent) -> bool {
             | Intent::Script(_)
             | Intent::JobTable(_)
             | Intent::EditSetting { .. }
+            | Intent::SideBySide(..)
             | Intent::Undo
             | Intent::ExplainNext
             | Intent::ToggleCaptions

@@ -39,5 +39,6 @@ pub mod switch;
 pub mod testing;
 pub mod thing;
 pub mod timeline;
+pub mod twin;
 pub mod words;
 pub mod your_job;

@@ -7,9 +7,10 @@ use std::sync::Arc;
 use switchyard_actions::baseline::{Swap, visitor_acts};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::resolve::known;
-use switchyard_actions::scenes::OpenScene;
+use switchyard_actions::scenes::{OpenScene, Worlds};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::{Timeline, is_flooded};
+use switchyard_actions::twin::Twin;
 use switchyard_actions::words::span;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::{JobSource, RunSource};
@@ -35,6 +36,7 @@ pub struct Opening {
     pub link: Link,
     pub source: RunSource,
     pub time: Timeline,
+    pub twin: Option<Twin>,
     pub swap: Option<Swap>,
     pub session: Option<Session>,
     /// The time that Restart returns to.
@@ -64,7 +66,11 @@ impl Opening {
         }
         let retrace =
             lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
-        let world = RunSource { from: None, ..source.clone() }.loaded_world()?;
+        let scene = link.origin.scene.as_ref().filter(|_| source.from.is_none());
+        let Worlds { main: world, twin } = match scene.and_then(|scene| scene.open()?.worlds(&source)) {
+            Some(worlds) => worlds?,
+            None => RunSource { from: None, ..source.clone() }.loaded_world()?.into(),
+        };
         let mut opening = Opening {
             late_start: source.from.map(|at| source.late_start(at)).transpose()?,
             retrace: retrace.transpose()?,
@@ -73,6 +79,7 @@ impl Opening {
                 _ => link.origin.opens_at(files).max(world.now()),
             },
             time: Timeline::new(world),
+            twin: twin.map(Twin::new),
             link,
             source,
             swap: None,
@@ -127,6 +134,10 @@ impl Opening {
             return Ok(false);
         }
         let is_done = match self.tasks.front() {
+            None if let Some(twin) = self.twin.as_mut().filter(|twin| !twin.is_level_with(&self.time)) => {
+                twin.approach(&self.time, &self.source.scenario, 0.0);
+                return if is_flooded(twin.time().world()) { Err(FLOODED) } else { Ok(false) };
+            }
             None => {
                 self.session.iter_mut().for_each(|session| session.adopt(self.time.world()));
                 return Ok(true);

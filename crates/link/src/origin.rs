@@ -319,8 +319,9 @@ impl Origin {
 
     /// Like [`Origin::of`], for a run that may be in a scene.
     pub fn in_scene(scene: Option<&OpenScene>, source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        let has_own_run = scene.is_some_and(OpenScene::has_own_run);
         let scene = scene.filter(|scene| !is_shorthand(scene.id)).map(OpenScene::keys);
-        if let Some(SceneRun::Custom { .. }) = scene.as_ref().map(|scene| scene.id.definition().run) {
+        if has_own_run {
             return Origin::varied(Base::Scene, scene, source, files).or_else(|| Origin::of(source, files));
         }
         Some(Origin { scene, ..Origin::of(source, files)? })

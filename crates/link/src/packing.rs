@@ -35,8 +35,9 @@ pub(super) fn repaired_pairs(text: &str) -> Result<Pairs, LinkError> {
     for (key, value) in &mut pairs {
         *key = key.trim().trim_start_matches("amp;").to_owned();
         // Whitespace comes from wrapped lines, except in JSON, and where a space is the decoded plus sign between two parameters.
-        let has_parameters = ["what_if", "param"].contains(&key.as_str()) && value.contains('=');
-        if !value.contains('{') && !["policy", "step", "compare"].contains(&key.as_str()) {
+        let has_parameters = ["what_if", "param", "left_change", "right_change"].contains(&key.as_str())
+            && value.contains('=');
+        if !value.contains('{') && !["policy", "step", "compare", "left", "right"].contains(&key.as_str()) {
             value.retain(|c| !c.is_whitespace() || (c == ' ' && has_parameters));
         }
     }

@@ -127,7 +127,9 @@ impl Keys {
                 Scenario::from_json(text).map_err(|error| error.to_string())?,
             )));
         }
-        if let Some(SceneRun::Custom { .. }) = scene.map(|scene| scene.definition().run) {
+        if let Some(scene) = scene
+            && scene.read(&|key| self.text(key))?.has_own_run()
+        {
             return Ok(Base::Scene);
         }
         if let Some(planned) = self.planned()? {
@@ -154,9 +156,11 @@ impl Keys {
 
     fn origin(&self, scene: Option<Scene>) -> Result<Origin, LinkError> {
         let base = self.base(scene)?;
-        // A lab or a scenario takes the place of the scene.
-        let scene =
-            scene.filter(|scene| !is_shorthand(*scene) && matches!(base, Base::Scene | Base::Plan(_)));
+        // A lab or a scenario takes the place of a scene that needs its own run.
+        let scene = scene.filter(|scene| match scene.definition().run {
+            SceneRun::Derived { .. } => true,
+            _ => !is_shorthand(*scene) && matches!(base, Base::Scene | Base::Plan(_)),
+        });
         let scene = scene.map(|scene| self.scene(scene)).transpose()?;
         let scene_has_policy = scene.as_ref().is_some_and(|scene| scene.get("policy").is_some());
         // A plan has its own seed, price and policy.
@@ -300,6 +304,7 @@ impl Link {
         let link = Link {
             questions: questions
                 && origin.from.is_none()
+                && origin.scene.is_none()
                 && matches!(origin.base, Base::Lab(_) | Base::LabFile(_)),
             origin,
             path: keys.list("path", "a move, such as n or a1", lab_move)?.unwrap_or_default(),

@@ -111,6 +111,8 @@ pub enum Intent {
         key: Arc<str>,
         value: Arc<str>,
     },
+    /// Play the run side by side under two policies, such as `current+backfill=off` and `kueue`.
+    SideBySide(Arc<str>, Arc<str>),
     /// An action in the job table of the "Jobs by hand" scene.
     JobTable(TableIntent),
     /// The camera zooms in on this pod of a data hall, counted from 0.

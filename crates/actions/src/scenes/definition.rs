@@ -4,7 +4,7 @@ use switchyard_model::{JobId, SimTime};
 use switchyard_settings::Setting;
 use switchyard_settings::cluster_plan::ClusterPlan;
 
-use super::{KeyError, KeyLookup, Scene, SceneSession};
+use super::{KeyError, KeyLookup, OpenScene, Scene, SceneSession};
 use crate::intent::{Intent, Tab};
 
 type ReadKeys = fn(KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError>;
@@ -59,6 +59,9 @@ pub enum SceneRun {
     Generated { plan: fn() -> ClusterPlan, adjustable: &'static [&'static Setting] },
     /// The run that [`SceneSession::source`] builds, with at most 256 nodes. A link without a time opens at `opens_at`.
     Custom { opens_at: SimTime },
+    /// The session derives its [worlds](SceneSession::worlds) from its own source if it has one, and otherwise from any run.
+    /// `enter` returns the scene if an intent opens it on the current run. The session then handles that intent.
+    Derived { enter: fn(&Intent) -> Option<OpenScene> },
     /// The scene covers the cluster, which stands still behind it, and plays its own [`Steps`](super::Steps).
     Covered,
     /// The scene works on whichever run is open, such as a lab or the visitor's own cluster. Its card starts the run of the

@@ -17,6 +17,7 @@
 //! and check its sentences in `src/tests/truth/`.
 
 mod cluster;
+pub mod compare;
 mod definition;
 mod forecast;
 mod hall;
@@ -36,7 +37,7 @@ use switchyard_settings::table;
 
 pub use self::definition::{Definition, JobPalette, Picture, SceneRun};
 pub use self::open::{OpenScene, SceneKeys};
-pub use self::session::{Driver, Exercise, KeyError, KeyLookup, Response, SceneSession, Steps};
+pub use self::session::{Driver, Exercise, KeyError, KeyLookup, Response, SceneSession, Steps, Worlds};
 use crate::intent::Tab;
 
 /// Calls a macro with each scene's variant and module.
@@ -51,6 +52,7 @@ macro_rules! scene_list {
             Jobs => jobs,
             Quotas => quotas,
             Nvl72 => nvl72,
+            Compare => compare,
             Forecast => forecast,
             Scheduler => scheduler,
         }
@@ -106,7 +108,7 @@ impl Scene {
         match self.definition().run {
             SceneRun::Generated { plan, .. } => Some(plan()),
             SceneRun::Any { default, .. } => default.plan(),
-            SceneRun::Custom { .. } | SceneRun::Covered => None,
+            SceneRun::Custom { .. } | SceneRun::Derived { .. } | SceneRun::Covered => None,
         }
     }
 

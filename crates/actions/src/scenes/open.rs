@@ -4,7 +4,7 @@ use std::any::Any;
 
 use switchyard_engine::run_source::RunSource;
 
-use super::{KeyError, KeyLookup, Scene, SceneRun, SceneSession};
+use super::{KeyError, KeyLookup, Scene, SceneRun, SceneSession, Worlds};
 
 /// A scene with its session, if it has one.
 #[derive(Debug)]
@@ -37,6 +37,26 @@ impl OpenScene {
         matches!(self.id.definition().run, SceneRun::Covered)
     }
 
+    /// Whether its keys alone describe its run.
+    pub fn has_own_run(&self) -> bool {
+        match self.id.definition().run {
+            SceneRun::Derived { .. } => {
+                self.session.as_ref().is_some_and(|session| session.source().is_some())
+            }
+            run => matches!(run, SceneRun::Custom { .. }),
+        }
+    }
+
+    /// Whether it plays other worlds than the one that the run's source describes.
+    pub fn derives_worlds(&self) -> bool {
+        matches!(self.id.definition().run, SceneRun::Derived { .. })
+    }
+
+    /// See [`SceneSession::worlds`].
+    pub fn worlds(&self, source: &RunSource) -> Option<Result<Worlds, String>> {
+        self.session.as_ref()?.worlds(source)
+    }
+
     pub fn keys(&self) -> SceneKeys {
         let mut pairs = vec![("scene", self.id.name().to_owned())];
         pairs.extend(self.session.iter().flat_map(|session| session.keys()));
@@ -47,7 +67,7 @@ impl OpenScene {
     pub fn repeated_on(&self, source: &RunSource) -> Option<OpenScene> {
         let stays = match self.id.definition().run {
             SceneRun::Generated { .. } => self.id.generates(source),
-            SceneRun::Custom { .. } => true,
+            SceneRun::Custom { .. } | SceneRun::Derived { .. } => true,
             SceneRun::Covered | SceneRun::Any { .. } => false,
         };
         stays.then(|| self.keys().open())?

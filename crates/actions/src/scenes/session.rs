@@ -46,6 +46,11 @@ pub trait SceneSession: Any + Debug + Send + Sync {
         None
     }
 
+    /// What plays in place of the source's own world, if the run is [`Derived`](super::SceneRun::Derived).
+    fn worlds(&self, _: &RunSource) -> Option<Result<Worlds, String>> {
+        None
+    }
+
     /// Increases whenever the state changes without starting another run, so that the view and the link follow it.
     fn revision(&self) -> u64 {
         0
@@ -63,6 +68,20 @@ pub trait SceneSession: Any + Debug + Send + Sync {
     /// What Hand out gives to students.
     fn exercise(&self) -> Option<Exercise<'_>> {
         None
+    }
+}
+
+/// The start of a run.
+#[derive(Debug)]
+pub struct Worlds {
+    pub main: World,
+    /// The start of its [`Twin`](crate::twin::Twin).
+    pub twin: Option<World>,
+}
+
+impl From<World> for Worlds {
+    fn from(main: World) -> Self {
+        Worlds { main, twin: None }
     }
 }
 
@@ -87,6 +106,8 @@ pub trait Driver {
     fn start(&mut self, source: RunSource, at: SimTime) -> Result<(), IntentError>;
     /// Replaces the run with a changed one, which repeats the visitor's actions up to the time that is shown.
     fn rerun(&mut self, source: RunSource) -> Result<(), IntentError>;
+    /// Like `rerun`, with worlds that the session has derived from the source.
+    fn rerun_from(&mut self, source: RunSource, worlds: Worlds);
 }
 
 /// A timeline that counts steps instead of simulated time. Its errors are sentences for the visitor.

@@ -41,7 +41,7 @@ const GROUPS: [(&str, [Card; 4]); 3] = [
         [
             Card::Files,
             Card::Scene(Scene::Forecast),
-            Card::Tool(Tab::Compare, "compare", "Run the same jobs in two ways."),
+            Card::Scene(Scene::Compare),
             Card::Scene(Scene::Scheduler),
         ],
     ),

@@ -4,6 +4,7 @@
 //! each scene's module, and explains how to add one.
 
 mod cluster;
+pub mod compare;
 mod controls;
 pub mod files;
 pub mod forecast;

@@ -1,0 +1,44 @@
+//! Keeps the second world of a scene level with the main run.
+
+use bevy::platform::time::Instant;
+use bevy::prelude::*;
+use switchyard_actions::scenes::OpenScene;
+use switchyard_actions::twin::Twin;
+
+use super::{FrameCost, Simulation};
+use crate::export::Studio;
+use crate::redraw::RedrawState;
+
+impl Simulation {
+    pub(crate) fn twin(&self) -> Option<&Twin> {
+        self.twin.as_ref().filter(|_| !self.is_on_detour())
+    }
+
+    /// Whether the main run has to wait for its twin.
+    pub(crate) fn is_twin_behind(&self) -> bool {
+        self.twin().is_some_and(|twin| !twin.is_level_with(&self.time))
+    }
+
+    /// Whether the world differs from the one that a worker or an exported scenario would build from the source.
+    pub(crate) fn is_derived(&self) -> bool {
+        self.scene().is_some_and(OpenScene::derives_worlds)
+    }
+}
+
+pub(super) fn follow(
+    mut simulation: ResMut<Simulation>,
+    (mut cost, studio): (ResMut<FrameCost>, Option<Res<Studio>>),
+    mut redraw: ResMut<RedrawState>,
+) {
+    if !simulation.is_twin_behind() {
+        return;
+    }
+    let Simulation { twin: Some(twin), time, source, playback, .. } = &mut *simulation else { return };
+    // A clip must be the same on a slow machine.
+    let (began, budget) = (Instant::now(), if studio.is_some() { f64::MAX } else { cost.budget(true) / 2.0 });
+    while !twin.is_level_with(time) && began.elapsed().as_secs_f64() < budget {
+        twin.approach(time, &source.scenario, playback.pace);
+    }
+    cost.simulated(began.elapsed().as_secs_f64());
+    redraw.wake();
+}
