@@ -167,7 +167,7 @@ fn a_resource_that_was_admitted_without_a_flavor_needs_no_quota() {
 fn other_accelerators_have_quota() {
     let tpus = json!({"google.com/tpu": 8});
     let items = [&first(tpus.clone())[..], &[team(&tpus), manifest(tpus.clone())]].concat();
-    assert_has(&kueue(&items), &["another 8 google.com/tpu", "as soon as ml/first ends", "by 18:01"]);
+    assert_has(&kueue(&items), &["8 google.com/tpu over", "as soon as ml/first ends", "by 18:01"]);
 }
 
 #[test]
