@@ -137,8 +137,7 @@ fn update(
         return;
     };
     let has_moved = world.now() > live.initial.at;
-    let scene =
-        (simulation.run, simulation.time().history().current(), world.interventions().len(), has_moved);
+    let scene = (simulation.run, simulation.time().branch(), world.interventions().len(), has_moved);
     let mut changed = now.followed.replace(scene) != Some(scene);
     if changed {
         now.state.follow_scene(world.interventions(), has_moved);

@@ -74,7 +74,7 @@ pub(crate) fn observe(
         scene: slot.viewer.scene,
         results: [files.revision, forecast.revision],
         scene_revision: simulation.scene_revision(),
-        branch: simulation.time().history().current(),
+        branch: simulation.time().branch(),
         interventions: world.interventions().len(),
         leaders_term: world.leader().map(|(_, term)| term),
         comparison: baseline.map(|view| (view.since, view.swapped)),

@@ -131,7 +131,7 @@ fn notice_interruptions(
     let selects = picks.read().count() > 0;
     let dismisses = moved_on.read().count() > 0;
     let now = Position {
-        course: (simulation.run, simulation.time().history().current()),
+        course: (simulation.run, simulation.time().branch()),
         now: world.now(),
         interventions: world.interventions().len(),
         is_placeholder: simulation.is_placeholder,

@@ -106,7 +106,7 @@ pub(super) fn update_scene(
         now: world.now(),
         interventions: world.interventions().len(),
         run: *run,
-        branch: time.history().current(),
+        branch: time.branch(),
         colours: scene_builder.job_colours().by,
         subject,
         staging,

@@ -59,8 +59,7 @@ fn carry_out(
     mut notices: MessageWriter<Notice>,
 ) {
     let (dialog, world) = (dialog.into_inner(), simulation.world());
-    let shown =
-        (simulation.run, simulation.time().history().current(), world.now(), world.interventions().len());
+    let shown = (simulation.run, simulation.time().branch(), world.now(), world.interventions().len());
     let export = |simulation: &Simulation| {
         Export::of(&simulation.source, simulation.world()).with_slide(&observed.scene, look.0 == Theme::Dark)
     };

@@ -155,7 +155,7 @@ pub(super) fn follow(
         *keys = scene.keys();
     }
     let swap = simulation.shown_swap();
-    let course = (time.history().current(), time.history().world().interventions().len(), swap.is_some());
+    let course = (time.branch(), time.history().world().interventions().len(), swap.is_some());
     if cache.course.replace(course) != Some(course) {
         cache.link.iter_mut().for_each(|link| link.set_course(time, &source.scenario, swap));
     }

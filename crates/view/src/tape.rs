@@ -89,10 +89,7 @@ impl TapeView {
             bands: bands(newest, share),
             starts: starts(newest, begin, end),
             marks: marks(newest, begin..=end, share),
-            left: time.history().branches()[branch]
-                .left()
-                .filter(|left| (begin..=end).contains(&left.at))
-                .map(|left| share(left.at)),
+            left: time.forked_at().filter(|at| (begin..=end).contains(at)).map(share),
             branches: branches.iter().map(ToString::to_string).collect(),
             branch,
 

@@ -20,14 +20,14 @@ pub struct Swap {
 impl Swap {
     /// Whether the scene shows the unmodified baseline, at or after the time of the action.
     pub fn shows_baseline(&self, time: &Timeline, scenario: &Scenario) -> bool {
-        time.history().current() == self.without
+        time.branch() == self.without
             && self.acts.last().is_some_and(|act| act.at <= time.world().now())
             && self.is_untouched(time, scenario)
     }
 
     fn is_untouched(&self, time: &Timeline, scenario: &Scenario) -> bool {
-        let branch = time.history().branches().get(self.without);
-        branch.is_some_and(|branch| visitor_acts(branch.world(), scenario) == split_last_act(&self.acts).0)
+        let world = time.world_of(self.without);
+        world.is_some_and(|world| visitor_acts(world, scenario) == split_last_act(&self.acts).0)
     }
 
     /// Switches between the run and its baseline, as close to `at` as possible. Does nothing if there is no action.
@@ -41,7 +41,7 @@ impl Swap {
             time.switch_to(last.with);
             Swap { at, ..last.clone() }
         } else {
-            let (acts, with) = (visitor_acts(time.world(), scenario), time.history().current());
+            let (acts, with) = (visitor_acts(time.world(), scenario), time.branch());
             let act = split_last_act(&acts).1;
             act.first()?;
             if let Some(last) = last.filter(|last| last.acts == acts && last.is_untouched(time, scenario)) {
@@ -49,7 +49,7 @@ impl Swap {
             } else {
                 branch_without(time, act);
             }
-            Swap { with, without: time.history().current(), acts, at }
+            Swap { with, without: time.branch(), acts, at }
         };
         time.seek(at);
         Some(swap)

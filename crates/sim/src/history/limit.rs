@@ -53,7 +53,7 @@ impl History {
     }
 
     /// The branch that shares the most of this one's past.
-    fn last_child(&self, parent: usize) -> Option<usize> {
+    pub(super) fn last_child(&self, parent: usize) -> Option<usize> {
         let forks = self.branches.iter().enumerate().filter_map(|(index, branch)| {
             let fork = branch.left.filter(|fork| fork.branch == parent)?;
             Some((fork.at, branch.copies[0].world.interventions().len(), index))

@@ -4,6 +4,7 @@
 //! command in the past starts a new branch, and leaves the original timeline unchanged.
 
 mod limit;
+mod removal;
 
 use std::sync::Arc;
 

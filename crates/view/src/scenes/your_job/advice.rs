@@ -43,7 +43,7 @@ pub(super) struct Moment {
 
 impl Moment {
     pub(super) fn of(run: Run<'_>) -> Self {
-        Moment { run: run.number, branch: run.time.history().current(), position: run.time.position() }
+        Moment { run: run.number, branch: run.time.branch(), position: run.time.position() }
     }
 }
 

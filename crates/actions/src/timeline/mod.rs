@@ -1,12 +1,16 @@
 //! The user's position in time: either live, or replaying the past.
 
+mod branches;
+
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use switchyard_model::{Price, SharedSort, SimDuration, SimTime};
 use switchyard_sim::{Command, CommandError, Event, History, Intervention, Progress, Record, World};
 
+use self::branches::Branches;
 use crate::message::last_word;
+
 /// The lowest and the highest memory limit that a script can set for a run's history, in MB.
 pub(crate) const BOUNDS: [u32; 2] = [32, 512];
 /// The highest default memory limit, in MB.
@@ -91,6 +95,7 @@ impl StopCondition {
 #[derive(Clone, Debug)]
 pub struct Timeline {
     history: History,
+    branches: Branches,
     /// The displayed world while viewing the past.
     past: Option<World>,
     /// The memory limit that a script has set, in MB.
@@ -104,7 +109,9 @@ impl Timeline {
     pub fn new(world: World) -> Self {
         let mut history = History::new("original run", world, CLOSEST, usize::MAX);
         history.keep_within(default_bound(history.world()) * 1_000_000);
-        Timeline { history, past: None, bound: None, upcoming: VecDeque::new() }
+        let mut branches = Branches::default();
+        branches.add_current(&mut history);
+        Timeline { history, branches, past: None, bound: None, upcoming: VecDeque::new() }
     }
 
     /// Its worlds, for a caller that frees them a few at a time.
@@ -182,7 +189,7 @@ impl Timeline {
 
     /// Switches to the end of another branch.
     pub fn switch_to(&mut self, branch: usize) {
-        if self.history.switch_to(branch) {
+        if self.branches.switch_to(&mut self.history, branch) {
             self.past = None;
         }
     }
@@ -315,6 +322,7 @@ impl Timeline {
             None => self.history.apply(command),
             Some(then) => {
                 self.history.branch(name, then, command)?;
+                self.branches.add_current(&mut self.history);
                 self.upcoming.clear();
                 self.past = None;
                 Ok(())
@@ -325,6 +333,7 @@ impl Timeline {
     /// Starts a branch with only the first `kept` interventions, at the time of the first omitted one.
     pub fn branch_before(&mut self, kept: usize, name: &str) {
         if self.history.branch_before(name, kept) {
+            self.branches.add_current(&mut self.history);
             self.upcoming.clear();
             self.past = None;
         }
@@ -332,8 +341,22 @@ impl Timeline {
 
     /// The names of all branches, and which one is shown.
     pub fn branches(&self) -> (Vec<Arc<str>>, usize) {
-        let names = self.history.branches().iter().map(|branch| branch.name().into()).collect();
-        (names, self.history.current())
+        (self.branches.names(), self.branch())
+    }
+
+    /// The number of the current branch. Unlike its index in the history, it never changes.
+    pub fn branch(&self) -> usize {
+        self.branches.current(&self.history)
+    }
+
+    /// When the current branch forked from its parent.
+    pub fn forked_at(&self) -> Option<SimTime> {
+        self.branches.forked_at(&self.history)
+    }
+
+    /// The latest state of a branch, if it was used recently enough to be in memory.
+    pub fn world_of(&self, branch: usize) -> Option<&World> {
+        self.branches.world(&self.history, branch)
     }
 }
 
