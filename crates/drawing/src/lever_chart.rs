@@ -1,0 +1,257 @@
+//! How much each of several settings changes a duration: a bar for all workloads, and a dot for each one.
+
+use crate::paired_chart::{change_color, outline_selection};
+use crate::{Axis, Canvas, Color, Label, Plot, Point, Rect, point};
+
+const TEXT: f64 = 14.0;
+/// From this width on, the groups have a column of their own.
+const WIDE: f64 = 860.0;
+/// The height of a row that only just holds its text.
+const LOWEST_ROW: f64 = 17.0;
+
+/// One change to a setting. Its effects are fractions, so -0.5 means half as long.
+#[derive(Clone, Debug, Default)]
+pub struct LeverRow {
+    /// The kind of setting. Rows of one group must be adjacent.
+    pub group: String,
+    /// The change, worded so that it is clear without its group.
+    pub name: String,
+    /// The effect on all workloads together, if it is known.
+    pub effect: Option<f64>,
+    /// The effect on each workload that has one.
+    pub workloads: Vec<Option<f64>>,
+    /// Whether the effect is larger than chance. Otherwise, the row is gray.
+    pub is_clear: bool,
+    /// How many workloads agree, in a few words.
+    pub note: String,
+}
+
+/// A ranking of settings by their effect.
+#[derive(Clone, Debug)]
+pub struct LeverChart {
+    /// What the effects are on. It may be empty.
+    pub title: String,
+    /// The rows, from the top.
+    pub rows: Vec<LeverRow>,
+    /// The row that is outlined.
+    pub selected: Option<usize>,
+    /// The workload whose dot stands out in that row.
+    pub marked: Option<usize>,
+    /// Whether each row has a play symbol.
+    pub is_playable: bool,
+    /// The color of a shorter duration. A figure needs one of [`Color::IN_FIGURES`].
+    pub better: Color,
+}
+
+/// A fraction as a whole percentage with its sign.
+pub fn signed_percent(fraction: f64) -> String {
+    match libm::round(100.0 * fraction) as i64 {
+        0 => "0%".to_owned(),
+        percent @ 1.. => format!("+{percent}%"),
+        percent => format!("\u{2212}{}%", percent.unsigned_abs()),
+    }
+}
+
+impl LeverChart {
+    /// Fills `room`, and returns the bounds of each row. A narrow chart names the groups only if it is high enough.
+    pub fn draw(&self, canvas: &mut Canvas, mut room: Rect) -> Vec<Rect> {
+        let count = self.rows.len() as f64;
+        let spare = room.height - LOWEST_ROW * count;
+        let header = room.take_top(if spare >= 80.0 { 28.0 } else { spare.clamp(0.0, 20.0) }).inset(8.0, 0.0);
+        let footer = room.take_bottom(if spare >= 40.0 { 20.0 } else { 0.0 });
+        let starts_group = |index: usize| index == 0 || self.rows[index - 1].group != self.rows[index].group;
+        let groups = (0..self.rows.len()).filter(|index| starts_group(*index)).count() as f64;
+        let is_wide = room.width >= WIDE;
+        let has_headings = !is_wide && room.height >= 26.0 * (count + groups);
+        let pitch = room.height / if has_headings { count + groups } else { count.max(1.0) };
+        let size = if room.width >= 520.0 && pitch >= 22.0 { 15.0 } else { TEXT };
+
+        let mut area = room.inset(8.0, 0.0);
+        let group_x = area.take_left(if is_wide { 146.0 } else { 0.0 }).left;
+        let symbol_x = area.take_left(if self.is_playable { 16.0 } else { 0.0 }).left;
+        let widest = self.rows.iter().map(|row| canvas.text_width(&row.name, size, true)).fold(0.0, f64::max);
+        let name_x = area.take_left(widest + if is_wide { 32.0 } else { 10.0 }).left;
+        let notes = area.take_right(if area.width >= 380.0 { 136.0 } else { 0.0 });
+        let effect_x = area.take_right(if is_wide { 84.0 } else { 56.0 }).right();
+        let (plot, end) = self.draw_axis(canvas, area, footer);
+        self.draw_header(canvas, header, plot.x(0.0), notes);
+
+        let mut bounds = Vec::new();
+        for (index, row) in self.rows.iter().enumerate() {
+            let key = |part: &str| format!("lever{index}.{part}");
+            if starts_group(index) && index > 0 && !has_headings {
+                let ends = [group_x, notes.right()].map(|x| point(x, room.top));
+                canvas.line(&key("divider"), &ends).stroke(Color::Muted, 1.0, 0.22);
+            }
+            if starts_group(index) && (is_wide || has_headings) {
+                let label = Label::start(group_x, room.top + pitch / 2.0).size(size + 1.0);
+                canvas.label(&key("group"), label.bold(&row.group, Color::Ink));
+                room.take_top(if has_headings { pitch } else { 0.0 });
+            }
+            let (rect, is_selected) = (room.take_top(pitch), self.selected == Some(index));
+            let y = rect.center().y;
+            if is_selected {
+                outline_selection(canvas, rect);
+            }
+            if self.is_playable {
+                let corners = [(0.0, -4.5), (7.5, 0.0), (0.0, 4.5), (0.0, -4.5)];
+                let symbol = canvas
+                    .line(&key("play"), &corners.map(|(right, down)| point(symbol_x + right, y + down)));
+                if is_selected {
+                    symbol.fill(Color::Ink, 1.0);
+                } else {
+                    symbol.stroke(Color::Muted, 1.2, 0.8);
+                }
+            }
+            let write = if is_selected { Label::bold } else { Label::plain };
+            canvas.label(&key("name"), write(Label::start(name_x, y).size(size), &row.name, Color::Ink));
+            if let Some(effect) = row.effect {
+                let color = self.color(row, effect);
+                let bar = Rect::between(
+                    plot.x(effect.min(0.0)),
+                    rect.top + 3.0,
+                    plot.x(effect.max(0.0)),
+                    rect.bottom() - 3.0,
+                );
+                canvas.rect(&key("bar"), bar.limit_height(22.0), 2.0).fill(color, 0.24);
+                let label = Label::end(effect_x, y).size(if is_wide && pitch >= 22.0 { 18.0 } else { size });
+                canvas.label(&key("effect"), label.bold(&signed_percent(effect), color));
+            }
+            let note = Label::end(notes.right(), y).size(size).within(notes);
+            canvas.label(&key("note"), note.plain(&row.note, Color::Muted));
+            self.draw_dots(canvas, index, rect, &plot, end);
+            bounds.push(rect);
+        }
+        bounds
+    }
+
+    fn color(&self, row: &LeverRow, effect: f64) -> Color {
+        if row.is_clear { change_color(effect, self.better) } else { Color::Muted }
+    }
+
+    /// Returns the plot and its largest value. One extreme workload isn't allowed to squeeze all the bars.
+    fn draw_axis(&self, canvas: &mut Canvas, area: Rect, footer: Rect) -> (Plot, f64) {
+        let effects = self.rows.iter().filter_map(|row| row.effect);
+        let all = self.rows.iter().flat_map(|row| &row.workloads).flatten().copied().chain(effects.clone());
+        let (low, high) =
+            all.fold((-0.1_f64, 0.1_f64), |(low, high), value| (low.min(value), high.max(value)));
+        let high = high.min(1.5 * effects.fold(1.0, f64::max)).max(-0.4 * low);
+        let least = (high - low) * 70.0 / area.width.max(70.0);
+        let step =
+            [0.05, 0.1, 0.25, 0.5].into_iter().find(|step| *step >= least).unwrap_or(libm::ceil(least));
+        let axis = Axis::stepped(low, high, step, &signed_percent);
+        let plot = Plot::new(area, axis.clone(), Axis::linear(0.0, 1.0, Vec::new()));
+        let label = |value, text: &str| {
+            Label::middle(plot.x(value), footer.center().y + 2.0)
+                .size(TEXT)
+                .within(footer)
+                .plain(text, Color::Muted)
+        };
+        plot.rule(canvas, "zero", 0.0).stroke(Color::Muted, 1.0, 0.7);
+        canvas.label("zero", label(0.0, if area.width >= 300.0 { "No change" } else { "0%" }));
+        for (index, (value, text)) in axis.ticks.iter().enumerate() {
+            plot.rule(canvas, &format!("tick{index}"), *value).stroke(Color::Muted, 1.0, 0.13);
+            canvas.label(&format!("tick{index}"), label(*value, text));
+        }
+        (plot, high)
+    }
+
+    fn draw_header(&self, canvas: &mut Canvas, header: Rect, zero: f64, notes: Rect) {
+        let (y, is_roomy) = (header.center().y - 1.0, header.height > 20.0 && header.width >= 520.0);
+        let title = Label::start(header.left, y).size(if is_roomy { 17.0 } else { TEXT }).within(header);
+        canvas.label("title", title.bold(&self.title, Color::Ink));
+        for (text, direction) in [("Shorter", -1.0), ("Longer", 1.0)] {
+            let (x, color) = (zero + 8.0 * direction, change_color(direction, self.better));
+            let label = if direction < 0.0 { Label::end(x, y) } else { Label::start(x, y) };
+            let Some(bounds) = canvas.label(text, label.size(TEXT).within(header).plain(text, color)) else {
+                continue;
+            };
+            let [from, to] = [5.0, 18.0].map(|gap| point(x + direction * (bounds.width + gap), y));
+            let tip = Rect::around(to, 4.0);
+            if header.contains(&tip) && canvas.is_free(&tip) {
+                canvas.arrow(text, from, to, color);
+            }
+        }
+        if notes.width > 0.0 {
+            canvas.label(
+                "notes",
+                Label::end(notes.right(), y).size(TEXT).within(header).plain("Workloads", Color::Muted),
+            );
+        }
+    }
+
+    /// Dots that would overlap move up or down. One beyond the `end` of the axis becomes a triangle there.
+    fn draw_dots(&self, canvas: &mut Canvas, index: usize, rect: Rect, plot: &Plot, end: f64) {
+        let (row, marked) = (&self.rows[index], self.marked.filter(|_| self.selected == Some(index)));
+        let radius = (rect.height / 7.5).clamp(2.2, if plot.area.width >= 200.0 { 3.5 } else { 2.5 });
+        let mut placed: Vec<Point> = Vec::new();
+        // The marked dot is drawn last, so that no other one covers it.
+        for workload in (0..row.workloads.len()).filter(|workload| Some(*workload) != marked).chain(marked) {
+            let Some(&Some(effect)) = row.workloads.get(workload) else { continue };
+            let places =
+                [0.0, -2.0, 2.0].map(|offset| point(plot.x(effect), rect.center().y + offset * radius));
+            let is_free = |at: &Point| {
+                placed.iter().all(|other| libm::hypot(other.x - at.x, other.y - at.y) >= 1.8 * radius)
+            };
+            let at = places.into_iter().find(is_free).unwrap_or(places[0]);
+            placed.push(at);
+            let key = format!("lever{index}.{workload}");
+            let shape = if effect > end {
+                let corners = [(-1.0, -1.2), (1.5, 0.0), (-1.0, 1.2)];
+                canvas.line(
+                    &format!("{key}.beyond"),
+                    &corners.map(|(x, y)| point(at.x + x * radius, at.y + y * radius)),
+                )
+            } else {
+                canvas.circle(&key, at, radius)
+            };
+            if marked == Some(workload) {
+                shape.fill(Color::Ink, 1.0).stroke(Color::Ink, 1.0, 1.0);
+            } else {
+                shape.fill(self.color(row, effect), if row.is_clear { 1.0 } else { 0.65 });
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::svg;
+
+    #[test]
+    fn every_row_keeps_its_name_and_effect_and_only_a_clear_one_is_colored() {
+        let row = |(name, effect, is_clear): (&str, f64, bool)| LeverRow {
+            name: name.to_owned(),
+            effect: Some(effect),
+            workloads: vec![Some(effect), None, Some(90.0)],
+            is_clear,
+            ..LeverRow::default()
+        };
+        let rows = [
+            ("Turn backfill on", -0.76, true),
+            ("Favor older jobs", 0.02, false),
+            ("Favor large jobs", 0.33, true),
+        ];
+        let chart = LeverChart {
+            title: String::new(),
+            rows: rows.map(row).into(),
+            selected: Some(0),
+            marked: Some(0),
+            is_playable: true,
+            better: Color::Backfilled,
+        };
+        for (width, height) in [(1_100.0, 140.0), (600.0, 300.0), (290.0, 54.0)] {
+            let mut canvas = svg::canvas(width, height);
+            let room = canvas.bounds;
+            assert!(chart.draw(&mut canvas, room).iter().all(|row| room.contains(row)));
+            let shapes = canvas.finish();
+            let parts = |part| shapes.iter().filter(move |shape| shape.key.contains(part));
+            let effects: Vec<_> = parts(".effect").filter_map(|shape| Some(shape.label()?.0)).collect();
+            assert_eq!(effects, ["\u{2212}76%", "+2%", "+33%"]);
+            let bars: Vec<_> = parts(".bar").filter_map(|shape| Some(shape.fill?.0)).collect();
+            assert_eq!(bars, [Color::Backfilled, Color::Muted, Color::Failed]);
+            assert_eq!([".name", ".beyond"].map(|part| parts(part).count()), [3, 3]);
+        }
+    }
+}
