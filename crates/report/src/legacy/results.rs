@@ -193,6 +193,7 @@ impl Results {
             ),
             cautions: self.cautions(),
             figures: figures.filter(|compared| compared.rows.iter().any(|row| row.sample.n > 0)).collect(),
+            pairs: String::new(),
             details: format!("{}<h2>Setup</h2>\n<dl>{schedulers}</dl>{notes}", Tag("p").with(RULES)),
         };
         report.html(command)

@@ -1,6 +1,7 @@
 //! A comparison as a self-contained HTML report that works offline.
 
 mod glance;
+mod pairs;
 pub mod recorded;
 mod replay;
 mod what_if;
@@ -31,6 +32,8 @@ pub(crate) struct Report<'a> {
     pub(crate) subtitle: String,
     pub(crate) cautions: Vec<String>,
     pub(crate) figures: Vec<&'a Compared>,
+    /// HTML that follows the summary.
+    pub(crate) pairs: String,
     /// HTML that follows the tables.
     pub(crate) details: String,
 }
@@ -60,6 +63,7 @@ impl<'a> Report<'a> {
             subtitle,
             cautions,
             figures: comparison.shown(),
+            pairs: pairs::section(comparison),
             details: [
                 comparison.recorded.map(recorded::section).unwrap_or_default(),
                 teams(comparison) + &all_figures(comparison),
@@ -82,7 +86,7 @@ impl<'a> Report<'a> {
                 .iter()
                 .map(|words| format!("<p class=\"caution\">{}</p>", escaped(words)))
                 .collect(),
-            panel(self),
+            panel(self) + &self.pairs,
             format!("<h2>Metrics</h2>\n{}", reading(self)),
             self.figures.iter().map(|compared| table(&self.names, compared)).collect(),
             self.details.clone(),

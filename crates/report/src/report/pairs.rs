@@ -1,0 +1,57 @@
+//! The section that charts each workload's wait under the baseline and under each other policy.
+
+use switchyard_drawing::svg::{self, Theme};
+use switchyard_drawing::{Color, PairedChart};
+use switchyard_engine::comparison::Comparison;
+use switchyard_format::capital;
+use switchyard_format::html::escaped;
+use switchyard_scheduler::metrics::Verdict;
+
+/// With more columns than this, the markers would overlap.
+const MOST_PAIRS: usize = 80;
+
+pub(super) fn section(comparison: &Comparison<'_>) -> String {
+    let (replicates, names) = (&comparison.design.replicates, comparison.titles());
+    let count = replicates.len();
+    let Some(wait) = comparison.figures.first().filter(|_| count > 1 && names.len() > 1) else {
+        return String::new();
+    };
+    let figure = |policy: usize| {
+        let row = &wait.rows[policy];
+        let (shorter, longer) = row.paired.map_or((0, 0), |paired| (paired.better, paired.worse));
+        let title = match row.verdict {
+            _ if !row.is_comparable => "Not comparable, because different jobs started".to_owned(),
+            Some(Verdict::Better) => format!("Shorter in {shorter} of {count} workloads"),
+            Some(Verdict::Worse) => format!("Longer in {longer} of {count} workloads"),
+            Some(Verdict::Equal) => {
+                format!("A tie: shorter in {shorter} of {count} workloads, and longer in {longer}")
+            }
+            None => format!("Too few workloads to tell: shorter in {shorter}, and longer in {longer}"),
+        };
+        let pair = |index: usize| {
+            let number = replicates[index].seed().unwrap_or(index as u64 + 1);
+            let secs = |policy: usize| wait.quantity.of(comparison.trials[policy].get(index)?);
+            (number.to_string(), secs(0).zip(secs(policy)).map(<[f64; 2]>::from))
+        };
+        let chart = PairedChart {
+            title,
+            metric: capital(wait.quantity.title()),
+            pairs: (0..count.min(MOST_PAIRS)).map(pair).collect(),
+            selected: None,
+            better: Color::Good,
+        };
+        let mut canvas = svg::canvas(super::WIDTH.into(), 220.0);
+        let room = canvas.bounds.inset(1.0, 4.0);
+        chart.draw(&mut canvas, room);
+        format!(
+            "<figure class=\"panel\"><figcaption>{} (dots) compared with {} (rings)</figcaption>{}</figure>\n",
+            escaped(&names[policy]),
+            escaped(&names[0]),
+            svg::picture(&chart.title, canvas, Theme::Auto)
+        )
+    };
+    let cut =
+        if count > MOST_PAIRS { format!(" Only the first {MOST_PAIRS} are drawn.") } else { String::new() };
+    let figures: String = (1..names.len()).map(figure).collect();
+    format!("<h2>Does it hold?</h2>\n<p>Each line joins two runs of the same workload.{cut}</p>\n{figures}")
+}
