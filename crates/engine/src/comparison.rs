@@ -161,6 +161,11 @@ fn compared(quantity: Quantity, trials: &[Vec<Trial>]) -> Option<Compared> {
     Some(compared)
 }
 
+/// The first row of a [`Comparison`] of these trials, which is the mean wait.
+pub fn mean_wait(trials: &[Vec<Trial>]) -> Option<Compared> {
+    compared(Quantity::of_metric(ReleasedKey::MEAN_WAIT.metric_of_all(trials.iter().flatten())), trials)
+}
+
 impl<'a> Comparison<'a> {
     pub fn new(design: &'a Design, trials: &'a [Vec<Trial>]) -> Self {
         let all = |figures: Vec<Quantity>| {

@@ -133,7 +133,7 @@ impl Quantity {
         Quantity { key, name, unit, better, definition, floor: 0.0, value: Value::Stored }
     }
 
-    fn of_metric(metric: Metric) -> Quantity {
+    pub(crate) fn of_metric(metric: Metric) -> Quantity {
         let quantity = Quantity::new(
             metric.id(),
             metric.name(),

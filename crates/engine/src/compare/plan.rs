@@ -20,7 +20,7 @@ pub const MOST_JOBS: usize = 1_000_000;
 /// What to compare. Each policy runs under each time limit model, and each such pair is a variant.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
-    /// The policy names. The first is the baseline.
+    /// The policies, in the syntax of `--policies`. The first is the baseline.
     pub policies: Vec<String>,
     /// The time limit models, in the syntax of `--limits`.
     pub limits: Vec<String>,
@@ -153,7 +153,7 @@ impl Plan {
     }
 }
 
-/// What a link says about the Compare tab.
+/// What a link says about the full comparison in Metrics.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compared {
     pub plan: Plan,

@@ -14,7 +14,7 @@ use super::Plan;
 use crate::RunRequest;
 use crate::compare::Compare;
 use crate::replay::has_teams;
-use crate::resolve::{Files, Inputs};
+use crate::resolve::{Files, Inputs, start_with};
 use crate::run_source::{JobSource, RunSource};
 use crate::source_request::recipe_of;
 
@@ -25,6 +25,18 @@ pub struct Subject(RunSource);
 fn with_instant(scenario: Scenario, instant: bool) -> Scenario {
     let environment = Environment { instant, ..scenario.environment() };
     scenario.with_environment(environment)
+}
+
+/// Applies the modifiers of `spec` to `base`.
+fn modified(base: Variant, mut spec: PolicySpec) -> Result<Variant, Error> {
+    if spec.modifiers.is_empty() {
+        return Ok(base);
+    }
+    spec.base = base.policy.name.to_string();
+    let mut variant = spec.variant(Some(&base.policy), base.job_changes).map_err(Error::Usage)?;
+    variant.apply(&[]).map_err(Error::Usage)?;
+    variant.grants_preemption |= base.grants_preemption;
+    Ok(variant)
 }
 
 impl Subject {
@@ -56,7 +68,7 @@ impl Subject {
 
     /// Switches to the named policy, if it exists.
     pub fn under(mut self, policy: &str) -> Self {
-        if self.policy(policy).is_ok() {
+        if self.0.policy(policy).is_ok() {
             self.0.scenario.policy = policy.into();
         }
         self
@@ -82,6 +94,7 @@ impl Subject {
         same_jobs
             && job_settings(self) == job_settings(other)
             && (a.workload == b.workload || a.clone().with_price(b.price()).workload == b.workload)
+            && self.0.request.spec.load == other.0.request.spec.load
             && a.fleet == b.fleet
             && a.policies == b.policies
             && a.queues() == b.queues()
@@ -89,6 +102,12 @@ impl Subject {
 
     pub fn recipe(&self) -> Option<Recipe> {
         recipe_of(&self.0.scenario)
+    }
+
+    /// The seed of the jobs, if other seeds give more workloads of the same kind. Otherwise, the jobs can only be sliced.
+    pub fn seed(&self) -> Option<u64> {
+        let of_mix = matches!(self.0.jobs, JobSource::Mix).then_some(self.0.scenario.seed);
+        self.recipe().map(|recipe| recipe.seed).or(of_mix)
     }
 
     pub fn has_files(&self) -> bool {
@@ -110,7 +129,27 @@ impl Subject {
     }
 
     pub fn policy(&self, name: &str) -> Result<Policy, Error> {
-        self.0.policy(name)
+        Ok(self.variant(name)?.policy)
+    }
+
+    /// A policy in the syntax of `--policies`, with its changes to the jobs.
+    pub fn variant(&self, name: &str) -> Result<Variant, Error> {
+        let spec = self.policy_spec(name)?;
+        let changes =
+            JobChanges { limits: self.0.request.spec.limits.unwrap_or_default(), ..JobChanges::default() };
+        modified(Variant::new(self.0.policy(&spec.base)?, changes), spec)
+    }
+
+    /// Separates a policy's name from its modifiers. The name of one of the scenario's own policies may contain a `+`.
+    fn policy_spec(&self, name: &str) -> Result<PolicySpec, Error> {
+        let rests = self.0.scenario.policies.iter().filter_map(|own| name.strip_prefix(&*own.name));
+        let rest =
+            rests.filter(|rest| rest.is_empty() || rest.starts_with('+')).min_by_key(|rest| rest.len());
+        let mut spec = PolicySpec::with_any_name(rest.unwrap_or(name)).map_err(Error::Usage)?;
+        if let Some(rest) = rest {
+            name[..name.len() - rest.len()].clone_into(&mut spec.base);
+        }
+        Ok(spec)
     }
 
     fn has_per_pod_policy(&self, plan: &Plan) -> bool {
@@ -132,6 +171,7 @@ impl Subject {
     /// The request for a plan. Of a planned run's settings, those that modify its policy apply to that policy only.
     pub fn request(&self, plan: &Plan) -> RunRequest {
         let mut request = self.0.current_request().for_scene();
+        let spec_of = |name: &str| self.policy_spec(name).unwrap_or_else(|_| PolicySpec::named(name));
         let own = self
             .0
             .planned_variant()
@@ -143,12 +183,18 @@ impl Subject {
                 policy.modifiers.extend(steps.flat_map(|step| request.spec.policy_modifiers(step)));
                 (variant.policy.name, policy)
             })
-            .filter(|(own, _)| plan.policies.iter().any(|name| **name == **own));
+            .filter(|(own, _)| plan.policies.iter().any(|name| *spec_of(name).base == **own));
         request.spec.clear_if(|setting| matches!(setting.effect, Effect::Policy(_)));
         request.spec.script.take_if(|_| own.is_none());
         for (name, limits) in plan.variants() {
-            let own = own.as_ref().filter(|(own, _)| **own == *name);
-            let mut policy = own.map_or_else(|| PolicySpec::named(name), |(_, policy)| policy.clone());
+            let mut policy = spec_of(name);
+            if let Some((_, own)) = own.as_ref().filter(|(own, _)| **own == *policy.base) {
+                let added = std::mem::replace(&mut policy, own.clone()).modifiers;
+                policy
+                    .modifiers
+                    .retain(|(key, _)| added.iter().all(|(other, _)| !other.eq_ignore_ascii_case(key)));
+                policy.modifiers.extend(added);
+            }
             if let Some(limits) = plan.overrides(limits) {
                 policy.modifiers.retain(|(key, _)| key != table::LIMITS.key);
                 match plan.limits.len() {
@@ -169,9 +215,14 @@ impl Subject {
         let count = Some(plan.workloads).filter(|count| *count > 1);
         if let Some(recipe) = self.recipe() {
             request.input.generate = request.input.scenario.is_none().then_some(recipe);
-            request.spec.clear_if(|setting| [&table::MIX, &table::LOAD, &table::SEED].contains(&setting));
-            request.replicates.seeds = count
-                .map(|count| Seeds((0..count).map(|run| recipe.seed.wrapping_add(run.into())).collect()));
+            request.spec.clear_if(|setting| [&table::MIX, &table::SEED].contains(&setting));
+            // The load of a plan is already part of its generator.
+            request.spec.load.take_if(|_| self.0.planned.is_some());
+        }
+        if let Some((first, count)) = self.seed().zip(count) {
+            request.spec.seed = None;
+            request.replicates.seeds =
+                Some(Seeds((0..count).map(|run| first.wrapping_add(run.into())).collect()));
         } else {
             request.replicates.slices = count;
         }
@@ -184,9 +235,10 @@ impl Subject {
         let resolve = |request: RunRequest, inputs: &mut dyn Inputs, session: &mut Session| {
             let mut variants = Vec::new();
             for (name, limits) in plan.variants() {
+                let spec = self.policy_spec(name)?;
                 let mut variant = match inputs.scenario() {
-                    Some(_) => self.0.variant(name, &request, inputs)?,
-                    None => Variant::new(self.policy(name)?, JobChanges::default()),
+                    Some(_) => modified(self.0.variant(&spec.base, &request, inputs)?, spec)?,
+                    None => self.variant(name)?,
                 };
                 variant.job_changes.limits = plan.overrides(limits).unwrap_or(variant.job_changes.limits);
                 variants.push(variant);
@@ -220,9 +272,15 @@ impl Subject {
     }
 
     /// The run that shows a moment of the replay in the scene.
-    pub fn opened_at(&self, policy: &str, limits: LimitModel, at: SimTime) -> RunSource {
+    pub fn opened_at(&self, policy: &str, mut limits: LimitModel, at: SimTime) -> RunSource {
         let mut source = RunSource { from: Some(at), ..self.0.clone() };
         source.scenario.policy = policy.into();
+        if let (Err(_), Ok(variant)) = (self.0.policy(policy), self.variant(policy)) {
+            start_with(&mut source.scenario, &variant.policy);
+            if limits == LimitModel::AsGiven {
+                limits = variant.job_changes.limits;
+            }
+        }
         if source.planned.is_some() {
             // On modeled hardware, the world simulates its past. Latencies would let it drift away from the replay.
             source.scenario = with_instant(source.scenario, true);

@@ -17,7 +17,7 @@ pub enum ImportIntent {
     /// Stops reading.
     Cancel,
     Run(FleetChoice),
-    /// Starts the run, and also replays all of its jobs in the Compare tab.
+    /// Starts the run, and also replays all of its jobs for the table in Metrics.
     ToEnd(FleetChoice),
 }
 

@@ -54,16 +54,18 @@ pub use request::WhatIf;
 use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
 use switchyard_inputs::{Error, StopCheck};
 use switchyard_model::{Oracle, SimDuration, SimTime};
+use switchyard_scheduler::ReplayOptions;
 use switchyard_settings::job_changes::{JobChanges, stretch};
 use switchyard_settings::mix::Mix;
 use switchyard_workload::{Shake, Workload};
 pub use teams::TeamChange;
 
 pub use crate::cluster::Cluster;
+use crate::executor::in_order;
 use crate::load::Load;
 pub use crate::metric::Metric;
-use crate::recorded::{Ceiling, enforce};
-use crate::replay::{Observer, has_teams};
+use crate::recorded::{Ceiling, Check, enforce};
+use crate::replay::{Observer, Replayed, Under, has_teams, replay_unless};
 
 /// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
 const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
@@ -225,6 +227,28 @@ impl Study {
         }
         let changed = baseline.changed(&change).ok()?;
         Some([baseline, changed])
+    }
+
+    /// The study with the assumptions and the calibration that an answer about `change` has, and its fit to the recorded waits.
+    pub fn for_change(&self, change: &Change) -> Result<(Study, Option<Check>), Error> {
+        let question = Question::Change(change.clone());
+        let (mut study, _) = self.assuming(&question)?;
+        let check = study.calibrate(&question, &mut in_order)?;
+        Ok((study, check))
+    }
+
+    /// Replays one run on `side`, which is the baseline or a changed copy of it, and returns the jobs as they ran.
+    pub fn replay_side(&self, side: &Cluster, run: usize) -> Result<(Workload, Replayed), Error> {
+        let (cluster, workload) = self.inputs(side, run)?;
+        let fleet = Arc::new(cluster.build()?);
+        let options = ReplayOptions {
+            site: Arc::new(cluster.site),
+            unix_start: workload.unix_start,
+            ..ReplayOptions::default()
+        };
+        let (under, observer) = (Under::Conditions(&cluster.conditions), self.stop.observer());
+        let replayed = replay_unless(&fleet, &workload, None, &cluster.policy, options, under, observer)?;
+        Ok((workload, replayed))
     }
 
     /// The length of the training run without any overhead, if the workload has one that could end before the runs are stopped.

@@ -6,8 +6,8 @@ use switchyard_inputs::options::OverrunArg;
 use switchyard_inputs::site_files::give_rights;
 use switchyard_inputs::values::parse_value;
 use switchyard_inputs::{Error, Session, refuse};
+use switchyard_scheduler::Policy;
 use switchyard_scheduler::metrics::{MetricsOptions, SizeOf};
-use switchyard_scheduler::{Policy, ReplayOptions};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Effect, Group, OF_CONF, RunSpec, Setting, Unused, table};
 
@@ -15,7 +15,7 @@ use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Stop, Study};
 use crate::compare::{Keep, Wanted};
 use crate::comparison::Design;
 use crate::executor::Executor;
-use crate::replay::{Under, has_teams, replay_unless};
+use crate::replay::has_teams;
 use crate::replicate::Replicate;
 use crate::resolve::{Customize, Files, Inputs};
 use crate::trial::Trial;
@@ -150,22 +150,15 @@ impl WhatIf {
         let runs = if keep.metrics { self.study.seeds.len() } else { 1 };
         let teams = has_teams(&design.policies);
         let mut before = execute(2 * runs, &|task| {
-            let (cluster, workload) = self.study.inputs(&sides[task / runs], task % runs)?;
-            let fleet = Arc::new(cluster.build()?);
-            let options = ReplayOptions {
-                site: Arc::new(cluster.site),
-                unix_start: workload.unix_start,
-                ..ReplayOptions::default()
-            };
-            let (under, observer) = (Under::Conditions(&cluster.conditions), self.study.stop.observer());
-            let replayed = replay_unless(&fleet, &workload, None, &cluster.policy, options, under, observer)?;
+            let side = &sides[task / runs];
+            let (workload, replayed) = self.study.replay_side(side, task % runs)?;
             let wanted = Wanted {
                 metrics: keep.metrics,
                 curves: keep.curves && task.is_multiple_of(runs),
                 teams,
                 waits: false,
             };
-            Ok(wanted.trial(&replayed, &fleet, &workload.jobs, metrics).priced(cluster.price))
+            Ok(wanted.trial(&replayed, &side.build()?, &workload.jobs, metrics).priced(side.price))
         })?;
         let after = before.split_off(runs);
         Ok(Some((design, [before, after])))
