@@ -108,13 +108,13 @@ fn draw(
         // Slides, exports and a host's figures choose their own notes.
         let explains =
             page.0.captions() && !is_scripted && studio.is_none() && page.0.controls != Controls::None;
-        drawn.labels.extend(labeling.notes(&state_notes(scene, focus, explains && !is_on_replicas)));
+        drawn.labels.extend(labeling.notes(&state_notes(&labeling, focus, explains && !is_on_replicas)));
         if explains && is_on_replicas {
             drawn.labels.extend(labeling.notes(scene_notes::fenced_nodes(scene).as_slice()));
         }
         let is_calm = labeling.overlay.is_empty() && focus.subjects.is_empty() && !is_on_replicas;
         if explains && !is_on_replicas {
-            drawn.symbol(&mut labeling, free, !is_calm, (time.elapsed_secs(), simulation.playback.playing));
+            drawn.symbol(&mut labeling, !is_calm, (time.elapsed_secs(), simulation.playback.playing));
         }
         let has_room = (free.height() >= ROOMY || scene.staging.is_low) && page.0.open_tab().is_none();
         drawn.labels.extend(labeling.names(&names(scene, is_calm && has_room, is_on_replicas)));
@@ -126,14 +126,16 @@ fn draw(
 }
 
 /// The notes that follow the caption's own: its other subjects first, and then the faults.
-fn state_notes(scene: &SceneState, focus: &Focus, explains: bool) -> Vec<SceneNote> {
-    let mut notes = Vec::new();
+fn state_notes(labeling: &Labeling<'_>, focus: &Focus, explains: bool) -> Vec<SceneNote> {
+    let (scene, mut notes) = (labeling.scene, Vec::new());
     if explains && focus.notes.is_empty() {
         notes.extend(scene_notes::selected_job(scene));
         notes.extend(focus.shows_gap.then(|| scene_notes::reserved_nodes(scene)).flatten());
     }
     notes.extend(
-        labels::state_callouts(scene).map(|callout| SceneNote::of_callout(callout, Priority::Normal)),
+        labels::state_callouts(scene, &|at| labeling.shows(at))
+            .into_iter()
+            .map(|callout| SceneNote::of_callout(callout, Priority::Normal)),
     );
     if explains {
         notes.extend(scene_notes::fenced_nodes(scene));
@@ -194,7 +196,8 @@ impl Drawn {
         }
         let details =
             labels::reservation(scene).into_iter().chain(flights.tag().cloned()).filter(|_| has_room);
-        let notes = labels::state_callouts(scene)
+        let notes = labels::state_callouts(scene, &|at| labeling.shows(at))
+            .into_iter()
             .chain(details)
             .map(|callout| SceneNote::of_callout(callout, Priority::Normal));
         self.labels.extend(labeling.notes(&Vec::from_iter(notes)));
@@ -203,15 +206,8 @@ impl Drawn {
     }
 
     /// Names a symbol that is new to the visitor. The name stays for as long as the run is paused.
-    fn symbol(
-        &mut self,
-        labeling: &mut Labeling<'_>,
-        free: egui::Rect,
-        is_busy: bool,
-        (now, is_playing): (f32, bool),
-    ) {
-        let is_visible = |at| labeling.sight.on_page(at).is_some_and(|at| free.shrink(8.0).contains(at));
-        let callout = self.symbols.callout(labeling.scene, is_busy, &is_visible);
+    fn symbol(&mut self, labeling: &mut Labeling<'_>, is_busy: bool, (now, is_playing): (f32, bool)) {
+        let callout = self.symbols.callout(labeling.scene, is_busy, &|at| labeling.shows(at));
         let placed = labeling
             .notes(callout.map(|callout| SceneNote::of_callout(callout, Priority::Normal)).as_slice());
         let secs = (now - std::mem::replace(&mut self.symbols_drawn_at, now)).min(LONGEST_PASS);

@@ -1,5 +1,6 @@
 //! Finds the subjects of the labels on the page, hands them to the overlay, and records what it drew.
 
+use bevy::math::Vec3;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{Overlay, ScreenLabel};
 use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
@@ -24,6 +25,10 @@ pub(super) struct Labeling<'a> {
 impl Labeling<'_> {
     pub(super) fn find(&self, anchor: Anchor) -> Option<egui::Rect> {
         on_screen(&anchor_bounds(self.scene, anchor)?, self.sight)
+    }
+
+    pub(super) fn shows(&self, at: Vec3) -> bool {
+        self.sight.on_page(at).is_some_and(|at| self.overlay.shows(at))
     }
 
     pub(super) fn arrow(&mut self, from: Thing, to: Thing, tone: Tone) -> Option<()> {

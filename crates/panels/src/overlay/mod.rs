@@ -72,6 +72,11 @@ impl Overlay {
         self.remaining == MAX_LABELS
     }
 
+    /// Whether a point is far enough inside the scene for a label to point at it.
+    pub fn shows(&self, at: egui::Pos2) -> bool {
+        self.free.shrink(8.0).contains(at)
+    }
+
     /// The controls, and the labels so far.
     pub fn taken(&self) -> impl Iterator<Item = Rect> {
         self.controls.iter().map(|(_, rect)| *rect).chain(self.labels.iter().copied())

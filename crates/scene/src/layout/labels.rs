@@ -125,10 +125,11 @@ pub fn state_labels(scene: &SceneState) -> Vec<Label> {
 }
 
 /// What is going on in the racks: a hall's largest job, and the next lease to expire.
-pub fn state_callouts(scene: &SceneState) -> impl Iterator<Item = Callout> {
+pub fn state_callouts(scene: &SceneState, is_visible: &dyn Fn(Vec3) -> bool) -> Vec<Callout> {
     let names_main_job = Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1)
         && (scene.staging.labels_main_job || !scene.staging.hides_queue);
-    names_main_job.then(|| main_job(scene)).flatten().into_iter().chain(control_labels::next_lease(scene))
+    let job = names_main_job.then(|| main_job(scene, is_visible)).flatten();
+    job.into_iter().chain(control_labels::next_lease(scene)).collect()
 }
 
 /// Says below the circled jobs what their circles mean.
@@ -312,8 +313,9 @@ pub fn pod_names(scene: &SceneState) -> Vec<(String, Vec3)> {
     hall.pods().zip(1..).map(|(pod, number)| (format!("{word} {number}"), corner(pod.bounds))).collect()
 }
 
-/// Names the job that runs on most of a hall's nodes, if there is one, above its last row.
-fn main_job(scene: &SceneState) -> Option<Callout> {
+/// Names the job that runs on most of a hall's nodes, if there is one. The label goes above the job's last row, or on one of its
+/// nearest racks if that row is out of view.
+fn main_job(scene: &SceneState, is_visible: &dyn Fn(Vec3) -> bool) -> Option<Callout> {
     let job_on = |node: &Node| Some(node.slots.first()?.run?.job);
     let nodes = || scene.racks.iter().flat_map(|rack| &rack.nodes);
     // A job that has more than half of the nodes wins this vote (Boyer and Moore).
@@ -326,6 +328,9 @@ fn main_job(scene: &SceneState) -> Option<Callout> {
     let has_job = |placed: &&PlacedRack<'_>| placed.rack.nodes.iter().any(|node| job_on(node) == Some(job));
     let racks = placed_racks(scene);
     let placed = racks.iter().filter(has_job).rev().max_by_key(|placed| placed.place.row)?;
+    let top = |placed: &PlacedRack<'_>, x| placed.place.pose.world(vec3(x, placed.shape.size.y, 0.0));
+    let others = racks.iter().filter(has_job).map(|placed| top(placed, 0.0));
+    let at = std::iter::once(top(placed, 7.0)).chain(others).find(|at| is_visible(*at))?;
     let (name, unit) = (scene.names.job_title(job), if scene.has_gpus { "GPU" } else { "CPU" });
     let text = match scene.stalls.iter().find(|stall| stall.job == job) {
         Some(stall) if stall.cause == StallCause::Restart => {
@@ -334,7 +339,7 @@ fn main_job(scene: &SceneState) -> Option<Callout> {
         Some(stall) => format!("{name} is stuck: {} idle", counted(stall.units.all.into(), unit)),
         None => format!("{name} runs on {}", counted(count as u64, "node")),
     };
-    Some(Callout::plain(placed.place.pose.world(Vec3::new(7.0, placed.shape.size.y, 0.0)), text))
+    Some(Callout::plain(at, text))
 }
 
 fn service_name(scene: &SceneState, service: &Service) -> Label {
