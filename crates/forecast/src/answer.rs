@@ -102,6 +102,8 @@ pub struct Line {
     pub secs: Option<i64>,
     pub job: Option<JobId>,
     pub change: Option<Change>,
+    /// The selected job's likely start with this remedy.
+    pub start: Option<SimTime>,
 }
 
 /// The simulated runs of the unchanged cluster, and the jobs that match the question.

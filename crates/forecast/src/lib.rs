@@ -51,4 +51,4 @@ pub use forecaster::{Forecaster, Question, Step};
 pub use kubernetes::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub use range::{Range, Start};
 pub use slurm::ended::EndedJob;
-pub use words::{LIMIT_BASED_START, NO_NEW_JOBS, shift};
+pub use words::{NO_NEW_JOBS, shift};

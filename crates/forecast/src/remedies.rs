@@ -230,7 +230,8 @@ pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])])
             continue;
         };
         let (words, detail) = (format!("With {change}, {gain}."), format!("{detail}{how}"));
-        let line = Line { words, detail, secs, job: None, change: Some(change.clone()) };
+        let start = findings.focus.and_then(|one| findings.beside(runs, one.spec.id).0.about.at());
+        let line = Line { words, detail, secs, job: None, change: Some(change.clone()), start };
         lines.insert(lines.partition_point(|other| other.secs <= secs), line);
     }
     if !useless.is_empty() {

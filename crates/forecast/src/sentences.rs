@@ -9,9 +9,7 @@ use super::kubernetes::QueuedCluster;
 use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
 use super::slurm::diagnosis;
-use super::words::{
-    LIMIT_BASED_START, NO_NEW_JOBS, counted, grouped, pending_reason, reported_reason, span, why,
-};
+use super::words::{NO_NEW_JOBS, counted, grouped, pending_reason, reported_reason, span, why};
 use super::{LiveCluster, Range, Start, Unknown, UnknownKind, evidence};
 
 /// How many warnings about missing facts go in a job's headline. The rest are listed as cautions.
@@ -316,8 +314,7 @@ pub(super) fn spread(findings: &Findings<'_>) -> String {
     let source = source_of_spread(findings);
     match by_limits.filter(|_| findings.runs.len() > 1) {
         Some(at) => {
-            let (label, time) = (LIMIT_BASED_START, findings.live.time(at));
-            format!("{source} {label}, if every job runs to its time limit: {time}.")
+            format!("{source} If every job runs to its time limit, it starts at {}.", findings.live.time(at))
         }
         None => source,
     }

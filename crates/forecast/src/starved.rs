@@ -78,7 +78,7 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
             ),
             job: Some(spec.id),
             secs,
-            change: None,
+            ..Line::default()
         };
         lines.insert(lines.partition_point(|other| other.secs >= secs), line);
     }
@@ -120,6 +120,6 @@ fn user_line(findings: &Findings<'_>, worst: (&Queued, Start), abouts: &[(&Queue
         ),
         secs: Some(wait(&worst).as_secs_f64() as i64),
         job: Some(spec.id),
-        change: None,
+        ..Line::default()
     }
 }

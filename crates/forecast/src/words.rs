@@ -10,9 +10,6 @@ use super::runtimes::UNLIMITED;
 use super::slurm::diagnosis;
 use super::{LiveCluster, Unknown, UnknownKind};
 
-/// What every view calls a job's start if all jobs run to their time limits. The median of the sampled runs is "expected".
-pub const LIMIT_BASED_START: &str = "Limit-based start";
-
 /// The condition behind every simulated start time. A sentence that gives a latest start has to name it.
 pub const NO_NEW_JOBS: &str = "if no other job is submitted";
 

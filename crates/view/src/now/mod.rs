@@ -11,8 +11,8 @@ use std::sync::Arc;
 
 pub use state::NowState;
 pub use switchyard_forecast::{
-    Answer, Change, ChangeKind, Forecaster, LIMIT_BASED_START, Line, LiveCluster, Question, Range, Row,
-    Start, Step, TeamCost, shift,
+    Answer, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step, TeamCost,
+    shift,
 };
 use switchyard_model::{SimDuration, SimTime};
 pub use switchyard_workload::kubernetes::{DUMP_COMMAND, dump_command};

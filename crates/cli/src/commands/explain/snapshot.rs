@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde_json::json;
 use switchyard_engine::snapshot;
 use switchyard_engine::snapshot::json as now_json;
-use switchyard_forecast::{Answer, Forecaster, LIMIT_BASED_START, LiveCluster, NO_NEW_JOBS, Question, Row};
+use switchyard_forecast::{Answer, Forecaster, LiveCluster, NO_NEW_JOBS, Question, Row};
 
 use super::ExplainArgs;
 use crate::failure::{Failure, refuse};
@@ -45,7 +45,6 @@ fn as_text(
     answer: &Answer,
     pending: Option<&Row>,
 ) -> String {
-    let by_limits = LIMIT_BASED_START.to_lowercase();
     let mut rows = vec![
         ("job", name),
         ("at", live.clock.long(live.initial.at)),
@@ -59,7 +58,7 @@ fn as_text(
             ("reason", why.clone()),
             ("expected start", start.about.words(live)),
             ("latest start", start.latest_words(live) + &condition),
-            (&*by_limits, start.by_limits.words(live)),
+            ("limit-based start", start.by_limits.words(live)),
         ]);
         if let Some(range) = calibrated {
             let [_, bound] = range.ends(live);
