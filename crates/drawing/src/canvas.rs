@@ -3,7 +3,7 @@
 use crate::shape::{Anchor, Geometry, Span};
 use crate::{Color, Point, Rect, Shape, point, text_width};
 
-/// The font size of tick labels. No text is smaller.
+/// The default font size of tick labels. No text is smaller.
 pub(crate) const SMALL_TEXT: f64 = 12.0;
 /// How much wider bold text is.
 const BOLD: f64 = 1.06;
@@ -114,6 +114,8 @@ pub struct Canvas {
     pub overhang: f64,
     /// The font size of labels other than ticks.
     pub font: f64,
+    /// The font size of tick labels.
+    pub tick_font: f64,
     /// Measures labels. A painter that has the real fonts replaces the estimate.
     pub measure: Measure,
     shapes: Vec<Shape>,
@@ -128,6 +130,7 @@ impl Canvas {
             bounds,
             overhang: 0.0,
             font: if bounds.width < NARROW { SMALL_TEXT } else { 13.0 },
+            tick_font: SMALL_TEXT,
             measure: Box::new(move |text, size, is_bold| {
                 text_width(text, size) * stretch * if is_bold { BOLD } else { 1.0 }
             }),

@@ -56,9 +56,7 @@ impl Gantt {
     /// A chart whose rows fill `area`. Their names and the times are outside it, at this font size.
     pub fn new(area: Rect, time: Axis, rows: Vec<Row>, font: f64) -> Gantt {
         let (rows, names) = stack(rows);
-        let mut plot = Plot::new(area, time, names);
-        plot.font = font;
-        Gantt { plot, rows }
+        Gantt { plot: Plot::new(area, time, names).with_font(font), rows }
     }
 
     /// The y values that these rows cover.

@@ -35,7 +35,8 @@ impl GoalChart {
         });
         let [x, y] = ends.map(|end| Axis::duration(0.0, end));
         let Rect { left, top, width, height } = canvas.bounds;
-        let plot = Plot::new(Rect::new(left + 54.0, top + 18.0, width - 66.0, height - 42.0), x, y);
+        let plot = Plot::new(Rect::new(left + 54.0, top + 18.0, width - 66.0, height - 42.0), x, y)
+            .with_font(canvas.tick_font);
         for (goal, label) in goals.into_iter().zip([Plot::x_label, Plot::y_label]) {
             if let Some((secs, text)) = goal {
                 canvas.label("goal", label(&plot, secs).bold(text, Color::Good));
@@ -95,9 +96,14 @@ impl GoalChart {
 /// Draws a bar of `step` seconds for each count. `longest` labels the last one that isn't empty.
 pub fn histogram(canvas: &mut Canvas, title: &str, step: f64, counts: &[u32], goal: Goal<'_>, longest: &str) {
     let (bounds, most) = (canvas.bounds, counts.iter().max().copied().unwrap_or(1));
-    let area = Rect::new(bounds.left, bounds.top + 18.0, bounds.width - 1.0, bounds.height - 40.0);
+    let area = Rect::new(
+        bounds.left,
+        bounds.top + 18.0,
+        bounds.width - 1.0,
+        bounds.height - 28.0 - canvas.tick_font,
+    );
     let x = Axis::duration(0.0, step * counts.len() as f64);
-    let plot = Plot::new(area, x, Axis::linear(0.0, most.into(), Vec::new()));
+    let plot = Plot::new(area, x, Axis::linear(0.0, most.into(), Vec::new())).with_font(canvas.tick_font);
     let (last, y) = (counts.iter().rposition(|count| *count > 0), bounds.top + 8.0);
     for (index, count) in counts.iter().enumerate().filter(|(_, count)| **count > 0) {
         let [from, middle, to] = [0.0, 0.5, 1.0].map(|part| (index as f64 + part) * step);
@@ -105,7 +111,7 @@ pub fn histogram(canvas: &mut Canvas, title: &str, step: f64, counts: &[u32], go
         let top = plot.y((*count).into()).min(area.bottom() - 3.0);
         let bar = Rect::between(plot.x(from) + 1.0, top, plot.x(to) - 1.0, area.bottom());
         canvas.rect("bar", bar, 1.5).fill(color, 0.85);
-        let label = Label::middle(plot.x(middle), y).bold(longest, color).nudged();
+        let label = Label::middle(plot.x(middle), y).size(canvas.tick_font).bold(longest, color).nudged();
         if last == Some(index) && canvas.label("longest", label).is_some() {
             canvas
                 .line("longest", &[area.top, top].map(|y| point(plot.x(middle), y)))

@@ -26,9 +26,16 @@ impl Plot {
     /// A plot that fits into `bounds` together with its tick labels.
     pub fn fit(canvas: &Canvas, bounds: Rect, x: Axis, y: Axis) -> Plot {
         let overhang =
-            x.ticks.first().map_or(0.0, |(_, label)| canvas.text_width(label, SMALL_TEXT, false)) / 2.0;
-        let left = bounds.left + (widest_label(canvas, &y, SMALL_TEXT) + 10.0).max(overhang);
-        Plot::new(Rect::between(left, bounds.top, bounds.right(), bounds.bottom() - X_LABELS), x, y)
+            x.ticks.first().map_or(0.0, |(_, label)| canvas.text_width(label, canvas.tick_font, false)) / 2.0;
+        let left = bounds.left + (widest_label(canvas, &y, canvas.tick_font) + 10.0).max(overhang);
+        let bottom = bounds.bottom() - (X_LABELS + canvas.tick_font - SMALL_TEXT);
+        Plot::new(Rect::between(left, bounds.top, bounds.right(), bottom), x, y).with_font(canvas.tick_font)
+    }
+
+    /// Sets the font size of the tick labels.
+    pub const fn with_font(mut self, font: f64) -> Plot {
+        self.font = font;
+        self
     }
 
     /// The x coordinate of a value, kept inside the area.
