@@ -179,6 +179,8 @@ pub struct Node {
     pub health: Health,
     /// Its GPUs, or else its CPUs; at most [`SLOTS_PER_NODE`]. A node with more units shows eight that each stand for a share.
     pub slots: Vec<Slot>,
+    /// On a node with GPUs, the jobs that use none of them, each with its percentage of the node's CPUs.
+    pub cpu_jobs: Vec<(Run, u8)>,
     /// The color of the job that has reserved the whole node, if any.
     pub reserved: Option<u8>,
     /// Whether it is in the group that a partition cut off.
@@ -188,6 +190,14 @@ pub struct Node {
 impl Node {
     pub fn runs(&self) -> impl Iterator<Item = Run> {
         self.slots.iter().filter_map(|slot| slot.run)
+    }
+
+    /// Its [`cpu_jobs`](Self::cpu_jobs) next to each other, on a scale from 0 to 100.
+    pub fn cpu_spans(&self) -> impl Iterator<Item = (Run, std::ops::Range<u8>)> {
+        self.cpu_jobs.iter().filter(|(_, percent)| *percent > 0).scan(0, |end, &(run, percent)| {
+            *end += percent;
+            Some((run, *end - percent..*end))
+        })
     }
 
     /// Whether some of its GPUs are exchanging data with each other.

@@ -43,6 +43,7 @@ fn far_racks_are_named_by_their_rows() {
 #[test]
 fn labels_of_unhealthy_nodes_stay_on_the_floor_or_their_own_trays() {
     let node = |id| Node {
+        cpu_jobs: Vec::new(),
         id: NodeId(id),
         health: if id == 1 { Health::Up } else { Health::Fenced },
         slots: vec![],

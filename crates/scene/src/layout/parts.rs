@@ -135,6 +135,11 @@ pub fn slots_of_job(scene: &SceneState, job: JobId) -> Vec<Bounds> {
     let (mut boxes, drawer) = (Vec::new(), Drawer::open(scene));
     for placed in placed_racks(scene).iter().filter(|placed| placed.showing != Showing::Hidden) {
         for (place, node) in placed.rack.nodes.iter().enumerate() {
+            for (_, span) in node.cpu_spans().filter(|(run, _)| run.job == job && drawer.is_none()) {
+                boxes.push(
+                    placed.shape.face(place).panel().columns(span, 100).bounds(&placed.place.pose, RELIEF),
+                );
+            }
             let slots = node.slots.iter().enumerate();
             for (slot, _) in slots.filter(|(_, slot)| slot.run.is_some_and(|run| run.job == job)) {
                 boxes.push(match drawer.as_ref().filter(|drawer| drawer.node == node.id) {

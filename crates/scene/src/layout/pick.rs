@@ -153,6 +153,7 @@ mod tests {
                 id: RackId(0),
                 name: "R1".into(),
                 nodes: vec![Node {
+                    cpu_jobs: Vec::new(),
                     id: NodeId(0),
                     health: Health::Up,
                     slots: vec![Slot { run, ..Slot::default() }; 8],

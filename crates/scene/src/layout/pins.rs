@@ -78,7 +78,14 @@ mod tests {
     fn pins_of(racks: u32, down: &[u32]) -> Vec<(String, usize)> {
         let node = |id| {
             let health = if down.contains(&id) { Health::Down } else { Health::Up };
-            Node { id: NodeId(id), health, slots: Vec::new(), reserved: None, apart: false }
+            Node {
+                id: NodeId(id),
+                health,
+                slots: Vec::new(),
+                cpu_jobs: Vec::new(),
+                reserved: None,
+                apart: false,
+            }
         };
         let rack = |id| Rack {
             id: RackId(id),

@@ -26,6 +26,7 @@ const PHONE: (Vec2, Vec2) = (vec2(390.0, 300.0), vec2(390.0, 844.0));
 
 fn racks_alone(nodes: u32, per_rack: usize, gpus: usize) -> SceneState {
     let node = |id| Node {
+        cpu_jobs: Vec::new(),
         id: NodeId(id),
         health: Health::Up,
         slots: vec![Slot::default(); gpus],

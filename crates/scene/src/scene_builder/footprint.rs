@@ -6,7 +6,8 @@ use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_model::{JobSpec, NodeId, NodeShare, Placement, Shape};
 use switchyard_sim::World;
 
-use crate::scene_state::Waiting;
+use crate::job_colors::JobColours;
+use crate::scene_state::{Run, Waiting};
 
 /// A pending job's size in the queue lane, as nodes and slots per node.
 pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
@@ -56,4 +57,21 @@ pub(super) fn slots_of(world: &World, placement: &Placement) -> Vec<(NodeId, u8)
         places
     };
     placement.0.iter().flat_map(of_node).collect()
+}
+
+/// See [`Node::cpu_jobs`](crate::scene_state::Node::cpu_jobs).
+pub(super) fn cpu_jobs(world: &World, id: NodeId, colors: &JobColours) -> Vec<(Run, u8)> {
+    let node = world.fleet().node(id).filter(|node| node.capacity.gpus > 0);
+    let Some((node, agent)) = node.zip(world.agents().get(id.index())) else { return Vec::new() };
+    let percent = |cpus: u32| (100 * u64::from(cpus) / u64::from(node.capacity.cpus.max(1))).min(100) as u8;
+    let mut used = 0;
+    let parts = agent.running().filter(|part| part.share.gpus.is_empty());
+    parts
+        .filter_map(|part| {
+            // Rounding the running total keeps many small jobs from adding up to nothing.
+            let before = percent(used);
+            used += part.share.cpus;
+            Some((Run::new(part.job, colors.of_job(world, part.job)?), percent(used) - before))
+        })
+        .collect()
 }

@@ -210,7 +210,8 @@ impl SceneBuilder {
                         let kept = head.filter(|(reserved, ..)| reserved.nodes.contains(id));
                         let reserved = kept.and_then(|(_, colour, count)| reserve(&mut slots, colour, count));
                         let apart = apart(Endpoint::Node(*id));
-                        Node { id: *id, health: health(world, *id), slots, reserved, apart }
+                        let cpu_jobs = footprint::cpu_jobs(world, *id, &self.job_colours);
+                        Node { id: *id, health: health(world, *id), slots, cpu_jobs, reserved, apart }
                     })
                     .collect(),
                 traffic: glow,

@@ -101,6 +101,10 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
                 }
             }
         }
+        for (run, span) in node.cpu_spans() {
+            let band = face.0.part(Vec2::ZERO, Vec2::new(0.86, 0.3)).columns(span, 100);
+            draw_list.decal(&frame, &band, 1.5 * RELIEF, MaterialId::Run(run.colour));
+        }
         let outline = if node.health == Health::Suspect {
             Some(MaterialId::Warn)
         } else {

@@ -66,7 +66,10 @@ pub fn scenery_bounds(scene: &SceneState) -> Vec<Bounds> {
 }
 
 fn jobs_on(node: &Node) -> impl Iterator<Item = JobId> {
-    node.slots.iter().filter_map(|slot| Some(slot.run.or(slot.held)?.job))
+    node.slots
+        .iter()
+        .filter_map(|slot| Some(slot.run.or(slot.held)?.job))
+        .chain(node.cpu_jobs.iter().map(|(run, _)| run.job))
 }
 
 /// A running job is on its nodes.

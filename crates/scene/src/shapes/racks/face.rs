@@ -41,6 +41,7 @@ impl NodeFace<'_> {
             return marks::draw(draw_list, self);
         }
         self.glow(draw_list);
+        self.cpu_jobs(draw_list);
         for (index, (view, slot)) in self.view.slots.iter().zip(&self.node.slots).enumerate() {
             let tile = self.face.tile(index, self.node.slots.len());
             let mut instances = self.instances(index).peekable();
@@ -184,6 +185,19 @@ impl NodeFace<'_> {
                 material,
                 Opacity(0.52 * strength, 0.6 * strength),
             ));
+        }
+    }
+
+    /// Jobs without GPUs light up the panel around the GPUs, as far as they fill the node's CPUs.
+    fn cpu_jobs(&self, draw_list: &mut DrawList) {
+        for (run, span) in self.node.cpu_spans() {
+            let patch = self.face.panel().columns(span, 100).part(Vec2::ZERO, Vec2::new(0.96, 0.92));
+            draw_list.decal(&self.frame, &patch, PANEL + 0.001, self.material(run));
+        }
+        let gpus = if self.node.cpu_jobs.is_empty() { 0 } else { self.node.slots.len() };
+        for index in 0..gpus {
+            let socket = self.face.tile(index, gpus).shrunk(Vec2::splat(-0.012));
+            draw_list.decal(&self.frame, &socket, PANEL + 0.002, MaterialId::Recess);
         }
     }
 
