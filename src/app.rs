@@ -114,6 +114,7 @@ pub(crate) fn plugin(app: &mut App) {
         crate::script::plugin,
         crate::navigation::plugin,
         crate::files::plugin,
+        crate::split::plugin,
         crate::text::plugin,
         crate::hero::plugin,
     ));

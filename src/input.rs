@@ -26,6 +26,7 @@ use crate::modes::Lesson;
 use crate::navigation::Location;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, Selected};
+use crate::split::Split;
 use crate::web::guest::CurrentSurroundings;
 
 pub(crate) fn plugin(app: &mut App) {
@@ -172,7 +173,7 @@ pub(crate) fn has_dialog(ctx: &egui::Context, page: &PageState) -> bool {
 
 fn read_clicks(
     mut clicks: MessageReader<Clicked>,
-    (around, simulation): (Res<CurrentSurroundings>, Res<Simulation>),
+    (around, simulation, split): (Res<CurrentSurroundings>, Res<Simulation>, Res<Split>),
     (scene, sight, orbit): (Res<CurrentScene>, Res<Sight>, Res<Orbit>),
     (page, selected, lesson): (Res<Page>, Res<Selected>, Res<State<Lesson>>),
     (time, mut opened_at): (Res<Time<Real>>, Local<Option<f32>>),
@@ -183,6 +184,7 @@ fn read_clicks(
     // Next to the job list, a busy GPU stands for its job.
     let lists_jobs = page.0.open_tab() == Some(Tab::Queue) && open.is_none() && !lesson.is_active();
     for click in clicks.read().filter(|_| around.0.controls != Controls::None) {
+        intents.write_batch(split.before_click(click.thing, click.at).map(IntentMessage));
         intents.write(IntentMessage(match (click.button, click.thing) {
             (MouseButton::Right, on) => {
                 Intent::ShowMenu(Some(MenuPlace { on, at: (click.at.x, click.at.y) }))

@@ -55,6 +55,7 @@ mod modules {
     pub(crate) mod scene;
     pub(crate) mod script;
     pub(crate) mod situation;
+    pub(crate) mod split;
     #[cfg(not(target_arch = "wasm32"))]
     mod tests;
     pub(crate) mod text;

@@ -37,6 +37,7 @@ impl Simulation {
             scene: self.scene(),
             source: &self.source,
             time: self.time(),
+            twin: self.twin(),
             goal,
             forecast: None,
             colors: self.scene_builder.job_colours(),

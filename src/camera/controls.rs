@@ -17,6 +17,7 @@ use crate::app::AppSystems;
 use crate::intents::IntentMessage;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, Selected};
+use crate::split::Split;
 
 /// Degrees per pixel of a drag.
 const TURN_PER_PX: f32 = 0.25;
@@ -39,6 +40,7 @@ struct Screen<'w> {
     free: Res<'w, FreeRect>,
     scene: Res<'w, CurrentScene>,
     page: Res<'w, Page>,
+    split: Res<'w, Split>,
     intents: MessageWriter<'w, IntentMessage>,
 }
 
@@ -55,11 +57,13 @@ impl Screen<'_> {
         if is_open && factor < 1.0 && orbit.is_gliding() {
             return;
         }
-        let ray = self.sight.ray(at.unwrap_or_else(|| free_rect(&self.free, self.sight.canvas).center()));
+        let at = at.unwrap_or_else(|| free_rect(&self.free, self.sight.canvas).center());
+        let second = self.split.second_at(at);
+        let ray = second.map_or(&*self.sight, |second| second.sight()).ray(at);
         let hit = pick(&self.scene.0, &ray);
         let node = hit
             .and_then(|(thing, _)| thing.node())
-            .filter(|_| !is_open && self.page.0.controls != Controls::None);
+            .filter(|_| !is_open && second.is_none() && self.page.0.controls != Controls::None);
         if node.is_some() && factor < 1.0 && orbit.goal.distance <= orbit.nearest {
             self.intents.write(IntentMessage(Intent::OpenNode(node)));
         }

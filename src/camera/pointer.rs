@@ -5,12 +5,12 @@ use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
-use switchyard_view::layout::pick::pick;
 
 use super::{InputCapture, LookAt, Sight};
 use crate::app::InputSource;
 use crate::intents::IntentMessage;
 use crate::scene::{CurrentScene, Hovered};
+use crate::split::Split;
 
 /// How far the pointer may move between press and release of a click, in pixels.
 const STILL: f32 = 5.0;
@@ -37,21 +37,16 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, (hover, click, touch, double_click).chain().in_set(InputSource::Pointer));
 }
 
-/// What lies under a point of the canvas.
-fn under(scene: &CurrentScene, sight: &Sight, at: Vec2) -> Option<Thing> {
-    pick(&scene.0, &sight.ray(at)).map(|hit| hit.0)
-}
-
 fn hover(
     scene: Res<CurrentScene>,
     captured: Res<InputCapture>,
     window: Single<&Window>,
-    sight: Res<Sight>,
+    (sight, split): (Res<Sight>, Res<Split>),
     buttons: Res<ButtonInput<MouseButton>>,
     mut hovered: ResMut<Hovered>,
 ) {
     let free = !captured.pointer && !buttons.any_pressed([MouseButton::Left, MouseButton::Right]);
-    let thing = (window.cursor_position()).filter(|_| free).and_then(|at| under(&scene, &sight, at));
+    let thing = (window.cursor_position()).filter(|_| free).and_then(|at| split.pick(&scene.0, &sight, at));
     hovered.set_if_neq(Hovered(thing));
 }
 
@@ -59,7 +54,7 @@ fn click(
     scene: Res<CurrentScene>,
     captured: Res<InputCapture>,
     window: Single<&Window>,
-    sight: Res<Sight>,
+    (sight, split): (Res<Sight>, Res<Split>),
     buttons: Res<ButtonInput<MouseButton>>,
     keys: Res<ButtonInput<KeyCode>>,
     mut pressed: Local<Option<(MouseButton, Vec2)>>,
@@ -76,7 +71,7 @@ fn click(
             && from.distance(at) <= STILL
         {
             let adds = keys.any_pressed([KeyCode::ShiftLeft, KeyCode::ShiftRight]);
-            clicks.write(Clicked { thing: under(&scene, &sight, at), button, at, adds });
+            clicks.write(Clicked { thing: split.pick(&scene.0, &sight, at), button, at, adds });
         }
     }
 }
@@ -85,7 +80,7 @@ fn click(
 fn touch(
     scene: Res<CurrentScene>,
     captured: Res<InputCapture>,
-    sight: Res<Sight>,
+    (sight, split): (Res<Sight>, Res<Split>),
     touches: Res<Touches>,
     time: Res<Time<Real>>,
     mut began: Local<Option<(u64, f32)>>,
@@ -109,7 +104,7 @@ fn touch(
     *began = None;
     let at = finger.position();
     if finger.start_position().distance(at) <= 2.0 * STILL {
-        clicks.write(Clicked { thing: under(&scene, &sight, at), button, at, adds: false });
+        clicks.write(Clicked { thing: split.pick(&scene.0, &sight, at), button, at, adds: false });
     }
 }
 

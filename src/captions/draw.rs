@@ -26,7 +26,8 @@ use crate::export::Studio;
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::labs::Labs;
 use crate::panels::{Drawing, Page};
-use crate::scene::{CurrentScene, Flights, Ringed, Sliding, Subjects};
+use crate::scene::{CurrentScene, Flights, Hovered, Ringed, Sliding, Subjects};
+use crate::split::Split;
 use crate::web::StateExtras;
 
 /// A lower scene has too little floor for most labels, in logical pixels.
@@ -54,7 +55,7 @@ pub(super) fn plugin(app: &mut App) {
 }
 
 fn draw(
-    mut contexts: EguiContexts,
+    (mut contexts, split, hovered): (EguiContexts, Res<Split>, Res<Hovered>),
     (studio, time, simulation): (Option<Res<Studio>>, Res<Time<Real>>, Res<Simulation>),
     (scene, flights, subjects, rings): (Res<CurrentScene>, Res<Flights>, Res<Subjects>, Res<Ringed>),
     (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
@@ -65,6 +66,15 @@ fn draw(
     let Some(free) = free.0.filter(|_| !simulation.is_covered() && page.0.full_page.is_none()) else {
         return Ok(());
     };
+    // The caption has the reason for a job that is marked in any other way.
+    let wanted = (
+        studio.as_ref().is_none_or(|studio| studio.has_captions()),
+        matches!(hovered.0, Some(Thing::Job(_))),
+    );
+    if let Some(notes) = super::sides::draw(ctx, &split, (&simulation, &scene.0, &sight), wanted) {
+        (drawn.notes, drawn.subjects, drawn.labels) = (notes, Vec::new(), Vec::new());
+        return Ok(());
+    }
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let painter = ctx.layer_painter(egui::LayerId::background());
     let (scene, focus, lab) = (&scene.0, &captions.shown().focus, labs.view());

@@ -5,10 +5,12 @@ mod explain;
 mod hall;
 mod job_letters;
 mod labeling;
+mod sides;
 
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{FullPage, Intent, Tab};
+use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{Diagram, LabView};
 use switchyard_model::SimTime;
 use switchyard_panels::{MIDDLE, TabView};
@@ -223,6 +225,12 @@ fn narrate(
         .or_else(|| {
             let is_described = observed.scene.panel.as_ref()?.describes(inspector.map(|view| view.thing));
             observed.scene.caption.clone().filter(|_| is_described && page.0.open_node.is_none())
+        })
+        .or_else(|| {
+            let Thing::Job(job) = inspector.filter(|_| captions.is_selection_newer)?.thing else {
+                return None;
+            };
+            observed.scene.sides.as_ref()?.job_caption(simulation.as_run(), job)
         })
         .or_else(|| {
             let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));

@@ -2,6 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_actions::intent::{Colouring, Tab};
+use switchyard_actions::thing::Thing;
 use switchyard_model::SimTime;
 use switchyard_scene::cues::{FAST, is_hectic};
 use switchyard_view::layout::control::glide;
@@ -19,8 +20,9 @@ use crate::hero::Hero;
 use crate::labs::Labs;
 use crate::panels::Page;
 use crate::render::SLOW_FRAME_SECS;
-use crate::scene::{CurrentScene, ReducedMotion, Selected};
+use crate::scene::{CurrentScene, Hovered, ReducedMotion, Selected};
 use crate::situation::Observed;
+use crate::split::Split;
 
 /// How fast the replicas close in on their places, per second. They seem to arrive after about 0.6 s.
 const GLIDE_RATE: f32 = 7.0;
@@ -37,6 +39,7 @@ pub(super) struct Source {
     subject: Subject,
     staging: Staging,
     messages: bool,
+    is_twin_behind: bool,
 }
 
 /// From this speed on, election timers restart between any two frames, so only a lease's ring still moves smoothly.
@@ -60,20 +63,22 @@ pub(super) fn update_scene(
     (orbit, free, labs, observed): (Res<Orbit>, Res<FreeRect>, Res<Labs>, Res<Observed>),
     (clock, reduced, sight): (Res<Time<Real>>, Res<ReducedMotion>, Res<Sight>),
     (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
-    mut files: ResMut<Files>,
+    (mut files, mut split, hovered): (ResMut<Files>, ResMut<Split>, Res<Hovered>),
     mut is_gliding: Local<bool>,
     mut settled: Local<Option<Source>>,
     mut frames: Local<u32>,
     mut shown: Local<Option<Source>>,
 ) {
+    let is_twin_behind = simulation.is_twin_behind();
     let Simulation { time, playback, scene_builder, run, .. } = &mut *simulation;
-    let (world, messages) = (time.world(), playback.shows_messages());
+    let (world, messages) = (time.world(), playback.shows_messages() && split.panes.is_none());
     // A caption about a leaf or a spine brings the network into view, just as selecting one does.
     let focus = &captions.shown().focus;
     let pointed_at =
         focus.subjects.iter().copied().find(|thing| thing.part().is_some() && thing.node().is_none());
     let thing = examined(world, &page.0, selected.thing(), labs.view().is_some());
-    let subject = Subject { open: page.0.open_node, thing: thing.or(pointed_at) };
+    let subject =
+        Subject { open: page.0.open_node, thing: thing.or(pointed_at).filter(|_| split.panes.is_none()) };
     let things: Vec<_> = selected.thing().into_iter().chain(orbit.framed()).collect();
     let staging = Attention {
         focus,
@@ -90,6 +95,11 @@ pub(super) fn update_scene(
     }
     .staging();
     let staging = observed.scene.staging.unwrap_or(Staging { is_hero: hero.is_some(), ..staging });
+    let staging = split.panes.map_or(staging, |[main, _]| {
+        let pointed_at = if let Some(Thing::Job(job)) = hovered.0 { Some(job) } else { None };
+        let pinned_job = pointed_at.or(staging.selected_job).or(focus.pinned_job);
+        Staging { pane: Some(main.pane), hides_replicas: true, pinned_job, ..Staging::default() }
+    });
     let panel = observed.scene.panel.as_ref();
     let staging = panel.map_or(staging, |panel| panel.adjust(staging));
     if let Some((_, cluster)) = &mut files.preview {
@@ -111,6 +121,7 @@ pub(super) fn update_scene(
         subject,
         staging,
         messages,
+        is_twin_behind,
     };
     if settled.as_ref() == Some(&source) {
         return;
@@ -132,6 +143,7 @@ pub(super) fn update_scene(
         scene_builder.follow_traffic(world);
         return;
     }
+    split.is_stale = true;
     let is_new = before.map_or(0, |before| before.run) != *run;
     let mut now = scene_builder.scene(world, messages);
     *is_gliding =

@@ -40,5 +40,7 @@ pub(super) fn follow(
         twin.approach(time, &source.scenario, playback.pace);
     }
     cost.simulated(began.elapsed().as_secs_f64());
-    redraw.wake();
+    if !twin.is_level_with(time) {
+        redraw.wake();
+    }
 }

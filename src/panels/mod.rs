@@ -44,6 +44,7 @@ use crate::navigation::Location;
 use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
 use crate::script::Scripting;
+use crate::split::{Split, on_canvas};
 use crate::theme::Look;
 use crate::web::guest::{CurrentSurroundings, enlarge};
 
@@ -239,7 +240,7 @@ fn capture_input(
 fn draw(
     mut contexts: EguiContexts,
     mut set: Local<SetUp>,
-    mut warm: Local<bool>,
+    (mut warm, mut split): (Local<bool>, ResMut<Split>),
     (mut page_ui, terminal): (Local<PageUi>, Res<Terminal>),
     (look, around, orbit, sight): (Res<Look>, Res<CurrentSurroundings>, Res<Orbit>, Res<Sight>),
     (shown, page, simulation, scene): (Res<Shown>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
@@ -258,9 +259,10 @@ fn draw(
         draw_digits(ctx);
     }
     let Some(view) = &shown.page else { return Ok(()) };
+    let cluster = (&*simulation, &scene.0, &*sight);
     if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
-        let page = ctx.content_rect().size();
-        free_rect.set_if_neq(FreeRect(Some(Rect::new(0.0, 0.0, page.x, page.y))));
+        let free = split.lay_out((ctx, view, ctx.content_rect()), cluster, false, &mut intents.0);
+        free_rect.set_if_neq(FreeRect(Some(on_canvas(free))));
         return Ok(());
     }
     if page.0.is_blank {
@@ -289,7 +291,12 @@ fn draw(
     if drawn.is_animated {
         redraw.wake();
     }
-    let free = drawn.free;
+    let free = split.lay_out(
+        (ctx, view, drawn.free),
+        cluster,
+        stage.around.controls != Controls::None,
+        &mut intents.0,
+    );
     drawn_caption.band = drawn.caption;
     scripting.room = drawn.editor;
     if let Some(how) = drawn.enlarge {
@@ -302,8 +309,6 @@ fn draw(
         let replaces = page.0.open_tab().is_none() && is_partitioned(simulation.world());
         pen_ui(ctx, free, &PenView { direction, replaces, hosts: &hosts, name: &name }, &mut intents.0);
     }
-    let corner = |at: egui::Pos2| Vec2::new(at.x, at.y);
-    let free = FreeRect(Some(Rect::from_corners(corner(free.min), corner(free.max))));
-    free_rect.set_if_neq(free);
+    free_rect.set_if_neq(FreeRect(Some(on_canvas(free))));
     Ok(())
 }

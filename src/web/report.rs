@@ -74,7 +74,7 @@ fn renew(
     let source = &simulation.source;
     let plan = source.plan().filter(|planned| planned.files.is_empty()).map(|planned| Box::new(planned.plan));
     let run = match source.jobs {
-        _ if simulation.is_covered() => String::new(),
+        _ if simulation.is_covered() || simulation.is_derived() => String::new(),
         _ if plan.is_some() && source.from.is_none() => {
             let mut run = KeptRun { plan, ..KeptRun::of(world, None) };
             run.interventions.extend(simulation.time().upcoming().cloned());

@@ -29,7 +29,7 @@ pub fn export_ui(ctx: &Context, export: &Export, has_baseline: bool, has_clip: b
         })));
     }
     let about = format!("Reproduces this run from the exported scenario (digest {}).", export.digest);
-    if !export.is_slide_only {
+    if !export.is_slide_only && export.side.is_none() {
         parts.extend([
             text("hr", ""),
             row("Command line", &about).with([button("Copy", "Copy the command", ExportIntent::CopyCommand)]),

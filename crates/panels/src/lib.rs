@@ -69,6 +69,7 @@ mod script;
 mod setup;
 #[cfg(test)]
 mod side_panel_tests;
+mod sides;
 mod slide_figure;
 mod speed;
 mod style;
@@ -98,6 +99,7 @@ pub use present::blank_ui;
 pub use replay_check::replay_check_ui;
 pub use script::{EditorPlace, EditorRoom};
 pub use setup::{SetUp, draw_digits};
+pub use sides::{SidePlaces, SidesUi};
 pub use switchyard_scene::colors as colours;
 pub use tab::{TabView, hidden_tabs};
 pub use ui_colours::UiColours;

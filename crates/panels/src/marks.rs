@@ -31,6 +31,10 @@ pub(crate) enum Icon {
     Check,
     Plus,
     Minus,
+    /// The left side of a comparison.
+    Ring,
+    /// The right side.
+    Dot,
 }
 
 /// Draws a 14 px icon inline with text.
@@ -205,6 +209,8 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.15, 0.15), (0.85, 0.85)]);
             pen.line(&[(0.85, 0.15), (0.15, 0.85)]);
         }
+        Icon::Ring => _ = painter.circle_stroke(rect.center(), 4.5, pen.stroke),
+        Icon::Dot => _ = painter.circle_filled(rect.center(), 5.5, colour),
         Icon::Minus => pen.line(&[(0.1, 0.5), (0.9, 0.5)]),
         Icon::Plus => {
             pen.line(&[(0.1, 0.5), (0.9, 0.5)]);

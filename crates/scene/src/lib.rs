@@ -32,4 +32,5 @@ pub mod palette;
 #[cfg(feature = "plugins")]
 pub mod render;
 #[cfg(feature = "plugins")]
+pub mod second;
 pub mod shapes;

@@ -53,6 +53,16 @@ pub struct Staging {
     /// Whether the scene is a hero, which decorates a host page. A hero has no labels to leave room for, so its queue is larger and
     /// its jobs fly higher.
     pub is_hero: bool,
+    /// Set if the cluster is one of two on the page. Its queue is then closer, and the pinned job is outlined.
+    pub pane: Option<Pane>,
+}
+
+/// Where the racks stand in their half of the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pane {
+    Centered,
+    /// The controls are to the right of the racks, above the front of the queue.
+    BesideControls,
 }
 
 /// What the camera frames, unless the visitor has moved it.

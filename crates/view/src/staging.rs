@@ -3,7 +3,7 @@
 use glam::Vec2;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{LabView, ScenePart};
-pub use switchyard_scene::staging::{Formation, Staging};
+pub use switchyard_scene::staging::{Formation, Pane, Staging};
 use switchyard_sim::World;
 
 use crate::captions::{Anchor, Focus, Shot, Topic};
@@ -98,6 +98,7 @@ impl Attention<'_> {
             spotlight: focus.spotlight.filter(|_| focus.shows_gap || focus.pinned_job.is_some()),
             is_close_up: matches!(focus.shot, Shot::Close(_)),
             is_hero: false,
+            pane: None,
             lights_reserved_nodes: false,
             has_queue_beside: false,
         }

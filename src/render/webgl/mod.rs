@@ -21,6 +21,7 @@ use crate::camera::Sight;
 use crate::driver::FrameCost;
 use crate::export::Studio;
 use crate::redraw::{RedrawState, is_awake};
+use crate::split::{Split, on_canvas};
 
 /// The rendering context and the scene and panel renderers.
 struct Painters {
@@ -87,7 +88,7 @@ fn restore(mut painters: NonSendMut<Painters>, mut redraw: ResMut<RedrawState>, 
 
 fn paint(
     painters: NonSendMut<Painters>,
-    mut picture: ResMut<Picture>,
+    (mut picture, mut split): (ResMut<Picture>, ResMut<Split>),
     sight: Res<Sight>,
     (painted, studio): (Res<Painted>, Option<Res<Studio>>),
     (redraw, time, cost): (Res<RedrawState>, Res<Time<Real>>, Res<FrameCost>),
@@ -120,7 +121,16 @@ fn paint(
         let share = if studio.is_some() { 1.0 } else { (quality.density() / density).min(1.0) };
         let scene_size = (size.as_vec2() * share).ceil().as_uvec2();
         surface::begin_scene(scene_size.x, scene_size.y);
-        scene.paint(gl, &mut picture, &sight, scene_size, quality);
+        if let Split { second: Some(second), panes: Some([main, other]), .. } = &mut *split {
+            let other_sight = *second.sight();
+            let both = [
+                (&mut *picture, &*sight, on_canvas(main.half)),
+                (second.picture(), &other_sight, on_canvas(other.half)),
+            ];
+            scene.paint_both(gl, both, scene_size, quality);
+        } else {
+            scene.paint(gl, &mut picture, &sight, scene_size, quality);
+        }
         surface::end_scene(quality as u8);
     }
     for (mut output, settings) in &mut panels {

@@ -67,6 +67,13 @@ impl Overlay {
         }
     }
 
+    /// Keeps the next labels within one cluster's part of the page. They share the limit with the earlier ones.
+    pub fn move_to(&mut self, free: Rect) {
+        self.painter.set_clip_rect(free);
+        self.free = free;
+        self.scenery.clear();
+    }
+
     /// Whether no label points at anything yet.
     pub const fn is_empty(&self) -> bool {
         self.remaining == MAX_LABELS

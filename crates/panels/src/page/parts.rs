@@ -216,6 +216,7 @@ impl<'a> Parts<'a> {
         let are_hidden = self.contents.scene_panel
             || diagram
             || quiz
+            || self.view.scene.sides.is_some() && self.view.state.open_node.is_none()
             || investigation
             || lead && self.view.selected.is_none();
         (!are_hidden).then_some(&self.view.cards)

@@ -12,7 +12,7 @@ use crate::layout::sight;
 
 /// The camera's projection for this frame.
 #[derive(Resource, Deref, Clone, Copy, PartialEq)]
-pub struct Sight(sight::Sight);
+pub struct Sight(pub(crate) sight::Sight);
 
 /// The part of the canvas that no panel covers, in logical pixels; the panels set it. Without panels it is the
 /// whole canvas.

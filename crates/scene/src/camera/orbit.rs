@@ -34,7 +34,7 @@ pub struct Orbit {
     /// The camera of the link that was opened, until the camera moves.
     pub(super) linked: Option<Camera>,
     /// The view of the whole cluster, which zooming out leads to.
-    pub(super) whole: View,
+    pub(crate) whole: View,
     /// A multiplier for a link's camera distance, so that a narrow canvas doesn't crop the scene.
     pub(super) link_scale: f32,
     /// How close the camera may come. The smaller a hall's racks are drawn, the closer that is.

@@ -102,6 +102,7 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
         None if nvl72::are_turned(scene) => {
             (0.0, if scene.staging.hides_queue { 11.0 } else { HOME_PITCH_DEG + 4.0 * narrow })
         }
+        None if scene.staging.pane.is_some() => (0.0, 11.0),
         None if scene.staging.has_queue_beside => (-12.0, 11.0),
         None if FloorPlan::of(scene).is_tiered() => (0.0, 12.0),
         None if free.x > 2.3 * free.y => (0.0, HOME_PITCH_DEG - 2.0),
@@ -111,6 +112,7 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let is_tight = scene.staging.is_low && (!scene.staging.hides_queue || nvl72::are_turned(scene));
     let share = if scene.staging.shows_gap { 0.15 } else { 0.1 };
     let margin = Vec2::new(0.04 * free.x, if is_tight { 44.0 } else { (share * free.y).min(50.0) });
+    let margin = if scene.staging.pane.is_some() { Vec2::new(12.0, 8.0) } else { margin };
     let points = cluster_points(scene);
     let fitted = |share: f32| {
         fit_within(camera_reach(scene), &points, 1.0, angles, share * (free - margin), canvas_height)

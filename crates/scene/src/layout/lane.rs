@@ -9,6 +9,7 @@ use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::FloorPlan;
 use crate::scene_state::{SceneState, Waiting};
+use crate::staging::Pane;
 
 pub const LENGTH: f32 = 5.6;
 pub const DEPTH: f32 = 0.53;
@@ -52,6 +53,12 @@ impl Lane {
                 radius: 200.0,
                 scale: 0.76,
             },
+            None if scene.staging.pane == Some(Pane::BesideControls) => {
+                Lane { apex: vec3(1.55, 0.0, 1.0), radius: 200.0, scale: 1.1 }
+            }
+            None if scene.staging.pane.is_some() => {
+                Lane { apex: vec3(0.0, 0.0, 1.4), radius: 200.0, scale: 0.85 }
+            }
             None if scene.staging.is_hero => Lane { apex: vec3(0.0, 0.0, 4.5), radius: 3.7, scale: 1.4 },
             None => Lane {
                 apex: vec3(0.0, 0.0, if scene.replicas.is_empty() { 1.2 } else { 3.7 }),

@@ -26,9 +26,11 @@ fn draw(scene: Res<CurrentScene>, selected: Res<Selected>, mut zone: CachedZone<
         Thing::Job(job) => hardware.network.as_ref().is_some_and(|network| network.job == Some(job)),
         _ => false,
     };
+    let marked = scene.0.staging.pane.and(scene.0.staging.pinned_job).map(Thing::Job);
     let outlines = selected
         .0
         .iter()
+        .chain(&marked)
         .filter(|thing| !stands_out(thing))
         .flat_map(|thing| outlines(&scene.0, *thing))
         .collect();

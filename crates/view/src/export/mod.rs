@@ -37,6 +37,8 @@ pub struct Export {
     slide: Option<String>,
     /// Whether the cluster is only a backdrop, so that nothing else is worth saving.
     pub is_slide_only: bool,
+    /// The world's name, if it is one side of a comparison. The run's scenario doesn't reproduce it then.
+    pub side: Option<String>,
 }
 
 impl Export {
@@ -50,6 +52,7 @@ impl Export {
             world,
             slide: None,
             is_slide_only: false,
+            side: None,
         }
     }
 
@@ -67,12 +70,14 @@ impl Export {
                 if is_dark { svg::Theme::Dark } else { svg::Theme::Light },
             )
         });
-        Export { slide, is_slide_only: scene.cover.is_some(), ..self }
+        let side = scene.sides.as_ref().map(|view| view.sides[view.main].name.full.clone());
+        Export { slide, side, is_slide_only: scene.cover.is_some(), ..self }
     }
 
     /// A title with the scenario name, seed and time reached.
     pub fn title(&self) -> String {
         let (name, now) = (charts::one_line(&self.source.scenario.name, NAME_LETTERS), self.world.now());
+        let name = self.side.as_ref().unwrap_or(&name);
         format!("{name}, seed {}, up to day {}, {}", self.world.seed(), day(now), clock(now))
     }
 
@@ -99,7 +104,7 @@ impl Export {
         if self.is_slide_only {
             rows.truncate(1);
         }
-        if self.world.has_hidden_faults() {
+        if self.world.has_hidden_faults() || self.side.is_some() {
             rows.pop();
             return rows;
         }
@@ -172,6 +177,9 @@ impl Export {
             File::Scene => Vec::new(),
             File::Scenario if world.has_hidden_faults() => {
                 return Err("the scenario would reveal the answer; identify the root cause first".to_owned());
+            }
+            File::Scenario if self.side.is_some() => {
+                return Err("a scenario can't hold two sides; share a link instead".to_owned());
             }
             File::Scenario => self.scenario().map_err(|error| error.to_string())?.to_json().into(),
             File::Jobs => self.source.jobs_file().map_err(|error| error.to_string())?.into(),

@@ -24,6 +24,7 @@ use std::sync::Arc;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::scenes::{OpenScene, Scene, SceneSession};
 use switchyard_actions::timeline::Timeline;
+use switchyard_actions::twin::Twin;
 use switchyard_drawing::{Canvas, Rect, Swatch};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::{NodeId, SimDuration, SimTime};
@@ -57,6 +58,8 @@ pub struct SceneView {
     pub replicas: Option<Arc<raft::RaftStage>>,
     /// Takes the place of the metrics, the leading number and the strip.
     pub panel: Option<ScenePanel>,
+    /// Set if the cluster is one of two that are compared.
+    pub sides: Option<Arc<compare::SidesView>>,
     pub lead: Option<Lead>,
     pub strip: Option<Strip>,
     /// An editable table of jobs, which is laid out together with the strip.
@@ -167,6 +170,7 @@ pub struct Run<'a> {
     pub scene: Option<&'a OpenScene>,
     pub source: &'a RunSource,
     pub time: &'a Timeline,
+    pub twin: Option<&'a Twin>,
     /// The moment that the run is hurrying to.
     pub goal: Option<SimTime>,
     pub colors: &'a JobColours,
@@ -245,7 +249,7 @@ impl SceneViewer {
         may_follow: bool,
     ) -> SceneView {
         let mut view = self.model.view(run, now, story);
-        if view.panel.is_some() {
+        if view.panel.is_some() || view.sides.is_some() {
             return view;
         }
         // An aside explains the live charts' comparison, which a scene with its own leading number doesn't show.

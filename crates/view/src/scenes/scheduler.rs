@@ -37,7 +37,7 @@ impl SceneModel for Scheduler {
         let items = examples()
             .enumerate()
             .map(|(index, [name, _])| (name.to_owned(), Intent::Script(ScriptIntent::Example(index))));
-        SceneView {
+        let mut view = SceneView {
             name: Some(Scene::Scheduler.title()),
             panel: Some(ScenePanel::Editor),
             controls: vec![
@@ -51,6 +51,17 @@ impl SceneModel for Scheduler {
                 SceneControl::Switch { switch: SwitchView::of(run.world()), is_main: false },
             ],
             ..SceneView::default()
+        };
+        if let Some(scene) = run.scene.filter(|scene| scene.derives_worlds()) {
+            view.controls.push(SceneControl::Button(Button {
+                name: scene.id.title(),
+                short: "Back",
+                icon: ButtonIcon::None,
+                about: "Close the editor, and watch your script next to the other side",
+                intent: Intent::CloseDetails,
+                is_main: false,
+            }));
         }
+        view
     }
 }

@@ -45,6 +45,8 @@ pub const OTHER_WORKLOADS: u32 = 10;
 const SIDE_KEYS: [(&str, &str); 2] = [("left", "left_change"), ("right", "right_change")];
 /// A link with one of these keys describes its own run, so it doesn't open an example.
 const RUN_KEYS: [&str; 5] = ["hardware", "trace", "lab", "lab_file", "scenario"];
+/// The key of the one intent that only moves the clock.
+const PAUSE_AT: &str = "pause_at";
 
 fn enter(intent: &Intent) -> Option<OpenScene> {
     matches!(intent, Intent::SideBySide(..))
@@ -107,6 +109,10 @@ impl Pair {
         Self::edit("example", name)
     }
 
+    pub fn pause_at(at: SimTime) -> Intent {
+        Self::edit(PAUSE_AT, &at.as_micros().to_string())
+    }
+
     /// Changes one of the scene's link keys.
     pub fn edit(key: &str, value: &str) -> Intent {
         Intent::EditSetting { key: key.into(), value: value.into() }
@@ -165,7 +171,9 @@ impl Pair {
             Intent::Do(command) => match command.decode() {
                 DecodedCommand::Plain(Command::SetBackfill(is_on)) => *main = with_backfill(main, *is_on),
                 DecodedCommand::Plain(Command::SetPolicy(name)) => *main = with_policy(name)?,
-                DecodedCommand::Plain(Command::SetScript(text)) => *main = Side::script_text(text).parse()?,
+                DecodedCommand::Plain(Command::SetScript(text)) => {
+                    *main = Side::scripted(text, driver.world().setting().backfill)?;
+                }
                 DecodedCommand::TimeLimits(model) => *main = main.with("limits", model),
                 _ => return Ok(false),
             },
@@ -207,6 +215,13 @@ impl SceneSession for Pair {
     }
 
     fn handle(&mut self, intent: &Intent, driver: &mut dyn Driver) -> Response {
+        if let Intent::EditSetting { key, value } = intent
+            && let (PAUSE_AT, Ok(micros)) = (&**key, value.parse())
+        {
+            driver.pause();
+            driver.go_to(SimTime::from_micros(micros));
+            return Response::Handled(None);
+        }
         let mut next = self.clone();
         let result = match next.apply(intent, driver) {
             Ok(false) => return Response::Ignored,

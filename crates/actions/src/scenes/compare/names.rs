@@ -9,14 +9,17 @@ use crate::kubernetes::SCHEDULERS;
 use crate::policy::policy_title;
 use crate::words::{capitalised, counted};
 
-/// The Slurm settings that the choosers offer: their modifiers, their name, and the name of a side without them.
-pub const SETTINGS: [(&str, &str, &str); 8] = [
+/// The settings that have names: their modifiers, their name, and the name of a side without them.
+pub const SETTINGS: [(&str, &str, &str); 11] = [
     ("backfill=off", "backfill off", "backfill on"),
     ("backfill=on", "backfill on", "backfill off"),
-    ("PriorityWeightJobSize=100000+PriorityFavorSmall=yes", "small jobs first", "usual weights"),
-    ("PriorityWeightJobSize=100000", "large jobs first", "usual weights"),
-    ("PriorityWeightAge=100000", "older jobs first", "usual weights"),
-    ("PriorityWeightFairshare=100000", "more fair share", "usual weights"),
+    ("weight-size=100000+PriorityFavorSmall=yes", "small jobs first", "usual weights"),
+    ("weight-size=100000", "large jobs first", "usual weights"),
+    ("weight-age=100000", "older jobs first", "usual weights"),
+    ("weight-fairshare=100000", "more fair share", "usual weights"),
+    ("order=shortest", "shortest jobs first", "usual order"),
+    ("order=multifactor", "multifactor priority", "usual order"),
+    ("preempt=never", "preemption off", "preemption on"),
     ("limits=exact", "exact limits", "requested limits"),
     ("limits=padded:3", "limits of 3 × runtime", "requested limits"),
 ];
@@ -27,7 +30,7 @@ pub struct SideName {
     pub full: String,
     /// Such as "Backfill off".
     pub short: String,
-    /// Such as "with backfill off" or "under Kueue".
+    /// Such as "without backfill" or "under Kueue".
     pub phrase: String,
 }
 
@@ -48,7 +51,14 @@ impl Side {
         let full =
             setting.as_ref().map_or_else(|| scheduler.clone(), |setting| format!("{scheduler}, {setting}"));
         let (short, phrase) = match setting {
-            Some(setting) if has_same_scheduler => (capitalised(&setting), format!("with {setting}")),
+            Some(setting) if has_same_scheduler => {
+                let phrase = match setting.split_once(' ') {
+                    Some((feature, "off")) => format!("without {feature}"),
+                    Some((feature, "on")) => format!("with {feature}"),
+                    _ => format!("with {setting}"),
+                };
+                (capitalised(&setting), phrase)
+            }
             _ => (capitalised(&full), format!("under {scheduler}")),
         };
         SideName { full: capitalised(&full), short, phrase }
@@ -71,7 +81,10 @@ impl Side {
     fn setting(&self) -> Option<(String, &'static str)> {
         let text = self.policy.to_string();
         let of_policy = text.split_once('+').map(|(_, modifiers)| {
-            match SETTINGS.iter().find(|setting| setting.0.eq_ignore_ascii_case(modifiers)) {
+            match SETTINGS
+                .iter()
+                .find(|setting| without_large_numbers(setting.0).eq(without_large_numbers(modifiers)))
+            {
                 Some(&(_, name, opposite)) => (name.to_owned(), opposite),
                 None => (modifiers.replace('+', ", "), "no change"),
             }
@@ -84,6 +97,11 @@ impl Side {
             .collect();
         Some((parts.join(", "), "no change"))
     }
+}
+
+/// A weight that outweighs the others has the same name whatever its exact value.
+fn without_large_numbers(modifiers: &str) -> impl Iterator<Item = &str> {
+    modifiers.split(['+', '=']).filter(|part| !matches!(part.parse::<u64>(), Ok(100_000..)))
 }
 
 fn change_name(change: &Change) -> String {

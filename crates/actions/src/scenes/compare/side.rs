@@ -32,9 +32,9 @@ impl Side {
         Side::named(CURRENT)
     }
 
-    /// The text of a side that runs this script on top of EASY backfill, as Write a scheduler does.
-    pub fn script_text(script: &str) -> String {
-        format!("easy-machine{WITH}script={script}")
+    /// Runs a script on top of FCFS or EASY backfill, as Write a scheduler does.
+    pub(super) fn scripted(script: &str, has_backfill: bool) -> Result<Side, String> {
+        format!("{}{WITH}script={script}", if has_backfill { "easy-machine" } else { "fcfs" }).parse()
     }
 
     /// The same side with another value for one of its policy's modifiers.

@@ -157,6 +157,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     let cost = story.as_ref().and_then(|story| story.cost.clone());
     let source = RunSource::yard(None, 5);
     let run = Run {
+        twin: None,
         number: 0,
         scene: None,
         source: &source,

@@ -33,6 +33,7 @@ fn every_scene_fits_every_page() {
             (JobColours::for_world(&world), Situation::of(&world, Context::of(&source.scenario, None)));
         let (time, mut open) = (Timeline::new(world), SceneViewer::new(Some(scene)));
         let run = Run {
+            twin: None,
             number: 0,
             scene: Some(&opened),
             source: &source,

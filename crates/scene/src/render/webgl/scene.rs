@@ -1,6 +1,6 @@
 //! Paints the scene in three passes: the mirrored copy below the floor, the solids, and whatever is translucent.
 
-use bevy::prelude::UVec2;
+use bevy::prelude::{Rect, UVec2};
 use bytemuck::Pod;
 use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlProgram};
 
@@ -17,7 +17,8 @@ use crate::render::uniforms::{Eye, Materials};
 const EYE: u32 = 0;
 const MATERIALS: u32 = 1;
 
-pub struct ScenePainter {
+/// The buffers of one picture.
+struct Lists {
     blocks: List,
     triangles: List,
     shadows: List,
@@ -25,6 +26,11 @@ pub struct ScenePainter {
     curtains: List,
     segments: List,
     halos: List,
+}
+
+pub struct ScenePainter {
+    /// For the cluster, and for a second one beside it.
+    lists: [Lists; 2],
     programs: Programs,
     eye: Uniform<Eye>,
     materials: Uniform<Materials>,
@@ -85,8 +91,8 @@ impl Programs {
     }
 }
 
-impl ScenePainter {
-    pub fn new(gl: &Gl) -> Result<Self, String> {
+impl Lists {
+    fn new(gl: &Gl) -> Result<Self, String> {
         Ok(Self {
             blocks: List::new::<Block>(gl, Shape::Cube)?,
             triangles: List::new::<Triangle>(gl, Shape::Triangle)?,
@@ -95,6 +101,25 @@ impl ScenePainter {
             curtains: List::new::<Curtain>(gl, Shape::Strip)?,
             segments: List::new::<Segment>(gl, Shape::Strip)?,
             halos: List::new::<Glow>(gl, Shape::Strip)?,
+        })
+    }
+
+    /// Uploads what changed since the last frame.
+    fn follow(&mut self, gl: &Gl, picture: &mut Picture) {
+        self.blocks.follow(gl, &mut picture.blocks);
+        self.triangles.follow(gl, &mut picture.triangles);
+        self.shadows.follow(gl, &mut picture.shadows);
+        self.reflections.follow(gl, &mut picture.reflections);
+        self.curtains.follow(gl, &mut picture.curtains);
+        self.segments.follow(gl, &mut picture.segments);
+        self.halos.follow(gl, &mut picture.halos);
+    }
+}
+
+impl ScenePainter {
+    pub fn new(gl: &Gl) -> Result<Self, String> {
+        Ok(Self {
+            lists: [Lists::new(gl)?, Lists::new(gl)?],
             programs: Programs::new(gl)?,
             eye: Uniform::new(gl, EYE)?,
             materials: Uniform::new(gl, MATERIALS)?,
@@ -104,18 +129,50 @@ impl ScenePainter {
     /// Draws every pass once with nothing visible. Drivers compile a pipeline on its first use, and this lets them do so
     /// while the app is still starting.
     pub fn warm_up(&self, gl: &Gl) {
-        self.draw_passes(gl, [0.0; 4], Quality::Full);
+        self.draw_passes(gl, &self.lists[0], [0.0; 4], Quality::Full);
         gl.context.flush();
     }
 
     /// Renders the scene onto an empty canvas of this size.
     pub fn paint(&mut self, gl: &Gl, picture: &mut Picture, sight: &Sight, size: UVec2, quality: Quality) {
-        self.follow(gl, picture, sight, size);
-        gl.context.viewport(0, 0, size.x as i32, size.y as i32);
-        self.draw_passes(gl, picture.materials.background, quality);
+        self.paint_lists(0, gl, picture, sight, size, quality);
     }
 
-    fn draw_passes(&self, gl: &Gl, [red, green, blue, alpha]: [f32; 4], quality: Quality) {
+    /// Renders two clusters, each within its own part of the canvas, which is in logical pixels.
+    pub fn paint_both(
+        &mut self,
+        gl: &Gl,
+        both: [(&mut Picture, &Sight, Rect); 2],
+        size: UVec2,
+        quality: Quality,
+    ) {
+        gl.context.enable(Context::SCISSOR_TEST);
+        for (index, (picture, sight, part)) in both.into_iter().enumerate() {
+            let [min, max] =
+                [part.min, part.max].map(|at| (at / sight.canvas * size.as_vec2()).round().as_ivec2());
+            gl.context.scissor(min.x, size.y as i32 - max.y, max.x - min.x, max.y - min.y);
+            self.paint_lists(index, gl, picture, sight, size, quality);
+        }
+        gl.context.disable(Context::SCISSOR_TEST);
+    }
+
+    fn paint_lists(
+        &mut self,
+        index: usize,
+        gl: &Gl,
+        picture: &mut Picture,
+        sight: &Sight,
+        size: UVec2,
+        quality: Quality,
+    ) {
+        self.lists[index].follow(gl, picture);
+        self.materials.set(gl, &picture.materials);
+        self.eye.set(gl, &Eye::new(sight, picture.rack_scale, picture.dimming, size));
+        gl.context.viewport(0, 0, size.x as i32, size.y as i32);
+        self.draw_passes(gl, &self.lists[index], picture.materials.background, quality);
+    }
+
+    fn draw_passes(&self, gl: &Gl, lists: &Lists, [red, green, blue, alpha]: [f32; 4], quality: Quality) {
         let (context, programs) = (&gl.context, &self.programs);
         let draw = |program, list: &List| {
             context.use_program(Some(program));
@@ -131,22 +188,22 @@ impl ScenePainter {
 
         if quality == Quality::Full {
             context.cull_face(Context::FRONT);
-            draw(&programs.mirrored_block, &self.blocks);
+            draw(&programs.mirrored_block, &lists.blocks);
             context.cull_face(Context::BACK);
             context.clear(Context::DEPTH_BUFFER_BIT);
         }
-        draw(&programs.block, &self.blocks);
-        draw(&programs.corner, &self.triangles);
+        draw(&programs.block, &lists.blocks);
+        draw(&programs.corner, &lists.triangles);
 
         translucent(context);
         context.blend_func(Context::ONE, Context::ONE_MINUS_SRC_ALPHA);
         if quality == Quality::Full {
-            draw(&programs.glow, &self.reflections);
+            draw(&programs.glow, &lists.reflections);
         }
-        draw(&programs.glow, &self.shadows);
+        draw(&programs.glow, &lists.shadows);
         if quality > Quality::NoHalos {
             context.blend_func(Context::ONE, Context::ONE_MINUS_SRC_COLOR);
-            draw(&programs.glow, &self.halos);
+            draw(&programs.glow, &lists.halos);
         }
         context.blend_func_separate(
             Context::SRC_ALPHA,
@@ -154,22 +211,8 @@ impl ScenePainter {
             Context::ONE,
             Context::ONE_MINUS_SRC_ALPHA,
         );
-        draw(&programs.curtain, &self.curtains);
-        draw(&programs.line, &self.segments);
-    }
-
-    /// Uploads what changed since the last frame.
-    fn follow(&mut self, gl: &Gl, picture: &mut Picture, sight: &Sight, size: UVec2) {
-        self.blocks.follow(gl, &mut picture.blocks);
-        self.triangles.follow(gl, &mut picture.triangles);
-        self.shadows.follow(gl, &mut picture.shadows);
-        self.reflections.follow(gl, &mut picture.reflections);
-        self.curtains.follow(gl, &mut picture.curtains);
-        self.segments.follow(gl, &mut picture.segments);
-        self.halos.follow(gl, &mut picture.halos);
-
-        self.materials.set(gl, &picture.materials);
-        self.eye.set(gl, &Eye::new(sight, picture.rack_scale, picture.dimming, size));
+        draw(&programs.curtain, &lists.curtains);
+        draw(&programs.line, &lists.segments);
     }
 }
 

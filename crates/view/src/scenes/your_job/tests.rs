@@ -24,6 +24,7 @@ fn press(world: &mut World, intent: &Intent) {
 
 fn shown(source: &RunSource, world: &World) -> SceneView {
     let run = Run {
+        twin: None,
         number: 0,
         scene: None,
         source,

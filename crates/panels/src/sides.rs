@@ -1,0 +1,237 @@
+//! Divides the scene between two clusters, and draws the chooser and the counts of each.
+
+use egui::{Align2, Context, FontId, Frame, LayerId, Rangef, Rect, Sense, Stroke, Ui, pos2, vec2};
+use switchyard_actions::scenes::compare::{LEFT, Pair};
+use switchyard_actions::words::grouped;
+use switchyard_view::scenes::compare::{SideOption, SidesView};
+use switchyard_view::staging::Pane;
+
+use crate::access::Accessible;
+use crate::control::{
+    Control, Look, SMALLEST_TEXT, menu_choice, menu_with_width, paint_note, paint_text, take_bottom,
+    take_left, take_right, take_top, text_width,
+};
+use crate::marks::{Icon, paint_icon};
+use crate::outbox::Outbox;
+use crate::page::area;
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, rule, strong_font};
+
+/// From this width on, a side has its idle count next to its chooser, and a bracket below its queue.
+const WIDE: f32 = 380.0;
+/// More racks than this leave no room for the controls beside them.
+const MOST_RACKS_BESIDE: usize = 4;
+
+/// The places of one side's parts.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct SidePlaces {
+    /// Everything on its side of the divider.
+    pub half: Rect,
+    pub scene: Rect,
+    pub pane: Pane,
+    chooser: Rect,
+    idle: Rect,
+    pending: Rect,
+}
+
+impl SidePlaces {
+    /// The left and the right side, or the upper and the lower one. `racks` is the size of the larger cluster.
+    pub fn of_both(page: Rect, free: Rect, racks: usize) -> [SidePlaces; 2] {
+        let (middle, is_stacked) =
+            (free.center().round(), free.width() < 1.35 * free.height() && free.height() >= 260.0);
+        let [halves, rooms] = [page, free].map(|rect| match is_stacked {
+            true => rect.split_top_bottom_at_y(middle.y),
+            false => rect.split_left_right_at_x(middle.x),
+        });
+        let place =
+            if is_stacked && racks <= MOST_RACKS_BESIDE { Self::beside_racks } else { Self::around_cluster };
+        [place(halves.0, rooms.0), place(halves.1, rooms.1)]
+    }
+
+    fn beside_racks(half: Rect, room: Rect) -> SidePlaces {
+        let scene = room.shrink2(vec2(2.0, 4.0));
+        let width = (0.37 * room.width()).min(240.0).round();
+        let mut column = Rect::from_min_size(
+            pos2(room.left() + 0.61 * room.width(), scene.top() + 2.0).round(),
+            vec2(width, 100.0),
+        );
+        let line = if room.height() < 165.0 { 20.0 } else { 26.0 };
+        let chooser = take_top(&mut column, line + 18.0);
+        column.min += vec2(4.0, 3.0);
+        let (idle, pending) = (take_top(&mut column, line), take_top(&mut column, line));
+        SidePlaces { half, scene, pane: Pane::BesideControls, chooser, idle, pending }
+    }
+
+    fn around_cluster(half: Rect, room: Rect) -> SidePlaces {
+        let (mut scene, is_low) = (room.shrink2(vec2(6.0, 2.0)), room.height() < 250.0);
+        let top = take_top(&mut scene, if is_low { 30.0 } else { 38.0 });
+        let mut chooser = Rect::from_center_size(top.center(), top.size().min(vec2(410.0, 38.0)));
+        let mut pending = take_bottom(&mut scene, if is_low { 22.0 } else { 32.0 });
+        let idle = if scene.width() >= WIDE {
+            take_right(&mut chooser, 150.0)
+        } else {
+            take_left(&mut pending, 0.46 * scene.width())
+        };
+        scene.min.y += 4.0;
+        // In a tall pane, the count stays close to the queue.
+        let spare = vec2(0.0, (scene.height() - 0.72 * scene.width()).max(0.0).round() / 2.0);
+        let inward = |rect: Rect| rect.translate(if rect.top() < scene.top() { spare } else { -spare });
+        SidePlaces {
+            half,
+            scene: scene.shrink2(spare),
+            pane: Pane::Centered,
+            chooser: inward(chooser),
+            idle: inward(idle),
+            pending: inward(pending),
+        }
+    }
+}
+
+pub struct SidesUi<'a> {
+    pub view: &'a SidesView,
+    /// Lists a side's options once its chooser is open. Without it, the sides only have names.
+    pub options: Option<&'a dyn Fn(usize) -> Vec<Vec<SideOption>>>,
+    /// Whether Details is open, so that it matters which side it describes.
+    pub has_details: bool,
+}
+
+impl SidesUi<'_> {
+    /// `queues` says where each side's pending jobs are on the page.
+    pub fn both(
+        &self,
+        ctx: &Context,
+        places: &[SidePlaces; 2],
+        queues: [Option<Rangef>; 2],
+        out: &mut Outbox,
+    ) {
+        let (painter, first) = (ctx.layer_painter(LayerId::background()), &places[0]);
+        let stroke = Stroke::new(1.0, UiColours::of_context(ctx).line);
+        if first.half.bottom() < places[1].half.bottom() {
+            painter.hline(first.scene.x_range().shrink(12.0), first.half.bottom(), stroke);
+        } else {
+            painter.vline(first.half.right(), first.chooser.top()..=first.pending.bottom(), stroke);
+        }
+        for (index, (places, queue)) in places.iter().zip(queues).enumerate() {
+            self.side(ctx, index, places, queue, out);
+        }
+    }
+
+    /// Shows only the main side, with a button that switches to the other. Returns the room for the cluster.
+    pub fn one(&self, ctx: &Context, free: Rect, out: &mut Outbox) -> Rect {
+        let mut scene = free;
+        let row = |rect: Rect, width: f32| {
+            Rect::from_center_size(rect.center(), (rect.size() - vec2(16.0, 4.0)).min(vec2(width, 44.0)))
+        };
+        let (mut top, mut pending) =
+            (row(take_top(&mut scene, 44.0), 520.0), row(take_bottom(&mut scene, 30.0), 370.0));
+        let (width, idle_width) = (top.width(), pending.width() / 2.0);
+        let switch = self.options.map(|_| take_right(&mut top, 0.45 * width).shrink2(vec2(4.0, 0.0)));
+        let idle = take_left(&mut pending, idle_width);
+        let places = SidePlaces { half: free, scene, pane: Pane::Centered, chooser: top, idle, pending };
+        self.side(ctx, self.view.main, &places, None, out);
+        if let Some(switch) = switch {
+            let other = 1 - self.view.main;
+            area(ctx, "other side", switch, Frame::NONE, |ui| {
+                let button = Control::new("Show the other side", Look::Outlined).show(
+                    ui,
+                    ui.id().with("switch"),
+                    switch,
+                );
+                if button.explained(&self.view.sides[other].name.full).clicked() {
+                    out.push(Pair::choose_main_side(other));
+                }
+            });
+        }
+        scene
+    }
+
+    fn side(
+        &self,
+        ctx: &Context,
+        index: usize,
+        places: &SidePlaces,
+        queue: Option<Rangef>,
+        out: &mut Outbox,
+    ) {
+        let (side, title) = (&self.view.sides[index], if index == LEFT { "Left side" } else { "Right side" });
+        area(ctx, title, places.chooser, Frame::NONE, |ui| self.chooser_ui(ui, index, title, out));
+        let Some(counts) = side.counts else { return };
+        let (is_wide, is_beside) = (places.pending.width() >= WIDE, places.pane == Pane::BesideControls);
+        area(ctx, &format!("{title} idle"), places.idle, Frame::NONE, |ui| {
+            let x = if is_beside {
+                f32::MIN
+            } else if is_wide {
+                f32::MAX
+            } else {
+                places.idle.center().x
+            };
+            count_ui(ui, places.idle, x, counts.idle, ["idle", self.view.unit], &side.name.phrase);
+        });
+        area(ctx, &format!("{title} pending"), places.pending, Frame::NONE, |ui| {
+            let mut rect = places.pending;
+            let mut x = if is_beside { f32::MIN } else { rect.center().x };
+            if is_wide {
+                let top = take_top(&mut rect, 5.0).top();
+                if let Some(Rangef { min, max }) = queue {
+                    let bracket =
+                        vec![pos2(min, top), pos2(min, top + 4.0), pos2(max, top + 4.0), pos2(max, top)];
+                    ui.painter().line(bracket, Stroke::new(1.2, UiColours::of(ui).line_strong));
+                    x = min.midpoint(max);
+                }
+            }
+            count_ui(ui, rect, x, counts.pending, ["pending", "job"], &side.name.phrase);
+        });
+    }
+
+    fn chooser_ui(&self, ui: &Ui, index: usize, title: &str, out: &mut Outbox) {
+        let (name, mut rect) = (&self.view.sides[index].name, ui.max_rect());
+        let (icon, spoken) =
+            (if index == LEFT { Icon::Ring } else { Icon::Dot }, format!("{title}: {}", name.full));
+        let fits = text_width(ui, &name.full, medium_font(15.0)) + 52.0 <= rect.width();
+        let label = if fits { &name.full } else { &name.short };
+        let Some(options) = self.options else {
+            let ink = UiColours::of(ui).text;
+            ui.interact(rect, ui.id().with("name"), Sense::hover()).reads(|| spoken);
+            paint_icon(ui.painter(), take_left(&mut rect, 24.0), icon, ink);
+            paint_text(ui, rect, Align2::LEFT_CENTER, label, medium_font(16.0), ink);
+            return;
+        };
+        let mut control =
+            Control::new(&spoken, Look::Raised).label(label).icon(Some(icon)).size(16.0).with_menu();
+        if self.has_details && index == self.view.main {
+            control = control.selected(true);
+        }
+        menu_with_width(&control.show(ui, ui.id().with("chooser"), rect), 270.0, |ui| {
+            let mut items = Vec::new();
+            for group in options(index) {
+                if !items.is_empty() {
+                    rule(ui);
+                }
+                for option in group {
+                    let item = menu_choice(ui, &option.label, option.is_chosen);
+                    if item.clicked() {
+                        out.extend(option.intents);
+                    }
+                    items.push(item);
+                }
+            }
+            items
+        });
+    }
+}
+
+/// A large number with its label, centered as close to `x` as it fits. The noun is left out if there is no room for it.
+fn count_ui(ui: &Ui, rect: Rect, x: f32, count: u64, [state, noun]: [&str; 2], side: &str) {
+    let (number, font) = (grouped(count), strong_font(if rect.height() < 26.0 { 16.0 } else { 22.0 }));
+    let words = format!("{state} {noun}{}", if count == 1 { "" } else { "s" });
+    ui.interact(rect, ui.id().with("count"), Sense::hover()).reads(|| format!("{number} {words} {side}"));
+    let indent = text_width(ui, &number, font.clone()) + 6.0;
+    let width = |label: &str| indent + text_width(ui, label, FontId::proportional(SMALLEST_TEXT)) + 1.0;
+    let label = if width(&words) <= rect.width() { &words } else { state };
+    let left = (x - width(label) / 2.0).min(rect.right() - width(label)).max(rect.left());
+    // Both share a baseline.
+    let below = vec2(indent, 0.7 * (font.size - SMALLEST_TEXT));
+    let rect = rect.with_min_x(left);
+    paint_text(ui, rect, Align2::LEFT_CENTER, &number, font, UiColours::of(ui).text);
+    paint_note(ui, Rect { min: rect.min + below, ..rect }, Align2::LEFT_CENTER, label);
+}
