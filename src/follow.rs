@@ -76,7 +76,7 @@ pub(crate) fn intercept(world: &mut World, intent: Intent) -> Intent {
     page.set_dock(Some(Some(Tab::Script)));
     match intent {
         Intent::SameStartAgain => Intent::Script(ScriptIntent::Follow),
-        Intent::Dismiss if !page.help => Intent::Script(ScriptIntent::Edit),
+        Intent::Dismiss | Intent::Escape if !page.help => Intent::Script(ScriptIntent::Edit),
         other => other,
     }
 }

@@ -165,10 +165,10 @@ fn route(world: &mut World, intent: Intent) {
         Intent::Complete(line) => send(world, PageMessage::Complete(line)),
         Intent::OpenMenu => send(world, PageMessage::OpenMenu),
         // Escape is shorthand: it closes the export dialog and cancels a lab that is loading, and then the topmost layer of the page.
-        Intent::Dismiss => {
+        Intent::Dismiss | Intent::Escape => {
             route(world, Intent::Lab(LabIntent::CloseList));
             route(world, Intent::Export(ExportIntent::Close));
-            send(world, PageMessage::Dismiss);
+            send(world, if intent == Intent::Escape { PageMessage::Escape } else { PageMessage::Dismiss });
         }
         Intent::LookAt(thing) => {
             let inside = thing.filter(|thing| !matches!(thing, Thing::Node(_))).and_then(Thing::node);

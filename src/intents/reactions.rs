@@ -125,6 +125,7 @@ const fn moves_on(intent: &Intent) -> bool {
     matches!(
         intent,
         Intent::Dismiss
+            | Intent::Escape
             | Intent::Lab(_)
             | Intent::Script(_)
             | Intent::JobTable(_)

@@ -25,6 +25,7 @@ use switchyard_sim::Endpoint;
 use switchyard_terminal::Session;
 use switchyard_view::clues::CluePlaces;
 use switchyard_view::embed::Controls;
+use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
 use switchyard_view::page::PageState;
@@ -74,6 +75,7 @@ pub(crate) enum PageMessage {
     Complete(Arc<str>),
     OpenMenu,
     Dismiss,
+    Escape,
     /// The visitor selected this.
     Selected(Thing),
     /// The visitor opened a node, or closed the open one.
@@ -184,8 +186,17 @@ fn carry_out(
                 let at = seen.map_or((sight.canvas.x / 2.0, sight.canvas.y / 4.0), |at| (at.x, at.y));
                 page.0.apply(&Intent::ShowMenu(Some(MenuPlace { on, at })));
             }
-            PageMessage::Dismiss if page.0.apply(&Intent::Dismiss) => {}
+            PageMessage::Dismiss | PageMessage::Escape if page.0.apply(&Intent::Dismiss) => {}
             PageMessage::Dismiss => {
+                let is_in_hall = location.0.is_close_up && Hall::of(scene.0.racks.len()).is_some();
+                intents.write(IntentMessage(match page.0.open_node {
+                    _ if simulation.intake.is_shown() => Intent::CloseImport,
+                    Some(_) if selected.0.is_empty() => Intent::OpenNode(None),
+                    None if selected.0.is_empty() && (captions.holds_view() || is_in_hall) => Intent::Home,
+                    _ => Intent::Select(None),
+                }));
+            }
+            PageMessage::Escape => {
                 let reported = simulation.intake.is_shown();
                 // A lab's step may depend on its view.
                 let closes_details = page.0.open_tab().is_some() && *lesson.get() != Lesson::Lab;

@@ -25,15 +25,25 @@ fn escape_goes_up_one_level_at_a_time_and_then_closes_details() {
             Intent::Select(Some(Thing::Slot(NodeId(2), 0))),
             "A small cluster / Rack R1 / Node n03 / GPU 0 on n03",
         ),
-        (Intent::Dismiss, "A small cluster / Rack R1 / Node n03"),
-        (Intent::Dismiss, "A small cluster / Rack R1"),
-        (Intent::Dismiss, "A small cluster"),
+        (Intent::Escape, "A small cluster / Rack R1 / Node n03"),
+        (Intent::Escape, "A small cluster / Rack R1"),
+        (Intent::Escape, "A small cluster"),
     ] {
         assert_eq!(breadcrumb_after(&mut app, intent), expected);
         assert!(app.page().open_tab().is_some());
     }
-    breadcrumb_after(&mut app, Intent::Dismiss);
+    breadcrumb_after(&mut app, Intent::Escape);
     assert_eq!(app.page().open_tab(), None);
+}
+
+#[test]
+fn a_scripts_dismiss_leaves_a_node_in_one_step_and_keeps_details_open() {
+    let mut app = TestApp::paused();
+    app.act([Intent::OpenTab(Tab::Events), Intent::OpenNode(Some(NodeId(2)))]);
+    for _ in 0..2 {
+        assert_eq!(breadcrumb_after(&mut app, Intent::Dismiss), "A small cluster");
+    }
+    assert_eq!(app.page().open_tab(), Some(Tab::Events));
 }
 
 #[test]

@@ -69,7 +69,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "What really breaks"),
     row(Key::Char('d'), Intent::ToggleDock, "Open or close Details"),
     row(Key::Char('?'), Intent::ToggleHelp, "Show these shortcuts"),
-    row(Key::Escape, Intent::Dismiss, "Close a menu, go up one level, or close Details"),
+    row(Key::Escape, Intent::Escape, "Close a menu, go up one level, or close Details"),
 ];
 
 /// Help text for the camera's keyboard, pointer and touch controls. The scene handles this input itself.

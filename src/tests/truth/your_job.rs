@@ -106,7 +106,7 @@ fn the_clock_waits_for_a_decision_until_escape() {
     let added = visit.secs();
     visit.wait(20);
     assert!(visit.secs() < added + 3.0 && visit.scene().strip.is_some());
-    visit.press(Intent::Dismiss);
+    visit.press(Intent::Escape);
     visit.wait(3);
     assert!(visit.scene().strip.is_none());
     assert_eq!(visit.app.simulation().playback.pace as u32, 60);

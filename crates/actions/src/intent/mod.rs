@@ -276,6 +276,8 @@ pub enum Intent {
     OpenEssay,
     /// Dismiss the topmost item, such as the help, the import report or the selection.
     Dismiss,
+    /// Like `Dismiss`, but it goes up one level of the breadcrumb at a time, and then closes Details or the strip.
+    Escape,
 }
 
 /// The directions in which a network partition blocks messages.
