@@ -71,7 +71,9 @@ pub(super) fn decide(
             Intent::Raft(_) | Intent::JobTable(_) => continue,
             Intent::OpenNode(node) => open_node = *node,
             // A click opens a node instead of selecting it, but it is still the one that the visitor means.
-            Intent::KillNode | Intent::KillOrRestartSelected if selected.0.is_empty() => {
+            Intent::KillNode | Intent::KillServingNode | Intent::KillOrRestartSelected
+                if selected.0.is_empty() =>
+            {
                 selected.0.extend(open_node.map(Thing::Node));
             }
             _ => {}
@@ -99,6 +101,7 @@ pub(super) fn decide(
 const fn moves_camera(intent: &Intent, is_in_node: bool) -> bool {
     match intent {
         Intent::KillNode
+        | Intent::KillServingNode
         | Intent::KillLeader
         | Intent::PartitionNetwork
         | Intent::PartitionDuringWrite
@@ -233,8 +236,13 @@ fn carry_out(
                     | Intent::Restart(Thing::Replica(_))
             );
             let is_slowed = may_elect && simulation.slow_down();
-            let is_main_action =
-                matches!(intent, Intent::KillNode | Intent::PartitionNetwork | Intent::PartitionDuringWrite);
+            let is_main_action = matches!(
+                intent,
+                Intent::KillNode
+                    | Intent::KillServingNode
+                    | Intent::PartitionNetwork
+                    | Intent::PartitionDuringWrite
+            );
             if !is_slowed && is_main_action {
                 simulation.playback.pace_the_lease(simulation.time.world());
             }

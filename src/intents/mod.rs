@@ -222,6 +222,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::Raft(_)
         | Intent::SwapBaseline
         | Intent::KillNode
+        | Intent::KillServingNode
         | Intent::KillLeader
         | Intent::Kill(_)
         | Intent::Restart(_)

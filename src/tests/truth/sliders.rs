@@ -121,7 +121,15 @@ fn scaling_up_as_advised_serves_99_percent_at_the_predicted_cost() {
     }
     assert_eq!(lead(&visit).prediction, None);
     assert!(visit.has_ended());
-    visit.press(Intent::KillNode);
+    let world = visit.app.simulation().world();
+    let scripted = switchyard_actions::resolve::node_to_kill(world).unwrap();
+    visit.press(Intent::KillServingNode);
+    let killed = &visit.app.simulation().world().interventions().last().unwrap().command;
+    assert_ne!(
+        *killed,
+        switchyard_sim::Command::CrashNode(scripted),
+        "kill_node still picks the largest job"
+    );
     assert!(visit.captions().shown().title.ends_with("1 model replica stopped."));
 }
 

@@ -77,6 +77,8 @@ pub enum Intent {
     Slower,
     /// Kill the selected node or, with no selection, a node of the largest running job.
     KillNode,
+    /// Like `KillNode`, but it prefers a node that serves a model.
+    KillServingNode,
     /// Partition the selection from the network. With no selection, each press switches to the next example partition.
     PartitionNetwork,
     /// Like `PartitionNetwork`, but a partition of replicas isolates the leader just as it sends its next log entry.

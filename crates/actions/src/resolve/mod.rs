@@ -99,10 +99,12 @@ fn action_of(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>,
         Intent::SetSpeed(speed) => return Err(IntentError::Speed { found: *speed }),
         Intent::Faster => Action::SetSpeed(pace::faster(now.speed)),
         Intent::Slower => Action::SetSpeed(pace::slower(now.speed)),
-        Intent::KillNode => {
+        Intent::KillNode | Intent::KillServingNode => {
             let selected = now.selection.last().and_then(|thing| thing.node());
             let selected = selected.filter(|node| has_power(now.world, Thing::Node(*node)));
-            let node = selected.or_else(|| node_to_kill(now.world)).ok_or(IntentError::NoNodeIsUp)?;
+            let node = selected
+                .or_else(|| victim::victim(now.world, *intent == Intent::KillServingNode))
+                .ok_or(IntentError::NoNodeIsUp)?;
             Action::Apply(vec![Command::CrashNode(node)])
         }
         Intent::PartitionNetwork | Intent::PartitionDuringWrite

@@ -9,9 +9,14 @@ use super::has_power;
 use crate::thing::{RACKS_IN_FIRST_ROW, Thing};
 use crate::words::units_of;
 
-/// A node that serves a model, or else one of the largest job that is running normally, since that shows the most.
+/// A node of the largest job that is running normally, since that shows the most.
 /// If the cluster is idle, the first node that is up.
 pub fn node_to_kill(world: &World) -> Option<NodeId> {
+    victim(world, false)
+}
+
+/// With `prefers_serving`, a node that serves a model comes before those of larger jobs.
+pub(super) fn victim(world: &World, prefers_serving: bool) -> Option<NodeId> {
     let is_up = |node: &NodeId| has_power(world, Thing::Node(*node));
     // Among equals, the one nearest to the middle of the front row is the easiest to see.
     let front_row = world.fleet().racks().len().min(RACKS_IN_FIRST_ROW) as u32;
@@ -30,7 +35,8 @@ pub fn node_to_kill(world: &World) -> Option<NodeId> {
             let has_work_to_lose = world.now().since(record.started_at) >= world.timing().lease();
             let view = record.placement.nodes().map(off_center).min();
             (
-                world.is_model_replica(record.spec.id)
+                prefers_serving
+                    && world.is_model_replica(record.spec.id)
                     && world.replica_ready_at(record.spec.id).is_some_and(|at| at <= world.now()),
                 record.started_at + record.spec.limit > requeue,
                 units,

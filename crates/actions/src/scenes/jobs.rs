@@ -86,7 +86,11 @@ impl SceneSession for TableSession {
 const fn is_fault_key(intent: &Intent) -> bool {
     matches!(
         intent,
-        Intent::KillNode | Intent::KillLeader | Intent::KillOrRestartSelected | Intent::PartitionDuringWrite
+        Intent::KillNode
+            | Intent::KillServingNode
+            | Intent::KillLeader
+            | Intent::KillOrRestartSelected
+            | Intent::PartitionDuringWrite
     )
 }
 

@@ -155,6 +155,7 @@ fn apply(intent: &Intent, session: &mut Session) -> Option<Result<(), String>> {
             Ok(())
         }
         Intent::KillNode
+        | Intent::KillServingNode
         | Intent::Kill(_)
         | Intent::Restart(_)
         | Intent::Partition(_)

@@ -229,6 +229,7 @@ impl SceneModel for Inference {
                 SceneControl::Switch { switch: SwitchView::of(world), is_main: false },
                 SceneControl::Button(Button {
                     about: "Crash a node that is serving the model",
+                    intent: Intent::KillServingNode,
                     ..Button::KILL_NODE
                 }),
             ],
