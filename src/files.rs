@@ -85,9 +85,10 @@ pub(crate) fn update(
         (true, false) => intake.apply(&browser, &ImportIntent::Show),
         // The files are still read after the visitor leaves, because a link may need them.
         (false, true) if was_open => intake.import.close(),
-        (false, true) => page.0.full_page = Some(FullPage::Files),
+        (false, true) => (page.0.full_page, page.0.is_opened_by_file) = (Some(FullPage::Files), true),
         _ => {}
     }
+    page.0.is_opened_by_file &= page.0.full_page == Some(FullPage::Files);
     let list = intake.import.view();
     let wanted = (list.is_some() && !intake.import.is_busy()).then(|| intake.import.revision());
     let mut preview = None;

@@ -240,7 +240,7 @@ pub(crate) fn advance(
         return cost.simulated(began.elapsed().as_secs_f64());
     }
     // While the scene is hidden, advance only to finish a seek.
-    if (!seen.0 || page.0.full_page.is_some() || page.0.is_blank)
+    if (!seen.0 || page.0.holds_run())
         && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now())
     {
         return;

@@ -18,6 +18,10 @@ fn a_dropped_trace_runs_and_is_private() {
     let mut app = TestApp::paused();
     offer_file("two.swf", TWO_JOBS.into());
     app.run_until(|state| state["import"].is_object());
+    // The old run keeps going until the new one starts.
+    app.act([Intent::Play]);
+    let before = app.state()["now_micros"].as_u64();
+    app.run_until(|state| state["now_micros"].as_u64() > before);
 
     app.act([Intent::RunImported { fleet: FleetChoice::Derived }]);
     app.run_until(|state| state["jobs"] == 2);

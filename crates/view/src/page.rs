@@ -45,6 +45,8 @@ pub struct PageState {
     /// Whether the scene follows a job through the replay of a script.
     pub is_following: bool,
     pub full_page: Option<FullPage>,
+    /// Whether a dropped file opened Your files, rather than the visitor going there.
+    pub is_opened_by_file: bool,
     /// The target and position of the open context menu.
     pub menu: Option<MenuPlace>,
     /// The partition tool's direction, if the tool is active.
@@ -91,6 +93,11 @@ impl PageState {
     /// Whether the scene with this tab name is open, and neither Details nor a replay has its room.
     pub fn shows(&self, tab: Tab) -> bool {
         self.scene_tab == Some(tab) && self.open_tab().is_none() && !self.is_following
+    }
+
+    /// Whether the run stands still because it is hidden. Scripts that open a file rely on it to keep going.
+    pub const fn holds_run(&self) -> bool {
+        self.is_blank || self.full_page.is_some() && !self.is_opened_by_file
     }
 
     const fn leave_files(&mut self) {
