@@ -102,8 +102,13 @@ impl FilesScene {
             about: format!("{}. {}", offer.about, offer.warning.as_deref().unwrap_or_default()),
             intent: Intent::Import(ImportIntent::Run(offer.choice)),
         };
-        let to_end = offers.iter().find(|offer| offer.choice != FleetChoice::Now).map(|offer| OtherWay {
-            label: "Run all jobs".to_owned(),
+        let replays = offers.iter().filter(|offer| offer.choice != FleetChoice::Now);
+        let to_end = replays.enumerate().map(|(index, offer)| OtherWay {
+            label: if index == 0 {
+                "Run all jobs".to_owned()
+            } else {
+                format!("Run all jobs: {}", offer.title)
+            },
             about: "Go straight to the results.".to_owned(),
             intent: Intent::Import(ImportIntent::ToEnd(offer.choice)),
         });
