@@ -85,7 +85,11 @@ impl Preview {
         };
         let arrivals = trace.and_then(|trace| {
             let times: Vec<_> = trace.jobs.iter().map(|job| job.spec.submit).collect();
-            Arrivals::of(&times, trace.environment.as_ref().and_then(|environment| environment.unix_start))
+            let epoch = trace.environment.as_ref().and_then(|environment| environment.unix_start);
+            Arrivals::of(
+                &times,
+                epoch.map(|epoch| epoch.saturating_add(trace.origin.as_micros() / 1_000_000)),
+            )
         });
         let builder = SceneBuilder::new(prepared.map_or(&[], |prepared| &prepared.jobs));
         let first_jobs = trace.iter().flat_map(|trace| &trace.jobs).take(QUEUED).cloned().collect();
