@@ -165,6 +165,7 @@ pub(super) fn follow(
     if let Some(link) = &mut link {
         link.display = Display {
             tab: page.0.dock(),
+            behind: page.0.scene_tab.filter(|tab| page.0.dock() != Some(Some(*tab))),
             selection: Some(selected.0.clone()),
             open: page.0.open_node,
             camera: Some(camera),

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::scenes::Scene;
 use switchyard_lessons::lab::Lab;
 use switchyard_link::{Base, Camera, Display, Link, LinkError, Opening, Presentation};
 use switchyard_view::embed::Controls;
@@ -230,7 +231,7 @@ impl Shown<'_> {
         self.page.follow_run(self.simulation.run);
         self.page.0.open_node =
             display.open.filter(|node| self.simulation.world().fleet().node(*node).is_some());
-        self.page.0.scene_tab = None;
+        self.page.0.scene_tab = display.behind.filter(|tab| Scene::of_tab(*tab).is_some());
         self.page.0.set_dock(display.tab);
         for intent in [
             Intent::GanttBy(display.lanes.unwrap_or(Display::LANES)),

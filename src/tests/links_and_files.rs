@@ -47,6 +47,17 @@ fn a_shared_link_restores_the_run() {
 }
 
 #[test]
+fn a_link_keeps_the_editor_behind_details() {
+    let mut app = TestApp::paused();
+    app.act([Intent::OpenTab(Tab::Script), Intent::OpenTab(Tab::Events), Intent::Share]);
+    let link = app.browser.contents().shared_links[0].clone();
+    app.act([Intent::CloseDetails]);
+    assert_eq!(switchyard_open_link(&link), None);
+    app.run_until(|state| state["opening"] == false);
+    assert_eq!((app.page().open_tab(), app.page().scene_tab), (Some(Tab::Events), Some(Tab::Script)));
+}
+
+#[test]
 fn a_first_link_that_fails_leaves_the_default_cluster_running() {
     let browser = FakeBrowser::default();
     browser.contents().address = "v=1&lab=no-such-lab".to_owned();

@@ -98,6 +98,8 @@ pub struct Moment {
 pub struct Display {
     /// `Some(None)` collapses the dock.
     pub tab: Option<Option<Tab>>,
+    /// The tab name of the scene that comes back when `tab` is closed.
+    pub behind: Option<Tab>,
     pub selection: Option<Vec<Thing>>,
     /// The node that is pulled out of its rack.
     pub open: Option<NodeId>,

@@ -200,6 +200,7 @@ impl Keys {
             tab: self
                 .text("tab")
                 .and_then(|tab| if tab == "none" { Some(None) } else { value_of(tab).map(Some) }),
+            behind: self.text("behind").and_then(value_of),
             selection: self.text("sel").map(things),
             open: self.text("open").and_then(value_of),
             camera: self.text("cam").and_then(camera),

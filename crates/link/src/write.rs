@@ -142,6 +142,7 @@ impl Parts {
         }
         parts.put("what_if", link.what_if.as_ref().map(Question::for_link));
         parts.list("tab", display.tab.map(|tab| tab.iter().map(text_of).collect()));
+        parts.put("behind", display.behind.as_ref().map(text_of));
         parts.put("lanes", display.lanes.as_ref().map(text_of));
         parts.put("events", display.events.as_ref().map(text_of));
         parts.put("colour", display.colours.as_ref().map(text_of));
