@@ -1,6 +1,6 @@
 //! The nodes that the scheduler has reserved for a pending job, and the running jobs that have to leave them.
 
-use switchyard_model::SharedSort;
+use switchyard_model::{SharedSort, SimDuration, SimTime};
 use switchyard_scene::reservation::latest_end;
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{JobRecord, World};
@@ -26,5 +26,11 @@ impl<'a> Blockers<'a> {
             reservation.waits_for.iter().filter_map(|job| snapshot.cluster_state().job(*job)).collect();
         jobs.shared_sort_by_key(|job| latest_end(job));
         (!jobs.is_empty()).then_some(Blockers { reservation, jobs })
+    }
+
+    /// When the last of the jobs has to end, if that is well before `latest_start`, so that they alone don't explain the wait.
+    pub(super) fn end_before(&self, latest_start: SimTime) -> Option<SimTime> {
+        Some(latest_end(self.jobs.last()?))
+            .filter(|end| latest_start.since(*end) > SimDuration::from_secs(300))
     }
 }

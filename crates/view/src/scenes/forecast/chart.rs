@@ -6,11 +6,12 @@ use switchyard_model::SimTime;
 use switchyard_scene::reservation::latest_end;
 
 use super::Blockers;
+use super::words::with_remedy;
 use crate::now::{LiveCluster, NowView, Range, Row, SEED};
 
 const TEXT: f64 = 14.0;
 const MOST_LANES: usize = 5;
-const LANE: f64 = 26.0;
+const LANE: f64 = 24.0;
 
 #[derive(Debug)]
 pub struct StartChart {
@@ -19,8 +20,8 @@ pub struct StartChart {
     /// How many other jobs there are, including those without a lane.
     total: usize,
     own: Option<Lane>,
-    /// The job's likely start without the visitor's changes.
-    unchanged: Option<SimTime>,
+    /// The job's likely start without the visitor's changes, or else with the best remedy, and the words for that.
+    alternative: Option<(SimTime, &'static str)>,
 }
 
 #[derive(Debug)]
@@ -76,7 +77,7 @@ impl StartChart {
                 others,
                 total: answer.found,
                 own: None,
-                unchanged: None,
+                alternative: None,
             });
         };
         let (heading, others, total) = if let Some(blockers) = blockers {
@@ -105,8 +106,12 @@ impl StartChart {
                 row.place.saturating_sub(1),
             )
         };
-        let unchanged = row.start.about.at().filter(|_| !row.beside.is_empty());
-        Some(StartChart { heading, others, total, own: Some(Lane::pending(live, row)?), unchanged })
+        let alternative = if row.beside.is_empty() {
+            answer.remedies.first().and_then(|best| Some((best.start?, with_remedy(best.change.as_ref()?))))
+        } else {
+            row.start.about.at().map(|at| (at, "without your changes"))
+        };
+        Some(StartChart { heading, others, total, own: Some(Lane::pending(live, row)?), alternative })
     }
 
     pub fn description(&self, live: &LiveCluster) -> String {
@@ -125,7 +130,7 @@ impl StartChart {
     pub fn draw(&self, canvas: &mut Canvas, live: &LiveCluster) {
         let mut rest = canvas.bounds;
         let header = rest.take_top(24.0);
-        let own_height = if self.own.is_some() { 46.0 } else { 0.0 };
+        let own_height = if self.own.is_some() { 52.0 } else { 0.0 };
         let shown = (((rest.height - own_height) / LANE) as usize).min(self.others.len());
         // The last jobs to leave decide when the job starts.
         let others = if self.own.is_some() {
@@ -133,7 +138,11 @@ impl StartChart {
         } else {
             &self.others[..shown]
         };
-        let times = others.iter().chain(&self.own).flat_map(|lane| lane.times).chain(self.unchanged);
+        let times = others
+            .iter()
+            .chain(&self.own)
+            .flat_map(|lane| lane.times)
+            .chain(self.alternative.map(|(at, _)| at));
         let last = times.filter(|at| *at < SimTime::MAX).max().unwrap_or(live.initial.at);
         let names = if canvas.is_narrow() { 84.0 } else { 216.0 };
         let plot = Rect::between(rest.left + names, rest.top, rest.right() - 8.0, rest.bottom());
@@ -158,27 +167,21 @@ impl StartChart {
             axis.lane(canvas, lane, rest.take_top(pitch).inset(0.0, 2.5), false);
         }
         let Some(own) = &self.own else { return };
-        let row = rest.limit_height(34.0);
+        // The ring's label goes below the range.
+        rest.take_bottom(18.0);
+        let row = rest.limit_height(30.0);
         let ring = self
-            .unchanged
-            .filter(|at| *at != own.times[1])
-            .map(|at| (point(axis.x(at), row.center().y), live.time(at)));
+            .alternative
+            .filter(|(at, _)| *at != own.times[1])
+            .map(|(at, words)| (point(axis.x(at), row.center().y), format!("{} {words}", live.time(at))));
         if let Some((at, _)) = ring {
             canvas.reserve(Rect::around(at, 7.0));
         }
         axis.lane(canvas, own, row, true);
-        if let Some((at, time)) = ring {
-            canvas.circle("unchanged", at, 6.0).stroke(Color::Baseline, 2.0, 1.0);
-            let sides = [
-                Label::start(at.x + 12.0, at.y),
-                Label::end(at.x - 12.0, at.y),
-                Label::middle(at.x, row.bottom() + 12.0).nudged(),
-            ];
-            let text = format!("{time} without your changes");
-            canvas.first_label(
-                "unchanged",
-                sides.map(|label| label.size(TEXT).plain(&text, Color::Baseline)).into(),
-            );
+        if let Some((at, text)) = ring {
+            canvas.circle("alternative", at, 6.0).stroke(Color::Baseline, 2.0, 1.0);
+            let below = Label::middle(at.x, row.bottom() + 10.0).nudged();
+            canvas.label("alternative", below.size(TEXT).plain(&text, Color::Baseline));
         }
     }
 }

@@ -109,9 +109,16 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster, blockers: Option<&Bloc
     let reason = match blockers {
         Some(blockers) => {
             let nodes = switchyard_format::count(blockers.reservation.nodes.len() as u64, "node");
+            let slip = blockers.end_before(row.start.latest.bound()).map(|end| {
+                format!(
+                    " It has a reservation for {}, but that can slip when the scheduler replans.",
+                    live.time(end)
+                )
+            });
             format!(
-                "It needs room on {nodes}, where {} in its way.",
-                counted_are(blockers.jobs.len() as u64, "running job")
+                "It needs room on {nodes}, where {} in its way.{}",
+                counted_are(blockers.jobs.len() as u64, "running job"),
+                slip.unwrap_or_default()
             )
         }
         None => row.why.split_inclusive(". ").next().unwrap_or_default().to_owned(),
@@ -143,5 +150,16 @@ pub const fn try_label(change: &Change) -> &'static str {
         ChangeKind::Move => "Try this partition",
         ChangeKind::Reclaim => "Try reclaim",
         ChangeKind::Policy | ChangeKind::Drain | ChangeKind::Cancel | ChangeKind::Hold => "Try this change",
+    }
+}
+
+/// What follows a remedy's start time on the timeline.
+pub(super) const fn with_remedy(change: &Change) -> &'static str {
+    match change.0 {
+        ChangeKind::Resume => "with the nodes resumed",
+        ChangeKind::Top => "with top priority",
+        ChangeKind::Limit => "with a shorter limit",
+        ChangeKind::Move => "in the other partition",
+        _ => "with the suggested change",
     }
 }
