@@ -59,11 +59,7 @@ impl HallOverlay<'_, '_> {
             if age < PULSE_SECS {
                 self.redraw.wake();
             }
-            let text = pin
-                .number
-                .filter(|_| pin.text.is_empty())
-                .map_or(pin.text.clone(), |number| number.to_string());
-            painted.extend(overlay.pin(&pin, age, notes.min(2)).map(|rect| (text, rect)));
+            painted.extend(overlay.pin(&pin, age, notes.min(2)));
         }
         let is_close_up = scene.hardware.open.is_some() || scene.hardware.network.is_some();
         if free.width() >= SMALLEST.x

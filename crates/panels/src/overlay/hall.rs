@@ -17,14 +17,14 @@ pub const PULSE_SECS: f32 = 0.9;
 const BUTTON_HEIGHT: f32 = 24.0;
 
 impl Overlay {
-    /// Paints a pin that appeared `age` seconds ago, and returns its place. It has a name only if more than `reserved` labels are left.
-    pub fn pin(&mut self, pin: &Pin, age: f32, reserved: usize) -> Option<Rect> {
+    /// Paints a pin that appeared `age` seconds ago, and returns its text and place. It has a name only if more than `reserved` labels are left.
+    pub fn pin(&mut self, pin: &Pin, age: f32, reserved: usize) -> Option<(String, Rect)> {
         let (painter, free) = (self.painter.clone(), self.free);
         let foot = Some(pos2(pin.at.x, pin.at.y)).filter(|foot| free.contains(*foot))?;
         let colors = UiColours::of_context(painter.ctx());
         let has_name = !pin.text.is_empty() && self.remaining > reserved;
         let name = if has_name { pin.text.clone() } else { String::new() };
-        let text = painter.layout_no_wrap(name, strong_font(14.0), colors.text);
+        let text = painter.layout_no_wrap(name.clone(), strong_font(14.0), colors.text);
         let size = vec2(2.0 * RADIUS + if has_name { text.size().x + 13.0 } else { 0.0 }, 2.0 * RADIUS);
         // Near an edge, the head hangs below the node and the name goes to its left.
         let up = if foot.y - STEM - RADIUS < free.top() { STEM } else { -STEM };
@@ -83,7 +83,8 @@ impl Overlay {
             }
         }
         painter.galley(pos2(text_left, head.y - text.size().y / 2.0), text, colors.text);
-        Some(pill.union(Rect::from_center_size(foot, Vec2::splat(RADIUS))))
+        let shown = pin.number.filter(|_| !has_name).map_or(name, |number| number.to_string());
+        Some((shown, pill.union(Rect::from_center_size(foot, Vec2::splat(RADIUS)))))
     }
 
     /// A button that zooms in on a pod, which starts at the pod's front left corner. It is left out if it would cover anything.
