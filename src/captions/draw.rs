@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
-use switchyard_panels::{Overlay, hover_tag_ui, paint_job_letters};
+use switchyard_panels::{Overlay, hover_tag_ui};
 use switchyard_view::captions::{Focus, Note, Shot, inscribed_bounds, subject_bounds};
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
@@ -76,7 +76,6 @@ fn draw(
         return Ok(());
     }
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
-    let painter = ctx.layer_painter(egui::LayerId::background());
     let (scene, focus, lab) = (&scene.0, &captions.shown().focus, labs.view());
     let mut labeling = Labeling { overlay: Overlay::new(ctx, free), scene, sight: &sight };
     labeling.overlay.inscriptions(&inscriptions(scene, &sight));
@@ -108,7 +107,7 @@ fn draw(
             obstacles.extend(labeling.overlay.taken().chain(labeling.overlay.scenery.iter().copied()));
         }
     } else if scene.staging.has_queue_beside {
-        drawn.labels = paint_job_letters(&painter, free, &job_letters(scene, &sight));
+        drawn.labels = labeling.overlay.job_letters(&job_letters(scene, &sight));
     } else if let Some(lab) = lab {
         drawn.lab(&mut labeling, lab, &flights, free.height() >= ROOMY && !is_on_replicas);
     } else {

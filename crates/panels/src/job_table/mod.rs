@@ -1,12 +1,10 @@
 //! Lays out Jobs by hand: the table beside the rack, and the Gantt chart below both. A small page has no room for the rack.
 
-mod letters;
 mod table;
 
 use egui::{Context, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, vec2};
 use switchyard_view::scenes::TableView;
 
-pub use self::letters::{JobLetter, paint_job_letters};
 use crate::access::Accessible;
 use crate::control::{take_bottom, take_right, take_top};
 use crate::outbox::Outbox;

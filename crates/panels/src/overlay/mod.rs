@@ -4,6 +4,7 @@
 //! left out if it can't. At most three point at something. Plain names, such as those of racks and parts, come last.
 
 mod hall;
+mod letters;
 mod names;
 mod notes;
 mod placement;
@@ -12,6 +13,7 @@ use egui::{Context, Id, LayerId, Order, Painter, Rect};
 use switchyard_view::captions::Anchor;
 
 pub use self::hall::PULSE_SECS;
+pub use self::letters::JobLetter;
 pub use self::names::ScreenLabel;
 use self::placement::Slot;
 pub(crate) use self::placement::Surroundings;
