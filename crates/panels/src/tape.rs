@@ -2,7 +2,6 @@
 
 use egui::{Context, CornerRadius, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
-use switchyard_actions::mark::Mark;
 use switchyard_view::tape::TapeView;
 
 use crate::access;
@@ -68,13 +67,7 @@ fn paint_line(painter: &Painter, track: Rect, view: &TapeView, colors: &UiColour
         if (mark.at - earlier) * track.width() >= 12.0 {
             earlier = mark.at;
             painter.circle_filled(at(mark.at), 8.0, colors.panel);
-            if mark.mark == Mark::Switch {
-                let corners = [vec2(0.0, -5.0), vec2(5.0, 0.0), vec2(0.0, 5.0), vec2(-5.0, 0.0)];
-                let diamond = corners.map(|corner| at(mark.at) + corner).to_vec();
-                painter.add(egui::Shape::convex_polygon(diamond, colors.muted, Stroke::NONE));
-            } else {
-                paint_mark(painter, Rect::from_center_size(at(mark.at), vec2(11.0, 11.0)), mark.mark, colors);
-            }
+            paint_mark(painter, Rect::from_center_size(at(mark.at), vec2(11.0, 11.0)), mark.mark, colors);
         }
     }
     painter.circle_filled(at(view.shown), 6.0, if view.live { colors.text } else { colors.info });

@@ -2,6 +2,7 @@
 
 use egui::{Context, Frame, Rangef, Rect, Sense, Ui, vec2};
 use switchyard_actions::intent::{CutDirection, Intent};
+use switchyard_view::layout::home::corner_button;
 use switchyard_view::scenes::{Button, ButtonIcon, Choice, SceneControl, SceneView};
 
 use super::inputs::{menu_button_ui, segments_ui, slider_ui, stepper_ui, switch_ui};
@@ -155,11 +156,9 @@ fn partition_ui(ui: &Ui, button: &Button, mut cell: Rect, growth: f32, out: &mut
 
 /// Draws Add a job in the corner of the scene where the queue ends.
 pub(crate) fn add_job_area(ctx: &Context, free: Rect, out: &mut Outbox) {
-    // In a small scene, it keeps as far into the corner as it can, so that it doesn't hide the queue.
-    let (size, margin, growth) = match free.width() < 700.0 {
-        true => (vec2(80.0, 28.0), vec2(6.0, 9.0), 0.0),
-        false => (vec2(104.0, 34.0), vec2(24.0, 14.0), 1.0),
-    };
+    let [size, margin] = corner_button(free.width()).map(|lengths| vec2(lengths.x, lengths.y));
+    // Only the large button has room for its icon.
+    let growth = if size.x >= 100.0 { 1.0 } else { 0.0 };
     let rect = Rect::from_min_size(free.left_bottom() + vec2(margin.x, -size.y - margin.y), size);
     area(ctx, "add job", rect, Frame::NONE, |ui| button_ui(ui, &Button::ADD_JOB, rect, growth, out));
 }

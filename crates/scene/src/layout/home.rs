@@ -121,12 +121,24 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     views.find(|view| !reaches_corner_button(scene, view, free, canvas_height)).unwrap_or_else(|| fitted(0.7))
 }
 
+/// The size of Add a job, and its distance from the lower left corner of a scene this wide. In a small scene, it keeps as
+/// far into the corner as it can, so that it doesn't hide the queue.
+pub const fn corner_button(width: f32) -> [Vec2; 2] {
+    if width < 700.0 {
+        [Vec2::new(80.0, 28.0), Vec2::new(6.0, 9.0)]
+    } else {
+        [Vec2::new(104.0, 34.0), Vec2::new(24.0, 14.0)]
+    }
+}
+
 /// Whether Add a job would cover the first replica or the end of the queue.
 fn reaches_corner_button(scene: &SceneState, view: &View, free: Vec2, canvas_height: f32) -> bool {
     if !scene.staging.has_corner_button || scene.staging.hides_queue || scene.staging.is_hero {
         return false;
     }
-    let corner = if free.x < 700.0 { Vec2::new(100.0, 38.0) } else { Vec2::new(130.0, 48.0) };
+    let [size, margin] = corner_button(free.x);
+    // The last job reaches a little past the end of its lane.
+    let corner = size + margin.max(Vec2::new(20.0, 10.0));
     let sight = Sight::within(camera_reach(scene), view, free.with_y(canvas_height), free / 2.0);
     let replica = scene.replicas.first().map(|_| row_pose(scene, 0.0).world(REPLICA * vec3(-0.5, 0.0, 0.5)));
     let mut points =
