@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::intent::{FullPage, ImportIntent};
 use switchyard_engine::import::{Answer, Request};
@@ -13,6 +12,7 @@ use switchyard_view::scenes::files::FilesScene;
 use crate::app::AppSystems;
 use crate::browser::Browser;
 use crate::camera::LookAt;
+use crate::clock::Instant;
 use crate::driver::{Reading, Simulation, offer_file};
 use crate::labs::fetch;
 use crate::panels::Page;

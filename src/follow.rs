@@ -3,7 +3,6 @@
 //! The driver parks the visitor's timeline and shows another. Any intent that does more than watch brings the parked
 //! one back first, so links, labs and exports only see the visitor's run.
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, ScriptIntent, Tab};
 use switchyard_sim::LateStart;
@@ -11,6 +10,7 @@ use switchyard_view::captions::Caption;
 use switchyard_view::script::Follow;
 
 use crate::app::AppSystems;
+use crate::clock::Instant;
 use crate::driver::{Notice, Simulation};
 use crate::intents::IntentMessage;
 use crate::panels::Page;

@@ -27,6 +27,8 @@ mod modules {
     pub(crate) mod camera;
     pub(crate) mod captions;
     pub(crate) mod classroom;
+    #[cfg_attr(not(target_arch = "wasm32"), path = "tests/clock.rs")]
+    pub(crate) mod clock;
     pub(crate) mod compare;
     pub(crate) mod driver;
     pub(crate) mod export;

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_view::scenes::{Run, SceneViewer};
 
+use crate::clock::Instant;
 use crate::driver::{FrameCost, Simulation};
 use crate::modes::Lesson;
 use crate::panels::Page;

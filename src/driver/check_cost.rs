@@ -1,9 +1,9 @@
 //! Measures the cost of invariant checking by periodically running two copies of the world, with and without checks.
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 
 use super::Simulation;
+use crate::clock::Instant;
 
 /// Seconds between measurements.
 const EVERY_SECS: f32 = 20.0;

@@ -1,10 +1,10 @@
 //! Times each frame for the simulation's [`Budget`].
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use bevy::time::TimeSystems;
 
 use super::budget::Budget;
+use crate::clock::Instant;
 use crate::render::Painting;
 
 /// The budget per frame during a seek. While the visitor waits for a seek, getting there matters more than the frame rate.

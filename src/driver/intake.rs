@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bevy::ecs::system::SystemParam;
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::intent::{CompareIntent, ImportIntent, Intent, Tab};
 use switchyard_actions::intent_error::IntentError;
@@ -23,6 +22,7 @@ use super::new_run::{self, Start};
 use super::reading::Reading;
 use super::{Notice, Simulation};
 use crate::browser::{Browser, Command};
+use crate::clock::Instant;
 use crate::idle::request_frames;
 use crate::intents::IntentMessage;
 use crate::labs::DroppedLab;

@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_model::{SimDuration, SimTime};
@@ -14,6 +13,7 @@ use switchyard_view::slow_motion::{SlowMotion, next_fault};
 use super::frame::FrameCost;
 use super::{MemoryWatch, Notice, Simulation};
 use crate::app::InSight;
+use crate::clock::Instant;
 use crate::export::Studio;
 use crate::modes::Lesson;
 use crate::panels::Page;

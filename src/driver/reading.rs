@@ -1,12 +1,12 @@
 //! Has a worker read files, and receives its jobs a few at a time so that frames stay short.
 
-use bevy::platform::time::Instant;
 use switchyard_engine::import::{Answer, Reader, Receiver, Request};
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::Error;
 use switchyard_view::import::progress_label;
 
 use crate::browser::Browser;
+use crate::clock::Instant;
 use crate::worker::Worker;
 
 /// A file read in a web worker. Dropping this cancels the request.

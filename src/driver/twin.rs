@@ -1,11 +1,11 @@
 //! Keeps the second world of a scene level with the main run.
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::scenes::OpenScene;
 use switchyard_actions::twin::Twin;
 
 use super::{FrameCost, Simulation};
+use crate::clock::Instant;
 use crate::export::Studio;
 use crate::redraw::RedrawState;
 

@@ -4,7 +4,6 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use bevy::platform::time::Instant;
 use bevy::prelude::default;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_SEED;
@@ -17,6 +16,7 @@ use switchyard_view::now::EXAMPLE;
 
 use super::address;
 use crate::browser::{Browser, LoadError};
+use crate::clock::Instant;
 use crate::driver::{MemoryWatch, Purpose, Simulation};
 use crate::labs::Labs;
 

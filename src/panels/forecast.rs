@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 
+use crate::clock::Instant;
 use crate::driver::Simulation;
 use crate::redraw::RedrawState;
 

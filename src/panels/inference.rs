@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::intent::Tab;
 use switchyard_view::inference::Outlook;
 
 use super::Page;
 use super::forecast::ForecastSteps;
+use crate::clock::Instant;
 use crate::driver::Simulation;
 use crate::redraw::RedrawState;
 

@@ -193,3 +193,15 @@ fn the_label_of_a_draining_node_keeps_off_the_dead_ones_around_it() {
     visit.press(Intent::Pause);
     visit.check_every_size();
 }
+
+#[test]
+fn frames_that_run_out_of_time_are_the_same_in_every_visit() {
+    let steps = || {
+        let mut visit = Visit::open("v=1&scene=cluster");
+        visit.press(Intent::GoTo { secs: 86_400.0 });
+        visit.wait(3);
+        assert!(visit.app.simulation().playback.goal.is_some());
+        visit.app.simulation().world().steps()
+    };
+    assert_eq!(steps(), steps());
+}

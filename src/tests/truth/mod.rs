@@ -55,6 +55,7 @@ struct Visit {
 
 impl Visit {
     fn open(link: &str) -> Self {
+        crate::clock::use_fixed_steps();
         let browser = FakeBrowser::default();
         browser.contents().address = format!("{link}&paused=1");
         let mut app = TestApp::in_browser(browser);
