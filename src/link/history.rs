@@ -51,7 +51,7 @@ impl Place {
             Place::Cluster => scene.filter(|scene| *scene != Scene::HOME).map_or("", Scene::title).to_owned(),
             Place::Page(page) => page.title().to_owned(),
             Place::Lesson(title) => title.clone(),
-            Place::Presenter(Presentation::Menu) => "Presenter view".to_owned(),
+            Place::Presenter(Presentation::Menu) => "Present".to_owned(),
             Place::Presenter(Presentation::Demonstration(index)) => {
                 format!("{} demo", DEMONSTRATIONS[*index].0)
             }

@@ -24,7 +24,7 @@ fn each_place_adds_one_entry_and_steps_add_none() {
         (Intent::Lab(LabIntent::Open("mig".to_owned())), 3, "MIG"),
         (Intent::ShowPage(Some(FullPage::Scenes)), 4, "Scenes"),
         (Intent::OpenScene(Scene::Quotas), 5, "Kubernetes quotas"),
-        (Intent::ToggleProjector, 6, "Presenter view"),
+        (Intent::ToggleProjector, 6, "Present"),
     ] {
         app.act([intent.clone()]);
         assert_eq!(settle(&mut app), (entries, title.to_owned()), "{intent:?}");

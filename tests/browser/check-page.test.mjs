@@ -40,7 +40,7 @@ test('the check fails the one scene that a device doesn’t draw, and sends noth
     });
   });
   assert.deepEqual(report.match(/^(PASS|FAIL|SKIP)/gm)?.join(' '), 'PASS PASS FAIL PASS PASS PASS PASS PASS', report);
-  assert.match(report, /Graphics: .*SwiftShader.*version \d.*Data hall: \d+ fps/s);
+  assert.match(report, /Graphics: .*SwiftShader.*version \d.*16,384 GPUs: \d+ fps/s);
 });
 
 test('without WebGL2 the check still gives a report', async (t) => {

@@ -109,12 +109,12 @@ test('a demonstration plays from its address, and Back undoes it', async (t) => 
   await arrive(visited, 'Leader election demo', /present=election$/);
   await visited.untilCaption(/is down/);
   await visited.press('Back');
-  await arrive(visited, 'Presenter view', /present=menu$/);
+  await arrive(visited, 'Present', /present=menu$/);
   await visited.press('Node failure');
   await arrive(visited, 'Node failure demo', /present=node-failure$/);
   assert.doesNotMatch(visited.page.url(), /crash/);
   await go(visited, -1);
-  await arrive(visited, 'Presenter view', /present=menu$/);
+  await arrive(visited, 'Present', /present=menu$/);
   await visited.until('a healthy cluster', (state) => state.nodes.every((node) => node.up));
   assertNoErrors(visited);
 });

@@ -160,7 +160,7 @@ fn buttons_ui(ui: &Ui, changes: &Changes, row: Rect, out: &mut Outbox) -> Vec<Re
 
 /// Says what the dashed lines are, and opens the choice of runs.
 pub(crate) fn key_ui(ui: &Ui, view: &PageView, mut rect: Rect, out: &mut Outbox) {
-    let progress = view.baseline_progress.map(|percent| format!("Simulating the other run: {percent}%"));
+    let progress = view.baseline_progress.map(|percent| format!("Computing the comparison: {percent}%"));
     let Some(legend) = view.metrics.legend.as_ref().or(progress.as_ref()) else { return };
     let colors = UiColours::of(ui);
     let button = Control::new(legend, Look::Quiet).label("").show(

@@ -85,7 +85,7 @@ pub fn inside_node(world: &World, node: NodeId, has_touch: bool) -> Caption {
     let power = if has_power(world, thing) {
         Offer::new("Kill node", Intent::Kill(thing))
     } else {
-        Offer::new("Restart node", Intent::Restart(thing))
+        Offer::new("Repair node", Intent::Restart(thing))
     };
     let keys = if has_touch { "" } else { " Q selects the next part." };
     let hint = format!("{click} a part to see what it does, or to break it.{keys}");

@@ -60,7 +60,8 @@ fn restore_quorum(world: &World) -> Option<Offer> {
 
 fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(String, Intent)> {
     let restart = |thing, name: &str| {
-        (!has_power(world, thing)).then(|| (format!("Restart {name}"), Intent::Restart(thing)))
+        let verb = if matches!(thing, Thing::Node(_)) { "Repair" } else { "Restart" };
+        (!has_power(world, thing)).then(|| (format!("{verb} {name}"), Intent::Restart(thing)))
     };
     match command {
         Command::CrashNode(node) if is_last_action && nodes_down(world).count() == 1 => {

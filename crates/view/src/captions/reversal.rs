@@ -10,20 +10,20 @@ use crate::situation::{Comparison, Reversal};
 pub(super) fn explain(action: &Command, comparison: &Comparison) -> Option<String> {
     let [with_backfill, with_fault] = match comparison.reversal? {
         Reversal::Unaccepted => [
-            "more jobs were pending because the other run hadn't accepted all of them yet",
+            "more jobs were pending because the run without backfill hadn't accepted all of them yet",
             "fewer jobs were pending only because the control plane hadn't accepted the new ones",
         ],
         Reversal::Failed => [
-            "more jobs were pending because some had failed in the other run instead",
+            "more jobs were pending because some would have failed without backfill",
             "fewer jobs were pending only because more had failed",
         ],
         Reversal::Reordered => [
             "more jobs were pending because jobs had started in a different order",
-            "fewer jobs were pending than in the other run because they started in a different order",
+            "fewer jobs were pending only because they started in a different order",
         ],
         Reversal::LateJobs => [
-            "utilization was lower because jobs had finished earlier than in the other run",
-            "utilization was higher than in the other run because delayed jobs were still running",
+            "utilization was lower because jobs had finished earlier than they would without backfill",
+            "utilization was higher only because delayed jobs were still running",
         ],
         Reversal::EarlyJobs => [
             "utilization was lower because jobs started in a different order and packed less tightly",
@@ -31,7 +31,7 @@ pub(super) fn explain(action: &Command, comparison: &Comparison) -> Option<Strin
         ],
         Reversal::Stalled => [
             "utilization was lower because a job was stuck",
-            "utilization was higher because a job was stuck in the other run",
+            "utilization was higher because a job would otherwise have been stuck",
         ],
     };
     let why = if *action == Command::SetBackfill(true) { with_backfill } else { with_fault };

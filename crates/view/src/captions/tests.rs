@@ -69,7 +69,7 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
     let stuck = told(&world);
     insta::assert_snapshot!(stuck.title, @"Node n2 is down, and all 24 GPUs of job 2 are stuck.");
     assert!(stuck.body.contains("waits 20 s for its lease"), "{}", stuck.body);
-    assert_eq!(labels(&stuck), ["Restart node", "Undo"]);
+    assert_eq!(labels(&stuck), ["Repair node", "Undo"]);
     assert_eq!(stuck.cost.unwrap().value, "11.9");
 
     pass(&mut world, 60);

@@ -101,7 +101,7 @@ pub(super) fn lead(loans: &Loans<'_>, may_advise: bool) -> Lead {
         lead.number.about =
             "The age of the oldest job that has been admitted, but whose pods don't all fit on nodes yet.";
         lead.explanation = format!(
-            "{} has quota for {}, but too few nodes have room for its pods. Quota counts GPUs, wherever they are.",
+            "{} has quota for {}, but too few nodes have room for its pods. Quota doesn't ensure that free GPUs share a node.",
             world.names().job_title(job.spec.id),
             counted(job.spec.shape.total().gpus.into(), "GPU")
         );
