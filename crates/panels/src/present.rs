@@ -118,11 +118,7 @@ pub fn blank_ui(ctx: &Context, out: &mut Outbox) {
 fn sentence_ui(ui: &Ui, view: &PageView, caption: &Caption, is_narrow: bool) {
     let (is_whole, is_close_up) = (view.scene.presents_whole_caption, view.breadcrumb.is_close_up);
     let band = ui.max_rect();
-    let (middle, side) = if is_narrow {
-        (band.top() + 24.0, 12.0)
-    } else {
-        (band.center().y, if is_whole || is_close_up { 140.0 } else { 80.0 })
-    };
+    let (middle, side) = (band.top() + 22.0, if is_narrow { 12.0 } else { 24.0 });
     // A slide's supporting line is its subject. That of other captions is too long for the back row.
     let subject = if caption.topic == Topic::LabStep { &caption.body } else { "" };
     let sentence = if caption.title.is_empty() { &caption.body } else { &caption.title };
@@ -132,13 +128,26 @@ fn sentence_ui(ui: &Ui, view: &PageView, caption: &Caption, is_narrow: bool) {
     )
     .with(is_whole.then(|| text("p.muted", &caption.body)));
     html::show(ui, "caption", band.shrink2(vec2(side, 4.0)), slide);
-    let row = Rect::from_x_y_ranges(band.left() + 24.0..=band.right() - 8.0, middle - 22.0..=middle + 22.0);
+    let row = Rect::from_x_y_ranges(band.left() + side..=band.right() - 8.0, middle - 22.0..=middle + 22.0);
     let can_undo = is_whole && !caption.offers.is_empty();
     let undo = can_undo.then(|| text("button.quiet", "Undo").sends(&Intent::Undo).repeats());
     let exit = text("button.quiet", "Exit").sends(&Intent::ToggleProjector);
     let zoom_out = is_close_up.then(|| text("button.quiet", "Zoom out").sends(&Intent::Home));
-    let home = group("div.breadcrumb", (view.state.controls == Controls::Full).then(home_link));
+    let home = breadcrumb(view, band.width() >= 1_100.0);
     html::show(ui, "header", row, group("div.masthead", [home]).with(undo.or(zoom_out)).with([exit]));
+}
+
+/// The slide's subject shares this row, so only a wide page also names the scene.
+fn breadcrumb(view: &PageView, is_wide: bool) -> html::Element {
+    if view.state.controls != Controls::Full {
+        return text("div.breadcrumb", "");
+    }
+    let scene = is_wide.then(|| text("button", &view.breadcrumb.run_name).sends(&Intent::ToggleProjector));
+    let here = text("button", "Present").sends(&Intent::Home).set("aria-current", "location");
+    group("nav.breadcrumb", [home_link()])
+        .with(scene.into_iter().chain([here]).map(|link| group("span", [link])))
+        .set("aria-label", "Breadcrumb")
+        .set("--room", "300px")
 }
 
 fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox) {
