@@ -51,7 +51,7 @@ fn leading_cost(view: &MetricsView) -> Option<&Cost> {
 
 fn row_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
     let (room, view) = (ui.max_rect(), &page.metrics);
-    let mut rest = room.shrink2(vec2(16.0, 2.0));
+    let mut rest = room.shrink2(vec2(if room.width() < 320.0 { 6.0 } else { 16.0 }, 2.0));
     if room.width() >= WIDE_ROW && room.height() >= 80.0 {
         let card = Rect::from_min_max(room.min + vec2(20.0, 0.0), room.max - vec2(14.0, 12.0));
         paint_card(ui, card);
@@ -62,9 +62,11 @@ fn row_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
     if let Some(cost) = cost.filter(|_| rest.width() >= 700.0) {
         cost_ui(ui, cost, take_left(&mut rest, 190.0), 26.0);
     }
-    let width = (rest.width() - 16.0) / 2.0;
-    inline_metric_ui(ui, &view.pending, &view.other, take_left(&mut rest, width - 8.0));
-    inline_metric_ui(ui, &view.utilization, &view.other, take_right(&mut rest, width + 8.0));
+    // A wide gap shows which number each chart belongs to.
+    let gap = ((rest.width() - 280.0) / 12.0).clamp(4.0, 40.0);
+    let width = (rest.width() - gap) / 2.0;
+    inline_metric_ui(ui, &view.pending, &view.other, take_left(&mut rest, width - 6.0));
+    inline_metric_ui(ui, &view.utilization, &view.other, take_right(&mut rest, width + 6.0));
     if let Some(cell) = changes {
         ui.painter().vline(
             cell.left() + 12.0,
@@ -146,7 +148,11 @@ pub(crate) fn charts_ui(ui: &Ui, view: &MetricsView, mut rest: Rect) {
 /// A metric with its chart on the right. The other run's value goes below both if there is a line for it.
 fn inline_metric_ui(ui: &Ui, metric: &Metric, other: &str, mut rect: Rect) {
     let below = (rect.height() >= 66.0).then(|| take_bottom(&mut rect, 19.0));
-    let words = if below.is_some() { 96.0 } else { (0.6 * rect.width()).clamp(164.0, 240.0) };
+    let words = if below.is_some() {
+        text_width(ui, &metric.label, medium_font(14.0)) + 4.0
+    } else {
+        (0.6 * rect.width()).clamp(164.0, 240.0)
+    };
     let (text, chart) = rect.split_left_right_at_x(rect.right().min(rect.left() + words));
     let value = paint_metric(ui, metric, other, text, if rect.height() >= 48.0 { 26.0 } else { 20.0 });
     let beside = Rect::from_min_max(pos2(value.right() + 8.0, rect.top() + 18.0), text.max);
