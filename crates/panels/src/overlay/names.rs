@@ -116,7 +116,8 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
         LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
         LabelKind::More | LabelKind::Services | LabelKind::Circled => centered.translate(vec2(
             (free.left() + 4.0 - centered.left()).max(0.0) + (free.right() - 4.0 - centered.right()).min(0.0),
-            0.0,
+            // The circles reach below their jobs.
+            if kind == LabelKind::Circled { 5.0 } else { 0.0 },
         )),
         LabelKind::Position => centered.expand2(vec2(3.0, 0.0)),
         LabelKind::Part | LabelKind::Rack | LabelKind::Head | LabelKind::Majority | LabelKind::Minority => {
@@ -129,10 +130,12 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
         }
     };
     // The queue's labels are close to the bottom edge and the timeline, so they may move up a little.
+    // On a narrow page, the timeline is further down, beside the clock.
+    let margin = if painter.ctx().content_rect().width() < 600.0 { 0.0 } else { 10.0 };
     let lifts = 0..=9_u8;
     let rect = lifts
         .map(|step| rect.translate(vec2(0.0, -2.0 * f32::from(step))))
-        .find(|rect| rect.bottom() <= free.bottom() - 10.0)?;
+        .find(|rect| rect.bottom() <= free.bottom() - margin)?;
     // These belong on or right next to their subjects.
     let is_attached = matches!(
         kind,

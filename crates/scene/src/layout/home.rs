@@ -292,6 +292,7 @@ fn cluster_points(scene: &SceneState) -> Vec<Vec3> {
         // From the labels to the right of the rack to the first few jobs.
         points.extend([-2.0, 1.8].map(|along| Lane::of(scene).pose(along).at));
     } else if !scene.staging.hides_queue {
+        points.extend(super::labels::score_room(scene));
         points.extend(
             [-0.6, lane::LENGTH / 2.0, lane::LENGTH]
                 .map(|along| Lane::of(scene).pose(along).world(Vec3::Z * 0.7 * lane::DEPTH)),

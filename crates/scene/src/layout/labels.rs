@@ -149,6 +149,11 @@ fn below_lane(scene: &SceneState, along: f32) -> Vec3 {
     Lane::of(scene).pose(along).world(BEFORE_LANE - Vec3::Y * (0.08 + 0.6 * clearance(scene)))
 }
 
+/// A point that the camera has to include, so that a script's scores fit below their jobs.
+pub(super) fn score_room(scene: &SceneState) -> Option<Vec3> {
+    (!scene.scores.is_empty()).then(|| below_lane(scene, 0.0) - Vec3::Y * (0.25 + 2.0 * clearance(scene)))
+}
+
 /// The labels of the first screen, which also name the parts of the scene.
 pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
     let (mut out, hall) = (state_labels(scene), Hall::of(scene.racks.len()));
@@ -360,8 +365,10 @@ fn service_name(scene: &SceneState, service: &Service) -> Label {
 /// Each pending job's place in the queue, or its priority if a script gives it one.
 pub fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
     let blocks = lane_blocks(scene);
+    // Scores appear beside the editor, where the scene is small.
+    let below = BEFORE_LANE - Vec3::Y * if scene.scores.is_empty() { 0.0 } else { 0.1 + clearance(scene) };
     for (i, block) in blocks.iter().enumerate() {
-        let at = block.pose.world(BEFORE_LANE);
+        let at = block.pose.world(below);
         let kind = if i == 0 { LabelKind::Head } else { LabelKind::Position };
         // The largest jobs all look the same size.
         let wide = scene
@@ -380,7 +387,7 @@ pub fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
         out.push(Label::new(at, text, kind).of(Thing::Job(block.job)));
     }
     if !scene.scores.is_empty() {
-        let beside = Lane::of(scene).pose(-0.05).world(BEFORE_LANE);
+        let beside = Lane::of(scene).pose(-0.3).world(below);
         out.push(Label::new(beside, "priority(job)", LabelKind::Aside));
     }
 }
