@@ -35,7 +35,7 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
     if is_beside {
         room = take_left(free, (0.37 * size.x).clamp(350.0, 600.0).round());
     } else if files.preview.is_some() {
-        room = take_bottom(free, (0.62 * size.y).round());
+        room = take_bottom(free, (0.48 * size.y).round());
     }
     if room != *free {
         preview_ui(ctx, files, free);
@@ -69,10 +69,13 @@ fn preview_ui(ctx: &Context, files: &FilesScene, free: &mut Rect) {
     let room = *free;
     let (frame, content) = if let Some(preview) = &files.preview {
         take_top(free, 30.0);
-        take_bottom(free, 30.0);
+        // An upright page leaves out the queue, so that the racks can be larger.
+        let has_queue = ctx.content_rect().aspect_ratio() >= 1.0;
+        take_bottom(free, if has_queue { 30.0 } else { 0.0 });
         (
             Frame::NONE,
-            group("div.preview-labels", [text("p", &preview.cluster_label), text("p", &preview.queue_label)]),
+            group("div.preview-labels", [text("p", &preview.cluster_label)])
+                .with(has_queue.then(|| text("p", &preview.queue_label))),
         )
     } else {
         let hint = if files.list.offers.is_empty() { "Your cluster will appear here." } else { "" };

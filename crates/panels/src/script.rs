@@ -82,7 +82,9 @@ pub(crate) fn editor_ui(
             area(ctx, "strip", take_bottom(free, height), frame, |_| {});
             room.corner = Some(free.size());
         } else {
-            covered = take_bottom(free, (0.72 * size.y).round());
+            // A tall phone has room for two rows of racks, because the editor fills its screen during typing.
+            let share = if size.y >= 560.0 && has_bar { 0.38 } else { 0.72 };
+            covered = take_bottom(free, (share * size.y).round());
             room.rect = covered;
         }
     }

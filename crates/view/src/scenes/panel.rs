@@ -40,6 +40,8 @@ impl ScenePanel {
         match self {
             ScenePanel::Files(_) | ScenePanel::SnapshotHelp => Staging {
                 hides_replicas: true,
+                hides_queue: staging.is_portrait,
+                stacks_racks: staging.is_portrait && staging.is_narrow,
                 is_portrait: staging.is_portrait,
                 is_narrow: staging.is_narrow,
                 ..Staging::default()
@@ -50,7 +52,9 @@ impl ScenePanel {
                 let selected_job = staging.selected_job.filter(|_| forecast.forecast.row().is_none());
                 Staging { spotlight, selected_job, lights_reserved_nodes: spotlight.is_some(), ..staging }
             }
-            ScenePanel::Editor => Staging { hides_replicas: !staging.hides_queue, ..staging },
+            ScenePanel::Editor => {
+                Staging { hides_replicas: !staging.hides_queue, has_corner_button: false, ..staging }
+            }
         }
     }
 }
