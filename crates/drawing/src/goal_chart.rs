@@ -123,7 +123,10 @@ pub fn histogram(canvas: &mut Canvas, title: &str, step: f64, counts: &[u32], go
         canvas.label("goal", plot.x_label(secs).bold(text, Color::Good));
     }
     let corners = [Label::start(area.left, y), Label::end(area.right(), y)];
-    canvas.first_label("title", corners.map(|label| label.plain(title, Color::Muted)).into());
+    canvas.first_label(
+        "title",
+        corners.map(|label| label.size(canvas.tick_font).plain(title, Color::Muted)).into(),
+    );
     plot.draw_axes(canvas);
 }
 

@@ -31,7 +31,7 @@ fn tall_height(card: &StepCard) -> f32 {
 
 fn bottleneck(ctx: &Context, card: &StepCard, width: f32) -> Option<Arc<Galley>> {
     let text = card.bottleneck.clone()?;
-    Some(ctx.fonts_mut(|fonts| fonts.layout(text, FontId::proportional(13.0), Color32::PLACEHOLDER, width)))
+    Some(ctx.fonts_mut(|fonts| fonts.layout(text, FontId::proportional(14.0), Color32::PLACEHOLDER, width)))
 }
 
 /// The height of the card's tallest layout that fits in `room`.
@@ -65,20 +65,20 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StepCard, color: Color32) {
         } else {
             paint_text(
                 ui,
-                take_left(&mut cell, 90.0),
+                take_left(&mut cell, 104.0),
                 Align2::LEFT_CENTER,
                 row.label,
-                medium_font(12.0),
+                medium_font(14.0),
                 colors.text,
             );
         }
-        let time = take_right(&mut cell, if is_tall { 64.0 } else { 52.0 });
+        let time = take_right(&mut cell, if is_tall { 64.0 } else { 56.0 });
         paint_text(
             ui,
             time,
             Align2::RIGHT_CENTER,
             &row.time,
-            strong_font(if is_tall { 16.0 } else { 13.0 }),
+            strong_font(if is_tall { 16.0 } else { 14.0 }),
             colors.text,
         );
         bar(

@@ -26,7 +26,7 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
         strong_font(if top.width() < 500.0 { 14.0 } else { 16.0 }),
         colors.text,
     );
-    if title.right() + 16.0 + text_width(ui, &card.figures, FontId::proportional(13.0)) < top.right() {
+    if title.right() + 16.0 + text_width(ui, &card.figures, FontId::proportional(14.0)) < top.right() {
         paint_note(ui, top, Align2::RIGHT_CENTER, &card.figures);
     }
     let (above, bar, below) = (take_top(&mut rest, 20.0), take_top(&mut rest, 21.0), rest);
@@ -69,11 +69,11 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
 
 /// Centers a label on `x` within `row`, unless another one is there.
 fn put(ui: &Ui, row: Rect, x: f32, text: &str, ink: Color32, taken: &mut Vec<Rect>) {
-    let width = text_width(ui, text, medium_font(12.0)) + 1.0;
+    let width = text_width(ui, text, medium_font(14.0)) + 1.0;
     let left = (x - width / 2.0).min(row.right() - width).max(row.left());
     let rect = Rect::from_x_y_ranges(left..=left + width, row.y_range());
     if taken.iter().all(|other| !other.expand(6.0).intersects(rect)) {
-        taken.push(paint_text(ui, rect, Align2::CENTER_CENTER, text, medium_font(12.0), ink));
+        taken.push(paint_text(ui, rect, Align2::CENTER_CENTER, text, medium_font(14.0), ink));
     }
 }
 
@@ -84,7 +84,7 @@ fn label_segment(ui: &Ui, rect: Rect, segment: &Segment, color: Color32) {
         StretchKind::Checkpoint | StretchKind::Restart | StretchKind::Lost => return,
         _ => UiColours::of(ui).muted,
     };
-    if text_width(ui, &segment.label, medium_font(12.0)) + 8.0 <= rect.width() {
-        paint_text(ui, rect, Align2::CENTER_CENTER, &segment.label, medium_font(12.0), ink);
+    if text_width(ui, &segment.label, medium_font(14.0)) + 8.0 <= rect.width() {
+        paint_text(ui, rect, Align2::CENTER_CENTER, &segment.label, medium_font(14.0), ink);
     }
 }

@@ -15,7 +15,11 @@ pub(crate) fn chart(ctx: &Context, name: &str, draw: &dyn Fn(Canvas) -> Vec<Elem
         let (width, height) = size.split_once(' ')?;
         Some(Rect::new(0.0, 0.0, width.parse().ok()?, height.parse().ok()?))
     });
-    let contents = bounds.map(|bounds| draw(Canvas::new(bounds, STRETCH))).unwrap_or_default();
+    let contents = bounds.map_or_else(Vec::new, |bounds| {
+        let mut canvas = Canvas::new(bounds, STRETCH);
+        canvas.tick_font = crate::control::SMALLEST_TEXT.into();
+        draw(canvas)
+    });
     group("div.drawing", contents).set("data-key", name).set("data-measures", name)
 }
 

@@ -124,7 +124,7 @@ fn draw_curve(
     chart.draw(&mut canvas, &plot);
     // The chosen point gets its label first, and the others where there is room.
     if let Some(chosen) = curve.chosen.and_then(|index| points.get(index)) {
-        canvas.label("chosen", plot.x_label(chosen.setting).size(13.0).bold(&chosen.label, Color::Leader));
+        canvas.label("chosen", plot.x_label(chosen.setting).bold(&chosen.label, Color::Leader));
         canvas
             .circle("chosen", plot.point((chosen.setting, chosen.value)), 7.0)
             .fill(Color::Now, 1.0)

@@ -7,10 +7,11 @@ use switchyard_view::replay_check::{Chart, Outage, Period};
 use super::chart::Selection;
 use crate::html::{self, Element};
 
-const AXIS_WIDTH: f64 = 56.0;
+const TEXT: f64 = 14.0;
+const AXIS_WIDTH: f64 = 62.0;
 /// The room above the curves for the labels of outages.
 const LABELS_HEIGHT: f64 = 40.0;
-const LABEL_WIDTH: f64 = 96.0;
+const LABEL_WIDTH: f64 = 110.0;
 /// A shorter outage is only a tick at the top, unless it is labeled or selected.
 const NARROWEST_BAND: f64 = 6.0;
 
@@ -18,7 +19,7 @@ const NARROWEST_BAND: f64 = 6.0;
 pub(super) fn waits(ctx: &Context, mut canvas: Canvas, chart: &Chart, selection: &Selection) -> Vec<Element> {
     let top = if chart.outages.is_empty() { 8.0 } else { LABELS_HEIGHT };
     let area = Rect::between(AXIS_WIDTH, top, canvas.bounds.width, canvas.bounds.height - 26.0);
-    let plot = Plot::new(area, chart.x_axis.clone(), chart.y_axis.clone());
+    let plot = Plot::new(area, chart.x_axis.clone(), chart.y_axis.clone()).with_font(TEXT);
     let (mut parts, step) = (Vec::new(), f64::from(chart.step) * area.width);
     for (index, period) in chart.periods.iter().enumerate() {
         let column = Rect::new(plot.x(period.x.into()) - step / 2.0, top, step, area.height);
@@ -76,11 +77,11 @@ fn draw_outage(
         canvas.rect("outage", rect, 0.0).fill(color, 0.8);
     }
     if is_labeled {
-        let line = |y| Label::start(rect.right() + 6.0, y).halo();
-        canvas.label("dates", line(7.0).bold(&outage.dates, Color::Muted));
+        let line = |y| Label::start(rect.right() + 6.0, y).size(TEXT).halo();
+        canvas.label("dates", line(8.0).bold(&outage.dates, Color::Muted));
         canvas.label(
             "length",
-            line(21.0).plain(if is_excluded { "Excluded" } else { &outage.length }, Color::Muted),
+            line(24.0).plain(if is_excluded { "Excluded" } else { &outage.length }, Color::Muted),
         );
     }
     rect
@@ -88,11 +89,11 @@ fn draw_outage(
 
 fn draw_miss(canvas: &mut Canvas, plot: &Plot, chart: &Chart) {
     let Some(miss) = &chart.miss else { return };
-    let width = canvas.text_width(miss.words, 13.0, false) + 6.0;
+    let width = canvas.text_width(miss.words, TEXT, false) + 6.0;
     let place = chart.note_place((width / plot.area.width) as f32, (28.0 / plot.area.height) as f32);
     let (Some((x, y)), Some(peak)) = (place, chart.periods.get(miss.worst)) else { return };
     let corner = plot.point((x.into(), y.into()));
-    let label = Label::middle(corner.x + width / 2.0, corner.y - 9.0).size(13.0).halo();
+    let label = Label::middle(corner.x + width / 2.0, corner.y - 9.0).size(TEXT).halo();
     let Some(note) = canvas.label("miss", label.plain(miss.words, Color::Failed)) else { return };
     let dot = plot.point((peak.x.into(), peak.recorded.midpoint(peak.replayed.unwrap_or(0.0)).into()));
     let bend = point(dot.x, note.center().y);
@@ -107,8 +108,8 @@ pub(super) fn errors(mut canvas: Canvas, chart: &Chart, selected: Option<usize>)
     let x = |period: &Period| band.left + f64::from(period.x) * band.width;
     canvas.rect("tolerance", band, 0.0).fill(Color::Muted, 0.1);
     canvas.line("zero", &[point(band.left, y(0.0)), point(width, y(0.0))]).stroke(Color::Muted, 1.0, 0.3);
-    for (edge, words) in [(band.top, "+20%"), (band.bottom(), "-20%")] {
-        canvas.label("tolerance", Label::end(band.left - 7.0, edge).plain(words, Color::Muted));
+    for (edge, words) in [(band.top.min(y(0.0) - 8.0), "+20%"), (band.bottom().max(y(0.0) + 8.0), "-20%")] {
+        canvas.label("tolerance", Label::end(band.left - 7.0, edge).size(TEXT).plain(words, Color::Muted));
     }
     let half = (f64::from(chart.step) * band.width * 0.32).clamp(0.5, 14.0);
     for (index, period) in chart.periods.iter().enumerate() {
@@ -128,7 +129,7 @@ pub(super) fn errors(mut canvas: Canvas, chart: &Chart, selected: Option<usize>)
     }
     if let Some(worst) = chart.miss.as_ref().and_then(|miss| chart.periods.get(miss.worst)) {
         // The label goes on the side of the axis that its own bar leaves free.
-        let label = Label::middle(x(worst), y(-0.66_f32.copysign(worst.bar))).size(13.0).nudged();
+        let label = Label::middle(x(worst), y(-0.66_f32.copysign(worst.bar))).size(TEXT).nudged();
         canvas.label("worst", label.bold(&worst.error, Color::Failed));
     }
     canvas

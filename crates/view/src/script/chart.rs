@@ -32,6 +32,7 @@ struct Request {
 pub fn draw_chart(request: &str) -> Option<String> {
     let request: Request = serde_json::from_str(request).ok()?;
     let mut canvas = Canvas::new(Rect::new(0.0, 0.0, request.size[0], request.size[1]), STRETCH);
+    (canvas.font, canvas.tick_font) = (14.0, 14.0);
     if let Some(baseline) = request.baseline {
         let (goal, rival) = ([request.goals[0]?, request.goals[1]?], request.rivals.get(baseline)?);
         let points = super::goal_plot::draw(&mut canvas, goal, rival, &request.attempts, request.current);

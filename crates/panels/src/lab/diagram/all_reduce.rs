@@ -63,7 +63,7 @@ fn clock(ui: &Ui, button: Rect, sides: usize) -> (f64, bool) {
         kept.unwrap_or((0, 0.2 * FASTEST_SECS, ui.style().animation_time > 0.0));
     let (name, text) =
         if is_playing { ("Pause the animation", "Pause") } else { ("Play the animation", "Play") };
-    if Control::new(name, Look::Raised).label(text).size(13.0).show(ui, id, button.into()).clicked() {
+    if Control::new(name, Look::Raised).label(text).size(14.0).show(ui, id, button.into()).clicked() {
         (elapsed, is_playing) = (if elapsed >= PLAYS_SECS { 0.0 } else { elapsed }, !is_playing);
     }
     elapsed += if is_playing { f64::from(delta) } else { 0.0 };

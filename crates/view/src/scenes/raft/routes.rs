@@ -85,7 +85,7 @@ impl RaftStage {
         let x = face.right() + 5.0;
         let room =
             Rect::between(x + 18.0, face.top, canvas.bounds.right() - 2.0, canvas.bounds.bottom() - 2.0);
-        let size = (room.height / 24.0).min(room.width / 20.0).clamp(12.0, 22.0).floor();
+        let size = (room.height / 24.0).min(room.width / 20.0).clamp(14.0, 22.0).floor();
         let label = Rect::new(0.0, 0.0, canvas.text_width("AppendEntries ×2", size, true) + 6.0, 2.9 * size);
         let mut drawn: Vec<(&Route, Arrow)> = Vec::new();
         for (index, route) in routes.iter().enumerate() {
@@ -128,7 +128,7 @@ impl RaftStage {
             canvas.rect("message", rect, 7.0).fill(fill, 1.0).stroke(color, 2.0, 1.0);
             let line = |offset: f64| Label::middle(rect.center().x, rect.center().y + offset * size);
             canvas.label("name", line(-0.55).size(size).bold(&name, ink));
-            canvas.label("way", line(0.6).size((0.9 * size).floor().max(12.0)).plain(&way, faint));
+            canvas.label("way", line(0.6).size((0.9 * size).floor().max(14.0)).plain(&way, faint));
             // Each click on a stack selects its next message.
             let intent =
                 RaftIntent::SelectMessage(route.messages[selected.map_or(0, |index| (index + 1) % count)]);
