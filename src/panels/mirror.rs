@@ -33,6 +33,7 @@ use super::inference::DayOutlook;
 use super::{Page, Terminal};
 use crate::baseline::Baseline;
 use crate::browser::Browser;
+use crate::captions::Captions;
 use crate::compare::Comparison;
 use crate::driver::{CheckCost, Simulation};
 use crate::labs::Labs;
@@ -65,6 +66,7 @@ struct Made {
 pub(super) struct PageSources<'w> {
     simulation: Res<'w, Simulation>,
     observed: Res<'w, Observed>,
+    captions: Res<'w, Captions>,
     scene: Res<'w, CurrentScene>,
     page: Res<'w, Page>,
     selected: Res<'w, Selected>,
@@ -260,6 +262,7 @@ impl PageSources<'_> {
         if view.tab.as_ref().is_some_and(TabView::has_main_button) {
             view.scene.controls.iter_mut().for_each(SceneControl::demote);
         }
+        view.suggest_repair(self.captions.shown());
         view.baseline_progress = baseline.progress();
         view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
         if view.lab.as_ref() != labs.view() {

@@ -8,7 +8,9 @@ use egui::{
 };
 use switchyard_actions::baseline::Reference;
 use switchyard_actions::intent::Intent;
+use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::changes::{Change, Changes};
+use switchyard_view::scenes::SceneControl;
 
 use crate::access::Accessible;
 use crate::action_bar::grid;
@@ -19,6 +21,7 @@ use crate::control::{
 use crate::marks::{Icon, paint_icon, paint_mark};
 use crate::outbox::Outbox;
 use crate::page::PageView;
+use crate::tab::TabView;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, rule};
 
@@ -31,6 +34,23 @@ const ROW_HEIGHT: f32 = 28.0;
 const MARK_WIDTH: f32 = 18.0;
 const REMEDY_WIDTH: f32 = 64.0;
 const MENU_WIDTH: f32 = 296.0;
+
+impl PageView {
+    /// Makes repairing the next step after a fault, unless another control is gold.
+    pub fn suggest_repair(&mut self, caption: &Caption) {
+        let changes = &mut self.metrics.changes;
+        let keeps_repair = matches!(caption.topic, Topic::Selection | Topic::NoQuorum);
+        changes.is_main = changes.can_repair
+            && self.lab.is_none()
+            && self.scene.panel.is_none()
+            && !self.scene.controls.iter().any(SceneControl::is_main)
+            && !self.tab.as_ref().is_some_and(TabView::has_main_button)
+            && !caption
+                .offers
+                .iter()
+                .any(|offer| offer.is_main && (keeps_repair || !changes.replaces(offer)));
+    }
+}
 
 /// Draws the list at the bottom of `rest`, so that Undo stays in place, and takes that room.
 pub(crate) fn list_ui(ui: &Ui, view: &PageView, rest: &mut Rect, out: &mut Outbox) {
@@ -74,7 +94,8 @@ pub(crate) fn menu_button_ui(ui: &Ui, view: &PageView, mut rect: Rect, out: &mut
     } else {
         "Comparison".to_owned()
     };
-    let button = Control::new(&label, Look::Plain).size(14.0).with_menu();
+    let look = if changes.is_main { Look::Gold } else { Look::Plain };
+    let button = Control::new(&label, look).size(14.0).with_menu();
     let width = button.width(ui).min(rect.width());
     let button = button.show(ui, ui.id().with("your changes"), take_right(&mut rect, width));
     menu_with_width(&button, MENU_WIDTH, |ui| {
@@ -153,7 +174,9 @@ fn buttons_ui(ui: &Ui, changes: &Changes, row: Rect, out: &mut Outbox) -> Vec<Re
     let buttons = [undo].into_iter().chain(changes.can_repair.then_some(repair)).zip(grid(row, 2, 2));
     buttons
         .map(|((name, intent, about), place)| {
-            Control::new(name, Look::Outlined).size(14.0).sends(ui, place, intent, about, out)
+            let look =
+                if changes.is_main && intent == Intent::RepairAll { Look::Gold } else { Look::Outlined };
+            Control::new(name, look).size(14.0).sends(ui, place, intent, about, out)
         })
         .collect()
 }

@@ -25,6 +25,8 @@ pub struct Changes {
     pub rows: Vec<Change>,
     pub can_undo: bool,
     pub can_repair: bool,
+    /// Whether Repair all, or the menu that holds it, is the page's gold control.
+    pub is_main: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -100,7 +102,7 @@ impl Changes {
                 }
             }
         }
-        Changes { rows, can_undo: true, can_repair: !repairs(world).is_empty() }
+        Changes { rows, can_undo: true, can_repair: !repairs(world).is_empty(), is_main: false }
     }
 
     pub(crate) fn has_strip(&self) -> bool {

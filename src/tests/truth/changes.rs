@@ -86,3 +86,13 @@ fn after_an_election_a_stuck_job_is_requeued_when_the_caption_says() {
     let requeued = visit.app.simulation().world().interruptions().next().unwrap().ended.unwrap();
     assert!(is_at(&body, requeued), "{body} It was requeued at {requeued}.");
 }
+
+#[test]
+fn repairing_is_gold_after_a_fault_unless_another_control_is() {
+    let mut visit = Visit::open("v=1&scene=cluster");
+    for (intent, is_gold) in [(Intent::KillNode, true), (Intent::ToggleBackfill, false)] {
+        visit.press(intent);
+        visit.wait(2);
+        assert_eq!(visit.metrics().changes.is_main, is_gold);
+    }
+}

@@ -20,6 +20,16 @@ pub enum SceneControl {
 }
 
 impl SceneControl {
+    pub const fn is_main(&self) -> bool {
+        match self {
+            SceneControl::Button(Button { is_main, .. }) | SceneControl::Switch { is_main, .. } => *is_main,
+            SceneControl::Slider(choice) | SceneControl::Stepper(choice) | SceneControl::Segments(choice) => {
+                choice.is_main
+            }
+            SceneControl::Menu(_) => false,
+        }
+    }
+
     /// Leaves the gold to a button elsewhere on the page.
     pub const fn demote(&mut self) {
         if let SceneControl::Button(Button { is_main, .. }) | SceneControl::Switch { is_main, .. } = self {
