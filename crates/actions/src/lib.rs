@@ -13,6 +13,7 @@ pub mod daemons;
 pub mod entry;
 pub mod events;
 pub mod fault_display;
+pub mod findings;
 pub mod inference;
 pub mod intent;
 pub mod intent_error;

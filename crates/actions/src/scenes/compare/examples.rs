@@ -15,6 +15,8 @@ pub struct Example {
     /// Its name in links.
     pub name: &'static str,
     pub title: &'static str,
+    /// Where its workload was published, as a sentence. It is empty for our own.
+    pub credit: &'static str,
     /// The generator, the number of jobs and the seed.
     recipe: (&'static str, u32, u64),
     fleet: &'static str,
@@ -25,8 +27,8 @@ pub struct Example {
     load: Option<u32>,
 }
 
-/// The first one is the default.
-pub static ALL: [Example; 1] = [Example {
+const BACKFILL: Example = Example {
+    credit: "",
     name: "backfill",
     title: "Backfill off and on",
     recipe: ("yard", 300, 0),
@@ -35,7 +37,46 @@ pub static ALL: [Example; 1] = [Example {
     sides: ["current+backfill=off", "current"],
     nodes: Some(16),
     load: Some(95),
-}];
+};
+
+/// The first one is the default.
+pub static ALL: [Example; 5] = [
+    BACKFILL,
+    Example {
+        name: "limits",
+        title: "Requested and exact limits",
+        sides: ["current", "current+limits=exact"],
+        ..BACKFILL
+    },
+    Example {
+        name: "kubernetes",
+        title: "Slurm and Kubernetes",
+        sides: ["current", "kubernetes"],
+        ..BACKFILL
+    },
+    Example {
+        name: "slurm-lab",
+        title: "slurm-scheduler-lab's run",
+        credit: "Jobs, cluster and scheduler from the published run of slurm-scheduler-lab, by Zhanyl-tech.",
+        recipe: ("seed-lab-v01", 300, 5),
+        fleet: "seed-lab",
+        policy: "seed-lab-v01",
+        nodes: None,
+        load: None,
+        ..BACKFILL
+    },
+    Example {
+        name: "k8s-lab",
+        title: "k8s-gpu-scheduler-lab's jobs",
+        credit: "Jobs and cluster from k8s-gpu-scheduler-lab, by Zhanyl-tech.",
+        recipe: ("k8s-lab", 800, 0),
+        fleet: "k8s-lab",
+        policy: "kubernetes",
+        sides: ["current", "volcano"],
+        nodes: None,
+        load: None,
+    },
+];
 
 /// An example with the visitor's adjustments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +90,7 @@ impl ExampleRun {
     /// The sizes on offer. The largest jobs need 16 nodes.
     pub const SIZES: [u32; 4] = [16, 24, 32, 64];
 
-    pub(super) fn named(name: &str) -> Result<ExampleRun, String> {
+    pub fn named(name: &str) -> Result<ExampleRun, String> {
         let example = ALL.iter().find(|example| example.name == name).ok_or("there is no such example")?;
         Ok(ExampleRun { example, nodes: example.nodes, load: example.load })
     }

@@ -1,0 +1,283 @@
+//! Replays the sides of a question on one workload after another. The page runs this in a worker.
+
+use std::ops::Range;
+
+use switchyard_engine::compare::{Compare, Keep, Subject, Wanted};
+use switchyard_engine::comparison::{self, mean_wait};
+use switchyard_engine::executor::in_order;
+use switchyard_engine::headline::rounded;
+use switchyard_engine::recorded::{Calibration, Check};
+use switchyard_engine::replay::caveat;
+use switchyard_engine::replicate::Replicate;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::trial::Trial;
+use switchyard_engine::what_if::{Change, Cluster, Study};
+use switchyard_inputs::{Error, Session, refuse};
+use switchyard_scheduler::metrics;
+
+use super::command::{self, is_same_policy, plan};
+use super::waits::{JobWaits, SizeRule};
+use super::{Findings, Question, Row, Verdict, Waits, levers};
+use crate::scenes::compare::{OTHER_WORKLOADS, Side};
+
+/// With fewer jobs than this in each slice, hardly any of them would have to wait.
+const FEWEST_IN_SLICE: usize = 10;
+
+/// How one side is replayed.
+enum Replayer {
+    /// As the variant of the comparison with this index.
+    Policy(usize),
+    /// As What if does. The slices of a trace have a second study, after that of the whole trace.
+    WhatIf(Vec<(Study, Cluster)>),
+}
+
+/// One side, with its results on each workload so far.
+struct Series {
+    replayer: Replayer,
+    trials: Vec<Trial>,
+    jobs: Vec<JobWaits>,
+}
+
+pub struct Survey {
+    compare: Compare,
+    calibration: Calibration,
+    workloads: Vec<Replicate>,
+    size_rule: Option<SizeRule>,
+    /// Rows that have a side in common share its replays.
+    series: Vec<Series>,
+    /// The indexes of each row's two series.
+    pairs: Vec<[usize; 2]>,
+    findings: Findings,
+}
+
+impl Survey {
+    /// Reads the run's files, and checks the replay against any recorded waits.
+    ///
+    /// # Errors
+    /// When a side is invalid, or the jobs can't be replayed.
+    pub fn new(source: &RunSource, question: &Question) -> Result<Survey, Error> {
+        let (subject, calibrate) = (&Subject::of(source), source.calibration.is_some());
+        let (mut findings, pairs) = empty_findings(subject, question)?;
+        let policies = plan(subject, pairs.as_flattened(), 1, calibrate);
+        let compare = subject.compare(&policies)?;
+        let workloads = workloads(subject, &compare);
+        (findings.workloads, findings.is_sliced) =
+            (workloads.len(), workloads.iter().any(|one| one.slice().is_some()));
+        let repeats = workloads.len() as u32 - u32::from(findings.is_sliced);
+        // The command can't compare policies from the moment of a snapshot.
+        if !source.is_snapshot() || subject.replays_dump(&policies) {
+            findings.command = command::line(subject, &pairs, repeats, calibrate);
+        }
+        let (mut check, mut calibration) = (None, Calibration::default());
+        if source.has_recorded_waits()
+            && pairs.iter().any(|pair| pair.iter().all(|side| side.change.is_none()))
+        {
+            let runs = compare.run(Keep::default(), &mut in_order, &mut Session::default())?;
+            (check, calibration) = (runs.recorded, runs.calibration);
+        }
+
+        let mut series: Vec<Series> = Vec::new();
+        let mut add = |side: &Side, other: &Side| -> Result<usize, Error> {
+            let replayer = if let Some(change) = side.change.as_ref().or(other.change.as_ref()) {
+                let counts = findings.is_sliced.then_some(1).into_iter().chain([repeats]);
+                let plans = counts.map(|count| plan(subject, std::slice::from_ref(side), count, calibrate));
+                let studies = plans.map(|plan| what_if(&subject.compare(&plan)?, side, change, &mut check));
+                Replayer::WhatIf(studies.collect::<Result<_, _>>()?)
+            } else {
+                let name = side.policy_in(source).to_string();
+                let found =
+                    policies.policies.iter().position(|other| is_same_policy(subject, [other, &name]));
+                debug_assert!(found.is_some(), "{name} is missing from the plan");
+                let is_known =
+                    |one: &Series| matches!(one.replayer, Replayer::Policy(index) if Some(index) == found);
+                if let Some(known) = series.iter().position(is_known) {
+                    return Ok(known);
+                }
+                Replayer::Policy(found.unwrap_or(0))
+            };
+            series.push(Series { replayer, trials: Vec::new(), jobs: Vec::new() });
+            Ok(series.len() - 1)
+        };
+        let pairs = pairs.iter().map(|[left, right]| Ok([add(left, right)?, add(right, left)?]));
+        let pairs = pairs.collect::<Result<_, Error>>()?;
+
+        let of_pods = compare.variants.iter().find_map(|variant| caveat(&variant.policy));
+        let cautions: Vec<String> =
+            check.as_ref().and_then(Check::warning).into_iter().chain(of_pods).collect();
+        findings.caution = cautions.join(" ");
+        if let Some(check) = check {
+            findings.fit = format!("Replay check: a {} fit. {}", check.fit.name(), check.headline());
+        }
+        Ok(Survey { compare, calibration, workloads, size_rule: None, series, pairs, findings })
+    }
+
+    /// Replays the next workload on every side, and returns all that is known so far.
+    ///
+    /// # Errors
+    /// When a replay fails. The survey can't go on after that.
+    pub fn step(&mut self) -> Result<&Findings, Error> {
+        let (index, experiment) = (self.series[0].trials.len(), &self.compare.experiment);
+        let Some(workload) = self.workloads.get(index) else { return Ok(&self.findings) };
+        for series in &mut self.series {
+            let result = match &series.replayer {
+                Replayer::Policy(variant) => {
+                    experiment.replay(&self.compare.variants[*variant], workload, &self.calibration)?
+                }
+                Replayer::WhatIf(studies) => {
+                    let skipped = usize::from(workload.slice().is_some());
+                    let (study, cluster) = &studies[skipped];
+                    study.replay_side(cluster, index - skipped)?
+                }
+            };
+            let rule = *self.size_rule.get_or_insert_with(|| SizeRule::of(&result.0.jobs));
+            series.jobs.push(rule.waits(&result.0.jobs, &result.1));
+            series.trials.push(experiment.measure(&result, Wanted::default()));
+        }
+        self.findings.is_done = index + 1 == self.workloads.len();
+        let sample = self.findings.sample();
+        for (row, pair) in self.pairs.iter().enumerate() {
+            let (waits, _) = self.summary(*pair, index..index + 1)?;
+            let all = usize::from(self.findings.is_sliced)..self.workloads.len();
+            let total = self.findings.is_done.then(|| self.summary(*pair, all)).transpose()?;
+            let row = &mut self.findings.rows[row];
+            row.workloads.push(waits);
+            row.conclusion = format!("Does it hold? Replaying {sample}…");
+            if let Some((total, statistics)) = total {
+                row.total = Some(total);
+                conclude(row, &statistics, &sample);
+            }
+        }
+        if self.findings.is_done && self.findings.rows[0].group.is_some() {
+            self.findings.headline = levers::rank(&mut self.findings.rows);
+        }
+        Ok(&self.findings)
+    }
+
+    /// Replays all remaining workloads.
+    ///
+    /// # Errors
+    /// When a replay fails.
+    pub fn finish(mut self) -> Result<Findings, Error> {
+        while !self.step()?.is_done {}
+        Ok(self.findings)
+    }
+
+    /// A pair's waits on some workloads, and the statistics of its right side.
+    fn summary(&self, pair: [usize; 2], workloads: Range<usize>) -> Result<(Waits, comparison::Row), Error> {
+        let sides = pair.map(|index| &self.series[index]);
+        let trials = sides.map(|side| side.trials[workloads.clone()].to_vec());
+        let Some((mut wait, rule)) = mean_wait(&trials).zip(self.size_rule) else {
+            return refuse!("no job could start on this cluster");
+        };
+        let waits = Waits::of(&wait.rows, &trials, sides.map(|side| &side.jobs[workloads.clone()]), rule);
+        Ok((waits, wait.rows.swap_remove(1)))
+    }
+}
+
+/// The rows of a question, and the sides of each one.
+fn empty_findings(subject: &Subject, question: &Question) -> Result<(Findings, Vec<[Side; 2]>), Error> {
+    let parse = |text: &String| text.parse::<Side>().map_err(Error::Usage);
+    let (mut findings, mut pairs) = (Findings::default(), Vec::new());
+    match question {
+        Question::Pair(sides) => {
+            findings.rows.push(Row { sides: sides.clone(), ..Row::default() });
+            pairs.push([parse(&sides[0])?, parse(&sides[1])?]);
+        }
+        Question::Levers(base) => {
+            let base = parse(base)?;
+            let policy = subject.policy(&base.policy_in(subject.source()).to_string())?;
+            let (levers, assumptions) = levers::of(subject, &base, &policy);
+            assumptions.clone_into(&mut findings.assumptions);
+            for (group, name, pair) in levers {
+                let sides = pair.each_ref().map(Side::to_string);
+                findings.rows.push(Row {
+                    sides,
+                    group: Some(group),
+                    name: name.to_owned(),
+                    ..Row::default()
+                });
+                pairs.push(pair);
+            }
+        }
+    }
+    if pairs.is_empty() {
+        refuse!("this scheduler has no settings to compare")
+    } else {
+        Ok((findings, pairs))
+    }
+}
+
+/// The run's own jobs, followed by other seeds or by slices.
+fn workloads(subject: &Subject, Compare { experiment, .. }: &Compare) -> Vec<Replicate> {
+    let generated = subject.seed().and_then(|first| {
+        let seeds: Vec<u64> = (0..=OTHER_WORKLOADS).map(|offset| first.wrapping_add(offset.into())).collect();
+        experiment.run.generated_with(&seeds)
+    });
+    generated.unwrap_or_else(|| {
+        let jobs = experiment.trace.as_ref().map_or(0, |trace| trace.jobs.len());
+        let is_under_way = subject.source().is_snapshot() || experiment.run.has_initial_state();
+        let count = if is_under_way || jobs < FEWEST_IN_SLICE * OTHER_WORKLOADS as usize {
+            0
+        } else {
+            OTHER_WORKLOADS
+        };
+        let slices = (1..=count).map(|index| Replicate::nth_slice(index, count, jobs));
+        [Replicate::Whole].into_iter().chain(slices).collect()
+    })
+}
+
+/// The study and the cluster of one side of a pair. Both sides share the assumptions about the `change`, even if only the other
+/// one has it.
+fn what_if(
+    compare: &Compare,
+    side: &Side,
+    change: &Change,
+    check: &mut Option<Check>,
+) -> Result<(Study, Cluster), Error> {
+    let plain = compare.experiment.run.study(&mut Session::default())?;
+    let (study, own_check) = match plain.for_change(change) {
+        // The other side's change may not apply to this side's scheduler, as with a script next to Kueue.
+        Err(_) if side.change.is_none() => plain.for_change(&Change::MoreNodes(0))?,
+        result => result?,
+    };
+    *check = check.take().or(own_check);
+    let cluster = if side.change.is_some() { study.cluster.changed(change)? } else { study.cluster.clone() };
+    Ok((study, cluster))
+}
+
+fn conclude(row: &mut Row, statistics: &comparison::Row, sample: &str) {
+    let Some(paired) = statistics.paired else {
+        return debug_assert!(false, "the right side has no baseline");
+    };
+    let (shorter, longer, all) = (paired.better, paired.worse, paired.difference.n);
+    let clear = |verdict, word: &str, count: u64| {
+        let share = if count == all { "all".to_owned() } else { format!("{count} of") };
+        (
+            verdict,
+            format!("{word} in {count} of {all}"),
+            format!("Waits are {} in {share} {sample}", word.to_lowercase()),
+        )
+    };
+    let unclear = |verdict, tally: &str, conclusion: &str| (verdict, tally.to_owned(), conclusion.to_owned());
+    (row.verdict, row.tally, row.conclusion) = match statistics.verdict {
+        _ if !statistics.is_comparable => {
+            unclear(Verdict::NotComparable, "Not comparable", "Not comparable: different jobs started")
+        }
+        None => unclear(Verdict::OneWorkload, "Only one", "One workload can't show whether it holds"),
+        Some(metrics::Verdict::Better) => clear(Verdict::Shorter, "Shorter", shorter),
+        Some(metrics::Verdict::Worse) => clear(Verdict::Longer, "Longer", longer),
+        _ if shorter + longer == 0 => {
+            unclear(Verdict::Tie, "No change", &format!("A tie: no difference in any of {sample}"))
+        }
+        _ => unclear(Verdict::Tie, "No clear change", &format!("A tie: no clear difference over {sample}")),
+    };
+    if let Some(interval) = paired.interval.filter(|_| statistics.is_comparable && shorter + longer > 0) {
+        let [low, high] = [interval.low, interval.high].map(|secs| rounded(secs.abs()));
+        let range = match row.verdict {
+            Verdict::Shorter => format!("{high} to {low} shorter"),
+            Verdict::Longer => format!("{low} to {high} longer"),
+            _ => format!("between {low} shorter and {high} longer"),
+        };
+        row.interval = format!("Over {sample}, it is {range}, with 95% confidence.");
+    }
+}

@@ -1,0 +1,89 @@
+//! The findings on the examples, whose numbers were published or measured with the command.
+#![allow(clippy::unwrap_used)]
+
+use super::*;
+use crate::scenes::compare::examples::ExampleRun;
+
+fn example(name: &str) -> RunSource {
+    ExampleRun::named(name).unwrap().source()
+}
+
+fn survey(source: &RunSource, sides: [&str; 2]) -> Survey {
+    Survey::new(source, &Question::Pair(sides.map(str::to_owned))).unwrap()
+}
+
+fn minutes(waits: &Waits) -> [String; 2] {
+    waits.secs.map(|secs| format!("{:.1}", secs / 60.0))
+}
+
+#[test]
+fn the_published_example_has_the_published_numbers() {
+    let mut survey = survey(&example("slurm-lab"), ["current+backfill=off", "current"]);
+    let row = &survey.step().unwrap().rows[0];
+    assert_eq!(minutes(&row.workloads[0]), ["1913.0", "373.7"]);
+    assert_eq!(row.workloads[0].utilization, "CPU utilization goes from 72.2% to 83.6%.");
+    assert_eq!(row.verdict, Verdict::Pending);
+}
+
+#[test]
+fn levers_are_ranked_and_an_unclear_one_is_a_tie() {
+    let question = Question::Levers("current".to_owned());
+    let mut findings = Survey::new(&example("backfill"), &question).unwrap().finish().unwrap();
+    assert_eq!(findings.headline, "Backfill matters most.");
+    for (name, waits, verdict) in [
+        ("Turn backfill on", ["125.2", "29.8"], Verdict::Shorter),
+        ("Favor small jobs", ["29.8", "19.2"], Verdict::Shorter),
+        ("Favor older jobs", ["29.8", "30.4"], Verdict::Tie),
+        ("Make limits exact", ["29.8", "35.5"], Verdict::Longer),
+    ] {
+        let row = findings.rows.iter().find(|row| row.name == name).unwrap();
+        assert_eq!(minutes(row.total.as_ref().unwrap()), waits, "{name}");
+        assert_eq!(row.verdict, verdict, "{name}");
+    }
+    let sizes = &findings.rows[0].workloads[0].sizes;
+    assert_eq!([0, 1].map(|size| (sizes[size].longer, sizes[size].jobs)), [(13, 236), (19, 64)]);
+
+    findings.rows[0].verdict = Verdict::Tie;
+    assert_eq!(levers::rank(&mut findings.rows), "Priority weights matter most.");
+    assert_eq!(findings.rows.last().unwrap().group, Some(Group::Backfill));
+}
+
+#[test]
+fn playing_a_lever_keeps_the_list_of_levers() {
+    let source = example("backfill");
+    let subject = switchyard_engine::compare::Subject::of(&source);
+    for (name, count) in
+        [("fcfs", 6), ("multifactor-slurm", 6), ("kubernetes", 5), ("volcano", 4), ("kai", 3), ("rr", 1)]
+    {
+        let (levers, _) = levers::of(&subject, &Side::named(name), &subject.policy(name).unwrap());
+        assert_eq!(levers.len(), count, "{name}");
+        for (.., sides) in levers {
+            assert_eq!(Question::levers(&sides, &source), Question::Levers(name.to_owned()));
+        }
+    }
+}
+
+#[test]
+fn two_spellings_of_one_policy_tie() {
+    let findings = survey(&example("backfill"), ["easy", "easy+backfill=on"]).finish().unwrap();
+    assert_eq!((findings.rows[0].verdict, findings.rows[0].effect()), (Verdict::Tie, Some(0.0)));
+}
+
+#[test]
+fn a_side_that_leaves_out_jobs_does_not_win() {
+    let findings = survey(&example("backfill"), ["fcfs", "fcfs with nodes=4"]).finish().unwrap();
+    assert_eq!((findings.rows[0].verdict, findings.rows[0].effect()), (Verdict::NotComparable, None));
+}
+
+#[test]
+fn the_title_names_the_jobs_that_pay() {
+    let title = |small: (f64, u64), large: (f64, u64)| {
+        waits::who_pays(&[("Small jobs", small), ("Large jobs", large)].map(|(name, (secs, longer))| {
+            SizeWaits { name: name.to_owned(), longer, secs: [600.0, secs], ..SizeWaits::default() }
+        }))
+    };
+    assert_eq!(title((60.0, 1), (500.0, 5)), "Small jobs gain most, and some large jobs pay");
+    assert_eq!(title((900.0, 9), (500.0, 0)), "Large jobs gain, and small jobs pay");
+    assert_eq!(title((700.0, 9), (900.0, 9)), "Neither size gains, and large jobs pay most");
+    assert_eq!(title((60.0, 0), (600.0, 0)), "No job waits over a minute longer");
+}
