@@ -40,6 +40,7 @@ impl Simulation {
             twin: self.twin(),
             goal,
             forecast: None,
+            surveys: None,
             colors: self.scene_builder.job_colours(),
         }
     }

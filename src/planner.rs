@@ -18,6 +18,7 @@ use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
 use crate::camera::{Aiming, FreeRect, LookAt};
+use crate::compare::Comparison;
 use crate::driver::{Notice, Purpose, Simulation, StartRun};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::intents::Routed;
@@ -105,6 +106,7 @@ impl Planning {
 struct Outputs<'w> {
     browser: Res<'w, Browser>,
     page: ResMut<'w, Page>,
+    comparison: ResMut<'w, Comparison>,
     runs: MessageWriter<'w, StartRun>,
     look: MessageWriter<'w, LookAt>,
     notices: MessageWriter<'w, Notice>,
@@ -258,8 +260,11 @@ fn carry_out(
         PlannerIntent::Ask(question) => planner.ask(question),
         PlannerIntent::Cancel => planner.cancel(),
         PlannerIntent::Adopt => planner.adopt(),
-        PlannerIntent::Start => {
+        PlannerIntent::Start | PlannerIntent::SideBySide => {
             let source = planner.scene_source().map_err(refused)?;
+            if *intent == PlannerIntent::SideBySide {
+                out.comparison.play_on(&source, planner.sides().ok_or("There is no change to watch yet.")?);
+            }
             let at = if source.files().next().is_some() { SimTime::ZERO } else { FIRST_MOMENT };
             out.runs.write(StartRun { source, at, paused: false });
             out.look.write(LookAt::Home);

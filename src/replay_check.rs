@@ -4,6 +4,7 @@ use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{CheckIntent, Intent};
+use switchyard_actions::scenes::compare::Pair;
 use switchyard_panels::replay_check_ui;
 use switchyard_view::announce::Topic;
 use switchyard_view::compare::Checker;
@@ -13,6 +14,7 @@ use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
 use crate::camera::FreeRect;
+use crate::compare::Comparison;
 use crate::driver::{Notice, Simulation, StartRun};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::intents::Routed;
@@ -39,6 +41,7 @@ struct Outputs<'w> {
     browser: Res<'w, Browser>,
     page: ResMut<'w, Page>,
     planning: ResMut<'w, Planning>,
+    comparison: ResMut<'w, Comparison>,
     runs: MessageWriter<'w, StartRun>,
     notices: MessageWriter<'w, Notice>,
     announcements: MessageWriter<'w, Announce>,
@@ -95,7 +98,11 @@ fn update(
     }
     let Some(state) = &mut check.state else { return };
     for Routed(intent) in intents.read() {
-        carry_out(state.apply(*intent, &|| simulation.moments().opening), &mut out);
+        let effect = state.apply(*intent, &|| simulation.moments().opening);
+        if let (CheckIntent::SideBySide, Some(Effect::Open { source, .. })) = (intent, &effect) {
+            out.comparison.play_on(source, Pair::usual_sides(source));
+        }
+        carry_out(effect, &mut out);
     }
     if let Some(share) = check.worker.as_ref().and_then(Worker::progress) {
         state.progress(share);

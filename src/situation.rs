@@ -18,6 +18,7 @@ use switchyard_view::situation::{Context, Situation};
 
 use crate::baseline::Baseline;
 use crate::captions::Captions;
+use crate::compare::Surveying;
 use crate::driver::Simulation;
 use crate::files::Files;
 use crate::modes::Lesson;
@@ -43,8 +44,8 @@ pub(crate) struct Inputs {
     run: u64,
     scene: Option<Scene>,
     scene_revision: u64,
-    /// The revisions of the files and the forecast.
-    results: [u32; 2],
+    /// The revisions of the files, the forecast and the surveys.
+    results: [u32; 3],
     branch: usize,
     interventions: usize,
     leaders_term: Option<u64>,
@@ -59,7 +60,7 @@ pub(crate) struct Inputs {
 pub(crate) fn observe(
     (simulation, baseline, lesson): (Res<Simulation>, Res<Baseline>, Res<State<Lesson>>),
     (time, captions, mut slot): (Res<Time<Real>>, Res<Captions>, NonSendMut<SceneSlot>),
-    (files, forecast): (Res<Files>, Res<Now>),
+    (files, forecast, surveying): (Res<Files>, Res<Now>, Res<Surveying>),
     mut last: Local<Option<(Inputs, f64)>>,
     mut observed: ResMut<Observed>,
 ) {
@@ -73,7 +74,7 @@ pub(crate) fn observe(
         ),
         run: simulation.run,
         scene: slot.viewer.scene,
-        results: [files.revision, forecast.revision],
+        results: [files.revision, forecast.revision, surveying.revision],
         scene_revision: simulation.scene_revision(),
         branch: simulation.time().branch(),
         interventions: world.interventions().len(),
@@ -107,7 +108,7 @@ pub(crate) fn observe(
     observed.scene = match &files.scene {
         Some(files) => files.clone().view(),
         None => slot.viewer.view(
-            Run { forecast: Some(&forecast.view), ..simulation.as_run() },
+            Run { forecast: Some(&forecast.view), surveys: Some(&surveying.surveys), ..simulation.as_run() },
             &situation,
             story.as_ref(),
             inputs.may_follow,

@@ -1,21 +1,29 @@
-//! Connects the Compare tab with its web worker, the scene and downloads.
+//! Connects the comparisons with their web workers, the scene and downloads, and leads into Side by side.
+
+mod surveys;
 
 use std::sync::Arc;
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent};
+use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent, Tab};
+use switchyard_actions::scenes::Scene;
+use switchyard_actions::scenes::compare::{Pair, Side};
 use switchyard_actions::thing::Thing;
-use switchyard_engine::compare::Compared;
+use switchyard_engine::compare::{Compared, Subject};
+use switchyard_engine::run_source::RunSource;
 use switchyard_view::announce::Topic;
 use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Runner, Stage};
 
+pub(crate) use self::surveys::Surveying;
 use crate::access::Announce;
 use crate::app::{AppSystems, InputSource};
 use crate::browser::{Browser, Command};
 use crate::driver::{Notice, Simulation, StartRun};
 use crate::intents::{IntentMessage, Routed};
+use crate::labs::Labs;
+use crate::panels::Page;
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 use crate::web::guest::CurrentSurroundings;
@@ -28,16 +36,48 @@ pub(crate) struct Comparison {
     worker: Option<Worker<Runner>>,
     /// The run number and file revision that the tab was last synced with.
     followed: Option<(u64, u32)>,
+    /// The intents that lead to a moment of the table, to be sent at the start of the next frame.
+    to_send: Vec<Intent>,
     /// The object to select once the requested run starts.
     to_select: Option<Thing>,
     /// Settings from a link, applied once the tab is synced with the link's run.
     linked: Option<Compared>,
+    /// Whether that link has `tab=compare`, which opens Side by side on its run.
+    is_linked_by_tab: bool,
+    /// A run that is about to start, and the sides to play on it.
+    upcoming: Option<(Subject, [Side; 2])>,
+}
+
+fn pair_of(simulation: &Simulation) -> Option<&Pair> {
+    simulation.scene()?.session_as()
+}
+
+/// The intents that open Side by side in place of `intent`. A lab keeps its run, and so does a table that has results about it.
+pub(crate) fn way_in(world: &World, intent: &Intent) -> Option<Vec<Intent>> {
+    let simulation = world.resource::<Simulation>();
+    let can_enter = || pair_of(simulation).is_none() && world.resource::<Labs>().title().is_none();
+    match intent {
+        Intent::OpenTab(Tab::Compare) if can_enter() && simulation.is_covered() => {
+            return Some(vec![Intent::OpenScene(Scene::Compare)]);
+        }
+        Intent::OpenTab(Tab::Compare)
+            if can_enter() && !world.resource::<Comparison>().state.needs_worker() => {}
+        // The card would otherwise replace the visitor's own files with an example.
+        Intent::OpenScene(Scene::Compare) if can_enter() && simulation.source.needs_readers() => {}
+        _ => return None,
+    }
+    Some(vec![
+        Intent::ShowPage(None),
+        Intent::CloseDetails,
+        Pair::play(&Pair::usual_sides(&simulation.source)),
+    ])
 }
 
 #[derive(SystemParam)]
 struct Outputs<'w> {
     browser: Res<'w, Browser>,
     around: Res<'w, CurrentSurroundings>,
+    intents: MessageWriter<'w, IntentMessage>,
     runs: MessageWriter<'w, StartRun>,
     notices: MessageWriter<'w, Notice>,
     announcements: MessageWriter<'w, Announce>,
@@ -52,8 +92,36 @@ impl Comparison {
         self.state.compared(is_open)
     }
 
-    pub(crate) fn take_link(&mut self, linked: Option<Compared>) {
-        *self = Comparison { linked, ..default() };
+    pub(crate) fn take_link(&mut self, linked: Option<Compared>, tab: Option<Tab>) {
+        *self = Comparison { linked, is_linked_by_tab: tab == Some(Tab::Compare), ..default() };
+    }
+
+    /// Opens Side by side as soon as this run has started.
+    pub(crate) fn play_on(&mut self, source: &RunSource, sides: [Side; 2]) {
+        self.upcoming = Some((Subject::of(source), sides));
+    }
+
+    /// Catches up with a new run, and with the link or the form that started it.
+    fn follow(&mut self, simulation: &Simulation, is_lesson: bool, out: &mut Outputs) {
+        let (source, pair, has_table) = (&simulation.source, pair_of(simulation), self.linked.is_some());
+        let dropped = simulation.intake.import.source(FleetChoice::Described, simulation.world().seed());
+        self.state.follow(source, dropped.as_ref());
+        let effect = self.linked.take().and_then(|linked| self.state.restore(linked));
+        self.carry_out(effect, out);
+        self.state.follow_pair(pair, source, simulation.world().jobs().len());
+
+        let upcoming = self.upcoming.take_if(|_| !simulation.intake.is_busy());
+        let mut sides =
+            upcoming.filter(|(subject, _)| subject.is(&Subject::of(source))).map(|(_, sides)| sides);
+        // A link to one moment of one replay keeps showing that moment.
+        let can_enter = pair.is_none() && !is_lesson && !simulation.is_covered() && source.from.is_none();
+        if std::mem::take(&mut self.is_linked_by_tab) && can_enter {
+            sides = if has_table { self.state.linked_sides() } else { Some(Pair::usual_sides(source)) };
+        }
+        if let Some(sides) = sides {
+            let close = (!has_table).then_some(Intent::CloseDetails);
+            out.intents.write_batch(close.into_iter().chain([Pair::play(&sides)]).map(IntentMessage));
+        }
     }
 
     fn carry_out(&mut self, effect: Option<Effect>, out: &mut Outputs) {
@@ -76,6 +144,10 @@ impl Comparison {
                 out.notices.write(Notice(notice));
                 self.to_select = job.map(Thing::Job);
             }
+            Some(Effect::Watch(intents, job)) => {
+                self.to_send = intents;
+                self.to_select = job.map(Thing::Job);
+            }
             Some(Effect::Announce(words)) => drop(out.announcements.write(Announce(Topic::Answer, words))),
             None => {}
         }
@@ -83,9 +155,15 @@ impl Comparison {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Comparison>();
+    app.init_resource::<Comparison>().init_resource::<Surveying>();
     // Update after the driver, because "To the end" in the import report refers to the run that the same click starts.
-    app.add_systems(Update, (select_job.in_set(InputSource::Compare), update.in_set(AppSystems::Simulate)));
+    app.add_systems(
+        Update,
+        (
+            select_job.in_set(InputSource::Compare),
+            (update, surveys::update).chain().in_set(AppSystems::Simulate),
+        ),
+    );
 }
 
 fn select_job(
@@ -93,14 +171,17 @@ fn select_job(
     simulation: Res<Simulation>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
-    if comparison.to_select.is_some() && !simulation.intake.is_busy() {
+    let is_under_way = simulation.intake.is_busy() || simulation.as_run().goal.is_some();
+    if !comparison.to_send.is_empty() {
+        intents.write_batch(comparison.to_send.drain(..).map(IntentMessage));
+    } else if comparison.to_select.is_some() && !is_under_way {
         intents.write(IntentMessage(Intent::Select(comparison.to_select.take())));
     }
 }
 
 fn update(
     mut comparison: ResMut<Comparison>,
-    simulation: Res<Simulation>,
+    (simulation, page, labs): (Res<Simulation>, Res<Page>, Res<Labs>),
     mut intents: MessageReader<Routed<CompareIntent>>,
     mut out: Outputs,
     mut redraw: ResMut<RedrawState>,
@@ -110,14 +191,14 @@ fn update(
     let mut changed = comparison.followed != now;
     if changed {
         comparison.followed = now;
-        let dropped = simulation.intake.import.source(FleetChoice::Described, simulation.world().seed());
-        comparison.state.follow(&simulation.source, dropped.as_ref());
-        let effect = comparison.linked.take().and_then(|linked| comparison.state.restore(linked));
-        comparison.carry_out(effect, &mut out);
+        comparison.follow(&simulation, labs.title().is_some(), &mut out);
     }
     let repriced = comparison.state.set_price(simulation.source.scenario.price());
     comparison.carry_out(repriced, &mut out);
-    for Routed(intent) in intents.read() {
+    let is_due = page.0.open_tab() == Some(Tab::Compare) && comparison.state.awaits_first_run();
+    for intent in
+        is_due.then_some(&CompareIntent::Run).into_iter().chain(intents.read().map(|routed| &routed.0))
+    {
         match comparison.state.apply(intent, &simulation.world().policy().name, simulation.world().limits()) {
             Ok(effect) => comparison.carry_out(effect, &mut out),
             Err(why) => drop(out.notices.write(Notice(why))),

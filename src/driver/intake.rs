@@ -325,7 +325,7 @@ fn show(simulation: &mut Simulation, source: RunSource, world: SimWorld, start: 
             speed.into_iter().chain([Intent::OpenTab(Tab::Events)]).collect()
         }
         Start::Files { to_end: true, .. } => {
-            vec![Intent::OpenTab(Tab::Compare), Intent::Compare(CompareIntent::ToEnd)]
+            vec![Intent::Compare(CompareIntent::ToEnd)]
         }
         Start::Files { .. } | Start::At { .. } => Vec::new(),
     };

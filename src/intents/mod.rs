@@ -95,6 +95,7 @@ fn route_steps(world: &mut World, steps: Vec<Intent>) {
 /// This `match` has no wildcard, so a new intent doesn't compile until it has a handler.
 fn route(world: &mut World, intent: Intent) {
     match intent {
+        _ if let Some(steps) = crate::compare::way_in(world, &intent) => route_steps(world, steps),
         Intent::Lab(intent) => send(world, LabMessage::Intent(intent)),
         Intent::Raft(intent) if world.resource::<Labs>().view().is_some_and(LabView::has_open_board) => {
             send(world, LabMessage::Intent(LabIntent::Raft(intent)));
@@ -130,6 +131,10 @@ fn route(world: &mut World, intent: Intent) {
         Intent::OpenSampleFiles => send(world, crate::files::OpenSample),
         Intent::OpenScene(scene) => send(world, Routed(scene)),
         Intent::Check(intent) => send(world, Routed(intent)),
+        Intent::Compare(intent @ CompareIntent::ToEnd) => {
+            send(world, Routed(intent));
+            send(world, PageMessage::Apply(Intent::OpenTab(Tab::Compare)));
+        }
         Intent::Compare(intent) => send(world, Routed(intent)),
         Intent::Export(intent) => send(world, Routed(intent)),
         Intent::Planner(intent) => send(world, Routed(intent)),

@@ -224,7 +224,7 @@ impl Shown<'_> {
         let Link { display, compared, what_if, .. } = opening.link.clone();
         let session = self.simulation.take_link(opening, &mut self.selected);
         self.labs.take_link(lab, session, self.simulation.run);
-        self.comparison.take_link(compared);
+        self.comparison.take_link(compared, display.tab.flatten());
         self.page.0.apply(&Intent::ShowNewCluster(what_if.is_some()));
         self.planning.take_link(what_if);
         self.simulation.scene_builder.colour_by(display.colours.unwrap_or(Display::COLOURS));

@@ -132,7 +132,7 @@ pub struct Origin {
     pub lease_secs: Option<u64>,
     /// `Some(None)` removes the price that the base has.
     pub price: Option<Option<Price>>,
-    /// The start time of a run opened from the Compare tab. `limits` is its time limit model.
+    /// The start time of a run opened from the full comparison. `limits` is its time limit model.
     pub from: Option<SimTime>,
     pub limits: Option<LimitModel>,
 }

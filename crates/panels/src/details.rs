@@ -63,7 +63,7 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
         _ => close.map(|_| take_right(&mut top, ICON_BUTTON)),
     };
     if has_tabs {
-        tabs_ui(ui, top, view.tab().parent(), out);
+        tabs_ui(ui, top, page, view.tab().parent(), out);
     } else {
         title_ui(ui, top, view);
     }
@@ -162,8 +162,12 @@ fn tools_ui(ui: &mut Ui, mut row: Rect, page: &PageView, view: &TabView, out: &m
         TabView::Gantt(view) => gantt::tools_ui(ui, row, view, page.lab.is_none(), out),
         TabView::Raft(_) => raft::tools_ui(ui, row, page, false, out),
         TabView::Invariants(_) => raft::tools_ui(ui, row, page, true, out),
-        TabView::Charts(view) if page.lab.is_none() => metrics_tab::tools_ui(ui, row, page, Some(view), out),
-        TabView::Inference(_) => metrics_tab::tools_ui(ui, row, page, None, out),
+        TabView::Charts(view) if page.lab.is_none() => {
+            metrics_tab::tools_ui(ui, row, page, Tab::Charts, Some(view), out)
+        }
+        TabView::Inference(_) | TabView::Compare(_) => {
+            metrics_tab::tools_ui(ui, row, page, view.tab(), None, out)
+        }
         TabView::Events(view) => events::filter_ui(&mut column_in(ui, "tools", row), view.filter, out),
         TabView::Terminal(view) => {
             terminal::shortcuts_ui(&mut row_in(ui, "tools", row, Align::Min), view, out);
@@ -178,13 +182,14 @@ fn tools_ui(ui: &mut Ui, mut row: Rect, page: &PageView, view: &TabView, out: &m
     }
 }
 
-fn tabs_ui(ui: &Ui, mut row: Rect, open: Tab, out: &mut Outbox) {
+fn tabs_ui(ui: &Ui, mut row: Rect, page: &PageView, open: Tab, out: &mut Outbox) {
     let size = if row.width() >= 400.0 { 16.0 } else { 14.0 };
     let width = |tab: Tab| text_width(ui, tab.name(), medium_font(size)).ceil();
     let padding = ((row.width() + 3.0 - Tab::ROW.into_iter().map(width).sum::<f32>()) / 6.0).clamp(6.0, 28.0);
     row.min.x -= padding / 2.0;
     for tab in Tab::ROW {
-        let (cell, intent) = (take_left(&mut row, width(tab) + padding), Intent::OpenTab(tab));
+        let view = if tab == Tab::Charts { metrics_tab::first_view(page) } else { tab };
+        let (cell, intent) = (take_left(&mut row, width(tab) + padding), Intent::OpenTab(view));
         let control =
             Control::new(tab.name(), if tab == open { Look::Plain } else { Look::Quiet }).size(size);
         let response = control.show(ui, ui.id().with(("tab", tab.name())), cell.shrink2(vec2(0.0, 4.0)));

@@ -31,6 +31,7 @@ pub(crate) enum Icon {
     Check,
     Plus,
     Minus,
+    Ranking,
     /// The left side of a comparison.
     Ring,
     /// The right side.
@@ -211,6 +212,11 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
         }
         Icon::Ring => _ = painter.circle_stroke(rect.center(), 4.5, pen.stroke),
         Icon::Dot => _ = painter.circle_filled(rect.center(), 5.5, colour),
+        Icon::Ranking => {
+            for (y, end) in [(0.18, 0.95), (0.5, 0.65), (0.82, 0.35)] {
+                pen.line(&[(0.05, y), (end, y)]);
+            }
+        }
         Icon::Minus => pen.line(&[(0.1, 0.5), (0.9, 0.5)]),
         Icon::Plus => {
             pen.line(&[(0.1, 0.5), (0.9, 0.5)]);

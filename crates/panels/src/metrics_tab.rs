@@ -20,10 +20,22 @@ fn chosen(ui: &Ui) -> usize {
     ui.data(|data| data.get_temp(Id::new("metric"))).unwrap_or(ChartsView::WAIT)
 }
 
-/// The menu of metrics. `view` is `None` while the tab shows the inference services.
-pub(crate) fn tools_ui(ui: &Ui, mut row: Rect, page: &PageView, view: Option<&ChartsView>, out: &mut Outbox) {
+/// The view that the tab opens with. With two sides, that is the table that compares them.
+pub(crate) fn first_view(page: &PageView) -> Tab {
+    if page.scene.lead.as_ref().is_some_and(|lead| lead.pair.is_some()) { Tab::Compare } else { Tab::Charts }
+}
+
+/// The menu of metrics. `view` is `None` while the `open` view is another one than the charts.
+pub(crate) fn tools_ui(
+    ui: &Ui,
+    mut row: Rect,
+    page: &PageView,
+    open: Tab,
+    view: Option<&ChartsView>,
+    out: &mut Outbox,
+) {
     let (charts, chosen) = (view.map_or(&[][..], |view| &view.charts), chosen(ui));
-    let label = charts.get(chosen).map_or(Tab::Inference.name(), |chart| chart.title);
+    let label = charts.get(chosen).map_or(open.name(), |chart| chart.title);
     let control = Control::new("Choose a metric", Look::Outlined).label(label).size(14.0).with_menu();
     menu(&control.show(ui, ui.id().with("metric"), take_left(&mut row, control.width(ui))), |ui| {
         let mut items = Vec::from_iter(
@@ -34,8 +46,11 @@ pub(crate) fn tools_ui(ui: &Ui, mut row: Rect, page: &PageView, view: Option<&Ch
         }
         if view.is_none() {
             items.push(menu_item(ui, "Jobs and utilization", Intent::OpenTab(Tab::Charts), out));
-        } else if !page.hidden_tabs.contains(&Tab::Inference) {
-            items.push(menu_item(ui, Tab::Inference.name(), Intent::OpenTab(Tab::Inference), out));
+        }
+        for tab in [Tab::Inference, Tab::Compare] {
+            if tab != open && !page.hidden_tabs.contains(&tab) {
+                items.push(menu_item(ui, tab.name(), Intent::OpenTab(tab), out));
+            }
         }
         items
     });

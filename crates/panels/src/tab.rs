@@ -103,7 +103,8 @@ impl TabView {
     pub fn has_main_button(&self) -> bool {
         match self {
             TabView::Jobs(view) => view.open.as_ref().is_some_and(|job| job.inspector.repair.is_some()),
-            TabView::Raft(_) | TabView::Invariants(_) | TabView::Compare(_) => true,
+            TabView::Raft(_) | TabView::Invariants(_) => true,
+            TabView::Compare(view) => view.can_run,
             _ => false,
         }
     }

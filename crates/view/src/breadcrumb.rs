@@ -39,7 +39,7 @@ pub struct Breadcrumb {
 /// The name of a view in Details that has its own card in Scenes.
 pub const fn tool_name(tab: Tab) -> Option<&'static str> {
     match tab {
-        Tab::Compare | Tab::Automation => Some(tab.name()),
+        Tab::Automation => Some(tab.name()),
         _ => None,
     }
 }

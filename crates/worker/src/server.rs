@@ -7,7 +7,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::parallel::Answerer;
 use switchyard_forecast::Forecaster;
 use switchyard_inputs::input_file::InputFile;
-use switchyard_view::compare::{Checker, Runner};
+use switchyard_view::compare::{Checker, Runner, Surveyor};
 
 use crate::{Failure, Post, Service, classroom, json, parse};
 
@@ -35,6 +35,7 @@ impl Server {
         match name {
             Reader::NAME => start::<Reader>(source),
             Replayer::NAME => start::<Replayer>(source.prepared()?),
+            Surveyor::NAME => start::<Surveyor>(source),
             Runner::NAME => start::<Runner>(source),
             Checker::NAME => start::<Checker>(source),
             Scorer::NAME => start::<Scorer>(source),

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use switchyard_actions::baseline::{self, Replayer};
+use switchyard_actions::findings;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
 use switchyard_engine::import::{self, Reader};
@@ -12,7 +13,7 @@ use switchyard_engine::what_if::parallel::{self, Answerer};
 use switchyard_forecast::{Forecaster, Question, Step};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_view::compare;
-use switchyard_view::compare::{Checked, Checker, Runner};
+use switchyard_view::compare::{Checked, Checker, Runner, Surveyor};
 use web_time::Instant;
 
 use crate::{Failure, Module, Output, Post, Service};
@@ -68,6 +69,20 @@ impl Service for Runner {
 
     fn reply(&mut self, request: Self::Request, post: Post<'_>) -> Result<Self::Reply, Failure> {
         Ok(self.handle(&request, &mut |replays| post(Output::Progress(replays as f32)))?)
+    }
+}
+
+impl Service for Surveyor {
+    const NAME: &str = "survey";
+    type Request = findings::Question;
+    type Reply = findings::Findings;
+
+    fn for_run(source: RunSource) -> Result<Self, Failure> {
+        Ok(Surveyor::new(source))
+    }
+
+    fn reply(&mut self, question: Self::Request, _: Post<'_>) -> Result<Self::Reply, Failure> {
+        Ok(self.step(&question)?)
     }
 }
 

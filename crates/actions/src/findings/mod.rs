@@ -16,7 +16,7 @@ use switchyard_engine::run_source::RunSource;
 
 pub use self::command::plan;
 pub use self::levers::Group;
-pub use self::survey::Survey;
+pub use self::survey::{FEWEST_TO_SLICE, Survey};
 pub use self::waits::{SizeWaits, Waits};
 use crate::scenes::compare::Side;
 

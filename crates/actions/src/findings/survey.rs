@@ -20,8 +20,8 @@ use super::waits::{JobWaits, SizeRule};
 use super::{Findings, Question, Row, Verdict, Waits, levers};
 use crate::scenes::compare::{OTHER_WORKLOADS, Side};
 
-/// With fewer jobs than this in each slice, hardly any of them would have to wait.
-const FEWEST_IN_SLICE: usize = 10;
+/// With fewer jobs than this, hardly any would have to wait within a slice.
+pub const FEWEST_TO_SLICE: usize = 100;
 
 /// How one side is replayed.
 enum Replayer {
@@ -216,11 +216,7 @@ fn workloads(subject: &Subject, Compare { experiment, .. }: &Compare) -> Vec<Rep
     generated.unwrap_or_else(|| {
         let jobs = experiment.trace.as_ref().map_or(0, |trace| trace.jobs.len());
         let is_under_way = subject.source().is_snapshot() || experiment.run.has_initial_state();
-        let count = if is_under_way || jobs < FEWEST_IN_SLICE * OTHER_WORKLOADS as usize {
-            0
-        } else {
-            OTHER_WORKLOADS
-        };
+        let count = if is_under_way || jobs < FEWEST_TO_SLICE { 0 } else { OTHER_WORKLOADS };
         let slices = (1..=count).map(|index| Replicate::nth_slice(index, count, jobs));
         [Replicate::Whole].into_iter().chain(slices).collect()
     })

@@ -165,7 +165,7 @@ impl Tab {
             Tab::Events => "Events",
             Tab::Invariants => "Invariants",
             Tab::Automation => "What really breaks",
-            Tab::Compare => "Side by side",
+            Tab::Compare => "Full comparison",
             Tab::Now => "Forecast",
             Tab::Script => "Script",
             Tab::Inference => "Inference",
@@ -181,7 +181,7 @@ impl Tab {
         match self {
             Tab::Queues => Tab::Queue,
             Tab::Invariants => Tab::Raft,
-            Tab::Inference => Tab::Charts,
+            Tab::Inference | Tab::Compare => Tab::Charts,
             _ => self,
         }
     }

@@ -1,4 +1,4 @@
-//! The arguments of intents that concern one part of the page: a lab, the Compare view, a dialog.
+//! The arguments of intents that concern one part of the page: a lab, the full comparison, a dialog.
 
 use std::sync::Arc;
 
@@ -156,6 +156,10 @@ pub enum CompareIntent {
         job: Option<JobId>,
     },
     Save(Download),
+    /// Copy the command that gives the numbers in the strip of Side by side.
+    CopyCommand,
+    /// Compute those numbers again after a failure.
+    Retry,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -169,6 +173,8 @@ pub enum PlannerIntent {
     Cancel,
     /// Copies the change that the answer is about into the form.
     Adopt,
+    /// Plays the cluster without and with that change.
+    SideBySide,
     Start,
     CopyLink,
     CopyCommand,
@@ -189,6 +195,8 @@ pub enum CheckIntent {
     Export,
     /// Plays the replay in the scene.
     Watch,
+    /// Plays the replay next to the same jobs under another setting.
+    SideBySide,
     /// Shows the start of a week, or of a day of a short trace, in the scene.
     Open(usize),
 }

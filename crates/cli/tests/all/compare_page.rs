@@ -1,4 +1,4 @@
-//! Running the command shown in the Compare tab reproduces the tab's results.
+//! Running the command shown in the full comparison reproduces the tab's results.
 #![cfg(unix)]
 
 mod sites;
@@ -38,7 +38,7 @@ pub(crate) struct Saved {
 }
 
 impl Saved {
-    /// Runs a comparison in the Compare tab. The last of the intents starts the runs.
+    /// Runs a comparison in the full comparison. The last of the intents starts the runs.
     pub(crate) fn of(test: &str, source: &RunSource, intents: &[CompareIntent]) -> Saved {
         let mut state = CompareState::default();
         state.follow(source, None);

@@ -2,7 +2,7 @@
 
 use egui::{Id, Popup, PopupCloseBehavior, Ui, WidgetInfo, WidgetType};
 use switchyard_actions::intent::{CompareIntent, Intent};
-use switchyard_view::compare::{CompareView, Menu, Stage, TO_END};
+use switchyard_view::compare::{CompareView, Menu, Stage};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu_choice};
@@ -20,8 +20,9 @@ pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
             intent_button(ui, "Cancel", Intent::Compare(CompareIntent::Cancel), out);
             return;
         }
-        gold_button(ui, "Run comparison", Intent::Compare(CompareIntent::Run), out);
-        intent_button(ui, "Run all jobs", Intent::Compare(CompareIntent::ToEnd), out).explained(TO_END);
+        if view.can_run {
+            gold_button(ui, "Run comparison", Intent::Compare(CompareIntent::Run), out);
+        }
         if let Some(Stage::Done(finished)) = &view.stage {
             menu_ui(ui, &finished.save, out);
         }

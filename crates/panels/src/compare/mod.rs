@@ -1,4 +1,4 @@
-//! The Compare tab: choices on top, then one sentence, a table, the curves and the command line.
+//! The full comparison: choices on top, then one sentence, a table, the curves and the command line.
 
 pub(crate) mod controls;
 mod plot;
@@ -34,7 +34,7 @@ struct Shown {
     share: f64,
 }
 
-/// Draws the Compare tab.
+/// Draws the full comparison.
 pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
     let height = ui.available_height();
     ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
@@ -43,6 +43,9 @@ pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
         ui.spacing_mut().item_spacing.y = 4.0;
         controls_ui(ui, view, out);
         ui.add_space(2.0);
+        if let Some(omission) = view.omission {
+            ui.label(small(ui, omission).color(UiColours::of(ui).warn));
+        }
         match &view.stage {
             None => {}
             Some(Stage::Idle { headline, about }) => {

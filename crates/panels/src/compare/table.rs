@@ -11,6 +11,7 @@ use switchyard_view::compare::Table;
 
 use super::variant_colour;
 use crate::access::Accessible;
+use crate::control::SMALLEST_TEXT;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
@@ -73,18 +74,17 @@ pub(super) fn table_ui(ui: &mut Ui, table: &Table) {
 fn laid_out(ui: &Ui, table: &Table) -> Vec<Vec<Arc<Galley>>> {
     let (colours, most) = (UiColours::of(ui), ui.available_width() * 0.42);
     let cell = |place: usize, column: usize, text: &String| {
-        let (size, colour) = match place.checked_sub(1).map(|variant| table.better.get(variant)) {
-            None => (12.0, colours.muted),
-            Some(Some(Some(better))) if CHANGE.contains(&column) => {
-                (13.0, if *better { colours.ok } else { colours.bad })
-            }
-            Some(_) => (13.0, colours.text),
+        let colour = match place.checked_sub(1).map(|variant| table.better.get(variant)) {
+            None => colours.muted,
+            Some(Some(Some(true))) if CHANGE.contains(&column) => colours.ok,
+            Some(Some(Some(false))) if CHANGE.contains(&column) => colours.bad,
+            Some(_) => colours.text,
         };
         let width = if place == 0 && column > 0 { HEADING_WIDTH.min(most) } else { most };
         let halign = if column == 0 { Align::Min } else { Align::Max };
         ui.painter().layout_job(LayoutJob {
             halign,
-            ..LayoutJob::simple(text.clone(), medium_font(size), colour, width)
+            ..LayoutJob::simple(text.clone(), medium_font(SMALLEST_TEXT), colour, width)
         })
     };
     let row = |(place, row): (usize, &Vec<String>)| {

@@ -1,4 +1,4 @@
-//! The Compare view fits a narrow side panel.
+//! The full comparison fits a narrow side panel.
 #![allow(clippy::unwrap_used)]
 
 use egui::{Shape, Ui, UiBuilder, vec2};

@@ -28,7 +28,12 @@ pub(super) fn what_if(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Ve
             parts.push(group("div.line", [text("p.status", "Canceled."), again]));
         }
         Stage::Refused(why) => parts.push(text("p.status", why)),
-        Stage::Done(done) => parts.push(answer(ctx, done, view.adopt.as_deref())),
+        Stage::Done(done) => {
+            parts.push(answer(ctx, done, view.adopt.as_deref()));
+            let watch = button("Watch side by side", PlannerIntent::SideBySide)
+                .set("title", "Play the cluster without and with this change");
+            parts.extend(done.change.is_some().then(|| group("div.line", [watch])));
+        }
     }
     parts
 }

@@ -76,11 +76,15 @@ fn footer(results: Option<&Results>) -> Vec<Element> {
         text("p.muted", "Your files never leave this browser."),
         button("button", "Watch the replay", CheckIntent::Watch)
             .set("title", "Play these jobs in the scene")
-            .set_some("data-short", remedy.and(Some("Watch"))),
+            .set("data-short", "Watch"),
         text(if remedy.is_some() { "button" } else { "button.gold" }, "Try a what-if")
             .sends(&Intent::ShowNewCluster(true))
             .set("title", "See what more nodes or another policy would do for these jobs"),
     ];
-    parts.extend(remedy.map(|remedy| remedy_button("button.gold", remedy)));
+    let compare = button("button", "Side by side", CheckIntent::SideBySide);
+    match remedy {
+        Some(remedy) => parts.push(remedy_button("button.gold", remedy)),
+        None => parts.insert(2, compare.set("title", "Play these jobs under two schedulers")),
+    }
     parts
 }

@@ -114,6 +114,9 @@ const fn full_button(button: &Button, look: Look) -> Control<'static> {
         ButtonIcon::Cross => Icon::Close,
         ButtonIcon::Crown => Icon::Crown,
         ButtonIcon::Partition => Icon::Partition,
+        ButtonIcon::Ranking { is_open } => {
+            return Control::new(button.name, look).icon(Some(Icon::Ranking)).selected(is_open);
+        }
         ButtonIcon::Plus => Icon::Plus,
         ButtonIcon::Next => Icon::Step,
     }))

@@ -6,11 +6,11 @@ use egui::{
 };
 use switchyard_view::legend::LegendView;
 use switchyard_view::metrics::{Metric, Sparkline};
-use switchyard_view::scenes::{Lead, Prediction, StripChart};
+use switchyard_view::scenes::{Lead, LeadOfPair, Prediction, StripChart};
 
 use crate::access::Accessible;
 use crate::changes;
-use crate::control::{paint_note, paint_text, take_bottom, take_left, take_top, wrapped};
+use crate::control::{Control, Look, paint_note, paint_text, take_bottom, take_left, take_top, wrapped};
 use crate::drawing::{self, paint_legend};
 use crate::metric_charts::paint_sparkline;
 use crate::metrics::{LAB_HEIGHT, charts_ui, cost_ui, is_large_column, lab_ui};
@@ -27,9 +27,13 @@ const PART_HEIGHT: f32 = 22.0;
 /// The room that a prediction gets before the parts and the chart get theirs.
 const PREDICTION_HEIGHT: f32 = 62.0;
 
+pub(super) const fn row_height(lead: &Lead) -> f32 {
+    if lead.pair.is_some() { 56.0 } else { ROW_HEIGHT }
+}
+
 /// The number on the left, and the chart or the prediction on the right.
 pub(super) fn row_ui(ui: &Ui, lead: &Lead, mut row: Rect, is_interactive: bool, out: &mut Outbox) {
-    let width = (0.36 * row.width()).clamp(144.0, 260.0);
+    let width = (0.36 * row.width()).clamp(if lead.pair.is_some() { 160.0 } else { 144.0 }, 260.0);
     let mut numbers = take_left(&mut row, width).with_max_x(row.left() - 12.0);
     if let Some(second) = &lead.second {
         cost_ui(ui, &lead.number, take_top(&mut numbers, 44.0), 20.0);
@@ -38,7 +42,7 @@ pub(super) fn row_ui(ui: &Ui, lead: &Lead, mut row: Rect, is_interactive: bool, 
         cost_ui(ui, &lead.number, numbers, 26.0);
     }
     if let Some(chart) = &lead.chart {
-        let width = if row.width() >= 400.0 { 240.0 } else { row.width() };
+        let width = if row.width() >= 400.0 && lead.pair.is_none() { 240.0 } else { row.width() };
         chart_ui(ui, &**chart, take_left(&mut row, width).with_max_y(row.bottom() - 4.0));
         take_left(&mut row, 16.0);
     }
@@ -56,8 +60,11 @@ pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox)
     if view.metrics.changes.can_undo {
         changes::menu_button_ui(ui, view, take_bottom(&mut rest, 28.0).translate(vec2(8.0, 0.0)), out);
     }
+    if let Some(pair) = &lead.pair {
+        return pair_column_ui(ui, &view.legend, (lead, pair), rest, is_large, out);
+    }
     if view.scene.name.is_none() && is_large {
-        key_ui(ui, &view.legend, take_bottom(&mut rest, KEY_HEIGHT));
+        key_ui(ui, &view.legend, true, take_bottom(&mut rest, KEY_HEIGHT));
         let height = (rest.height() - LEAD_HEIGHT - LAB_HEIGHT).min(280.0);
         charts_ui(ui, &view.metrics, take_bottom(&mut rest, height).shrink2(vec2(0.0, 4.0)));
     } else {
@@ -100,6 +107,58 @@ pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox)
         if rest.height() >= LAB_HEIGHT {
             lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
         }
+    }
+}
+
+/// The column for two sides. The key and the lab only get the room that the explanation leaves.
+fn pair_column_ui(
+    ui: &Ui,
+    legend: &LegendView,
+    (lead, pair): (&Lead, &LeadOfPair),
+    mut rest: Rect,
+    is_large: bool,
+    out: &mut Outbox,
+) {
+    let colors = UiColours::of(ui);
+    rest.min.y = cost_ui(ui, &lead.number, rest, if is_large { 46.0 } else { 24.0 }) + 6.0;
+    if let Some(chart) = &lead.chart {
+        chart_ui(ui, &**chart, take_top(&mut rest, if is_large { 96.0 } else { 54.0 }));
+    }
+    if let Some(action) = pair.action.as_ref().filter(|_| rest.height() >= 30.0) {
+        let link = Control::new(&action.label, Look::Outlined).size(14.0);
+        let place = take_left(&mut take_top(&mut rest, 30.0), link.width(ui));
+        link.sends(ui, place, action.intent.clone(), "", out);
+    }
+    for paragraph in lead.explanation.lines().filter(|line| !line.is_empty()) {
+        take_top(&mut rest, 10.0);
+        paragraph_ui(
+            ui,
+            paragraph,
+            &mut rest,
+            FontId::proportional(if is_large { 15.0 } else { 14.0 }),
+            colors.muted,
+        );
+    }
+    if is_large && rest.height() >= LAB_HEIGHT + KEY_HEIGHT {
+        lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
+    }
+    if !is_large || rest.height() < KEY_HEIGHT {
+        return;
+    }
+    let mut key = take_bottom(&mut rest, KEY_HEIGHT);
+    let Some(sample) = &pair.sample else { return key_ui(ui, legend, false, key) };
+    for (name, size, color) in [
+        (&*format!("Mean of {sample}"), vec2(18.0, 12.0), colors.faint.gamma_multiply(0.5)),
+        ("One of them", Vec2::splat(7.0), colors.faint),
+        ("The one that is playing", Vec2::splat(8.0), colors.text),
+    ] {
+        let mut row = take_top(&mut key, 22.0);
+        ui.painter().rect_filled(
+            Rect::from_center_size(take_left(&mut row, 18.0).center(), size),
+            4.0,
+            color,
+        );
+        paint_note(ui, row.translate(vec2(8.0, 0.0)), Align2::LEFT_CENTER, name);
     }
 }
 
@@ -210,7 +269,7 @@ fn metric_row_ui(ui: &Ui, metric: &Metric, row: Rect) {
 }
 
 /// Explains the colors, the outline and the heights in the scene. Pointing at a color names it.
-fn key_ui(ui: &Ui, legend: &LegendView, mut rest: Rect) {
+fn key_ui(ui: &Ui, legend: &LegendView, has_your_job: bool, mut rest: Rect) {
     let (colors, painter) = (UiColours::of(ui), ui.painter());
     let square = |row: &mut Rect| {
         Rect::from_center_size(take_left(row, 14.0).left_center() + vec2(5.0, 0.0), Vec2::splat(10.0))
@@ -223,9 +282,9 @@ fn key_ui(ui: &Ui, legend: &LegendView, mut rest: Rect) {
     }
     paint_note(ui, row.translate(vec2(4.0, 0.0)), Align2::LEFT_CENTER, &format!("By {}", legend.by.name()));
     let mut row = take_top(&mut rest, 22.0);
-    for (name, fill, edge) in
-        [("Your job", Color32::WHITE, colors.text), ("Reserved", Color32::TRANSPARENT, colors.muted)]
-    {
+    let marks = [("Your job", Color32::WHITE, colors.text), ("Reserved", Color32::TRANSPARENT, colors.muted)];
+    let idle = [("Idle", Color32::TRANSPARENT, colors.faint)];
+    for &(name, fill, edge) in if has_your_job { &marks[..] } else { &idle } {
         painter.rect(square(&mut row), 2.0, fill, Stroke::new(1.5, edge), StrokeKind::Inside);
         paint_note(ui, take_left(&mut row, 76.0).translate(vec2(4.0, 0.0)), Align2::LEFT_CENTER, name);
     }

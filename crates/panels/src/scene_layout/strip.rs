@@ -1,13 +1,16 @@
 //! The card below the cluster: a chart, its steppers, and the leading number if that has no column.
 
-use egui::{Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
+use egui::{
+    Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType,
+    pos2, vec2,
+};
 use switchyard_actions::intent::{Colouring, Intent};
 use switchyard_actions::words::minute;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_view::scenes::{Choice, Strip};
+use switchyard_view::scenes::{Choice, Strip, StripButton};
 
 use super::inputs::{stepped_to, stepper_ui};
-use super::lead::{ROW_HEIGHT, row_ui};
+use super::lead::{ROW_HEIGHT, row_height, row_ui};
 use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::backfill_gap;
@@ -58,10 +61,11 @@ pub(crate) fn strip_area(
         view.scene.lead.as_ref().filter(|_| {
             room.has_lead && strip.is_some() && free.height() - extra >= LOWEST_SCENE + ROW_HEIGHT
         });
-    extra += if lead.is_some() { ROW_HEIGHT } else { 0.0 };
+    extra += lead.map_or(0.0, row_height);
     let share = if extra > ROW_HEIGHT { 0.25 } else { 0.36 };
     let chart = strip.map_or(backfill_gap::HEIGHT, |strip| {
-        strip.height.min(share * (free.height() - extra)).max(92.0).round()
+        let offered = strip.height.min(share * (free.height() - extra)).max(92.0);
+        strip.chart.height(free.width() - 2.0 * margin, offered).round()
     });
     let mut card = take_bottom(free, chart + extra + 12.0).shrink2(vec2(margin, 0.0));
     card.max.y -= 12.0;
@@ -75,7 +79,7 @@ pub(crate) fn strip_area(
         let mut rest =
             card.shrink2(if margin > 8.0 && chart > 120.0 { vec2(18.0, 10.0) } else { vec2(10.0, 6.0) });
         if let Some(lead) = lead {
-            row_ui(ui, lead, take_top(&mut rest, ROW_HEIGHT), room.is_interactive, out);
+            row_ui(ui, lead, take_top(&mut rest, row_height(lead)), room.is_interactive, out);
         }
         if !steppers.is_empty() {
             steppers_ui(ui, steppers, &mut rest, is_narrow, out);
@@ -87,10 +91,25 @@ pub(crate) fn strip_area(
             handle_ui(ui, choice, row.into(), &stops, out);
         }
         if room.is_interactive {
+            buttons_ui(ui, places.buttons, out);
             time_axis = seek_ui(ui, strip, places.plot.into(), view.tape.shown, out);
         }
     });
     time_axis
+}
+
+/// The chart has drawn the buttons, so this only tints the one that is pointed at.
+fn buttons_ui(ui: &Ui, buttons: Vec<StripButton>, out: &mut Outbox) {
+    for (index, StripButton { rect, name, is_selected, intent }) in buttons.into_iter().enumerate() {
+        let response = ui.interact(rect.into(), ui.id().with(("button", index)), Sense::click());
+        response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_selected, &name));
+        if response.hovered() {
+            ui.painter().rect_filled(response.rect, 6.0, UiColours::of(ui).text.gamma_multiply(0.06));
+        }
+        if response.on_hover_cursor(CursorIcon::PointingHand).on_hover_text(name).clicked() && !is_selected {
+            out.push(intent);
+        }
+    }
 }
 
 /// Draws the steppers, and removes the space that they use from `rest`.

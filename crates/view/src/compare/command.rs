@@ -29,7 +29,11 @@ pub(super) fn remark(subject: &Subject, plan: &Plan) -> Option<&'static str> {
             "The command runs each policy with and without the script, which is under \"Save results\".",
         );
     }
+    needs_files(subject).then_some("Use \"Save results\" to download the files that the command reads.")
+}
+
+/// Whether the command reads files that only the page has.
+pub fn needs_files(subject: &Subject) -> bool {
     let needs_jobs = subject.source().request.input.trace.contains(&JOBS_FILE.into());
-    (needs_jobs || needs_fleet(subject) || !subject.source().request_files().is_empty())
-        .then_some("Use \"Save results\" to download the files that the command reads.")
+    needs_jobs || needs_fleet(subject) || !subject.source().request_files().is_empty()
 }

@@ -1,4 +1,5 @@
-//! The Compare tab: policies on the same jobs, computed as `switchyard compare` and `switchyard replay` compute them.
+//! Comparisons on the page: the full table in Metrics, and the surveys behind the strip of Side by side. Both have the numbers
+//! of `switchyard compare`.
 //!
 //! [`CompareState`] lives in the page and [`Runner`] in a web worker; [`Request`] and [`Reply`] go between them.
 
@@ -11,6 +12,7 @@ mod runner;
 mod sentences;
 mod setup;
 mod state;
+mod surveys;
 
 #[cfg(test)]
 mod tests;
@@ -18,20 +20,22 @@ mod tests;
 use std::sync::Arc;
 
 pub use checker::{Checked, Checker};
+pub use command::needs_files;
 pub use results::{Decision, Plot, Results, Table};
 pub use runner::{Reply, Request, Runner};
 pub use state::{CompareState, Effect};
+pub use surveys::{Answer, Surveyor, Surveys};
 use switchyard_actions::intent::CompareIntent;
-
-/// What "Run all jobs" does.
-pub const TO_END: &str = "Replay the whole workload with the current policy, without simulating the network, \
-     Raft or faults. You can then open the scene at any point in time.";
 
 #[derive(Debug, Default)]
 pub struct CompareView {
     pub menus: Vec<Menu>,
     /// The stage of the comparison. None until the tab knows the scene's jobs.
     pub stage: Option<Stage>,
+    /// Whether running would give other results than those that are shown.
+    pub can_run: bool,
+    /// What a side has that the table leaves out.
+    pub omission: Option<&'static str>,
 }
 
 #[derive(Debug)]

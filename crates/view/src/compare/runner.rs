@@ -1,4 +1,4 @@
-//! The worker's side of the Compare tab: it executes the engine's comparison, and writes its files on demand.
+//! The worker's side of the full comparison: it executes the engine's comparison, and writes its files on demand.
 
 use serde::{Deserialize, Serialize};
 use switchyard_actions::intent::Download;

@@ -56,6 +56,9 @@ pub(super) fn scope(comparison: &Comparison<'_>) -> String {
             )
         }
         [Replicate::Mix(kind, seed)] => format!("The {kind} mix from seed {seed}"),
+        [Replicate::Mix(kind, first), .., Replicate::Mix(_, last)] => {
+            format!("The {kind} mix for each seed from {first} to {last}")
+        }
         [_] => file.to_owned(),
         parts => format!("{file} in {} parts", parts.len()),
     };
@@ -69,7 +72,7 @@ pub(super) fn scope(comparison: &Comparison<'_>) -> String {
 pub(super) fn first_workload(comparison: &Comparison<'_>) -> String {
     match comparison.design.replicates.first() {
         Some(Replicate::Slice { of, .. }) => format!("part 1 of {of}"),
-        Some(seed @ Replicate::Seed(_)) => seed.to_string(),
+        Some(seed @ (Replicate::Seed(_) | Replicate::Mix(..))) => seed.to_string(),
         _ => "all jobs".to_owned(),
     }
 }
@@ -162,13 +165,23 @@ pub(super) fn decision(fleet: &Fleet, reference: &Run, other: &Run) -> Decision 
     Decision { words, place: Some((start.as_micros(), job)) }
 }
 
+/// The title of an item of `--policies`, such as "EASY backfill, backfill off".
+pub(super) fn title_of(policy: &str) -> String {
+    match policy.split_once('+').filter(|_| policy_title(policy) == policy) {
+        Some((base, modifiers)) => {
+            format!("{}, {}", policy_title(base), modifiers.replace('=', " ").replace('+', ", "))
+        }
+        None => policy_title(policy),
+    }
+}
+
 /// What the page calls the variants.
 pub(super) fn titles(plan: &Plan) -> Vec<String> {
     let title = |(policy, limits): (&str, LimitModel)| {
         let said = limits != LimitModel::AsGiven;
         match LimitChoice::ALL.iter().find(|choice| said && choice.model == limits.to_string()) {
-            Some(choice) => format!("{} · limits {}", policy_title(policy), choice.title.to_lowercase()),
-            None => policy_title(policy),
+            Some(choice) => format!("{} · limits {}", title_of(policy), choice.title.to_lowercase()),
+            None => title_of(policy),
         }
     };
     plan.variants().into_iter().map(title).collect()

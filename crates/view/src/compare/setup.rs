@@ -1,11 +1,12 @@
 //! The choices above the results: which jobs, policies, time limits and how many seeds.
 
 use switchyard_actions::intent::CompareIntent;
-use switchyard_actions::policy::{LimitChoice, policy_title};
+use switchyard_actions::policy::LimitChoice;
 use switchyard_engine::compare::plan::MOST_WORKLOADS;
 use switchyard_engine::compare::{Plan, Subject};
 use switchyard_scheduler::Policy;
 
+use super::sentences::title_of;
 use super::{Menu, MenuItem};
 
 /// The available options and the current choices.
@@ -15,11 +16,13 @@ pub(super) struct Setup {
     offered: Vec<Subject>,
     pub(super) subject: Subject,
     pub(super) plan: Plan,
+    /// Whether the visitor or a link chose the plan. Otherwise, it follows the two sides of the scene.
+    pub(super) is_custom: bool,
 }
 
 impl Setup {
     pub(super) fn new(subject: Subject) -> Setup {
-        Setup { offered: Vec::new(), plan: Plan::usual(&subject), subject }
+        Setup { offered: Vec::new(), plan: Plan::usual(&subject), subject, is_custom: false }
     }
 
     /// Updates the available workloads. Selects the first, which is the scene's, if it changed or the
@@ -45,6 +48,7 @@ impl Setup {
     pub(super) fn choose_jobs(&mut self, place: usize) {
         if let Some(subject) = self.offered.get(place).filter(|subject| !subject.is(&self.subject)) {
             (self.plan, self.subject) = (Plan::usual(subject), subject.clone());
+            self.is_custom = place > 0;
         }
     }
 
@@ -69,28 +73,34 @@ impl Setup {
             _ => {}
         }
         plan.check(&self.subject)?;
+        self.is_custom |= self.plan != plan;
         self.plan = plan;
         Ok(())
     }
 
     pub(super) fn menus(&self) -> Vec<Menu> {
-        let Setup { offered, subject, plan } = self;
+        let Setup { offered, subject, plan, .. } = self;
         let jobs = offered
             .iter()
             .enumerate()
             .map(|(place, one)| MenuItem::new(one.name(), "", one.is(subject), CompareIntent::Jobs(place)));
-        let policies = subject.policy_names().map(|name| {
-            let about = Policy::sentence(name).unwrap_or("As defined in the file you opened.");
+        let modified = plan
+            .policies
+            .iter()
+            .map(String::as_str)
+            .filter(|name| subject.policy_names().all(|other| other != *name));
+        let policies = modified.chain(subject.policy_names()).map(|name| {
+            let about = Policy::sentence(name).unwrap_or("A policy with settings of its own.");
             let chosen = plan.policies.iter().any(|other| other == name);
             MenuItem::new(
-                &policy_title(name),
+                &title_of(name),
                 &format!("{name}: {about}"),
                 chosen,
                 CompareIntent::TogglePolicy(name.to_owned()),
             )
         });
         let against = plan.policies.iter().enumerate().map(|(place, name)| {
-            MenuItem::new(&policy_title(name), "", place == 0, CompareIntent::Against(name.clone()))
+            MenuItem::new(&title_of(name), "", place == 0, CompareIntent::Against(name.clone()))
         });
         let limits = LimitChoice::ALL.iter().map(|choice| {
             let name = choice.model.to_owned();
@@ -106,7 +116,7 @@ impl Setup {
         let counts = counts.map(|count| {
             MenuItem::new(&count.to_string(), "", count == plan.workloads, CompareIntent::Workloads(count))
         });
-        let (workloads, about) = match subject.recipe() {
+        let (workloads, about) = match subject.seed() {
             Some(_) => (
                 "Seeds",
                 "Each seed generates a different workload of the same kind. The first is the one in the scene.",
@@ -136,6 +146,8 @@ impl Setup {
             ),
             menu(workloads, about, false, counts.collect()),
         ];
+        // Only a link or a script can choose other jobs than the scene's, and the menu leads back from those.
+        menus.drain(..usize::from(self.is_on_scene()));
         menus.extend(calibration);
         menus
     }

@@ -1,8 +1,10 @@
-//! The Compare tab's state: the choices, the worker's progress and intent handling.
+//! The state of the full comparison: the choices, the worker's progress and intent handling.
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{CompareIntent, Download};
+use switchyard_actions::findings;
+use switchyard_actions::intent::{CompareIntent, Download, Intent};
+use switchyard_actions::scenes::compare::{LEFT, OTHER_WORKLOADS, Pair, RIGHT, Side};
 use switchyard_actions::words::{counted, grouped};
 use switchyard_engine::compare::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
 use switchyard_engine::compare::{Compared, Plan, Subject};
@@ -36,6 +38,8 @@ pub enum Effect {
         job: Option<JobId>,
         notice: String,
     },
+    /// Send these intents to Side by side, and select the job once they have taken effect.
+    Watch(Vec<Intent>, Option<JobId>),
     Announce(String),
 }
 
@@ -60,6 +64,8 @@ pub struct CompareState {
     phase: Phase,
     /// The scene's price, which applies to whichever jobs are chosen.
     price: Option<Price>,
+    /// The two sides, while Side by side is open.
+    sides: Option<[Side; 2]>,
 }
 
 impl Default for CompareState {
@@ -68,6 +74,7 @@ impl Default for CompareState {
             setup: Setup::new(Subject::of(&RunSource::yard(None, 0))),
             phase: Phase::Idle,
             price: None,
+            sides: None,
         }
     }
 }
@@ -84,6 +91,50 @@ impl CompareState {
         }
     }
 
+    /// Makes the table compare the policies of the two sides, unless others have been chosen. Call `follow` first.
+    pub fn follow_pair(&mut self, pair: Option<&Pair>, source: &RunSource, jobs: usize) {
+        self.sides = pair.map(|pair| pair.sides.clone());
+        let Some(pair) = pair.filter(|_| !self.setup.is_custom) else { return };
+        let subject = Subject::of(source);
+        let workloads = match subject.seed() {
+            Some(_) => OTHER_WORKLOADS + 1,
+            None if source.is_snapshot() || jobs < findings::FEWEST_TO_SLICE => 1,
+            None => OTHER_WORKLOADS,
+        };
+        let plan = findings::plan(&subject, &pair.sides, workloads, source.calibration.is_some());
+        if plan != self.setup.plan {
+            (self.setup.plan, self.phase) = (plan, Phase::Idle);
+        }
+    }
+
+    /// Whether the table should fill itself in as soon as it is shown.
+    pub const fn awaits_first_run(&self) -> bool {
+        self.sides.is_some() && !self.setup.is_custom && matches!(self.phase, Phase::Idle)
+    }
+
+    /// The sides that show the first two variants of a link's comparison, if the scene can play those.
+    pub fn linked_sides(&self) -> Option<[Side; 2]> {
+        self.playable(&self.setup.plan, 1).filter(|_| self.setup.is_custom)
+    }
+
+    /// The baseline next to another variant.
+    fn playable(&self, plan: &Plan, variant: usize) -> Option<[Side; 2]> {
+        let subject = Some(&self.setup.subject)
+            .filter(|subject| self.setup.is_on_scene() && !subject.replays_dump(plan))?;
+        let side = |index: usize| {
+            let (name, limits) = *plan.variants().get(index)?;
+            subject.policy(name).ok().filter(|policy| !policy.discipline.with_whole_jobs().is_per_pod())?;
+            let side: Side = match name.strip_prefix(&*subject.source().scenario.policy) {
+                Some(rest) if rest.is_empty() || rest.starts_with('+') => {
+                    format!("{}{rest}", Side::current()).parse().ok()?
+                }
+                _ => name.parse().ok()?,
+            };
+            Some(if limits == LimitModel::AsGiven { side } else { side.with("limits", &limits.to_string()) })
+        };
+        Some([side(0)?, side(variant)?])
+    }
+
     /// The scene's price may have changed. Results that are there or on their way follow it.
     pub fn set_price(&mut self, price: Option<Price>) -> Option<Effect> {
         let is_new = std::mem::replace(&mut self.price, price) != price;
@@ -98,7 +149,10 @@ impl CompareState {
             Phase::Idle | Phase::Stopped(_) => (&self.setup.plan, false),
         };
         let (subject, on_yard) = (&self.setup.subject, !self.setup.is_on_scene());
-        let matters = is_open || has_results || on_yard || *plan != Plan::usual(subject);
+        let matters = match self.sides {
+            Some(_) => self.setup.is_custom,
+            None => is_open || has_results || on_yard || *plan != Plan::usual(subject),
+        };
         (matters && !(on_yard && subject.has_files())).then(|| Compared {
             plan: plan.clone(),
             on_yard,
@@ -113,7 +167,7 @@ impl CompareState {
             self.setup.choose_jobs(0);
         }
         plan.check(&self.setup.subject).ok()?;
-        self.setup.plan = plan.clone();
+        (self.setup.plan, self.setup.is_custom) = (plan.clone(), true);
         let workloads = if plan.variants().len() == 1 { 1 } else { plan.workloads };
         has_results.then(|| self.start(Plan { workloads, ..plan }))
     }
@@ -167,6 +221,23 @@ impl CompareState {
                         .ok_or("That file is not available for these results.")?,
                 )
             }
+            (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results })
+                if let Some(playing) = &self.sides
+                    && let Some(sides) =
+                        self.playable(plan, variant.max(1)).or_else(|| self.playable(plan, variant)) =>
+            {
+                let is_playing = sides == *playing || !self.setup.is_custom && !self.has_changed_side();
+                let mut intents = Vec::from_iter((!is_playing).then(|| Pair::play(&sides)));
+                intents.extend([
+                    Pair::play_workload(0),
+                    Pair::choose_main_side(if variant == 0 { LEFT } else { RIGHT }),
+                    Intent::Pause,
+                    Intent::GoTo {
+                        secs: SimTime::from_micros(micros.min(results.until_micros)).as_secs_f64(),
+                    },
+                ]);
+                Some(Effect::Watch(intents, job))
+            }
             (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results }) => {
                 let found = plan.variants().into_iter().zip(sentences::titles(plan)).nth(variant);
                 let ((policy, limits), name) = found.ok_or("That policy was not part of the comparison.")?;
@@ -185,6 +256,10 @@ impl CompareState {
             }
             _ => self.change(|setup| setup.choose(intent)).map(|()| None)?,
         })
+    }
+
+    fn has_changed_side(&self) -> bool {
+        self.sides.iter().flatten().any(|side| side.change.is_some())
     }
 
     fn start(&mut self, plan: Plan) -> Effect {
@@ -257,7 +332,14 @@ impl CompareState {
                 remarks: command::remark(subject, plan).map(str::to_owned).into_iter().collect(),
             }),
         };
-        CompareView { menus: self.setup.menus(), stage: Some(stage) }
+        CompareView {
+            menus: self.setup.menus(),
+            stage: Some(stage),
+            can_run: !matches!(&self.phase, Phase::Done { plan, .. } if *plan == self.setup.plan),
+            omission: self.has_changed_side().then_some(
+                "This table compares policies only. It leaves out a side's script or what-if change.",
+            ),
+        }
     }
 }
 

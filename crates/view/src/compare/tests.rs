@@ -1,4 +1,4 @@
-//! End-to-end tests of the Compare tab, on jobs whose schedules are easy to verify.
+//! End-to-end tests of the full comparison, on jobs whose schedules are easy to verify.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_actions::intent::Download;

@@ -157,7 +157,7 @@ impl StripChart for DayChart {
                 .bold(&how, Color::Failed);
             canvas.first_label("worst", vec![short.clone().plain(&when, Color::Failed), short]);
         }
-        StripPlaces { plot: area, handle: None }
+        StripPlaces { plot: area, ..StripPlaces::default() }
     }
 
     fn description(&self) -> String {

@@ -21,6 +21,7 @@ use other::OTHER_KEY;
 pub use preview::Preview;
 use recorded::CALIBRATE_KEY;
 use services::INFERENCE_KEY;
+use switchyard_actions::scenes::compare::Side;
 use switchyard_engine::import::Import;
 use switchyard_engine::planned;
 use switchyard_engine::planned::{PlanFiles, Refusal};
@@ -296,6 +297,13 @@ impl Planner {
             };
         }
         self.restart();
+    }
+
+    /// The baseline and the changed cluster of the answer, for Side by side.
+    pub fn sides(&self) -> Option<[Side; 2]> {
+        let Stage::Done(answer) = &self.stage else { return None };
+        let Ok(Question::Change(change)) = answer.change.as_ref()?.parse() else { return None };
+        Some([Side::current(), Side { change: Some(change), ..Side::current() }])
     }
 
     /// The plan with a change made to it, if the form can hold that change.

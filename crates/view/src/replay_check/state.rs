@@ -133,6 +133,9 @@ impl CheckState {
                     &format!("The replay starts at {}", moment(at, SimTime::ZERO)),
                 ));
             }
+            CheckIntent::SideBySide => {
+                return Some(self.open(SimTime::ZERO, false, "Both sides replay your jobs"));
+            }
             CheckIntent::Open(index) => {
                 let (period, rows) = self.checked.as_ref()?.0.check.timeline();
                 let row = rows.get(index)?;

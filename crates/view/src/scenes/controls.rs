@@ -72,6 +72,10 @@ pub enum ButtonIcon {
     Partition,
     Plus,
     Next,
+    /// The button opens and closes a ranking, and is outlined while that is open.
+    Ranking {
+        is_open: bool,
+    },
 }
 
 impl Button {

@@ -35,7 +35,8 @@ pub use self::controls::{Button, ButtonIcon, Choice, Clicker, Menu, SceneControl
 pub use self::jobs::TableView;
 pub(crate) use self::own_caption::ending;
 pub use self::panel::ScenePanel;
-use crate::captions::{Caption, LabLink};
+use crate::captions::{Caption, LabLink, Offer};
+use crate::compare::Surveys;
 use crate::cost::Cost;
 use crate::job_colors::JobColours;
 use crate::now::NowView;
@@ -108,6 +109,16 @@ pub struct Lead {
     /// Small print, such as the scene's assumptions.
     pub footnote: &'static str,
     pub lab: LabLink,
+    /// Set if the number compares two sides. The live metrics describe only one, so they make way.
+    pub pair: Option<LeadOfPair>,
+}
+
+#[derive(Clone, Debug)]
+pub struct LeadOfPair {
+    /// A link below the explanation.
+    pub action: Option<Offer>,
+    /// What the bars of the strip cover, such as "11 workloads". If this is set, the key explains the strip instead of the scene.
+    pub sample: Option<String>,
 }
 
 impl Lead {
@@ -122,6 +133,7 @@ impl Lead {
             prediction: None,
             footnote: "",
             lab,
+            pair: None,
         }
     }
 }
@@ -152,14 +164,30 @@ pub trait StripChart: std::fmt::Debug + Send + Sync {
     fn draw(&self, canvas: &mut Canvas) -> StripPlaces;
     /// A text description for screen readers.
     fn description(&self) -> String;
+
+    /// The height of its card at this width, if the page would like to give it `offered`.
+    fn height(&self, _width: f32, offered: f32) -> f32 {
+        offered
+    }
 }
 
-/// Where a strip can be dragged.
+/// Where a strip can be dragged or clicked.
 #[derive(Clone, Debug, Default)]
 pub struct StripPlaces {
     pub plot: Rect,
     /// The row in which a handle sets the last stepper, and the x coordinate of each option.
     pub handle: Option<(Rect, Vec<f64>)>,
+    pub buttons: Vec<StripButton>,
+}
+
+/// A row or column of a strip that can be chosen.
+#[derive(Clone, Debug)]
+pub struct StripButton {
+    pub rect: Rect,
+    /// Its tooltip, and its name for screen readers.
+    pub name: String,
+    pub is_selected: bool,
+    pub intent: Intent,
 }
 
 /// The run that a scene describes.
@@ -176,6 +204,8 @@ pub struct Run<'a> {
     pub colors: &'a JobColours,
     /// What the forecast's worker has answered.
     pub forecast: Option<&'a Arc<NowView>>,
+    /// What workers have found out about two sides.
+    pub surveys: Option<&'a Surveys>,
 }
 
 impl<'a> Run<'a> {

@@ -164,6 +164,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         time,
         goal: None,
         forecast: None,
+        surveys: None,
         colors: &JobColours::for_world(world),
     };
     let scene = SceneViewer::new(None).view(run, &now, story.as_ref(), true);

@@ -40,6 +40,7 @@ fn every_scene_fits_every_page() {
             time: &time,
             goal: None,
             forecast: None,
+            surveys: None,
             colors: &colors,
         };
         while open.advance(run) {}

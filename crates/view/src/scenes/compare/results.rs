@@ -1,7 +1,187 @@
-//! The part of the scene that comes from whole replays.
+//! The part of the scene that comes from whole replays: the leading number, the strip, and the headline about the levers.
 
-use switchyard_actions::scenes::compare::Pair;
+mod bars;
+mod strip;
 
-use crate::scenes::{Run, SceneView};
+use std::sync::Arc;
 
-pub(super) fn add_to(_: &mut SceneView, _: Run<'_>, _: &Pair) {}
+use switchyard_actions::baseline::visitor_acts;
+use switchyard_actions::findings::{Findings, Group, Question, Row, Verdict, Waits};
+use switchyard_actions::intent::{CompareIntent, FullPage, Intent};
+use switchyard_actions::scenes::compare::{Pair, RIGHT, SideName, examples};
+use switchyard_drawing::Color;
+
+use self::bars::{MeanWaits, duration};
+use self::strip::ResultStrip;
+use crate::captions::{Caption, LabLink, Offer, Tone, Topic};
+use crate::compare::Surveys;
+use crate::cost::Cost;
+use crate::scenes::{Button, ButtonIcon, Lead, LeadOfPair, Menu, Run, SceneControl, SceneView, Strip};
+
+const BACKFILL: LabLink =
+    LabLink { name: "backfill", title: "Backfill", question: "Which jobs can skip ahead?" };
+const LIMITS: LabLink =
+    LabLink { name: "time-limits", title: "Time limits", question: "What do time limits change?" };
+const WEIGHTS: LabLink =
+    LabLink { name: "fair-share", title: "Fair share", question: "Whose job goes first?" };
+const ON_KTH: &str = "It depends on the jobs. On a real trace (KTH), exact limits make waits shorter.";
+
+pub(super) fn add_to(view: &mut SceneView, run: Run<'_>, pair: &Pair) {
+    view.controls.extend(controls(pair));
+    let answer = |question: Question| run.surveys?.answer(&question);
+    let shown = answer(Surveys::shown(pair, run.source));
+    let findings = shown.and_then(|answer| answer.as_ref().ok());
+    let answers = [shown, answer(Question::pair(&pair.sides))].into_iter().flatten().flatten();
+    let rows =
+        answers.filter_map(|findings| Some((&**findings, &findings.rows[findings.row_of(&pair.sides)?])));
+    let playing = rows.min_by_key(|(findings, _)| !findings.is_done);
+    let names = pair.names(run.source);
+    let has_actions = !visitor_acts(run.world(), &run.source.scenario).is_empty();
+
+    let mut lead = lead(pair, playing, &names, has_actions);
+    let action = match shown {
+        Some(Ok(findings)) if !findings.command.is_empty() => {
+            Some(("Copy command", CompareIntent::CopyCommand))
+        }
+        Some(Err(_)) => Some(("Try again", CompareIntent::Retry)),
+        _ => None,
+    };
+    let levers = findings.filter(|_| pair.shows_levers);
+    lead.pair = Some(LeadOfPair {
+        action: action.map(|(label, intent)| Offer::new(label, Intent::Compare(intent))),
+        sample: levers.map(|levers| levers.sample()),
+    });
+    if let Some(levers) = levers {
+        lead.explanation += &format!("\n{}", levers.assumptions);
+        // A marked job and the visitor's faults have their own captions.
+        if let Some(caption) = view.caption.as_mut().filter(|caption| caption.topic == Topic::Headline) {
+            *caption = Caption {
+                offers: std::mem::take(&mut caption.offers),
+                ..lever_caption(levers, pair, &names)
+            };
+        }
+    }
+    view.lead = Some(lead);
+
+    let mut note = (pair.example.map_or("", |run| run.example.credit).to_owned(), Color::Muted);
+    if let Some(findings) = findings.filter(|findings| !findings.fit.is_empty()) {
+        note =
+            (findings.fit.clone(), if findings.caution.is_empty() { Color::Muted } else { Color::Warning });
+    }
+    if has_actions {
+        note.0.insert_str(0, "These replays leave out your faults. ");
+    }
+    let height = if pair.shows_levers { 256.0 } else { 176.0 };
+    let chart = ResultStrip { answer: shown.cloned(), pair: pair.clone(), names, note };
+    view.strip = Some(Strip { chart: Arc::new(chart), height, period: None, steppers: Vec::new() });
+}
+
+fn controls(pair: &Pair) -> [SceneControl; 2] {
+    let examples =
+        examples::ALL.iter().map(|example| (example.title.to_owned(), Pair::open_example(example.name)));
+    let others = [
+        ("Your files", Intent::ShowPage(Some(FullPage::Files))),
+        ("Try a what-if", Intent::ShowNewCluster(true)),
+    ];
+    [
+        SceneControl::Button(Button {
+            name: "What matters most?",
+            short: "What matters?",
+            icon: ButtonIcon::Ranking { is_open: pair.shows_levers },
+            about: "Rank this scheduler's settings by how much they change the mean wait",
+            intent: Pair::show_levers(!pair.shows_levers),
+            is_main: false,
+        }),
+        SceneControl::Menu(Menu {
+            label: "Examples".to_owned(),
+            about: "Open another comparison",
+            items: examples.chain(others.map(|(label, intent)| (label.to_owned(), intent))).collect(),
+        }),
+    ]
+}
+
+/// The number describes the workload that is playing. Beside the levers, it describes all workloads, as their bars do.
+fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], has_actions: bool) -> Lead {
+    let label = match playing {
+        _ if has_actions => "Mean wait, no faults",
+        _ if !pair.shows_levers => "Mean wait, all jobs",
+        Some((findings, _)) if findings.is_sliced => "Mean wait, all slices",
+        _ => "Mean wait, all workloads",
+    };
+    let number = Cost {
+        label,
+        value: "…".to_owned(),
+        unit: String::new(),
+        detail: String::new(),
+        about: "The second side's mean wait compared with the first side's, when all jobs are replayed to the end",
+        tone: Tone::Plain,
+        chart: None,
+    };
+    let mut lead = Lead::new(number, BACKFILL);
+    let Some((findings, row)) = playing else { return lead };
+    let waits =
+        if pair.shows_levers { row.total.as_ref() } else { row.workloads.get(pair.workload as usize) };
+    let Some(waits) = waits else { return lead };
+    let (value, unit, tone) = difference(waits, row.verdict);
+    lead.number = Cost { value, unit: unit.to_owned(), tone, ..lead.number };
+    lead.chart = Some(Arc::new(MeanWaits {
+        names: names.each_ref().map(|name| name.short.clone()),
+        secs: waits.secs,
+    }));
+    lead.lab = match row.group {
+        Some(Group::Limits) => LIMITS,
+        Some(Group::Weights) => WEIGHTS,
+        _ => BACKFILL,
+    };
+    let is_surprising =
+        row.group == Some(Group::Limits) && row.verdict == Verdict::Longer && !findings.is_sliced;
+    let detail = if pair.shows_levers { by_size(waits) } else { waits.utilization.clone() };
+    lead.explanation =
+        [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.interval }].join("\n");
+    lead
+}
+
+/// The size, direction and tone of a difference. It is only colored if the other workloads agree with it.
+fn difference(waits: &Waits, verdict: Verdict) -> (String, &'static str, Tone) {
+    let [left, right] = waits.secs;
+    let value = match waits.change() {
+        _ if !waits.is_comparable => return ("–".to_owned(), "not comparable", Tone::Plain),
+        Some(change) if change.abs() < 0.005 => return ("Same".to_owned(), "", Tone::Plain),
+        Some(change @ ..10.0) => format!("{:.0}%", 100.0 * change.abs()),
+        _ => switchyard_format::rounded(right - left),
+    };
+    let (unit, tone) = match (right < left, verdict) {
+        (true, Verdict::Shorter) => ("shorter", Tone::Good),
+        (false, Verdict::Longer) => ("longer", Tone::Bad),
+        (true, Verdict::Tie) => ("shorter, but a tie overall", Tone::Plain),
+        (false, Verdict::Tie) => ("longer, but a tie overall", Tone::Plain),
+        (true, _) => ("shorter", Tone::Plain),
+        (false, _) => ("longer", Tone::Plain),
+    };
+    (value, unit, tone)
+}
+
+fn by_size(waits: &Waits) -> String {
+    let sentences = waits.sizes.iter().map(|size| match size.secs[1] - size.secs[0] {
+        -0.5..0.5 => format!("{} wait just as long.", size.name),
+        less @ ..0.0 => format!("{} wait {} less.", size.name, duration(-less, -less, 0)),
+        more => format!("{} wait {} longer.", size.name, duration(more, more, 0)),
+    });
+    sentences.collect::<Vec<_>>().join(" ")
+}
+
+fn lever_caption(levers: &Findings, pair: &Pair, names: &[SideName; 2]) -> Caption {
+    let phrase = &names[RIGHT].phrase;
+    let title = match levers.row_of(&pair.sides).map(|row| levers.rows[row].verdict) {
+        _ if !levers.is_done => "Which setting matters most?".to_owned(),
+        Some(Verdict::Shorter) => format!("{} Here, waits are shorter {phrase}.", levers.headline),
+        Some(Verdict::Longer) => format!("{} Here, waits are longer {phrase}.", levers.headline),
+        Some(Verdict::Tie) => format!("{} This pair is a tie.", levers.headline),
+        _ => levers.headline.clone(),
+    };
+    let body = format!(
+        "Each row changes one setting and replays the same {}. Choose a row to watch it.",
+        levers.sample()
+    );
+    Caption::new(Topic::Headline, title, body)
+}

@@ -107,7 +107,7 @@ impl StripChart for RunChart {
         }
         plot.draw_axes(canvas);
         self.draw_pins(canvas, &plot);
-        StripPlaces { plot: area, handle: None }
+        StripPlaces { plot: area, ..StripPlaces::default() }
     }
 
     fn description(&self) -> String {

@@ -79,7 +79,7 @@ impl StripChart for TradeOff {
         for (y, text) in [(area.top + 2.0, format!("{top:.0} h")), (area.bottom() - 7.0, "0".to_owned())] {
             canvas.label("hours", Label::start(bounds.left, y).size(TEXT).plain(&text, Color::Muted));
         }
-        StripPlaces { plot: area, handle: None }
+        StripPlaces { plot: area, ..StripPlaces::default() }
     }
 
     fn description(&self) -> String {

@@ -164,7 +164,7 @@ impl TableView {
 
 impl StripChart for TableView {
     fn draw(&self, canvas: &mut Canvas) -> StripPlaces {
-        StripPlaces { plot: self.draw_gantt(canvas, canvas.bounds, true), handle: None }
+        StripPlaces { plot: self.draw_gantt(canvas, canvas.bounds, true), ..StripPlaces::default() }
     }
 
     fn description(&self) -> String {

@@ -86,7 +86,7 @@ impl StripChart for Slide {
             );
         }
         let chart = Rect { top: room.bottom() - height, height, ..room };
-        StripPlaces { plot: self.0.draw_gantt(canvas, chart, false), handle: None }
+        StripPlaces { plot: self.0.draw_gantt(canvas, chart, false), ..StripPlaces::default() }
     }
 
     fn description(&self) -> String {

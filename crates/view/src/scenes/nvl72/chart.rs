@@ -80,7 +80,7 @@ impl StripChart for RaceChart {
             canvas.line("first", &vertical(first)).stroke(Color::Good, 1.5, 1.0).dash(Dash::Dashed);
             canvas.label("first", above(first).bold(text, Color::Good));
         }
-        StripPlaces { plot, handle: None }
+        StripPlaces { plot, ..StripPlaces::default() }
     }
 
     fn description(&self) -> String {

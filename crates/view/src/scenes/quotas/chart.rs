@@ -49,7 +49,7 @@ impl StripChart for TeamChart {
             }
             draw_team(canvas, team, row, unit);
         }
-        StripPlaces { plot, handle: None }
+        StripPlaces { plot, ..StripPlaces::default() }
     }
 
     fn description(&self) -> String {

@@ -252,7 +252,7 @@ impl StripChart for JobChart {
                 limits.into_iter().map(|limit| x(start + minutes(limit))).collect(),
             )
         });
-        StripPlaces { plot, handle }
+        StripPlaces { plot, handle, buttons: Vec::new() }
     }
 
     fn description(&self) -> String {

@@ -31,6 +31,7 @@ fn shown(source: &RunSource, world: &World) -> SceneView {
         time: &Timeline::new(world.clone()),
         goal: None,
         forecast: None,
+        surveys: None,
         colors: &JobColours::default(),
     };
     SceneViewer::new(None).view(run, &Situation::of(world, Context::of(&source.scenario, None)), None, true)
