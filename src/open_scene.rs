@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use bevy::prelude::*;
+use switchyard_actions::scenes::Scene;
 use switchyard_view::scenes::{Run, SceneViewer};
 
 use crate::clock::Instant;
@@ -55,8 +56,12 @@ pub(crate) fn advance(
     let is_guided = lesson.is_active() || simulation.is_on_detour();
     // A lab or a detour has its own captions for the cluster.
     let scene = simulation.scene().filter(|scene| !is_guided || scene.covers_cluster()).map(|scene| scene.id);
-    let scene =
-        if page.0.scene_tab.is_some_and(|tab| page.0.shows(tab)) { page.0.scene(scene) } else { scene };
+    // A scene that also has a run of its own stays beside Details, but not in a lab.
+    let is_shown = |tab| match Scene::of_tab(tab).and_then(|scene| scene.definition().also_opens_as) {
+        Some(_) => !is_guided,
+        None => page.0.shows(tab),
+    };
+    let scene = if page.0.scene_tab.is_some_and(is_shown) { page.0.scene(scene) } else { scene };
     if slot.viewer.scene != scene {
         slot.viewer = SceneViewer::new(scene);
     }

@@ -24,6 +24,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_plugins(shapes::plugin).init_resource::<Subjects>();
     app.configure_sets(Update, Drawing.in_set(AppSystems::Mirror));
     app.configure_sets(Update, Animating.run_if(may_move));
+    app.add_systems(Update, shapes::draw_chain.in_set(Drawing).run_if(resource_changed::<CurrentScene>));
     app.add_systems(Update, follow_playback.in_set(AppSystems::Mirror).before(Drawing));
     app.add_systems(Update, (outline_subjects, outline_borrowed).in_set(AppSystems::Present));
 }

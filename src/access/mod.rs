@@ -8,6 +8,7 @@ use bevy::prelude::*;
 use bevy_window::Window;
 use egui::Event;
 use serde_json::{Value, json};
+use switchyard_actions::operations::chain::Chain;
 use switchyard_panels::access::{Item, regions};
 use switchyard_view::announce::{Topic, describe_scene};
 
@@ -17,6 +18,7 @@ use crate::camera::FreeRect;
 use crate::driver::Simulation;
 use crate::gui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
 use crate::intents::reactions::Interacted;
+use crate::scene::CurrentScene;
 use crate::situation::Observed;
 
 /// How often the tree is rebuilt when there is no input, in seconds.
@@ -81,7 +83,7 @@ fn prepare(
 fn publish(
     context: Single<(&mut EguiContext, &mut EguiOutput)>,
     window: Single<&Window>,
-    observed: Res<Observed>,
+    (observed, current): (Res<Observed>, Res<CurrentScene>),
     (simulation, free, browser): (Res<Simulation>, Res<FreeRect>, Res<Browser>),
     time: Res<Time<Real>>,
     mut mirrored: ResMut<Mirrored>,
@@ -93,18 +95,24 @@ fn publish(
     mirrored.at_secs = time.elapsed_secs_f64();
     mirrored.passes_due = mirrored.passes_due.saturating_sub(1);
     let mut regions = regions(ctx, &update);
-    regions.extend((!simulation.is_covered()).then(|| scene(&simulation, &observed, free)));
+    regions.extend((!simulation.is_covered()).then(|| scene(&simulation, &observed, &current.0.chain, free)));
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
     let controls = json!({ "focus": update.focus.0.to_string(), "regions": to_json(&regions, scale) });
     browser.run(Command::ShowControls(&controls.to_string()));
 }
 
-fn scene(simulation: &Simulation, observed: &Observed, free: Rect) -> Item {
+fn scene(simulation: &Simulation, observed: &Observed, chain: &Chain, free: Rect) -> Item {
     let rect = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let mut scene = Item::new(0, "region", "Scene", rect);
     let lines =
         observed.situation.as_ref().map(|now| describe_scene(simulation.world(), now)).unwrap_or_default();
-    scene.children = lines.iter().zip(1..).map(|(line, id)| Item::new(id, "paragraph", line, rect)).collect();
+    let services = (!chain.services.is_empty()).then(|| chain.description());
+    scene.children = lines
+        .iter()
+        .chain(&services)
+        .zip(1..)
+        .map(|(line, id)| Item::new(id, "paragraph", line, rect))
+        .collect();
     scene
 }
 

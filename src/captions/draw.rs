@@ -94,6 +94,9 @@ fn draw(
     } else {
         hall.draw(&mut labeling.overlay, free, scene, &sight, focus.notes.len())
     };
+    if close_up.is_none() {
+        drawn.labels.extend(labeling.services());
+    }
     labeling.protect(&subjects.0);
     labeling.protect(&subject_bounds(scene, &Vec::from_iter(rings.0.iter().copied().map(Thing::Job))));
     let is_scripted = lab.is_some() || page.0.projector;
@@ -106,6 +109,8 @@ fn draw(
             drawn.close_up(&mut labeling, &names);
             obstacles.extend(labeling.overlay.taken().chain(labeling.overlay.scenery.iter().copied()));
         }
+    } else if scene.staging.chain.is_some() {
+        drawn.labels.extend(labeling.chain_notes(flights.tag()));
     } else if scene.staging.has_queue_beside {
         drawn.labels = labeling.overlay.job_letters(&job_letters(scene, &sight));
     } else if let Some(lab) = lab {

@@ -1,5 +1,6 @@
 //! Chooses the one caption that the page shows.
 
+mod chain;
 mod draw;
 mod explain;
 mod hall;

@@ -107,6 +107,7 @@ const fn moves_camera(intent: &Intent, is_in_node: bool) -> bool {
         | Intent::PartitionDuringWrite
         | Intent::Heal
         | Intent::RepairAll
+        | Intent::ToggleFailure(_)
         | Intent::YourJob(_)
         | Intent::ToggleBackfill => true,
         Intent::Kill(Thing::Node(_)) | Intent::KillOrRestartSelected => is_in_node,
@@ -176,6 +177,7 @@ fn carry_out(
             simulation.time.set_price(*price);
             simulation.source.scenario = simulation.source.scenario.clone().with_price(*price);
         }
+        Intent::ReplayOutage => simulation.replay_outage()?,
         Intent::SwapBaseline => simulation.swap_baseline()?,
         // The run is still catching up after a change to its settings.
         Intent::Undo if simulation.time.upcoming().next().is_some() => {
@@ -222,6 +224,9 @@ fn carry_out(
                 // The scheduler's answer shows at once, even while the run is paused.
                 simulation.time.run_until(simulation.world().now() + REACTION, u64::MAX, 0.0);
             }
+            if matches!(intent, Intent::ToggleFailure(_)) {
+                simulation.pace_failure();
+            }
             let may_elect = matches!(
                 intent,
                 Intent::KillLeader
@@ -266,7 +271,7 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
             notices.write(Notice(format!("That takes effect when the simulation is back at {}.", clock(at))));
         }
         Action::Apply(commands) => {
-            simulation.playback.lease_wait = None;
+            simulation.playback.paced_wait = None;
             for command in commands {
                 let name = branch_name(simulation.world(), &command);
                 if let Err(refusal) = simulation.time.apply(command, &name) {

@@ -9,6 +9,7 @@ mod frame;
 mod intake;
 mod memory;
 mod new_run;
+mod outage;
 mod playback;
 mod reading;
 mod retake;

@@ -63,8 +63,8 @@ pub(crate) struct Playback {
     pub(crate) goal: Option<SimTime>,
     /// The active slow-motion sequence, if any.
     slow: Option<SlowMotion>,
-    /// While the leader waits for a lease to expire, time passes at the speed that makes that take `LEASE_SECS`.
-    pub(super) lease_wait: Option<(Range<SimTime>, f64)>,
+    /// A period with its own speed, such as the wait for a lease to expire, which then takes `LEASE_SECS`.
+    pub(super) paced_wait: Option<(Range<SimTime>, f64)>,
     /// The highest speed while a new caption is being read, and the seconds that are left for that.
     reading: Option<(f64, f64)>,
     /// Whether text in the caption is selected. The run then plays in real time, so that the text stays true and in place.
@@ -90,7 +90,7 @@ impl Default for Playback {
             seek: None,
             goal: None,
             slow: None,
-            lease_wait: None,
+            paced_wait: None,
             reading: None,
             is_held: false,
             pace: FIRST_SPEED,
@@ -108,7 +108,7 @@ impl Playback {
 
     /// Sets the requested speed and cancels slow motion.
     pub(crate) fn set_speed(&mut self, speed: f64) {
-        (self.speed, self.pace, self.slow, self.lease_wait) = (speed, speed, None, None);
+        (self.speed, self.pace, self.slow, self.paced_wait) = (speed, speed, None, None);
         self.reading = None;
     }
 
@@ -157,7 +157,7 @@ impl Playback {
         let (now, lease) = (world.now(), world.timing().lease());
         // The leader waits a little longer than the lease, to allow for clock drift.
         let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50);
-        self.lease_wait = silences_nodes.then(|| (now..until, lease.as_secs_f64() / LEASE_SECS));
+        self.paced_wait = silences_nodes.then(|| (now..until, lease.as_secs_f64() / LEASE_SECS));
     }
 
     /// After an undo, nothing is left to wait for or to slow down.
@@ -182,8 +182,8 @@ impl Playback {
             self.pace = pace;
             until
         } else {
-            self.lease_wait.take_if(|(wait, _)| !wait.contains(&now));
-            (self.slow, self.pace) = (None, self.lease_wait.as_ref().map_or(self.speed, |(_, speed)| *speed));
+            self.paced_wait.take_if(|(wait, _)| !wait.contains(&now));
+            (self.slow, self.pace) = (None, self.paced_wait.as_ref().map_or(self.speed, |(_, speed)| *speed));
             if let Some((highest, secs)) = self.reading {
                 self.pace = self.pace.min(highest);
                 self.reading = (secs > wall_secs).then_some((highest, secs - wall_secs));

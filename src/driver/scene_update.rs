@@ -3,8 +3,10 @@
 use bevy::prelude::*;
 use switchyard_actions::intent::{Colouring, Tab};
 use switchyard_actions::thing::Thing;
+use switchyard_actions::operations::chain::Chain;
 use switchyard_model::SimTime;
 use switchyard_scene::cues::{FAST, is_hectic};
+use switchyard_view::layout::chain::slide;
 use switchyard_view::layout::control::glide;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::scene_builder::Subject;
@@ -87,7 +89,8 @@ pub(super) fn update_scene(
         lab: labs.view(),
         hides_scheduler: observed.scene.hides_scheduler,
         has_details: page.0.open_tab().is_some(),
-        is_operating: matches!(page.0.open_tab(), Some(Tab::Automation | Tab::Terminal)),
+        is_operating: page.0.open_tab() == Some(Tab::Terminal),
+        chain: observed.scene.chain,
         topic: captions.shown().topic,
         // A hero looks the same at every size, so that one still picture matches it.
         room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),
@@ -146,8 +149,10 @@ pub(super) fn update_scene(
     split.is_stale = true;
     let is_new = before.map_or(0, |before| before.run) != *run;
     let mut now = scene_builder.scene(world, messages);
+    now.chain = staging.chain.map(|failure| Chain::of(world, failure)).unwrap_or_default();
+    let share = 1.0 - (-GLIDE_RATE * clock.delta_secs()).exp();
     *is_gliding =
-        !is_new && !reduced.0 && glide(&mut now, &scene.0, 1.0 - (-GLIDE_RATE * clock.delta_secs()).exp());
+        !is_new && !reduced.0 && (glide(&mut now, &scene.0, share) || slide(&mut now, &scene.0, share));
     // Links keep fading for a few frames after the last message.
     *settled = (scene.0 == now && !*is_gliding).then_some(source);
     if scene.0 != now {

@@ -121,6 +121,10 @@ fn route(world: &mut World, intent: Intent) {
             send(world, DriverMessage(intent));
             send(world, PageMessage::Apply(Intent::OpenTab(Tab::Now)));
         }
+        // A lab keeps its own captions and controls, so it only gets the daemons' metrics.
+        Intent::OpenTab(Tab::Automation) if world.resource::<Labs>().title().is_some() => {
+            route(world, Intent::OpenTab(Tab::Charts));
+        }
         // The cluster behind this scene can't be used, so another one has to start.
         Intent::OpenTab(tab)
             if let Some(scene) = Scene::of_tab(tab)
@@ -167,6 +171,10 @@ fn route(world: &mut World, intent: Intent) {
 
         Intent::ToggleTheme => send(world, PageMessage::ToggleTheme),
         Intent::Enter(line) => send(world, PageMessage::Enter(line)),
+        Intent::ShowCheck(check) => {
+            send(world, PageMessage::ShowCheck(check));
+            route(world, Intent::OpenTab(Tab::Terminal));
+        }
         Intent::Complete(line) => send(world, PageMessage::Complete(line)),
         Intent::OpenMenu => send(world, PageMessage::OpenMenu),
         // Escape is shorthand: it closes the export dialog and cancels a lab that is loading, and then the topmost layer of the page.
@@ -238,6 +246,8 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::CutSelected
         | Intent::Heal
         | Intent::RepairAll
+        | Intent::ToggleFailure(_)
+        | Intent::ReplayOutage
         | Intent::YourJob(_)
         | Intent::ToggleBackfill
         | Intent::SetPolicy(_)

@@ -8,11 +8,11 @@ use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{PageView, TabView};
 use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::automation::AutomationView;
 use switchyard_view::backfill_gap::BackfillGap;
 use switchyard_view::captions::Topic;
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
+use switchyard_view::daemons::{DaemonReport, trials};
 use switchyard_view::diagram::DiagramView;
 use switchyard_view::diagram::replicas::ReplicasView;
 use switchyard_view::inference::InferenceView;
@@ -151,11 +151,15 @@ impl PageSources<'_> {
             story.iter().filter(|story| !story.focus.shows_gap).flat_map(|story| &story.focus.subjects);
         let in_caption =
             subjects.find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
+        let mut bar = ActionBarView::of(world, self.pace());
+        if page.0.settings {
+            bar.daemons.trials = trials(world);
+        }
         PageView {
             state: page.0,
             breadcrumb: default(),
             scene: scene_view.clone(),
-            bar: ActionBarView::of(world, self.pace()),
+            bar,
             metrics: MetricsView {
                 cost: story.as_ref().and_then(|story| story.cost.clone()),
                 references: baseline.choices().iter().map(|view| view.label.clone()).collect(),
@@ -163,7 +167,11 @@ impl PageSources<'_> {
             },
             baseline: baseline.view().cloned(),
             baseline_progress: None,
-            ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults()).then(|| LedgerView::of(world)),
+            ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults()).then(|| LedgerView {
+                // A lab injects its fault in the same action that starts a daemon, so its baseline has neither.
+                daemons: DaemonReport::of(world, baseline.view().filter(|_| self.labs.view().is_none())),
+                ..LedgerView::of(world)
+            }),
             hidden_tabs: switchyard_panels::hidden_tabs(world),
             has_manual: browser.has_manual(),
             has_essay: browser.has_essay(),
@@ -191,17 +199,13 @@ impl PageSources<'_> {
     }
 
     fn build_tab(&self, tab: Tab, inspector: Option<&InspectorView>, earlier: Option<&TabView>) -> TabView {
-        let PageSources { simulation, page, baseline, labs, details, .. } = self;
+        let PageSources { simulation, page, baseline, details, .. } = self;
         let (world, time) = (simulation.world(), simulation.time());
         let mut view = match (tab, baseline.view()) {
             (Tab::Charts, Some(baseline)) => TabView::Charts(ChartsView::with_baseline(world, baseline)),
             (Tab::Inference, _) => {
                 let outlook = details.outlook.0.as_ref().map(|(_, outlook)| outlook);
                 TabView::Inference(InferenceView::of(world, time.history().world(), outlook).map(Box::new))
-            }
-            // A lab injects its fault in the same action that starts a daemon, so its baseline has neither.
-            (Tab::Automation, baseline) => {
-                TabView::Automation(AutomationView::of(world, baseline.filter(|_| labs.view().is_none())))
             }
             _ => {
                 let accounts = simulation.scene_builder.accounts();

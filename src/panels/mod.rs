@@ -16,6 +16,7 @@ use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{Intent, InvestigateIntent, LabIntent, MenuPlace, Tab};
+use switchyard_actions::operations::Check;
 use switchyard_actions::resolve::is_partitioned;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::side_name;
@@ -73,6 +74,7 @@ pub(crate) enum PageMessage {
     Enter(Arc<str>),
     /// Completes a line in the terminal.
     Complete(Arc<str>),
+    ShowCheck(Check),
     OpenMenu,
     Dismiss,
     Escape,
@@ -179,6 +181,7 @@ fn carry_out(
                     page.0.apply(&Intent::OpenTab(Tab::Selected));
                 }
             }
+            PageMessage::ShowCheck(check) => terminal.0.show_check(simulation.world(), *check),
             PageMessage::Complete(line) => terminal.0.complete(simulation.world(), line),
             PageMessage::OpenMenu => {
                 let on = selected.thing();

@@ -70,5 +70,5 @@ fn the_logo_leads_home_and_keeps_the_first_scenes_run() {
 fn a_tool_leaves_a_scene_without_a_cluster() {
     let mut app = TestApp::paused();
     breadcrumb_after(&mut app, Intent::OpenScene(Scene::Raft));
-    assert_eq!(breadcrumb_after(&mut app, Intent::OpenTool(Tab::Automation)), "What really breaks");
+    assert_eq!(breadcrumb_after(&mut app, Intent::OpenTab(Tab::Automation)), "What really breaks");
 }

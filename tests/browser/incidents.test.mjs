@@ -1,4 +1,4 @@
-// "What broke?": an incident from the list to its lesson, its link, and the same case on the command line. Then the Automation view.
+// "What broke?": an incident from the list to its lesson, its link, and the same case on the command line. Then the daemons.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -164,11 +164,14 @@ test('without its rule the reaper hurts healthy jobs, and the baseline shows non
   const visited = await visitReady(t);
   await visited.act('pause');
   await visited.key('0');
+  await visited.untilText(/Which failure stops jobs from starting/, CAPTION);
+  await visited.act({ open_tab: 'policy' });
   await visited.press('GPU reaper: enforce');
   await visited.press('Missing telemetry');
   await visited.act('play');
   await visited.seek(900);
-  await visited.press('Never act on missing data');
+  await visited.page.getByRole('dialog').getByRole('switch', { name: 'Never act on absent evidence' }).click();
+  await visited.act({ open_tab: 'charts' });
   await visited.seek(7200);
   const { baseline } = await visited.until('both courses', (state) => (state.baseline?.at_micros ?? 0) >= 7200e6);
   assert.ok(baseline && baseline.with.healthy_jobs_hurt > 0 && baseline.without.healthy_jobs_hurt === 0, JSON.stringify(baseline));

@@ -19,6 +19,8 @@ pub enum IntentError {
     NothingToUndo,
     #[error("There is nothing to repair.")]
     NothingToRepair,
+    #[error("There is no outage to replay. Lose the metrics first.")]
+    NoOutage,
     #[error("You have no job to change. Add one first.")]
     NoJobOfYours,
     /// The intent requires a selection.

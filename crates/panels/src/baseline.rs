@@ -1,26 +1,48 @@
 //! The run on screen next to its baseline, as a table.
 
-use egui::Ui;
-use switchyard_actions::baseline::BaselineView;
+use egui::{Color32, Response, Ui};
+use switchyard_actions::baseline::{BaselineView, Row};
 use switchyard_actions::words::capitalised;
+use switchyard_view::daemons::DaemonReport;
 
 use crate::access::Accessible;
 use crate::table::text_row;
 use crate::ui_colours::UiColours;
-use crate::widgets::muted;
+use crate::widgets::{muted, strong};
 
 pub(crate) fn table_ui(ui: &mut Ui, view: &BaselineView) {
-    let (colors, width) = (UiColours::of(ui), ui.available_width());
-    let row = |ui: &mut Ui, [name, shown, other]: [&str; 3], ink| {
-        text_row(ui, 0.0, name, &[(shown, 0.22 * width, ink), (other, 0.3 * width, colors.info)])
-    };
     ui.scope(|ui| {
-        row(ui, ["", "This run", &capitalised(&view.label)], colors.muted)
-            .reads(|| format!("Compared with the same jobs {}", view.label));
-        for one in view.page_rows() {
-            let spoken = || format!("{}: {} in this run, {} {}", one.name, one.shown, one.other, view.label);
-            row(ui, [&one.name, &one.shown, &one.other], colors.text).reads(spoken).explained(one.about);
+        heading_ui(ui, &view.label).reads(|| format!("Compared with the same jobs {}", view.label));
+        for row in view.page_rows() {
+            metric_ui(ui, &row, &view.label);
         }
     });
     ui.label(muted(ui, &view.winners));
+}
+
+/// What the daemons have cost and found.
+pub(crate) fn daemons_ui(ui: &mut Ui, report: &DaemonReport) {
+    let other = report.other.as_deref().unwrap_or_default();
+    ui.label(strong("Daemons and silent faults", 15.0)).heading();
+    for finding in &report.findings {
+        ui.label(finding);
+    }
+    heading_ui(ui, other);
+    report.figures.iter().for_each(|row| metric_ui(ui, row, other));
+}
+
+fn heading_ui(ui: &mut Ui, other: &str) -> Response {
+    row_ui(ui, ["", "This run", &capitalised(other)], UiColours::of(ui).muted)
+}
+
+fn metric_ui(ui: &mut Ui, row: &Row, other: &str) {
+    let spoken = || format!("{}: {} in this run, {} {other}", row.name, row.shown, row.other);
+    row_ui(ui, [&row.name, &row.shown, &row.other], UiColours::of(ui).text)
+        .reads(spoken)
+        .explained(row.about);
+}
+
+fn row_ui(ui: &mut Ui, [name, shown, other]: [&str; 3], ink: Color32) -> Response {
+    let (colors, width) = (UiColours::of(ui), ui.available_width());
+    text_row(ui, 0.0, name, &[(shown, 0.22 * width, ink), (other, 0.3 * width, colors.info)])
 }

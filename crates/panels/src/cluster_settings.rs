@@ -2,11 +2,12 @@
 
 use egui::Context;
 use switchyard_actions::intent::{CutDirection, Intent, ScriptIntent};
+use switchyard_actions::operations::RULE;
 use switchyard_actions::policy::{LimitChoice, PolicyView, policy_title};
 use switchyard_actions::words::capitalised;
 use switchyard_sim::Command;
 use switchyard_sim::operations::Mode;
-use switchyard_view::automation::DaemonSettings;
+use switchyard_view::daemons::DaemonSettings;
 use switchyard_view::embed::Controls;
 use switchyard_view::scenes::Choice;
 
@@ -115,10 +116,19 @@ fn daemons(view: &DaemonSettings) -> Vec<Element> {
         row(name, group("div.segments", modes))
     }));
     let is_kept = !view.acts_on_absent_evidence;
-    let rule = text("button", DaemonSettings::RULE).sends(&Intent::Do(Command::ActOnAbsentEvidence(is_kept)));
+    let rule = text("button", RULE).sends(&Intent::Do(Command::ActOnAbsentEvidence(is_kept)));
     parts.push(
         rule.set("role", "switch").set("aria-checked", is_kept).set("title", DaemonSettings::ABOUT_RULE),
     );
+    let trials = view.trials.iter().map(|(label, commands)| {
+        text("button.outlined", label).sends_all(&Vec::from_iter(commands.iter().cloned().map(Intent::Do)))
+    });
+    if !view.trials.is_empty() {
+        parts.extend([
+            text("p.muted", "Test them with a silent fault. Metrics in Details has the results."),
+            group("div.inline", trials),
+        ]);
+    }
     parts
 }
 

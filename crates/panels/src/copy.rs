@@ -56,10 +56,6 @@ fn tables<'a>(page: &'a PageView, view: &'a TabView) -> Option<Box<dyn Fn() -> T
                 row![row.label, row.gpu_hours, row.cost, row.share]
             })
         }),
-        TabView::Automation(view) if !view.figures.is_empty() => Box::new(|| {
-            let headings = row!["Metric", "This run", view.other.as_deref().unwrap_or_default()];
-            table(headings, &view.figures, |row| row![row.name, row.shown, row.other])
-        }),
         TabView::Compare(view) if let Some(Stage::Done(finished)) = &view.stage => Box::new(|| {
             let tables =
                 finished.results.tables.iter().map(|one| table(row![one.title], &one.rows, Clone::clone));
@@ -143,7 +139,11 @@ fn metrics(page: &PageView) -> Table {
             row![part.name, format!("{}{}", part.hours, part.cost), part.percent]
         })
     });
-    baseline.chain(ledger).collect::<Vec<_>>().join(&Vec::new())
+    let daemons = page.ledger.iter().flat_map(|ledger| &ledger.daemons).map(|view| {
+        let headings = row!["Metric", "This run", view.other.as_deref().unwrap_or_default()];
+        table(headings, &view.figures, |row| row![row.name, row.shown, row.other])
+    });
+    baseline.chain(ledger).chain(daemons).collect::<Vec<_>>().join(&Vec::new())
 }
 
 fn logs(view: &LogTable) -> Table {

@@ -145,7 +145,6 @@ fn view_ui(
         TabView::Terminal(view) => {
             terminal::terminal_ui(ui, view, page.lab.as_ref().map_or(&[], |lab| &lab.highlight), out);
         }
-        TabView::Automation(view) => crate::automation::automation_ui(ui, view, out),
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
         TabView::Selected(Some(view)) => inspector::inspector_ui(ui, view, page.lab.is_some(), out),
         TabView::Selected(None) => {

@@ -6,7 +6,6 @@
 
 pub mod access;
 mod action_bar;
-mod automation;
 mod backfill_gap;
 mod baseline;
 mod caption;
@@ -90,7 +89,7 @@ pub use incident::IncidentUi;
 pub use new_cluster::new_cluster_ui;
 pub use outbox::Outbox;
 pub use overflow::take_overflows;
-pub use overlay::{JobLetter, Overlay, PULSE_SECS, ScreenLabel};
+pub use overlay::{JobLetter, Overlay, PULSE_SECS, ScreenLabel, ScreenService};
 pub use page::{Drawn, PageUi, PageView, Stage};
 pub use panel_layout::MIDDLE;
 pub use pen::{PenView, pen_ui};

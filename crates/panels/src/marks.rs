@@ -36,6 +36,10 @@ pub(crate) enum Icon {
     Ring,
     /// The right side.
     Dot,
+    Lock,
+    Key,
+    /// A chart line that breaks off.
+    NoData,
 }
 
 /// Draws a 14 px icon inline with text.
@@ -216,6 +220,19 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             for (y, end) in [(0.18, 0.95), (0.5, 0.65), (0.82, 0.35)] {
                 pen.line(&[(0.05, y), (end, y)]);
             }
+        }
+        Icon::Lock => {
+            pen.closed(&[(0.14, 0.44), (0.86, 0.44), (0.86, 0.94), (0.14, 0.94)]);
+            pen.line(&[(0.29, 0.44), (0.29, 0.2), (0.4, 0.07), (0.6, 0.07), (0.71, 0.2), (0.71, 0.44)]);
+        }
+        Icon::Key => {
+            painter.circle_stroke(pen.at(0.2, 0.5), 0.17 * rect.width(), pen.stroke);
+            pen.line(&[(0.42, 0.5), (1.0, 0.5), (1.0, 0.76)]);
+            pen.line(&[(0.76, 0.5), (0.76, 0.7)]);
+        }
+        Icon::NoData => {
+            pen.line(&[(0.0, 0.56), (0.15, 0.56), (0.3, 0.2), (0.5, 0.8), (0.6, 0.56)]);
+            pen.line(&[(0.8, 0.56), (1.0, 0.56)]);
         }
         Icon::Minus => pen.line(&[(0.1, 0.5), (0.9, 0.5)]),
         Icon::Plus => {

@@ -6,7 +6,7 @@ use switchyard_view::charts::ChartsView;
 use switchyard_view::metrics::MetricsView;
 
 use crate::access::Accessible;
-use crate::baseline::table_ui;
+use crate::baseline::{daemons_ui, table_ui};
 use crate::charts::chart_ui;
 use crate::control::{Control, Look, menu, menu_choice, menu_item, paint_note, paint_text, take_left};
 use crate::details::answer_ui;
@@ -75,6 +75,10 @@ pub(crate) fn metrics_tab_ui(
         rule(ui);
         numbers_ui(ui, &page.metrics);
         rule(ui);
+        if let Some(report) = page.ledger.as_ref().and_then(|ledger| ledger.daemons.as_ref()) {
+            daemons_ui(ui, report);
+            rule(ui);
+        }
         if let Some(baseline) = &page.baseline {
             table_ui(ui, baseline);
         }

@@ -9,7 +9,6 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_sim::World;
 use switchyard_terminal::{Session, TerminalView};
-use switchyard_view::automation::AutomationView;
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::charts::ChartsView;
 use switchyard_view::compare::CompareView;
@@ -45,8 +44,6 @@ pub enum TabView {
     Events(EventsView),
     /// The invariants and their violations.
     Invariants(InvariantsView),
-    /// The automation daemons and their metrics.
-    Automation(AutomationView),
     /// Policies side by side.
     Compare(Arc<CompareView>),
     /// The inspector of a selection that has no row in the job list.
@@ -90,9 +87,8 @@ impl TabView {
             Tab::Terminal => TabView::Terminal(terminal.view()),
             Tab::Events => TabView::Events(EventsView::of(world, page.filter)),
             Tab::Invariants => TabView::Invariants(InvariantsView::of(world)),
-            Tab::Automation => TabView::Automation(AutomationView::of(world, None)),
             Tab::Compare => TabView::Compare(Arc::default()),
-            Tab::Policy | Tab::Now | Tab::Script => {
+            Tab::Policy | Tab::Automation | Tab::Now | Tab::Script => {
                 debug_assert!(false, "{tab:?} opens a scene or a menu, and never Details");
                 TabView::Selected(None)
             }
@@ -136,7 +132,6 @@ impl TabView {
             TabView::Terminal(_) => Tab::Terminal,
             TabView::Events(_) => Tab::Events,
             TabView::Invariants(_) => Tab::Invariants,
-            TabView::Automation(_) => Tab::Automation,
             TabView::Compare(_) => Tab::Compare,
             TabView::Selected(_) => Tab::Selected,
         }
@@ -148,7 +143,6 @@ pub fn hidden_tabs(world: &World) -> Vec<Tab> {
     let applies = [
         (Tab::Queues, world.policy().discipline.queue_kind().is_some()),
         (Tab::Inference, world.services().is_some()),
-        (Tab::Automation, AutomationView::is_in_use(world)),
     ];
     applies.into_iter().filter(|(_, applies)| !applies).map(|(tab, _)| tab).collect()
 }

@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use serde::Deserialize;
 use switchyard_actions::accounts::{ADDED, INFERENCE};
 
-use crate::colors::palette::{ACCENT, INK, WARNING};
+use crate::colors::palette::{ACCENT, GOOD, INK, WARNING};
 use crate::colors::{ACCOUNTS, TERM_COLORS, TERMS};
 
 /// How a surface is lit. `crates/scene/shaders/solid.vert` has the formulas.
@@ -102,6 +102,9 @@ materials! {
     Bad: Flat, 0xFF_6A55, 0xFF_6A55;
     /// The panel of a dead node.
     DeadPanel: Flat, 0x2E_1416, 0x2E_1416;
+    Good: Flat, GOOD.dark, 0x4C_C78E;
+    /// The cases and pipes of a chain of services.
+    ServiceCase: Metal, 0x4A_5770, 0x7C_889E;
     Warn: Flat, WARNING.dark, WARNING.dark;
     /// A partition, and other faults that are seen against the background.
     CutWall: Flat, 0xFF_6A55, 0xE2_492F;

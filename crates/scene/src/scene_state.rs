@@ -7,6 +7,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Palette;
+use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
 use switchyard_model::{GpuFault, JobId, Names, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Endpoint, Stall};
@@ -43,6 +44,10 @@ pub struct SceneState {
     pub replicas: Vec<Replica>,
     /// The storage and accounting services.
     pub services: Vec<Service>,
+    /// The services of [`Staging::chain`], which the app fills in.
+    pub chain: Chain,
+    /// How far the chain still has to slide in, from 1 to 0.
+    pub chain_slide: f32,
     /// Highest log index that a majority has written, as far as any replica that is up knows.
     pub committed: u64,
     /// Whether the blocks are GPUs rather than CPUs.

@@ -1,5 +1,6 @@
 //! Which parts of the scene are on show, how they are arranged, and what the camera frames.
 
+use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, NodeId, RackId};
 
@@ -37,6 +38,8 @@ pub struct Staging {
     pub labels_main_job: bool,
     /// Whether storage and accounting are shown. They also appear by themselves when they fail.
     pub shows_services: bool,
+    /// The failure whose chain of services stands in front of the racks, in place of the replicas and the queue.
+    pub chain: Option<Failure>,
     /// Whether the management network and the power feeds are shown.
     pub shows_cables: bool,
     pub shows_pre_votes: bool,

@@ -12,6 +12,7 @@
 //! regenerate the manual's tables.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
+pub mod checks;
 mod commands;
 mod complete;
 mod context;
@@ -88,6 +89,9 @@ pub struct Answer {
     /// Whether the command is blocked on something that has stalled, so that its output isn't shown yet.
     pub hangs: bool,
     clears_screen: bool,
+    has_failed: bool,
+    /// Whether `sinfo` marked a node as not responding.
+    lists_silent_nodes: bool,
 }
 
 /// Runs a command line in a fresh terminal, and returns its untruncated output.
@@ -112,9 +116,11 @@ fn respond(context: &Context<'_>, line: &str) -> Answer {
     let aside = context.aside.take();
     match printed {
         Ok(text) => Answer { text: text + &aside.text, ..aside },
-        Err(Complaint(text)) => {
-            Answer { text: format!("{}\n{}", text.trim_end(), aside.text), ..Answer::default() }
-        }
+        Err(Complaint(text)) => Answer {
+            text: format!("{}\n{}", text.trim_end(), aside.text),
+            has_failed: true,
+            ..Answer::default()
+        },
     }
 }
 

@@ -4,14 +4,15 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::operations::Check;
 use switchyard_forecast::LiveCluster;
 use switchyard_queues::Kind;
 use switchyard_sim::World;
 
 use super::complete::completions;
 use super::context::Context;
-use super::respond;
 use super::times::second;
+use super::{checks, respond};
 
 /// The shell prompt.
 pub const PROMPT: &str = "login:~$ ";
@@ -110,6 +111,14 @@ impl Session {
             self.entered.drain(..surplus);
         }
         intents
+    }
+
+    /// Shows the output of a check. Unlike a typed command, it submits nothing.
+    pub fn show_check(&mut self, world: &World, check: Check) {
+        let user = self.user.clone();
+        self.enter(world, &checks::command(check, world));
+        self.user = user;
+        checks::epilogue(check, world).lines().for_each(|line| self.print(line));
     }
 
     fn answer(&mut self, world: &World, line: &str) -> Vec<Intent> {

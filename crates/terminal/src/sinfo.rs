@@ -122,6 +122,8 @@ pub(super) fn sinfo(context: &Context<'_>, options: &Options<'_>) -> Printed {
     context.controller("slurm_load_partitions")?;
     let (nodes, partitions) = (NodeRow::all(context.world), context.partitions());
     let shown = shown(context, options, &nodes)?;
+    context.aside.borrow_mut().lists_silent_nodes =
+        nodes.iter().zip(&shown).any(|(row, is_shown)| *is_shown && row.silent);
     let by_node = options.has("-N");
     let value = |partition: usize, node: Option<&NodeId>, field: &str| {
         partition_value(context, &partitions[partition], field)

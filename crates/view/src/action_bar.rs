@@ -5,7 +5,7 @@ use switchyard_actions::policy::PolicyView;
 use switchyard_actions::words::{clock, clock_millis, counted, day};
 use switchyard_sim::World;
 
-use crate::automation::DaemonSettings;
+use crate::daemons::DaemonSettings;
 
 /// From this share of the requested speed on, the actual speed isn't worth mentioning.
 const KEEPS_UP: f64 = 0.85;

@@ -4,6 +4,8 @@
 use std::sync::Arc;
 
 use switchyard_actions::intent::{File, Intent, MenuPlace};
+use switchyard_actions::operations::Failure;
+use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::resolve::{IntentContext, resolve};
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::incident::Investigation;
@@ -11,8 +13,8 @@ use switchyard_lessons::testing::{incidents, library, reported};
 use switchyard_link::{Link, Origin, Writer, report};
 use switchyard_sim::Command;
 
-use crate::automation::AutomationView;
 use crate::captions::{headline, story};
+use crate::daemons::{DaemonReport, trials};
 use crate::embed::Controls;
 use crate::export::Export;
 use crate::inspector::InspectorView;
@@ -28,14 +30,15 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
         let mut scene = SceneBuilder::new(world.jobs());
         let origin = Origin::of(&source, Default::default());
         let export = Export::of(&source, &world);
-        let automation = AutomationView::of(&world, None);
+        assert_eq!(Investigation::new(Arc::clone(&case)).view(&world).chain, None);
+        assert!(Failure::ALL.iter().all(|failure| Chain::of(&world, *failure) == Chain::default()));
         let mut shown = vec![
             format!("{:?}", Investigation::new(Arc::clone(&case)).view(&world)),
             format!("{:?}", Investigation::new(Arc::clone(&case)).details_view(&world, &library)),
             format!(
                 "{:?}",
                 (
-                    (automation.trials, automation.figures, automation.findings),
+                    (trials(&world), DaemonReport::of(&world, None)),
                     switchyard_scene::services::services(&world),
                     scene.scene(&world, false)
                 )

@@ -4,6 +4,7 @@ use switchyard_actions::words::{counted, grouped, unit};
 use switchyard_model::{Price, with_cost};
 use switchyard_sim::{ResourceTime, World};
 
+use crate::daemons::DaemonReport;
 use crate::inference::running_jobs;
 
 /// The kinds of entries, which decide their colors.
@@ -37,6 +38,8 @@ pub struct LedgerView {
     pub price: Option<Price>,
     /// Whether a price can be set.
     pub has_gpus: bool,
+    /// What the daemons and silent faults have cost. The caller adds it, with its baseline.
+    pub daemons: Option<DaemonReport>,
 }
 
 impl LedgerView {
@@ -89,6 +92,7 @@ impl LedgerView {
             ),
             parts: parts.collect(),
             price,
+            daemons: None,
             has_gpus: world.fleet().has_gpus(),
         }
     }

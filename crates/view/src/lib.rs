@@ -6,7 +6,6 @@
 
 pub mod action_bar;
 pub mod announce;
-pub mod automation;
 pub mod backfill_gap;
 pub mod breadcrumb;
 pub mod captions;
@@ -18,6 +17,7 @@ pub mod compare;
 #[cfg(test)]
 mod consequence_tests;
 pub mod cost;
+pub mod daemons;
 mod day;
 pub mod diagram;
 pub mod embed;

@@ -199,7 +199,7 @@ fn cluster(world: &World) -> MenuGroup {
         (Intent::Heal, "Heal the network"),
         (Intent::ShowSubmitJob(true), "Add a job, with all fields"),
         (Intent::ShowNewReservation(true), "Reserve nodes"),
-        (Intent::OpenTab(Tab::Automation), "Set up automation"),
+        (Intent::OpenTab(Tab::Policy), "Set up automation"),
         (Intent::ShowNewCluster(true), "Build a cluster"),
     ];
     if world.fabric().is_some() {

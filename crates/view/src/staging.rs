@@ -1,6 +1,7 @@
 //! Decides which parts of the scene are on show, and how the replicas are arranged.
 
 use glam::Vec2;
+use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{LabView, ScenePart};
 pub use switchyard_scene::staging::{Formation, Pane, Staging};
@@ -21,11 +22,13 @@ pub struct Attention<'a> {
     pub things: &'a [Thing],
     pub lab: Option<&'a LabView>,
     pub has_details: bool,
-    /// Whether Details is about the daemons, so that storage, accounting and the cables matter.
+    /// Whether the terminal is open, so that storage, accounting and the cables matter.
     pub is_operating: bool,
     pub topic: Topic,
     /// Whether the queue and the replicas appear only when they are the subject.
     pub hides_scheduler: bool,
+    /// The chain of services that the open scene asks for.
+    pub chain: Option<Failure>,
     /// The size of the scene, in logical pixels.
     pub room: Vec2,
     pub is_portrait: bool,
@@ -35,6 +38,27 @@ pub struct Attention<'a> {
 
 impl Attention<'_> {
     pub fn staging(&self) -> Staging {
+        let usual = self.without_chain();
+        let has_replica =
+            self.things.iter().chain(&self.focus.subjects).any(|thing| matches!(thing, Thing::Replica(_)));
+        let needs_floor = has_replica
+            || matches!(self.focus.shot, Shot::ControlPlane | Shot::Logs)
+            || usual.shows_gap
+            || usual.pinned_job.is_some();
+        match self.lab.map_or(self.chain, |lab| lab.chain).filter(|_| !needs_floor) {
+            None => usual,
+            chain => Staging {
+                chain,
+                hides_replicas: true,
+                hides_queue: true,
+                shows_cables: false,
+                stacks_racks: false,
+                ..usual
+            },
+        }
+    }
+
+    fn without_chain(&self) -> Staging {
         let &Attention { focus, things, lab, has_details, hides_scheduler, room, is_portrait, .. } = self;
         let is_narrow = room.x < NARROW;
         let is_about = |matches: fn(&Thing) -> bool| {
@@ -99,6 +123,7 @@ impl Attention<'_> {
             is_close_up: matches!(focus.shot, Shot::Close(_)),
             is_hero: false,
             pane: None,
+            chain: None,
             lights_reserved_nodes: false,
             has_queue_beside: false,
         }

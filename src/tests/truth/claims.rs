@@ -240,7 +240,10 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
             clauses(text).iter().try_for_each(|clause| judge(oracle, clause, may_explain))?;
         }
     }
-    if !super::quotas::is_lead_true(oracle) || !super::nvl72::is_lead_true(oracle) {
+    if !super::quotas::is_lead_true(oracle)
+        || !super::nvl72::is_lead_true(oracle)
+        || !super::operations::is_lead_true(oracle)
+    {
         return Err(format!("false: {:?}", oracle.page.scene.lead));
     }
     super::hall::check(oracle)?;
@@ -255,6 +258,7 @@ fn judge(oracle: &Oracle<'_>, clause: &str, may_explain: bool) -> Result<(), Str
     }
     let of_scene = match oracle.caption.topic {
         Topic::Lent | Topic::Reclaimed | Topic::Sharing => super::quotas::CLAIMS,
+        Topic::Operations(_) => super::operations::CLAIMS,
         Topic::Racks(_) => super::nvl72::CLAIMS,
         Topic::YourJob(_) | Topic::YourChoice => your_job::CLAIMS,
         _ => &[],

@@ -10,6 +10,7 @@ mod inference;
 mod jobs;
 mod layout;
 mod nvl72;
+mod operations;
 mod oracle;
 mod quotas;
 mod sliders;

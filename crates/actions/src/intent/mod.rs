@@ -31,6 +31,7 @@ use crate::entry::EntryId;
 use crate::events::EventFilter;
 use crate::job_table::TableIntent;
 use crate::kept_run::KeptRun;
+use crate::operations::{Check, Failure};
 use crate::queue::{Column, QueueFilter};
 use crate::scenes::Scene;
 use crate::thing::Thing;
@@ -137,6 +138,12 @@ pub enum Intent {
     Heal,
     /// Repair every fault that can be repaired, as one action.
     RepairAll,
+    /// Start one of the failures of What really breaks, or repair it if it is active.
+    ToggleFailure(Failure),
+    /// Replay the outage of the metrics with the rule for absent evidence switched.
+    ReplayOutage,
+    /// Open the terminal at a check's output, without changing the run.
+    ShowCheck(Check),
     /// Add the job that the page follows, or change it.
     YourJob(JobIntent),
     /// Turn backfill on or off.

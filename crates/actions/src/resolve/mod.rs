@@ -121,6 +121,7 @@ fn action_of(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>,
                 heal.into_iter().chain([Command::Partition(lesson::next_side(now.world))]).collect(),
             )
         }
+        Intent::ToggleFailure(failure) => Action::Apply(failure.toggle(now.world)),
         Intent::KillLeader => Action::Apply(vec![kill_leader(now.world)?]),
         Intent::Kill(thing) => Action::Apply(power(now.world, *thing, false)?),
         Intent::Restart(thing) => Action::Apply(power(now.world, *thing, true)?),

@@ -18,6 +18,8 @@ pub struct Definition {
     pub about: &'static str,
     pub picture: Picture,
     pub run: SceneRun,
+    /// For a scene with its own run: the tab name that opens it on whichever run is open instead, except in a lab.
+    pub also_opens_as: Option<Tab>,
     /// Starts its session from the keys of a link. Every key must have a default. A scene whose whole state is in its
     /// run needs no session.
     pub session: Option<ReadKeys>,
@@ -43,6 +45,7 @@ impl Definition {
             about,
             picture: Picture::Drawing,
             run,
+            also_opens_as: None,
             session: None,
             link_for: |_| None,
             display_keys: "",

@@ -25,6 +25,7 @@ mod inference;
 pub mod jobs;
 pub mod nvl72;
 mod open;
+pub mod operations;
 mod quotas;
 pub mod raft;
 mod scheduler;
@@ -55,6 +56,7 @@ macro_rules! scene_list {
             Compare => compare,
             Forecast => forecast,
             Scheduler => scheduler,
+            Operations => operations,
         }
     };
 }
@@ -128,8 +130,9 @@ impl Scene {
 
     /// The scene that a tab's name stands for, if it isn't a view in Details.
     pub fn of_tab(tab: Tab) -> Option<Scene> {
-        Self::ALL
-            .into_iter()
-            .find(|scene| matches!(scene.definition().run, SceneRun::Any { tab: own, .. } if own == tab))
+        Self::ALL.into_iter().find(|scene| match scene.definition().run {
+            SceneRun::Any { tab: own, .. } => own == tab,
+            _ => scene.definition().also_opens_as == Some(tab),
+        })
     }
 }

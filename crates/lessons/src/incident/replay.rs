@@ -1,6 +1,7 @@
 //! Replays the failure after the answer, with nothing hidden, while the picture follows it from hop to hop.
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
 use switchyard_engine::run_source::RunSource;
 use switchyard_incident::Component::{self, *};
@@ -21,6 +22,16 @@ impl Investigation {
         // Otherwise the healthy cluster would answer a command that still hangs in the terminal.
         let clear = Effect::Send(Intent::Enter("clear".into()));
         vec![clear, Effect::Start(Box::new(RunSource::incident(&self.case, false)))]
+    }
+
+    /// The chain of services that the debrief shows, if the failure traveled along one. Its choice gives the cause away.
+    pub(super) fn chain(&self) -> Option<Failure> {
+        match self.case.incident.cause() {
+            _ if !self.is_answered() => None,
+            Unknown => None,
+            SharedStorage | Database | Slurmdbd | Slurmctld => Some(Failure::Storage),
+            _ => self.case.faults().iter().find_map(|fault| Some(Failure::of(&fault.command)?.0)),
+        }
     }
 
     /// Ends a step's playback.

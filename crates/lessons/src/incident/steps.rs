@@ -61,7 +61,11 @@ impl Investigation {
             is_answered: self.is_answered(),
             hint: self.hint.clone(),
             reveal: self.reveal,
-            subject: self.subject.map(|thing| (thing, clue::name_of(world, Some(thing)))),
+            // A close-up would hide the rest of the chain.
+            subject: self
+                .subject
+                .filter(|_| self.chain().is_none())
+                .map(|thing| (thing, clue::name_of(world, Some(thing)))),
             checks_run: self.notebook.added,
             news: self.news.clone(),
         };
@@ -137,7 +141,7 @@ impl Investigation {
                 ("lesson", incident.lesson.clone())
             }
         };
-        LabView { step: step.to_owned(), text, ..view }
+        LabView { step: step.to_owned(), text, chain: self.chain(), ..view }
     }
 
     fn panel(&self, world: &World) -> Panel {

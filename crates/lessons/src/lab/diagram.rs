@@ -1,6 +1,7 @@
 //! The large drawings that a step can show in place of the scene. `switchyard-view` fills them in from the world.
 
 use serde::Deserialize;
+use switchyard_actions::operations::Failure;
 use switchyard_fabric::Hardware;
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 use switchyard_sim::{World, scenario_syntax};
@@ -53,6 +54,8 @@ pub enum Diagram {
     },
     /// Labeled boxes on a grid, such as services that depend on each other.
     Boxes(Boxes),
+    /// The scene, with the chain of services that this failure involves in front of the racks.
+    Services(Failure),
     /// The demand of the first service, and its ready model replicas.
     Demand(Period),
     /// The lab's sweep as a slider, with curves through the values that the student has tried.

@@ -2,6 +2,7 @@
 
 use switchyard_actions::intent::{BoardIntent, Intent, LabIntent};
 use switchyard_actions::keymap::key_for;
+use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
 use switchyard_sim::World;
@@ -103,6 +104,8 @@ pub struct LabView {
     pub pointers: Vec<(Thing, String)>,
     /// A drawing that takes the scene's place.
     pub diagram: Option<Diagram>,
+    /// The failure whose chain of services the scene shows.
+    pub chain: Option<Failure>,
     /// The results for a diagram that shows the lab's sweep.
     pub sweep: Option<SweepView>,
     /// Terminal lines that contain one of these stand out.
@@ -230,6 +233,7 @@ impl Player {
             self.guess.filter(|_| step.reply).map(|(step, number)| (&self.lab.steps[step].answers, number));
         let guess = guessed.map(|(answers, number)| &answers[number]);
         let is_graded = guessed.is_some_and(|(answers, _)| answers.iter().any(Button::is_correct));
+        let chain = if let Some(Diagram::Services(failure)) = step.diagram { Some(failure) } else { None };
         let mut view = LabView {
             title: self.lab.title.clone(),
             step: step.id.clone(),
@@ -244,7 +248,8 @@ impl Player {
             sweep,
             measured: self.lab.measured.as_ref().filter(|_| self.index == self.lab.summary_index()).cloned(),
             reading: if self.is_last() { self.lab.reading.clone() } else { Vec::new() },
-            diagram: step.diagram.clone(),
+            diagram: step.diagram.clone().filter(|_| chain.is_none()),
+            chain,
             verdict: guess.filter(|answer| is_graded && answer.reply.is_some()).map(Button::is_correct),
             highlight: step.highlight.clone(),
             is_focused: self.lab.focused,

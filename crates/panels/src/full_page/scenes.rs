@@ -23,7 +23,7 @@ const GROUPS: [(&str, [Card; 4]); 3] = [
         [
             Card::Scene(Scene::Cluster),
             Card::Scene(Scene::Llama3),
-            Card::Tool(Tab::Automation, "outage", "See what the daemons do."),
+            Card::Scene(Scene::Operations),
             Card::Scene(Scene::Raft),
         ],
     ),

@@ -45,17 +45,29 @@ struct Layout {
 }
 
 impl Layout {
-    fn of(room: Rect) -> Self {
+    /// A chain of services needs a wider picture than the cluster alone.
+    fn of(room: Rect, has_chain: bool) -> Self {
         let (margin, gap) =
             if room.width() >= 1_000.0 && room.height() >= 400.0 { (24.0, 16.0) } else { (8.0, 8.0) };
         let mut evidence =
             Rect::from_min_max(room.min + vec2(margin, gap - 8.0), room.max - vec2(margin, gap));
         if room.width() >= SIDE_BY_SIDE {
-            let side = take_right(&mut evidence, (room.width() * 0.24).max(190.0).round());
+            let (width, height) = if has_chain {
+                ((room.width() * 0.46).max(350.0), 0.62)
+            } else {
+                ((room.width() * 0.24).max(190.0), 0.44)
+            };
+            let side = take_right(&mut evidence, width.round());
             evidence.max.x -= gap;
-            let picture = side.with_max_y(side.top() + (side.height() * 0.44).min(side.width()).round());
+            let picture = side.with_max_y(side.top() + (side.height() * height).min(side.width()).round());
             let list = room.with_min_x(side.left()).with_min_y(picture.bottom());
             Layout { main: room.with_max_x(side.left()), list, evidence, side, picture }
+        } else if has_chain && room.height() >= 420.0 {
+            let side = take_top(&mut evidence, 250.0);
+            evidence.min.y += gap;
+            let mut list = side;
+            let picture = take_top(&mut list, 170.0);
+            Layout { main: room.with_min_y(side.bottom()), list, evidence, side, picture }
         } else {
             let side = take_top(&mut evidence, (room.height() * 0.22).clamp(56.0, 150.0).round());
             evidence.min.y += gap;
@@ -88,7 +100,7 @@ impl IncidentUi {
         room: Rect,
         out: &mut Outbox,
     ) -> Rect {
-        let (layout, colors) = (Layout::of(room), UiColours::of_context(ctx));
+        let (layout, colors) = (Layout::of(room, lab.chain.is_some()), UiColours::of_context(ctx));
         area(ctx, "evidence", layout.main, Frame::NONE, |ui| {
             // The scene is drawn all over the canvas, so everything but the picture has to cover it.
             let (painter, picture) = (ctx.layer_painter(ui.layer_id()), layout.picture);

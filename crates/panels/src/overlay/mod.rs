@@ -3,6 +3,7 @@
 //! Callers add labels in order of importance. Each one keeps clear of the controls, the subjects and the labels before it, and is
 //! left out if it can't. At most three point at something. Plain names, such as those of racks and parts, come last.
 
+mod chain;
 mod hall;
 mod letters;
 mod names;
@@ -12,6 +13,7 @@ mod placement;
 use egui::{Context, Id, LayerId, Order, Painter, Rect};
 use switchyard_view::captions::Anchor;
 
+pub use self::chain::ScreenService;
 pub use self::hall::PULSE_SECS;
 pub use self::letters::JobLetter;
 pub use self::names::ScreenLabel;

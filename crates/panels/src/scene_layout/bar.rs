@@ -2,6 +2,7 @@
 
 use egui::{Context, Frame, Rangef, Rect, Sense, Ui, vec2};
 use switchyard_actions::intent::{CutDirection, Intent};
+use switchyard_actions::operations::Failure;
 use switchyard_view::layout::home::corner_button;
 use switchyard_view::scenes::{Button, ButtonIcon, Choice, SceneControl, SceneView};
 
@@ -67,6 +68,8 @@ fn widths(ui: &Ui, control: &SceneControl) -> Rangef {
         // These buttons change their labels, which must not move the other controls.
         SceneControl::Button(Button { icon: ButtonIcon::Next, .. }) => Rangef::new(84.0, 144.0),
         SceneControl::Button(Button { icon: ButtonIcon::Partition, .. }) => Rangef::new(72.0, 218.0),
+        SceneControl::Button(Button { icon: ButtonIcon::Failure { .. }, .. }) => Rangef::new(58.0, 190.0),
+        SceneControl::Switch { switch, .. } if switch.name.len() > 20 => Rangef::new(136.0, 260.0),
         SceneControl::Button(button) => Rangef::new(72.0, full_button(button, Look::Gold).width(ui) + 8.0),
         SceneControl::Switch { switch, .. } if switch.name.len() > 8 => Rangef::new(100.0, 124.0),
         SceneControl::Switch { .. } => Rangef::new(80.0, 124.0),
@@ -119,6 +122,11 @@ const fn full_button(button: &Button, look: Look) -> Control<'static> {
         }
         ButtonIcon::Plus => Icon::Plus,
         ButtonIcon::Next => Icon::Step,
+        ButtonIcon::Failure { is_active: true, .. } => Icon::Again,
+        ButtonIcon::Failure { failure: Failure::Storage, .. } => Icon::Pause,
+        ButtonIcon::Failure { failure: Failure::StateDirectory, .. } => Icon::Lock,
+        ButtonIcon::Failure { failure: Failure::Key, .. } => Icon::Key,
+        ButtonIcon::Failure { failure: Failure::Metrics, .. } => Icon::NoData,
     }))
 }
 

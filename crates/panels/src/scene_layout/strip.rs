@@ -90,9 +90,11 @@ pub(crate) fn strip_area(
         if let Some(((row, stops), choice)) = places.handle.zip(steppers.last()) {
             handle_ui(ui, choice, row.into(), &stops, out);
         }
-        if room.is_interactive {
-            buttons_ui(ui, places.buttons, out);
+        if room.is_interactive && places.buttons.is_empty() {
             time_axis = seek_ui(ui, strip, places.plot.into(), view.tape.shown, out);
+        } else if room.is_interactive {
+            buttons_ui(ui, places.buttons, out);
+            time_axis = strip.period.map(|_| Rect::from(places.plot).x_range());
         }
     });
     time_axis

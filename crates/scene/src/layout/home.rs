@@ -113,7 +113,10 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let share = if scene.staging.shows_gap { 0.15 } else { 0.1 };
     let margin = Vec2::new(0.04 * free.x, if is_tight { 44.0 } else { (share * free.y).min(50.0) });
     let margin = if scene.staging.pane.is_some() { Vec2::new(12.0, 8.0) } else { margin };
-    let points = cluster_points(scene);
+    let mut points = cluster_points(scene);
+    if scene.staging.chain.is_some() {
+        points.extend(super::chain::extent(scene, free));
+    }
     let fitted = |share: f32| {
         fit_within(camera_reach(scene), &points, 1.0, angles, share * (free - margin), canvas_height)
     };

@@ -3,6 +3,7 @@
 //! The queue is in front, the replicas are behind it, and the racks are at the back, on an arc or in a [`hall`]. Drawing, the
 //! camera and the pointer all use this geometry, so they agree.
 
+pub mod chain;
 pub mod control;
 mod control_labels;
 pub mod cut;

@@ -3,6 +3,7 @@
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
 
+use super::chain;
 use super::control::replica_bounds;
 use super::lane::{Lane, lane_blocks};
 use super::measures::{SPINE, SPINES};
@@ -80,6 +81,11 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
         offer(Thing::Spine(i as u8), Bounds { pose, size: SPINE }.hit(ray));
     }
     offer(Thing::Signal, Lane::of(scene).signal().hit(ray).filter(|_| !scene.staging.hides_queue));
+    for service in &scene.chain.services {
+        if let Some(thing) = chain::thing_of(service.id) {
+            offer(thing, chain::bounds(scene, service.id).hit(ray));
+        }
+    }
     for service in &scene.services {
         for solid in service_solids(scene, service.kind) {
             offer(service.kind.thing(), solid.hit(ray));
@@ -91,6 +97,7 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
 /// An object's bounding box, for outlines and framing, or `None` if it isn't in the scene.
 pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
     match thing {
+        _ if let Some(service) = chain::bounds_of(scene, thing) => Some(service),
         Thing::Rack(_)
         | Thing::Leaf(_)
         | Thing::Node(_)
@@ -119,7 +126,7 @@ pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         // Its neighbors are partly in view, even on a phone.
         return bounds_of(scene, thing).map(|own| Bounds { size: own.size.with_x(2.9), ..own });
     }
-    if thing == Thing::Signal {
+    if thing == Thing::Signal && scene.staging.chain.is_none() {
         // The front half of the queue fills the picture beside it. The height leaves less empty floor below.
         return Some(Bounds { pose: Lane::of(scene).pose(1.0), size: Vec3::new(2.6, 1.5, 0.5) });
     }

@@ -111,7 +111,9 @@ impl SceneBuilder {
         self.stalls = world.stalls().collect();
         let awaited = self.awaited.clone().or_else(|| staging.shows_gap.then(|| first_reservation(world))?);
         let mut services = services(world);
-        if !staging.shows_services && services.iter().all(|service| service.state == ServiceState::Up) {
+        if staging.chain.is_some()
+            || !staging.shows_services && services.iter().all(|service| service.state == ServiceState::Up)
+        {
             services.clear();
         }
         let mut scene = SceneState {
@@ -126,6 +128,8 @@ impl SceneBuilder {
             node_names: world.fleet().nodes().iter().map(|node| Arc::clone(&node.name)).collect(),
             replicas: control::replicas(world, staging, first_index, &apart),
             services,
+            chain: Default::default(),
+            chain_slide: 0.0,
             committed: world.highest_applied(),
             has_gpus: world.fleet().has_gpus(),
             is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),

@@ -3,11 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bevy::prelude::*;
+use switchyard_actions::operations::Failure;
+use switchyard_actions::operations::chain::ServiceId;
 use switchyard_model::{JobId, NodeId};
 
 use super::draw_list::{DrawList, Frame, Pen};
 use super::queue::LanePlaces;
 use super::{Animating, CurrentScene, ReducedMotion};
+use crate::layout::chain;
 use crate::layout::hardware_labels::Callout;
 use crate::layout::labels::tag;
 use crate::layout::lane::Lane;
@@ -96,6 +99,10 @@ fn take_off(
     while flights.recent.front().is_some_and(|&at| now - at > 1.0) {
         flights.recent.pop_front();
     }
+    // Beside the accounting services, jobs leave from the controller, to show that it is still scheduling.
+    let controller = (matches!(scene.0.staging.chain, Some(Failure::Storage | Failure::StateDirectory))
+        && !scene.0.chain.nodes_have_old_key)
+        .then(|| chain::bounds(&scene.0, ServiceId::Controller).pose.with_y(0.4));
     for animation in &scene.0.animations {
         let Animation::Started { job, colour, slots } = animation else { continue };
         let is_spotlit = scene.0.staging.spotlight == Some(*job);
@@ -113,7 +120,7 @@ fn take_off(
         flights.recent.push_back(now);
         if reduced.0
             || is_hero && flights.blocks.iter().filter(|block| block.leads).count() >= HERO_JOBS
-            || scene.0.staging.hides_queue
+            || scene.0.staging.hides_queue && controller.is_none()
             || flights.recent.len() > MOST_PER_SECOND
             || flights.blocks.len() + slots.len() > MOST_BLOCKS
         {
@@ -121,7 +128,8 @@ fn take_off(
         }
         let label = slots.first().and_then(|&(node, _)| tag(&scene.0, node, words(&scene.0, *job, slots)));
         flights.tag = label.map(|label| (label, now + TOLD));
-        let from = Lane::of(&scene.0).pose(places.last_of(*job).unwrap_or(-0.3));
+        let from =
+            controller.unwrap_or_else(|| Lane::of(&scene.0).pose(places.last_of(*job).unwrap_or(-0.3)));
         for (i, &(node, slot)) in slots.iter().enumerate() {
             let Some(to) = slot_pose(&scene.0, node, slot) else { continue };
             let start = from.world(Vec3::Y * 0.15);

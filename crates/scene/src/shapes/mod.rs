@@ -3,6 +3,7 @@
 //! Each file draws one kind of object, and none changes the world. The `camera` module handles picking, using
 //! the same layout.
 
+mod chain;
 mod changes;
 mod control;
 mod crown;
@@ -30,6 +31,7 @@ use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
 
+pub use self::chain::draw_chain;
 pub use self::draw_list::CachedZone;
 pub use self::drawer::Sliding;
 pub use self::flights::Flights;

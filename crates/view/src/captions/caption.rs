@@ -57,6 +57,8 @@ pub enum Topic {
     Racks(JobState),
     /// The schedule in Jobs by hand.
     JobTable,
+    /// A stage of a failure in What really breaks.
+    Operations(u8),
     Setting,
     Compared,
     Change,

@@ -77,7 +77,9 @@ impl DiagramView {
             }
             Diagram::Boxes(boxes) => Self::Boxes(boxes::BoxesView::of(boxes, world)),
             Diagram::Demand(period) => Self::Demand(demand::DemandView::of(*period, world)?),
-            Diagram::Scene | Diagram::Slider | Diagram::Curve | Diagram::Bars(_) => return None,
+            Diagram::Scene | Diagram::Services(_) | Diagram::Slider | Diagram::Curve | Diagram::Bars(_) => {
+                return None;
+            }
         })
     }
 

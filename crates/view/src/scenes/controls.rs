@@ -1,6 +1,7 @@
 //! The kinds of controls that a scene can have, and the buttons that scenes share.
 
 use switchyard_actions::intent::{Intent, JobIntent};
+use switchyard_actions::operations::Failure;
 use switchyard_actions::switch::SwitchView;
 
 /// One control in the action bar. A scene's main control is gold.
@@ -75,6 +76,11 @@ pub enum ButtonIcon {
     /// The button opens and closes a ranking, and is outlined while that is open.
     Ranking {
         is_open: bool,
+    },
+    /// The failure's own icon, or one for its repair.
+    Failure {
+        failure: Failure,
+        is_active: bool,
     },
 }
 

@@ -12,6 +12,7 @@ mod hall;
 mod inference;
 mod jobs;
 mod nvl72;
+mod operations;
 mod own_caption;
 mod panel;
 mod quotas;
@@ -22,6 +23,7 @@ mod your_job;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::operations::Failure;
 use switchyard_actions::scenes::{OpenScene, Scene, SceneSession};
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::twin::Twin;
@@ -76,6 +78,8 @@ pub struct SceneView {
     pub slide: Option<Arc<dyn StripChart>>,
     /// Whether the queue and the control plane appear only when they are the subject.
     pub hides_scheduler: bool,
+    /// The failure whose chain of services stands in front of the racks.
+    pub chain: Option<Failure>,
     /// Whether the whole run is known in advance, so that there is no present to return to.
     pub is_precomputed: bool,
     /// The nodes that get a numbered pin in a hall, from 1 on.
@@ -177,10 +181,11 @@ pub struct StripPlaces {
     pub plot: Rect,
     /// The row in which a handle sets the last stepper, and the x coordinate of each option.
     pub handle: Option<(Rect, Vec<f64>)>,
+    /// A plot with buttons can't be dragged.
     pub buttons: Vec<StripButton>,
 }
 
-/// A row or column of a strip that can be chosen.
+/// A part of a strip's chart that can be chosen.
 #[derive(Clone, Debug)]
 pub struct StripButton {
     pub rect: Rect,

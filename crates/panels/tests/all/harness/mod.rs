@@ -16,10 +16,10 @@ use switchyard_panels::{Drawn, Outbox, PageUi, PageView, SetUp, Stage, TabView, 
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_terminal::Session;
 use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::automation::AutomationView;
 use switchyard_view::captions::{Caption, headline, story};
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
+use switchyard_view::daemons::DaemonReport;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::job_colors::JobColours;
@@ -149,7 +149,6 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     let inspector = open.selected.and_then(|thing| InspectorView::of(world, &accounts, thing));
     let tab_view = |tab| match (tab, baseline) {
         (Tab::Charts, Some(baseline)) => TabView::Charts(ChartsView::with_baseline(world, baseline)),
-        (Tab::Automation, _) => TabView::Automation(AutomationView::of(world, baseline)),
         _ => TabView::of(tab, time, &accounts, &state, &Session::default(), inspector.as_ref(), None),
     };
     let story = story(world, Context::of(&Scenario::yard(5), baseline));
@@ -196,7 +195,8 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         inspector,
         baseline: baseline.cloned(),
         baseline_progress: None,
-        ledger: (open.tab == Some(Tab::Charts)).then(|| LedgerView::of(world)),
+        ledger: (open.tab == Some(Tab::Charts))
+            .then(|| LedgerView { daemons: DaemonReport::of(world, None), ..LedgerView::of(world) }),
         loading: None,
         menu: None,
         form: None,

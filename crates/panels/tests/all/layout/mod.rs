@@ -109,14 +109,8 @@ fn every_view_of_details() {
     let message = Some(until_entries(&mut with));
     let pending = Thing::Job(with.plan().unwrap().waiting.first().unwrap().job);
     let view = |tab| Open { tab: Some(tab), ..Open::default() };
-    let views = Tab::ROW.iter().chain(&[
-        Tab::Queues,
-        Tab::Invariants,
-        Tab::Inference,
-        Tab::Compare,
-        Tab::Automation,
-        Tab::Selected,
-    ]);
+    let views =
+        Tab::ROW.iter().chain(&[Tab::Queues, Tab::Invariants, Tab::Inference, Tab::Compare, Tab::Selected]);
     let mut opens: Vec<_> = views.map(|tab| (tab.name().to_owned(), view(*tab))).collect();
     opens.push(("Log with a message".to_owned(), Open { message, ..view(Tab::Raft) }));
     for lanes in [LaneOf::Node, LaneOf::Job].into_iter().filter(|lanes| *lanes != LaneOf::default()) {

@@ -1,4 +1,4 @@
-//! The Automation tab: the daemons and their modes, faults to test them with, and their costs and savings.
+//! The daemons' modes and test faults, for the cluster's settings, and their costs and findings, for the Metrics tab.
 
 use switchyard_actions::baseline::{BaselineView, Row, tally_hours_row, tally_row, tally_rows};
 use switchyard_actions::daemons::{daemon_name, sentence};
@@ -16,10 +16,11 @@ pub struct DaemonSettings {
     /// Each daemon with its name, description and mode.
     pub daemons: [(Daemon, &'static str, &'static str, Mode); 3],
     pub acts_on_absent_evidence: bool,
+    /// Labels and commands for injecting or clearing test faults. They are only listed while the settings are open.
+    pub trials: Vec<(String, Vec<Command>)>,
 }
 
 impl DaemonSettings {
-    pub const RULE: &str = "Never act on missing data";
     pub const ABOUT_RULE: &str = "When this is off, the daemons treat a missing reading as a bad one.";
 
     pub fn of(world: &World) -> Self {
@@ -28,16 +29,13 @@ impl DaemonSettings {
             daemons: Daemon::ALL
                 .map(|daemon| (daemon, daemon_name(daemon), about(daemon), operations.mode(daemon))),
             acts_on_absent_evidence: operations.acts_on_absent_evidence(),
+            trials: Vec::new(),
         }
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct AutomationView {
-    pub settings: DaemonSettings,
-    /// Labels and commands for injecting or clearing faults.
-    pub trials: Vec<(String, Vec<Command>)>,
-    /// Metrics. Empty while faults are hidden, because the numbers would reveal them.
+pub struct DaemonReport {
     pub figures: Vec<Row>,
     /// The baseline's label, if its metrics are available.
     pub other: Option<String>,
@@ -78,31 +76,32 @@ fn figures(shown: &Tally, other: Option<&Tally>, price: Option<Price>) -> Vec<Ro
     [failed, lost].into_iter().chain(tally_rows(shown, other, price)).collect()
 }
 
-impl AutomationView {
-    pub fn is_in_use(world: &World) -> bool {
-        Daemon::ALL.into_iter().any(|daemon| world.operations().mode(daemon) != Mode::Off)
-    }
-
-    pub fn of(world: &World, baseline: Option<&BaselineView>) -> Self {
+impl DaemonReport {
+    /// `None` if there has been nothing to count, and while faults are hidden, because the numbers would reveal them.
+    pub fn of(world: &World, baseline: Option<&BaselineView>) -> Option<Self> {
         let operations = world.operations();
+        let is_unused = Daemon::ALL.into_iter().all(|daemon| operations.mode(daemon) == Mode::Off);
+        if world.has_hidden_faults() || is_unused && operations.outages().next().is_none() {
+            return None;
+        }
         let other = baseline.map(|baseline| &baseline.courses()[1].tally);
         let found = world.events().iter().rev().filter_map(|record| match &record.event {
             Event::Found(finding) => Some(format!("{}  {}", clock(record.at), sentence(world, finding))),
             _ => None,
         });
-        let is_open = !world.has_hidden_faults();
-        AutomationView {
-            settings: DaemonSettings::of(world),
-            trials: if is_open { trials(world) } else { Vec::new() },
-            figures: if is_open { figures(operations.tally(), other, world.price()) } else { Vec::new() },
+        Some(DaemonReport {
+            figures: figures(operations.tally(), other, world.price()),
             other: baseline.map(|baseline| baseline.label.clone()),
             findings: found.take(FINDINGS_SHOWN).collect(),
-        }
+        })
     }
 }
 
 /// Faults to inject into the job whose time limit expires last, among jobs that don't share their nodes.
-fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
+pub fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
+    if world.has_hidden_faults() {
+        return Vec::new();
+    }
     let lone = |agent: &Agent| {
         agent.running().next().filter(|part| !part.share.gpus.is_empty() && agent.running().count() == 1)
     };
@@ -144,7 +143,7 @@ mod tests {
             world.apply(Command::SetDaemon { daemon: Daemon::Validator, mode }).unwrap();
             world.apply(Command::Inject(Fault::on(FaultKind::GpuEcc, NodeId(0), 0, JobId(1), ""))).unwrap();
             pass(&mut world, 6_000);
-            let shown = &AutomationView::of(&world, None).figures[0];
+            let shown = &DaemonReport::of(&world, None).unwrap().figures[0];
             assert_eq!(shown.shown, world.ledger().jobs.failed.to_string());
             world.operations().tally().clone()
         };

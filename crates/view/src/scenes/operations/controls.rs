@@ -1,0 +1,67 @@
+//! One button for each failure, which becomes its repair, and the switch that appears while the metrics are lost.
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::operations::{Failure, RULE};
+use switchyard_actions::switch::SwitchView;
+use switchyard_sim::World;
+
+use crate::scenes::{Button, ButtonIcon, SceneControl};
+
+pub(super) fn controls(world: &World, latest: Option<Failure>) -> Vec<SceneControl> {
+    let on = !world.operations().acts_on_absent_evidence();
+    // Gold leads to the repair, and from there to the next failure.
+    let main = match latest {
+        Some(Failure::Metrics) if !on && Failure::Metrics.is_active(world) => None,
+        Some(failure) if failure.is_active(world) => Some(failure),
+        Some(failure) => Some(Failure::ALL[(failure as usize + 1) % Failure::ALL.len()]),
+        None => Some(Failure::Storage),
+    };
+    let mut controls = Vec::from(Failure::ALL.map(|failure| {
+        let is_active = failure.is_active(world);
+        let ([name, short, about], icon) =
+            (labels(failure, is_active), ButtonIcon::Failure { failure, is_active });
+        let (intent, is_main) = (Intent::ToggleFailure(failure), main == Some(failure));
+        SceneControl::Button(Button { name, short, icon, about, intent, is_main })
+    }));
+    if Failure::Metrics.is_active(world) {
+        let act = format!("Replay the same outage with this rule {}", if on { "off" } else { "on" });
+        let switch =
+            SwitchView { name: RULE, on, asked: None, words: act.clone(), act, intent: Intent::ReplayOutage };
+        controls.push(SceneControl::Switch { switch, is_main: main.is_none() });
+    }
+    controls
+}
+
+/// A button's name, its short label and its tooltip.
+const fn labels(failure: Failure, is_active: bool) -> [&'static str; 3] {
+    match (failure, is_active) {
+        (Failure::Storage, false) => {
+            ["Stall the storage", "Stall storage", "Make the accounting database's volume stop responding"]
+        }
+        (Failure::Storage, true) => ["Repair the storage", "Repair storage", "Make the volume respond again"],
+        (Failure::StateDirectory, false) => [
+            "Make state read-only",
+            "Lock state",
+            "Keep the controller from saving new jobs in its state directory",
+        ],
+        (Failure::StateDirectory, true) => {
+            ["Make state writable", "Unlock state", "Let the controller save new jobs again"]
+        }
+        (Failure::Key, false) => [
+            "Rotate the key",
+            "Rotate key",
+            "Replace Slurm's authentication key, and then run kubectl rollout restart",
+        ],
+        (Failure::Key, true) => ["Give nodes the key", "Give key", "Make every node load the new key"],
+        (Failure::Metrics, false) => [
+            "Lose the metrics",
+            "Lose metrics",
+            "Stop the GPU metrics while a daemon is looking for idle jobs",
+        ],
+        (Failure::Metrics, true) => [
+            "Restore the metrics",
+            "Restore metrics",
+            "Restart the collector, and resume the nodes that the reaper drained",
+        ],
+    }
+}

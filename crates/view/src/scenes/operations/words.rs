@@ -1,0 +1,259 @@
+//! The caption and the leading number for each failure.
+
+use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::operations::{Check, Failure, RULE, Reaping};
+use switchyard_actions::scenes::Scene;
+use switchyard_actions::words::{counted, grouped, span};
+use switchyard_model::{Outcome as JobOutcome, SimDuration, SimTime};
+use switchyard_sim::operations::reaper::Verdict;
+use switchyard_sim::operations::{Daemon, Mode};
+use switchyard_sim::{Event, JobState, NodeState, World};
+use switchyard_terminal::checks::{self, Outcome};
+
+use crate::captions::{Caption, LabLink, Offer, Tone, Topic, hours, hours_unit};
+use crate::cost::Cost;
+use crate::scenes::{Lead, Prediction, ending};
+
+const NODE_SET: &str =
+    "The script's kubectl rollout restart skipped Slinky's compute nodes, because a NodeSet owns them.";
+const REAPER: &str =
+    "The reaper is a daemon that cancels idle jobs. Without metrics, busy GPUs look idle too.";
+
+/// Screen readers hear each `stage` once.
+fn stage(stage: u8, title: &str, body: &str) -> Caption {
+    Caption::new(Topic::Operations(stage), title, body)
+}
+
+pub(super) fn caption(world: &World, latest: Option<Failure>) -> Caption {
+    match latest {
+        None => stage(
+            0,
+            "Which failure stops jobs from starting?",
+            "Break a service, and see what an operator's checks notice. Choose a check to read its output.",
+        ),
+        Some(failure) if !failure.is_active(world) => repaired(world, failure),
+        Some(Failure::Storage) => storage(world),
+        Some(Failure::StateDirectory) => stage(
+            0,
+            "The controller rejects every new job at once.",
+            match Failure::Key.is_active(world) {
+                true => "It can't save their scripts, so sbatch fails with an I/O error.",
+                false => {
+                    "It can't save their scripts, so sbatch fails with an I/O error. Accepted jobs still start."
+                }
+            },
+        ),
+        Some(Failure::Key) => key(world),
+        Some(Failure::Metrics) => metrics(world),
+    }
+}
+
+fn storage(world: &World) -> Caption {
+    if !world.operations().accounting_is_stalled(world.now()) {
+        let caption = stage(
+            0,
+            "The storage has stalled. How far will that spread?",
+            "The database needs the storage, and accounting needs the database. The controller is next in line.",
+        );
+        return Caption { lifetime: Some(SimDuration::from_secs(60)), ..caption };
+    }
+    let title = if Failure::Key.is_active(world) {
+        "Accounting is stuck, but it's the old key that stops jobs."
+    } else if Failure::StateDirectory.is_active(world) {
+        "Accounting is stuck, and the state directory is read-only."
+    } else {
+        "Accounting is stuck, but jobs keep starting."
+    };
+    stage(1, title, "The controller queues its accounting records instead of waiting for the database.")
+}
+
+fn key(world: &World) -> Caption {
+    let passes = |check| checks::run(check, world) == Outcome::Passes;
+    if world.agents().iter().all(|agent| agent.is_fenced() || !agent.is_up()) {
+        stage(2, "The nodes' leases expired, so every job has stopped.", NODE_SET)
+    } else if [Check::Sinfo, Check::Sbatch, Check::Sacct].into_iter().all(passes) {
+        stage(0, "The health checks pass, but no job can start.", &format!("{NODE_SET} Which check notices?"))
+    } else {
+        stage(1, "The script reported success, but no job can start.", NODE_SET)
+    }
+}
+
+fn metrics(world: &World) -> Caption {
+    let (reaping, operations) = (Reaping::of(world), world.operations());
+    let harm = [
+        (Verdict::Cancel, "canceled"),
+        (Verdict::Drain, "drained the nodes of"),
+        (Verdict::Alert, "flagged"),
+    ];
+    let harm = harm.into_iter().find_map(|(verdict, verb)| {
+        let jobs = reaping.healthy_jobs(verdict).len() as u64;
+        (jobs > 0).then(|| {
+            stage(verdict as u8, &format!("The reaper {verb} {}.", counted(jobs, "healthy job")), REAPER)
+        })
+    });
+    harm.unwrap_or_else(|| {
+        if operations.mode(Daemon::Reaper) == Mode::Off {
+            stage(
+                0,
+                "The metrics are gone, and the reaper is off.",
+                "You can turn it on in the cluster's settings.",
+            )
+        } else if operations.acts_on_absent_evidence() {
+            stage(0, "The metrics are gone, so every GPU looks idle.", REAPER)
+        } else {
+            let mut caption = stage(
+                4,
+                "Without evidence, the reaper leaves every job alone.",
+                "Missing data means unknown, not idle. The other daemons follow the same rule.",
+            );
+            caption.offers.push(Offer::new("Try the other daemons", Intent::OpenTab(Tab::Policy)));
+            caption
+        }
+    })
+}
+
+fn repaired(world: &World, failure: Failure) -> Caption {
+    let (title, body) = match failure {
+        Failure::Storage => (
+            "The storage is back, and no record was lost.",
+            "Queued records reach the database at the controller's next retry.",
+        ),
+        Failure::StateDirectory => {
+            ("The controller accepts jobs again.", "Any job that it rejected has to be submitted again.")
+        }
+        Failure::Key => (
+            "The nodes have the new key.",
+            "A check only covers the path that it takes. Of these four, only the test job contacts a node.",
+        ),
+        Failure::Metrics => ("The metrics are back.", "The reaper can tell busy GPUs from idle ones again."),
+    };
+    let mut caption = stage(5, title, body);
+    if Failure::ALL.into_iter().all(|failure| failure.since(world).is_some()) {
+        caption.offers.extend(ending(Scene::Raft));
+    }
+    caption
+}
+
+/// `other_loss` is the work that would have been lost with the other rule for absent evidence.
+pub(super) fn lead(world: &World, latest: Option<Failure>, other_loss: Option<f64>) -> Lead {
+    let since = latest.and_then(|failure| failure.since(world)).unwrap_or(SimTime::ZERO);
+    match latest {
+        Some(Failure::Metrics) => lost_work(world, other_loss),
+        Some(Failure::StateDirectory) => {
+            let about = "Submissions that failed since the state directory became read-only.";
+            let number = number(
+                "Jobs rejected",
+                grouped(rejected(world, since)),
+                "Each one got an error.".to_owned(),
+                about,
+                Tone::Bad,
+            );
+            Lead::new(
+                number,
+                LabLink {
+                    name: "accounting-down",
+                    title: "Accounting outages",
+                    question: "Which outage stops jobs?",
+                },
+            )
+        }
+        // With the old key, the controller records starts that never happen.
+        Some(Failure::Storage) if !Failure::Key.is_active(world) => starts(world, Some(since)),
+        Some(_) => usable_nodes(world),
+        None => starts(world, None),
+    }
+}
+
+const fn number(label: &'static str, value: String, detail: String, about: &'static str, tone: Tone) -> Cost {
+    Cost { label, value, unit: String::new(), detail, about, tone, chart: None }
+}
+
+fn rejected(world: &World, since: SimTime) -> u64 {
+    let recent = world.events().iter().rev().take_while(|record| record.at >= since);
+    recent.filter(|record| matches!(record.event, Event::SubmissionRefused(_))).count() as u64
+}
+
+fn starts(world: &World, stall: Option<SimTime>) -> Lead {
+    let (since, mut started, mut failed) = (stall.unwrap_or(SimTime::ZERO), 0, 0);
+    for job in world.cluster_state().jobs().values() {
+        started += u64::from(!job.placement.0.is_empty() && job.started_at >= since);
+        failed += u64::from(job.state == JobState::Finished(JobOutcome::Failed) && job.ended_at >= since);
+    }
+    let detail = match (failed, rejected(world, since)) {
+        (0, 0) => "None failed or were rejected.".to_owned(),
+        (failed, rejected) => format!("{failed} failed, {rejected} rejected"),
+    };
+    let label = if stall.is_some() { "Started since the stall" } else { "Started so far" };
+    let about = "Jobs that the controller has started. The model assumes that a stall delays each start by up to 30 seconds.";
+    let unit = if started == 1 { "job" } else { "jobs" }.to_owned();
+    let number = Cost { unit, ..number(label, grouped(started), detail, about, Tone::Good) };
+    let prediction = (stall.is_some() && !Failure::StateDirectory.is_active(world)).then(|| Prediction {
+        text: "A read-only state directory would reject every new job.".to_owned(),
+        drawback: String::new(),
+        intent: Intent::ToggleFailure(Failure::StateDirectory),
+    });
+    let lab =
+        LabLink { name: "broken-storage", title: "Storage stalls", question: "Is the database to blame?" };
+    Lead { prediction, ..Lead::new(number, lab) }
+}
+
+fn usable_nodes(world: &World) -> Lead {
+    let rotated = Failure::Key.since(world).filter(|_| Failure::Key.is_active(world));
+    let nodes = world.cluster_state().nodes().iter().zip(world.agents());
+    let listed = nodes.filter(|(node, _)| node.state == NodeState::Up && !node.drained);
+    let usable =
+        listed.clone().filter(|(_, agent)| rotated.is_none() && agent.is_up() && !agent.is_fenced()).count();
+    let about = "Nodes that are in service, and that accept the controller's orders.";
+    let (detail, tone) = (
+        format!("The controller counts {}.", listed.count()),
+        if usable == 0 { Tone::Bad } else { Tone::Good },
+    );
+    let unit = format!("of {}", world.agents().len());
+    let number = Cost { unit, ..number("Usable nodes", usable.to_string(), detail, about, tone) };
+    let lab = LabLink { name: "key-rotation", title: "Key rotation", question: "What does a check prove?" };
+    Lead { prediction: rotated.and_then(|at| deadlines(world, at)), ..Lead::new(number, lab) }
+}
+
+/// Both timeouts count from a node's last heartbeat, which was before the rotation.
+fn deadlines(world: &World, rotated: SimTime) -> Option<Prediction> {
+    let noticed = rotated + SimDuration::from_micros(world.timing().suspect_micros);
+    let (at, event) = if world.now() < noticed && checks::run(Check::Sinfo, world) == Outcome::Passes {
+        (noticed, "sinfo will notice")
+    } else {
+        (rotated + world.timing().lease(), "every running job will stop")
+    };
+    let left = SimDuration::from_micros(at.since(world.now()).as_micros().next_multiple_of(10_000_000));
+    (!left.is_zero() && world.agents().iter().any(|agent| agent.running().next().is_some())).then(|| {
+        Prediction {
+            text: format!("Within {}, {event}.", span(left)),
+            drawback: String::new(),
+            intent: Intent::GoTo { secs: at.as_secs_f64() + 5.0 },
+        }
+    })
+}
+
+fn lost_work(world: &World, other_loss: Option<f64>) -> Lead {
+    let reaping = Reaping::of(world);
+    let (lost, jobs) = (reaping.lost_hours(world), reaping.healthy_jobs(Verdict::Cancel).len() as u64);
+    let amount = |lost: f64| if lost > 0.0 { hours(lost) } else { "0".to_owned() };
+    let about = "The GPU time that healthy jobs had used when the reaper canceled them.";
+    let (detail, tone) =
+        (format!("{} canceled", counted(jobs, "healthy job")), if jobs > 0 { Tone::Bad } else { Tone::Good });
+    let number = Cost {
+        unit: hours_unit(world, lost),
+        ..number("Useful work lost", amount(lost), detail, about, tone)
+    };
+    let other = if world.operations().acts_on_absent_evidence() { "on" } else { "off" };
+    let prediction = other_loss.filter(|other| other + lost > 0.0).map(|loss| Prediction {
+        text: format!("With “{RULE}” {other}, it would be {}.", amount(loss)),
+        drawback: String::new(),
+        intent: Intent::ReplayOutage,
+    });
+    let explanation = "The reaper cancels a job that has looked idle for four hours.".to_owned();
+    let lab = LabLink {
+        name: "absent-evidence",
+        title: "Missing telemetry",
+        question: "What should automation do?",
+    };
+    Lead { prediction, explanation, ..Lead::new(number, lab) }
+}

@@ -1,0 +1,136 @@
+//! The claims of What really breaks, which are checked against the terminal, and tests that use its controls.
+
+use rand::RngExt;
+use rand::seq::IndexedRandom;
+use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::operations::{Check, Failure};
+use switchyard_model::stream;
+use switchyard_sim::Event::Found;
+use switchyard_sim::operations::Finding::Waste;
+use switchyard_terminal::answer;
+
+use super::Visit;
+use super::claims::{Claim, count, is_about};
+use super::oracle::Oracle;
+use crate::link::switchyard_link;
+use crate::scene::CurrentScene;
+
+pub(super) const CLAIMS: &[Claim] = &[
+    ("which failure stops jobs from starting?", |o, _| o.world.operations().active().is_empty()),
+    ("the storage has stalled", |o, _| hangs(o, "ssh dbd df")),
+    ("how far will that spread?", |o, _| !hangs(o, "sacct -j 1")),
+    ("accounting be stuck", |o, _| hangs(o, "sacct -j 1")),
+    ("jobs keep starting", |o, _| !has_old_key(o) && !o.world.storage_is_read_only()),
+    ("the storage be back", |o, _| !hangs(o, "ssh dbd df")),
+    ("no record was lost", |o, _| {
+        let stored = o.world.accounting().records().iter();
+        stored.zip(o.world.cluster_state().accounting()).all(|(stored, sent)| stored == sent)
+    }),
+    ("the state directory be read-only", |o, _| o.world.storage_is_read_only()),
+    ("the controller rejects every new job at once", |o, _| prints(o, "sbatch --wrap hostname", "error")),
+    ("the controller accepts jobs again", |o, _| !prints(o, "sbatch --wrap hostname", "I/O error")),
+    ("the health checks pass", |o, _| {
+        !prints(o, "sinfo -h -o %t", "*")
+            && prints(o, "sbatch --wrap hostname", "Submitted")
+            && !hangs(o, "sacct -j 1")
+    }),
+    ("no job can start", |o, _| prints(o, "srun hostname", "srun:")),
+    ("it's the old key that stops jobs", |o, _| has_old_key(o)),
+    ("the script reported success", |o, _| has_old_key(o)),
+    ("the nodes have the new key", |o, _| !has_old_key(o)),
+    ("the nodes' leases expired", |o, _| {
+        o.world.agents().iter().all(|node| node.is_fenced() || !node.is_up())
+    }),
+    ("every job has stopped", |o, _| o.working_gpus() == 0),
+    ("the metrics be gone", |o, _| prints(o, "curl n01/metrics", "refused")),
+    ("the metrics be back", |o, _| !prints(o, "curl n01/metrics", "refused")),
+    ("the reaper be off", |o, _| prints(o, "daemon | grep reaper", "off")),
+    ("every gpu looks idle", |o, _| o.world.operations().acts_on_absent_evidence()),
+    ("without evidence, the reaper leaves every job alone", |o, _| {
+        !o.world.operations().acts_on_absent_evidence()
+    }),
+    ("the reaper flagged * healthy job*", |o, w| verdicts(o, "alert") >= count(w[0])),
+    ("the reaper drained the nodes of * healthy job*", |o, w| verdicts(o, "drain") >= count(w[0])),
+    ("the reaper canceled * healthy job*", |o, w| verdicts(o, "cancel") >= count(w[0])),
+];
+
+fn prints(oracle: &Oracle<'_>, line: &str, text: &str) -> bool {
+    answer(oracle.world, line).text.contains(text)
+}
+
+fn hangs(oracle: &Oracle<'_>, line: &str) -> bool {
+    answer(oracle.world, line).hangs
+}
+
+fn has_old_key(oracle: &Oracle<'_>) -> bool {
+    oracle.world.operations().active().iter().any(|outage| outage.fault.kind.word() == "stale_keys")
+}
+
+/// The reaper's verdicts of this kind, including those of earlier outages.
+fn verdicts(oracle: &Oracle<'_>, kind: &str) -> usize {
+    let events = oracle.world.events().iter();
+    events
+        .filter(|record| matches!(record.event, Found(Waste { verdict, .. }) if verdict.word() == kind))
+        .count()
+}
+
+pub(super) fn is_lead_true(oracle: &Oracle<'_>) -> bool {
+    let Some(shown) = oracle.page.scene.lead.as_ref().map(|lead| &lead.number) else { return true };
+    match shown.label {
+        "Useful work lost" => is_about(&shown.value, oracle.world.ledger().canceled.as_hours_f64()),
+        "Usable nodes" => !has_old_key(oracle) || shown.value == "0",
+        "Jobs rejected" => count(&shown.value) <= oracle.world.login().refused() as usize,
+        _ => true,
+    }
+}
+
+#[test]
+fn failures_can_be_combined_repaired_and_undone() {
+    let (mut visit, mut random) = (Visit::open("v=1&scene=operations"), stream(1, "operations"));
+    for _ in 0..30 {
+        match random.random_range(0..10) {
+            0 => visit.press(Intent::Undo),
+            1 => visit.press(Intent::RepairAll),
+            _ => visit.press(visit.controls().choose(&mut random).unwrap()[0].clone()),
+        }
+        visit.catch_up();
+        visit.go_to(visit.secs() + random.random_range(-20.0..120.0));
+        assert!(visit.look_around(&mut random).is_empty(), "{}", visit.log.join("\n"));
+    }
+}
+
+#[test]
+fn the_switch_replays_the_outage_with_the_predicted_result() {
+    let mut visit = Visit::open("v=1&scene=operations");
+    visit.press(Intent::Pause);
+    visit.press(Intent::ToggleFailure(Failure::Metrics));
+    visit.go_to(16_000.0);
+    let lost = visit.scene().lead.unwrap().number.value;
+    assert!(count(&lost) > 500, "{lost}");
+    visit.press(Intent::ReplayOutage);
+    visit.catch_up();
+    while visit.scene().lead.unwrap().prediction.is_none() {
+        visit.log.push("waiting for the prediction".to_owned());
+        assert!(visit.log.len() < 5_000);
+        visit.app.frame();
+    }
+    let lead = visit.scene().lead.unwrap();
+    assert_eq!((visit.secs() as u64, &*lead.number.value), (16_000, "0"));
+    assert_eq!(count(&lead.prediction.unwrap().text), count(&lost));
+    assert!(!switchyard_link().contains("act_on_absent_evidence:true"));
+}
+
+#[test]
+fn the_released_tab_keeps_its_run_and_a_check_changes_nothing() {
+    let mut visit = Visit::open("v=1&nodes=8&t=200");
+    visit.press(Intent::Pause);
+    let digest = visit.app.simulation().world().digest();
+    visit.press(Intent::OpenTab(Tab::Automation));
+    visit.press(Intent::ShowCheck(Check::TestJob));
+    visit.wait(3);
+    assert_eq!(visit.app.app.world().resource::<CurrentScene>().0.chain.services.len(), 6);
+    assert_eq!(
+        (visit.app.page().open_tab(), visit.app.simulation().world().digest()),
+        (Some(Tab::Terminal), digest)
+    );
+}
