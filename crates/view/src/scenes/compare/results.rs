@@ -13,10 +13,12 @@ use switchyard_drawing::Color;
 
 use self::bars::{MeanWaits, duration};
 use self::strip::ResultStrip;
-use crate::captions::{Caption, LabLink, Offer, Tone, Topic};
+use crate::captions::{LabLink, Offer, Tone, Topic};
 use crate::compare::Surveys;
 use crate::cost::Cost;
-use crate::scenes::{Button, ButtonIcon, Lead, LeadOfPair, Menu, Run, SceneControl, SceneView, Strip};
+use crate::scenes::{
+    Button, ButtonIcon, Lead, LeadOfPair, Menu, Run, SceneControl, SceneView, Strip, StripChart,
+};
 
 const BACKFILL: LabLink =
     LabLink { name: "backfill", title: "Backfill", question: "Which jobs can skip ahead?" };
@@ -54,11 +56,15 @@ pub(super) fn add_to(view: &mut SceneView, run: Run<'_>, pair: &Pair) {
     if let Some(levers) = levers {
         lead.explanation += &format!("\n{}", levers.assumptions);
         // A marked job and the visitor's faults have their own captions.
-        if let Some(caption) = view.caption.as_mut().filter(|caption| caption.topic == Topic::Headline) {
-            *caption = Caption {
-                offers: std::mem::take(&mut caption.offers),
-                ..lever_caption(levers, pair, &names)
-            };
+        if let Some(caption) = view.caption.as_mut().filter(|caption| caption.topic == Topic::Today) {
+            caption.title = lever_headline(levers, pair, &names);
+            // With one side at a time, the supporting line explains why.
+            if run.twin.is_some() {
+                caption.body = format!(
+                    "Each row changes one setting and replays the same {}. Choose a row to watch it.",
+                    levers.sample()
+                );
+            }
         }
     }
     view.lead = Some(lead);
@@ -72,8 +78,10 @@ pub(super) fn add_to(view: &mut SceneView, run: Run<'_>, pair: &Pair) {
         note.0.insert_str(0, "These replays leave out your faults. ");
     }
     let height = if pair.shows_levers { 256.0 } else { 176.0 };
-    let chart = ResultStrip { answer: shown.cloned(), pair: pair.clone(), names, note };
-    view.strip = Some(Strip { chart: Arc::new(chart), height, period: None, steppers: Vec::new() });
+    let chart: Arc<dyn StripChart> =
+        Arc::new(ResultStrip { answer: shown.cloned(), pair: pair.clone(), names, note });
+    view.slide = findings.map(|_| Arc::clone(&chart));
+    view.strip = Some(Strip { chart, height, period: None, steppers: Vec::new() });
 }
 
 fn controls(pair: &Pair) -> [SceneControl; 2] {
@@ -170,18 +178,13 @@ fn by_size(waits: &Waits) -> String {
     sentences.collect::<Vec<_>>().join(" ")
 }
 
-fn lever_caption(levers: &Findings, pair: &Pair, names: &[SideName; 2]) -> Caption {
+fn lever_headline(levers: &Findings, pair: &Pair, names: &[SideName; 2]) -> String {
     let phrase = &names[RIGHT].phrase;
-    let title = match levers.row_of(&pair.sides).map(|row| levers.rows[row].verdict) {
+    match levers.row_of(&pair.sides).map(|row| levers.rows[row].verdict) {
         _ if !levers.is_done => "Which setting matters most?".to_owned(),
         Some(Verdict::Shorter) => format!("{} Here, waits are shorter {phrase}.", levers.headline),
         Some(Verdict::Longer) => format!("{} Here, waits are longer {phrase}.", levers.headline),
         Some(Verdict::Tie) => format!("{} This pair is a tie.", levers.headline),
         _ => levers.headline.clone(),
-    };
-    let body = format!(
-        "Each row changes one setting and replays the same {}. Choose a row to watch it.",
-        levers.sample()
-    );
-    Caption::new(Topic::Headline, title, body)
+    }
 }

@@ -11,6 +11,8 @@ use crate::scenes::{StripButton, StripChart, StripPlaces};
 
 /// From this width on, the job sizes have a chart instead of a sentence.
 const WIDE: f64 = 820.0;
+/// A slide has more room than the charts can use.
+const MOST_HEIGHT: f64 = 400.0;
 const LINE: f64 = 18.0;
 
 #[derive(Debug)]
@@ -112,7 +114,7 @@ impl StripChart for ResultStrip {
     }
 
     fn draw(&self, canvas: &mut Canvas) -> StripPlaces {
-        let mut room = canvas.bounds;
+        let mut room = canvas.bounds.limit_height(MOST_HEIGHT);
         let note = room.take_bottom(self.note_height(room.width));
         canvas.paragraph(note, Align::Left, &self.note.0, 14.0, self.note.1);
         room.take_bottom(note.height.min(4.0));
