@@ -4,6 +4,7 @@
 mod close_up;
 mod details;
 mod fake_browser;
+mod findings;
 mod history;
 mod idle;
 mod intents;

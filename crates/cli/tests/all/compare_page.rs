@@ -1,6 +1,7 @@
 //! Running the command shown in the full comparison reproduces the tab's results.
 #![cfg(unix)]
 
+mod findings;
 mod sites;
 mod what_if;
 

@@ -29,7 +29,7 @@ fn jobs() -> String {
     format!(r#"{{"format": "switchyard-jobs", "jobs": {}}}"#, json!((0..12).map(job).collect::<Vec<_>>()))
 }
 
-fn picked(files: &[(&str, &str)], choice: FleetChoice) -> RunSource {
+pub(super) fn picked(files: &[(&str, &str)], choice: FleetChoice) -> RunSource {
     let mut import = Import::default();
     import.add(files.iter().map(|(name, text)| InputFile::new(name, text.as_bytes())).collect());
     import.read_at_once();
