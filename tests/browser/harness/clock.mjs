@@ -106,3 +106,44 @@ export function allowHurryingFrames() {
     port2.postMessage(null);
   });
 }
+
+/**
+ * An init script that gives the page about 12 frames per second, unless a test is waiting for one with
+ * `new Promise(requestAnimationFrame)`. At the full rate, a page uses most of a core while its test waits for something else.
+ */
+export function slowUnwatchedFrames() {
+  const PAUSE_MS = 60;
+  const request = window.requestAnimationFrame.bind(window);
+  const later = window.setTimeout.bind(window);
+  /** @type {Map<number, FrameRequestCallback>} */
+  const waiting = new Map();
+  let [next, timer, isRequested] = [1, 0, false];
+  function requestFrame() {
+    clearTimeout(timer);
+    timer = 0;
+    if (isRequested) return;
+    isRequested = true;
+    request((now) => {
+      isRequested = false;
+      for (const id of [...waiting.keys()]) {
+        const callback = waiting.get(id);
+        waiting.delete(id);
+        try {
+          callback?.(now);
+        } catch (error) {
+          reportError(error);
+        }
+      }
+    });
+  }
+  window.requestAnimationFrame = (callback, /** @type {unknown} */ reject = undefined) => {
+    waiting.set(next, callback);
+    // Only a promise passes a second argument.
+    if (reject) requestFrame();
+    else if (!isRequested) timer ||= later(requestFrame, PAUSE_MS);
+    return next++;
+  };
+  window.cancelAnimationFrame = (id) => waiting.delete(id);
+  // An embedded page wraps `requestAnimationFrame`, which hides who is asking.
+  window.endFramePause = requestFrame;
+}

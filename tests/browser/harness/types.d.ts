@@ -79,6 +79,7 @@ declare global {
     linesOf(parent: Element): string[];
     deferredDrawing?: { draw(): void };
     skipTime(milliseconds: number): void;
+    endFramePause?(): void;
     nextFrame?(): Promise<unknown>;
     heldClock: { tick(milliseconds: number): void };
     timedFrames: { ms: number; calls: number }[];

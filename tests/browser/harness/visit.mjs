@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { newTab, siteAddress, TIMEOUT_MS } from './browser.mjs';
-import { allowSkippingTime } from './clock.mjs';
+import { allowSkippingTime, slowUnwatchedFrames } from './clock.mjs';
 import { deferDrawing } from './drawing.mjs';
 import { prepareHeroWorkers } from './hero.mjs';
 import { IS_RELEASE } from './published.mjs';
@@ -25,6 +25,8 @@ import { IS_RELEASE } from './published.mjs';
 
 const ARTEFACTS = new URL('../../../artefacts/', import.meta.url);
 const CANVAS = '#switchyard-canvas';
+/** A wait that takes more tries than this is probably for a computation, and slows down. */
+const QUICK_TRIES = 4;
 
 /**
  * A fresh tab that collects errors, and whose frames all get the harness's clock and drawing.
@@ -41,6 +43,7 @@ export async function preparedTab(t, { prepare, settings, flags, drawEveryFrame 
   await page.addInitScript(isolateClipboard);
   if (drawEveryFrame) await page.addInitScript(() => Reflect.set(window, 'switchyardQuality', 4));
   else await page.addInitScript(deferDrawing);
+  if (!drawEveryFrame) await page.addInitScript(slowUnwatchedFrames);
   if (!drawEveryFrame) prepareHeroWorkers(page, deferDrawing);
   await prepare?.(page);
   return { page, errors };
@@ -128,12 +131,22 @@ export class Visit {
    */
   async until(what, holds, withinMs = TIMEOUT_MS) {
     const end = Date.now() + withinMs;
-    for (;;) {
+    for (let tries = 1; ; tries += 1) {
       const state = await this.state();
       if (holds(state)) return state;
       assert.ok(Date.now() < end, `waited ${withinMs / 1000} s in vain: ${what}; last state ${JSON.stringify(state)}`);
-      await this.frames(2);
+      await (tries < QUICK_TRIES ? this.frames(2) : this.#slowFrames(1));
     }
+  }
+
+  /**
+   * Waits for frames without hurrying them, which leaves the processor to the simulation and the workers.
+   * @param {number} count
+   */
+  #slowFrames(count) {
+    return this.frame.evaluate(async (count) => {
+      for (let frame = 0; frame < count; frame += 1) await new Promise((resolve) => requestAnimationFrame(resolve));
+    }, count);
   }
 
   /**
@@ -202,6 +215,7 @@ export class Visit {
     return this.frame.evaluate(async () => {
       for (let frame = 0; frame < 30; frame += 1) {
         window.skipTime(500);
+        window.endFramePause?.();
         await new Promise(requestAnimationFrame);
       }
     });
@@ -292,7 +306,8 @@ export class Visit {
     const end = Date.now() + TIMEOUT_MS;
     /** @type {{ id?: string, clipped: boolean, x: number, y: number } | undefined} */
     let last;
-    for (;;) {
+    for (let tries = 1; ; tries += 1) {
+      if (!last && tries > QUICK_TRIES) await this.#slowFrames(3);
       await this.#refresh(last?.clipped ? last.id : '');
       const controls = await this.frame.locator(scope(region)).locator(':is(button, input, a):not([aria-disabled])').evaluateAll((all, wanted) => all.map((control, index) => {
         const id = control.dataset.id ?? `html ${index}`;
@@ -354,7 +369,8 @@ export class Visit {
    */
   async untilText(pattern, region) {
     const end = Date.now() + TIMEOUT_MS;
-    for (;;) {
+    for (let tries = 1; ; tries += 1) {
+      if (tries > QUICK_TRIES) await this.#slowFrames(3);
       const text = await this.text(region);
       const match = text.match(pattern);
       if (match) return match;
@@ -396,7 +412,10 @@ export class Visit {
    */
   frames(count) {
     return this.frame.evaluate(async (count) => {
-      for (let frame = 0; frame < count; frame += 1) await new Promise(requestAnimationFrame);
+      for (let frame = 0; frame < count; frame += 1) {
+        window.endFramePause?.();
+        await new Promise(requestAnimationFrame);
+      }
     }, count);
   }
 
