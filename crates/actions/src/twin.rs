@@ -23,7 +23,7 @@ pub struct Twin {
 }
 
 fn course_of(main: &Timeline) -> (usize, usize) {
-    (main.history().current(), main.history().world().interventions().len())
+    (main.branch(), main.history().world().interventions().len())
 }
 
 impl Twin {

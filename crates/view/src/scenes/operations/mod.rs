@@ -44,7 +44,7 @@ impl Subject {
         let outage = Failure::latest(world).filter(|failure| *failure == Failure::Metrics).map(|metrics| {
             (metrics.since(world), metrics.is_active(world), world.operations().acts_on_absent_evidence())
         });
-        Subject { run: run.number, branch: run.time.history().current(), from: period(run).from, outage }
+        Subject { run: run.number, branch: run.time.branch(), from: period(run).from, outage }
     }
 }
 
