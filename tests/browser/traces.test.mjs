@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { RELEASE } from './harness/published.mjs';
 import { needs, tracePath } from './harness/traces.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -11,8 +12,8 @@ useBrowser();
 const FOR_EVER = 4e15;
 const PLAY_MS = 900_000;
 
-for (const [file, jobs, skipped] of /** @type {const} */ ([['KTH-SP2-1996-head1000.swf', 1000, 0], ['sacct_xdmod_phillips.txt', 4046, 239]])) {
-  test(`${file} plays to the end`, needs(file), async (t) => {
+for (const [file, jobs, skipped, isSlow] of /** @type {const} */ ([['KTH-SP2-1996-head1000.swf', 1000, 0, true], ['sacct_xdmod_phillips.txt', 4046, 239, false]])) {
+  test(`${file} plays to the end`, isSlow && RELEASE.skip ? RELEASE : needs(file), async (t) => {
     const visited = await visitReady(t);
     await visited.drop(tracePath(file));
     const read = await visited.until('the report', (state) => state.import !== null);

@@ -33,12 +33,13 @@ impl Skipped {
 }
 
 /// Removes the tests whose traces are all in `folder` and returns their names. The others keep only their missing
-/// traces as the reason.
-pub(crate) fn take_runnable(ignored: &mut Vec<Skipped>, folder: &Path) -> Vec<String> {
+/// traces as the reason. A very slow test lists `--release` among its needs.
+pub(crate) fn take_runnable(ignored: &mut Vec<Skipped>, folder: &Path, release: bool) -> Vec<String> {
+    let is_met = |need: &str| if need == "--release" { release } else { is_present(folder, need) };
     let mut runnable = Vec::new();
     for mut test in std::mem::take(ignored) {
         if let Some(needed) = test.reason.strip_prefix("needs ") {
-            let missing: Vec<_> = needed.split(", ").filter(|trace| !is_present(folder, trace)).collect();
+            let missing: Vec<_> = needed.split(", ").filter(|need| !is_met(need)).collect();
             if missing.is_empty() {
                 runnable.push(test.name);
                 continue;
@@ -89,6 +90,13 @@ mod tests {
     }
 
     #[test]
+    fn a_slow_test_waits_for_the_release_check() {
+        let mut ignored = vec![Skipped::new("slow", "needs Cargo.toml, --release")];
+        assert!(take_runnable(&mut ignored, &paths::root(), false).is_empty());
+        assert_eq!(take_runnable(&mut ignored, &paths::root(), true), ["slow"]);
+    }
+
+    #[test]
     fn a_test_runs_only_if_all_its_files_are_present() {
         let lines = [
             "test present ... ignored, needs Cargo.toml, src/skip*",
@@ -96,7 +104,7 @@ mod tests {
             "test other ... ignored",
         ];
         let mut ignored = lines.into_iter().filter_map(Skipped::by_cargo).collect();
-        assert_eq!(take_runnable(&mut ignored, &paths::root().join("xtask")), ["present"]);
+        assert_eq!(take_runnable(&mut ignored, &paths::root().join("xtask"), false), ["present"]);
         assert_eq!(
             summary(&ignored, Path::new("here")),
             "Skipped tests: 2\n  partly: needs a.swf, src/z*, golden/*\n  other: ignored\n\

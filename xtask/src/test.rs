@@ -67,7 +67,7 @@ pub(crate) fn test(plan: &Plan) -> Outcome {
     let mut results = Results::default();
     if plan.scope == Scope::Short {
         lint::conventions(&mut results);
-        native::test(plan.scope, &mut results);
+        native::test(plan, &mut results);
     } else {
         schedule::run(plan, &mut results)?;
     }

@@ -5,7 +5,7 @@ use std::{env, thread};
 
 use super::compile::{Executable, compile, test_cargo};
 use super::results::{Results, require_tests};
-use super::{Scope, join};
+use super::{Plan, Scope, join};
 use crate::paths;
 use crate::problem::{Outcome, Problem};
 use crate::run::{command, run_reading, step};
@@ -16,16 +16,16 @@ const SCALE: &str = "SWITCHYARD_TEST_SCALE";
 const SHORT_SCALE: &str = "0.1";
 
 /// Compiles and runs the scope's tests. Returns whether all of them compiled.
-pub(super) fn test(scope: Scope, results: &mut Results) -> bool {
+pub(super) fn test(plan: &Plan, results: &mut Results) -> bool {
     let mut executables = Vec::new();
     let is_compiled =
         results.record(step("Compiling the Rust tests", "ten minutes or more the first time", || {
-            compile(scope, &mut executables)
+            compile(plan.scope, &mut executables)
         }));
     // The last ones to compile tend to run the longest.
     executables.reverse();
     let outcome = step("Rust tests", "several minutes", || {
-        results.merge(run_all(&executables, scope));
+        results.merge(run_all(&executables, plan.scope, plan.release));
         require_tests(results.rust_tests)
     });
     results.record(outcome);
@@ -41,12 +41,12 @@ pub(super) fn test_documentation(results: &mut Results) {
     results.record(outcome);
 }
 
-fn run_all(executables: &[Executable], scope: Scope) -> Results {
+fn run_all(executables: &[Executable], scope: Scope, release: bool) -> Results {
     let next = AtomicUsize::new(0);
     let work = || {
         let mut results = Results::default();
         while let Some(executable) = executables.get(next.fetch_add(1, Ordering::Relaxed)) {
-            results.merge(run_with_traces(executable, scope));
+            results.merge(run_with_traces(executable, scope, release));
         }
         results
     };
@@ -59,11 +59,11 @@ fn run_all(executables: &[Executable], scope: Scope) -> Results {
 }
 
 /// Runs the ordinary tests, then the ignored ones whose third-party traces are present.
-fn run_with_traces(executable: &Executable, scope: Scope) -> Results {
+fn run_with_traces(executable: &Executable, scope: Scope, release: bool) -> Results {
     let mut results = Results::default();
     let outcome = run_once(executable, scope, &[], &mut results);
     results.record(outcome);
-    let mut arguments = skipped::take_runnable(&mut results.skipped, &paths::traces());
+    let mut arguments = skipped::take_runnable(&mut results.skipped, &paths::traces(), release);
     if !arguments.is_empty() {
         arguments.extend(["--ignored", "--exact"].map(str::to_owned));
         let outcome = run_once(executable, scope, &arguments, &mut results);
@@ -126,7 +126,7 @@ mod tests {
                 source: source.into(),
             });
         let message =
-            run_all(&executables, Scope::All).verdict().unwrap_or_else(|problem| problem.to_string());
+            run_all(&executables, Scope::All, false).verdict().unwrap_or_else(|problem| problem.to_string());
         assert_eq!(
             ["a.rs", "b.rs", "c.rs", "missing"].map(|name| message.contains(name)),
             [true, false, true, true]

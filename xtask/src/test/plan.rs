@@ -42,7 +42,8 @@ impl Part {
             Self::Browser => Some(
                 "the fully optimized site and its size limits, every lab in every layout, Trunk, Next.js, Vite and Hugo",
             ),
-            Self::Rust | Self::Hosts => None,
+            Self::Rust => Some("the forecast's backtests on the Theta and Curie logs"),
+            Self::Hosts => None,
         }
     }
 }

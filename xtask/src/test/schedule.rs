@@ -60,7 +60,7 @@ pub(super) fn run(plan: &Plan, results: &mut Results) -> Outcome {
 /// Also returns whether the programs that other parts run were built.
 fn build_and_test_rust(plan: &Plan) -> (bool, Results) {
     let mut results = Results::default();
-    if plan.has(Part::Rust) && native::test(plan.scope, &mut results) {
+    if plan.has(Part::Rust) && native::test(plan, &mut results) {
         native::test_documentation(&mut results);
     }
     let needs_programs = [Part::Package, Part::Browser, Part::Hosts].into_iter().any(|part| plan.has(part));

@@ -110,13 +110,13 @@ fn the_ranges_hold_on_kth() {
 }
 
 #[test]
-#[ignore = "needs theta_2022.swf"]
+#[ignore = "needs theta_2022.swf, --release"]
 fn the_ranges_hold_on_theta() {
     assert_calibrated("theta_2022.swf", "100");
 }
 
 #[test]
-#[ignore = "needs CEA-Curie-sample.swf"]
+#[ignore = "needs CEA-Curie-sample.swf, --release"]
 fn the_ranges_hold_on_curie() {
     assert_calibrated("CEA-Curie-sample.swf", "100");
 }
