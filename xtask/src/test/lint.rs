@@ -33,7 +33,11 @@ pub(super) fn rust(release: bool, results: &mut Results) {
 
     // With the site's own profile, build scripts and macros are compiled once for both.
     let profile = if release { "wasm-published" } else { "wasm-release" };
+    // The other crates have no code that is only for the browser, so the first run has covered them.
     let mut app = clippy(&[
+        "--no-deps",
+        "-pswitchyard-inputs",
+        "-pswitchyard-scene",
         "-pswitchyard-app",
         "-pswitchyard-js",
         "-pswitchyard-hero",
