@@ -1,4 +1,4 @@
-// The Compare view: its metrics are those of the command line that it shows, and it opens the scene where it says.
+// The results of Side by side: they are those of the command line that it shows, and they lead to what they describe.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -52,10 +52,20 @@ async function save(visited, item) {
 }
 
 test('a comparison can be canceled, equals its command line, and leads to its first decision', async (t) => {
-  const visited = await visitReady(t);
+  const visited = await visitReady(t, { hash: 'v=1&scene=compare&paused=1&strip=levers' });
   const { page } = visited;
-  await visited.act('pause');
-  await visited.key('8');
+  await visited.untilText(/Backfill matters most/);
+  await visited.press(/^Make limits exact: \+19%/);
+  await visited.untilText(/waits are longer with exact limits/);
+  await visited.press('What matters most?');
+  await visited.untilText(/Waits are longer in 10 of 11 workloads/);
+  await visited.press('Copy command');
+  await visited.untilText(/Copied a command/);
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /--seeds 0\.\.10 --policies .*limits=exact/);
+  await visited.act({ side_by_side: ['fcfs', 'easy-machine'] });
+  await visited.untilText(/Waits are shorter in all 11 workloads/);
+  await visited.press(/^Workload 3:/);
+  await visited.act('toggle_dock');
 
   // The page only hears of the first two replays, so the comparison can't finish before it is canceled.
   const restore = await page.evaluateHandle(() => {
@@ -64,15 +74,17 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
     Object.assign(window.switchyardShell, { workers: { ...workers, progress, receive: () => undefined } });
     return () => void Object.assign(window.switchyardShell, { workers });
   });
-  await visited.press('Run comparison');
-  await visited.untilText(/Run 3 of 30: Conservative/);
+  await visited.press('Metrics');
+  await visited.untilText(/Run 3 of 22: FCFS/);
   assert.equal(page.workers().length, 1);
   await visited.press('Cancel');
-  await visited.untilText(/Canceled after 2 of 30 runs/);
+  await visited.untilText(/Canceled after 2 of 22 runs/);
   await visited.until('the end of the worker', () => page.workers().length === 0);
   await restore.evaluate((undo) => undo());
 
   await visited.press(/^Policies:/);
+  await visited.press('Conservative');
+  await visited.untilText(/Policies: FCFS, EASY backfill, Conservative/);
   await visited.press('Conservative');
   // The list stays open for more choices, and covers the controls below it.
   await visited.press(/^Policies:/);
@@ -97,7 +109,7 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+), EASY backfill starts job (\d+)/)).map(Number);
   for (const [policy, title] of [['fcfs', 'FCFS'], ['easy-machine', 'EASY backfill']]) {
     await visited.press(`Show job ${job} with ${title}`);
-    const state = await visited.until('the decision', (state) => state.policy === policy && !state.playing);
+    const state = await visited.until('the decision', (state) => state.policy === policy && !state.playing && state.selected !== null);
     assert.equal(Math.floor(state.now_micros / 1e6), minutes * 60 + seconds);
     assert.deepEqual(state.selected, { job });
     assert.equal(state.waiting.some(([id]) => id === job), policy === 'fcfs');

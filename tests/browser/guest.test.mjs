@@ -254,8 +254,6 @@ test('out of view nothing runs, and it goes on where it was', async (t) => {
     };
     return posted;
   });
-  await figure.act({ open_tab: 'compare' });
-  await figure.untilText(/Run comparison/);
   await figure.act({ compare: 'run' });
   await frame.waitForSelector(':root[data-unseen]', { state: 'attached' });
   const framesOfHost = () => page.evaluate(async () => {

@@ -61,7 +61,8 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   assert.equal((await openLink(visited, compared)).lab, null);
   const { compare } = await visited.until('the results', (state) => state.compare.stage === 'done');
   assert.match(compare.command, /--policies easy,fcfs/);
-  assert.equal(await linkOf(visited), compared);
+  const inScene = new URLSearchParams(await linkOf(visited));
+  for (const [key, value] of new URLSearchParams(`${compared}&scene=compare`)) assert.equal(inScene.get(key), value, key);
 
   await openLink(visited, link);
   await visited.press('Turn on backfill');

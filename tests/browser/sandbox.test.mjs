@@ -47,8 +47,7 @@ async function useBaseline(visited) {
 async function useCompare(visited) {
   await visited.act('pause');
   await visited.key('8');
-  await visited.press('Run comparison');
-  await visited.until('the results', (state) => state.compare.stage === 'done');
+  await visited.until('the results', (state) => state.findings?.stage === 'done');
 }
 
 /** @param {Visit} visited */

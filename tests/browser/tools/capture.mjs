@@ -75,8 +75,8 @@ const PICTURES = {
     await visited.untilNote(/Bottleneck/);
   },
   'compare.webp': async (visited) => {
-    await openLink(visited, 'v=1&paused=1&compare=fcfs,easy&compare_seeds=10&tab=compare');
-    await visited.untilText(/Mean wait/);
+    await openLink(visited, 'v=1&scene=compare&t=185min&paused=1');
+    await visited.untilText(/Waits are shorter/);
   },
   'forecast.webp': async (visited) => {
     await visited.key('9');
