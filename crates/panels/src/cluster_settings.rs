@@ -27,7 +27,8 @@ pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
         parts.extend(
             menu_sliders(&view.scene.controls).filter(|_| !is_desktop && view.lab.is_none()).map(stepper),
         );
-        parts.extend(scheduler(ctx, &view.bar.policy));
+        let of_side = view.scene.sides.as_ref().and_then(|sides| sides.limits.as_ref());
+        parts.extend(scheduler(ctx, &view.bar.policy, of_side.unwrap_or(&view.bar.policy.limits)));
         parts.extend(daemons(&view.bar.daemons));
         let can_leave = view.state.controls == Controls::Full && view.lab.is_none();
         let others = [
@@ -66,7 +67,7 @@ fn row(name: &str, control: Element) -> Element {
     group("div.labeled", [text("span", name), control])
 }
 
-fn scheduler(ctx: &Context, view: &PolicyView) -> [Element; 5] {
+fn scheduler(ctx: &Context, view: &PolicyView, limits: &str) -> [Element; 5] {
     let systems = view.systems.iter().map(|system| {
         option(
             "Scheduler",
@@ -89,7 +90,7 @@ fn scheduler(ctx: &Context, view: &PolicyView) -> [Element; 5] {
         .set("aria-label", format!("Policy: {}", view.state()))
         .set("data-autofocus", "");
     let limits = LimitChoice::ALL.map(|choice| {
-        option("Time limits", choice.title, choice.meaning, choice.model == view.limits, &choice.intent())
+        option("Time limits", choice.title, choice.meaning, choice.model == limits, &choice.intent())
     });
     [
         text("h3", "Scheduler"),

@@ -198,7 +198,7 @@ impl Node {
     }
 
     /// Its [`cpu_jobs`](Self::cpu_jobs) next to each other, on a scale from 0 to 100.
-    pub fn cpu_spans(&self) -> impl Iterator<Item = (Run, std::ops::Range<u8>)> {
+    pub fn cpu_spans(&self) -> impl Iterator<Item = (Run, Range<u8>)> {
         self.cpu_jobs.iter().filter(|(_, percent)| *percent > 0).scan(0, |end, &(run, percent)| {
             *end += percent;
             Some((run, *end - percent..*end))

@@ -231,7 +231,9 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
     }
     if caption.topic == Topic::JobTable {
         super::jobs::check(oracle)?;
-    } else if !matches!(caption.topic, Topic::Headline | Topic::Notice | Topic::Script) {
+    } else if oracle.page.scene.sides.is_none()
+        && !matches!(caption.topic, Topic::Headline | Topic::Notice | Topic::Script)
+    {
         let notes = caption.focus.notes.iter().map(|note| (&note.text, false));
         for (text, may_explain) in [(&caption.title, false), (&caption.body, true)].into_iter().chain(notes) {
             if is_followed && your_job::quotes_scheduler(oracle, text) {

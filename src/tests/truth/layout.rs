@@ -166,7 +166,7 @@ impl Visit {
         defects
     }
 
-    fn check_every_size(&mut self) {
+    pub(super) fn check_every_size(&mut self) {
         let mut defects = Vec::new();
         for size in SIZES {
             self.resize(size);

@@ -13,6 +13,7 @@ mod nvl72;
 mod operations;
 mod oracle;
 mod quotas;
+mod sides;
 mod sliders;
 mod your_job;
 
@@ -152,6 +153,7 @@ impl Visit {
     }
 
     fn check(&mut self) {
+        self.check_sides();
         // The terminal is slow, so it is asked once per step, and again as time passes.
         let moment = (self.log.len(), self.secs() as u64 / 100);
         let asks_terminal = self.app.simulation().playback.goal.is_none()

@@ -1,6 +1,7 @@
 // How soon the page is there, and what a frame costs the processor without the graphics card: for docs/evidence/performance.md.
-// cargo xtask dist && node tests/browser/tools/frames.mjs [TEXT | --start]
+// cargo xtask dist && node tests/browser/tools/frames.mjs [TEXT | --start | --sides]
 // TEXT selects the runs whose names contain it, and --start times the first picture instead.
+// --sides compares Side by side with the first screen, and fails if a frame costs over 1.5 times as much.
 
 import { launch } from '../harness/browser.mjs';
 import { timeFrames } from '../harness/clock.mjs';
@@ -57,6 +58,16 @@ if (wanted === '--start') {
     for (let visit = 0; visit < 5; visit += 1) times.push(await start(link));
     const [least, , median, , most] = times.sort((a, b) => a - b).map((time) => time.toFixed(1));
     console.log(`| ${name} | ${median} s (${least} to ${most}) |`);
+  }
+} else if (wanted === '--sides') {
+  console.log('| scene | speed | mean ms | 95 of 100 frames within | ratio of the means |\n|---|--:|--:|--:|--:|');
+  let usual = 0;
+  for (const [scene, speed] of [['cluster', 60], ['compare', 60], ['compare', 300]]) {
+    const times = await playingFrames(`#v=1&scene=${scene}&t=185min&speed=${speed}`);
+    const mean = times.reduce((sum, time) => sum + time) / times.length;
+    usual ||= mean;
+    console.log(`| ${scene} | ${speed}× | ${mean.toFixed(2)} | ${times[Math.floor(0.95 * times.length)].toFixed(1)} | ${(mean / usual).toFixed(2)} |`);
+    if (mean > 1.5 * usual) process.exitCode = 1;
   }
 } else {
   console.log('| run | time | median ms | 95 of 100 frames within | draw calls | reached |\n|---|---|---|---|---|---|');
@@ -160,4 +171,23 @@ async function start(link) {
   });
   await fresh.close();
   return seconds;
+}
+
+/**
+ * The CPU time of each frame while a link plays, in milliseconds and in ascending order.
+ * @param {string} link
+ */
+async function playingFrames(link) {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
+  const page = await context.newPage();
+  await timeFrames(page);
+  await page.goto(site.address + link);
+  await new Visit(page, []).ready();
+  // By then, the workers have finished their replays and the browser has optimized the code.
+  await page.waitForTimeout(PLAYING_MS);
+  await page.evaluate(() => { window.timedFrames = []; });
+  await page.waitForTimeout(PLAYING_MS);
+  const frames = await page.evaluate(() => window.timedFrames);
+  await context.close();
+  return frames.map((frame) => frame.ms).sort((a, b) => a - b);
 }

@@ -33,6 +33,7 @@ const CASES = {
   llama3: { name: 'Llama 3', hours: 72, actions: ['kill_node', 'repair_all', 'kill_node', 'undo'], slider: setting('checkpoint', '10min') },
   inference: { name: 'Inference', hours: 55, actions: FAULTS, slider: { edit_service: 'chat:early=45min' } },
   quotas: { name: 'Kubernetes quotas', hours: 14, actions: FAULTS },
+  compare: { name: 'Side by side', hours: 12, actions: FAULTS, slider: setting('load', '110') },
   nvl72: { name: 'NVL72 racks', hours: 12, actions: FAULTS, slider: setting('job_racks', '2') },
   scheduler: { name: 'Write a scheduler', hours: 55, actions: [{ script: { run: 'fn priority(job) { -job.limit_minutes }' } }, ...FAULTS] },
   jobs: { name: 'Jobs by hand', hours: 2, actions: [{ job_table: 'add' }, { job_table: { remove: 0 } }] },

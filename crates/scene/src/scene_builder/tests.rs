@@ -150,3 +150,18 @@ fn a_node_without_gpus_shows_its_cpus_under_its_own_name() {
     assert_eq!(scene.racks.iter().flat_map(|rack| &rack.nodes).map(busy).collect::<Vec<_>>(), [0, 8]);
     assert_eq!(scene.node_name(NodeId(1)), "big");
 }
+
+#[test]
+fn jobs_without_gpus_fill_their_share_of_the_node_and_leave_its_gpus_idle() {
+    let jobs = [(1, 2), (2, 4)].map(|(id, cpus)| {
+        let mut job = job(id, "a", 5, 500, 1);
+        Arc::make_mut(&mut job.spec).shape =
+            Shape::Nodes { nodes: 1, per_node: switchyard_model::Resources::cpus(cpus) };
+        job
+    });
+    let scene = SceneBuilder::new(&jobs).scene(&world(1, jobs.into(), 20), false);
+    let node = &scene.racks[0].nodes[0];
+    let spans: Vec<_> = node.cpu_spans().map(|(run, span)| (run.job, span)).collect();
+    assert_eq!(spans, [(JobId(1), 0..25), (JobId(2), 25..75)]);
+    assert_eq!(node.runs().count(), 0);
+}

@@ -6,6 +6,8 @@
 pub mod examples;
 mod names;
 mod side;
+#[cfg(test)]
+mod tests;
 mod worlds;
 
 use std::sync::Arc;
@@ -158,7 +160,12 @@ impl Pair {
     /// otherwise erase the difference between the two.
     fn apply(&mut self, intent: &Intent, driver: &dyn Driver) -> Result<bool, String> {
         let main = &mut self.sides[self.main_side];
-        let with_backfill = |side: &Side, is_on| side.with("backfill", if is_on { "on" } else { "off" });
+        let with_backfill = |side: &Side, is_on| {
+            let plain = side.without("backfill");
+            let policy = driver.source().policy(&plain.policy_in(driver.source()).base);
+            let is_usual = policy.is_ok_and(|policy| policy.has_backfill() == is_on);
+            if is_usual { plain } else { plain.with("backfill", if is_on { "on" } else { "off" }) }
+        };
         let with_policy = |name: &Arc<str>| match driver.source().scenario.policy == *name {
             true => Ok(Side::current()),
             false => PolicySpec::with_any_name(name).map(|policy| Side { policy, change: None }),
@@ -174,6 +181,7 @@ impl Pair {
                 DecodedCommand::Plain(Command::SetScript(text)) => {
                     *main = Side::scripted(text, driver.world().setting().backfill)?;
                 }
+                DecodedCommand::TimeLimits("as-given") => *main = main.without("limits"),
                 DecodedCommand::TimeLimits(model) => *main = main.with("limits", model),
                 _ => return Ok(false),
             },

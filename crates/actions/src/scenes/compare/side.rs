@@ -40,9 +40,14 @@ impl Side {
     /// The same side with another value for one of its policy's modifiers.
     #[must_use]
     pub fn with(&self, key: &str, value: &str) -> Side {
+        let mut side = self.without(key);
+        side.policy.modifiers.push((key.to_owned(), value.to_owned()));
+        side
+    }
+
+    pub(super) fn without(&self, key: &str) -> Side {
         let mut side = self.clone();
         side.policy.modifiers.retain(|(other, _)| other != key);
-        side.policy.modifiers.push((key.to_owned(), value.to_owned()));
         side
     }
 

@@ -12,6 +12,8 @@ pub struct SidesView {
     pub sides: [SideView; 2],
     /// The index of the side that Details describes.
     pub main: usize,
+    /// That side's time limit model, if it has its own. Its jobs arrive with those limits, so its world can't tell.
+    pub limits: Option<String>,
     /// "GPU", or "CPU" if most jobs use no GPUs.
     pub unit: &'static str,
 }
@@ -33,7 +35,9 @@ pub struct Counts {
 impl SidesView {
     pub(super) fn of(run: Run<'_>, pair: &Pair) -> SidesView {
         let counts_gpus = mostly_use_gpus(run.world().jobs());
+        let mut modifiers = pair.sides[pair.main_side].policy.modifiers.iter();
         let mut view = SidesView {
+            limits: modifiers.find(|(key, _)| key == "limits").map(|(_, model)| model.clone()),
             sides: pair.names(run.source).map(|name| SideView { name, counts: None }),
             main: pair.main_side,
             unit: if counts_gpus { "GPU" } else { "CPU" },
