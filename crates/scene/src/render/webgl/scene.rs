@@ -26,13 +26,13 @@ struct Lists {
     curtains: List,
     segments: List,
     halos: List,
+    eye: Uniform<Eye>,
 }
 
 pub struct ScenePainter {
     /// For the cluster, and for a second one beside it.
     lists: [Lists; 2],
     programs: Programs,
-    eye: Uniform<Eye>,
     materials: Uniform<Materials>,
 }
 
@@ -94,6 +94,7 @@ impl Programs {
 impl Lists {
     fn new(gl: &Gl) -> Result<Self, String> {
         Ok(Self {
+            eye: Uniform::new(gl, EYE)?,
             blocks: List::new::<Block>(gl, Shape::Cube)?,
             triangles: List::new::<Triangle>(gl, Shape::Triangle)?,
             shadows: List::new::<Glow>(gl, Shape::Strip)?,
@@ -121,7 +122,6 @@ impl ScenePainter {
         Ok(Self {
             lists: [Lists::new(gl)?, Lists::new(gl)?],
             programs: Programs::new(gl)?,
-            eye: Uniform::new(gl, EYE)?,
             materials: Uniform::new(gl, MATERIALS)?,
         })
     }
@@ -167,7 +167,7 @@ impl ScenePainter {
     ) {
         self.lists[index].follow(gl, picture);
         self.materials.set(gl, &picture.materials);
-        self.eye.set(gl, &Eye::new(sight, picture.rack_scale, picture.dimming, size));
+        self.lists[index].eye.set(gl, &Eye::new(sight, picture.rack_scale, picture.dimming, size));
         gl.context.viewport(0, 0, size.x as i32, size.y as i32);
         self.draw_passes(gl, &self.lists[index], picture.materials.background, quality);
     }
@@ -178,6 +178,7 @@ impl ScenePainter {
             context.use_program(Some(program));
             list.draw(gl);
         };
+        context.bind_buffer_base(Context::UNIFORM_BUFFER, EYE, Some(&lists.eye.buffer));
         context.enable(Context::DEPTH_TEST);
         // The nearest point has the greatest depth.
         context.depth_func(Context::GEQUAL);
