@@ -4,9 +4,9 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::scenes::compare::{LEFT, Pair};
 use switchyard_actions::thing::Thing;
-use switchyard_panels::{Outbox, PageView, SidePlaces, SidesUi};
+use switchyard_panels::{Outbox, PageView, QueuePlace, SidePlaces, SidesUi};
 use switchyard_scene::second::SecondCluster;
-use switchyard_view::layout::lane::lane_blocks;
+use switchyard_view::layout::lane::{Block, Lane, lane_blocks};
 use switchyard_view::layout::pick::pick;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::scene_state::SceneState;
@@ -93,8 +93,12 @@ impl Split {
 
         let racks = scene.racks.len().max(twin.time().world().fleet().racks().len());
         let places = SidePlaces::of_both(ctx.content_rect(), free, racks);
-        let of_twin = self.second.as_ref().and_then(|second| queue_span(second.scene(), second.sight()));
-        let of_main = queue_span(scene, sight);
+        let of_twin = self
+            .second
+            .as_ref()
+            .map(|second| queue_place(second.scene(), second.sight()))
+            .unwrap_or_default();
+        let of_main = queue_place(scene, sight);
         ui.both(ctx, &places, if sides.main == LEFT { [of_main, of_twin] } else { [of_twin, of_main] }, out);
         self.twin_side = 1 - sides.main;
         self.panes = Some([places[sides.main], places[self.twin_side]]);
@@ -127,10 +131,12 @@ impl Split {
     }
 }
 
-/// The horizontal extent of the pending jobs on the page.
-fn queue_span(scene: &SceneState, sight: &Sight) -> Option<egui::Rangef> {
-    let blocks = lane_blocks(scene);
-    let [left, right] = [(blocks.last()?, -0.5), (blocks.first()?, 0.5)]
-        .map(|(block, side)| sight.point(block.pose.world(block.size * Vec3::new(side, 0.0, 0.5))));
-    Some(egui::Rangef::new(left?.x, right?.x))
+fn queue_place(scene: &SceneState, sight: &Sight) -> QueuePlace {
+    let (blocks, x) = (lane_blocks(scene), |at| Some(sight.point(at)?.x));
+    let edge = |block: Option<&Block>, side| x(block?.pose.world(block?.size * Vec3::new(side, 0.0, 0.5)));
+    let ends = edge(blocks.last(), -0.5).zip(edge(blocks.first(), 0.5));
+    QueuePlace {
+        jobs: ends.map(|(left, right)| egui::Rangef::new(left, right)),
+        scheduler: x(Lane::of(scene).signal().pose.at),
+    }
 }

@@ -97,7 +97,7 @@ pub use present::blank_ui;
 pub use replay_check::replay_check_ui;
 pub use script::{EditorPlace, EditorRoom};
 pub use setup::{SetUp, draw_digits};
-pub use sides::{SidePlaces, SidesUi};
+pub use sides::{QueuePlace, SidePlaces, SidesUi};
 pub use switchyard_scene::colors as colours;
 pub use tab::{TabView, hidden_tabs};
 pub use ui_colours::UiColours;

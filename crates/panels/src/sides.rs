@@ -87,6 +87,13 @@ impl SidePlaces {
     }
 }
 
+/// Where a side's pending jobs and its scheduler are, from left to right.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct QueuePlace {
+    pub jobs: Option<Rangef>,
+    pub scheduler: Option<f32>,
+}
+
 pub struct SidesUi<'a> {
     pub view: &'a SidesView,
     /// Lists a side's options once its chooser is open. Without it, the sides only have names.
@@ -96,14 +103,7 @@ pub struct SidesUi<'a> {
 }
 
 impl SidesUi<'_> {
-    /// `queues` says where each side's pending jobs are on the page.
-    pub fn both(
-        &self,
-        ctx: &Context,
-        places: &[SidePlaces; 2],
-        queues: [Option<Rangef>; 2],
-        out: &mut Outbox,
-    ) {
+    pub fn both(&self, ctx: &Context, places: &[SidePlaces; 2], queues: [QueuePlace; 2], out: &mut Outbox) {
         let (painter, first) = (ctx.layer_painter(LayerId::background()), &places[0]);
         let stroke = Stroke::new(1.0, UiColours::of_context(ctx).line);
         if first.half.bottom() < places[1].half.bottom() {
@@ -128,7 +128,7 @@ impl SidesUi<'_> {
         let switch = self.options.map(|_| take_right(&mut top, 0.45 * width).shrink2(vec2(4.0, 0.0)));
         let idle = take_left(&mut pending, idle_width);
         let places = SidePlaces { half: free, scene, pane: Pane::Centered, chooser: top, idle, pending };
-        self.side(ctx, self.view.main, &places, None, out);
+        self.side(ctx, self.view.main, &places, QueuePlace::default(), out);
         if let Some(switch) = switch {
             let other = 1 - self.view.main;
             area(ctx, "other side", switch, Frame::NONE, |ui| {
@@ -145,14 +145,7 @@ impl SidesUi<'_> {
         scene
     }
 
-    fn side(
-        &self,
-        ctx: &Context,
-        index: usize,
-        places: &SidePlaces,
-        queue: Option<Rangef>,
-        out: &mut Outbox,
-    ) {
+    fn side(&self, ctx: &Context, index: usize, places: &SidePlaces, queue: QueuePlace, out: &mut Outbox) {
         let (side, title) = (&self.view.sides[index], if index == LEFT { "Left side" } else { "Right side" });
         area(ctx, title, places.chooser, Frame::NONE, |ui| self.chooser_ui(ui, index, title, out));
         let Some(counts) = side.counts else { return };
@@ -172,7 +165,14 @@ impl SidesUi<'_> {
             let mut x = if is_beside { f32::MIN } else { rect.center().x };
             if is_wide {
                 let top = take_top(&mut rect, 5.0).top();
-                if let Some(Rangef { min, max }) = queue {
+                if let Some(at) = queue.scheduler.filter(|at| (x..rect.right()).contains(at)) {
+                    ui.painter().vline(at, top..=top + 7.0, Stroke::new(1.2, UiColours::of(ui).line_strong));
+                    rect.max.x = rect.right().min(at + 38.0);
+                    let name = take_right(&mut rect, 76.0).with_min_y(top + 10.6);
+                    paint_note(ui, name, Align2::CENTER_CENTER, "Scheduler");
+                    rect.max.x -= 16.0;
+                }
+                if let Some(Rangef { min, max }) = queue.jobs {
                     let bracket =
                         vec![pos2(min, top), pos2(min, top + 4.0), pos2(max, top + 4.0), pos2(max, top)];
                     ui.painter().line(bracket, Stroke::new(1.2, UiColours::of(ui).line_strong));

@@ -131,17 +131,19 @@ pub fn unsubmitted_blocks(scene: &SceneState) -> Vec<Block> {
 
 fn blocks(scene: &SceneState, jobs: &[Waiting], mut from: f32) -> Vec<Block> {
     let lane = Lane::of(scene);
+    // In half of the page, the jobs stand closer and taller, so that a long queue looks long.
+    let (gap, stretch) = if scene.staging.pane.is_some() { (0.035, 1.4) } else { (GAP, 1.0) };
     let block = |job: &Waiting| {
         let gpus = job.nodes.saturating_mul(job.slots_per_node.into()).clamp(1, MOST_GPUS);
         let height = (0.04 + 0.055 * (1.0 + job.limit_min as f32 / 15.0).log2()).min(0.42);
         let size = vec3(
             column_offset(gpus - 1) + PITCH + 2.0 * RIM,
-            PALLET + height,
+            PALLET + stretch * height,
             ROWS as f32 * PITCH + 2.0 * RIM,
         );
         let along = from + size.x / 2.0;
-        from += size.x + GAP;
-        (from - GAP <= LENGTH).then(|| Block {
+        from += size.x + gap;
+        (from - gap <= LENGTH).then(|| Block {
             job: job.job,
             colour: job.colour,
             is_dimmed: scene.staging.spotlight.is_some_and(|lit| lit != job.job)

@@ -298,15 +298,16 @@ impl SceneBuilder {
     fn queue(&self, world: &World) -> Vec<Waiting> {
         let waiting =
             |record: &JobRecord| footprint::waiting(world, &record.spec, self.colour_of(world, record));
+        let most = if self.staging.pane.is_some() { 2 * QUEUE_SHOWN } else { QUEUE_SHOWN };
         match world.plan() {
             Some(plan) => {
                 let jobs = plan.waiting.iter().filter_map(|waiting| world.cluster_state().job(waiting.job));
                 let jobs = jobs.filter(|record| record.state == JobState::Pending);
-                jobs.take(QUEUE_SHOWN).map(waiting).collect()
+                jobs.take(most).map(waiting).collect()
             }
             None => {
                 let jobs = world.pending_queue().iter().filter_map(|job| world.cluster_state().job(job));
-                jobs.take(QUEUE_SHOWN).map(waiting).collect()
+                jobs.take(most).map(waiting).collect()
             }
         }
     }
