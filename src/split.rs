@@ -110,8 +110,15 @@ impl Split {
         self.second.as_ref().filter(|_| self.panes.is_some_and(|[_, twin]| on_canvas(twin.half).contains(at)))
     }
 
-    /// What lies under a point. With two clusters, a busy GPU stands for its job, which is what they have in common.
-    pub(crate) fn pick(&self, main: &SceneState, sight: &Sight, at: Vec2) -> Option<Thing> {
+    /// What lies under a point. With two clusters, a busy node stands for its job, which is what they have in common.
+    /// The right button still opens the node's own menu.
+    pub(crate) fn pick(
+        &self,
+        main: &SceneState,
+        sight: &Sight,
+        at: Vec2,
+        button: MouseButton,
+    ) -> Option<Thing> {
         let (scene, sight) =
             self.second_at(at).map_or((main, sight), |second| (second.scene(), second.sight()));
         let (thing, _) = pick(scene, &sight.ray(at))?;
@@ -119,9 +126,11 @@ impl Split {
             let node = scene.node(self.panes.and(thing.node())?)?;
             let slot =
                 if let Thing::Slot(_, slot) = thing { node.slots.get(usize::from(slot)) } else { None };
-            slot.and_then(|slot| slot.run.or(slot.held)).or_else(|| Some(node.cpu_jobs.first()?.0))
+            slot.and_then(|slot| slot.run.or(slot.held))
+                .or_else(|| node.runs().next())
+                .or_else(|| Some(node.cpu_jobs.first()?.0))
         };
-        Some(job().map_or(thing, |run| Thing::Job(run.job)))
+        Some(job().filter(|_| button == MouseButton::Left).map_or(thing, |run| Thing::Job(run.job)))
     }
 
     /// Makes the twin the main side if one of its own parts was clicked, because only that side can be inspected.

@@ -46,7 +46,9 @@ fn hover(
     mut hovered: ResMut<Hovered>,
 ) {
     let free = !captured.pointer && !buttons.any_pressed([MouseButton::Left, MouseButton::Right]);
-    let thing = (window.cursor_position()).filter(|_| free).and_then(|at| split.pick(&scene.0, &sight, at));
+    let thing = (window.cursor_position())
+        .filter(|_| free)
+        .and_then(|at| split.pick(&scene.0, &sight, at, MouseButton::Left));
     hovered.set_if_neq(Hovered(thing));
 }
 
@@ -71,7 +73,7 @@ fn click(
             && from.distance(at) <= STILL
         {
             let adds = keys.any_pressed([KeyCode::ShiftLeft, KeyCode::ShiftRight]);
-            clicks.write(Clicked { thing: split.pick(&scene.0, &sight, at), button, at, adds });
+            clicks.write(Clicked { thing: split.pick(&scene.0, &sight, at, button), button, at, adds });
         }
     }
 }
@@ -104,7 +106,7 @@ fn touch(
     *began = None;
     let at = finger.position();
     if finger.start_position().distance(at) <= 2.0 * STILL {
-        clicks.write(Clicked { thing: split.pick(&scene.0, &sight, at), button, at, adds: false });
+        clicks.write(Clicked { thing: split.pick(&scene.0, &sight, at, button), button, at, adds: false });
     }
 }
 
