@@ -10,13 +10,14 @@ use crate::policy::policy_title;
 use crate::words::{capitalised, counted};
 
 /// The settings that have names: their modifiers, their name, and the name of a side without them.
-pub const SETTINGS: [(&str, &str, &str); 11] = [
+pub const SETTINGS: [(&str, &str, &str); 12] = [
     ("backfill=off", "backfill off", "backfill on"),
     ("backfill=on", "backfill on", "backfill off"),
     ("weight-size=100000+PriorityFavorSmall=yes", "small jobs first", "usual weights"),
     ("weight-size=100000", "large jobs first", "usual weights"),
     ("weight-age=100000", "older jobs first", "usual weights"),
     ("weight-fairshare=100000", "more fair share", "usual weights"),
+    ("weight-fairshare=0", "fair share off", "fair share on"),
     ("order=shortest", "shortest jobs first", "usual order"),
     ("order=multifactor", "multifactor priority", "usual order"),
     ("preempt=never", "preemption off", "preemption on"),
@@ -36,7 +37,12 @@ pub struct SideName {
 
 impl Pair {
     pub fn names(&self, source: &RunSource) -> [SideName; 2] {
-        let [left, right] = &self.sides;
+        let mut sides = self.sides.clone();
+        let [left, right] = &mut sides;
+        if left != right {
+            left.policy.modifiers.retain(|modifier| !self.sides[1].policy.modifiers.contains(modifier));
+            right.policy.modifiers.retain(|modifier| !self.sides[0].policy.modifiers.contains(modifier));
+        }
         [left.name_beside(right, source), right.name_beside(left, source)]
     }
 }
@@ -52,7 +58,7 @@ impl Side {
             setting.as_ref().map_or_else(|| scheduler.clone(), |setting| format!("{scheduler}, {setting}"));
         let (short, phrase) = match setting {
             Some(setting) if has_same_scheduler => {
-                let phrase = match setting.split_once(' ') {
+                let phrase = match setting.rsplit_once(' ').filter(|_| !setting.contains(',')) {
                     Some((feature, "off")) => format!("without {feature}"),
                     Some((feature, "on")) => format!("with {feature}"),
                     _ => format!("with {setting}"),
@@ -101,7 +107,10 @@ impl Side {
 
 /// A weight that outweighs the others has the same name whatever its exact value.
 fn without_large_numbers(modifiers: &str) -> impl Iterator<Item = &str> {
-    modifiers.split(['+', '=']).filter(|part| !matches!(part.parse::<u64>(), Ok(100_000..)))
+    modifiers
+        .trim_end_matches("+PriorityFavorSmall=no")
+        .split(['+', '='])
+        .filter(|part| !matches!(part.parse::<u64>(), Ok(100_000..)))
 }
 
 fn change_name(change: &Change) -> String {

@@ -41,7 +41,7 @@ impl Search {
     /// Does one slice of work. Returns `false` if there was none.
     pub(super) fn advance(&mut self, run: Run<'_>) -> bool {
         let history = run.time.history();
-        let course = Some((run.number, history.current(), history.world().interventions().len()));
+        let course = Some((run.number, run.time.branch(), history.world().interventions().len()));
         if self.course != course {
             let copy = |time: &Timeline| {
                 let mut copy = Timeline::new(time.history().start().clone());
