@@ -104,11 +104,13 @@ impl FilesScene {
         };
         let replays = offers.iter().filter(|offer| offer.choice != FleetChoice::Now);
         let to_end = replays.enumerate().map(|(index, offer)| OtherWay {
-            label: if index == 0 {
-                "Run all jobs".to_owned()
-            } else {
-                format!("Run all jobs: {}", offer.title)
-            },
+            label: match offer.choice {
+                FleetChoice::Derived if index > 0 => "Run all jobs on the trace's cluster",
+                FleetChoice::Yard if index > 0 => "Run all jobs on the default cluster",
+                FleetChoice::Described if index > 0 => "Run all jobs on your cluster",
+                _ => "Run all jobs",
+            }
+            .to_owned(),
             about: "Go straight to the results.".to_owned(),
             intent: Intent::Import(ImportIntent::ToEnd(offer.choice)),
         });
