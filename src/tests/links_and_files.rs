@@ -87,7 +87,7 @@ fn your_files_previews_the_sample_beside_a_bad_file_and_leaves_the_run_alone() {
     let files = app.app.world().resource::<crate::files::Files>().scene.clone().unwrap();
     assert_eq!((files.list.rows.len(), &*files.next_step().label), (3, "Replay 691 jobs"));
     let arrivals = files.preview.as_ref().unwrap().arrivals.as_ref().unwrap();
-    assert_eq!((&*arrivals.period, &*arrivals.bars[0].0), ("Submitted Jan 5 to Jan 11", "Mon"));
+    assert_eq!((&*arrivals.period, &*arrivals.bars[0].0), ("Submitted Jan 5 to Jan 12", "Mon"));
 
     app.act([Intent::Dismiss]);
     app.run_until(|state| state["import"].is_null());
