@@ -74,8 +74,13 @@ fn preview_ui(ctx: &Context, files: &FilesScene, free: &mut Rect) {
         take_bottom(free, if has_queue { 30.0 } else { 0.0 });
         (
             Frame::NONE,
-            group("div.preview-labels", [text("p", &preview.cluster_label)])
-                .with(has_queue.then(|| text("p", &preview.queue_label))),
+            group(
+                "div.preview-labels",
+                [
+                    text("p", &preview.cluster_label),
+                    text("p", if has_queue { &preview.queue_label } else { "" }),
+                ],
+            ),
         )
     } else {
         let hint = if files.list.offers.is_empty() { "Your cluster will appear here." } else { "" };

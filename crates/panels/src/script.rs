@@ -83,7 +83,7 @@ pub(crate) fn editor_ui(
             room.corner = Some(free.size());
         } else {
             // A tall phone has room for two rows of racks, because the editor fills its screen during typing.
-            let share = if size.y >= 560.0 && has_bar { 0.38 } else { 0.72 };
+            let share = if size.y >= 560.0 && has_bar { 0.36 } else { 0.72 };
             covered = take_bottom(free, (share * size.y).round());
             room.rect = covered;
         }

@@ -36,6 +36,8 @@ pub struct Staging {
     pub hides_queue: bool,
     /// Whether a hall's largest job keeps its label although the queue is hidden.
     pub labels_main_job: bool,
+    /// Whether the camera leaves room below the queue for a script's scores.
+    pub has_score_room: bool,
     /// Whether storage and accounting are shown. They also appear by themselves when they fail.
     pub shows_services: bool,
     /// The failure whose chain of services stands in front of the racks, in place of the replicas and the queue.

@@ -122,6 +122,7 @@ impl Attention<'_> {
             spotlight: focus.spotlight.filter(|_| focus.shows_gap || focus.pinned_job.is_some()),
             is_close_up: matches!(focus.shot, Shot::Close(_)),
             is_hero: false,
+            has_score_room: false,
             pane: None,
             chain: None,
             lights_reserved_nodes: false,

@@ -28,7 +28,7 @@ pub(crate) fn forecast_ui(ctx: &Context, scene: &ForecastScene, free: &mut Rect)
         return block(
             ctx,
             "forecast",
-            take_bottom(free, (0.55 * size.y).round()),
+            take_bottom(free, (0.48 * size.y).round()),
             group("div.cards", [answer, card]),
         );
     }

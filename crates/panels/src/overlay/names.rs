@@ -132,7 +132,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
     // The queue's labels are close to the bottom edge and the timeline, so they may move up a little.
     // On a narrow page, the timeline is further down, beside the clock.
     let margin = if painter.ctx().content_rect().width() < 600.0 { 0.0 } else { 10.0 };
-    let lifts = 0..=9_u8;
+    let lifts = 0..=14_u8;
     let rect = lifts
         .map(|step| rect.translate(vec2(0.0, -2.0 * f32::from(step))))
         .find(|rect| rect.bottom() <= free.bottom() - margin)?;

@@ -151,7 +151,8 @@ fn below_lane(scene: &SceneState, along: f32) -> Vec3 {
 
 /// A point that the camera has to include, so that a script's scores fit below their jobs.
 pub(super) fn score_room(scene: &SceneState) -> Option<Vec3> {
-    (!scene.scores.is_empty()).then(|| below_lane(scene, 0.0) - Vec3::Y * (0.25 + 2.0 * clearance(scene)))
+    let depth = if FloorPlan::of(scene).is_tiered() { 0.0 } else { 0.3 + clearance(scene) };
+    scene.staging.has_score_room.then(|| below_lane(scene, lane::LENGTH / 2.0) - Vec3::Y * depth)
 }
 
 /// The labels of the first screen, which also name the parts of the scene.
@@ -366,7 +367,8 @@ fn service_name(scene: &SceneState, service: &Service) -> Label {
 pub fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
     let blocks = lane_blocks(scene);
     // Scores appear beside the editor, where the scene is small.
-    let below = BEFORE_LANE - Vec3::Y * if scene.scores.is_empty() { 0.0 } else { 0.1 + clearance(scene) };
+    let below =
+        BEFORE_LANE - Vec3::Y * if scene.scores.is_empty() { 0.0 } else { 0.1 + 0.6 * clearance(scene) };
     for (i, block) in blocks.iter().enumerate() {
         let at = block.pose.world(below);
         let kind = if i == 0 { LabelKind::Head } else { LabelKind::Position };

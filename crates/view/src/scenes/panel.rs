@@ -52,9 +52,12 @@ impl ScenePanel {
                 let selected_job = staging.selected_job.filter(|_| forecast.forecast.row().is_none());
                 Staging { spotlight, selected_job, lights_reserved_nodes: spotlight.is_some(), ..staging }
             }
-            ScenePanel::Editor => {
-                Staging { hides_replicas: !staging.hides_queue, has_corner_button: false, ..staging }
-            }
+            ScenePanel::Editor => Staging {
+                hides_replicas: !staging.hides_queue,
+                has_corner_button: false,
+                has_score_room: true,
+                ..staging
+            },
         }
     }
 }
