@@ -6,7 +6,7 @@ use switchyard_model::SimTime;
 use switchyard_scene::reservation::latest_end;
 
 use super::Blockers;
-use super::words::with_remedy;
+use super::words::{start_label, with_remedy};
 use crate::now::{LiveCluster, NowView, Range, Row, SEED};
 
 const TEXT: f64 = 14.0;
@@ -30,6 +30,8 @@ struct Lane {
     detail: String,
     /// The earliest, likeliest and latest time at which a pending job starts, or a running one ends.
     times: [SimTime; 3],
+    /// The name of the middle time.
+    middle: &'static str,
     /// The label of the latest time.
     latest: String,
     /// The team's color, if the job is running.
@@ -55,6 +57,7 @@ impl Lane {
             detail: row.asks.clone(),
             times,
             latest,
+            middle: start_label(row),
             color: None,
         })
     }
@@ -91,6 +94,7 @@ impl StartChart {
                         latest_end(job),
                     ],
                     latest: live.time(latest_end(job)),
+                    middle: "Likely end",
                     color: Some(accounts.color_of(&job.spec)),
                 })
             });
@@ -249,10 +253,7 @@ impl TimeAxis<'_> {
             canvas.rect("run", bar, 3.0).fill(Color::Account(color), 1.0);
             canvas.label(
                 "end",
-                Label::end(likely - 9.0, y)
-                    .size(TEXT)
-                    .bold("Likely end", Color::OnAccount(color))
-                    .within(bar),
+                Label::end(likely - 9.0, y).size(TEXT).bold(lane.middle, Color::OnAccount(color)).within(bar),
             );
             canvas.label(
                 "limit",
@@ -274,7 +275,7 @@ impl TimeAxis<'_> {
                 .map(|label| label.within(self.plot));
         let inside = |label: Label| label.within(range.inset(6.0, 0.0));
         let time = self.live.time(lane.times[1]);
-        let text = if is_own && !canvas.is_narrow() { format!("Likely start, {time}") } else { time };
+        let text = if is_own && !canvas.is_narrow() { format!("{}, {time}", lane.middle) } else { time };
         let places = [
             inside(Label::start(likely + 14.0, y)),
             inside(Label::end(likely - 14.0, y)),

@@ -24,6 +24,11 @@ fn has_reliable_time(answer: &Answer, row: &Row) -> bool {
     row.unknowns.is_empty() && answer.queues.is_none() && row.start.about.at().is_some()
 }
 
+/// A calibrated range allows for new jobs and the simulated start doesn't, so that start may even lie outside it.
+pub(super) const fn start_label(row: &Row) -> &'static str {
+    if row.calibrated.is_some() && row.beside.is_empty() { "Simulated start" } else { "Likely start" }
+}
+
 impl Summary {
     pub(super) fn of(view: &NowView, live: &LiveCluster) -> Option<Summary> {
         let answer = view.answer.as_deref()?;
@@ -43,7 +48,7 @@ impl Summary {
         let (is_reliable, changed) = (has_reliable_time(answer, row), row.beside.first());
         let start = changed.map_or(row.start.about, |(range, _)| range.about);
         Some(Summary {
-            label: if is_reliable { "Likely start" } else { "Start" },
+            label: if is_reliable { start_label(row) } else { "Start" },
             value: switchyard_format::capital(&start.words(live)),
             note: match start {
                 _ if changed.is_some() => format!("Without your changes: {}", row.start.about.words(live)),
