@@ -56,7 +56,7 @@ pub(super) fn caption(loans: &Loans<'_>, reclaims: bool) -> Caption {
     if loans.world.login().asked().any(|op| matches!(op, Op::SetReclaim(_) | Op::SetQueues(_))) {
         "Your change takes effect as soon as the run continues.".clone_into(&mut caption.body);
         caption.offers.push(Offer::new("Continue", Intent::Play));
-    } else if reclaims && evictions.jobs > 0 {
+    } else if reclaims && (evictions.jobs > 0 || caption.topic == Topic::Sharing) {
         caption.offers.extend(ending(Scene::Nvl72));
     }
     for team in &loans.teams {
