@@ -95,7 +95,7 @@ pub struct Findings {
     pub assumptions: String,
     /// How well the replay fits the trace's recorded waits, if it has any.
     pub fit: String,
-    /// The reasons to doubt the results.
+    /// The reasons to doubt the results, one on each line.
     pub caution: String,
     /// The command line that gives the same numbers.
     pub command: String,

@@ -104,7 +104,7 @@ impl Survey {
         let of_pods = compare.variants.iter().find_map(|variant| caveat(&variant.policy));
         let cautions: Vec<String> =
             check.as_ref().and_then(Check::warning).into_iter().chain(of_pods).collect();
-        findings.caution = cautions.join(" ");
+        findings.caution = cautions.join("\n");
         if let Some(check) = check {
             findings.fit = format!("Replay check: a {} fit. {}", check.fit.name(), check.headline());
         }
@@ -131,7 +131,15 @@ impl Survey {
             };
             let rule = *self.size_rule.get_or_insert_with(|| SizeRule::of(&result.0.jobs));
             series.jobs.push(rule.waits(&result.0.jobs, &result.1));
-            series.trials.push(experiment.measure(&result, Wanted::default()));
+            let trial = experiment.measure(&result, Wanted::default());
+            let stopped =
+                trial.stopped.map(|_| "A replay ended before all of its jobs had finished.".to_owned());
+            for caution in stopped.into_iter().chain(trial.queue_notes.not_modeled()) {
+                if !self.findings.caution.contains(&caution) {
+                    self.findings.caution += &format!("\n{caution}");
+                }
+            }
+            series.trials.push(trial);
         }
         self.findings.is_done = index + 1 == self.workloads.len();
         let sample = self.findings.sample();
@@ -274,6 +282,6 @@ fn conclude(row: &mut Row, statistics: &comparison::Row, sample: &str) {
             Verdict::Longer => format!("{low} to {high} longer"),
             _ => format!("between {low} shorter and {high} longer"),
         };
-        row.interval = format!("Over {sample}, it is {range}, with 95% confidence.");
+        row.interval = format!("Over {sample}, the mean wait is {range}, with 95% confidence.");
     }
 }

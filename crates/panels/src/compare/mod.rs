@@ -73,10 +73,7 @@ fn finished_ui(ui: &mut Ui, finished: &Finished, bottom: f32, out: &mut Outbox) 
     let id = Id::new((&finished.command, results.tables.len(), results.plots.len()));
     let kept = ui.data(|data| data.get_temp(id));
     let mut shown = kept.unwrap_or(Shown { share: 0.5, ..Shown::default() });
-    let headline = ui.label(strong(&results.headline, 16.0)).heading();
-    if kept.is_none() && ui.available_width() < WIDE {
-        headline.scroll_to_me(Some(egui::Align::Min));
-    }
+    ui.label(strong(&results.headline, 16.0)).heading();
     ui.label(small(ui, &results.scope));
     for caution in &results.cautions {
         ui.label(small(ui, caution).color(UiColours::of(ui).warn));

@@ -122,7 +122,7 @@ fn pair_column_ui(
     let colors = UiColours::of(ui);
     rest.min.y = cost_ui(ui, &lead.number, rest, if is_large { 46.0 } else { 24.0 }) + 6.0;
     if let Some(chart) = &lead.chart {
-        chart_ui(ui, &**chart, take_top(&mut rest, if is_large { 96.0 } else { 54.0 }));
+        chart_ui(ui, &**chart, take_top(&mut rest, if is_large { 96.0 } else { 82.0 }));
     }
     if let Some(action) = pair.action.as_ref().filter(|_| rest.height() >= 30.0) {
         let link = Control::new(&action.label, Look::Outlined).size(14.0);

@@ -335,7 +335,11 @@ impl CompareState {
         CompareView {
             menus: self.setup.menus(),
             stage: Some(stage),
-            can_run: !matches!(&self.phase, Phase::Done { plan, .. } if *plan == self.setup.plan),
+            can_run: match &self.phase {
+                Phase::Done { plan, .. } => *plan != self.setup.plan,
+                Phase::Running { .. } => false,
+                Phase::Idle | Phase::Stopped(_) => !self.awaits_first_run(),
+            },
             omission: self.has_changed_side().then_some(
                 "This table compares policies only. It leaves out a side's script or what-if change.",
             ),

@@ -38,11 +38,16 @@ impl StripChart for MeanWaits {
             let (row, color) = (room.take_top(pitch), [Color::Muted, Color::Ink][side]);
             let y = row.top + 12.0;
             side_marker(canvas, "side", point(row.left + 6.0, y), 5.0, side);
-            let value = canvas.label("wait", Label::end(row.right(), y).size(size + 1.0).bold(value, color));
+            // A narrow column puts the value below the name, in place of the bar.
+            let is_stacked = pitch >= 36.0 && row.width < 190.0;
+            let place =
+                if is_stacked { Label::start(row.left + 18.0, y + 17.0) } else { Label::end(row.right(), y) };
+            let value =
+                canvas.label("wait", place.size(size + 1.0).bold(value, color)).filter(|_| !is_stacked);
             let width = value.map_or(row.right(), |bounds| bounds.left) - row.left - 22.0;
             let name = canvas.shortened(&self.names[side], size, false, width);
             canvas.label("name", Label::start(row.left + 18.0, y).size(size).plain(&name, color));
-            if pitch >= 36.0 {
+            if pitch >= 36.0 && !is_stacked {
                 let bar =
                     Rect::new(row.left, y + 14.0, (row.width * self.secs[side] / longest).max(2.0), 8.0);
                 canvas.rect("bar", bar, 2.0).fill([Color::Faint, Color::Ink][side], 1.0);
@@ -68,7 +73,8 @@ pub(super) fn draw_sizes(canvas: &mut Canvas, mut room: Rect, waits: &Waits) {
     let count = |longer, jobs| format!("{} of {}", grouped(longer), counted(jobs, "job"));
     let counts = waits.sizes.iter().map(|size| canvas.text_width(&count(size.longer, size.jobs), 16.0, true));
     let margin = canvas.text_width(&duration(longest, longest, 0), 16.0, true) + 18.0;
-    let (from, to) = (room.left + 84.0 + margin, room.right() - counts.fold(70.0, f64::max) - margin);
+    let gap = (0.2 * (room.width - 440.0)).clamp(0.0, 24.0);
+    let (from, to) = (room.left + 84.0 + margin, room.right() - counts.fold(70.0, f64::max) - margin - gap);
     for size in &waits.sizes {
         let y = room.take_top(pitch).center().y + if is_roomy { 4.0 } else { 0.0 };
         let color = if size.pays() { Color::Failed } else { Color::Muted };

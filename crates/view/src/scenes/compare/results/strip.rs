@@ -4,6 +4,7 @@ use switchyard_actions::findings::{Findings, Waits};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::scenes::compare::{Pair, RIGHT, SideName};
 use switchyard_drawing::{Align, Canvas, Color, Rect, point, signed_percent};
+use switchyard_format::{capital, uncapitalized};
 
 use super::bars::{draw_sizes, durations};
 use crate::compare::Answer;
@@ -79,8 +80,11 @@ impl ResultStrip {
             canvas.paragraph(room.take_bottom(LINE), Align::Left, &sentence, 14.0, Color::Muted);
         }
         let mut chart = findings.paired_chart(row, Some(self.pair.workload as usize), Color::Good);
-        let named = format!("{} {}", chart.title, self.names[RIGHT].phrase);
-        if row.is_clear() && canvas.text_width(&named, 17.0, true) + 104.0 <= room.width {
+        let named = format!("{}, {}", capital(&self.names[RIGHT].phrase), uncapitalized(&chart.title));
+        if row.is_clear()
+            && canvas.text_width(&named, if room.height >= 120.0 { 17.0 } else { 15.0 }, true) + 100.0
+                <= room.width
+        {
             chart.title = named;
         }
         let columns = (0..).zip(chart.draw(canvas, room)).zip(&row.workloads);
