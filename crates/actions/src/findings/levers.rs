@@ -127,26 +127,32 @@ fn of_kubernetes(subject: &Subject, base: &Side, policy: &Policy) -> Vec<Lever> 
     levers
 }
 
-/// Sorts the groups by their largest clear effect, and returns the headline. Effects are compared as ratios, so that halving
+/// Sorts the groups by their largest effect, and returns the headline. Effects are compared as ratios, so that halving
 /// the wait counts as much as doubling it.
 pub(super) fn rank(rows: &mut [Row]) -> String {
     let log_ratio = |row: &Row| {
-        let secs = row.total.as_ref().map_or([1.0; 2], |total| total.secs.map(|secs| secs.max(1.0)));
+        let total = row.total.as_ref().filter(|total| total.is_comparable);
+        let secs = total.map_or([1.0; 2], |total| total.secs.map(|secs| secs.max(1.0)));
         (1e6 * libm::log(secs[1] / secs[0])) as i64
     };
-    let strengths: Vec<_> =
-        rows.iter().map(|row| (row.group, (row.is_clear(), log_ratio(row).abs()))).collect();
+    let strengths: Vec<_> = rows.iter().map(|row| (row.group, log_ratio(row).abs())).collect();
     rows.shared_sort_by_key(|row| {
         let of_group =
             strengths.iter().filter(|(group, _)| *group == row.group).map(|(_, strength)| *strength);
         (std::cmp::Reverse(of_group.max()), row.group.map(|group| group as u8), log_ratio(row))
     });
-    match rows.iter().find(|row| row.is_clear()).and_then(|row| row.group) {
-        Some(group @ (Group::Weights | Group::Limits)) => format!("{} matter most.", group.title()),
-        Some(group) => format!("{} matters most.", group.title()),
-        None if rows.iter().any(|row| row.verdict == Verdict::OneWorkload) => {
-            "One workload is too few to rank these settings.".to_owned()
+    let largest = rows.iter().min_by_key(|row| -log_ratio(row).abs());
+    let Some((group, verdict)) = largest.and_then(|row| Some((row.group?, row.verdict))) else {
+        return String::new();
+    };
+    let (name, ending) =
+        (group.title(), if matches!(group, Group::Weights | Group::Limits) { "" } else { "s" });
+    match verdict {
+        Verdict::Shorter | Verdict::Longer => format!("{name} matter{ending} most."),
+        Verdict::OneWorkload => "One workload is too few to rank these settings.".to_owned(),
+        _ if verdict == Verdict::Uneven || rows.iter().any(Row::is_clear) => {
+            format!("{name} may matter most.")
         }
-        None => "None of these settings makes a clear difference.".to_owned(),
+        _ => "None of these settings makes a clear difference.".to_owned(),
     }
 }

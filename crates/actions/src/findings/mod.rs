@@ -53,6 +53,9 @@ pub enum Verdict {
     Longer,
     /// The paired 95% interval includes zero.
     Tie,
+    /// The interval includes zero, but only because the size of the difference varies so much. By the sign test, nearly all
+    /// workloads agree on its direction.
+    Uneven,
     /// The jobs can't be repeated or sliced.
     OneWorkload,
     /// One side left out jobs that the other one started.

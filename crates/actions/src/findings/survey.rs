@@ -22,6 +22,8 @@ use crate::scenes::compare::{OTHER_WORKLOADS, Side};
 
 /// With fewer jobs than this, hardly any would have to wait within a slice.
 pub const FEWEST_TO_SLICE: usize = 100;
+/// The p-value that matches a 95% interval.
+const SIGNIFICANCE: f64 = 0.05;
 
 /// How one side is replayed.
 enum Replayer {
@@ -270,6 +272,14 @@ fn conclude(row: &mut Row, statistics: &comparison::Row, sample: &str) {
         None => unclear(Verdict::OneWorkload, "Only one", "One workload can't show whether it holds"),
         Some(metrics::Verdict::Better) => clear(Verdict::Shorter, "Shorter", shorter),
         Some(metrics::Verdict::Worse) => clear(Verdict::Longer, "Longer", longer),
+        _ if paired.sign_p.is_some_and(|p| p < SIGNIFICANCE) => {
+            let tally = format!(
+                "{} in {} of {all}",
+                if shorter > longer { "Shorter" } else { "Longer" },
+                shorter.max(longer)
+            );
+            unclear(Verdict::Uneven, &tally, &format!("{tally}, but too uneven to be sure"))
+        }
         _ if shorter + longer == 0 => {
             unclear(Verdict::Tie, "No change", &format!("A tie: no difference in any of {sample}"))
         }

@@ -43,7 +43,9 @@ fn levers_are_ranked_and_an_unclear_one_is_a_tie() {
     let sizes = &findings.rows[0].workloads[0].sizes;
     assert_eq!([0, 1].map(|size| (sizes[size].longer, sizes[size].jobs)), [(13, 236), (19, 64)]);
 
-    findings.rows[0].verdict = Verdict::Tie;
+    findings.rows[0].verdict = Verdict::Uneven;
+    assert_eq!(levers::rank(&mut findings.rows), "Backfill may matter most.");
+    findings.rows[0].total.as_mut().unwrap().secs = [100.0, 99.0];
     assert_eq!(levers::rank(&mut findings.rows), "Priority weights matter most.");
     assert_eq!(findings.rows.last().unwrap().group, Some(Group::Backfill));
 }

@@ -26,6 +26,8 @@ const LIMITS: LabLink =
     LabLink { name: "time-limits", title: "Time limits", question: "What do time limits change?" };
 const WEIGHTS: LabLink =
     LabLink { name: "fair-share", title: "Fair share", question: "Whose job goes first?" };
+const GANGS: LabLink =
+    LabLink { name: "gangs", title: "Gang scheduling", question: "Why start all pods at once?" };
 const ON_KTH: &str = "It depends on the jobs. On a real trace (KTH), exact limits make waits shorter.";
 
 pub(super) fn add_to(view: &mut SceneView, run: Run<'_>, pair: &Pair) {
@@ -139,7 +141,8 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
     lead.lab = match row.group {
         Some(Group::Limits) => LIMITS,
         Some(Group::Weights) => WEIGHTS,
-        _ => BACKFILL,
+        Some(Group::Scheduler | Group::Scoring | Group::Preemption) => GANGS,
+        Some(Group::Backfill) | None => BACKFILL,
     };
     let is_surprising =
         row.group == Some(Group::Limits) && row.verdict == Verdict::Longer && !findings.is_sliced;
@@ -161,8 +164,8 @@ fn difference(waits: &Waits, verdict: Verdict) -> (String, &'static str, Tone) {
     let (unit, tone) = match (right < left, verdict) {
         (true, Verdict::Shorter) => ("shorter", Tone::Good),
         (false, Verdict::Longer) => ("longer", Tone::Bad),
-        (true, Verdict::Tie) => ("shorter, but a tie overall", Tone::Plain),
-        (false, Verdict::Tie) => ("longer, but a tie overall", Tone::Plain),
+        (true, Verdict::Tie) => ("shorter, but a tie", Tone::Plain),
+        (false, Verdict::Tie) => ("longer, but a tie", Tone::Plain),
         (true, _) => ("shorter", Tone::Plain),
         (false, _) => ("longer", Tone::Plain),
     };
@@ -184,6 +187,7 @@ fn lever_headline(levers: &Findings, pair: &Pair, names: &[SideName; 2]) -> Stri
         _ if !levers.is_done => "Which setting matters most?".to_owned(),
         Some(Verdict::Shorter) => format!("{} Here, waits are shorter {phrase}.", levers.headline),
         Some(Verdict::Longer) => format!("{} Here, waits are longer {phrase}.", levers.headline),
+        Some(Verdict::Uneven) => format!("{} This pair's results vary widely.", levers.headline),
         Some(Verdict::Tie) => format!("{} This pair is a tie.", levers.headline),
         _ => levers.headline.clone(),
     }
