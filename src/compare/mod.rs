@@ -13,6 +13,7 @@ use switchyard_actions::scenes::compare::{Pair, Side};
 use switchyard_actions::thing::Thing;
 use switchyard_engine::compare::{Compared, Subject};
 use switchyard_engine::run_source::RunSource;
+use switchyard_model::SimTime;
 use switchyard_view::announce::Topic;
 use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Runner, Stage};
 
@@ -28,6 +29,9 @@ use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 use crate::web::guest::CurrentSurroundings;
 use crate::worker::Worker;
+
+/// Both sides simulate their whole past, so a trace opens no later than this.
+const LATEST_OPENING: SimTime = SimTime::from_secs(12 * 3_600);
 
 #[derive(Resource, Default)]
 pub(crate) struct Comparison {
@@ -113,6 +117,9 @@ impl Comparison {
         let upcoming = self.upcoming.take_if(|_| !simulation.intake.is_busy());
         let mut sides =
             upcoming.filter(|(subject, _)| subject.is(&Subject::of(source))).map(|(_, sides)| sides);
+        // A trace begins with an empty cluster.
+        let opening = (sides.is_some() && source.needs_readers())
+            .then(|| simulation.moments().opening.min(LATEST_OPENING));
         // A link to one moment of one replay keeps showing that moment.
         let can_enter = pair.is_none() && !is_lesson && !simulation.is_covered() && source.from.is_none();
         if std::mem::take(&mut self.is_linked_by_tab) && can_enter {
@@ -120,7 +127,10 @@ impl Comparison {
         }
         if let Some(sides) = sides {
             let close = (!has_table).then_some(Intent::CloseDetails);
-            out.intents.write_batch(close.into_iter().chain([Pair::play(&sides)]).map(IntentMessage));
+            let seek = opening.map(|at| Intent::GoTo { secs: at.as_secs_f64() });
+            out.intents.write_batch(
+                [close, Some(Pair::play(&sides)), seek].into_iter().flatten().map(IntentMessage),
+            );
         }
     }
 

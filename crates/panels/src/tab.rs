@@ -100,7 +100,6 @@ impl TabView {
         match self {
             TabView::Jobs(view) => view.open.as_ref().is_some_and(|job| job.inspector.repair.is_some()),
             TabView::Raft(_) | TabView::Invariants(_) => true,
-            TabView::Compare(view) => view.can_run,
             _ => false,
         }
     }

@@ -8,7 +8,7 @@ use crate::access::Accessible;
 use crate::control::{Control, Look, menu_choice};
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
-use crate::widgets::{gold_button, intent_button, scroll_area, small};
+use crate::widgets::{intent_button, scroll_area, small};
 
 pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
     ui.horizontal_wrapped(|ui| {
@@ -21,7 +21,7 @@ pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
             return;
         }
         if view.can_run {
-            gold_button(ui, "Run comparison", Intent::Compare(CompareIntent::Run), out);
+            intent_button(ui, "Run comparison", Intent::Compare(CompareIntent::Run), out);
         }
         if let Some(Stage::Done(finished)) = &view.stage {
             menu_ui(ui, &finished.save, out);

@@ -9,7 +9,7 @@ use switchyard_view::planner::{Bar, Curve, TeamChange};
 use super::button;
 use crate::html::{self, Element, group, text};
 
-pub(super) fn answer(ctx: &Context, answer: &Answer, adopt: Option<&str>) -> Element {
+pub(super) fn answer(ctx: &Context, answer: &Answer, adopt: Option<&str>, is_final: bool) -> Element {
     let mut parts = vec![text("p.finding", answer.finding())];
     parts.extend(answer.caveats.iter().map(|caveat| text("p.warning", caveat)));
     parts.push(text("p.muted", &answer.detail));
@@ -33,6 +33,10 @@ pub(super) fn answer(ctx: &Context, answer: &Answer, adopt: Option<&str>) -> Ele
     let adopt =
         adopt.map(|label| button(label, PlannerIntent::Adopt).set("title", "Copy this change into the form"));
     parts.push(group("div.line", [text("p.small", &answer.method)]).with(adopt));
+    if is_final && answer.change.is_some() {
+        let watch = button("Watch side by side", PlannerIntent::SideBySide);
+        parts.push(group("div.line", [watch.set("title", "Play the cluster without and with this change")]));
+    }
     if let Some(check) = &answer.check {
         parts.extend([text("h3", "Recorded and replayed waits"), text("p", check.conclusion())]);
         parts.extend(check.calibration_note().map(|note| text("p.muted", note)));

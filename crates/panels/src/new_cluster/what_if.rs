@@ -21,19 +21,16 @@ pub(super) fn what_if(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Ve
             };
             parts.push(group("div.line", [status, button("Cancel", PlannerIntent::Cancel)]));
             parts.push(html::progress("What-if progress", *share));
-            parts.extend(view.preliminary.as_ref().map(|preliminary| answer(ctx, &preliminary.answer, None)));
+            parts.extend(
+                view.preliminary.as_ref().map(|preliminary| answer(ctx, &preliminary.answer, None, false)),
+            );
         }
         Stage::Canceled => {
             let again = text("button", "Run again").sends(&ask(&view.questions.current));
             parts.push(group("div.line", [text("p.status", "Canceled."), again]));
         }
         Stage::Refused(why) => parts.push(text("p.status", why)),
-        Stage::Done(done) => {
-            parts.push(answer(ctx, done, view.adopt.as_deref()));
-            let watch = button("Watch side by side", PlannerIntent::SideBySide)
-                .set("title", "Play the cluster without and with this change");
-            parts.extend(done.change.is_some().then(|| group("div.line", [watch])));
-        }
+        Stage::Done(done) => parts.push(answer(ctx, done, view.adopt.as_deref(), true)),
     }
     parts
 }
