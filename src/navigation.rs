@@ -2,10 +2,10 @@
 
 use bevy::prelude::*;
 use switchyard_actions::camera::Camera;
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::intent::Intent;
 use switchyard_actions::scenes::Scene;
 use switchyard_scene::camera::free_rect;
-use switchyard_view::breadcrumb::{Breadcrumb, Zoom, tool_name};
+use switchyard_view::breadcrumb::{Breadcrumb, Zoom};
 use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::home::home;
 use switchyard_view::layout::labels::pod_names;
@@ -16,7 +16,6 @@ use crate::camera::{Aiming, FreeRect, Orbit, Sight};
 use crate::driver::Simulation;
 use crate::export::Studio;
 use crate::labs::Labs;
-use crate::link::Opener;
 use crate::panels::{Page, Shown};
 use crate::scene::{CurrentScene, Selected};
 
@@ -39,10 +38,9 @@ fn locate(
     (scene, orbit, free, sight): (Res<CurrentScene>, Res<Orbit>, Res<FreeRect>, Res<Sight>),
     (mut location, mut shown): (ResMut<Location>, ResMut<Shown>),
 ) {
-    let (lab, tab, has_cluster) = (labs.title(), page.0.open_tab(), !simulation.is_covered());
+    let (lab, has_cluster) = (labs.title(), !simulation.is_covered());
     let name = lab
         .as_deref()
-        .or(tab.and_then(tool_name).filter(|_| has_cluster))
         .or(page.0.scene(simulation.scene().map(|scene| scene.id)).map(Scene::title))
         .unwrap_or("Your cluster");
     let zoom = zoom(&orbit, &scene.0, &free, sight.canvas).filter(|_| has_cluster);
@@ -91,14 +89,4 @@ pub(crate) fn way_home(world: &World) -> Vec<Intent> {
         steps.push(Intent::OpenScene(Scene::HOME));
     }
     steps
-}
-
-/// Opens the first scene at this tab if the run can't show it. Otherwise, returns the steps that open it here.
-pub(crate) fn open_tool(world: &mut World, tab: Tab) -> Vec<Intent> {
-    if world.resource::<Labs>().title().is_none() && !world.resource::<Simulation>().is_covered() {
-        return vec![Intent::ShowPage(None), Intent::OpenTab(tab)];
-    }
-    let result = world.non_send_mut::<Opener>().open(&switchyard_panels::tool_link(tab));
-    debug_assert!(result.is_ok(), "{result:?}");
-    Vec::new()
 }

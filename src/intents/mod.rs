@@ -159,10 +159,6 @@ fn route(world: &mut World, intent: Intent) {
         Intent::Share => send(world, Share::Link),
         Intent::ShareEmbed => send(world, Share::Embed),
         Intent::GoHome => route_steps(world, crate::navigation::way_home(world)),
-        Intent::OpenTool(tab) => {
-            let steps = crate::navigation::open_tool(world, tab);
-            route_steps(world, steps);
-        }
 
         Intent::OpenFilePicker => send(world, OpenDialog::FilePicker),
         Intent::OpenEssay => send(world, OpenDialog::Essay),

@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{FullPage, Tab};
 use switchyard_actions::scenes::Scene;
 use switchyard_link::Presentation;
-use switchyard_view::breadcrumb::{Crumb, tool_name};
+use switchyard_view::breadcrumb::Crumb;
 use switchyard_view::present::DEMONSTRATIONS;
 
 use super::{Opener, address};
@@ -97,9 +97,7 @@ pub(super) fn follow(
     let is_dropped = labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked_base);
     let title = match place {
         Place::Lesson(_) if is_dropped && *lesson == Lesson::Lab => "Your lab".to_owned(),
-        Place::Cluster if let Some(name) = workspace.or(page.0.open_tab().and_then(tool_name)) => {
-            name.to_owned()
-        }
+        Place::Cluster if let Some(name) = workspace => name.to_owned(),
         _ => place.title(page.0.scene(simulation.scene().map(|scene| scene.id))),
     };
     address::move_to(&browser, place, given, adds_entry);

@@ -67,7 +67,7 @@ fn the_logo_leads_home_and_keeps_the_first_scenes_run() {
 }
 
 #[test]
-fn a_tool_leaves_a_scene_without_a_cluster() {
+fn a_scenes_tab_name_leaves_a_scene_without_a_cluster() {
     let mut app = TestApp::paused();
     breadcrumb_after(&mut app, Intent::OpenScene(Scene::Raft));
     assert_eq!(breadcrumb_after(&mut app, Intent::OpenTab(Tab::Automation)), "What really breaks");

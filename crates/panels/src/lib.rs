@@ -83,7 +83,7 @@ mod widgets;
 pub use action_bar::Enlarge;
 pub use egui::Theme;
 pub use forecast::paint_partition;
-pub use full_page::{FullPageView, LearnView, full_page_ui, tool_link};
+pub use full_page::{FullPageView, LearnView, full_page_ui};
 pub use hover_tag::{HoverTag, hover_tag_ui};
 pub use incident::IncidentUi;
 pub use new_cluster::new_cluster_ui;

@@ -1,6 +1,6 @@
 //! Where the visitor is. The header shows these levels, and Back and Escape go up through them.
 
-use switchyard_actions::intent::{FullPage, Intent, Tab};
+use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::thing_name;
 use switchyard_sim::World;
@@ -34,14 +34,6 @@ pub struct Breadcrumb {
     pub crumbs: Vec<Crumb>,
     /// Whether only a part of the cluster is in view.
     pub is_close_up: bool,
-}
-
-/// The name of a view in Details that has its own card in Scenes.
-pub const fn tool_name(tab: Tab) -> Option<&'static str> {
-    match tab {
-        Tab::Automation => Some(tab.name()),
-        _ => None,
-    }
 }
 
 fn crumb(label: impl Into<String>, intents: impl Into<Vec<Intent>>) -> Crumb {

@@ -165,8 +165,6 @@ pub enum Intent {
     OpenScene(Scene),
     /// Go to the first scene. If that is open already, it keeps its run.
     GoHome,
-    /// Open a view of Details that has a card in Scenes. A lab, or a scene without a cluster, gives way to the first scene.
-    OpenTool(Tab),
     /// Glide to an object, or back to the whole cluster. This opens or closes a node as needed.
     LookAt(Option<Thing>),
     /// Choose what job colors represent.

@@ -8,7 +8,6 @@ use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_actions::scenes::Scene;
 
 pub use self::learn::LearnView;
-pub use self::scenes::tool_link;
 use crate::header::page_header;
 use crate::html::{self, Element, group, text};
 use crate::page::PageView;

@@ -1,9 +1,8 @@
 //! Scenes: a card for each place, in three groups.
 
 use egui::{Context, Theme};
-use switchyard_actions::intent::{FullPage, Intent, Tab};
+use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_actions::scenes::{Picture, Scene};
-use switchyard_view::breadcrumb::tool_name;
 
 use super::Contents;
 use crate::html::{Element, group, picture, text};
@@ -13,8 +12,6 @@ use crate::page::PageView;
 enum Card {
     Scene(Scene),
     Files,
-    /// A view of Details, with the name of its picture and its sentence.
-    Tool(Tab, &'static str, &'static str),
 }
 
 const GROUPS: [(&str, [Card; 4]); 3] = [
@@ -47,18 +44,9 @@ const GROUPS: [(&str, [Card; 4]); 3] = [
     ),
 ];
 
-/// The link that opens the first scene at this view of Details.
-pub fn tool_link(tab: Tab) -> String {
-    let name = serde_json::to_string(&tab).unwrap_or_default();
-    format!("{}&tab={}", Scene::HOME.link(), name.trim_matches('"'))
-}
-
 /// The card of the place that the page covers.
 fn current_card(scene: Option<Scene>, behind: &PageView) -> Option<Card> {
-    let open = behind.state.open_tab().filter(|_| behind.scene.cover.is_none());
-    let mut cards = GROUPS.into_iter().flat_map(|(_, cards)| cards);
-    let tool = cards.find(|card| matches!(card, Card::Tool(tab, ..) if Some(*tab) == open));
-    tool.or(scene.map(Card::Scene)).filter(|_| behind.lab.is_none())
+    scene.map(Card::Scene).filter(|_| behind.lab.is_none())
 }
 
 pub(super) fn has_current_card(scene: Option<Scene>, behind: &PageView) -> bool {
@@ -96,13 +84,6 @@ impl Card {
                 let (page, about) = (FullPage::Files, "Replay your cluster's job history.");
                 (picture("files"), page.title(), about, page.link().to_owned(), Intent::ShowPage(Some(page)))
             }
-            Card::Tool(tab, name, about) => (
-                picture(name),
-                tool_name(tab).unwrap_or(tab.name()),
-                about,
-                tool_link(tab),
-                Intent::OpenTool(tab),
-            ),
         };
         let words = group("div", [text("b", title), text("p.muted", paused.unwrap_or(about))])
             .with(paused.map(|_| text("span.button.gold", "Resume")));
