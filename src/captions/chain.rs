@@ -4,9 +4,8 @@ use bevy::math::vec3;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::ScreenService;
 use switchyard_view::captions::{Anchor, Note, Tone};
-use switchyard_view::layout::chain::{barrier, bounds};
+use switchyard_view::layout::chain::{barrier, bounds, refusal};
 use switchyard_view::layout::hardware_labels::Callout;
-use switchyard_view::layout::labels::tag;
 use switchyard_view::layout::pick::Bounds;
 use switchyard_view::scene_notes::{Priority, SceneNote};
 
@@ -55,10 +54,21 @@ impl Labeling<'_> {
                 "Every node still\nhas the old key".to_owned(),
             );
         }
+        if let Some(pose) = refusal(scene).filter(|_| !scene.staging.is_narrow) {
+            add(
+                Anchor::Point(pose.world(vec3(0.16, 0.1, 0.0))),
+                Tone::Bad,
+                "Authentication\nerror".to_owned(),
+            );
+        }
         for (job, nodes) in &chain.canceled {
-            let text = format!("{} was canceled", scene.names.job_title(*job));
-            if let Some(tag) = nodes.get(nodes.len() / 2).and_then(|node| tag(scene, *node, text)) {
-                add(Anchor::Point(tag.at), Tone::Bad, tag.title);
+            // A rack's last node is its highest, and the free space is above the racks.
+            if let Some(node) = nodes.get(nodes.len().saturating_sub(1) / 2) {
+                add(
+                    Anchor::Thing(Thing::Node(*node)),
+                    Tone::Bad,
+                    format!("{} was canceled", scene.names.job_title(*job)),
+                );
             }
         }
         let started = started.filter(|_| chain.is_stalled && !chain.nodes_have_old_key);

@@ -94,7 +94,9 @@ impl PageUi {
                 }
             }
         });
-        let room = StripRoom { shows_gap: caption.focus.has_strip(), has_lead: true, is_interactive: true };
+        // A chain of services states the same result as the leading number, and needs its room.
+        let has_lead = view.scene.chain.is_none();
+        let room = StripRoom { shows_gap: caption.focus.has_strip(), has_lead, is_interactive: true };
         let has_strip = room.shows_gap || matches!(bar, PresentView::Choice { .. });
         if has_strip {
             strip_area(ctx, view, room, &mut free, out);

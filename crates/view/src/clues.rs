@@ -21,6 +21,10 @@ pub struct CluePlaces {
 
 impl CluePlaces {
     pub fn of(view: &InvestigationView, scene: &SceneState, sight: &Sight) -> Self {
+        // A chain has its own labels and status signs, which pins would cover.
+        if scene.staging.chain.is_some() {
+            return CluePlaces::default();
+        }
         let point = |bounds: &Bounds, share: Vec3| sight.point(bounds.pose.world(bounds.size * share));
         let pin = |thing: Option<Thing>| match (thing, thing.and_then(|thing| boxes_of(scene, thing).pop())) {
             // A node's own pins stay clear of its GPUs.

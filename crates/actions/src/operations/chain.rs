@@ -122,7 +122,7 @@ impl Chain {
         let queue = if self.queued_records > 0 { "Queued, not lost" } else { "Queued" };
         self.services = vec![
             Service::new(ServiceId::Storage, ["Storage"; 2], "", storage),
-            Service::new(ServiceId::Database, ["Database"; 2], "", database),
+            Service::new(ServiceId::Database, ["Database", "DB"], "", database),
             Service::new(ServiceId::Accounting, ["Accounting daemon", "slurmdbd"], "slurmdbd", daemon),
             Service::new(
                 ServiceId::Records,

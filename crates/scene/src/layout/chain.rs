@@ -9,6 +9,7 @@ use switchyard_actions::thing::Thing;
 use super::hall::Hall;
 use super::pick::Bounds;
 use super::pose::Pose;
+use super::racks::full_racks;
 use crate::scene_state::SceneState;
 
 /// The distance between two neighbors in the longest chain, which has six.
@@ -21,7 +22,7 @@ pub const PIPE_HEIGHT: f32 = 0.22;
 fn row(scene: &SceneState) -> Pose {
     let (z, scale) = match Hall::in_scene(scene) {
         Some(_) => (0.5, 1.4),
-        None if scene.staging.is_portrait => (1.0, 0.76),
+        None if scene.staging.is_portrait => (1.6, 0.88),
         None => (2.3, 0.95),
     };
     Pose { at: Vec3::Z * z, yaw: 0.0, scale }
@@ -50,6 +51,12 @@ pub fn bounds(scene: &SceneState, id: ServiceId) -> Bounds {
 /// The barrier at which a stall ends, between the accounting daemon and the queued records.
 pub fn barrier(scene: &SceneState) -> Bounds {
     Bounds { pose: bounds(scene, ServiceId::Records).pose.child(Vec3::X * -0.68), size: vec3(0.1, 0.5, 0.3) }
+}
+
+/// Where a launch bounces off the last rack, while the nodes have the old key.
+pub fn refusal(scene: &SceneState) -> Option<Pose> {
+    let last = full_racks(scene).last().filter(|_| scene.chain.nodes_have_old_key)?;
+    Some(last.place.pose.child(vec3(0.2, 0.05, 1.0)))
 }
 
 /// Both ends of the pipe between two neighbors.

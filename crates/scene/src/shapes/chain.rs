@@ -8,7 +8,7 @@ use switchyard_actions::operations::chain::{Chain, Service, ServiceId, Status};
 
 use super::CurrentScene;
 use super::draw_list::{CachedZone, DrawList, Frame, Opacity, Pen};
-use crate::layout::chain::{barrier, bounds, pipe};
+use crate::layout::chain::{barrier, bounds, pipe, refusal};
 use crate::layout::face::RELIEF;
 use crate::layout::pick::Bounds;
 use crate::layout::racks::{FloorPlan, full_racks, node_face};
@@ -157,6 +157,11 @@ fn draw_pipe(list: &mut DrawList, scene: &SceneState, from: &Service, to: &Servi
 fn draw_keys(list: &mut DrawList, scene: &SceneState) {
     let Bounds { pose, size } = bounds(scene, ServiceId::Controller);
     draw_key(list, &pose.child(Vec3::Y * (size.y + 0.24)).into(), &[0.17, 0.28, 0.39], MaterialId::Good);
+    if let Some(end) = refusal(scene) {
+        let start = pose.world(size * vec3(0.42, 1.0, 0.0));
+        list.path(&[start, end.at], Pen::new(MaterialId::CutWall, 1.8));
+        draw_sign(list, &end.child(Vec3::Y * 0.1).into(), Status::Failed);
+    }
     for placed in full_racks(scene) {
         for place in 0..placed.rack.nodes.len() {
             let face = placed.shape.face(place).0;

@@ -126,8 +126,8 @@ impl Lanes {
     /// Fills the canvas. Returns the area of the time axis, and each lane's row with its name.
     pub fn draw(&self, canvas: &mut Canvas) -> (Rect, Vec<Rect>) {
         let (mut rows, is_narrow) = (canvas.bounds, canvas.is_narrow());
-        let header = rows.take_top(if rows.height >= 130.0 { 27.0 } else { 18.0 });
-        let axis = rows.take_bottom(if rows.height >= 84.0 { 16.0 } else { 0.0 });
+        let header = rows.take_top(if rows.height >= 130.0 { 27.0 } else { 21.0 });
+        let axis = rows.take_bottom(if rows.height >= 88.0 { 16.0 } else { 0.0 });
         let mut plot = rows;
         let names = plot.take_left(if is_narrow { 68.0 } else { 184.0 });
         let title = Label::start(header.left, header.top + 9.0).size(16.0).bold(Self::TITLE, Color::Ink);
@@ -170,6 +170,7 @@ impl Lanes {
             (Failure::Key, _) => (at, "Key rotated", Color::Failed),
             (Failure::Metrics, _) => (at, "Metrics lost", Color::Failed),
         }));
+        events.dedup_by_key(|event| event.0);
         for lane in &self.lanes {
             events.extend(lane.changes.iter().skip(1).filter_map(|&(at, outcome)| {
                 match (lane.check, outcome) {
@@ -205,7 +206,7 @@ impl Lanes {
 
     fn draw_axis(&self, canvas: &mut Canvas, plot: Rect, row: Rect) {
         let step =
-            time_step((self.period.length().as_secs_f64() * 90.0 / plot.width.max(90.0)).max(60.0)) as u64;
+            time_step((self.period.length().as_secs_f64() * 64.0 / plot.width.max(64.0)).max(60.0)) as u64;
         let [first, last] = [self.period.from, self.period.to].map(|at| at.as_micros() / 1_000_000);
         for tick in first.div_ceil(step)..=last / step {
             let at = SimTime::from_secs(tick * step);

@@ -18,7 +18,7 @@ pub fn period(world: &World) -> Window {
     let start = failure.and_then(|failure| failure.since(world)).map_or(now / 30 * 30, minutes);
     // In its first minute, a cluster is still electing a leader.
     let from = start.saturating_sub(2).max(minutes(world.began()) + 1);
-    let shortest = if failure == Some(Failure::Metrics) { 300 } else { 8 };
+    let shortest = if failure == Some(Failure::Metrics) { 330 } else { 8 };
     let length = shortest * (now.saturating_sub(from) / shortest + 1).next_power_of_two();
     Window { from: SimTime::from_secs(60 * from), to: SimTime::from_secs(60 * (from + length)) }
 }

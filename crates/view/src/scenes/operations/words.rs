@@ -255,5 +255,6 @@ fn lost_work(world: &World, other_loss: Option<f64>) -> Lead {
         title: "Missing telemetry",
         question: "What should automation do?",
     };
-    Lead { prediction, explanation, ..Lead::new(number, lab) }
+    let footnote = "The reaper skips short jobs, and jobs that share a node.";
+    Lead { prediction, explanation, footnote, ..Lead::new(number, lab) }
 }
