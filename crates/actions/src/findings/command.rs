@@ -2,6 +2,8 @@
 
 use switchyard_engine::compare::{Plan, Subject};
 use switchyard_engine::what_if::{Change, Question};
+use switchyard_format::quoted;
+use switchyard_settings::table;
 
 use crate::scenes::compare::Side;
 
@@ -36,13 +38,20 @@ pub(super) fn line(subject: &Subject, pairs: &[[Side; 2]], workloads: u32, calib
             plain.extend_from_slice(pair);
         }
         for (side, other) in [(left, right), (right, left)] {
-            let Some(change) = side.change.clone() else { continue };
+            let Some(mut change) = side.change.clone() else { continue };
+            // The command reads a script from a file.
+            let mut pipe = String::new();
+            if let Some(script) = change.spec().get(&table::SCRIPT).filter(|_| side.has_script()) {
+                pipe = format!("printf %s {} | ", quoted(&script));
+                change = Change::File(table::SCRIPT.key, "/dev/stdin".to_owned());
+            }
             let policy = Change::Policy(side.policy_in(subject.source()));
             let changes = [policy].into_iter().chain(change.parts().iter().cloned());
-            commands.push(match Question::combine(changes.map(Question::Change).collect()) {
+            let command = match Question::combine(changes.map(Question::Change).collect()) {
                 Ok(both) if other.change.is_none() && other.policy != side.policy => what_if(other, both),
                 _ => what_if(side, Question::Change(change)),
-            });
+            };
+            commands.push(pipe + &command);
         }
     }
     match plan(subject, &plain, 1, calibrate) {
