@@ -40,7 +40,7 @@ pub(crate) struct Comparison {
     worker: Option<Worker<Runner>>,
     /// The run number and file revision that the tab was last synced with.
     followed: Option<(u64, u32)>,
-    /// The intents that lead to a moment of the table, to be sent at the start of the next frame.
+    /// Intents for the start of the next frame, by when a link has finished setting up the page.
     to_send: Vec<Intent>,
     /// The object to select once the requested run starts.
     to_select: Option<Thing>,
@@ -81,7 +81,6 @@ pub(crate) fn way_in(world: &World, intent: &Intent) -> Option<Vec<Intent>> {
 struct Outputs<'w> {
     browser: Res<'w, Browser>,
     around: Res<'w, CurrentSurroundings>,
-    intents: MessageWriter<'w, IntentMessage>,
     runs: MessageWriter<'w, StartRun>,
     notices: MessageWriter<'w, Notice>,
     announcements: MessageWriter<'w, Announce>,
@@ -128,9 +127,7 @@ impl Comparison {
         if let Some(sides) = sides {
             let close = (!has_table).then_some(Intent::CloseDetails);
             let seek = opening.map(|at| Intent::GoTo { secs: at.as_secs_f64() });
-            out.intents.write_batch(
-                [close, Some(Pair::play(&sides)), seek].into_iter().flatten().map(IntentMessage),
-            );
+            self.to_send = [close, Some(Pair::play(&sides)), seek].into_iter().flatten().collect();
         }
     }
 
@@ -170,13 +167,13 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(
         Update,
         (
-            select_job.in_set(InputSource::Compare),
+            send_intents.in_set(InputSource::Compare),
             (update, surveys::update).chain().in_set(AppSystems::Simulate),
         ),
     );
 }
 
-fn select_job(
+fn send_intents(
     mut comparison: ResMut<Comparison>,
     simulation: Res<Simulation>,
     mut intents: MessageWriter<IntentMessage>,
@@ -205,7 +202,8 @@ fn update(
     }
     let repriced = comparison.state.set_price(simulation.source.scenario.price());
     comparison.carry_out(repriced, &mut out);
-    let is_due = page.0.open_tab() == Some(Tab::Compare) && comparison.state.awaits_first_run();
+    // Details may be about to close in the frame that starts a run.
+    let is_due = !changed && page.0.open_tab() == Some(Tab::Compare) && comparison.state.awaits_first_run();
     for intent in
         is_due.then_some(&CompareIntent::Run).into_iter().chain(intents.read().map(|routed| &routed.0))
     {
