@@ -82,16 +82,7 @@ pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
 
 /// A button that sends an intent. Its tooltip has the keyboard shortcut, if there is one.
 pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
-    sending_button(ui, words, Look::Raised, intent, out)
-}
-
-/// The page's primary button.
-pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
-    sending_button(ui, words, Look::Gold, intent, out)
-}
-
-fn sending_button(ui: &mut Ui, words: &str, look: Look, intent: Intent, out: &mut Outbox) -> Response {
-    let mut response = Control::new(words, look).size(SMALLEST_TEXT).add(ui).shortcut(&intent);
+    let mut response = Control::new(words, Look::Raised).size(SMALLEST_TEXT).add(ui).shortcut(&intent);
     if keymap::key_of(&intent).is_some() {
         response = response.on_hover_text(tooltip(words, &intent));
     }
