@@ -27,7 +27,7 @@ const KTH = 'KTH-SP2-1996-2.1-cln.swf';
 async function run(command, option, name) {
   const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
   try {
-    const words = command.split(' ').slice(1).map((word) => (word === KTH ? tracePath(KTH) : word));
+    const words = command.split(' ').slice(1).map((word) => (word === KTH ? tracePath(KTH) : word.replaceAll("'", '')));
     const [program, ...args] = [...CLI, ...words, option, join(folder, name)];
     const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
     return { printed: stdout.replace(/\s+/g, ' '), written: await readFile(join(folder, name), 'utf8') };

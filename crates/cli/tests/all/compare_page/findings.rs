@@ -1,9 +1,10 @@
 //! Copy command in Side by side gives the numbers of its strip.
 
 use std::fs;
+use std::path::Path;
 
 use serde_json::Value;
-use switchyard_actions::findings::{Findings, Question, Survey, Verdict};
+use switchyard_actions::findings::{Findings, Question, Survey};
 use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::scenes::compare::examples::ExampleRun;
 use switchyard_engine::planned::PlanFiles;
@@ -82,7 +83,7 @@ fn a_pair_and_the_levers_of_an_example() {
     let findings =
         assert_same_waits("findings-pair", &short_example(), &pair(["current+backfill=off", "kueue"]));
     assert!(
-        findings.command.contains("--load 95%gpu") && findings.command.contains("--seeds 0..10"),
+        findings.command.contains("--load '95%gpu'") && findings.command.contains("--seeds 0..10"),
         "{}",
         findings.command
     );
@@ -109,7 +110,14 @@ fn a_side_replaces_a_weight_of_a_planned_cluster() {
         plan.set(setting, value).unwrap();
     }
     let source = RunSource::planned(&plan, &PlanFiles::default()).unwrap();
-    assert_same_waits("findings-plan", &source, &pair(["current", "current+weight-size=100000"]));
+    let mut survey = Survey::new(&source, &pair(["current", "current+weight-size=100000"])).unwrap();
+    // A mix has thousands of jobs, so this only checks its second seed.
+    survey.step().unwrap();
+    let findings = survey.step().unwrap();
+    let command = findings.command.replace("--seeds 56..66", "--seeds 57") + " --json";
+    let json: Value = serde_json::from_str(&shell(Path::new("."), &command)).unwrap();
+    let secs = findings.rows[0].workloads[1].secs;
+    assert!((0..2).all(|side| is_close(&json["runs"][side]["mean_wait_s"], secs[side])), "{command}");
 }
 
 #[test]
@@ -130,8 +138,9 @@ fn a_changed_cluster_or_a_script_is_a_what_if() {
 #[test]
 #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
 fn exact_limits_shorten_the_waits_of_kth() {
-    let text = fs::read_to_string(trace_path("KTH-SP2-1996-2.1-cln.swf")).unwrap();
-    let source = picked(&[("kth.swf", &text)], FleetChoice::Derived);
-    let question = pair(["multifactor-v01-easy", "multifactor-v01-easy+limits=exact"]);
-    assert_eq!(Survey::new(&source, &question).unwrap().finish().unwrap().rows[0].verdict, Verdict::Shorter);
+    let trace = switchyard_format::quoted(&trace_path("KTH-SP2-1996-2.1-cln.swf"));
+    let policies = "multifactor-v01-easy,multifactor-v01-easy+limits=exact";
+    let printed =
+        shell(Path::new("."), &format!("switchyard compare {trace} --procs 100 --policies {policies}"));
+    assert!(printed.contains("Waits are shortest under multifactor-v01-easy+limits=exact:"), "{printed}");
 }
