@@ -38,10 +38,13 @@ pub(super) fn comparisons(oracle: &Oracle<'_>) -> Result<(), String> {
 
 pub(super) fn nodes(oracle: &Oracle<'_>, picture: &SceneState) -> Result<(), String> {
     let world = oracle.world;
+    let timeouts =
+        SimDuration::from_micros(world.timing().suspect_micros) + world.timing().election_timeout_max();
+    let detection = DETECTION.max(timeouts);
     // In the hall, nodes fail and return by themselves at any moment.
     let is_settled = oracle.leader().is_some()
         && world.reliability().is_none_or(|settings| settings.failure_rate <= 0.0)
-        && world.now().since(world.interventions().last().map_or(world.began(), |last| last.at)) >= DETECTION;
+        && world.now().since(world.interventions().last().map_or(world.began(), |last| last.at)) >= detection;
     if !is_settled {
         return Ok(());
     }

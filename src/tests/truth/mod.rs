@@ -156,7 +156,10 @@ impl Visit {
         self.check_sides();
         // The terminal is slow, so it is asked once per step, and again as time passes.
         let moment = (self.log.len(), self.secs() as u64 / 100);
-        let asks_terminal = self.app.simulation().playback.goal.is_none()
+        // In fast forward, the picture is only rebuilt every few frames.
+        let playback = &self.app.simulation().playback;
+        let asks_terminal = playback.goal.is_none()
+            && (!playback.playing || playback.pace <= switchyard_scene::cues::FAST)
             && self.terminal_asked.replace(moment) != Some(moment);
         let (resources, simulation) = (self.app.app.world(), self.app.simulation());
         if std::mem::replace(&mut self.run, simulation.run) != simulation.run {

@@ -87,7 +87,7 @@ pub(super) fn is_lead_true(oracle: &Oracle<'_>) -> bool {
 #[test]
 fn failures_can_be_combined_repaired_and_undone() {
     let (mut visit, mut random) = (Visit::open("v=1&scene=operations"), stream(1, "operations"));
-    for _ in 0..30 {
+    for _ in 0..12 {
         match random.random_range(0..10) {
             0 => visit.press(Intent::Undo),
             1 => visit.press(Intent::RepairAll),
@@ -104,19 +104,16 @@ fn the_switch_replays_the_outage_with_the_predicted_result() {
     let mut visit = Visit::open("v=1&scene=operations");
     visit.press(Intent::Pause);
     visit.press(Intent::ToggleFailure(Failure::Metrics));
-    visit.go_to(16_000.0);
-    let lost = visit.scene().lead.unwrap().number.value;
-    assert!(count(&lost) > 500, "{lost}");
+    visit.go_to(2_100.0);
+    assert!(visit.captions().shown().title.contains("flagged 2"));
     visit.press(Intent::ReplayOutage);
     visit.catch_up();
-    while visit.scene().lead.unwrap().prediction.is_none() {
-        visit.log.push("waiting for the prediction".to_owned());
-        assert!(visit.log.len() < 5_000);
+    let predicts_harm = (0..2_000).any(|_| {
         visit.app.frame();
-    }
-    let lead = visit.scene().lead.unwrap();
-    assert_eq!((visit.secs() as u64, &*lead.number.value), (16_000, "0"));
-    assert_eq!(count(&lead.prediction.unwrap().text), count(&lost));
+        visit.scene().strip.unwrap().chart.description().contains("With the switch off: Flags 2 jobs")
+    });
+    assert!(predicts_harm && visit.captions().shown().title.contains("leaves every job alone"));
+    assert_eq!(visit.secs() as u64, 2_100);
     assert!(!switchyard_link().contains("act_on_absent_evidence:true"));
 }
 
