@@ -23,7 +23,6 @@ use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::Subject;
-use switchyard_view::scenes::SceneControl;
 use switchyard_view::situation::Situation;
 use switchyard_view::staging::examined;
 use switchyard_view::tape::TapeView;
@@ -263,10 +262,9 @@ impl PageSources<'_> {
             (view.bar.clock, view.tape) = (cover.clock.clone(), cover.tape.clone());
         }
         view.bar.can_check = simulation.source.has_recorded_waits();
-        if view.tab.as_ref().is_some_and(TabView::has_main_button) {
-            view.scene.controls.iter_mut().for_each(SceneControl::demote);
-        }
-        view.suggest_repair(self.captions.shown());
+        // The caption can change while the rest of the view doesn't.
+        view.scene.controls.clone_from(&scene_view.controls);
+        view.choose_gold(self.captions.shown());
         view.baseline_progress = baseline.progress();
         view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
         if view.lab.as_ref() != labs.view() {

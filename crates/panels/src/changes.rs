@@ -36,19 +36,20 @@ const REMEDY_WIDTH: f32 = 64.0;
 const MENU_WIDTH: f32 = 296.0;
 
 impl PageView {
-    /// Makes repairing the next step after a fault, unless another control is gold.
-    pub fn suggest_repair(&mut self, caption: &Caption) {
+    /// Leaves one control gold. Details and the caption come first, then the scene's controls, and then Repair all.
+    pub fn choose_gold(&mut self, caption: &Caption) {
         let changes = &mut self.metrics.changes;
         let keeps_repair = matches!(caption.topic, Topic::Selection | Topic::NoQuorum);
+        let is_taken = self.tab.as_ref().is_some_and(TabView::has_main_button)
+            || caption.offers.iter().any(|offer| offer.is_main && (keeps_repair || !changes.replaces(offer)));
+        if is_taken {
+            self.scene.controls.iter_mut().for_each(SceneControl::demote);
+        }
         changes.is_main = changes.can_repair
+            && !is_taken
             && self.lab.is_none()
             && self.scene.panel.is_none()
-            && !self.scene.controls.iter().any(SceneControl::is_main)
-            && !self.tab.as_ref().is_some_and(TabView::has_main_button)
-            && !caption
-                .offers
-                .iter()
-                .any(|offer| offer.is_main && (keeps_repair || !changes.replaces(offer)));
+            && !self.scene.controls.iter().any(SceneControl::is_main);
     }
 }
 
