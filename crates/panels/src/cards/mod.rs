@@ -53,6 +53,13 @@ impl CardPlaces {
         places.strip = cards.strip.as_ref().and_then(|_| below(strip::HEIGHT + GAP));
         places
     }
+
+    /// Gives the bottom of a tall column back to the charts, if it has only one card.
+    pub(crate) fn take_chart_room(&mut self, cards: &Cards) -> Option<Rect> {
+        let column =
+            self.column.as_mut().filter(|column| cards.node.is_none() && column.height() >= 540.0)?;
+        Some(take_bottom(column, 210.0))
+    }
 }
 
 pub(crate) fn cards_ui(

@@ -131,7 +131,12 @@ impl<'a> Parts<'a> {
         if self.contents.details {
             CardPlaces::of(cards, free, &mut None)
         } else {
-            CardPlaces::of(cards, free, metrics)
+            let has_charts = metrics.is_some() && !self.contents.lead && !self.contents.lab;
+            let mut places = CardPlaces::of(cards, free, metrics);
+            if has_charts && metrics.is_none() {
+                *metrics = places.take_chart_room(cards);
+            }
+            places
         }
     }
 
