@@ -166,7 +166,7 @@ test('without its rule the reaper hurts healthy jobs, and the baseline shows non
   await visited.key('0');
   await visited.untilText(/Which failure stops jobs from starting/, CAPTION);
   await visited.act({ open_tab: 'policy' });
-  await visited.press('GPU reaper: enforce');
+  await visited.press('GPU reaper: Enforce');
   await visited.press('Missing telemetry');
   await visited.act('play');
   await visited.seek(900);

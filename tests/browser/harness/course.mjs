@@ -123,7 +123,7 @@ export async function playLab(visited, name, { opposite = false, isFigure = fals
     // A sweep's results arrive over several frames.
     if (stepOf(id).diagram?.bars) await visited.untilText(/Climate \d+ min/, 'Diagram');
     const { board, exercise, show_board: shownBoard, diagram = lab.diagram ?? 'scene' } = stepOf(id);
-    const seen = await visited.page.evaluate(inspect, { hasDiagram: !board && !exercise && !shownBoard && diagram !== 'scene', isFigure });
+    const seen = await visited.page.evaluate(inspect, { hasDiagram: !board && !exercise && !shownBoard && diagram !== 'scene' && !diagram.services, isFigure });
     problems.push(...seen.problems.map((problem) => `${name}, ${id}: ${problem}`));
     return seen.texts;
   };
