@@ -1,6 +1,7 @@
 //! Labels a chain of services, and points out what its failure has done.
 
 use bevy::math::vec3;
+use switchyard_actions::operations::chain::ServiceId;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::ScreenService;
 use switchyard_view::captions::{Anchor, Note, Tone};
@@ -55,6 +56,9 @@ impl Labeling<'_> {
             );
         }
         if let Some(pose) = refusal(scene).filter(|_| !scene.staging.is_narrow) {
+            // The new key stands on the controller, and is about as high.
+            let controller = bounds(scene, ServiceId::Controller);
+            self.protect(&[Bounds { size: controller.size * vec3(1.0, 1.8, 1.0), ..controller }]);
             add(
                 Anchor::Point(pose.world(vec3(0.16, 0.1, 0.0))),
                 Tone::Bad,
