@@ -105,7 +105,7 @@ impl Comparison {
     }
 
     /// Catches up with a new run, and with the link or the form that started it.
-    fn follow(&mut self, simulation: &Simulation, is_lesson: bool, out: &mut Outputs) {
+    fn follow(&mut self, simulation: &Simulation, out: &mut Outputs) {
         let (source, pair, has_table) = (&simulation.source, pair_of(simulation), self.linked.is_some());
         let dropped = simulation.intake.import.source(FleetChoice::Described, simulation.world().seed());
         self.state.follow(source, dropped.as_ref());
@@ -120,7 +120,7 @@ impl Comparison {
         let opening = (sides.is_some() && source.needs_readers())
             .then(|| simulation.moments().opening.min(LATEST_OPENING));
         // A link to one moment of one replay keeps showing that moment.
-        let can_enter = pair.is_none() && !is_lesson && !simulation.is_covered() && source.from.is_none();
+        let can_enter = pair.is_none() && !simulation.is_covered() && source.from.is_none();
         if std::mem::take(&mut self.is_linked_by_tab) && can_enter {
             sides = if has_table { self.state.linked_sides() } else { Some(Pair::usual_sides(source)) };
         }
@@ -188,7 +188,7 @@ fn send_intents(
 
 fn update(
     mut comparison: ResMut<Comparison>,
-    (simulation, page, labs): (Res<Simulation>, Res<Page>, Res<Labs>),
+    (simulation, page): (Res<Simulation>, Res<Page>),
     mut intents: MessageReader<Routed<CompareIntent>>,
     mut out: Outputs,
     mut redraw: ResMut<RedrawState>,
@@ -198,7 +198,7 @@ fn update(
     let mut changed = comparison.followed != now;
     if changed {
         comparison.followed = now;
-        comparison.follow(&simulation, labs.title().is_some(), &mut out);
+        comparison.follow(&simulation, &mut out);
     }
     let repriced = comparison.state.set_price(simulation.source.scenario.price());
     comparison.carry_out(repriced, &mut out);
