@@ -213,7 +213,9 @@ pub(crate) fn advance(
     let (real_secs, memory) = (time.delta_secs_f64(), MemoryWatch::new());
     let is_guarded = simulation.is_linked || simulation.playback.goal.is_some();
     let is_too_much = |world: &World| is_guarded && (memory.is_exceeded() || is_flooded(world));
-    if simulation.is_twin_behind() && simulation.playback.goal.is_none() {
+    if simulation.is_twin_behind()
+        && simulation.playback.goal.is_none_or(|goal| goal >= simulation.world().now())
+    {
         return;
     }
     // A twin needs about as long again.

@@ -148,7 +148,11 @@ impl SidesUi<'_> {
     fn side(&self, ctx: &Context, index: usize, places: &SidePlaces, queue: QueuePlace, out: &mut Outbox) {
         let (side, title) = (&self.view.sides[index], if index == LEFT { "Left side" } else { "Right side" });
         area(ctx, title, places.chooser, Frame::NONE, |ui| self.chooser_ui(ui, index, title, out));
-        let Some(counts) = side.counts else { return };
+        let Some(counts) = side.counts else {
+            return area(ctx, &format!("{title} pending"), places.pending, Frame::NONE, |ui| {
+                paint_note(ui, places.pending, Align2::CENTER_CENTER, "Catching up…");
+            });
+        };
         let (is_wide, is_beside) = (places.pending.width() >= WIDE, places.pane == Pane::BesideControls);
         area(ctx, &format!("{title} idle"), places.idle, Frame::NONE, |ui| {
             let x = if is_beside {
