@@ -4,8 +4,9 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::scenes::compare::{LEFT, Pair};
 use switchyard_actions::thing::Thing;
-use switchyard_panels::{Outbox, PageView, QueuePlace, SidePlaces, SidesUi};
+use switchyard_panels::{Outbox, PageView, QueuePlace, SidePlaces, SidesUi, Stage};
 use switchyard_scene::second::SecondCluster;
+use switchyard_view::embed::Controls;
 use switchyard_view::layout::lane::{Block, Lane, lane_blocks};
 use switchyard_view::layout::pick::pick;
 use switchyard_view::scene_builder::SceneBuilder;
@@ -74,7 +75,7 @@ impl Split {
         &mut self,
         (ctx, view, free): (&egui::Context, &PageView, egui::Rect),
         (simulation, scene, sight): (&Simulation, &SceneState, &Sight),
-        is_interactive: bool,
+        stage: Stage,
         out: &mut Outbox,
     ) -> egui::Rect {
         self.panes = None;
@@ -82,7 +83,8 @@ impl Split {
         let (page, options) = (&view.state, |side| SideOption::all(simulation.as_run(), side));
         let ui = SidesUi {
             view: sides,
-            options: is_interactive.then_some(&options),
+            is_zoomed: stage.is_zoomed,
+            options: (stage.around.controls != Controls::None).then_some(&options),
             has_details: view.tab.is_some(),
         };
         // The inside of a node and the control plane need the whole room.

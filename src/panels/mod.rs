@@ -273,9 +273,13 @@ fn draw(
         draw_digits(ctx);
     }
     let Some(view) = &shown.page else { return Ok(()) };
+    let mut stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
+    if studio.is_some() {
+        stage.around.controls = Controls::None;
+    }
     let cluster = (&*simulation, &scene.0, &*sight);
     if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
-        let free = split.lay_out((ctx, view, ctx.content_rect()), cluster, false, &mut intents.0);
+        let free = split.lay_out((ctx, view, ctx.content_rect()), cluster, stage, &mut intents.0);
         free_rect.set_if_neq(FreeRect(Some(on_canvas(free))));
         return Ok(());
     }
@@ -283,10 +287,6 @@ fn draw(
         scripting.room = None;
         blank_ui(ctx, &mut intents.0);
         return Ok(());
-    }
-    let mut stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
-    if studio.is_some() {
-        stage.around.controls = Controls::None;
     }
     if let Some(investigation) = view.lab.as_ref().and_then(|lab| lab.investigation.as_ref()) {
         page_ui.incident.follow(CluePlaces::of(investigation, &scene.0, &sight), &terminal.0);
@@ -305,12 +305,7 @@ fn draw(
     if drawn.is_animated {
         redraw.wake();
     }
-    let free = split.lay_out(
-        (ctx, view, drawn.free),
-        cluster,
-        stage.around.controls != Controls::None,
-        &mut intents.0,
-    );
+    let free = split.lay_out((ctx, view, drawn.free), cluster, stage, &mut intents.0);
     drawn_caption.band = drawn.caption;
     scripting.room = drawn.editor;
     if let Some(how) = drawn.enlarge {

@@ -55,7 +55,7 @@ impl SidePlaces {
             pos2(room.left() + 0.61 * room.width(), scene.top() + 2.0).round(),
             vec2(width, 100.0),
         );
-        let line = if room.height() < 165.0 { 20.0 } else { 26.0 };
+        let line = if room.height() < 165.0 { 20.0 } else { 27.0 };
         let chooser = take_top(&mut column, line + 18.0);
         column.min += vec2(4.0, 3.0);
         let (idle, pending) = (take_top(&mut column, line), take_top(&mut column, line));
@@ -66,7 +66,7 @@ impl SidePlaces {
         let (mut scene, is_low) = (room.shrink2(vec2(6.0, 2.0)), room.height() < 250.0);
         let top = take_top(&mut scene, if is_low { 30.0 } else { 38.0 });
         let mut chooser = Rect::from_center_size(top.center(), top.size().min(vec2(410.0, 38.0)));
-        let mut pending = take_bottom(&mut scene, if is_low { 22.0 } else { 32.0 });
+        let mut pending = take_bottom(&mut scene, if is_low { 26.0 } else { 32.0 });
         let idle = if scene.width() >= WIDE {
             take_right(&mut chooser, 150.0)
         } else {
@@ -100,6 +100,8 @@ pub struct SidesUi<'a> {
     pub options: Option<&'a dyn Fn(usize) -> Vec<Vec<SideOption>>>,
     /// Whether Details is open, so that it matters which side it describes.
     pub has_details: bool,
+    /// Whether the camera is so close that the racks reach behind the counts.
+    pub is_zoomed: bool,
 }
 
 impl SidesUi<'_> {
@@ -118,7 +120,8 @@ impl SidesUi<'_> {
 
     /// Shows only the main side, with a button that switches to the other. Returns the room for the cluster.
     pub fn one(&self, ctx: &Context, free: Rect, out: &mut Outbox) -> Rect {
-        let mut scene = free;
+        // The timeline reaches a little into the scene.
+        let mut scene = free.with_max_y(free.bottom() - 8.0);
         let row = |rect: Rect, width: f32| {
             Rect::from_center_size(rect.center(), (rect.size() - vec2(16.0, 4.0)).min(vec2(width, 44.0)))
         };
@@ -132,7 +135,7 @@ impl SidesUi<'_> {
         if let Some(switch) = switch {
             let other = 1 - self.view.main;
             area(ctx, "other side", switch, Frame::NONE, |ui| {
-                let button = Control::new("Show the other side", Look::Outlined).show(
+                let button = Control::new("Show the other side", Look::Raised).show(
                     ui,
                     ui.id().with("switch"),
                     switch,
@@ -148,13 +151,15 @@ impl SidesUi<'_> {
     fn side(&self, ctx: &Context, index: usize, places: &SidePlaces, queue: QueuePlace, out: &mut Outbox) {
         let (side, title) = (&self.view.sides[index], if index == LEFT { "Left side" } else { "Right side" });
         area(ctx, title, places.chooser, Frame::NONE, |ui| self.chooser_ui(ui, index, title, out));
+        let frame =
+            if self.is_zoomed { Frame::new().fill(UiColours::of_context(ctx).backdrop) } else { Frame::NONE };
         let Some(counts) = side.counts else {
-            return area(ctx, &format!("{title} pending"), places.pending, Frame::NONE, |ui| {
+            return area(ctx, &format!("{title} pending"), places.pending, frame, |ui| {
                 paint_note(ui, places.pending, Align2::CENTER_CENTER, "Catching up…");
             });
         };
         let (is_wide, is_beside) = (places.pending.width() >= WIDE, places.pane == Pane::BesideControls);
-        area(ctx, &format!("{title} idle"), places.idle, Frame::NONE, |ui| {
+        area(ctx, &format!("{title} idle"), places.idle, frame, |ui| {
             let x = if is_beside {
                 f32::MIN
             } else if is_wide {
@@ -164,7 +169,7 @@ impl SidesUi<'_> {
             };
             count_ui(ui, places.idle, x, counts.idle, ["idle", self.view.unit], &side.name.phrase);
         });
-        area(ctx, &format!("{title} pending"), places.pending, Frame::NONE, |ui| {
+        area(ctx, &format!("{title} pending"), places.pending, frame, |ui| {
             let mut rect = places.pending;
             let mut x = if is_beside { f32::MIN } else { rect.center().x };
             if is_wide {
@@ -172,7 +177,7 @@ impl SidesUi<'_> {
                 if let Some(at) = queue.scheduler.filter(|at| (x..rect.right()).contains(at)) {
                     ui.painter().vline(at, top..=top + 7.0, Stroke::new(1.2, UiColours::of(ui).line_strong));
                     rect.max.x = rect.right().min(at + 38.0);
-                    let name = take_right(&mut rect, 76.0).with_min_y(top + 10.6);
+                    let name = take_right(&mut rect, 76.0).with_min_y(rect.top() + baseline_shift(rect));
                     paint_note(ui, name, Align2::CENTER_CENTER, "Scheduler");
                     rect.max.x -= 16.0;
                 }
@@ -224,17 +229,25 @@ impl SidesUi<'_> {
     }
 }
 
+fn number_size(row: Rect) -> f32 {
+    if row.height() < 27.0 { 16.0 } else { 22.0 }
+}
+
+/// How much lower a label's room starts, so that it shares a baseline with the number in its row.
+fn baseline_shift(row: Rect) -> f32 {
+    0.7 * (number_size(row) - SMALLEST_TEXT)
+}
+
 /// A large number with its label, centered as close to `x` as it fits. The noun is left out if there is no room for it.
 fn count_ui(ui: &Ui, rect: Rect, x: f32, count: u64, [state, noun]: [&str; 2], side: &str) {
-    let (number, font) = (grouped(count), strong_font(if rect.height() < 26.0 { 16.0 } else { 22.0 }));
+    let (number, font) = (grouped(count), strong_font(number_size(rect)));
     let words = format!("{state} {noun}{}", if count == 1 { "" } else { "s" });
     ui.interact(rect, ui.id().with("count"), Sense::hover()).reads(|| format!("{number} {words} {side}"));
     let indent = text_width(ui, &number, font.clone()) + 6.0;
     let width = |label: &str| indent + text_width(ui, label, FontId::proportional(SMALLEST_TEXT)) + 1.0;
     let label = if width(&words) <= rect.width() { &words } else { state };
     let left = (x - width(label) / 2.0).min(rect.right() - width(label)).max(rect.left());
-    // Both share a baseline.
-    let below = vec2(indent, 0.7 * (font.size - SMALLEST_TEXT));
+    let below = vec2(indent, baseline_shift(rect));
     let rect = rect.with_min_x(left);
     paint_text(ui, rect, Align2::LEFT_CENTER, &number, font, UiColours::of(ui).text);
     paint_note(ui, Rect { min: rect.min + below, ..rect }, Align2::LEFT_CENTER, label);
