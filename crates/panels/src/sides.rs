@@ -74,7 +74,7 @@ impl SidePlaces {
         };
         scene.min.y += 4.0;
         // In a tall pane, the count stays close to the queue.
-        let spare = vec2(0.0, (scene.height() - 0.72 * scene.width()).max(0.0).round() / 2.0);
+        let spare = vec2(0.0, (scene.height() - 0.63 * scene.width()).max(0.0).round() / 2.0);
         let inward = |rect: Rect| rect.translate(if rect.top() < scene.top() { spare } else { -spare });
         SidePlaces {
             half,

@@ -5,7 +5,7 @@ use switchyard_actions::queue::Waiters;
 use switchyard_actions::scenes::compare::Pair;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, counted_are, grouped, node_name, span};
-use switchyard_model::{JobId, SimDuration};
+use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 use switchyard_sim::{Agent, Command, JobState, World};
 
@@ -96,7 +96,7 @@ impl SidesView {
     fn divergence_caption(&self, run: Run<'_>, Divergence { job, is_on_main, .. }: Divergence) -> Caption {
         let side = if is_on_main { self.main } else { 1 - self.main };
         let (name, phrase) = (run.world().job_name(job), &self.sides[side].name.phrase);
-        let title = format!("The first difference: job {name} starts now only {phrase}.");
+        let title = format!("The first difference: job {name} starts sooner {phrase}.");
         let mut caption = Caption::new(Topic::Compared, title, self.job_sentences(run, job, 1 - side));
         caption.focus.pinned_job = Some(job);
         caption
@@ -123,7 +123,7 @@ impl SidesView {
     }
 }
 
-fn last_arrival(world: &World) -> Option<switchyard_model::SimTime> {
+fn last_arrival(world: &World) -> Option<SimTime> {
     world.jobs().iter().rfind(|job| !world.is_model_replica(job.spec.id)).map(|job| job.spec.submit)
 }
 
@@ -137,7 +137,9 @@ fn state(world: &World, job: JobId) -> String {
     };
     match world.now().since(at) {
         time if time < SimDuration::from_secs(1) => format!("has just {verb}"),
-        time => format!("{verb} {} ago", span(time)),
+        time if time < SimDuration::from_secs(60) => format!("{verb} {} ago", span(time)),
+        // Seconds would change the label's width in every frame.
+        time => format!("{verb} {} ago", span(SimDuration::from_secs(time.as_micros() / 60_000_000 * 60))),
     }
 }
 
