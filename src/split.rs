@@ -26,6 +26,8 @@ pub(crate) struct Split {
     pub(crate) second: Option<SecondCluster>,
     /// Whether the main cluster's scene state has been rebuilt since the twin's.
     pub(crate) is_stale: bool,
+    /// How far down a picture of the page has to reach, if the scene has sides.
+    pub(crate) bottom: Option<f32>,
     /// The index of the twin's side.
     twin_side: usize,
     /// The twin's builder, and the run that it belongs to.
@@ -79,6 +81,7 @@ impl Split {
         out: &mut Outbox,
     ) -> egui::Rect {
         self.panes = None;
+        self.bottom = view.scene.sides.as_ref().map(|_| SidesUi::bottom(ctx));
         let Some(sides) = &view.scene.sides else { return free };
         let (page, options) = (&view.state, |side| SideOption::all(simulation.as_run(), side));
         let ui = SidesUi {

@@ -24,6 +24,7 @@ use crate::panels::Drawing;
 use crate::redraw::is_awake;
 use crate::render::Painting;
 use crate::situation::Observed;
+use crate::split::Split;
 use crate::theme::Look;
 
 #[derive(Resource, Default)]
@@ -146,11 +147,12 @@ fn draw(
 /// Everything down to the bottom of the scene, so that the picture has its caption and its metrics.
 fn save_scene(
     mut dialog: ResMut<Dialog>,
-    free: Res<FreeRect>,
+    (free, split): (Res<FreeRect>, Res<Split>),
     window: Single<&Window>,
     browser: Res<Browser>,
 ) {
     if let (Some(name), Some(free)) = (dialog.picture.take(), free.0) {
-        browser.run(Command::SaveCanvas { name: &name, part: [0.0, 0.0, 1.0, free.max.y / window.height()] });
+        let bottom = split.bottom.unwrap_or(free.max.y);
+        browser.run(Command::SaveCanvas { name: &name, part: [0.0, 0.0, 1.0, bottom / window.height()] });
     }
 }

@@ -13,7 +13,7 @@ use crate::control::{
 };
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
-use crate::page::area;
+use crate::page::{area, layer};
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, rule, strong_font};
 
@@ -105,6 +105,12 @@ pub struct SidesUi<'a> {
 }
 
 impl SidesUi<'_> {
+    /// The lower edge of the sides and their results, which is just above the timeline.
+    pub fn bottom(ctx: &Context) -> f32 {
+        let bar = ctx.memory(|memory| memory.area_rect(layer("actions").id));
+        bar.map_or(ctx.content_rect().bottom(), |bar| bar.top() - 8.0)
+    }
+
     pub fn both(&self, ctx: &Context, places: &[SidePlaces; 2], queues: [QueuePlace; 2], out: &mut Outbox) {
         let (painter, first) = (ctx.layer_painter(LayerId::background()), &places[0]);
         let stroke = Stroke::new(1.0, UiColours::of_context(ctx).line);
