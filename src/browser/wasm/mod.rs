@@ -1,5 +1,6 @@
 //! Runs the app in a real browser.
 
+mod console;
 mod fetch;
 mod files;
 mod shell;
@@ -9,7 +10,6 @@ use std::sync::Arc;
 
 use bevy::a11y::AccessibilityPlugin;
 use bevy::app::{MainSchedulePlugin, PanicHandlerPlugin};
-use bevy::log::Level;
 use bevy::prelude::*;
 use bevy::reflect::{TypeRegistry, TypeRegistryArc};
 use bevy::window::{ExitCondition, WindowResolution};
@@ -18,14 +18,12 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_panels::system_text::TextImage;
 use switchyard_view::embed::Surroundings;
 use switchyard_worker::Module;
-use tracing_wasm::WASMLayerConfigBuilder;
 
 use super::{Browser, Command, Download, Platform, Saved, Timeout, WorkerPort};
 
 /// Builds the app and runs it.
 pub(crate) fn run() {
-    let warnings = WASMLayerConfigBuilder::new().set_max_level(Level::WARN).build();
-    tracing_wasm::set_as_global_default_with_config(warnings);
+    console::print_warnings();
     // `App::new` would link reflection for every primitive type.
     let mut app = App::empty();
     app.world_mut().insert_resource(AppTypeRegistry(TypeRegistryArc {
