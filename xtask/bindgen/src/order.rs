@@ -19,7 +19,8 @@ pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     let mut keys = Vec::new();
     for (position, (name, body)) in functions.defined().enumerate() {
         let name = without_hash(name);
-        keys.push((family(name), shape(module, body)?, name, body.as_bytes(), position));
+        let size_class = body.as_bytes().len().checked_ilog2();
+        keys.push((family(name), size_class, shape(module, body)?, name, body.as_bytes(), position));
     }
     keys.sort_unstable();
 
