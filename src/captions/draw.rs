@@ -20,7 +20,7 @@ use super::hall::HallOverlay;
 use super::job_letters::job_letters;
 use super::labeling::{Labeling, Placed};
 use crate::app::AppSystems;
-use crate::camera::{FreeRect, OnPage, Sight};
+use crate::camera::{FreeRect, Sight};
 use crate::driver::Simulation;
 use crate::export::Studio;
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
