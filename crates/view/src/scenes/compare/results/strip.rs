@@ -1,5 +1,7 @@
 //! The strip of Side by side: whether a pair's difference holds and which jobs pay, or else the ranking of the levers.
 
+use std::cmp::Ordering;
+
 use switchyard_actions::findings::{Findings, Waits};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::scenes::compare::{Pair, RIGHT, SideName};
@@ -87,7 +89,11 @@ impl ResultStrip {
         {
             chart.title = named;
         }
-        let columns = (0..).zip(chart.draw(canvas, room)).zip(&row.workloads);
+        let (mut columns, playing) = (chart.draw(canvas, room), self.pair.workload as usize);
+        if let Some((name, _)) = chart.pairs.get(playing) {
+            widen(&mut columns, playing, canvas.text_width(name, 14.0, true));
+        }
+        let columns = (0..).zip(columns).zip(&row.workloads);
         columns
             .map(|((index, rect), waits)| {
                 let ([before, after], [left, right]) = (durations(waits.secs, 1), &self.names);
@@ -104,6 +110,20 @@ impl ResultStrip {
                 }
             })
             .collect()
+    }
+}
+
+/// Makes a column at least as wide as its name, at the expense of its neighbors.
+fn widen(columns: &mut [Rect], index: usize, width: f64) {
+    let Some(own) = columns.get(index) else { return };
+    let wide = own.inset((own.width - width).min(0.0).max(-own.width) / 2.0, 0.0);
+    for (other, column) in columns.iter_mut().enumerate() {
+        let (left, right) = match other.cmp(&index) {
+            Ordering::Less => (column.left, column.right().min(wide.left)),
+            Ordering::Equal => (wide.left, wide.right()),
+            Ordering::Greater => (column.left.max(wide.right()), column.right()),
+        };
+        *column = Rect::between(left, column.top, right, column.bottom());
     }
 }
 
