@@ -1,6 +1,6 @@
 //! A browser that serves the site's files from the repository, runs workers synchronously, and records what it is told.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
@@ -186,6 +186,12 @@ impl Platform for FakeBrowser {
 thread_local! {
     /// A `Server` is not `Send`, so a port holds only its ID.
     static WORKERS: RefCell<BTreeMap<u32, FakeWorker>> = RefCell::default();
+    static IS_STALLED: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Makes this test's workers ignore all further requests, for a test that doesn't need their slow replies.
+pub(super) fn stall_workers() {
+    IS_STALLED.set(true);
 }
 
 /// The number of workers that this test's app has started and not stopped.
@@ -209,6 +215,9 @@ impl Port {
 
 impl WorkerPort for Port {
     fn send(&self, request: &str, files: &[InputFile]) {
+        if IS_STALLED.get() {
+            return;
+        }
         self.with(|FakeWorker { server, chunks, replies }| {
             replies.push_back(server.handle(
                 request,

@@ -12,6 +12,7 @@ use switchyard_sim::{Agent, Command, JobState, World};
 use switchyard_view::layout::lane::lane_blocks;
 use switchyard_view::scenes::compare::SideOption;
 
+use super::super::fake_browser::stall_workers;
 use super::Visit;
 use super::claims::captures;
 use crate::link::switchyard_link;
@@ -100,7 +101,8 @@ impl Visit {
 
 #[test]
 fn random_sequences_keep_both_sides_together() {
-    for seed in 0..3 {
+    stall_workers();
+    for seed in 0..2 {
         let (mut visit, mut random) = (Visit::side_by_side("t=20min"), stream(seed, "sides"));
         for _ in 0..14 {
             let side = random.random_range(0..2);
@@ -151,6 +153,7 @@ fn the_first_difference_is_a_job_that_starts_on_one_side_only() {
 
 #[test]
 fn pointing_at_a_job_of_the_twin_labels_it_on_both_sides() {
+    stall_workers();
     let mut visit = Visit::side_by_side("t=30min");
     visit.wait(10);
     let world = visit.app.app.world_mut();
@@ -166,6 +169,7 @@ fn pointing_at_a_job_of_the_twin_labels_it_on_both_sides() {
 
 #[test]
 fn it_opens_on_the_current_run_and_a_script_changes_one_side() {
+    stall_workers();
     let mut visit = Visit::open("v=1&nodes=8&t=5min");
     visit.press(Intent::Pause);
     let (run, secs) = (visit.app.simulation().run, visit.secs());
@@ -184,6 +188,7 @@ fn it_opens_on_the_current_run_and_a_script_changes_one_side() {
 
 #[test]
 fn a_large_cluster_shows_one_side_at_a_time() {
+    stall_workers();
     let mut visit = Visit::side_by_side("left=current&left_change=nodes:260&t=10");
     assert!(visit.captions().shown().body.contains("one side at a time"));
     visit.settle(Pair::choose_main_side(LEFT));

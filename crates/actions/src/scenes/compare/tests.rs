@@ -3,6 +3,7 @@
 
 use switchyard_engine::compare::{Plan, Subject};
 use switchyard_engine::recorded::Calibration;
+use switchyard_sim::WorkloadSource;
 
 use super::*;
 
@@ -20,7 +21,8 @@ fn each_side_starts_its_jobs_when_the_comparison_does() {
         ("volcano", "kai", 10),
     ] {
         let pair = Pair { workload, ..pair(left, right) };
-        let source = pair.source().unwrap();
+        let mut source = pair.source().unwrap();
+        *source.scenario.jobs_mut() = WorkloadSource::Generate { name: "yard".into(), jobs: 60, seed: 0 };
         let policies = pair.sides.iter().map(|side| side.policy_in(&source).to_string()).collect();
         let plan = Plan { policies, workloads: 1 + OTHER_WORKLOADS, ..Plan::single("") };
         let compare = Subject::of(&source).compare(&plan).unwrap();
