@@ -89,3 +89,11 @@ fn the_title_names_the_jobs_that_pay() {
     assert_eq!(title((700.0, 9), (900.0, 9)), "Neither size gains, and large jobs pay most");
     assert_eq!(title((60.0, 0), (600.0, 0)), "No job waits over a minute longer");
 }
+
+#[test]
+fn jobs_of_different_sizes_are_never_all_small() {
+    assert_eq!(waits::largest_small_size(vec![64, 1, 2]), 8);
+    assert_eq!(waits::largest_small_size(vec![16, 32, 64, 128]), 32);
+    assert_eq!(waits::largest_small_size(vec![8, 1, 8, 2, 8]), 2);
+    assert_eq!(waits::largest_small_size(vec![4, 4]), 4);
+}

@@ -58,15 +58,22 @@ pub(super) struct SizeRule {
 /// Each job that started, with whether it is large and its wait in seconds.
 pub(super) type JobWaits = BTreeMap<JobId, (bool, f64)>;
 
+/// Where to divide jobs of these sizes, so that neither class is empty unless all sizes are equal.
+pub(super) fn largest_small_size(mut sizes: Vec<u32>) -> u32 {
+    sizes.shared_sort();
+    let (Some(&least), Some(&most)) = (sizes.first(), sizes.last()) else { return SMALL };
+    if (least..most).contains(&SMALL) {
+        return SMALL;
+    }
+    // The median is the largest size if most jobs have that size.
+    sizes[..sizes.len().div_ceil(2)].iter().copied().rfind(|&size| size < most).unwrap_or(most)
+}
+
 impl SizeRule {
     pub(super) fn of(jobs: &[Job]) -> SizeRule {
         let with_gpus = jobs.iter().filter(|job| job.spec.shape.total().gpus > 0).count();
         let mut rule = SizeRule { counts_gpus: 2 * with_gpus >= jobs.len(), most_small: SMALL };
-        let mut sizes: Vec<u32> = jobs.iter().map(|job| rule.size(job)).collect();
-        sizes.shared_sort();
-        if sizes.first().zip(sizes.last()).is_some_and(|(least, most)| !(*least..*most).contains(&SMALL)) {
-            rule.most_small = sizes[(sizes.len() - 1) / 2];
-        }
+        rule.most_small = largest_small_size(jobs.iter().map(|job| rule.size(job)).collect());
         rule
     }
 
