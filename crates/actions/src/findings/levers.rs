@@ -153,6 +153,9 @@ pub(super) fn rank(rows: &mut [Row]) -> String {
         _ if verdict == Verdict::Uneven || rows.iter().any(Row::is_clear) => {
             format!("{name} may matter most.")
         }
+        _ if rows.iter().any(|row| row.verdict == Verdict::NotComparable) => {
+            "Not all of these settings can be compared.".to_owned()
+        }
         _ => "None of these settings makes a clear difference.".to_owned(),
     }
 }

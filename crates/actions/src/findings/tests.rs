@@ -48,6 +48,8 @@ fn levers_are_ranked_and_an_unclear_one_is_a_tie() {
     findings.rows[0].total.as_mut().unwrap().secs = [100.0, 99.0];
     assert_eq!(levers::rank(&mut findings.rows), "Priority weights matter most.");
     assert_eq!(findings.rows.last().unwrap().group, Some(Group::Backfill));
+    findings.rows.iter_mut().for_each(|row| row.verdict = Verdict::NotComparable);
+    assert_eq!(levers::rank(&mut findings.rows), "Not all of these settings can be compared.");
 }
 
 #[test]

@@ -158,6 +158,8 @@ fn difference(waits: &Waits, verdict: Verdict) -> (String, &'static str, Tone) {
     let value = match waits.change() {
         _ if !waits.is_comparable => return ("–".to_owned(), "not comparable", Tone::Plain),
         Some(change) if change.abs() < 0.005 => return ("Same".to_owned(), "", Tone::Plain),
+        // Rounding to 100% would claim that no job waits.
+        Some(..-0.99) if right > 0.0 => "99%".to_owned(),
         Some(change @ ..10.0) => format!("{:.0}%", 100.0 * change.abs()),
         _ => switchyard_format::rounded(right - left),
     };
