@@ -10,8 +10,16 @@ use super::Failure;
 /// The reaper's verdicts since the metrics were last lost, or since the start if they never were.
 #[derive(Clone, Debug, Default)]
 pub struct Reaping {
-    /// Each job's latest verdict that has taken effect, and whether the job was working at the time.
-    verdicts: Vec<(JobId, Verdict, bool)>,
+    /// Sorted by job.
+    verdicts: Vec<JobVerdict>,
+}
+
+/// A job's latest verdict that has taken effect.
+#[derive(Clone, Copy, Debug)]
+struct JobVerdict {
+    job: JobId,
+    verdict: Verdict,
+    was_working: bool,
 }
 
 impl Reaping {
@@ -20,7 +28,7 @@ impl Reaping {
             (Failure::Metrics.since(world).unwrap_or(SimTime::ZERO), Reaping::default());
         for record in world.events().iter().rev().take_while(|record| record.at >= since) {
             let Event::Found(Finding::Waste { job, verdict, enforced, .. }) = record.event else { continue };
-            let Err(place) = reaping.verdicts.binary_search_by_key(&job, |known| known.0) else { continue };
+            let Err(place) = reaping.verdicts.binary_search_by_key(&job, |known| known.job) else { continue };
             let has_ended =
                 world.cluster_state().job(job).is_some_and(|job| matches!(job.state, JobState::Finished(_)));
             let strongest = match (enforced, has_ended) {
@@ -28,22 +36,25 @@ impl Reaping {
                 (true, false) => Verdict::Drain,
                 (true, true) => Verdict::Cancel,
             };
-            reaping
-                .verdicts
-                .insert(place, (job, verdict.min(strongest), world.speed_of(job, record.at) == 1_000));
+            let was_working = world.speed_of(job, record.at) == 1_000;
+            reaping.verdicts.insert(place, JobVerdict { job, verdict: verdict.min(strongest), was_working });
         }
         reaping
     }
 
     /// The strongest verdict on any job, and how many jobs have it.
     pub fn stage(&self) -> (Verdict, usize) {
-        let stage = self.verdicts.iter().map(|known| known.1).max().unwrap_or_default();
-        (stage, self.verdicts.iter().filter(|known| known.1 == stage).count())
+        let stage = self.verdicts.iter().map(|known| known.verdict).max().unwrap_or_default();
+        (stage, self.verdicts.iter().filter(|known| known.verdict == stage).count())
     }
 
     /// The jobs that got at least this verdict although they were working.
     pub fn healthy_jobs(&self, least: Verdict) -> Vec<JobId> {
-        self.verdicts.iter().filter(|known| known.2 && known.1 >= least).map(|known| known.0).collect()
+        self.verdicts
+            .iter()
+            .filter(|known| known.was_working && known.verdict >= least)
+            .map(|known| known.job)
+            .collect()
     }
 
     /// The GPU-hours that the healthy jobs had used when they were canceled.

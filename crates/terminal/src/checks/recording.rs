@@ -123,21 +123,14 @@ impl Recording {
     /// The GPU-hours of healthy jobs that the reaper would have canceled with the other rule, if that is known.
     pub fn other_loss(&self, world: &World) -> Option<f64> {
         let other = &self.other.as_ref().filter(|_| self.next_check(world).is_none())?.world;
-        let cancels =
-            |change: &(SimTime, Outcome)| matches!(change.1, Outcome::Reaped(reaper::Verdict::Cancel, _));
-        let (past, future): (Vec<&(SimTime, Outcome)>, _) = self
-            .lanes
-            .last()?
-            .changes
-            .iter()
-            .filter(|change| cancels(change))
-            .partition(|change| change.0 <= world.now());
+        let changes = self.lanes.last()?.changes.iter();
+        let mut cancels =
+            changes.filter(|change| matches!(change.1, Outcome::Reaped(reaper::Verdict::Cancel, _)));
         // After a seek back, the other run is ahead of the one that is shown.
-        if past.is_empty() {
-            Some(0.0)
-        } else {
-            future.is_empty().then(|| Reaping::of(other).lost_hours(other))
+        if cancels.next().is_none_or(|first| first.0 > world.now()) {
+            return Some(0.0);
         }
+        cancels.all(|later| later.0 <= world.now()).then(|| Reaping::of(other).lost_hours(other))
     }
 }
 
