@@ -173,7 +173,7 @@ fn route(world: &mut World, intent: Intent) {
         }
         Intent::Complete(line) => send(world, PageMessage::Complete(line)),
         Intent::OpenMenu => send(world, PageMessage::OpenMenu),
-        // Escape is shorthand: it closes the export dialog and cancels a lab that is loading, and then the topmost layer of the page.
+        // Both close the export dialog, cancel a lab that is loading, and then close the topmost layer of the page.
         Intent::Dismiss | Intent::Escape => {
             route(world, Intent::Lab(LabIntent::CloseList));
             route(world, Intent::Export(ExportIntent::Close));

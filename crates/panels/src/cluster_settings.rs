@@ -126,7 +126,10 @@ fn daemons(view: &DaemonSettings) -> Vec<Element> {
     });
     if !view.trials.is_empty() {
         parts.extend([
-            text("p.muted", "Test them with a silent fault. Metrics in Details has the results."),
+            text(
+                "p.muted",
+                "Test the daemons with a silent fault. The results are in Details, under Metrics.",
+            ),
             group("div.inline", trials),
         ]);
     }

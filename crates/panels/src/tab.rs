@@ -44,7 +44,7 @@ pub enum TabView {
     Events(EventsView),
     /// The invariants and their violations.
     Invariants(InvariantsView),
-    /// Policies side by side.
+    /// The full comparison of policies.
     Compare(Arc<CompareView>),
     /// The inspector of a selection that has no row in the job list.
     Selected(Option<InspectorView>),

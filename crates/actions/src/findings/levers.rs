@@ -149,7 +149,7 @@ pub(super) fn rank(rows: &mut [Row]) -> String {
         (group.title(), if matches!(group, Group::Weights | Group::Limits) { "" } else { "s" });
     match verdict {
         Verdict::Shorter | Verdict::Longer => format!("{name} matter{ending} most."),
-        Verdict::OneWorkload => "One workload is too few to rank these settings.".to_owned(),
+        Verdict::OneWorkload => "One workload isn't enough to rank these settings.".to_owned(),
         _ if verdict == Verdict::Uneven || rows.iter().any(Row::is_clear) => {
             format!("{name} may matter most.")
         }

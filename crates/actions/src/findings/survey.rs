@@ -269,7 +269,7 @@ fn conclude(row: &mut Row, statistics: &comparison::Row, sample: &str) {
         _ if !statistics.is_comparable => {
             unclear(Verdict::NotComparable, "Not comparable", "Not comparable: different jobs started")
         }
-        None => unclear(Verdict::OneWorkload, "Only one", "One workload can't show whether it holds"),
+        None => unclear(Verdict::OneWorkload, "One workload", "One workload can't show whether it holds"),
         Some(metrics::Verdict::Better) => clear(Verdict::Shorter, "Shorter", shorter),
         Some(metrics::Verdict::Worse) => clear(Verdict::Longer, "Longer", longer),
         _ if paired.sign_p.is_some_and(|p| p < SIGNIFICANCE) => {
@@ -281,7 +281,7 @@ fn conclude(row: &mut Row, statistics: &comparison::Row, sample: &str) {
             unclear(Verdict::Uneven, &tally, &format!("{tally}, but too uneven to be sure"))
         }
         _ if shorter + longer == 0 => {
-            unclear(Verdict::Tie, "No change", &format!("A tie: no difference in any of {sample}"))
+            unclear(Verdict::Tie, "No change", &format!("A tie: no difference in any of the {sample}"))
         }
         _ => unclear(Verdict::Tie, "No clear change", &format!("A tie: no clear difference over {sample}")),
     };

@@ -90,7 +90,7 @@ impl Setup {
             .map(String::as_str)
             .filter(|name| subject.policy_names().all(|other| other != *name));
         let policies = modified.chain(subject.policy_names()).map(|name| {
-            let about = Policy::sentence(name).unwrap_or("A policy with settings of its own.");
+            let about = Policy::sentence(name).unwrap_or("A policy with custom settings.");
             let chosen = plan.policies.iter().any(|other| other == name);
             MenuItem::new(
                 &title_of(name),

@@ -60,7 +60,7 @@ pub struct Pair {
     pub sides: [Side; 2],
     /// 0 is the run's own jobs. The others add to the seed of generated jobs, or number the slices of a trace.
     pub workload: u32,
-    /// Whether What matters most? has the strip.
+    /// Whether the strip shows the ranking of "What matters most?".
     pub shows_levers: bool,
     /// The side that Details describes. A cluster that is too large to play twice shows only this one.
     pub main_side: usize,

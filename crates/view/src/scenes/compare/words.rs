@@ -15,7 +15,7 @@ use crate::captions::{Caption, Note, Offer, Tone, Topic};
 use crate::scenes::Run;
 use crate::situation::Situation;
 
-/// How long a killed node has the headline.
+/// How long the headline reports a killed node.
 const NEWS: SimDuration = SimDuration::from_secs(1_200);
 const SAME_JOBS: &str = "Both clusters get the same jobs at the same time.";
 

@@ -9,7 +9,7 @@ use crate::scenes::{Button, ButtonIcon, SceneControl};
 
 pub(super) fn controls(world: &World, latest: Option<Failure>) -> Vec<SceneControl> {
     let on = !world.operations().acts_on_absent_evidence();
-    // Gold leads to the repair, and from there to the next failure.
+    // The gold button is the active failure's repair, or else the next failure.
     let main = match latest {
         Some(Failure::Metrics) if !on && Failure::Metrics.is_active(world) => None,
         Some(failure) if failure.is_active(world) => Some(failure),
@@ -52,7 +52,7 @@ const fn labels(failure: Failure, is_active: bool) -> [&'static str; 3] {
             "Rotate key",
             "Replace Slurm's authentication key, and then run kubectl rollout restart",
         ],
-        (Failure::Key, true) => ["Give nodes the key", "Give key", "Make every node load the new key"],
+        (Failure::Key, true) => ["Give nodes the key", "Send key", "Make every node load the new key"],
         (Failure::Metrics, false) => [
             "Lose the metrics",
             "Lose metrics",

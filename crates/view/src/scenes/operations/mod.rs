@@ -20,7 +20,7 @@ use super::{Run, SceneModel, SceneView, Strip, StripButton, StripChart, StripPla
 use crate::captions::{Caption, Offer};
 use crate::situation::Situation;
 
-/// Another kind of action has the caption for this long.
+/// How long the caption describes an action that isn't one of the scene's failures.
 const DETOUR: SimDuration = SimDuration::from_secs(120);
 
 #[derive(Debug, Default)]

@@ -205,7 +205,7 @@ fn usable_nodes(world: &World) -> Lead {
         listed.clone().filter(|(_, agent)| rotated.is_none() && agent.is_up() && !agent.is_fenced()).count();
     let about = "Nodes that are in service, and that accept the controller's orders.";
     let (detail, tone) = (
-        format!("The controller counts {}.", listed.count()),
+        format!("The controller reports {}.", listed.count()),
         if usable == 0 { Tone::Bad } else { Tone::Good },
     );
     let unit = format!("of {}", world.agents().len());
