@@ -6,7 +6,7 @@
 //! - **`event`:** The count of events and interventions, if paused between two in the same microsecond.
 //! - **`path`:** Lab moves: `n` next, `a1` answer, `b0` button, `s0.2` setting and option, `x{"script":"…"}` script for
 //!   a challenge, `t90` wait until, `e` end of step, `r` restart, or an intervention.
-//! - **`from`, `from_limits`:** The start time and limit model of a run opened from Compare.
+//! - **`from`, `from_limits`:** The start time and limit model of a run opened from the results of Run all jobs.
 //! - **`compare_yard`:** 1 if only the comparison uses the built-in workload.
 //! - **`lease`:** The node lease in seconds, if not 300 or the file's.
 //! - **`scenario`, `lab_file`:** File contents.
