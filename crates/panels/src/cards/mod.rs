@@ -4,13 +4,14 @@ mod node;
 mod step;
 mod strip;
 
-use egui::{Context, Frame, Rect, Ui, vec2};
+use egui::{Context, Frame, Rangef, Rect, Ui, vec2};
 use switchyard_actions::intent::Palette;
 use switchyard_view::cards::Cards;
 
 use crate::control::{take_bottom, take_right, take_top};
 use crate::outbox::Outbox;
 use crate::page::area;
+use crate::panel_layout::METRICS_ROW_HEIGHT;
 use crate::ui_colours::UiColours;
 use crate::widgets::paint_card;
 
@@ -19,6 +20,8 @@ const COLUMN_WIDTH: f32 = 290.0;
 const WIDE_SCENE: f32 = 820.0;
 /// Cards below the scene leave it at least this high.
 const LOWEST_SCENE: f32 = 190.0;
+/// The height of the two charts below the cards in a column.
+const CHARTS_HEIGHT: Rangef = Rangef { min: 196.0, max: 340.0 };
 const GAP: f32 = 10.0;
 const PADDING: f32 = 12.0;
 
@@ -54,11 +57,26 @@ impl CardPlaces {
         places
     }
 
-    /// Gives the bottom of a tall column back to the charts, if it has only one card.
-    pub(crate) fn take_chart_room(&mut self, cards: &Cards) -> Option<Rect> {
-        let column =
-            self.column.as_mut().filter(|column| cards.node.is_none() && column.height() >= 540.0)?;
-        Some(take_bottom(column, 210.0))
+    /// Finds another place for the charts: below the cards in their column, or below the scene.
+    pub(crate) fn take_chart_room(&mut self, cards: &Cards, free: &mut Rect) -> Option<Rect> {
+        let needed = match (&cards.node, &cards.step) {
+            (Some(node), Some(step)) => node::height(node) + GAP + step::tall_height(step),
+            (Some(node), None) => node::height(node),
+            (None, step) => step.as_ref().map_or(0.0, step::low_height),
+        };
+        let fits_below_scene = free.height() - METRICS_ROW_HEIGHT >= LOWEST_SCENE;
+        if let Some(column) = &mut self.column {
+            let spare = column.height() - needed - 2.0 * GAP - 4.0;
+            if spare >= CHARTS_HEIGHT.min {
+                return Some(take_bottom(column, CHARTS_HEIGHT.clamp((0.5 * spare).round())));
+            }
+            // In a narrow column, a row has room only for the numbers, so that is the last resort.
+            let least_width = if fits_below_scene { COLUMN_WIDTH } else { 228.0 };
+            if column.width() >= least_width && column.height() >= 320.0 {
+                return Some(take_bottom(column, METRICS_ROW_HEIGHT + 6.0));
+            }
+        }
+        fits_below_scene.then(|| take_bottom(free, METRICS_ROW_HEIGHT))
     }
 }
 

@@ -25,7 +25,7 @@ pub(super) fn low_height(card: &StepCard) -> f32 {
     MARGINS + TITLE + LOW_ROW * card.rows.len() as f32
 }
 
-fn tall_height(card: &StepCard) -> f32 {
+pub(super) fn tall_height(card: &StepCard) -> f32 {
     MARGINS + TITLE + SUBTITLE + TALL_ROW * card.rows.len() as f32 + LEGEND
 }
 

@@ -112,13 +112,14 @@ impl<'a> Parts<'a> {
         self.contents.controls != Controls::None
     }
 
-    /// Whether Your changes is on the page. A phone has it in the action bar.
+    /// Whether Your changes is in its usual place. A phone has it in the action bar.
     fn lists_changes(&self) -> bool {
         let (mut free, mut metrics) = (self.layout.free, self.layout.metrics);
         if let Some(cards) = self.cards() {
             self.place_cards(cards, &mut free, &mut metrics);
         }
-        self.layout.kind == LayoutKind::Phone || metrics.is_some_and(fits_changes)
+        self.layout.kind == LayoutKind::Phone
+            || metrics == self.layout.metrics && metrics.is_some_and(fits_changes)
     }
 
     /// Cards may take the room of the `metrics`, but not while those are beside Details.
@@ -133,8 +134,9 @@ impl<'a> Parts<'a> {
         } else {
             let has_charts = metrics.is_some() && !self.contents.lead && !self.contents.lab;
             let mut places = CardPlaces::of(cards, free, metrics);
-            if has_charts && metrics.is_none() {
-                *metrics = places.take_chart_room(cards);
+            // An action's strip needs what the cards have left of the scene.
+            if has_charts && metrics.is_none() && !self.caption.focus.has_strip() {
+                *metrics = places.take_chart_room(cards, free);
             }
             places
         }
