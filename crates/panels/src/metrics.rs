@@ -65,8 +65,17 @@ fn row_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
     // A wide gap shows which number each chart belongs to.
     let gap = ((rest.width() - 280.0) / 12.0).clamp(4.0, 40.0);
     let width = (rest.width() - gap) / 2.0;
-    inline_metric_ui(ui, &view.pending, &view.other, take_left(&mut rest, width - 6.0));
-    inline_metric_ui(ui, &view.utilization, &view.other, take_right(&mut rest, width + 6.0));
+    let below = (rest.height() >= 66.0).then(|| take_bottom(&mut rest, 19.0));
+    let cells = [
+        (&view.pending, take_left(&mut rest, width - 6.0)),
+        (&view.utilization, take_right(&mut rest, width + 6.0)),
+    ];
+    for (metric, cell) in cells {
+        inline_metric_ui(ui, metric, &view.other, cell, below.is_some());
+    }
+    if let Some(line) = below {
+        paint_comparison_line(ui, cells, &view.other, line);
+    }
     if let Some(cell) = changes {
         ui.painter().vline(
             cell.left() + 12.0,
@@ -134,8 +143,14 @@ pub(crate) fn charts_ui(ui: &Ui, view: &MetricsView, mut rest: Rect) {
             pos2(value.right() + 8.0, rect.top() + 19.0),
             pos2(rect.right(), rect.bottom().min(rect.top() + 60.0)),
         );
-        let bottom =
-            paint_comparison(ui, metric, &view.other, beside, value.bottom() - 0.15 * size, Align::Max);
+        let bottom = paint_comparison(
+            ui,
+            metric.baseline.as_deref(),
+            &view.other,
+            beside,
+            value.bottom() - 0.15 * size,
+            Align::Max,
+        );
         paint_chart(
             ui,
             rect.with_min_y(bottom + 7.0).with_max_y(rect.bottom() - 3.0),
@@ -145,18 +160,38 @@ pub(crate) fn charts_ui(ui: &Ui, view: &MetricsView, mut rest: Rect) {
     }
 }
 
-/// A metric with its chart on the right. The other run's value goes below both if there is a line for it.
-fn inline_metric_ui(ui: &Ui, metric: &Metric, other: &str, mut rect: Rect) {
-    let below = (rect.height() >= 66.0).then(|| take_bottom(&mut rect, 19.0));
-    let words = if below.is_some() {
+/// Paints the other run's values below their metrics. They share the line if its name doesn't fit after each one.
+fn paint_comparison_line(ui: &Ui, cells: [(&Metric, Rect); 2], other: &str, line: Rect) {
+    let (mut values, mut fits) = (Vec::new(), true);
+    for (metric, cell) in cells {
+        if let Some(value) = metric.baseline.as_deref() {
+            fits &= text_width(ui, &format!("{value} {other}"), medium_font(14.0)) < cell.width();
+            values.push(value);
+        }
+    }
+    if fits {
+        for (metric, cell) in cells {
+            let room = Rect::from_x_y_ranges(cell.x_range(), line.y_range());
+            paint_comparison(ui, metric.baseline.as_deref(), other, room, line.top(), Align::Min);
+        }
+    } else {
+        paint_comparison(ui, Some(&values.join(" and ")), other, line, line.top(), Align::Min);
+    }
+}
+
+/// A metric with its chart on the right. The other run's value goes between them, unless there is a line for it below.
+fn inline_metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, has_line_below: bool) {
+    let words = if has_line_below {
         text_width(ui, &metric.label, medium_font(14.0)) + 4.0
     } else {
         (0.6 * rect.width()).clamp(164.0, 240.0)
     };
     let (text, chart) = rect.split_left_right_at_x(rect.right().min(rect.left() + words));
     let value = paint_metric(ui, metric, other, text, if rect.height() >= 48.0 { 26.0 } else { 20.0 });
-    let beside = Rect::from_min_max(pos2(value.right() + 8.0, rect.top() + 18.0), text.max);
-    paint_comparison(ui, metric, other, below.unwrap_or(beside), value.bottom() - 3.0, Align::Min);
+    if !has_line_below {
+        let beside = Rect::from_min_max(pos2(value.right() + 8.0, rect.top() + 18.0), text.max);
+        paint_comparison(ui, metric.baseline.as_deref(), other, beside, value.bottom() - 3.0, Align::Min);
+    }
     if chart.width() >= 32.0 {
         paint_sparkline(ui, chart.shrink2(vec2(4.0, 5.0)), &metric.sparkline);
     }
@@ -203,8 +238,8 @@ fn paint_metric(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) ->
 }
 
 /// Paints `6 with backfill` in `room`. The text ends at `bottom` unless it needs more height. Returns where it ends.
-fn paint_comparison(ui: &Ui, metric: &Metric, other: &str, room: Rect, bottom: f32, align: Align) -> f32 {
-    let Some(value) = &metric.baseline else { return bottom };
+fn paint_comparison(ui: &Ui, value: Option<&str>, other: &str, room: Rect, bottom: f32, align: Align) -> f32 {
+    let Some(value) = value else { return bottom };
     let color = UiColours::of(ui).info;
     let texts = [format!("{value} {other}"), format!("{value} otherwise"), format!("vs. {value}")];
     let mut layouts =
