@@ -35,7 +35,9 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
     if is_beside {
         room = take_left(free, (0.37 * size.x).clamp(350.0, 600.0).round());
     } else if files.preview.is_some() {
-        room = take_bottom(free, (0.48 * size.y).round());
+        // A tall phone has room for two rows of racks.
+        let share = if size.y >= 560.0 { 0.39 } else { 0.48 };
+        room = take_bottom(free, (share * size.y).round());
     }
     if room != *free {
         preview_ui(ctx, files, free);

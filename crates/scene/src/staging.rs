@@ -26,6 +26,8 @@ pub struct Staging {
     pub is_portrait: bool,
     /// Whether the scene is narrow and tall enough for a small cluster's racks to stand in two rows.
     pub stacks_racks: bool,
+    /// Whether even three or four racks are stacked, although they would fit in one row.
+    pub stacks_few_racks: bool,
     /// Whether Add a job may be in the bottom left corner, so that the replicas and the queue keep out of it.
     pub has_corner_button: bool,
     /// Whether the leases' countdowns are hidden, because the headline is about something else.

@@ -92,6 +92,7 @@ impl Attention<'_> {
             stacks_racks: is_portrait
                 && is_narrow
                 && room.y > room.x * if is_about_racks { 0.62 } else { 0.8 },
+            stacks_few_racks: false,
             has_corner_button: lab.is_none() && !has_details && !(is_narrow && room.y > room.x),
             hides_leases: focus.shows_gap
                 || matches!(

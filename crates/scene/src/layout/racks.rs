@@ -174,7 +174,7 @@ impl FloorPlan {
             None if nvl72::are_turned(scene) => FloorPlan::Turned(scene.racks.len()),
             // Switches and their cables take the room above the racks.
             None if scene.staging.stacks_racks
-                && scene.racks.len() > 4
+                && scene.racks.len() > if scene.staging.stacks_few_racks { 2 } else { 4 }
                 && !scene.staging.shows_cables
                 && scene.hardware.network.is_none() =>
             {

@@ -42,6 +42,7 @@ impl ScenePanel {
                 hides_replicas: true,
                 hides_queue: staging.is_portrait,
                 stacks_racks: staging.is_portrait && staging.is_narrow,
+                stacks_few_racks: true,
                 is_portrait: staging.is_portrait,
                 is_narrow: staging.is_narrow,
                 ..Staging::default()
