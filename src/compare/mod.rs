@@ -46,8 +46,7 @@ pub(crate) struct Comparison {
     to_select: Option<Thing>,
     /// Settings from a link, applied once the tab is synced with the link's run.
     linked: Option<Compared>,
-    /// Whether that link has `tab=compare`, which opens Side by side on its run.
-    is_linked_by_tab: bool,
+    is_in_lab: bool,
     /// A run that is about to start, and the sides to play on it.
     upcoming: Option<(Subject, [Side; 2])>,
 }
@@ -56,25 +55,16 @@ fn pair_of(simulation: &Simulation) -> Option<&Pair> {
     simulation.scene()?.session_as()
 }
 
-/// The intents that open Side by side in place of `intent`. A lab keeps its run, and so does a table that has results about it.
+/// The intents that open Side by side on the visitor's own files, which its card would otherwise replace with an example.
 pub(crate) fn way_in(world: &World, intent: &Intent) -> Option<Vec<Intent>> {
     let simulation = world.resource::<Simulation>();
-    let can_enter = || pair_of(simulation).is_none() && world.resource::<Labs>().title().is_none();
-    match intent {
-        Intent::OpenTab(Tab::Compare) if can_enter() && simulation.is_covered() => {
-            return Some(vec![Intent::OpenScene(Scene::Compare)]);
-        }
-        Intent::OpenTab(Tab::Compare)
-            if can_enter() && !world.resource::<Comparison>().state.needs_worker() => {}
-        // The card would otherwise replace the visitor's own files with an example.
-        Intent::OpenScene(Scene::Compare) if can_enter() && simulation.source.needs_readers() => {}
-        _ => return None,
-    }
-    Some(vec![
-        Intent::ShowPage(None),
-        Intent::CloseDetails,
-        Pair::play(&Pair::usual_sides(&simulation.source)),
-    ])
+    let keeps_files = matches!(intent, Intent::OpenScene(Scene::Compare))
+        && simulation.source.needs_readers()
+        && pair_of(simulation).is_none()
+        && world.resource::<Labs>().title().is_none();
+    keeps_files.then(|| {
+        vec![Intent::ShowPage(None), Intent::CloseDetails, Pair::play(&Pair::usual_sides(&simulation.source))]
+    })
 }
 
 #[derive(SystemParam)]
@@ -95,8 +85,8 @@ impl Comparison {
         self.state.compared(is_open)
     }
 
-    pub(crate) fn take_link(&mut self, linked: Option<Compared>, tab: Option<Tab>) {
-        *self = Comparison { linked, is_linked_by_tab: tab == Some(Tab::Compare), ..default() };
+    pub(crate) fn take_link(&mut self, linked: Option<Compared>) {
+        *self = Comparison { linked, ..default() };
     }
 
     /// Opens Side by side as soon as this run has started.
@@ -106,7 +96,7 @@ impl Comparison {
 
     /// Catches up with a new run, and with the link or the form that started it.
     fn follow(&mut self, simulation: &Simulation, out: &mut Outputs) {
-        let (source, pair, has_table) = (&simulation.source, pair_of(simulation), self.linked.is_some());
+        let (source, pair) = (&simulation.source, pair_of(simulation));
         let dropped = simulation.intake.import.source(FleetChoice::Described, simulation.world().seed());
         self.state.follow(source, dropped.as_ref());
         let effect = self.linked.take().and_then(|linked| self.state.restore(linked));
@@ -114,20 +104,13 @@ impl Comparison {
         self.state.follow_pair(pair, source, simulation.world().jobs().len());
 
         let upcoming = self.upcoming.take_if(|_| !simulation.intake.is_busy());
-        let mut sides =
-            upcoming.filter(|(subject, _)| subject.is(&Subject::of(source))).map(|(_, sides)| sides);
+        let sides = upcoming.filter(|(subject, _)| subject.is(&Subject::of(source))).map(|(_, sides)| sides);
         // A trace begins with an empty cluster.
         let opening = (sides.is_some() && source.needs_readers())
             .then(|| simulation.moments().opening.min(LATEST_OPENING));
-        // A link to one moment of one replay keeps showing that moment.
-        let can_enter = pair.is_none() && !simulation.is_covered() && source.from.is_none();
-        if std::mem::take(&mut self.is_linked_by_tab) && can_enter {
-            sides = if has_table { self.state.linked_sides() } else { Some(Pair::usual_sides(source)) };
-        }
         if let Some(sides) = sides {
-            let close = (!has_table).then_some(Intent::CloseDetails);
             let seek = opening.map(|at| Intent::GoTo { secs: at.as_secs_f64() });
-            self.to_send = [close, Some(Pair::play(&sides)), seek].into_iter().flatten().collect();
+            self.to_send = [Intent::CloseDetails, Pair::play(&sides)].into_iter().chain(seek).collect();
         }
     }
 
@@ -188,7 +171,7 @@ fn send_intents(
 
 fn update(
     mut comparison: ResMut<Comparison>,
-    (simulation, page): (Res<Simulation>, Res<Page>),
+    (simulation, page, labs): (Res<Simulation>, Res<Page>, Res<Labs>),
     mut intents: MessageReader<Routed<CompareIntent>>,
     mut out: Outputs,
     mut redraw: ResMut<RedrawState>,
@@ -226,11 +209,16 @@ fn update(
         comparison.carry_out(effect, &mut out);
         changed = true;
     }
+    let is_in_lab = labs.title().is_some();
+    changed |= std::mem::replace(&mut comparison.is_in_lab, is_in_lab) != is_in_lab;
     if changed {
         if !comparison.state.needs_worker() {
             comparison.worker = None;
         }
-        comparison.view = Arc::new(comparison.state.view());
+        let mut view = comparison.state.view();
+        // A lab has to keep its run.
+        view.watch.take_if(|_| is_in_lab);
+        comparison.view = Arc::new(view);
         redraw.wake();
     }
     extras.set("compare", || exported(&comparison.view));

@@ -222,10 +222,9 @@ impl Shown<'_> {
 
     fn take(&mut self, opening: Opening, lab: Option<(Base, Arc<Lab>)>) {
         let Link { display, compared, what_if, .. } = opening.link.clone();
-        let is_lesson = opening.session.is_some() || matches!(opening.link.origin.base, Base::Incident(_));
         let session = self.simulation.take_link(opening, &mut self.selected);
         self.labs.take_link(lab, session, self.simulation.run);
-        self.comparison.take_link(compared, display.tab.flatten().filter(|_| !is_lesson));
+        self.comparison.take_link(compared);
         self.page.0.apply(&Intent::ShowNewCluster(what_if.is_some()));
         self.planning.take_link(what_if);
         self.simulation.scene_builder.colour_by(display.colours.unwrap_or(Display::COLOURS));

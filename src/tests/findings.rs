@@ -4,6 +4,7 @@ use switchyard_actions::intent::{Intent, PlannerIntent, Tab};
 use switchyard_actions::scenes::compare::{Pair, Side};
 
 use super::TestApp;
+use crate::compare::Comparison;
 use crate::link::switchyard_open_link;
 
 /// A handful of jobs, which take no time to compare.
@@ -22,19 +23,44 @@ fn sides(app: &mut TestApp) -> [String; 2] {
 }
 
 #[test]
-fn a_released_link_plays_its_first_two_policies_and_keeps_its_table() {
-    let mut app = opened(&format!("{SMALL}&compare=easy,sjf,slurm&compare_limits=exact&tab=compare"));
-    assert_eq!(sides(&mut app), ["easy+limits=exact", "sjf+limits=exact"]);
-    app.run_until(|state| state["compare"]["stage"] == "done");
-    assert!(app.state()["compare"]["command"].as_str().unwrap().contains("--policies easy,sjf,slurm"));
-    assert_eq!(app.page().open_tab(), Some(Tab::Compare));
+fn a_released_tab_keeps_the_run_and_its_actions() {
+    let run = "v=1&nodes=4&i=10:set_backfill:false,20:crash_replica:1&t=60&paused=1";
+    let outcome = |app: &mut TestApp| {
+        // Opening a scene would take a few frames.
+        (0..5).for_each(|_| app.act([Intent::Pause]));
+        let world = app.simulation().world();
+        (world.digest(), world.interventions().len())
+    };
+    let mut app = opened(run);
+    let expected = outcome(&mut app);
+    assert_eq!(expected.1, 2);
+    for tab in [Tab::Compare, Tab::Automation] {
+        app.act([Intent::OpenTab(tab)]);
+        assert_eq!(outcome(&mut app), expected, "{tab:?}");
+    }
+    for keys in ["tab=compare", "compare=fcfs,sjf&results=0&tab=compare", "tab=automation"] {
+        assert_eq!(switchyard_open_link(&format!("{run}&{keys}")), None);
+        app.act([Intent::Pause]);
+        app.run_until(|state| state["opening"] == false);
+        assert_eq!(outcome(&mut app), expected, "{keys}");
+    }
 }
 
 #[test]
-fn the_tab_opens_the_scene_and_then_a_table_that_follows_the_sides() {
-    let mut app = opened(&format!("{SMALL}&tab=compare"));
-    sides(&mut app);
-    assert_eq!(app.page().open_tab(), None);
+fn a_released_link_opens_its_table_and_offers_to_play_its_first_two_policies() {
+    let mut app = opened(&format!("{SMALL}&compare=easy,sjf,slurm&compare_limits=exact&tab=compare"));
+    app.run_until(|state| state["compare"]["stage"] == "done");
+    assert!(app.state()["compare"]["command"].as_str().unwrap().contains("--policies easy,sjf,slurm"));
+    assert_eq!(app.page().open_tab(), Some(Tab::Compare));
+    assert!(app.state()["findings"].is_null());
+    let watch = app.app.world().resource::<Comparison>().view().watch.clone();
+    app.act([watch.unwrap()]);
+    assert_eq!(sides(&mut app), ["easy+limits=exact", "sjf+limits=exact"]);
+}
+
+#[test]
+fn the_table_follows_the_sides() {
+    let mut app = opened(SMALL);
     app.act([Intent::OpenTab(Tab::Compare)]);
     for names in [["sjf", "easy"], ["sjf", "slurm"]] {
         app.act([Pair::play(&names.map(Side::named))]);

@@ -54,7 +54,7 @@ fn the_logo_leads_home_and_keeps_the_first_scenes_run() {
         (Intent::ShowPage(Some(FullPage::Glossary)), "Learn / Glossary", true),
         (Intent::ShowPage(Some(FullPage::Files)), FullPage::Files.title(), true),
         (Intent::ShowNewCluster(true), "A small cluster / Build a cluster", true),
-        (Intent::OpenTab(Tab::Compare), "Side by side", false),
+        (Intent::OpenScene(Scene::Compare), "Side by side", false),
         (Intent::OpenScene(Scene::Raft), "Raft by hand", false),
         (Intent::OpenScene(Scene::Scheduler), "Write a scheduler", false),
         (Intent::Lab(LabIntent::Open("mig".to_owned())), "MIG", false),

@@ -61,8 +61,7 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   assert.equal((await openLink(visited, compared)).lab, null);
   const { compare } = await visited.until('the results', (state) => state.compare.stage === 'done');
   assert.match(compare.command, /--policies easy,fcfs/);
-  const inScene = new URLSearchParams(await linkOf(visited));
-  for (const [key, value] of new URLSearchParams(`${compared}&scene=compare`)) assert.equal(inScene.get(key), value, key);
+  assert.equal(await linkOf(visited), compared);
 
   await openLink(visited, link);
   await visited.press('Turn on backfill');

@@ -47,6 +47,7 @@ async function useBaseline(visited) {
 async function useCompare(visited) {
   await visited.act('pause');
   await visited.key('8');
+  await visited.press('Watch side by side');
   await visited.until('the results', (state) => state.findings?.stage === 'done');
 }
 

@@ -64,7 +64,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('5'), Intent::OpenTab(Tab::Terminal), "Terminal"),
     row(Key::Char('6'), Intent::OpenTab(Tab::Events), "Events"),
     row(Key::Char('7'), Intent::OpenTab(Tab::Invariants), "Invariants"),
-    row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Side by side"),
+    row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Full comparison"),
     row(Key::Char('9'), Intent::OpenTab(Tab::Now), "When will my job start?"),
     row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "What really breaks"),
     row(Key::Char('d'), Intent::ToggleDock, "Open or close Details"),

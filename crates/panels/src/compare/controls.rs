@@ -26,6 +26,12 @@ pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
         if let Some(Stage::Done(finished)) = &view.stage {
             menu_ui(ui, &finished.save, out);
         }
+        if let Some(watch) = &view.watch
+            && Control::new("Watch side by side", Look::Raised).size(14.0).add(ui).clicked()
+        {
+            out.push(Intent::CloseDetails);
+            out.push(watch.clone());
+        }
     });
 }
 

@@ -25,7 +25,7 @@ pub use results::{Decision, Plot, Results, Table};
 pub use runner::{Reply, Request, Runner};
 pub use state::{CompareState, Effect};
 pub use surveys::{Answer, Surveyor, Surveys};
-use switchyard_actions::intent::CompareIntent;
+use switchyard_actions::intent::{CompareIntent, Intent};
 
 #[derive(Debug, Default)]
 pub struct CompareView {
@@ -34,6 +34,8 @@ pub struct CompareView {
     pub stage: Option<Stage>,
     /// Whether running would give other results than those that are shown.
     pub can_run: bool,
+    /// The intent that opens Side by side on these jobs.
+    pub watch: Option<Intent>,
     /// What a side has that the table leaves out.
     pub omission: Option<&'static str>,
 }

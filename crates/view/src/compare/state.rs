@@ -112,9 +112,12 @@ impl CompareState {
         self.sides.is_some() && !self.setup.is_custom && matches!(self.phase, Phase::Idle)
     }
 
-    /// The sides that show the first two variants of a link's comparison, if the scene can play those.
-    pub fn linked_sides(&self) -> Option<[Side; 2]> {
-        self.playable(&self.setup.plan, 1).filter(|_| self.setup.is_custom)
+    /// Opens Side by side with the table's first two variants, or with the usual pair if it can't play those.
+    fn watch(&self) -> Option<Intent> {
+        (self.sides.is_none() && self.setup.is_on_scene()).then(|| {
+            let sides = self.playable(&self.setup.plan, 1);
+            Pair::play(&sides.unwrap_or_else(|| Pair::usual_sides(self.setup.subject.source())))
+        })
     }
 
     /// The baseline next to another variant.
@@ -340,6 +343,7 @@ impl CompareState {
                 Phase::Running { .. } => false,
                 Phase::Idle | Phase::Stopped(_) => !self.awaits_first_run(),
             },
+            watch: self.watch(),
             omission: self.has_changed_side().then_some(
                 "This table compares policies only. It leaves out a side's script or what-if change.",
             ),
