@@ -52,6 +52,10 @@ impl SidesView {
         let (side, jobs) = (capitalised(&self.sides[worse].name.phrase), counted_are(pending, "job"));
         let is_done = self.worlds(run).iter().all(|world| world.is_some_and(World::is_done));
         let title = match counts[1 - worse] {
+            // The counts change too fast to read, and the twin's are missing whenever it lags.
+            _ if run.twin.is_some() && run.goal.is_some_and(|goal| goal > run.world().now()) => {
+                "Replaying both clusters…".to_owned()
+            }
             _ if is_done => "Both clusters have reached the end of the workload.".to_owned(),
             Some(_) if pending == 0 => "No jobs are pending on either side.".to_owned(),
             Some(other) if other.pending == pending => format!("{jobs} pending on each side."),
