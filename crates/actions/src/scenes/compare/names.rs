@@ -65,7 +65,8 @@ impl Side {
                 };
                 (capitalised(&setting), phrase)
             }
-            _ => (capitalised(&full), format!("under {scheduler}")),
+            Some(setting) => (capitalised(&full), format!("under {scheduler} ({setting})")),
+            None => (capitalised(&full), format!("under {scheduler}")),
         };
         SideName { full: capitalised(&full), short, phrase }
     }

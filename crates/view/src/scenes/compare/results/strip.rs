@@ -82,12 +82,17 @@ impl ResultStrip {
             canvas.paragraph(room.take_bottom(LINE), Align::Left, &sentence, 14.0, Color::Muted);
         }
         let mut chart = findings.paired_chart(row, Some(self.pair.workload as usize), Color::Good);
-        let named = format!("{}, {}", capital(&self.names[RIGHT].phrase), uncapitalized(&chart.title));
+        let (side, size) =
+            (capital(&self.names[RIGHT].phrase), if room.height >= 120.0 { 17.0 } else { 15.0 });
+        let named = [
+            format!("{side}, {}", uncapitalized(&chart.title)),
+            format!("{side}: {}", uncapitalized(&row.tally)),
+        ];
         if row.is_clear()
-            && canvas.text_width(&named, if room.height >= 120.0 { 17.0 } else { 15.0 }, true) + 100.0
-                <= room.width
+            && let Some(title) =
+                named.iter().find(|title| canvas.text_width(title, size, true) + 100.0 <= room.width)
         {
-            chart.title = named;
+            chart.title.clone_from(title);
         }
         let (mut columns, playing) = (chart.draw(canvas, room), self.pair.workload as usize);
         if let Some((name, _)) = chart.pairs.get(playing) {
