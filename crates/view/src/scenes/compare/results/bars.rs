@@ -33,6 +33,8 @@ pub(super) struct MeanWaits {
 impl StripChart for MeanWaits {
     fn draw(&self, canvas: &mut Canvas) -> StripPlaces {
         let (mut room, longest) = (canvas.bounds, self.secs[0].max(self.secs[1]).max(1e-6));
+        // On a slide, the values would be far from their names.
+        room.width = room.width.min(360.0);
         let (pitch, size) = (room.height / 2.0, if room.width >= 210.0 { 15.0 } else { 14.0 });
         for (side, value) in durations(self.secs, 1).iter().enumerate() {
             let (row, color) = (room.take_top(pitch), [Color::Muted, Color::Ink][side]);
@@ -73,7 +75,7 @@ pub(super) fn draw_sizes(canvas: &mut Canvas, mut room: Rect, waits: &Waits) {
     let count = |longer, jobs| format!("{} of {}", grouped(longer), counted(jobs, "job"));
     let counts = waits.sizes.iter().map(|size| canvas.text_width(&count(size.longer, size.jobs), 16.0, true));
     let margin = canvas.text_width(&duration(longest, longest, 0), 16.0, true) + 18.0;
-    let gap = (0.2 * (room.width - 440.0)).clamp(0.0, 24.0);
+    let gap = (0.2 * (room.width - 440.0)).clamp(10.0, 24.0);
     let (from, to) = (room.left + 84.0 + margin, room.right() - counts.fold(70.0, f64::max) - margin - gap);
     for size in &waits.sizes {
         let y = room.take_top(pitch).center().y + if is_roomy { 4.0 } else { 0.0 };
