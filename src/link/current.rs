@@ -106,7 +106,7 @@ pub(super) fn set(link: Option<Link>) {
 #[derive(Default)]
 pub(super) struct Cache {
     run: Option<(u64, Option<Price>)>,
-    course: Option<(usize, usize, bool)>,
+    course: Option<(usize, [usize; 2], bool)>,
     scene_revision: u64,
     link: Option<Link>,
     camera: Option<Camera>,
@@ -155,7 +155,8 @@ pub(super) fn follow(
         *keys = scene.keys();
     }
     let swap = simulation.shown_swap();
-    let course = (time.branch(), time.history().world().interventions().len(), swap.is_some());
+    let actions = [time.history().world().interventions().len(), time.upcoming().count()];
+    let course = (time.branch(), actions, swap.is_some());
     if cache.course.replace(course) != Some(course) {
         cache.link.iter_mut().for_each(|link| link.set_course(time, &source.scenario, swap));
     }

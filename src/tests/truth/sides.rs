@@ -194,3 +194,14 @@ fn a_large_cluster_shows_one_side_at_a_time() {
     visit.settle(Pair::choose_main_side(LEFT));
     assert_eq!(visit.app.simulation().world().agents().len(), 260);
 }
+
+#[test]
+fn an_action_that_is_undone_while_the_sides_catch_up_leaves_the_link() {
+    stall_workers();
+    let mut visit = Visit::side_by_side("t=30min");
+    visit.settle(Intent::KillNode);
+    visit.app.act([Pair::play(&[Side::named("fcfs"), Side::current()])]);
+    assert!(switchyard_link().contains("crash_node"));
+    visit.app.act([Intent::Undo]);
+    visit.app.run_until(|_| !switchyard_link().contains("crash_node"));
+}
