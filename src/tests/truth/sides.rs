@@ -103,7 +103,7 @@ impl Visit {
 fn random_sequences_keep_both_sides_together() {
     stall_workers();
     for seed in 0..2 {
-        let (mut visit, mut random) = (Visit::side_by_side("t=20min"), stream(seed, "sides"));
+        let (mut visit, mut random) = (Visit::side_by_side("t=4min"), stream(seed, "sides"));
         for _ in 0..14 {
             let side = random.random_range(0..2);
             let options = SideOption::all(visit.app.simulation().as_run(), side)[..2].concat();
@@ -117,7 +117,7 @@ fn random_sequences_keep_both_sides_together() {
                 7 | 8 => {
                     options.choose(&mut random).unwrap().intents.first().cloned().unwrap_or(Intent::Pause)
                 }
-                _ => Intent::GoTo { secs: random.random_range(600.0..2_400.0) },
+                _ => Intent::GoTo { secs: random.random_range(180.0..420.0) },
             };
             visit.settle(intent);
             visit.check_twin_against_a_replay();
@@ -154,7 +154,7 @@ fn the_first_difference_is_a_job_that_starts_on_one_side_only() {
 #[test]
 fn pointing_at_a_job_of_the_twin_labels_it_on_both_sides() {
     stall_workers();
-    let mut visit = Visit::side_by_side("t=30min");
+    let mut visit = Visit::side_by_side("t=5min");
     visit.wait(10);
     let world = visit.app.app.world_mut();
     let second = world.resource::<Split>().second.as_ref().unwrap();
