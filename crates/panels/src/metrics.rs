@@ -27,7 +27,11 @@ const WIDE_ROW: f32 = 600.0;
 
 /// Draws the metrics in a column, or in a row if the room is low and wide.
 pub(crate) fn metrics_ui(ui: &Ui, view: &PageView, has_changes: bool, out: &mut Outbox) {
-    if is_row(ui.max_rect()) { row_ui(ui, view, has_changes, out) } else { column_ui(ui, view, out) }
+    if is_row(ui.max_rect()) {
+        row_ui(ui, view, has_changes, out)
+    } else {
+        column_ui(ui, view, has_changes, out)
+    }
 }
 
 /// Only a large column has the key, the list of changes and the link to the lab.
@@ -91,7 +95,7 @@ fn row_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
     }
 }
 
-fn column_ui(ui: &Ui, page: &PageView, out: &mut Outbox) {
+fn column_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
     let (room, view) = (ui.max_rect(), &page.metrics);
     let is_large = is_large_column(room);
     let mut rest = room.shrink2(if is_large { vec2(20.0, 12.0) } else { vec2(10.0, 8.0) });
@@ -100,7 +104,7 @@ fn column_ui(ui: &Ui, page: &PageView, out: &mut Outbox) {
     let key = if is_large && is_compared { KEY_HEIGHT + 4.0 } else { 0.0 };
     if is_large {
         changes::list_ui(ui, page, &mut rest, out);
-    } else if is_compared {
+    } else if is_compared && has_changes {
         changes::menu_button_ui(ui, page, take_bottom(&mut rest, 28.0), out);
     }
     let (size, least) = if is_large { (28.0, 82.0) } else { (22.0, 50.0) };

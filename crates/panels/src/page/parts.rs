@@ -240,7 +240,7 @@ impl<'a> Parts<'a> {
                 column_ui(ui, view, lead, out);
             } else if !contents.focused {
                 let has_changes =
-                    self.is_interactive() && layout.kind != LayoutKind::Phone && fits_changes(place);
+                    self.is_interactive() && layout.kind != LayoutKind::Phone && self.lists_changes();
                 metrics_ui(ui, view, has_changes, out);
             }
         });
