@@ -60,6 +60,9 @@ fn row_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
         let card = Rect::from_min_max(room.min + vec2(20.0, 0.0), room.max - vec2(14.0, 12.0));
         paint_card(ui, card);
         rest = card.shrink2(vec2(16.0, 8.0));
+    } else {
+        // Any further height keeps the last line clear of the timeline.
+        rest.set_height(rest.height().min(68.0));
     }
     let changes = has_changes.then(|| take_right(&mut rest, BUTTON_WIDTH + 8.0));
     let cost = page.scene.lead.as_ref().map(|lead| &lead.number).or(leading_cost(view));

@@ -22,6 +22,8 @@ const WIDE_SCENE: f32 = 820.0;
 const LOWEST_SCENE: f32 = 190.0;
 /// The height of the two charts below the cards in a column.
 const CHARTS_HEIGHT: Rangef = Rangef { min: 196.0, max: 340.0 };
+/// The height of the charts in a row, with room for the timeline below them.
+const ROW_HEIGHT: f32 = METRICS_ROW_HEIGHT + 6.0;
 const GAP: f32 = 10.0;
 const PADDING: f32 = 12.0;
 
@@ -64,7 +66,7 @@ impl CardPlaces {
             (Some(node), None) => node::height(node),
             (None, step) => step.as_ref().map_or(0.0, step::low_height),
         };
-        let fits_below_scene = free.height() - METRICS_ROW_HEIGHT >= LOWEST_SCENE;
+        let fits_below_scene = free.height() - ROW_HEIGHT >= LOWEST_SCENE;
         if let Some(column) = &mut self.column {
             let spare = column.height() - needed - 2.0 * GAP - 4.0;
             if spare >= CHARTS_HEIGHT.min {
@@ -73,10 +75,10 @@ impl CardPlaces {
             // In a narrow column, a row has room only for the numbers, so that is the last resort.
             let least_width = if fits_below_scene { COLUMN_WIDTH } else { 228.0 };
             if column.width() >= least_width && column.height() >= 320.0 {
-                return Some(take_bottom(column, METRICS_ROW_HEIGHT + 6.0));
+                return Some(take_bottom(column, ROW_HEIGHT));
             }
         }
-        fits_below_scene.then(|| take_bottom(free, METRICS_ROW_HEIGHT))
+        fits_below_scene.then(|| take_bottom(free, ROW_HEIGHT))
     }
 }
 
