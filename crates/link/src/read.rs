@@ -231,7 +231,11 @@ impl Keys {
         let limits = self.text("compare_limits").unwrap_or("as-given");
         let plan = Plan::clamped(policies, limits, self.get("compare_seeds", WHOLE, whole)?.unwrap_or(1));
         Ok(Some(Compared {
-            plan: Plan { calibrate: self.flag("compare_calibrate")?.unwrap_or(false), ..plan },
+            plan: Plan {
+                calibrate: self.flag("compare_calibrate")?.unwrap_or(false),
+                reseeds_mix: self.flag("compare_reseed")?.unwrap_or(false),
+                ..plan
+            },
             on_yard: self.flag("compare_yard")?.unwrap_or(false),
             has_results: self.flag("results")?.unwrap_or(true),
         }))

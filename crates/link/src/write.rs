@@ -137,6 +137,7 @@ impl Parts {
             parts.put("compare_limits", Some(plan.limits.join(",")).filter(|limits| limits != "as-given"));
             parts.number("compare_seeds", (plan.workloads != 1).then_some(plan.workloads.into()));
             parts.number("compare_calibrate", plan.calibrate.then_some(1));
+            parts.number("compare_reseed", plan.reseeds_mix.then_some(1));
             parts.number("compare_yard", on_yard.then_some(1));
             parts.number("results", (!has_results).then_some(0));
         }

@@ -23,7 +23,8 @@ pub fn plan(subject: &Subject, sides: &[Side], workloads: u32, calibrate: bool) 
             policies.push(name);
         }
     }
-    Plan { policies, workloads, calibrate, ..Plan::single("") }
+    let reseeds_mix = subject.seed().is_some() && subject.recipe().is_none();
+    Plan { policies, workloads, calibrate, reseeds_mix, ..Plan::single("") }
 }
 
 /// One command compares all policies, and each change to the cluster needs a what-if question of its own.

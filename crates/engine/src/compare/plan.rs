@@ -28,6 +28,9 @@ pub struct Plan {
     pub workloads: u32,
     /// Whether a trace with recorded waits is calibrated, as with `--calibrate`.
     pub calibrate: bool,
+    /// Whether a workload mix is repeated with other seeds instead of being sliced.
+    #[serde(default)]
+    pub reseeds_mix: bool,
 }
 
 impl Plan {
@@ -38,6 +41,7 @@ impl Plan {
             limits: vec![LimitModel::AsGiven.to_string()],
             workloads: 1,
             calibrate: false,
+            reseeds_mix: false,
         }
     }
 
@@ -59,6 +63,7 @@ impl Plan {
             limits,
             workloads: workloads.clamp(1, MOST_WORKLOADS.into()) as u32,
             calibrate: false,
+            reseeds_mix: false,
         }
     }
 

@@ -110,6 +110,11 @@ impl Subject {
         self.recipe().map(|recipe| recipe.seed).or(of_mix)
     }
 
+    /// Whether the plan's workloads are other seeds, rather than slices.
+    pub fn uses_seeds(&self, plan: &Plan) -> bool {
+        self.recipe().is_some() || plan.reseeds_mix && self.seed().is_some()
+    }
+
     pub fn has_files(&self) -> bool {
         self.0.files().next().is_some()
     }
@@ -219,7 +224,7 @@ impl Subject {
             // The load of a plan is already part of its generator.
             request.spec.load.take_if(|_| self.0.planned.is_some());
         }
-        if let Some((first, count)) = self.seed().zip(count) {
+        if let Some((first, count)) = self.seed().zip(count).filter(|_| self.uses_seeds(plan)) {
             request.spec.seed = None;
             request.replicates.seeds =
                 Some(Seeds((0..count).map(|run| first.wrapping_add(run.into())).collect()));

@@ -116,7 +116,7 @@ impl Setup {
         let counts = counts.map(|count| {
             MenuItem::new(&count.to_string(), "", count == plan.workloads, CompareIntent::Workloads(count))
         });
-        let (workloads, about) = match subject.seed() {
+        let (workloads, about) = match subject.seed().filter(|_| subject.uses_seeds(plan)) {
             Some(_) => (
                 "Seeds",
                 "Each seed generates a different workload of the same kind. The first is the one in the scene.",

@@ -3,6 +3,7 @@
 
 use switchyard_actions::intent::Download;
 use switchyard_engine::compare::{Plan, Subject};
+use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, Resources};
@@ -308,4 +309,13 @@ fn waits_are_broken_down_by_job_size_from_small_to_large() {
     let results = results(&after(&source(&JOBS), &[Run]));
     let sizes = results.tables.iter().find(|table| table.title == "Wait by job size").unwrap();
     assert_eq!(sizes.rows[1..], [["1 CPU", "1", "780.0", "0.0"], ["3–4 CPUs", "2", "270.0", "270.0"]]);
+}
+
+#[test]
+fn a_links_plan_slices_a_mix_unless_it_asks_for_seeds() {
+    let cluster = switchyard_actions::scenes::Scene::Inference.plan().unwrap();
+    let subject = Subject::of(&RunSource::planned(&cluster, &PlanFiles::default()).unwrap());
+    let plan = Plan::clamped("fcfs,easy", "as-given", 3);
+    assert_eq!(subject.request(&plan).replicates.slices, Some(3));
+    assert!(subject.request(&Plan { reseeds_mix: true, ..plan }).replicates.seeds.is_some());
 }
