@@ -162,10 +162,10 @@ fn tools_ui(ui: &mut Ui, mut row: Rect, page: &PageView, view: &TabView, out: &m
         TabView::Raft(_) => raft::tools_ui(ui, row, page, false, out),
         TabView::Invariants(_) => raft::tools_ui(ui, row, page, true, out),
         TabView::Charts(view) if page.lab.is_none() => {
-            metrics_tab::tools_ui(ui, row, page, Tab::Charts, Some(view), out)
+            metrics_tab::tools_ui(ui, row, page, Tab::Charts, Some(view), out);
         }
         TabView::Inference(_) | TabView::Compare(_) => {
-            metrics_tab::tools_ui(ui, row, page, view.tab(), None, out)
+            metrics_tab::tools_ui(ui, row, page, view.tab(), None, out);
         }
         TabView::Events(view) => events::filter_ui(&mut column_in(ui, "tools", row), view.filter, out),
         TabView::Terminal(view) => {

@@ -140,7 +140,7 @@ impl Pair {
         match (key, &mut self.example) {
             ("left" | "right", _) => *side = Side::from_link(value).map_err(invalid)?,
             ("left_change" | "right_change", _) => {
-                side.change = Some(side::read_change(value).map_err(invalid)?)
+                side.change = Some(side::read_change(value).map_err(invalid)?);
             }
             ("run", _) => self.workload = values::whole(value, 0, OTHER_WORKLOADS).map_err(invalid)?,
             ("strip", _) => self.shows_levers = value == "levers",
