@@ -58,7 +58,7 @@ pub(super) fn line(subject: &Subject, pairs: &[[Side; 2]], workloads: u32, calib
     match plan(subject, &plain, 1, calibrate) {
         none if none.policies.is_empty() => {}
         only if only.policies.len() == 1 => {
-            commands.insert(0, subject.request(&only).command("replay", None))
+            commands.insert(0, subject.request(&only).command("replay", None));
         }
         _ => commands.insert(0, request(&plain).command("compare", None)),
     }
