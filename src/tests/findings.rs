@@ -24,7 +24,7 @@ fn sides(app: &mut TestApp) -> [String; 2] {
 
 #[test]
 fn a_released_tab_keeps_the_run_and_its_actions() {
-    let run = "v=1&nodes=4&i=10:set_backfill:false,20:crash_replica:1&t=60&paused=1";
+    let run = "v=1&nodes=4&i=10:set_backfill:false,20:crash_node:n1&t=60&paused=1";
     let outcome = |app: &mut TestApp| {
         // Opening a scene would take a few frames.
         (0..5).for_each(|_| app.act([Intent::Pause]));
