@@ -16,19 +16,27 @@ use crate::functions::Functions;
 /// Returns the sorted module. Only our own functions keep their names, which are for stack traces.
 pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     let functions = Functions::of(module)?;
-    let mut keys = Vec::new();
+    let (mut keys, mut calls) = (Vec::new(), Vec::new());
     for (position, (name, body)) in functions.defined().enumerate() {
         let name = without_hash(name);
         let size_class = body.as_bytes().len().checked_ilog2();
         keys.push((family(name), size_class, shape(module, body)?, name, body.as_bytes(), position));
+        calls.push(callees(body)?);
     }
     keys.sort_unstable();
 
-    let order: Vec<usize> = keys.iter().map(|&(.., index)| index).collect();
-    let mut new_indexes: Vec<u32> = (0..).take(functions.imported as usize + keys.len()).collect();
+    // Copies that differ only in their calls compress best in the order of the functions that they call.
+    let first_indexes = renumber(functions.imported, keys.iter().map(|&(.., position)| position));
+    for copies in keys.chunk_by_mut(|(_, _, one, ..), (_, _, other, ..)| one == other) {
+        copies.sort_by_cached_key(|&(.., position)| {
+            calls[position].iter().map(|&callee| first_indexes[callee as usize]).collect::<Vec<_>>()
+        });
+    }
+
+    let order: Vec<usize> = keys.iter().map(|&(.., position)| position).collect();
+    let new_indexes = renumber(functions.imported, order.iter().copied());
     let mut names = NameMap::new();
-    for (new, &(.., name, _, old)) in (functions.imported..).zip(&keys) {
-        new_indexes[functions.imported as usize + old] = new;
+    for (new, &(.., name, _, _)) in (functions.imported..).zip(&keys) {
         if name.contains("switchyard") {
             names.append(new, name);
         }
@@ -36,6 +44,25 @@ pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
     let mut sorted = Module::new();
     Renumbering { order, new_indexes, names }.parse_core_module(&mut sorted, Parser::new(0), module)?;
     Ok(sorted.finish())
+}
+
+/// The new index for each old one, given the old positions of the defined functions in their new order.
+fn renumber(imported: u32, order: impl ExactSizeIterator<Item = usize>) -> Vec<u32> {
+    let mut indexes: Vec<u32> = (0..).take(imported as usize + order.len()).collect();
+    for (new, old) in (imported..).zip(order) {
+        indexes[imported as usize + old] = new;
+    }
+    indexes
+}
+
+fn callees(body: &FunctionBody<'_>) -> wasmparser::Result<Vec<u32>> {
+    let mut indexes = Vec::new();
+    for operator in body.get_operators_reader()? {
+        if let Operator::Call { function_index } = operator? {
+            indexes.push(function_index);
+        }
+    }
+    Ok(indexes)
 }
 
 /// The first byte of each instruction, and the whole code without the operands of its calls.
