@@ -39,7 +39,7 @@ test('the check fails the one scene that a device doesn’t draw, and sends noth
       },
     });
   });
-  assert.deepEqual(report.match(/^(PASS|FAIL|SKIP)/gm)?.join(' '), 'PASS PASS FAIL PASS PASS PASS PASS PASS', report);
+  assert.deepEqual(report.match(/^(PASS|FAIL|SKIP)/gm)?.join(' '), 'PASS PASS FAIL PASS PASS PASS PASS PASS PASS', report);
   assert.match(report, /Graphics: .*SwiftShader.*version \d.*16,384 GPUs: \d+ fps/s);
 });
 
