@@ -83,9 +83,10 @@ fn a_report_stands_alone_and_says_what_it_shows() {
     ] {
         assert!(page.contains(text), "{text}");
     }
+    let (_, below_pairs) = page.split_once("<h2>Metrics</h2>").unwrap();
     // Each of the three charts has one curve per policy, colored by CSS class to follow the theme.
     for curve in 0..3 {
-        assert_eq!(page.matches(&format!("class=\"stroke-c{curve}\"")).count(), 3, "{curve}");
+        assert_eq!(below_pairs.matches(&format!("class=\"stroke-c{curve}\"")).count(), 3, "{curve}");
     }
     assert!(!page.contains("only one seed") && !page.contains("class=\"caution\""));
     let one = scratch("report_one.html");
