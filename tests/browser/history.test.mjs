@@ -125,6 +125,8 @@ test('each action links to its lab, even on a phone', async (t) => {
   const labs = { kill_node: 'partition', kill_leader: 'leader-lost', partition_during_write: 'minority', toggle_backfill: 'backfill' };
   for (const [action, lab] of Object.entries(labs)) {
     await visited.act('same_start_again');
+    // Until the next frame, the state still describes the old run, which is paused at the same time.
+    await visited.frames(2);
     await visited.until('the start', (state) => state.now_micros === 600e6 && !state.playing);
     await visited.act(action);
     await visited.page.locator(`a[href^="#v=1&lab=${lab}."]`).waitFor();

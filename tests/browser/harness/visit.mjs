@@ -121,7 +121,10 @@ export class Visit {
    * @param {Intent} intent
    */
   act(intent) {
-    return this.frame.evaluate((json) => window.wasmBindings.switchyard_act(json), JSON.stringify(intent));
+    return this.frame.evaluate((json) => {
+      window.endFramePause?.();
+      return window.wasmBindings.switchyard_act(json);
+    }, JSON.stringify(intent));
   }
 
   /**
