@@ -28,9 +28,9 @@ const WIDE_ROW: f32 = 600.0;
 /// Draws the metrics in a column, or in a row if the room is low and wide.
 pub(crate) fn metrics_ui(ui: &Ui, view: &PageView, has_changes: bool, out: &mut Outbox) {
     if is_row(ui.max_rect()) {
-        row_ui(ui, view, has_changes, out)
+        row_ui(ui, view, has_changes, out);
     } else {
-        column_ui(ui, view, has_changes, out)
+        column_ui(ui, view, has_changes, out);
     }
 }
 
