@@ -60,6 +60,8 @@ test('200 random states come back from their links with the same digest', async 
     for (const [turn, intents] of turns.entries()) {
       if (turn % 50 === 0) app.switchyard_open_file('a.json', new TextEncoder().encode(scenario));
       for (const intent of intents) if (app.switchyard_act(JSON.stringify(intent))) throw new Error(JSON.stringify(intent));
+      // The intents wait while a worker reads the file, and until then, each turn would record the same old state.
+      while (turn % 50 === 0 && state().scenario !== JSON.parse(scenario).name) await new Promise(requestAnimationFrame);
       sent.push(await still());
     }
     for (const { link } of sent) received.push(app.switchyard_open_link(link) ?? (await still()));
