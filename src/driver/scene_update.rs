@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_actions::intent::{Colouring, Tab};
-use switchyard_actions::thing::Thing;
 use switchyard_actions::operations::chain::Chain;
+use switchyard_actions::thing::Thing;
 use switchyard_model::SimTime;
 use switchyard_scene::cues::{FAST, is_hectic};
 use switchyard_view::layout::chain::slide;
