@@ -109,7 +109,8 @@ async function play(visit, actions, count, end) {
     }
     workers = Math.max(workers, await workerMegabytes(visit.page));
   }
-  if (workers > 0) await visit.until('the baseline', (state) => state.baseline?.at_micros === state.now_micros, WAIT_MS);
+  // Side by side has workers, but no baseline.
+  if (workers > 0) await visit.until('the baseline', (state) => state.findings || state.baseline?.at_micros === state.now_micros, WAIT_MS);
   return Math.max(workers, await workerMegabytes(visit.page));
 }
 
