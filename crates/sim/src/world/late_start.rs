@@ -2,7 +2,7 @@
 //!
 //! # Opening a moment of a comparison
 //!
-//! The scene can depart from the results of the Compare view. Its first jobs wait a few seconds for a leader, and
+//! The scene can depart from the results of a comparison. Its first jobs wait a few seconds for a leader, and
 //! it ignores a trace's date, which affects Slurm's backfill slightly. The `multifactor-v01` policies also charge
 //! accounts later.
 //!
