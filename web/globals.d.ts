@@ -29,10 +29,12 @@ interface Window {
   };
   /** Defined by encoders.js, which loads with the first clip. */
   switchyardEncoders?: typeof import('./encoders/main.mjs');
+  /** Defined by the published site's classroom script, which loads on demand. */
+  switchyardClassroom?: typeof import('./shell/classroom/main.mjs');
   /** Defined by unzip.js, which loads with the first zip. */
   switchyardUnzip?: typeof import('./unzip/main.mjs');
   switchyardShell: {
-    classroom: typeof import('./shell/classroom/main.mjs');
+    classroom: typeof import('./shell/classroom/loader.mjs').classroom;
     fail: typeof import('./shell/failure.mjs').fail;
     guest: typeof import('./shell/guest.mjs');
     history: typeof import('./shell/history.mjs');

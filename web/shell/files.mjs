@@ -1,6 +1,6 @@
 // Files from the visitor: dropped on the page or picked. The app gets a name and the bytes; what they mean is its business.
 
-import { collect as collectHandIns, isClassOpen } from './classroom/collect.mjs';
+import { collectHandIns, isClassOpen } from './classroom/loader.mjs';
 import { hasHandIn, MOST_HAND_INS } from './classroom/uploads.mjs';
 import { element, find } from './elements.mjs';
 import { whenReady } from './loading.mjs';

@@ -2,10 +2,7 @@
 // the loader and the tests one object, `window.switchyardShell`.
 
 import { watchBoard } from './board.mjs';
-import { resumeEditing } from './classroom/editor/main.mjs';
-import * as classroom from './classroom/main.mjs';
-import { resumeRecording } from './classroom/recorder.mjs';
-import { watchAssignments } from './classroom/student.mjs';
+import { classroom, watchClassroom } from './classroom/loader.mjs';
 import { showControls, watchControls } from './controls.mjs';
 import { correctDevicePixelSize, includeDisplayScale, reportDensityChanges } from './density.mjs';
 import { find } from './elements.mjs';
@@ -67,8 +64,6 @@ watchFocus();
 watchFiles();
 watchHero();
 history.watchHistory();
-watchAssignments();
-resumeRecording();
-resumeEditing();
+watchClassroom();
 messages.watchMessages();
 loading.whenReady.then(takeKeys).then(takeUpRun);

@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { transform } from 'esbuild';
-import { bundle } from './bundle.mjs';
+import { bundle, splitBundle } from './bundle.mjs';
 import { readFolder, sha256 } from './files.mjs';
 import { withoutNames } from './names.mjs';
 import { misplacedCode } from './on-demand.mjs';
@@ -12,6 +12,8 @@ import { misplacedCode } from './on-demand.mjs';
 
 /** The fonts of the poster, the header and the caption. The others are fetched when they are needed. */
 const FIRST_FONTS = /sans-condensed-[456]00/;
+/** web/shell/classroom/loader.mjs loads this on demand. */
+const CLASSROOM = { module: 'shell/classroom/main.mjs', globalName: 'switchyardClassroom' };
 
 /**
  * Answers the files, and the names of those that a first visit fetches.
@@ -28,7 +30,8 @@ export async function publishedPage(site, compressor, address) {
   // The library in engine/ has the same module. This copy has a hashed name, so a page never gets that of another build.
   const engine = addModule(files, 'engine.wasm', engineWasm, compressor);
   const icon = addAsset(files, 'icon.svg', take(files, find(html, /rel="icon" href="\.\/(.*?)"/)));
-  const script = addAsset(files, 'page.js', await bundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings));
+  const [pageCode, classroomCode] = await splitBundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings, CLASSROOM);
+  const [script, classroom] = [addAsset(files, 'page.js', pageCode), addAsset(files, 'classroom.js', classroomCode)];
   const worker = addWorker(files, 'worker.js', await bundle(site, ['shell/worker.mjs'], bindings));
   const engineWorker = addWorker(files, 'engine-worker.js', await bundle(site, ['shell/worker.mjs'], 'worker/full.js'));
   await addHero(files, site, compressor);
@@ -47,7 +50,7 @@ export async function publishedPage(site, compressor, address) {
     `<script id="app" defer fetchpriority="high" src="${script}" data-module="${app.path}" data-bytes="${app.bytes}" ` +
       `data-gzip="${app.path}.gz" data-worker="${worker}" data-version="${version}" ` +
       `data-engine-module="${engine.path}" data-engine-bytes="${engine.bytes}" data-engine-gzip="${engine.path}.gz" ` +
-      `data-engine-worker="${engineWorker}"></script>`,
+      `data-engine-worker="${engineWorker}" data-classroom="${classroom}"></script>`,
     `<link rel="stylesheet" href="${style}">`,
     `<link rel="icon" href="${icon}">`,
     '<link rel="license" href="licenses.txt">',

@@ -4,6 +4,7 @@ import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
 import { cores } from '../workers.mjs';
 import { exportControls, showFiles } from './export.mjs';
+import { isClassOpen } from './loader.mjs';
 import { ask, connect } from './service.mjs';
 import { counted, summary } from './summary.mjs';
 import { isZip, LIMITS, listUploads } from './uploads.mjs';
@@ -25,8 +26,6 @@ let source = '';
 let book;
 /** @type {Promise<unknown>} */
 let queue = Promise.resolve();
-
-export const isClassOpen = () => Boolean(document.getElementById('class'));
 
 /** Adds files to the class page. If it was closed, they start a new class. @param {Named[]} files */
 export function collect(files) {

@@ -1,6 +1,8 @@
 // The tools for teachers and students (docs/teach/class.md). They are HTML, because they need text fields, the clipboard and files.
+// Only loader.mjs may import this file, or it would become part of the first visit's download.
 
 export { assign } from './assign.mjs';
-export { editLab, handOut } from './editor/main.mjs';
-export { record } from './recorder.mjs';
-export { assignedScript, isAssigned, leftLab, played } from './student.mjs';
+export { collect } from './collect.mjs';
+export { editLab, handOut, resumeEditing } from './editor/main.mjs';
+export { record, resumeRecording } from './recorder.mjs';
+export { assignedScript, isAssigned, leftLab, open as openAssignment, played } from './student.mjs';

@@ -4,13 +4,13 @@ import { setAddress } from '../history.mjs';
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
 import { notify } from '../notice.mjs';
-import { options, setOptions } from '../options.mjs';
+import { options } from '../options.mjs';
 import { assignmentIn, carry } from './address.mjs';
 import { bestScript, leadsTo } from './attempts.mjs';
 import { identityFields, showStudents } from './identity.mjs';
 import { phrase, usePhrasesOf } from './phrases.mjs';
 import { profileFor, setProfile, storedProfiles } from './profiles.mjs';
-import { ask, keep, load } from './service.mjs';
+import { ask, keep } from './service.mjs';
 import { showResume, showSubmission, showWorkLink, storageNotice } from './transfer.mjs';
 import { attempt, button, buttons, closeDialog, confirmDialog, hint, MAIN, QUIET, showBar, showDialog } from './widgets.mjs';
 import { keyOf, Work } from './work.mjs';
@@ -39,31 +39,20 @@ let hasNavigated = false;
 /** Updates the list of labs, if it is open. */
 let redraw = () => {};
 
-/** Opens the assignment in the address, or the one that this tab had before. */
-export function watchAssignments() {
-  if (options.hero) return;
-  const follow = () => open(location.hash, !/&(lab|lab_file|z|t|page)=/.test(location.hash));
-  // The frames of a page share their session storage, so a frame only goes by its address.
-  if (assignmentIn(location.hash) || options.framed) follow();
-  else open(load('sessionStorage', 'assignment') ?? '', false);
-  addEventListener('hashchange', follow);
-  addEventListener('hashchange', () => { hasNavigated = true; });
-  addEventListener('storage', ({ key }) => {
-    if (!current || key !== `switchyard-${current.key}`) return;
-    // Two tabs can write at the same moment, and then the one that lost writes again.
-    if (current.pull()) current.save();
-    rescore();
-  });
-}
+addEventListener('hashchange', () => { hasNavigated = true; });
+addEventListener('storage', ({ key }) => {
+  if (!current || key !== `switchyard-${current.key}`) return;
+  // Two tabs can write at the same moment, and then the one that lost writes again.
+  if (current.pull()) current.save();
+  rescore();
+});
 
 /** @param {string} link @param {boolean} showsLabs @param {string} [chosen] the student's profile @returns {Promise<void>} */
-async function open(link, showsLabs, chosen) {
+export async function open(link, showsLabs, chosen) {
   const assignment = assignmentIn(link);
   if (!assignment) return;
   if (assignment !== wanted) [current, early] = [undefined, []];
   setWanted(assignment);
-  // Labs need the editor and the other panels that an embed hides.
-  setOptions({ controls: 'full' });
   await whenReady;
   if (!current) showBar('Assignment', make('p', {}, 'Opening the assignment…'));
   try {
