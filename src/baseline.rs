@@ -152,8 +152,8 @@ impl Baseline {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Baseline>()
-        .init_resource::<Observed>()
+    app.insert_resource(Baseline::default())
+        .insert_resource(Observed::default())
         .init_non_send::<SceneSlot>()
         .add_message::<BaselineMessage>();
     app.add_systems(

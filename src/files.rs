@@ -41,7 +41,7 @@ pub(crate) struct Files {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Files>().add_message::<OpenSample>();
+    app.insert_resource(Files::default()).add_message::<OpenSample>();
     app.add_systems(Update, load_sample.in_set(AppSystems::Direct));
 }
 

@@ -32,7 +32,7 @@ pub fn switchyard_hero(json: &str) {
 
 pub(crate) fn plugin(app: &mut App) {
     if app.world().resource::<Browser>().surroundings().is_hero {
-        app.init_resource::<Hero>();
+        app.insert_resource(Hero::default());
         app.add_systems(Update, (leave_margins, receive, keep_going).chain().in_set(AppSystems::Input));
         app.add_systems(Update, place_pins.in_set(AppSystems::Publish));
     }

@@ -26,7 +26,7 @@ const CLOSE_UP: f32 = 0.75;
 pub(crate) struct Location(pub(crate) Breadcrumb);
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Location>();
+    app.insert_resource(Location::default());
     app.add_systems(
         Update,
         locate.in_set(AppSystems::Present).after(Aiming).run_if(not(resource_exists::<Studio>)),

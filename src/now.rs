@@ -50,7 +50,7 @@ pub(crate) enum ForecastFile {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Now>().add_message::<ForecastFile>();
+    app.insert_resource(Now::default()).add_message::<ForecastFile>();
     app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Now>| *now = Now::default());
     app.add_systems(
         EguiPrimaryContextPass,

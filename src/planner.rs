@@ -114,7 +114,7 @@ struct Outputs<'w> {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Planning>();
+    app.insert_resource(Planning::default());
     app.add_systems(OnExit(NewClusterForm::Open), close);
     let systems = (
         update_mode,

@@ -139,7 +139,7 @@ impl Presenter {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Presenter>();
+    app.insert_resource(Presenter::default());
     app.add_systems(Update, read_clicker.in_set(InputSource::Clicker));
     app.add_systems(PreUpdate, update_mode);
 

@@ -48,7 +48,7 @@ struct Outputs<'w> {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<ReplayCheck>();
+    app.insert_resource(ReplayCheck::default());
     // After the page has opened or closed it, and before New cluster, which takes over the pause when the visitor goes on to a what-if.
     app.add_systems(Update, update.in_set(AppSystems::Narrate));
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));

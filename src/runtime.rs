@@ -18,7 +18,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.world_mut().resource_mut::<MainScheduleOrder>().labels =
         vec![First.intern(), PreUpdate.intern(), Update.intern(), PostUpdate.intern(), Last.intern()];
 
-    app.init_resource::<Time<Real>>().init_resource::<TimeUpdateStrategy>();
+    app.insert_resource(Time::<Real>::default()).insert_resource(TimeUpdateStrategy::default());
     app.add_systems(First, advance_clock.in_set(TimeSystems));
 
     app.add_message::<KeyboardInput>()
@@ -27,10 +27,10 @@ pub(crate) fn plugin(app: &mut App) {
         .add_message::<MouseMotion>()
         .add_message::<MouseWheel>()
         .add_message::<TouchInput>()
-        .init_resource::<ButtonInput<KeyCode>>()
-        .init_resource::<ButtonInput<Key>>()
-        .init_resource::<ButtonInput<MouseButton>>()
-        .init_resource::<Touches>();
+        .insert_resource(ButtonInput::<KeyCode>::default())
+        .insert_resource(ButtonInput::<Key>::default())
+        .insert_resource(ButtonInput::<MouseButton>::default())
+        .insert_resource(Touches::default());
     let input = (keyboard_input_system, mouse_button_input_system, touch_screen_input_system);
     app.add_systems(PreUpdate, input.in_set(InputSystems));
 

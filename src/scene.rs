@@ -21,7 +21,7 @@ use crate::export::Studio;
 use crate::redraw::RedrawState;
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_plugins(shapes::plugin).init_resource::<Subjects>();
+    app.add_plugins(shapes::plugin).insert_resource(Subjects::default());
     app.configure_sets(Update, Drawing.in_set(AppSystems::Mirror));
     app.configure_sets(Update, Animating.run_if(may_move));
     app.add_systems(Update, shapes::draw_chain.in_set(Drawing).run_if(resource_changed::<CurrentScene>));

@@ -35,7 +35,7 @@ pub(crate) struct Scripting {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Scripting>().add_plugins(crate::follow::plugin);
+    app.insert_resource(Scripting::default()).add_plugins(crate::follow::plugin);
     // Before the driver's turn, so that the cluster has a script in the same frame as the scoreboard.
     let update = update.after(crate::labs::Directing).run_if(in_state(LinkState::Idle));
     app.add_systems(Update, update.in_set(AppSystems::Direct));

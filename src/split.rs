@@ -35,7 +35,7 @@ pub(crate) struct Split {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Split>().add_systems(Update, draw.in_set(AppSystems::Present).after(Aiming));
+    app.insert_resource(Split::default()).add_systems(Update, draw.in_set(AppSystems::Present).after(Aiming));
 }
 
 pub(crate) fn on_canvas(rect: egui::Rect) -> Rect {

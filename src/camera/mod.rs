@@ -34,7 +34,7 @@ pub(crate) struct InputCapture {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<InputCapture>();
+    app.insert_resource(InputCapture::default());
     app.add_plugins((controls::plugin, switchyard_scene::camera::plugin, pointer::plugin));
     app.configure_sets(Update, Aiming.in_set(AppSystems::Present));
     app.add_systems(

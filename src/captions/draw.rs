@@ -49,7 +49,7 @@ pub(crate) struct Drawn {
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<Drawn>();
+    app.insert_resource(Drawn::default());
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
     app.add_systems(Update, publish.in_set(AppSystems::Present));
 }

@@ -106,7 +106,9 @@ struct Position {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Captions>().init_resource::<Explanation>().init_resource::<Jumping>();
+    app.insert_resource(Captions::default())
+        .insert_resource(Explanation::default())
+        .insert_resource(Jumping::default());
     app.add_message::<TourMessage>().add_plugins(draw::plugin);
     app.add_systems(Update, note_goal.in_set(BeforeSimulate::NoteGoal));
     let systems = (notice_interruptions, explain::answer, explain::hover, narrate).chain();

@@ -145,7 +145,7 @@ impl Comparison {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Comparison>().init_resource::<Surveying>();
+    app.insert_resource(Comparison::default()).insert_resource(Surveying::default());
     // Update after the driver, because "To the end" in the import report refers to the run that the same click starts.
     app.add_systems(
         Update,

@@ -229,7 +229,7 @@ pub(crate) fn plugin(app: &mut App) {
         Update,
         (discarded::free_some, new_run::start, decide::decide).chain().in_set(AppSystems::Decide),
     );
-    app.init_resource::<CheckCost>();
+    app.insert_resource(CheckCost::default());
     app.add_plugins(frame::plugin);
     app.add_systems(
         Update,

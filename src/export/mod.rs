@@ -39,7 +39,7 @@ struct Dialog {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Dialog>().add_plugins(studio::plugin);
+    app.insert_resource(Dialog::default()).add_plugins(studio::plugin);
     app.add_systems(
         Update,
         carry_out

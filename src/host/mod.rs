@@ -31,7 +31,7 @@ struct Host {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Host>();
+    app.insert_resource(Host::default());
     // Take requests before a dropped file can replace the run, since `is_private` reflects the previous frame.
     app.add_systems(Update, (take.before(AppSystems::Input), tell.after(AppSystems::Publish)));
 }

@@ -97,13 +97,13 @@ pub(crate) struct PanelIntents(pub(crate) Outbox);
 struct Terminal(Session);
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<forecast::ForecastSteps>().add_message::<PageMessage>();
+    app.insert_resource(forecast::ForecastSteps::default()).add_message::<PageMessage>();
     app.init_non_send::<inference::DayOutlook>();
     app.add_plugins((crate::gui::plugin, full_page::plugin));
-    app.init_resource::<Page>()
-        .init_resource::<PanelIntents>()
-        .init_resource::<Terminal>()
-        .init_resource::<Shown>();
+    app.insert_resource(Page::default())
+        .insert_resource(PanelIntents::default())
+        .insert_resource(Terminal::default())
+        .insert_resource(Shown::default());
     app.add_systems(Update, send_intents.in_set(InputSource::Panels));
     app.add_systems(
         Update,

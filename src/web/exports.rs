@@ -100,7 +100,7 @@ pub fn switchyard_chart(request: &str) -> Option<String> {
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, take_intents.in_set(InputSource::Scripts));
     app.add_systems(Update, publish.after(AppSystems::Publish));
-    app.init_resource::<StateExtras>();
+    app.insert_resource(StateExtras::default());
 }
 
 fn take_intents(

@@ -20,7 +20,9 @@ use crate::theme::Look;
 pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<CurrentSurroundings>().add_systems(PreStartup, follow).add_systems(First, follow);
+    app.insert_resource(CurrentSurroundings::default())
+        .add_systems(PreStartup, follow)
+        .add_systems(First, follow);
     app.add_systems(
         Update,
         hold_autoplay.in_set(BeforeSimulate::HoldAutoplay).run_if(not(resource_exists::<Studio>)),

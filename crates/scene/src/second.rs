@@ -25,7 +25,7 @@ impl SecondCluster {
     pub fn new(first: &World) -> Self {
         let mut app = App::empty();
         app.add_plugins(shapes::plugin)
-            .init_resource::<Time<Real>>()
+            .insert_resource(Time::<Real>::default())
             .insert_resource(*first.resource::<Sight>());
         SecondCluster { world: std::mem::take(app.world_mut()), whole: None }
     }

@@ -37,7 +37,7 @@ struct Painters {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Painted>();
+    app.insert_resource(Painted::default());
     match open() {
         Ok(painters) => {
             app.insert_non_send(painters);

@@ -27,7 +27,7 @@ const CLOSING_DISTANCE: f32 = 2.5;
 pub fn plugin(app: &mut App) {
     let orbit = Orbit::default();
     app.insert_resource(Sight(sight::Sight::new(&orbit.now, Vec2::ONE, Vec2::ZERO)));
-    app.insert_resource(orbit).init_resource::<FreeRect>().add_message::<LookAt>();
+    app.insert_resource(orbit).insert_resource(FreeRect::default()).add_message::<LookAt>();
     app.add_systems(Update, (steer, advance, aim).chain().in_set(Aiming));
 }
 

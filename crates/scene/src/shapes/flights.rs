@@ -38,7 +38,7 @@ const MOST_PER_SECOND: usize = 40;
 const MOST_BLOCKS: usize = 160;
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<Flights>();
+    app.insert_resource(Flights::default());
     app.add_systems(Update, (take_off, fly).chain().in_set(Animating));
 }
 

@@ -80,13 +80,13 @@ pub struct Ringed(pub Vec<JobId>);
 pub struct ReducedMotion(pub bool);
 
 pub fn plugin(app: &mut App) {
-    app.init_resource::<CurrentScene>()
-        .init_resource::<Cues>()
-        .init_resource::<Picture>()
-        .init_resource::<Hovered>()
-        .init_resource::<Ringed>()
-        .init_resource::<Selected>()
-        .init_resource::<ReducedMotion>();
+    app.insert_resource(CurrentScene::default())
+        .insert_resource(Cues::default())
+        .insert_resource(Picture::default())
+        .insert_resource(Hovered::default())
+        .insert_resource(Ringed::default())
+        .insert_resource(Selected::default())
+        .insert_resource(ReducedMotion::default());
     app.configure_sets(Update, Animating.in_set(Drawing));
     app.add_plugins((
         materials::plugin,

@@ -19,7 +19,7 @@ const CLOSE_UP: f32 = 0.42;
 const LIFT: f32 = 0.05;
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<LanePlaces>();
+    app.insert_resource(LanePlaces::default());
     // Run after `fly`, which needs each starting job's previous position in the queue.
     app.add_systems(Update, draw.in_set(Animating).after(fly));
 }

@@ -17,7 +17,7 @@ const LONGEST_SECS: f32 = 3.0;
 const AROUND_OPEN_NODE: f32 = 9.0;
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<StallWave>().add_systems(Update, spread.in_set(Animating));
+    app.insert_resource(StallWave::default()).add_systems(Update, spread.in_set(Animating));
 }
 
 /// The current wave, if any. The resource changes for as long as a wave is moving, even in a paused run.

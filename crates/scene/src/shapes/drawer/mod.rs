@@ -26,7 +26,7 @@ const FANS: u8 = 5;
 const DIMMING: f32 = 0.78;
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<Sliding>();
+    app.insert_resource(Sliding::default());
     app.add_systems(Update, (slide, draw, draw_beads).chain().in_set(Animating));
 }
 
