@@ -78,9 +78,9 @@ fn release_keys_without_focus(
     }
 }
 
-/// Modifiers reserved for browser and system shortcuts. `AltGr` is excluded because many layouts need it for brackets.
-const OTHERS: [KeyCode; 5] =
-    [KeyCode::ControlLeft, KeyCode::ControlRight, KeyCode::SuperLeft, KeyCode::SuperRight, KeyCode::AltLeft];
+/// Modifiers reserved for browser and system shortcuts. The shell passes on a key with Alt only if it types a character.
+pub(crate) const COMMAND_KEYS: [KeyCode; 4] =
+    [KeyCode::ControlLeft, KeyCode::ControlRight, KeyCode::SuperLeft, KeyCode::SuperRight];
 
 fn read_keys(
     mut keyboard: MessageReader<KeyboardInput>,
@@ -105,7 +105,7 @@ fn read_keys(
             _ => None,
         };
         let key = match key {
-            _ if !held.any_pressed(OTHERS) => key,
+            _ if !held.any_pressed(COMMAND_KEYS) => key,
             // Ctrl + Z undoes, as U does.
             Some(Key::Char('z'))
                 if !held.any_pressed([KeyCode::AltLeft, KeyCode::ShiftLeft, KeyCode::ShiftRight]) =>

@@ -33,6 +33,12 @@ pub fn switchyard_control(action: &str, id: &str, value: &str) {
             events.extend(stroke(Key::Backspace, Modifiers::NONE));
             events.push(Event::Text(value.to_owned()));
         }
+        "text_after_caret" => {
+            events.push(Event::Text(value.to_owned()));
+            for _ in value.chars() {
+                events.extend(stroke(Key::ArrowLeft, Modifiers::NONE));
+            }
+        }
         _ => events.push(request(Action::ScrollIntoView, None)),
     });
 }

@@ -2,6 +2,7 @@
 //! `+` and `-` zoom. Home shows everything, and F frames the selection.
 
 use bevy::ecs::system::SystemParam;
+use bevy::input::keyboard::{Key, KeyboardInput};
 use bevy::input::mouse::{MouseScrollUnit, MouseWheel};
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
@@ -14,6 +15,7 @@ use switchyard_view::layout::pick::pick;
 
 use super::{FreeRect, InputCapture, LookAt, Orbit, Sight};
 use crate::app::AppSystems;
+use crate::input::COMMAND_KEYS;
 use crate::intents::IntentMessage;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, Selected};
@@ -160,40 +162,38 @@ fn keys(
     (selected, mut screen): (Res<Selected>, Screen),
     time: Res<Time<Real>>,
     keys: Res<ButtonInput<KeyCode>>,
+    mut keyboard: MessageReader<KeyboardInput>,
+    mut zoom_key: Local<Option<(KeyCode, f32)>>,
     mut requests: MessageWriter<LookAt>,
 ) {
-    let chord = [
-        KeyCode::ControlLeft,
-        KeyCode::ControlRight,
-        KeyCode::AltLeft,
-        KeyCode::AltRight,
-        KeyCode::SuperLeft,
-        KeyCode::SuperRight,
-    ];
-    if captured.keyboard || keys.any_pressed(chord) {
+    if captured.keyboard || keys.any_pressed(COMMAND_KEYS) {
+        keyboard.clear();
+        *zoom_key = None;
         return;
     }
-    let axis = |less: &[KeyCode], more: &[KeyCode]| {
-        let on = |keys_of: &[KeyCode]| f32::from(u8::from(keys.any_pressed(keys_of.iter().copied())));
-        on(more) - on(less)
-    };
+    // A key is tracked by its position once it is down, because releasing Shift first changes its character.
+    zoom_key.take_if(|(code, _)| !keys.pressed(*code));
+    for input in keyboard.read().filter(|input| input.state.is_pressed() && !input.repeat) {
+        let Key::Character(character) = &input.logical_key else { continue };
+        match character.as_str() {
+            "+" | "=" => *zoom_key = Some((input.key_code, -1.0)),
+            "-" | "_" => *zoom_key = Some((input.key_code, 1.0)),
+            "f" | "F" => drop(requests.write_batch(selected.thing().map(LookAt::Thing))),
+            _ => {}
+        }
+    }
+    let axis = |less, more| f32::from(keys.pressed(more)) - f32::from(keys.pressed(less));
     let seconds = time.delta_secs().min(0.1);
-    let yaw = axis(&[KeyCode::ArrowLeft], &[KeyCode::ArrowRight]);
-    let pitch = axis(&[KeyCode::ArrowDown], &[KeyCode::ArrowUp]);
+    let yaw = axis(KeyCode::ArrowLeft, KeyCode::ArrowRight);
+    let pitch = axis(KeyCode::ArrowDown, KeyCode::ArrowUp);
     // In Present, the arrow keys turn the slides.
     if yaw.abs() + pitch.abs() > 0.0 && !screen.page.0.projector {
         orbit.turn(yaw * TURN_PER_S * seconds, pitch * TURN_PER_S * seconds * 0.7);
     }
-    let zoom = axis(&[KeyCode::Equal, KeyCode::NumpadAdd], &[KeyCode::Minus, KeyCode::NumpadSubtract]);
-    if zoom.abs() > 0.0 {
+    if let Some((_, zoom)) = *zoom_key {
         screen.zoom(&mut orbit, (zoom * ZOOM_PER_S * seconds).exp(), None);
     }
     if keys.just_pressed(KeyCode::Home) {
         requests.write(LookAt::Home);
-    }
-    if keys.just_pressed(KeyCode::KeyF)
-        && let Some(thing) = selected.thing()
-    {
-        requests.write(LookAt::Thing(thing));
     }
 }

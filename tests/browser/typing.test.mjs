@@ -1,4 +1,4 @@
-// Keys keep their modifiers, however many arrive within one frame.
+// Typing, shortcuts and pointing, with the events that other systems and keyboard layouts send.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -31,5 +31,77 @@ test('a shortcut that is pressed and released within one frame types nothing', a
   });
   const typed = await page.waitForFunction(() => document.activeElement instanceof HTMLInputElement && document.activeElement.value.endsWith('x') && document.activeElement.value);
   assert.equal(await typed.jsonValue(), 'x', 'Ctrl+A selected the line, and x replaced it');
+  assertNoErrors(visited);
+});
+
+const ON_A_MAC = { prepare: (page) => page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' })) };
+const CAMERA = 'v=1&t=600&paused=1&cam=20,25,20,0,1,0,2';
+
+/** Presses the keys in order, and releases them in reverse. */
+async function chord(visited, ...keys) {
+  for (const [type, order] of [['keydown', keys], ['keyup', [...keys].reverse()]]) {
+    await visited.page.evaluate(([type, order]) => {
+      for (const key of order) document.activeElement.dispatchEvent(new KeyboardEvent(type, { ...key, bubbles: true, cancelable: true }));
+    }, [type, order]);
+    await visited.frames(5);
+  }
+}
+
+/** The attribute holds the app's text, whatever the browser has put into the field. */
+const untilLine = ({ page }, text) => page.waitForFunction((text) => document.activeElement.getAttribute('value') === text, text);
+
+async function cameraDistance(visited) {
+  await visited.settle();
+  return visited.page.evaluate(() => Number(new URLSearchParams(window.wasmBindings.switchyard_link()).get('cam').split(',')[2]));
+}
+
+test('on a Mac, Option, dead keys and input methods type at the caret', async (t) => {
+  const visited = await visitReady(t, ON_A_MAC);
+  const [{ keyboard }, devtools] = [visited.page, await visited.devtools()];
+  const withOption = (key, code) => chord(visited, { key: 'Alt', code: 'AltLeft', altKey: true }, { key, code, altKey: true });
+  // macOS reports a dead key as a composition, as in the UI Events specification's section on dead keys.
+  const compose = async (draft, text) => {
+    await devtools.send('Input.imeSetComposition', { text: draft, selectionStart: 1, selectionEnd: 1 });
+    await visited.frames(5);
+    await devtools.send('Input.insertText', { text });
+    await visited.frames(5);
+  };
+  const { speed } = await visited.state();
+  await withOption(']', 'Digit6');
+  await visited.until('a higher speed', (state) => state.speed > speed);
+
+  await visited.key('5');
+  await keyboard.type('Jos');
+  await untilLine(visited, 'Jos');
+  await compose('´', 'é');
+  await withOption('|', 'Digit7');
+  await untilLine(visited, 'José|');
+  await visited.key('ArrowLeft');
+  await visited.page.waitForFunction(() => document.activeElement.selectionStart === 4);
+  await compose('に', '日本');
+  // Safari reports the Enter that confirms a composition after it has ended (WebKit bug 165004).
+  await chord(visited, { key: 'Enter', code: 'Enter', keyCode: 229 });
+  await keyboard.type('!');
+  await untilLine(visited, 'José日本!|');
+  assertNoErrors(visited);
+});
+
+test('on Windows, shortcuts follow the character, and AltGr types', async (t) => {
+  const visited = await visitReady(t, { hash: CAMERA });
+  // These are the Swedish layout's keys. Its plus is where the US layout has minus.
+  for (const [key, code, direction] of [['+', 'Minus', -1], ['-', 'Slash', 1]]) {
+    const before = await cameraDistance(visited);
+    await chord(visited, { key, code });
+    assert.equal(Math.sign((await cameraDistance(visited)) - before), direction, key);
+  }
+  const withAltGr = (key, code) => chord(visited,
+    { key: 'Control', code: 'ControlLeft', ctrlKey: true }, { key: 'AltGraph', code: 'AltRight', modifierAltGraph: true }, { key, code, modifierAltGraph: true });
+  const { speed } = await visited.state();
+  await withAltGr(']', 'Digit9');
+  await visited.until('a higher speed', (state) => state.speed > speed);
+  await visited.key('5');
+  await visited.page.keyboard.type('squeue');
+  await withAltGr('|', 'IntlBackslash');
+  await untilLine(visited, 'squeue|');
   assertNoErrors(visited);
 });

@@ -23,7 +23,11 @@ export function showControls(json) {
 export function watchControls() {
   controls.addEventListener('click', ({ target }) => request('click', target, 'button'));
   controls.addEventListener('input', ({ target }) => {
-    if (target instanceof HTMLInputElement) request(target.type === 'range' ? 'number' : 'text', target, 'input', target.value);
+    if (!(target instanceof HTMLInputElement)) return;
+    if (target.type === 'range') return request('number', target, 'input', target.value);
+    const caret = target.selectionEnd ?? target.value.length;
+    request('text', target, 'input', target.value.slice(0, caret));
+    request('text_after_caret', target, 'input', target.value.slice(caret));
   });
   for (const kind of /** @type {const} */ (['keydown', 'keyup'])) controls.addEventListener(kind, forwardKey);
   // The app hears these on the document, and applies them to its own fields.
@@ -59,7 +63,7 @@ function forwardKey(event) {
 }
 
 /**
- * @param {'click' | 'number' | 'text'} action
+ * @param {'click' | 'number' | 'text' | 'text_after_caret'} action
  * @param {EventTarget | null} target
  * @param {string} tag the kind of element that takes this action
  */

@@ -4,6 +4,7 @@
 import { isDrawing, isOnScene, listScrolls } from './claims.mjs';
 import { make } from './make.mjs';
 import { options } from './options.mjs';
+import { IS_APPLE } from './platform.mjs';
 
 /** A finger has a direction after so many pixels, which is before browsers begin to scroll. */
 const SLOP = 7;
@@ -41,7 +42,7 @@ export function shareGestures(canvas) {
 
 /** @param {HTMLCanvasElement} canvas */
 function shareWheel(canvas) {
-  const modifier = /Mac|iP/.test(navigator.platform) ? '\u2318' : 'Ctrl';
+  const modifier = IS_APPLE ? '\u2318' : 'Ctrl';
   let passedAt = -Infinity;
   addEventListener('wheel', (event) => {
     // A pinch on a touchpad comes as Ctrl + wheel.

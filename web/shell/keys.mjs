@@ -4,6 +4,7 @@ import { listScrolls } from './claims.mjs';
 import { focusFirstControl } from './focus.mjs';
 import { leave } from './guest.mjs';
 import { options } from './options.mjs';
+import { IS_APPLE } from './platform.mjs';
 import { topDialog } from './regions.mjs';
 import { isInSight } from './sight.mjs';
 import { scrollText } from './text/main.mjs';
@@ -12,6 +13,7 @@ import { scrollText } from './text/main.mjs';
 const EDITING = new Set(['a', 'c', 'v', 'x', 'z']);
 /** After this many updates of the mirror, the app has acted on a key. */
 const UPDATES_PER_KEY = 3;
+const INPUT_METHOD_KEY_CODE = 229;
 
 let updatesDue = 0;
 
@@ -25,10 +27,27 @@ export function countUpdate() {
  */
 export function isBrowserKey(event) {
   if (/^F\d{1,2}$/.test(event.key)) return true;
-  // Some layouts write letters with AltGr, which also counts as Ctrl + Alt.
-  if (event.getModifierState('AltGraph')) return false;
+  if (typesWithAlt(event)) return false;
   if (event.ctrlKey || event.metaKey) return !isModifier(event.key) && !EDITING.has(event.key.toLowerCase());
   return event.altKey && !isModifier(event.key);
+}
+
+/** Many layouts type brackets and other characters with AltGr, or with Option on a Mac. @param {KeyboardEvent} event */
+function typesWithAlt(event) {
+  return IS_APPLE ? event.altKey && !event.ctrlKey && !event.metaKey && event.key.length === 1 : event.getModifierState('AltGraph');
+}
+
+/**
+ * Keeps typing from being mistaken for shortcuts. This must be the first key listener.
+ * @param {HTMLCanvasElement} canvas
+ */
+export function protectTyping(canvas) {
+  addEventListener('keydown', (event) => {
+    // Safari ends a composition before it reports the Enter or Escape that ended it, so only the key code tells.
+    if (event.isComposing || event.keyCode === INPUT_METHOD_KEY_CODE) return event.stopImmediatePropagation();
+    // Windows reports a press of Ctrl before AltGr, and the app types nothing while Ctrl is down.
+    if (event.bubbles && typesWithAlt(event)) canvas.dispatchEvent(new KeyboardEvent('keyup', { key: 'Control', code: 'ControlLeft' }));
+  }, true);
 }
 
 /**

@@ -70,24 +70,27 @@ function update(element, item, origin) {
   } else if (before.name !== item.name) {
     element.textContent = item.name;
   }
+  // Until a field has been edited, its value follows the attribute, so this is read first.
+  const typed = element instanceof HTMLInputElement ? element.value : '';
   for (const name of Object.keys(before.attributes)) if (!(name in attributes)) element.removeAttribute(name);
   for (const [name, value] of Object.entries(attributes)) if (before.attributes[name] !== value) element.setAttribute(name, value);
   const [left, top, width, height] = item.box;
   const place = `left:${left - origin[0]}px;top:${top - origin[1]}px;width:${width}px;height:${height}px`;
   if (place !== before.place) element.style.cssText = place;
-  if (element instanceof HTMLInputElement) updateField(element, attributes, before.attributes);
+  if (element instanceof HTMLInputElement) updateField(element, typed, attributes, before.attributes);
   written.set(element, { attributes, place, name: item.name });
 }
 
 /**
  * @param {HTMLInputElement} field
+ * @param {string} typed its value before this update
  * @param {Record<string, string>} now
  * @param {Record<string, string>} before
  */
-function updateField(field, now, before) {
+function updateField(field, typed, now, before) {
   const value = now.value ?? '';
   // The app repeats what a soft keyboard wrote here; setting it again would end the word that is being composed.
-  if (field.value === value && before.value !== value) return;
+  if (typed === value && before.value !== value) return;
   if (field.value !== value) field.value = value;
   const ends = ['data-anchor', 'data-caret'];
   if (!(ends[0] in now) || ['value', ...ends].every((name) => now[name] === before[name])) return;

@@ -201,7 +201,7 @@ function breakLine() {
 
 /** @param {KeyboardEvent} event */
 function onKey(event) {
-  if (event.isComposing || event.keyCode === 229 || event.key === 'Shift') return;
+  if (event.key === 'Shift') return;
   const mayLeave = isLeaving;
   isLeaving = event.key === 'Escape';
   const isPlain = !(event.ctrlKey || event.metaKey || event.altKey);

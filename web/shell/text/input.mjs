@@ -97,7 +97,7 @@ function send({ dataset: { sets, intents } }, value) {
 function onDialogKey(event) {
   const dialog = topDialog();
   const close = dialog?.querySelector('.dropdown [data-closes]') ?? dialog?.querySelector('[data-closes]');
-  if (!dialog || !(close instanceof HTMLElement) || event.isComposing || document.querySelector('dialog[open], #stage[inert]')) return;
+  if (!dialog || !(close instanceof HTMLElement) || document.querySelector('dialog[open], #stage[inert]')) return;
   const items = [...dialog.querySelectorAll('.popup :is(button, input)')];
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const submit = (closest(event, '[data-form]') ?? dialog).querySelector('[type="submit"]');
