@@ -24,7 +24,8 @@ interface Window {
     /** Internal: a file of web/shell/stored.mjs. */
     switchyard_open_stored(name: string, size: number, id: number): void;
     /** Internal: between src/access and web/shell/controls.mjs. */
-    switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'reveal', id: string, value: string): void;
+    switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'text_after_caret' | 'reveal', id: string, value: string): void;
+    switchyard_pinch(scale: number): void;
     switchyard_html(kind: 'intents' | 'value' | 'height', name: string, value: string): boolean;
   };
   /** Defined by encoders.js, which loads with the first clip. */

@@ -1,6 +1,8 @@
 //! Camera controls. Dragging and arrow keys rotate, and right-drag or Shift-drag pans. The wheel, pinching,
 //! `+` and `-` zoom. Home shows everything, and F frames the selection.
 
+use std::cell::Cell;
+
 use bevy::ecs::system::SystemParam;
 use bevy::input::keyboard::{Key, KeyboardInput};
 use bevy::input::mouse::{MouseScrollUnit, MouseWheel};
@@ -15,6 +17,7 @@ use switchyard_view::layout::pick::pick;
 
 use super::{FreeRect, InputCapture, LookAt, Orbit, Sight};
 use crate::app::AppSystems;
+use crate::idle::request_frames;
 use crate::input::COMMAND_KEYS;
 use crate::intents::IntentMessage;
 use crate::panels::Page;
@@ -30,6 +33,19 @@ const ZOOM_PER_PX: f32 = 0.0012;
 const ZOOM_PER_S: f32 = 1.4;
 /// Pixels per line of wheel movement.
 const PX_PER_LINE: f32 = 100.0;
+
+thread_local! {
+    /// The factor by which the fingers on a trackpad have moved apart since the last frame.
+    static PINCH: Cell<Option<f32>> = const { Cell::new(None) };
+}
+
+/// Reports a trackpad pinch, for `web/shell/pointer.mjs`.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
+#[allow(unreachable_pub, reason = "exported to JavaScript")]
+pub fn switchyard_pinch(scale: f32) {
+    request_frames();
+    PINCH.set(Some(PINCH.get().unwrap_or(1.0) * scale));
+}
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, (mouse, touch, keys).in_set(AppSystems::Input));
@@ -113,6 +129,9 @@ fn mouse(
         .sum();
     if rolled.abs() > 0.0 && !captured.pointer {
         screen.zoom(&mut orbit, (-rolled.clamp(-400.0, 400.0) * ZOOM_PER_PX).exp(), window.cursor_position());
+    }
+    if let Some(scale) = PINCH.take().filter(|&scale| scale > 0.0 && !captured.pointer) {
+        screen.zoom(&mut orbit, scale.recip(), window.cursor_position());
     }
 }
 
