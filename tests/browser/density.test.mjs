@@ -162,3 +162,11 @@ test('the window moves to a display of another density, and back', async (t) => 
   }
   await assertSameTargets(t, visited, 'click');
 });
+
+test('on a 5K display, the panels get every pixel and only the scene is limited', async (t) => {
+  const visited = await visitReady(t, { settings: { viewport: { width: 2560, height: 400 }, deviceScaleFactor: 2 } });
+  const widths = await visited.page.evaluate(() => new Promise((resolve) => {
+    window.switchyardShell.webgl.afterNextScene((gl) => resolve([gl.drawingBufferWidth, gl.getRenderbufferParameter(gl.RENDERBUFFER, gl.RENDERBUFFER_WIDTH)]));
+  }));
+  assert.deepEqual(widths, [5120, 3840]);
+});

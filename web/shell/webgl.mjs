@@ -5,8 +5,8 @@ import { options } from './options.mjs';
 import { SceneBuffer } from './scene-buffer.mjs';
 import { isInSight } from './sight.mjs';
 
-/** The longest edge that the app draws, as in `crates/scene/src/render/webgl/gl.rs`. */
-const MOST_PIXELS = 3840;
+/** The longest edge of the canvas, as in `crates/scene/src/render/webgl/gl.rs`. */
+const MAX_CANVAS_EDGE = 6144;
 /** The page asks for a lost context once a second while it is in view. After this many times, it offers to reload. */
 const RESTORE_ATTEMPTS = 10;
 
@@ -28,7 +28,7 @@ export function openWebGl2(canvas) {
   if (context === undefined) {
     const [width, height] = [canvas.clientWidth, canvas.clientHeight].map((length) => Math.max(1, Math.round(length * devicePixelRatio)));
     const longest = Math.max(width, height);
-    [canvas.width, canvas.height] = [width, height].map((pixels) => Math.max(1, Math.floor((pixels * Math.min(longest, MOST_PIXELS)) / longest)));
+    [canvas.width, canvas.height] = [width, height].map((pixels) => Math.max(1, Math.floor((pixels * Math.min(longest, MAX_CANVAS_EDGE)) / longest)));
     context = canvas.getContext('webgl2', { antialias: true, powerPreference: options.hero ? 'low-power' : 'default' });
     recoverFromLoss(canvas);
   }

@@ -108,7 +108,8 @@ impl HeroApp {
         });
         let world = self.app.world_mut();
         let sight = *world.resource::<Sight>();
-        let size = gl.fit((sight.canvas * self.density.min(quality.density())).round().as_uvec2());
+        let size =
+            gl.fit(Gl::scene_size((sight.canvas * self.density.min(quality.density())).round().as_uvec2()));
         painter.paint(gl, &mut world.resource_mut::<Picture>(), &sight, size, quality);
     }
 

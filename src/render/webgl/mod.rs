@@ -119,7 +119,7 @@ fn paint(
         // Only the scene loses pixels, so that text stays sharp and the canvas keeps its size.
         let density = window.resolution.base_scale_factor() * size.x as f32 / wanted.x.max(1) as f32;
         let share = if studio.is_some() { 1.0 } else { (quality.density() / density).min(1.0) };
-        let scene_size = (size.as_vec2() * share).ceil().as_uvec2();
+        let scene_size = Gl::scene_size((size.as_vec2() * share).ceil().as_uvec2());
         surface::begin_scene(scene_size.x, scene_size.y);
         if let Split { second: Some(second), panes: Some([main, other]), .. } = &mut *split {
             let other_sight = *second.sight();

@@ -6,13 +6,21 @@ use web_sys::{HtmlCanvasElement, WebGl2RenderingContext as Context, WebGlBuffer,
 
 use crate::render::record::Field;
 
-/// Maximum render width or height in pixels, since a laptop GPU can't fill the largest screens.
-const MOST_PIXELS: u32 = 3_840;
+/// The longest edge of the 3D picture in pixels, since a laptop GPU can't fill the largest screens.
+const MAX_SCENE_EDGE: u32 = 3_840;
+/// The longest edge of the canvas, which keeps text sharp on a 6K display.
+const MAX_CANVAS_EDGE: u32 = 6_144;
+
+fn shrunk_to(size: UVec2, max_edge: u32) -> UVec2 {
+    let longest = size.max_element().max(1);
+    (size * longest.min(max_edge) / longest).max(UVec2::ONE)
+}
 
 /// The canvas and its rendering context.
 pub struct Gl {
     pub context: Context,
     canvas: HtmlCanvasElement,
+    max_edge: u32,
 }
 
 impl Field {
@@ -30,7 +38,15 @@ impl Field {
 impl Gl {
     /// The context may belong to an `OffscreenCanvas`, which has the same `width` and `height`.
     pub fn new(context: Context) -> Self {
-        Self { canvas: context.canvas().unwrap_or_default().unchecked_into(), context }
+        let supported =
+            context.get_parameter(Context::MAX_RENDERBUFFER_SIZE).ok().and_then(|edge| edge.as_f64());
+        let max_edge = supported.map_or(MAX_SCENE_EDGE, |edge| MAX_CANVAS_EDGE.min(edge as u32));
+        Self { canvas: context.canvas().unwrap_or_default().unchecked_into(), context, max_edge }
+    }
+
+    /// The size at which to draw a 3D picture that would ideally have this size.
+    pub fn scene_size(wanted: UVec2) -> UVec2 {
+        shrunk_to(wanted, MAX_SCENE_EDGE)
     }
 
     /// The canvas's size in pixels.
@@ -40,8 +56,7 @@ impl Gl {
 
     /// Resizes the canvas to the window, within reason, and returns its size.
     pub fn fit(&self, window: UVec2) -> UVec2 {
-        let longest = window.max_element().max(1);
-        let size = (window * longest.min(MOST_PIXELS) / longest).max(UVec2::ONE);
+        let size = shrunk_to(window, self.max_edge);
         if self.size() != size {
             self.canvas.set_width(size.x);
             self.canvas.set_height(size.y);
