@@ -28,8 +28,10 @@ test('the check expects the digest of the command line', async () => {
   assert.equal((await onTheCommandLine(BUILT_IN, actions, 1800)).digest, DIGEST);
 });
 
-test('the check fails the one scene that a device doesn’t draw, and sends nothing', async (t) => {
+test('the check fails the one scene that a device doesn’t draw, reports the slow ones, and sends nothing', async (t) => {
   const report = await check(t, () => {
+    // The check's own clock runs fast, so even 60 frames per second count as slow.
+    if (window === top) performance.now = () => 4 * Date.now();
     let reads = 0;
     WebGL2RenderingContext.prototype.readPixels = new Proxy(WebGL2RenderingContext.prototype.readPixels, {
       apply(read, gl, args) {
@@ -39,8 +41,8 @@ test('the check fails the one scene that a device doesn’t draw, and sends noth
       },
     });
   });
-  assert.deepEqual(report.match(/^(PASS|FAIL|SKIP)/gm)?.join(' '), 'PASS PASS FAIL PASS PASS PASS PASS PASS PASS', report);
-  assert.match(report, /Graphics: .*SwiftShader.*version \d.*16,384 GPUs: \d+ fps/s);
+  assert.deepEqual(report.match(/^(PASS|SLOW|FAIL|SKIP)/gm)?.join(' '), 'PASS PASS FAIL SLOW SLOW SLOW SLOW SLOW PASS', report);
+  assert.match(report, /Graphics: .*SwiftShader.*version \d.*16,384 GPUs: (under )?\d+ fps/s);
 });
 
 test('without WebGL2 the check still gives a report', async (t) => {

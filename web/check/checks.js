@@ -3,7 +3,7 @@
 import { canReadPixels } from '../figure/pixels.js';
 
 /** @import { SwitchYardElement as Yard } from '../embed.js' */
-/** @typedef {['PASS' | 'FAIL' | 'SKIP', string]} Result */
+/** @typedef {['PASS' | 'SLOW' | 'FAIL' | 'SKIP', string]} Result */
 /** @typedef {[string, (yard: Yard) => Promise<Result>]} Check */
 
 const RUN = 'v=1&i=620:crash_node:n3,700:crash_replica:A&t=1800&paused=1';
@@ -11,6 +11,8 @@ const RUN = 'v=1&i=620:crash_node:n3,700:crash_replica:A&t=1800&paused=1';
 export const DIGEST = '3e71c257594285d2';
 const SCENES = { cluster: 'A small cluster', llama3: "Llama 3's 16,384 GPUs", inference: 'Inference beside training', quotas: 'Kubernetes quotas', nvl72: 'NVL72 racks', compare: 'Side by side' };
 const MEASURE_MS = 3000;
+/** Motion looks choppy below this many frames per second. */
+const SMOOTH_FPS = 20;
 /** Every scene has more pixels than this share in each kind of color. */
 const LEAST_SHARE = 0.001;
 
@@ -49,7 +51,7 @@ async function startup(yard) {
   const began = performance.now();
   await yard.command({ name: 'setCaptions', on: false });
   const [version] = appOf(yard).wasmBindings.switchyard_report().split('\n');
-  return judge(true, `${version} loaded in ${((performance.now() - began) / 1000).toFixed(1)} s; the empty page ran at ${idle}`);
+  return judge(true, `${version} loaded in ${((performance.now() - began) / 1000).toFixed(1)} s; the empty page ran at ${idle.text}`);
 }
 
 /** @param {Yard} yard */
@@ -67,7 +69,7 @@ async function scene(yard, name) {
   await yard.play();
   const rate = await frameRate(() => nextScene(yard, () => {}), MEASURE_MS);
   const [verdict, picture] = await nextScene(yard, inspect);
-  return [verdict, `${rate}; ${picture}`];
+  return [verdict === 'PASS' && rate.fps < SMOOTH_FPS ? 'SLOW' : verdict, `${rate.text}; ${picture}`];
 }
 
 /** @param {Yard} yard @returns {Promise<Result>} */
@@ -92,7 +94,8 @@ async function frameRate(nextFrame, milliseconds) {
     const now = performance.now();
     [last, frames, longest] = [now, frames + 1, Math.max(longest, now - last)];
   }
-  return `${Math.round((1000 * frames) / (last - began))} fps (longest frame ${Math.round(longest)} ms)`;
+  const fps = Math.round((1000 * frames) / (last - began));
+  return { fps, text: `${fps || 'under 1'} fps (longest frame ${Math.round(longest)} ms)` };
 }
 
 /** @param {WebGL2RenderingContext} gl @param {number} quality @returns {Result} */

@@ -16,13 +16,19 @@ function outcomeOf(check) {
   return Promise.race([check, timeout]).catch((error) => ['FAIL', error.message]).finally(() => clearInterval(timer));
 }
 
+/** @param {Record<import('./checks.js').Result[0], number>} counts */
+function summary({ PASS, SLOW, FAIL, SKIP }) {
+  if (FAIL + SKIP > 0) return `Finished: ${PASS} passed, ${SLOW} slow, ${FAIL} failed, ${SKIP} skipped.`;
+  return SLOW > 0 ? 'Finished: drawing is correct, but slow. Check that hardware acceleration is on in your browser’s settings.' : 'All checks passed.';
+}
+
 start.onclick = async () => {
   start.toggleAttribute('disabled', true);
   report.hidden = copy.hidden = false;
   report.textContent = `Switchyard device check\n${describeDevice().join('\n')}\n\n`;
   const yard = Object.assign(document.createElement('switch-yard'), { theme: 'dark', controls: 'none', height: 'min(480px, 60svh)', state: 'v=1&paused=1', inert: true });
   stage.append(yard);
-  const counts = { PASS: 0, FAIL: 0, SKIP: 0 };
+  const counts = { PASS: 0, SLOW: 0, FAIL: 0, SKIP: 0 };
   for (const [index, [name, check]] of CHECKS.entries()) {
     status.textContent = `Check ${index + 1} of ${CHECKS.length}: ${name}. Keep this tab in front.`;
     const [verdict, detail] = index > 0 && yard.status !== 'ready' ? /** @type {const} */ (['SKIP', 'The app isn’t running.']) : await outcomeOf(check(yard));
@@ -33,7 +39,7 @@ start.onclick = async () => {
   const failure = yard.shadowRoot?.querySelector('iframe')?.contentDocument?.getElementById('report')?.textContent;
   if (failure) report.append(`\n${failure}\n`);
   yard.remove();
-  status.textContent = counts.PASS === CHECKS.length ? 'All checks passed.' : `Finished: ${counts.PASS} passed, ${counts.FAIL} failed, ${counts.SKIP} skipped.`;
+  status.textContent = summary(counts);
   start.removeAttribute('disabled');
 };
 
