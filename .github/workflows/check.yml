@@ -51,7 +51,8 @@ jobs:
     # As root on Debian, xtask installs Node.js, Python, the browsers, and Hugo. Ubuntu ships its browsers only as snaps.
     container:
       image: rust:1-bookworm
-      options: --shm-size 2g
+      # `hosts` creates namespaces and mounts, which Docker's defaults forbid.
+      options: --shm-size 2g ${{ contains(matrix.parts, 'hosts') && '--privileged' || '' }}
       volumes:
         - /usr/local/lib/android:/unused/android
         - /usr/share/dotnet:/unused/dotnet
