@@ -30,11 +30,20 @@ pub fn recording(name: &str) -> String {
     text.unwrap_or_else(|error| panic!("can't read the recording {name}: {error}"))
 }
 
+/// The paths in a folder, without hidden files such as the `.DS_Store` that Finder leaves behind.
+pub fn files_in(folder: impl AsRef<std::path::Path>) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).unwrap().map(Result::unwrap);
+    entries
+        .filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'))
+        .map(|entry| entry.path())
+        .collect()
+}
+
 /// The entries of a folder of recordings in alphabetical order, named as [`recording`] takes them.
 pub fn recordings_in(folder: &str) -> Vec<String> {
     let mut names = Vec::new();
-    for entry in fs::read_dir(recording_path(folder)).unwrap() {
-        let name = entry.unwrap().file_name().into_string().unwrap();
+    for path in files_in(recording_path(folder)) {
+        let name = path.file_name().unwrap().to_string_lossy();
         names.push(format!("{folder}/{}", name.trim_end_matches(".gz")));
     }
     names.sort();

@@ -14,7 +14,7 @@ export const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url));
  * @returns {Files}
  */
 export function readFolder(folder, prefix = '') {
-  return new Map(readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+  return new Map(readdirSync(folder, { withFileTypes: true }).filter(({ name }) => name !== '.DS_Store').flatMap((entry) => {
     const [path, name] = [join(folder, entry.name), prefix + entry.name];
     return entry.isDirectory() ? [...readFolder(path, `${name}/`)] : [[name, readFileSync(path)]];
   }));

@@ -155,8 +155,8 @@ fn a_link_can_pause_between_two_events_in_one_microsecond() {
 #[test]
 fn stored_links_open_with_their_digests() {
     let mut count = 0;
-    for file in std::fs::read_dir(format!("{ROOT}/tests/compatibility/links")).unwrap() {
-        let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
+    for file in switchyard_test_data::files_in(format!("{ROOT}/tests/compatibility/links")) {
+        let text = std::fs::read_to_string(file).unwrap();
         for (digest, link) in
             text.lines().filter(|line| !line.starts_with("//")).filter_map(|line| line.split_once(' '))
         {

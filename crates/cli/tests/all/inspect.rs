@@ -116,8 +116,7 @@ fn pods_nodes_and_gpu_traces() {
 #[ignore = "needs golden/*, sacct_small/*, workloads_batsim/*"]
 fn every_file_of_the_collection_gets_an_answer() {
     for part in ["", "golden", "sacct_small", "workloads_batsim"] {
-        for entry in std::fs::read_dir(trace_path(part)).unwrap() {
-            let path = entry.unwrap().path();
+        for path in switchyard_test_data::files_in(trace_path(part)) {
             if path.is_dir() {
                 continue;
             }

@@ -28,7 +28,7 @@ fn recorded_measurements_are_reproduced() {
     let list = LabList::read(&bytes("index")).unwrap().0;
     assert_eq!(
         list.iter().map(|entry| usize::from(entry.edition.unwrap_or(1))).sum::<usize>() + 2,
-        std::fs::read_dir(FOLDER).unwrap().count(),
+        switchyard_test_data::files_in(FOLDER).len(),
         "only the index and the glossary are unlisted"
     );
     for measured in list.iter().filter_map(|entry| Lab::read(&bytes(&entry.name)).unwrap().measured) {

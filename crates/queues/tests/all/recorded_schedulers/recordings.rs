@@ -57,7 +57,8 @@ impl Recordings {
         let name = |entry: fs::DirEntry| {
             format!("{folder}/{}", entry.file_name().to_string_lossy().trim_end_matches(".gz"))
         };
-        let mut names: Vec<String> = entries.map(|entry| name(entry.unwrap())).collect();
+        let mut names: Vec<String> =
+            entries.map(|entry| name(entry.unwrap())).filter(|name| !name.contains("/.")).collect();
         names.sort();
         names
     }
