@@ -37,3 +37,17 @@ pub(crate) fn entries_of(path: &Path) -> Result<Vec<PathBuf>, Failure> {
     entries.sort();
     Ok(entries)
 }
+
+/// Expands `*` and `?` in file names, which shells on Windows leave to the program. As in a Unix shell, a pattern
+/// without a match stays as it is.
+pub(crate) fn expand_wildcards(paths: &[PathBuf]) -> Vec<PathBuf> {
+    let matches = |path: &Path| {
+        let pattern = wildmatch::WildMatch::new(path.file_name().filter(|_| !path.exists())?.to_str()?);
+        let entries = entries_of(&path.with_file_name(".")).ok()?;
+        let names = entries.iter().filter_map(|entry| entry.file_name()?.to_str());
+        let found: Vec<_> =
+            names.filter(|name| pattern.matches(name)).map(|name| path.with_file_name(name)).collect();
+        (!found.is_empty()).then_some(found)
+    };
+    paths.iter().flat_map(|path| matches(path).unwrap_or_else(|| vec![path.clone()])).collect()
+}

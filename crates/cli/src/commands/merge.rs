@@ -37,10 +37,11 @@ struct Merged {
 }
 
 pub(crate) fn run(args: &MergeArgs) -> Result<Exit, Failure> {
-    let shards: Vec<&Path> = args.shards.iter().map(PathBuf::as_path).collect();
+    let files = open::expand_wildcards(&args.shards);
+    let shards: Vec<&Path> = files.iter().map(PathBuf::as_path).collect();
     paths::check(&shards, &[("--output", args.output.as_deref())])?;
     let mut merged = Merged::default();
-    for path in &args.shards {
+    for path in &files {
         let bytes = open::bytes_of(path)?;
         let text = String::from_utf8(bytes)
             .map_err(|_| TableError::NoShard { path: path.clone(), problem: "it is not a text file" })?;

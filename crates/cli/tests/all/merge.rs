@@ -43,6 +43,7 @@ fn the_merged_table_matches_a_local_run() {
     let shards = ["1/3", "2/3", "3/3"].map(|which| shard(&format!("merge_a{}.csv", &which[..1]), which));
     let [first, second, third] = &shards;
     assert_eq!(switchyard(&["merge", third, first, second]).out, local());
+    assert_eq!(switchyard(&["merge", &first.replace("a1.csv", "a?.c*")]).out, local());
     let whole = scratch("merge_whole.csv");
     let said = switchyard(&["merge", first, second, third, "-o", whole.to_str().unwrap()]);
     assert_eq!((said.code, &*said.out), (0, ""));
