@@ -35,7 +35,7 @@ Options:
   --url URL  URL that the site will be published at, for link previews
   --crates   Break the size down by crate
 
-The first build takes several minutes. Set CARGO_TARGET_DIR to choose where build artifacts are kept.";
+On two cores, the first build takes 10 to 19 minutes. Set CARGO_TARGET_DIR to choose where build artifacts are kept.";
 
 /// The default port for serving the site.
 const PORT: u16 = 8080;

@@ -108,7 +108,7 @@ pub(crate) fn ensure() -> Outcome<PathBuf> {
     let missing = || required.iter().copied().filter(|one| one.find().is_none()).collect::<Vec<_>>();
     let packages = packages(&missing(), is_ubuntu);
     if !packages.is_empty() && apt::may_be_used() {
-        step("Installing browsers", "about three minutes", || apt::install(&packages))?;
+        step("Installing browsers", || apt::install(&packages))?;
     }
     let missing = missing();
     CHROMIUM.find().filter(|_| missing.is_empty()).ok_or_else(|| explain(&missing, is_ubuntu))
@@ -120,7 +120,7 @@ pub(crate) fn install_headless_shell() {
         return;
     }
     let what = format!("Installing {}", HEADLESS_SHELL.name);
-    if let Err(problem) = step(&what, "under a minute", || apt::install(HEADLESS_SHELL.debian_packages)) {
+    if let Err(problem) = step(&what, || apt::install(HEADLESS_SHELL.debian_packages)) {
         println!("{problem} The tests will use the full browser.");
     }
 }

@@ -20,7 +20,7 @@ const HERO: (&str, &str) = ("switchyard_hero.wasm", "hero");
 pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
     compile_with_bindgen(&mut app_build(release), &|_| {})?;
     let app = bind_app(release)?;
-    step("Assembling the site", "a few seconds", || {
+    step("Assembling the site", || {
         page::assemble(&paths::root(), &app, &paths::site())?;
         bind_workers(release, &paths::site().join(page::WORKER))
     })?;
@@ -38,10 +38,8 @@ fn compile_with_bindgen(app: &mut Command, report: &dyn Fn(Event)) -> Outcome {
     tools::ensure_wasm_target()?;
     // Cargo locks each profile separately, so wasm-bindgen can use the cores that the app leaves idle.
     let bindgen_build = Background::start(low_priority("cargo").args(BINDGEN_BUILD).stderr(Stdio::null()))?;
-    step("Compiling the app", "several minutes the first time, then about one", || {
-        compile_reporting(app, report)
-    })?;
-    step("Finishing wasm-bindgen", "up to a minute the first time", || {
+    step("Compiling the app", || compile_reporting(app, report))?;
+    step("Finishing wasm-bindgen", || {
         report(Event::Progress(Progress::Preparing("Almost done: compiling wasm-bindgen".to_owned())));
         // The background build is silent, so a failed one is repeated to show its errors.
         bindgen_build.finish().or_else(|_| compile_reporting(&mut cargo(&BINDGEN_BUILD), report))
@@ -52,7 +50,7 @@ fn compile_with_bindgen(app: &mut Command, report: &dyn Fn(Event)) -> Outcome {
 pub(crate) fn bind_app(release: bool) -> Outcome<App> {
     let module = paths::target().join(tools::WASM).join(profile(release)).join("switchyard-app.wasm");
     let folder = paths::target().join("bindgen").join(profile(release));
-    step("Generating the app's bindings", "under half a minute", || {
+    step("Generating the app's bindings", || {
         run(command(bindgen()).arg(format!("--out-dir={}", folder.display())).arg(module))
     })?;
     Ok(App { folder })
@@ -108,7 +106,7 @@ pub(crate) fn app_build(release: bool) -> Command {
 
 /// Compiles `xtask/bindgen`.
 pub(crate) fn compile_bindgen() -> Outcome {
-    step("Compiling wasm-bindgen", "a minute or two the first time", || compile(&mut cargo(&BINDGEN_BUILD)))
+    step("Compiling wasm-bindgen", || compile(&mut cargo(&BINDGEN_BUILD)))
 }
 
 /// The program that [`compile_bindgen`] makes.

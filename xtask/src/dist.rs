@@ -14,7 +14,7 @@ pub(crate) fn dist(url: Option<&str>) -> Outcome {
     engine::build(true)?;
     package(url.map(|url| format!("--url={url}")).as_deref())?;
     size::size()?;
-    step("Packing the npm package", "a few seconds", || {
+    step("Packing the npm package", || {
         run(command("node").arg("xtask/publish/npm.mjs").arg(paths::site()).arg(paths::target().join("npm")))
     })?;
     println!("\nCopy {} to any static host. See docs/embed/hosting.md for details.", paths::site().display());
@@ -30,7 +30,7 @@ pub(crate) fn package(option: Option<&str>) -> Outcome {
 
 /// Replaces `folder` by the published form of the built site.
 pub(crate) fn package_into(folder: &Path, option: Option<&str>) -> Outcome {
-    step("Bundling and compressing", "about a minute if the module changed", || {
+    step("Bundling and compressing", || {
         page::replace_folder(folder, |next| {
             run(command("node").arg("xtask/publish/main.mjs").arg(paths::site()).arg(next).args(option))
         })

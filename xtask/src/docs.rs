@@ -26,7 +26,7 @@ pub(crate) fn build(folder: &Path) -> Outcome {
     let mdbook = mdbook::ensure()?;
     let failed =
         |error| Problem::new(format!("Failed to build the manual in {}: {error}.", folder.display()));
-    step("Building the manual", "a few seconds", || {
+    step("Building the manual", || {
         let source = paths::target().join("manual-source");
         gather(&paths::root(), &source).map_err(failed)?;
         run(command(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(folder))?;

@@ -15,7 +15,7 @@ const MODULES: [(&str, &str); 3] = [("figures", "figures"), ("core", "library"),
 pub(crate) fn build(release: bool) -> Outcome {
     tools::ensure_wasm_target()?;
     build::compile_bindgen()?;
-    step("Compiling the JavaScript engine", "a few minutes the first time", || {
+    step("Compiling the JavaScript engine", || {
         page::replace_folder(&built(release), |next| {
             page::copy_folder(&paths::root().join("web/engine"), next)?;
             MODULES.into_iter().try_for_each(|(name, features)| {

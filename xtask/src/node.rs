@@ -21,9 +21,7 @@ pub(crate) fn ensure_packages() -> Outcome {
     if std::fs::read(stamp()).is_ok_and(|installed| installed == wanted) {
         return Ok(());
     }
-    step("Installing npm packages", "about a minute", || {
-        run(command(NPM).args(["ci", "--no-audit", "--no-fund"]))
-    })?;
+    step("Installing npm packages", || run(command(NPM).args(["ci", "--no-audit", "--no-fund"])))?;
     std::fs::write(stamp(), wanted)
         .map_err(|error| Problem::new(format!("Failed to write to node_modules: {error}.")))
 }
@@ -38,7 +36,7 @@ pub(crate) fn ensure_node() -> Outcome {
     let is_ready =
         || node_major().is_some_and(|major| major >= OLDEST) && answer(NPM, &["--version"]).is_some();
     if !is_ready() && apt::may_be_used() {
-        step("Installing Node.js", "about a minute", || apt::install(&["nodejs", "npm"]))?;
+        step("Installing Node.js", || apt::install(&["nodejs", "npm"]))?;
     }
     if is_ready() {
         return Ok(());

@@ -9,7 +9,7 @@ use crate::run::{cargo, command, for_check, low_priority, output_to, run, step};
 
 pub(crate) fn check() -> Outcome {
     package_crates()?;
-    step("Installing the command-line tool", "several minutes the first time", || {
+    step("Installing the command-line tool", || {
         let program = paths::program(&root().join("bin"), "switchyard");
         run(install().arg("--no-default-features"))?;
         run_outside(&program)?;
@@ -48,7 +48,7 @@ pub(crate) fn check_built(program: &Path) -> Outcome {
 
 fn package_crates() -> Outcome {
     // Verifying would compile every crate again; `tidy` finds files that are included from outside a crate.
-    step("Packaging the crates", "under a minute", || {
+    step("Packaging the crates", || {
         run(cargo(&["package", "--workspace", "--locked", "--allow-dirty", "--no-verify", "--quiet"]).args([
             "--exclude",
             "real-hosts",

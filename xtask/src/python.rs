@@ -13,7 +13,7 @@ const REQUIREMENTS: &str = "crates/python/requirements-check.txt";
 
 pub(crate) fn lint() -> Outcome {
     ensure_tools()?;
-    step("Linting Python", "a few seconds", || {
+    step("Linting Python", || {
         run(tool("ruff").args(["check", "--no-cache"]))?;
         run(tool("ruff").args(["format", "--check", "--no-cache"]))?;
         run(tool("mypy").arg("--cache-dir").arg(paths::target().join("mypy")))
@@ -40,7 +40,7 @@ fn test_installed(install: impl FnOnce(&Path) -> Outcome) -> Outcome {
     ensure_tools()?;
     let outside = env::temp_dir().join(format!("switchyard-wheel-{}", std::process::id()));
     let result = install(&outside).and_then(|()| {
-        step("Python tests", "under a minute", || {
+        step("Python tests", || {
             let installed = |module| {
                 let mut python = tool(module);
                 python.current_dir(&outside).env("PYTHONPATH", &outside);
@@ -58,7 +58,7 @@ fn test_installed(install: impl FnOnce(&Path) -> Outcome) -> Outcome {
 }
 
 fn install_wheel(folder: &Path) -> Outcome {
-    step("Building and installing the wheel", "a few minutes the first time", || {
+    step("Building and installing the wheel", || {
         let search = env::var_os("PATH").unwrap_or_default();
         let search = env::join_paths([programs()].into_iter().chain(env::split_paths(&search)));
         let mut pip = tool("pip");
@@ -79,7 +79,7 @@ pub(crate) fn ensure_tools() -> Outcome {
         return Ok(());
     }
     ensure_python()?;
-    step("Installing the Python tools", "about a minute", || {
+    step("Installing the Python tools", || {
         run(command(PYTHON).args(["-m", "venv", "--clear"]).arg(environment()))?;
         run(tool("pip").args(["install", "--quiet", "--requirement", REQUIREMENTS]))
     })?;
@@ -91,7 +91,7 @@ pub(crate) fn ensure_python() -> Outcome {
     let is_ready =
         || answer(PYTHON, &["-c", "import ensurepip, sys; assert sys.version_info >= (3, 10)"]).is_some();
     if !is_ready() && apt::may_be_used() {
-        step("Installing Python", "about a minute", || apt::install(&["python3", "python3-venv"]))?;
+        step("Installing Python", || apt::install(&["python3", "python3-venv"]))?;
     }
     if is_ready() {
         return Ok(());

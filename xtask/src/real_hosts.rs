@@ -7,7 +7,7 @@ use crate::skipped::Skipped;
 
 /// The check has built the harness. Where it can't create its hosts, it says so and is listed as skipped.
 pub(crate) fn check(skipped: &mut Vec<Skipped>) -> Outcome {
-    step("Faults on five real hosts", "about a minute", || {
+    step("Faults on five real hosts", || {
         let mut harness = command(paths::program(&paths::target().join("debug"), "real-hosts"));
         let mut reason = None;
         let outcome = run_reading(harness.arg("faults"), |line| {

@@ -1,4 +1,4 @@
-//! Runs external programs, first printing the command and its expected duration.
+//! Runs external programs, and prints each command and how long each step took.
 
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, ErrorKind};
@@ -14,8 +14,8 @@ use crate::problem::{Outcome, Problem};
 static STEPS: Mutex<Vec<(String, u64)>> = Mutex::new(Vec::new());
 
 /// Announces a piece of work, does it, and says how long it took.
-pub(crate) fn step<T>(what: &str, how_long: &str, work: impl FnOnce() -> Outcome<T>) -> Outcome<T> {
-    println!("\n== {what} ({how_long})");
+pub(crate) fn step<T>(what: &str, work: impl FnOnce() -> Outcome<T>) -> Outcome<T> {
+    println!("\n== {what}");
     let start = Instant::now();
     let result = work();
     let seconds = start.elapsed().as_secs();
@@ -171,7 +171,7 @@ mod tests {
 
     #[test]
     fn a_failed_step_is_in_the_table() {
-        assert!(step::<()>("Format", "seconds", || Err(Problem::new("no"))).is_err());
+        assert!(step::<()>("Format", || Err(Problem::new("no"))).is_err());
         let table = step_table(Instant::now());
         let names: Vec<_> = table.lines().filter_map(|row| row.split('|').nth(1)).collect();
         assert_eq!(names, [" step   ", " ------ ", " Format ", " Total  "]);

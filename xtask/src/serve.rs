@@ -78,7 +78,7 @@ fn build_page(release: bool, status: &Status) -> Outcome {
 }
 
 fn build_worker(release: bool) -> Outcome {
-    step("Compiling the engine module and the hero", "about a minute the first time", || {
+    step("Compiling the engine module and the hero", || {
         build::worker_modules(release, &paths::site().join(page::WORKER))
     })
 }

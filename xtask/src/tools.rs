@@ -19,7 +19,5 @@ pub(crate) fn ensure_wasm_target() -> Outcome {
             "The {WASM} target isn't installed. Add it to your Rust toolchain, or install Rust with rustup."
         )));
     }
-    step(&format!("Adding the {WASM} target"), "under a minute", || {
-        run(command("rustup").args(["target", "add", WASM]))
-    })
+    step(&format!("Adding the {WASM} target"), || run(command("rustup").args(["target", "add", WASM])))
 }

@@ -31,7 +31,7 @@ pub(crate) fn check(release: bool) -> Outcome {
         println!("\n== Skipping the comparison with Trunk, because Trunk isn't installed.");
         return Ok(());
     }
-    step("Comparing with Trunk", "a few seconds", || {
+    step("Comparing with Trunk", || {
         let folder = paths::target().join("trunk");
         let problem =
             |error| Problem::new(format!("The comparison in {} failed: {error}.", folder.display()));

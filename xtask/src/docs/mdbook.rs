@@ -16,7 +16,7 @@ pub(crate) fn ensure() -> Outcome<PathBuf> {
     if let Some(found) = [&installed, Path::new("mdbook")].into_iter().find(|program| is_pinned(program)) {
         return Ok(found.to_owned());
     }
-    step("Installing mdBook", "a few seconds with micromamba, otherwise about two minutes", || {
+    step("Installing mdBook", || {
         if answer("micromamba", &["--version"]).is_some()
             && download(&prefix).is_ok()
             && is_pinned(&installed)

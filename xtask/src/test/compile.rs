@@ -60,7 +60,7 @@ pub(super) fn compile(scope: Scope, compiled: &mut Vec<Executable>) -> Outcome {
 
 /// Builds the command and the harness for real hosts. After the Rust tests, there is nothing left to compile.
 pub(super) fn programs() -> Outcome {
-    step("Compiling the command", "several minutes without the Rust tests", || {
+    step("Compiling the command", || {
         run(with_test_libraries()?.args(["--bin=switchyard", "--bin=real-hosts"]))
     })
 }
@@ -72,7 +72,7 @@ pub(super) fn switchyard() -> PathBuf {
 
 /// Builds the Python package's native module for Linux, and returns its path.
 pub(super) fn python_module() -> Outcome<PathBuf> {
-    step("Compiling the Python module", "about a minute after the Rust tests", || {
+    step("Compiling the Python module", || {
         run(with_test_libraries()?.args(["--lib", EXTENSION]).env("PYO3_BUILD_EXTENSION_MODULE", "1"))
     })?;
     Ok(paths::target().join("debug/libswitchyard_native.so"))

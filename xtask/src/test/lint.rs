@@ -11,18 +11,16 @@ use crate::skipped::Skipped;
 use crate::{node, python, tidy, tools};
 
 pub(super) fn conventions(results: &mut Results) {
-    results.record(step("Formatting", "a few seconds", || run(&mut cargo(&["fmt", "--all", "--check"]))));
+    results.record(step("Formatting", || run(&mut cargo(&["fmt", "--all", "--check"]))));
     if prerequisites::git().is_ok() {
-        results.record(step("Repository conventions", "a few seconds", tidy::tidy));
+        results.record(step("Repository conventions", tidy::tidy));
     } else {
         results.skipped.push(Skipped::new("repository conventions", "needs git and a clone"));
     }
 }
 
 pub(super) fn scripts(results: &mut Results) {
-    results.record(step("Linting JavaScript", "a few seconds", || {
-        run(command(node::NPM).args(["run", "lint"]))
-    }));
+    results.record(step("Linting JavaScript", || run(command(node::NPM).args(["run", "lint"]))));
     results.record(python::lint());
 }
 
@@ -59,7 +57,5 @@ fn clippy(arguments: &[&str]) -> Command {
 }
 
 fn lint(what: &str, clippy: &mut Command) -> Outcome {
-    step(&format!("Linting {what}"), "several minutes the first time", || {
-        run(clippy.args(["--", "-D", "warnings"]))
-    })
+    step(&format!("Linting {what}"), || run(clippy.args(["--", "-D", "warnings"])))
 }

@@ -19,12 +19,10 @@ const SHORT_SCALE: &str = "0.1";
 pub(super) fn test(plan: &Plan, results: &mut Results) -> bool {
     let mut executables = Vec::new();
     let is_compiled =
-        results.record(step("Compiling the Rust tests", "ten minutes or more the first time", || {
-            compile(plan.scope, &mut executables)
-        }));
+        results.record(step("Compiling the Rust tests", || compile(plan.scope, &mut executables)));
     // The last ones to compile tend to run the longest.
     executables.reverse();
-    let outcome = step("Rust tests", "several minutes", || {
+    let outcome = step("Rust tests", || {
         results.merge(run_all(&executables, plan.scope, plan.release));
         require_tests(results.rust_tests)
     });
@@ -33,7 +31,7 @@ pub(super) fn test(plan: &Plan, results: &mut Results) -> bool {
 }
 
 pub(super) fn test_documentation(results: &mut Results) {
-    let outcome = step("Examples in doc comments", "a minute or two", || {
+    let outcome = step("Examples in doc comments", || {
         run_reading(&mut test_cargo(&["test", "--workspace", "--doc", "--no-fail-fast"])?, |line| {
             count(line, results);
         })

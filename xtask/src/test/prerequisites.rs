@@ -65,7 +65,7 @@ fn install_optional(programs: &[Optional]) -> Outcome {
     }
     let names = packages.join(", ");
     if apt::may_be_used() {
-        return step(&format!("Installing {names}"), "under a minute", || apt::install(&packages));
+        return step(&format!("Installing {names}"), || apt::install(&packages));
     }
     println!("Some tests will be skipped, because these aren't installed: {names}.");
     Ok(())

@@ -9,7 +9,7 @@ use crate::{browsers, build, dist, engine, node, paths, size, trunk};
 
 /// Compiles all five WebAssembly modules, and assembles the page. This needs only Rust.
 pub(super) fn compile(release: bool) -> Outcome {
-    step("Compiling the WebAssembly modules", "ten minutes or more the first time", || {
+    step("Compiling the WebAssembly modules", || {
         let engine = engine::start_build(release)?;
         // Without the progress lines of `build`, which would bury the output of the other steps.
         let app = || run(build::app_build(release).arg("--quiet"));
@@ -35,7 +35,7 @@ pub(super) fn package(release: bool, results: &mut Results) -> bool {
 }
 
 pub(super) fn test(release: bool, results: &mut Results) {
-    let outcome = step("Browser tests", "about ten minutes", || {
+    let outcome = step("Browser tests", || {
         let mut npm = command(node::NPM);
         npm.args(["run", "test:browser"])
             .env("CHROMIUM", browsers::chromium(release)?)
