@@ -1,7 +1,8 @@
 //! Assembles the site from `index.html` and the assets in its `<link data-trunk>` elements, which Trunk also reads.
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fs, io};
 
 use crate::problem::{Outcome, Problem};
 
@@ -32,7 +33,23 @@ pub(crate) fn replace_folder(site: &Path, make: impl FnOnce(&Path) -> Outcome) -
     remove(&next)?;
     make(&next)?;
     remove(site)?;
-    fs::rename(&next, site).map_err(|error| problem(site, &error))
+    retry_while_locked(|| fs::rename(&next, site)).map_err(|error| problem(site, &error))
+}
+
+/// On Windows, a virus scanner locks new files for a moment. This keeps trying for about ten seconds.
+fn retry_while_locked(mut attempt: impl FnMut() -> io::Result<()>) -> io::Result<()> {
+    const SHARING_VIOLATION: i32 = 32;
+    let is_locked = |error: &io::Error| {
+        error.kind() == io::ErrorKind::PermissionDenied
+            || (cfg!(windows) && error.raw_os_error() == Some(SHARING_VIOLATION))
+    };
+    for doublings in 0..10 {
+        match attempt() {
+            Err(error) if is_locked(&error) => std::thread::sleep(Duration::from_millis(10 << doublings)),
+            outcome => return outcome,
+        }
+    }
+    attempt()
 }
 
 /// Copies a link's assets and returns the HTML that replaces it in the built page.
@@ -135,8 +152,8 @@ pub(crate) fn copy_folder(from: &Path, to: &Path) -> Outcome {
 }
 
 fn remove(folder: &Path) -> Outcome {
-    match fs::remove_dir_all(folder) {
-        Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(problem(folder, &error)),
+    match retry_while_locked(|| fs::remove_dir_all(folder)) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(problem(folder, &error)),
         _ => Ok(()),
     }
 }
@@ -149,7 +166,7 @@ fn write(path: &Path, bytes: &[u8]) -> Outcome {
     fs::write(path, bytes).map_err(|error| problem(path, &error))
 }
 
-fn problem(path: &Path, error: &std::io::Error) -> Problem {
+fn problem(path: &Path, error: &io::Error) -> Problem {
     Problem::new(format!("{}: {error}.", path.display()))
 }
 
@@ -166,6 +183,16 @@ mod tests {
         let said =
             replace_links(page, |link| Ok(link.attribute("title")?.to_owned())).unwrap_err().to_string();
         assert!(said.contains("title") && said.contains("web/y"), "{said}");
+    }
+
+    #[test]
+    fn only_a_locked_folder_is_tried_again() {
+        let succeeds_after = |kind: io::ErrorKind| {
+            let mut outcomes = [Err(kind.into()), Err(kind.into()), Ok(())].into_iter();
+            retry_while_locked(|| outcomes.next().unwrap()).is_ok()
+        };
+        assert!(succeeds_after(io::ErrorKind::PermissionDenied));
+        assert!(!succeeds_after(io::ErrorKind::NotFound));
     }
 
     #[test]
