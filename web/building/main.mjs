@@ -1,4 +1,4 @@
-// Shows how far `cargo xtask serve` is with its first build, and opens the app when it is ready.
+// Shows how far `cargo xtask serve` is with its build, and opens the requested page when it is ready.
 
 /**
  * @typedef {object} Status
@@ -23,7 +23,7 @@ const bar = /** @type {HTMLProgressElement} */ (document.querySelector('progress
 /** @returns {Promise<Status>} */
 async function fetchStatus() {
   try {
-    const response = await fetch('/.build/status');
+    const response = await fetch(`/.build/status${location.pathname}`);
     // Another server, such as Trunk, has taken over the port.
     if (response.status === 404) return { state: 'ready' };
     return await response.json();

@@ -3,6 +3,11 @@
 /** @typedef {typeof import('./core.js')} Bindings */
 
 const GZIP_MARK = 0x1f;
+const POLL_MS = 1000;
+
+let reportBuilding = () => {};
+/** Resolves if a module has to wait for `cargo xtask serve` to build it. @type {Promise<void>} */
+export const whenBuilding = new Promise((resolve) => { reportBuilding = resolve; });
 
 export const IS_NODE = Boolean(globalThis.process?.versions?.node);
 
@@ -24,7 +29,9 @@ function loader(importBindings, url) {
   /** @type {Promise<Bindings> | undefined} */
   let loading;
   const load = async () => {
-    const [bindings, module] = await Promise.all([importBindings(), open(url)]);
+    // Browsers never retry a failed import, so the bindings wait until the module has started to arrive.
+    const response = url.protocol === 'file:' ? undefined : await fetchWhenBuilt(url);
+    const [bindings, module] = await Promise.all([importBindings(), open(url, response)]);
     await bindings.default({ module_or_path: module });
     return bindings;
   };
@@ -37,11 +44,19 @@ function loader(importBindings, url) {
   };
 }
 
-/** @param {URL} url */
-async function open(url) {
-  if (url.protocol === 'file:') return (await importFromNode('node:fs/promises')).readFile(url);
+/** @param {URL} url @returns {Promise<Response>} */
+async function fetchWhenBuilt(url) {
   const response = await fetch(url);
-  if (!response.ok) throw new Error(`Failed to load ${url}: HTTP ${response.status}.`);
+  if (response.ok) return response;
+  if (!response.headers.has('Switchyard-Building')) throw new Error(`Failed to load ${url}: HTTP ${response.status}.`);
+  reportBuilding();
+  await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  return fetchWhenBuilt(url);
+}
+
+/** @param {URL} url @param {Response} [response] none for a file on disk */
+async function open(url, response) {
+  if (!response) return (await importFromNode('node:fs/promises')).readFile(url);
   if (!url.pathname.endsWith('.gz')) return response;
   // The minimal folder has only the gzipped module. Some servers send it as an encoding, which the browser has already undone.
   const bytes = new Uint8Array(await response.arrayBuffer());

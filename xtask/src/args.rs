@@ -22,7 +22,7 @@ Tasks:
   check-package                 Package the crates, then install and run the command-line tool
   check-python                  Lint the Python package, then build, install and test its wheel
   check-trunk [--release]       Check that Trunk builds the same site
-  trunk-hook                    Add the engine module to Trunk's build (Trunk runs this)
+  trunk-hook                    Add the on-demand parts to Trunk's build (Trunk runs this)
   bench [SECTION]... [--print]  Run the benchmarks and update the performance page (see `bench --help`)
   measure                       Same as `bench wasm --print`
   size [--crates]               Report the download size of a first visit
@@ -67,7 +67,7 @@ pub(crate) enum Task {
         /// Use the release build.
         release: bool,
     },
-    /// Add the engine module to the site that Trunk is building.
+    /// Add the on-demand parts to the site that Trunk is building.
     TrunkHook,
     /// Build the manual.
     Docs,

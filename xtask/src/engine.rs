@@ -1,6 +1,6 @@
 //! `cargo xtask engine`: the JavaScript library, which is `web/engine/` plus three WebAssembly modules of `crates/js`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
 use crate::problem::{Outcome, Problem};
@@ -13,6 +13,11 @@ const MODULES: [(&str, &str); 3] = [("figures", "figures"), ("core", "library"),
 
 /// Builds the engine into `dist/engine/`.
 pub(crate) fn build(release: bool) -> Outcome {
+    build_into(release, &paths::site())
+}
+
+/// Builds the engine into `engine/` of this site.
+pub(crate) fn build_into(release: bool, site: &Path) -> Outcome {
     tools::ensure_wasm_target()?;
     build::compile_bindgen()?;
     step("Compiling the JavaScript engine", || {
@@ -29,7 +34,7 @@ pub(crate) fn build(release: bool) -> Outcome {
             })
         })
     })?;
-    copy_into_site(release)
+    copy_into_site(release, site)
 }
 
 /// Returns the path of the module.
@@ -57,8 +62,8 @@ pub(crate) fn start_build(release: bool) -> Outcome<Background> {
 }
 
 /// Adds the engine that was last built to the site. Building the app removes it.
-pub(crate) fn copy_into_site(release: bool) -> Outcome {
-    let folder = paths::site().join("engine");
+pub(crate) fn copy_into_site(release: bool, site: &Path) -> Outcome {
+    let folder = site.join("engine");
     page::replace_folder(&folder, |next| page::copy_folder(&built(release), next))?;
     println!("The JavaScript library is in {}.", folder.display());
     Ok(())

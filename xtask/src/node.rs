@@ -1,6 +1,6 @@
 //! Node.js and the packages of package.json: the JavaScript lints and the browser tests come from there.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, command, run, step};
@@ -24,6 +24,12 @@ pub(crate) fn ensure_packages() -> Outcome {
     step("Installing npm packages", || run(command(NPM).args(["ci", "--no-audit", "--no-fund"])))?;
     std::fs::write(stamp(), wanted)
         .map_err(|error| Problem::new(format!("Failed to write to node_modules: {error}.")))
+}
+
+/// Adds the video encoders and the zip reader, which come from npm, to a development build.
+pub(crate) fn bundle_libraries(site: &Path) -> Outcome {
+    ensure_packages()?;
+    run(command("node").arg("xtask/publish/libraries.mjs").arg(site))
 }
 
 /// A copy of the lock file as of the last installation.

@@ -20,3 +20,10 @@ impl fmt::Display for Problem {
         formatter.write_str(&self.0)
     }
 }
+
+/// Reports a failure that the task can go on without.
+pub(crate) fn warn(outcome: Outcome, consequence: &str) {
+    if let Err(problem) = outcome {
+        eprintln!("\nwarning: {problem} {consequence}");
+    }
+}

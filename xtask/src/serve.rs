@@ -9,9 +9,9 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
-use crate::problem::{Outcome, Problem};
-use crate::run::{command, run, step};
-use crate::{build, engine, node, page, paths};
+use crate::problem::{Outcome, Problem, warn};
+use crate::run::step;
+use crate::{build, docs, engine, node, page, paths};
 use status::{Stage, Status};
 
 /// The page's source files and folders.
@@ -63,7 +63,9 @@ fn build_site(release: bool, url: &str, status: &Status) {
     status.enter(Stage::Library);
     warn(engine::build(release), "Light figures and the JavaScript library won't work.");
     status.enter(Stage::Encoders);
-    warn(build_encoders(), "Exporting clips and opening zips won't work.");
+    warn(node::bundle_libraries(&paths::site()), "Exporting clips and opening zips won't work.");
+    status.enter(Stage::Manual);
+    warn(docs::docs(), "Links to the manual won't work.");
     status.finish(Ok(()));
     println!("\n== The build has finished. The app is at {url}");
 }
@@ -83,20 +85,8 @@ fn build_worker(release: bool) -> Outcome {
     })
 }
 
-/// The encoders and the zip reader come from npm, which nothing else here needs.
-fn build_encoders() -> Outcome {
-    node::ensure_packages()?;
-    run(command("node").arg("xtask/publish/libraries.mjs").arg(paths::site()))
-}
-
-fn warn(outcome: Outcome, consequence: &str) {
-    if let Err(problem) = outcome {
-        eprintln!("\nwarning: {problem} {consequence}");
-    }
-}
-
 /// The latest modification time of any source.
-fn newest(root: &Path) -> Option<SystemTime> {
+pub(crate) fn newest(root: &Path) -> Option<SystemTime> {
     fn walk(path: &Path) -> Option<SystemTime> {
         let written = path.metadata().and_then(|metadata| metadata.modified()).ok();
         let entries = std::fs::read_dir(path).into_iter().flatten().flatten();

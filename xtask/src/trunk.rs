@@ -4,21 +4,31 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-use crate::problem::{Outcome, Problem};
+use crate::problem::{Outcome, Problem, warn};
 use crate::run::{answer, command, run, step};
-use crate::{build, page, paths};
+use crate::{build, docs, engine, node, page, paths};
+
+/// The environment variable that limits the hook to what `cargo xtask build` makes.
+const PAGE_ONLY: &str = "SWITCHYARD_PAGE_ONLY";
 
 /// The files of a site by their relative paths.
 type Site = BTreeMap<PathBuf, Vec<u8>>;
 
-/// Adds the workers' modules to the site that Trunk is building.
+/// Adds everything that loads on demand to the site that Trunk is building.
 pub(crate) fn hook() -> Outcome {
     let site = env::var_os("TRUNK_STAGING_DIR").ok_or_else(|| {
         Problem::new("Only Trunk runs this task. Use `trunk build` or `cargo xtask build`.")
     })?;
     let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     build::compile_bindgen()?;
-    build::worker_modules(release, &Path::new(&site).join(page::WORKER))
+    let site = Path::new(&site);
+    build::worker_modules(release, &site.join(page::WORKER))?;
+    if env::var_os(PAGE_ONLY).is_none() {
+        engine::build_into(release, site)?;
+        warn(node::bundle_libraries(site), "Exporting clips and opening zips won't work.");
+        warn(docs::build(&site.join("manual")), "Links to the manual won't work.");
+    }
+    Ok(())
 }
 
 pub(crate) fn is_installed() -> bool {
@@ -44,7 +54,7 @@ pub(crate) fn check(release: bool) -> Outcome {
         // Trunk refuses the usual NO_COLOR=1.
         trunk.env("PATH", path.map_err(io::Error::other).map_err(problem)?).env_remove("NO_COLOR");
         trunk.args(["build", "--skip-version-check", "--offline=true"]).args(release.then_some("--release"));
-        run(trunk.arg("--dist").arg(&site))?;
+        run(trunk.env(PAGE_ONLY, "1").arg("--dist").arg(&site))?;
         match difference(&read(&paths::site()).map_err(problem)?, &read(&site).map_err(problem)?) {
             None => Ok(()),
             Some(file) => {

@@ -1,4 +1,4 @@
-//! Answers requests with the site's files, or with the waiting page until the app has been built.
+//! Answers requests with the site's files, or with the waiting page until they have been built.
 
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
@@ -16,9 +16,11 @@ const FOLDERS: [(&str, &str); 4] = [
     ("images/", "docs/images"),
     ("icons/", "assets/icons"),
 ];
+/// The header that tells the site's scripts to ask again.
+const BUILDING: &str = "Switchyard-Building";
 const WAITING_PAGE: &str = include_str!("../../../web/building/index.html");
 
-/// Each connection gets a thread, so that one that is slow or waits for the build doesn't hold up the others.
+/// Each connection gets a thread, so that a slow one doesn't hold up the others.
 pub(super) fn answer_all(server: &TcpListener, site: &Path, status: &Status) {
     std::thread::scope(|scope| {
         for stream in server.incoming().flatten() {
@@ -30,18 +32,17 @@ pub(super) fn answer_all(server: &TcpListener, site: &Path, status: &Status) {
 fn answer(url: &str, site: &Path, status: &Status) -> Response {
     let path = path_of(url);
     let mut response = match path.strip_prefix(PREFIX) {
-        Some("status") => Response::ok("application/json", status.to_json().to_string()),
+        Some(path) if let Some(page) = path.strip_prefix("status") => {
+            Response::ok("application/json", status.to_json(stage_of(path_of(page))).to_string())
+        }
         Some(path) => file_response(
             FOLDERS
                 .iter()
                 .find_map(|(prefix, folder)| file(&paths::root().join(folder), path.strip_prefix(prefix)?)),
         ),
-        None if status.is_ready() => file_response(status.when_built(stage_of(path), || file(site, path))),
-        None => {
-            let mut response = Response::ok("text/html; charset=utf-8", WAITING_PAGE);
-            response.headers.push(("Retry-After", "5"));
-            Response { status: "503 Service Unavailable", ..response }
-        }
+        None => status
+            .if_built(stage_of(path), || file_response(file(site, path)))
+            .unwrap_or_else(|| pending(path)),
     };
     response.headers.push(("Cache-Control", "no-cache"));
     // A sandboxed frame loads the site from another origin. Other origins have no need for the compiler's output.
@@ -49,6 +50,23 @@ fn answer(url: &str, site: &Path, status: &Status) -> Response {
         response.headers.push(("Access-Control-Allow-Origin", "*"));
     }
     response
+}
+
+/// The answer for a file that isn't built yet. Holding the request instead would make Safari give up after a minute.
+fn pending(path: &str) -> Response {
+    // The library's own scripts need no build, and they wait for its modules.
+    if path.starts_with("engine/")
+        && let Some(script) = file(&paths::root().join("web"), path)
+    {
+        return file_response(Some(script));
+    }
+    let mut response = Response::ok("text/html; charset=utf-8", WAITING_PAGE);
+    response.headers.extend([
+        ("Retry-After", "5"),
+        (BUILDING, "1"),
+        ("Access-Control-Expose-Headers", BUILDING),
+    ]);
+    Response { status: "503 Service Unavailable", ..response }
 }
 
 fn path_of(url: &str) -> &str {
@@ -61,6 +79,7 @@ fn stage_of(path: &str) -> Stage {
         Some(page::WORKER) => Stage::Worker,
         Some("engine") => Stage::Library,
         Some("encoders.js" | "unzip.js") => Stage::Encoders,
+        Some("manual") => Stage::Manual,
         _ => Stage::Assemble,
     }
 }
@@ -165,6 +184,18 @@ mod tests {
             ["shell/engine.mjs", "worker/full_bg.wasm", "engine/index.js", "encoders.js"].map(stage_of),
             [Stage::Assemble, Stage::Worker, Stage::Library, Stage::Encoders]
         );
+    }
+
+    #[test]
+    fn a_part_that_is_still_to_be_built_says_so() {
+        let address = start(paths::root(), Stage::Library);
+        for url in ["/engine/core_bg.wasm", "/encoders.js", "/manual/index.html"] {
+            let response = get(address, url);
+            assert!(response.starts_with("HTTP/1.0 503") && response.contains(BUILDING), "{url}");
+            assert!(get(address, &format!("/.build/status{url}")).contains(r#""state":"building""#), "{url}");
+        }
+        assert!(get(address, "/engine/load.js").starts_with("HTTP/1.0 200"));
+        assert!(get(address, "/.build/status/").contains(r#""state":"ready""#));
     }
 
     #[test]

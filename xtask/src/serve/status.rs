@@ -1,6 +1,6 @@
 //! How far the build is, shared between the thread that builds and those that answer requests.
 
-use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use serde_json::{Value, json};
 
@@ -18,7 +18,21 @@ pub(super) enum Stage {
     Worker,
     Library,
     Encoders,
+    Manual,
     Idle,
+}
+
+impl Stage {
+    const fn description(self) -> &'static str {
+        match self {
+            Self::Compile => "Starting cargo",
+            Self::Bind | Self::Assemble | Self::Idle => "Almost done: assembling the site",
+            Self::Worker => "The app is ready. Compiling the analysis tools and the hero",
+            Self::Library => "The app is ready. Compiling the figures and the JavaScript library",
+            Self::Encoders => "The app is ready. Bundling the video encoders and the zip reader",
+            Self::Manual => "The app is ready. Building the manual",
+        }
+    }
 }
 
 #[derive(Default)]
@@ -32,23 +46,21 @@ struct State {
 }
 
 impl State {
-    /// Whether the files of `stage` have been removed, and are still to be written.
+    /// Whether the files of `stage` are still to be written.
     fn is_pending(&self, stage: Stage) -> bool {
-        (Stage::Assemble..=stage).contains(&self.stage)
+        !self.is_ready || (Stage::Assemble..=stage).contains(&self.stage)
     }
 }
 
 #[derive(Default)]
 pub(super) struct Status {
     state: Mutex<State>,
-    stage_changed: Condvar,
 }
 
 impl Status {
     pub(super) fn enter(&self, stage: Stage) {
         let mut state = self.lock();
         *state = State { stage, is_ready: state.is_ready || stage > Stage::Assemble, ..State::default() };
-        self.stage_changed.notify_all();
     }
 
     pub(super) fn record(&self, event: Event) {
@@ -62,23 +74,22 @@ impl Status {
         let mut state = self.lock();
         state.stage = Stage::Idle;
         state.problem = outcome.err();
-        self.stage_changed.notify_all();
     }
 
     pub(super) fn is_ready(&self) -> bool {
         self.lock().is_ready
     }
 
-    /// Waits for the files of `stage`, and keeps the next build from removing them while `open` runs.
-    pub(super) fn when_built<T>(&self, stage: Stage, open: impl FnOnce() -> T) -> T {
-        let _guard = self.stage_changed.wait_while(self.lock(), |state| state.is_pending(stage));
-        open()
+    /// Calls `open` if the files of `stage` are built, and keeps the next build from removing them meanwhile.
+    pub(super) fn if_built<T>(&self, stage: Stage, open: impl FnOnce() -> T) -> Option<T> {
+        let state = self.lock();
+        (!state.is_pending(stage)).then(open)
     }
 
-    /// The `Status` of `web/building/main.mjs`.
-    pub(super) fn to_json(&self) -> Value {
+    /// The `Status` of `web/building/main.mjs`, for a page that waits for `stage`.
+    pub(super) fn to_json(&self, stage: Stage) -> Value {
         let state = self.lock();
-        if state.is_ready {
+        if !state.is_pending(stage) {
             return json!({ "state": "ready" });
         }
         if let Some(problem) = &state.problem {
@@ -87,8 +98,7 @@ impl Status {
         }
         let detail = match &state.progress {
             Some(progress) => progress.to_string(),
-            None if state.stage == Stage::Compile => "Starting cargo".to_owned(),
-            None => "Almost done: assembling the site".to_owned(),
+            None => state.stage.description().to_owned(),
         };
         let fraction = match state.progress {
             Some(Progress::Compiling { done, total, .. }) => Some(f64::from(done) / f64::from(total)),
@@ -112,11 +122,11 @@ mod tests {
         for error in ["first", "second"] {
             status.enter(Stage::Compile);
             status.record(Event::Progress(Progress::Compiling { done: 1, total: 4, crates: "egui".into() }));
-            assert_eq!(status.to_json()["fraction"], 0.25);
+            assert_eq!(status.to_json(Stage::Assemble)["fraction"], 0.25);
             status.record(Event::Message(error.into()));
             status.finish(Err(Problem::new("Failed.")));
             assert_eq!(
-                status.to_json(),
+                status.to_json(Stage::Assemble),
                 json!({ "state": "failed", "output": format!("{error}\n\nFailed.") })
             );
         }
@@ -134,8 +144,8 @@ mod tests {
     #[test]
     fn a_file_is_pending_from_its_removal_until_its_stage_ends() {
         use Stage::*;
-        let mut stages = vec![Compile, Bind, Assemble, Worker, Library, Encoders, Idle];
-        stages.retain(|&stage| State { stage, ..State::default() }.is_pending(Worker));
+        let mut stages = vec![Compile, Bind, Assemble, Worker, Library, Encoders, Manual, Idle];
+        stages.retain(|&stage| State { stage, is_ready: true, ..State::default() }.is_pending(Worker));
         assert_eq!(stages, [Assemble, Worker]);
     }
 }

@@ -27,7 +27,8 @@ pub(super) fn package(release: bool, results: &mut Results) -> bool {
         results.skipped.push(Skipped::new("the comparison with Trunk", "Trunk isn't installed"));
     }
     let option = if release { None } else { Some("--quick") };
-    let is_packaged = results.record(engine::copy_into_site(release).and_then(|()| dist::package(option)));
+    let is_packaged =
+        results.record(engine::copy_into_site(release, &paths::site()).and_then(|()| dist::package(option)));
     if is_packaged {
         results.record(size::size());
     }
