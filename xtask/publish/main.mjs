@@ -1,5 +1,5 @@
 // Packages a built site as the folder that is published. `cargo xtask dist` runs it.
-// --quick is for testing a development build: it compresses less, and selects the size limits for such a build.
+// --quick is for a development build: it compresses less, and selects the size limits for such a build.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -15,13 +15,13 @@ import { publishedPage } from './page.mjs';
 import { surviveMissingSlash } from './trailing-slash.mjs';
 import { zip } from './zip.mjs';
 
-const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url URL] [--quality 0..11] [--quick]';
+const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url URL] [--quality 0..11] [--quick] [--minimal FOLDER]';
 const COMPRESSED = /\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
 /** A compressed copy would hide an owner's change to a lab or removal of offline.json, and copies of the fallback scripts would be a fifth of the folder. */
 const LEFT_PLAIN = /^(labs|incidents|hugo)\/|^offline\.json$|\.data\.js$/;
 
 async function main() {
-  const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' }, quick: { type: 'boolean' } } });
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' }, quick: { type: 'boolean' }, minimal: { type: 'string' } } });
   const [site, folder] = positionals;
   const quality = Number(values.quality ?? (values.quick ? QUICK_QUALITY : BEST_QUALITY));
   if (positionals.length !== 2 || !(quality >= 0 && quality <= BEST_QUALITY)) throw new Error(`Usage: ${USAGE}`);
@@ -42,6 +42,7 @@ async function main() {
   surviveMissingSlash(files);
   const background = [OFFLINE_LIST, 'service-worker.js', ...installed.keys(), ...addOfflineList(files)].filter((name) => !firstVisit.includes(name));
   const minimal = minimalFolder(files);
+  if (values.minimal) writeFolder(values.minimal, minimal);
   files.set(MINIMAL_ZIP, zip(minimal, 'switchyard'));
   files.set('examples/index.html', Buffer.from(String(files.get('examples/index.html')).replace('id="download" hidden', 'id="download"')));
 

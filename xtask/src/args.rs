@@ -14,6 +14,7 @@ Tasks:
   build [--release]             Build the site into dist/
   engine [--release]            Build the JavaScript library into dist/engine/
   dist [--url URL]              Build the site for publishing, and the npm package (needs Node.js)
+  dist --quick [--url URL]      Package the build of `serve` instead, as the minimal folder and the npm package
   docs                          Build the manual into dist/manual/ and check its links
   test                          Test the simulation and the engine (needs only rustup and a C compiler)
   test --all [--skip-short]     Run the whole check, or only what `test` leaves out (needs Node.js, Python and browsers)
@@ -61,6 +62,8 @@ pub(crate) enum Task {
     Dist {
         /// The URL where the site will be hosted.
         url: Option<String>,
+        /// Package the development build.
+        quick: bool,
     },
     /// Build the JavaScript library.
     Engine {
@@ -109,6 +112,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
     }
     let mut release = false;
     let mut crates = false;
+    let mut quick = false;
     let mut port = PORT;
     let mut url = None;
     let takes_release = matches!(task.as_str(), "build" | "engine" | "serve" | "check-trunk");
@@ -116,6 +120,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         match argument.as_str() {
             "--release" if takes_release => release = true,
             "--crates" if task == "size" => crates = true,
+            "--quick" if task == "dist" => quick = true,
             "--url" if task == "dist" => url = Some(parse_url(arguments.next())?),
             "--port" if task == "serve" => port = parse_port(arguments.next())?,
             _ => {
@@ -129,7 +134,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "help" | "--help" | "-h" => Ok(Task::Help),
         "build" => Ok(Task::Build { release }),
         "serve" => Ok(Task::Serve { port, release }),
-        "dist" => Ok(Task::Dist { url }),
+        "dist" => Ok(Task::Dist { url, quick }),
         "engine" => Ok(Task::Engine { release }),
         "trunk-hook" => Ok(Task::TrunkHook),
         "docs" => Ok(Task::Docs),
@@ -177,7 +182,8 @@ mod tests {
         assert_eq!(parsed("").unwrap(), Task::Help);
         assert_eq!(parsed("build --release").unwrap(), Task::Build { release: true });
         let url = Some("https://example.org/a".to_owned());
-        assert_eq!(parsed("dist --url https://example.org/a").unwrap(), Task::Dist { url });
+        assert_eq!(parsed("dist --url https://example.org/a").unwrap(), Task::Dist { url, quick: false });
+        assert_eq!(parsed("dist --quick").unwrap(), Task::Dist { url: None, quick: true });
         let arguments = vec!["replay".to_owned(), "--print".to_owned()];
         assert_eq!(parsed("bench replay --print").unwrap(), Task::Bench { arguments });
         let serve = Task::Serve { port: 9000, release: false };

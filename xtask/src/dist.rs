@@ -1,10 +1,11 @@
 //! `cargo xtask dist`: the folder that is published. The scripts of `xtask/publish/` package it.
 
 use std::path::Path;
+use std::process::Command;
 
 use crate::problem::Outcome;
 use crate::run::{command, run, step};
-use crate::{build, docs, engine, node, page, paths, size};
+use crate::{build, docs, engine, node, page, paths, serve, size};
 
 /// Builds and packages the site, then checks its size. `url` is where it will be hosted.
 pub(crate) fn dist(url: Option<&str>) -> Outcome {
@@ -14,11 +15,56 @@ pub(crate) fn dist(url: Option<&str>) -> Outcome {
     engine::build(true)?;
     package(url.map(|url| format!("--url={url}")).as_deref())?;
     size::size()?;
-    step("Packing the npm package", || {
-        run(command("node").arg("xtask/publish/npm.mjs").arg(paths::site()).arg(paths::target().join("npm")))
-    })?;
+    pack_for_npm(&paths::site())?;
     println!("\nCopy {} to any static host. See docs/embed/hosting.md for details.", paths::site().display());
     Ok(())
+}
+
+/// Packages the development build. It leaves `dist/` as it is, so `serve` can keep running.
+pub(crate) fn quick(url: Option<&str>) -> Outcome {
+    node::ensure_packages()?;
+    if !is_up_to_date(&paths::site()) {
+        build::build(false)?;
+        engine::build(false)?;
+    }
+    let folder = paths::target().join("quick");
+    step("Bundling and compressing", || {
+        page::replace_folder(&folder, |next| {
+            // Only the full folder has brotli copies, and it is just an intermediate step here.
+            run(publish(&next.join("full"))
+                .args(["--quick", "--quality=0", "--minimal"])
+                .arg(next.join("switchyard"))
+                .args(url.map(|url| format!("--url={url}"))))
+        })
+    })?;
+    pack_for_npm(&folder.join("full"))?;
+    page::remove(&folder.join("full"))?;
+    println!(
+        "\nCopy {} to any static host. See docs/embed/hosting.md for details.",
+        folder.join("switchyard").display()
+    );
+    println!("A full build is smaller and draws faster. To make one, run `cargo xtask dist`.");
+    Ok(())
+}
+
+/// Whether `site` is a build of the current sources that has every module, and hasn't been packaged yet.
+fn is_up_to_date(site: &Path) -> bool {
+    let built = site.join("index.html").metadata().and_then(|metadata| metadata.modified()).ok();
+    built >= serve::newest(&paths::root())
+        && [page::WORKER, "engine"].iter().all(|part| site.join(part).is_dir())
+}
+
+fn pack_for_npm(published: &Path) -> Outcome {
+    step("Packing the npm package", || {
+        run(command("node").arg("xtask/publish/npm.mjs").arg(published).arg(paths::target().join("npm")))
+    })
+}
+
+/// The command that writes the published form of the built site to a new folder.
+fn publish(folder: &Path) -> Command {
+    let mut node = command("node");
+    node.arg("xtask/publish/main.mjs").arg(paths::site()).arg(folder);
+    node
 }
 
 /// Replaces the site that was just built by its published form. `option` is for `xtask/publish/main.mjs`.
@@ -30,9 +76,5 @@ pub(crate) fn package(option: Option<&str>) -> Outcome {
 
 /// Replaces `folder` by the published form of the built site.
 pub(crate) fn package_into(folder: &Path, option: Option<&str>) -> Outcome {
-    step("Bundling and compressing", || {
-        page::replace_folder(folder, |next| {
-            run(command("node").arg("xtask/publish/main.mjs").arg(paths::site()).arg(next).args(option))
-        })
-    })
+    step("Bundling and compressing", || page::replace_folder(folder, |next| run(publish(next).args(option))))
 }

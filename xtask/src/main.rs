@@ -63,7 +63,8 @@ fn perform(task: &Task) -> Outcome {
         }
         Task::Build { release } => build::build(release).map(|_| ()),
         Task::Serve { port, release } => serve::serve(port, release),
-        Task::Dist { ref url } => dist::dist(url.as_deref()),
+        Task::Dist { ref url, quick: true } => dist::quick(url.as_deref()),
+        Task::Dist { ref url, quick: false } => dist::dist(url.as_deref()),
         Task::Engine { release } => engine::build(release),
         Task::TrunkHook => trunk::hook(),
         Task::Docs => docs::docs(),

@@ -151,7 +151,7 @@ pub(crate) fn copy_folder(from: &Path, to: &Path) -> Outcome {
     Ok(())
 }
 
-fn remove(folder: &Path) -> Outcome {
+pub(crate) fn remove(folder: &Path) -> Outcome {
     match retry_while_locked(|| fs::remove_dir_all(folder)) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => Err(problem(folder, &error)),
         _ => Ok(()),
