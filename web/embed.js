@@ -18,7 +18,7 @@
   const NEEDS_SERVER = 'A light figure needs a web server. From disk, it shows the <img> inside the element.';
   const STYLE = `
     :host { display: block; position: relative; min-width: 0; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --sy-height: 520px }
-    @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [controls=full])) { --sy-height: 640px } }
+    @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [state*="scene="], [controls=full])) { --sy-height: 640px } }
     :host([controls=none]) { --sy-height: 440px }
     :host([figure]) { aspect-ratio: auto; outline: 0; container-type: inline-size }
     :host([hero]), :host([story]) { outline: 0 }
@@ -107,6 +107,9 @@
     #figure;
     /** @type {import('./embed/types.js').AddOn | undefined} */
     #addOn;
+    /** @type {{ title: string, picture: Element } | undefined} */
+    #card;
+    #cardRequest = 0;
     #addOnUrl = '';
     #addOnProblem = '';
     /** @type {Promise<void> | undefined} */
@@ -218,7 +221,7 @@
       if (settings.theme === 'auto') settings.colors += `page:${background(this)}`;
       const [, red, green] = getComputedStyle(this.#exit).borderColor.split(' ');
       if (settings.theme === 'auto') settings.theme = +red + 2 * +green > 1.5 ? 'dark' : 'light';
-      settings.label ||= `Switchyard: ${settings.lab ? `the ${settings.lab} lab` : 'a simulated GPU cluster'}`;
+      settings.label ||= `Switchyard: ${this.#card?.title ?? (settings.lab ? `the ${settings.lab} lab` : 'a simulated GPU cluster')}`;
       return settings;
     }
 
@@ -282,11 +285,27 @@
         if (seek) apply('seek', { t: +settings.t });
         else apply('setState', { link: this.#link });
       }
+      if (changed('site', 'poster', 'theme', 'addOn', 'state', 'lab')) this.#updatePoster();
       if (changed('theme', 'controls', 'colors')) apply('setOptions', { theme, controls, colors: settings.colors });
       if (changed('displayScale')) apply('setOptions', { displayScale: +settings.displayScale });
       const reduced = Object(navigator).connection?.saveData || matchMedia('(prefers-reduced-motion), (prefers-reduced-data)').matches;
       if (settings.start === 'visible' && this.#visible && !reduced) this.#wanted ??= true;
       SwitchYard.#assignFrames();
+    }
+
+    /** If a scene's own title and picture can't be loaded, the generic ones stay. */
+    async #updatePoster() {
+      const { site, theme, poster, addOn, disk } = this.#settings;
+      const [link, request, url] = [this.#start, ++this.#cardRequest, new URL('embed/poster.js', site).href];
+      const card = addOn || disk || !/\b(lab|scene|incident|tab)=/.test(link) ? undefined
+        : import(/* @vite-ignore */ /* webpackIgnore: true */ url).then(({ posterOf }) => posterOf(link, theme)).catch(() => {});
+      const loaded = await card;
+      if (request !== this.#cardRequest || loaded === this.#card) return;
+      this.#card?.picture.remove();
+      this.#card = loaded;
+      this.#poster.hidden = Boolean(loaded && !poster);
+      if (this.#poster.hidden) this.#poster.after(loaded.picture);
+      this.#update();
     }
 
     /** @param {string} url empty for none */

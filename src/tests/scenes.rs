@@ -131,3 +131,13 @@ fn steps_play_while_the_covered_cluster_stands_still() {
     assert!(progress(&app).0 > step);
     assert_eq!(progress(&app).1, time);
 }
+
+#[test]
+fn posters_and_examples_know_every_scene() {
+    let list = include_str!("../../web/embed/scenes.js");
+    let listed: Vec<_> = list.lines().map(str::trim).filter(|line| line.starts_with('{')).collect();
+    let entry = |scene: Scene| {
+        format!("{{ name: {:?}, title: {:?}, link: {:?} }},", scene.name(), scene.title(), scene.link())
+    };
+    assert_eq!(listed, Scene::ALL.map(entry));
+}

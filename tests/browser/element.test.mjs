@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { withoutComments } from '../../xtask/publish/bundle.mjs';
 import { siteAddress, useBrowser } from './harness/browser.mjs';
 import { assertSentence, MOCK, SCRIPT, untilStatus, yardAt } from './harness/element.mjs';
 import { visitHost } from './harness/host.mjs';
@@ -15,8 +16,8 @@ const read = (/** @type {string} */ path) => readFile(new URL(`../../${path}`, i
 const mocked = (attributes = '') => `<switch-yard src="/mock" ${attributes}></switch-yard>`;
 const files = MOCK;
 
-test('embed.js is under 8,400 bytes with gzip, and can be imported on a server', async () => {
-  const { length } = gzipSync(await read('web/embed.js'));
+test('the published embed.js is under 8,400 bytes with gzip, and can be imported on a server', async () => {
+  const { length } = gzipSync(withoutComments(String(await read('web/embed.js'))));
   assert.ok(length < 8400, `${length} bytes`);
   await import('../../web/embed.js');
 });
@@ -43,9 +44,9 @@ test('the type of commands lists the words of the message schema', async () => {
 test('before intent only the poster is fetched, however the script is included', async (t) => {
   const asModule = '<script type="module">import "{{site}}embed.js?v=a/b";</script>';
   for (const scripts of [SCRIPT + SCRIPT + asModule, asModule]) {
-    const host = await visitHost(t, `${scripts}<switch-yard lab="backfill" width="600" height="20em"><em>Fallback</em></switch-yard>`);
+    const host = await visitHost(t, `${scripts}<switch-yard width="600" height="20em"><em>Fallback</em></switch-yard>`);
     const { page } = host;
-    await page.getByRole('button', { name: 'Switchyard: the backfill lab Start Downloads about 6 MB' }).hover();
+    await page.getByRole('button', { name: 'Switchyard: a simulated GPU cluster Start Downloads about 6 MB' }).hover();
     await page.locator('img').evaluate((/** @type {HTMLImageElement} */ image) => image.decode());
     const fetched = await page.evaluate(() => performance.getEntriesByType('resource').map((entry) => entry.name));
     assert.deepEqual(fetched.filter((name) => !/embed\.js|favicon|poster/.test(name)), []);

@@ -2,7 +2,7 @@
 
 import { readFileSync, realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
-import { build } from 'esbuild';
+import { build, transformSync } from 'esbuild';
 
 /**
  * @param {string} site the folder of the ordinary build
@@ -77,4 +77,9 @@ async function compile(site, contents, bindings, replace) {
     }],
   });
   return { code: outputFiles[0].text, inputs: metafile.inputs };
+}
+
+/** Every page with an embed downloads embed.js, so it is published without comments, except those for bundlers. @param {string} source */
+export function withoutComments(source) {
+  return transformSync(source.replace(/\/\*\*.*?\*\/|^ *\/\/ [^\n]*/gms, ''), { target: 'es2022', charset: 'utf8' }).code;
 }

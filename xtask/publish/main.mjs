@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { withoutComments } from './bundle.mjs';
 import { BEST_QUALITY, Compressor, QUICK_QUALITY } from './compress.mjs';
 import { CHECKOUT, readFolder, sha256, writeFolder } from './files.mjs';
 import { bundleLibraries, libraryLicenses } from './libraries.mjs';
@@ -32,6 +33,7 @@ async function main() {
   const { files, problems, firstVisit, version } = await publishedPage(site, compressor, address);
   for (const [name, bytes] of files) if (/^engine\/.*\.wasm$/.test(name)) files.set(name, withoutNames(bytes));
   for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
+  files.set('embed.js', Buffer.from(withoutComments(String(files.get('embed.js')))));
   files.set('opengraph.png', readFileSync(join(CHECKOUT, 'assets/poster/opengraph.png')));
   for (const [name, bytes] of await bundleLibraries()) files.set(name, bytes);
   const notices = [licenses('switchyard-app', 'wasm32-unknown-unknown'), ...libraryLicenses(), files.get('manual/notices.txt')];

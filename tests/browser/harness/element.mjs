@@ -47,4 +47,4 @@ function answerMessages() {
 }
 
 /** A site folder `/mock/` for tests that load frames by the dozen. */
-export const MOCK = { '/mock/index.html': `<script>(${answerMessages})()</script>`, '/mock/poster.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>' };
+export const MOCK = { '/mock/index.html': `<script>(${answerMessages})()</script>`, '/mock/embed/poster.js': 'export const posterOf = () => {};', '/mock/poster.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>' };

@@ -48,7 +48,7 @@ function frameUrl({ page, attributes: { height, ...attributes }, colors }) {
  * @param {Embed['colors']} colors
  */
 function styleOf(attributes, colors) {
-  const tallest = /(^|&)(lab|incident)=/.test(attributes.state) ? 640 : 520;
+  const tallest = /(^|&)(lab|incident|scene)=/.test(attributes.state) ? 640 : 520;
   const height = attributes.height ? `${attributes.height}px` : `clamp(360px, 95svh, ${tallest}px)`;
   return [['display', 'block'], 'hero' in attributes ? ['aspect-ratio', '4/3'] : ['height', height], ...prefixed('--switchyard-', colors)];
 }

@@ -10,7 +10,7 @@
 //!    - In `crates/view/src/scenes/`, `model` returns the `SceneModel` for its captions, camera, strip and controls.
 //! 2. Add a line to [`scene_list!`](crate::scene_list).
 //! 3. Add its picture to `assets/pictures.svg`, as `picture-NAME`, and its card to
-//!    `crates/panels/src/full_page/scenes.rs`.
+//!    `crates/panels/src/full_page/scenes.rs`. Its line in `web/embed/scenes.js` gives it a poster and an example.
 //!
 //! `quotas` is the smallest example, and `nvl72` is the smallest with a session. `src/tests/scenes.rs` tests every scene
 //! in the list. Mention it in `docs/open/page.md`, `docs/embed/links.md` and the device check (`web/check/checks.js`),
