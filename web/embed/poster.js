@@ -2,8 +2,8 @@
 
 import { SCENES } from './scenes.js';
 
-/** Released links name these scenes as tabs. @type {Record<string, string>} */
-const TABS = { compare: 'compare', automation: 'operations' };
+/** Links can name these scenes as tabs. @type {Record<string, string>} */
+const TABS = { compare: 'compare', automation: 'operations', now: 'forecast', script: 'scheduler' };
 /** The colors of web/page.css that the pictures use, in the light and the dark theme. */
 const COLORS = {
   background: ['#f6f7f9', '#090c13'], raised: ['#eceff4', '#1f2b3f'], line: ['#d9dde5', '#2a374d'], muted: ['#565f6e', '#a2afc4'], comment: ['#5f6877', '#8492ab'],

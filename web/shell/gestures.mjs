@@ -36,8 +36,18 @@ function showHint(words) {
 /** @param {HTMLCanvasElement} canvas */
 export function shareGestures(canvas) {
   document.body.append(hint);
+  watchInteraction();
   shareWheel(canvas);
   shareTouch(canvas);
+}
+
+/** Until the reader taps or types in the frame, web/page.css keeps its lists from scrolling. Start gives it the focus, so that doesn't count. */
+function watchInteraction() {
+  const setUntouched = (/** @type {boolean} */ isUntouched) => document.documentElement.toggleAttribute('data-untouched', isUntouched && !options.slides);
+  setUntouched(true);
+  addEventListener('blur', () => setUntouched(true));
+  // A finger that scrolls ends with pointercancel instead.
+  for (const kind of ['pointerup', 'keydown', 'click']) addEventListener(kind, () => setUntouched(false), true);
 }
 
 /** @param {HTMLCanvasElement} canvas */
@@ -120,7 +130,7 @@ function shareTouch(canvas) {
     // Within the frame of the press, egui would take this place for where the finger came down.
     event.stopImmediatePropagation();
     const onList = listScrolls(start, up);
-    decide(Math.abs(across) > Math.abs(up) || (onList && (document.hasFocus() || options.slides)) ? 'app' : 'host');
+    decide(Math.abs(across) > Math.abs(up) || (onList && !document.documentElement.hasAttribute('data-untouched')) ? 'app' : 'host');
     if (onList && owner === 'host') showHint('Tap the list to scroll it');
   });
   onFinger('pointerup', () => decide('app'));

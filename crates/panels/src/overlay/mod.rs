@@ -22,12 +22,15 @@ pub(crate) use self::placement::Surroundings;
 
 /// The number of labels that may point into the scene at once.
 const MAX_LABELS: usize = 3;
+/// A scene smaller than this many square points gets one label, because three would cover most of it.
+const SMALL_AREA: f32 = 400.0 * 220.0;
 
 /// The labels of one frame.
 pub struct Overlay {
     painter: Painter,
     /// The part of the page that is left to the scene.
     free: Rect,
+    limit: usize,
     /// What must stay visible: the replicas, the faults, and whatever a label is about.
     pub subjects: Vec<Rect>,
     /// Racks and jobs, which a label covers only if there is no empty place nearby.
@@ -58,6 +61,7 @@ impl Overlay {
                 })
                 .collect()
         });
+        let limit = if free.area() < SMALL_AREA { 1 } else { MAX_LABELS };
         Overlay {
             painter: ctx.layer_painter(LayerId::background()).with_clip_rect(free),
             free,
@@ -65,7 +69,8 @@ impl Overlay {
             scenery: Vec::new(),
             controls,
             labels: Vec::new(),
-            remaining: MAX_LABELS,
+            limit,
+            remaining: limit,
             arrows: Vec::new(),
             previous: ctx.data_mut(|data| data.remove_temp(Id::NULL)).unwrap_or_default(),
         }
@@ -80,7 +85,7 @@ impl Overlay {
 
     /// Whether no label points at anything yet.
     pub const fn is_empty(&self) -> bool {
-        self.remaining == MAX_LABELS
+        self.remaining == self.limit
     }
 
     /// Whether a point is far enough inside the scene for a label to point at it.
