@@ -10,6 +10,8 @@ export const PALETTE = {
   baseline: ['#1f5fbf', '#8ec3ff'],
   now: ['#e0a310', '#f4c550'],
   leader: ['#8a5f00', '#f4c550'],
+  good: ['#167a4f', '#7fe0b0'],
+  warning: ['#964f00', '#ffb65c'],
 };
 export const ROLES = [...Object.keys(PALETTE), 'ink', 'muted', 'surface'];
 export const JOB_ROLES = ['yours', 'running', 'reserved', 'backfilled'];

@@ -58,7 +58,7 @@ impl Color {
     pub const TERMS: u64 = palette::TERMS.len() as u64;
 
     /// The roles that the `<switch-yard>` element has CSS variables for. A figure can't use any others.
-    pub const IN_FIGURES: [Color; 11] = [
+    pub const IN_FIGURES: [Color; 13] = [
         Color::Ink,
         Color::Muted,
         Color::Surface,
@@ -70,6 +70,8 @@ impl Color {
         Color::Baseline,
         Color::Now,
         Color::Leader,
+        Color::Good,
+        Color::Warning,
     ];
 
     /// Its name in CSS classes and variables.
@@ -128,8 +130,8 @@ impl Color {
             Color::Divider => ("divider", palette::LINE),
             Color::Border => ("border", palette::STRONG_LINE),
             Color::Faint => ("faint", palette::FAINT),
-            Color::Good => SERIES[2],
-            Color::Warning => SERIES[1],
+            Color::Good => ("good", palette::GOOD),
+            Color::Warning => ("warning", palette::WARNING),
             Color::Series(index) => SERIES[index % Color::SERIES],
             Color::Account(number) => {
                 let index = number as usize % palette::ACCOUNTS.len();

@@ -71,7 +71,8 @@ impl LeverChart {
         let symbol_x = area.take_left(if self.is_playable { 16.0 } else { 0.0 }).left;
         let widest = self.rows.iter().map(|row| canvas.text_width(&row.name, size, true)).fold(0.0, f64::max);
         let name_x = area.take_left(widest + if is_wide { 32.0 } else { 10.0 }).left;
-        let notes = area.take_right(if area.width >= 380.0 { 136.0 } else { 0.0 });
+        let has_notes = self.is_playable || self.rows.iter().any(|row| !row.note.is_empty());
+        let notes = area.take_right(if has_notes && area.width >= 380.0 { 136.0 } else { 0.0 });
         let effect_x = area.take_right(if is_wide { 84.0 } else { 56.0 }).right();
         let (plot, end) = self.draw_axis(canvas, area, footer);
         self.draw_header(canvas, header, plot.x(0.0), notes);

@@ -71,7 +71,7 @@ fn the_page_has_the_palette() {
 
 #[test]
 fn embeds_have_the_palette() {
-    let roles = [YOURS, RUNNING, RESERVED, BACKFILLED, BAD, INFO, ACCENT, ACCENT_TEXT];
+    let roles = [YOURS, RUNNING, RESERVED, BACKFILLED, BAD, INFO, ACCENT, ACCENT_TEXT, GOOD, WARNING];
     let hero = [ACCOUNTS[3], ACCOUNTS[0], ACCOUNTS[7]];
     sync("web/figure/style.js", &[("", roles.map(both).as_flattened())]);
     sync("web/figure/host.js", &[("", &[INK.dark, SURFACE.dark, INK.light])]);
@@ -108,6 +108,8 @@ fn documents_have_the_palette() {
             ("-failed:", &both(BAD)),
             ("-baseline:", &both(INFO)),
             ("-leader:", &both(ACCENT_TEXT)),
+            ("-good:", &both(GOOD)),
+            ("-warning:", &both(WARNING)),
             ("stroke:", &[ACCENT.light]),
             ("background:", &[ACCENT.light]),
         ],
