@@ -84,12 +84,7 @@ impl Failure {
         let (operations, starts, mut commands) = (world.operations(), !self.is_active(world), Vec::new());
         if self == Failure::Metrics {
             if !starts {
-                let state = world.cluster_state();
-                let drained = Reaping::of(world).healthy_jobs(Verdict::Drain);
-                let nodes =
-                    drained.iter().filter_map(|job| state.job(*job)).flat_map(|job| job.placement.nodes());
-                let orders = nodes.map(Order::Resume).filter(|order| state.order_error(*order).is_none());
-                commands.extend(orders.map(Command::Order));
+                commands = resume_drained(world);
             } else if operations.mode(Daemon::Reaper) != Mode::Enforce {
                 commands.push(Command::SetDaemon { daemon: Daemon::Reaper, mode: Mode::Enforce });
             }
@@ -100,6 +95,13 @@ impl Failure {
         commands.extend(self.fault().command(if starts { Phase::Begin } else { Phase::End }));
         commands
     }
+}
+
+/// The orders that resume the nodes that the reaper drained although their jobs were healthy.
+pub(crate) fn resume_drained(world: &World) -> Vec<Command> {
+    let (state, drained) = (world.cluster_state(), Reaping::of(world).healthy_jobs(Verdict::Drain));
+    let nodes = drained.iter().filter_map(|job| state.job(*job)).flat_map(|job| job.placement.nodes());
+    nodes.map(Order::Resume).filter(|order| state.order_error(*order).is_none()).map(Command::Order).collect()
 }
 
 /// The current outage of the metrics with the [`RULE`] switched: how many of the world's interventions stay as they are,

@@ -6,6 +6,7 @@ use switchyard_sim::{Command, World};
 
 use super::is_partitioned;
 use crate::intent_error::IntentError;
+use crate::operations::{Failure, resume_drained};
 
 /// One command for each thing that is broken. Power comes first, because nothing boots without it.
 pub fn repairs(world: &World) -> Vec<Command> {
@@ -30,7 +31,9 @@ pub fn repairs(world: &World) -> Vec<Command> {
 
 /// The repairs without those that an earlier one makes unnecessary.
 pub(super) fn repair_all(world: &World) -> Result<Vec<Command>, IntentError> {
-    let (mut needed, mut trial) = (repairs(world), world.clone());
+    let mut trial = world.clone();
+    let mut needed = if Failure::Metrics.is_active(world) { resume_drained(world) } else { Vec::new() };
+    needed.extend(repairs(world));
     // This also clears slow links and held messages.
     needed.push(Command::Heal);
     needed.retain(|repair| trial.apply(repair.clone()).is_ok());
@@ -45,6 +48,18 @@ mod tests {
 
     use super::*;
     use crate::testing::{job, pass, world};
+
+    #[test]
+    fn restoring_the_metrics_resumes_the_nodes_that_the_reaper_drained() {
+        let mut world = world(1, vec![job(1, "a", 0, 20_000, 1)], 10);
+        let is_drained = |world: &World| world.cluster_state().nodes()[0].drained;
+        Failure::Metrics.toggle(&world).into_iter().for_each(|fault| world.apply(fault).unwrap());
+        pass(&mut world, 6_600);
+        assert!(is_drained(&world));
+        repair_all(&world).unwrap().into_iter().for_each(|repair| world.apply(repair).unwrap());
+        pass(&mut world, 300);
+        assert!(!is_drained(&world));
+    }
 
     #[test]
     fn one_action_repairs_every_kind_of_fault() {
