@@ -8,14 +8,16 @@ mod recording;
 mod tests;
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::operations::{Check, Reaping};
+use switchyard_actions::operations::{Check, Failure, Reaping};
 use switchyard_actions::words::node_name;
-use switchyard_model::{NodeId, SimDuration};
+use switchyard_model::{JobId, NodeId, SimDuration};
 use switchyard_sim::operations::reaper::Verdict;
 use switchyard_sim::{Agent, World};
 
 pub use self::lanes::{Lane, Lanes};
 pub use self::recording::{Recording, period};
+use crate::context::Context;
+use crate::times::second;
 use crate::{PROMPT, answer};
 
 /// A slow scheduler makes a pass every 30 seconds, so a test job gets a little longer than that to start.
@@ -51,35 +53,62 @@ pub fn command(check: Check, world: &World) -> String {
         Check::Metrics => {
             return format!("curl {}/metrics | grep GPU_UTIL", node_name(world.fleet(), NodeId(0)));
         }
-        Check::Reaper => "ssh ctl journalctl -u gpu-reaper",
-        Check::HealthyJobs => "ssh ctl journalctl -u gpu-reaper | grep cancel",
+        Check::Reaper => {
+            let calendar = Context::new(world, None, None).calendar;
+            let since =
+                Failure::Metrics.since(world).map(|at| format!(" -S {}", calendar.moment(second(at))));
+            return format!("ssh ctl journalctl -u gpu-reaper{}", since.unwrap_or_default());
+        }
+        Check::HealthyJobs => return format!("{} | grep cancel", command(Check::Reaper, world)),
     }
     .to_owned()
 }
 
 pub fn run(check: Check, world: &World) -> Outcome {
+    if check == Check::TestJob {
+        return test_job(world);
+    }
+    let reply = answer(world, &command(check, world));
     match check {
-        // These read the records that the journal prints, instead of parsing its text.
-        Check::Reaper => match Reaping::of(world).stage() {
-            (Verdict::Healthy, _) => Outcome::Passes,
-            (verdict, jobs) => Outcome::Reaped(verdict, jobs),
-        },
-        Check::HealthyJobs if Reaping::of(world).healthy_jobs(Verdict::Cancel).is_empty() => Outcome::Passes,
-        Check::HealthyJobs => Outcome::Fails,
-        Check::TestJob => test_job(world),
-        Check::Sinfo | Check::Sbatch | Check::Sacct | Check::Metrics => {
-            let reply = answer(world, &command(check, world));
-            if reply.has_failed {
+        Check::HealthyJobs => {
+            // The journal lists the canceled jobs, but only the simulation knows whether they were working.
+            let was_healthy = |job| Reaping::of(world).healthy_jobs(Verdict::Cancel).contains(&job);
+            if verdicts(&reply.text).iter().any(|&(job, _)| was_healthy(job)) {
                 Outcome::Fails
-            } else if reply.hangs {
-                Outcome::Hangs
-            } else if check == Check::Sinfo && reply.lists_silent_nodes {
-                Outcome::SilentNodes
             } else {
                 Outcome::Passes
             }
         }
+        _ if reply.has_failed => Outcome::Fails,
+        _ if reply.hangs => Outcome::Hangs,
+        Check::Sinfo if reply.lists_silent_nodes => Outcome::SilentNodes,
+        Check::Reaper => {
+            let jobs = verdicts(&reply.text);
+            match jobs.iter().map(|job| job.1).max() {
+                None | Some(Verdict::Healthy) => Outcome::Passes,
+                Some(worst) => Outcome::Reaped(worst, jobs.iter().filter(|job| job.1 == worst).count()),
+            }
+        }
+        _ => Outcome::Passes,
     }
+}
+
+/// Each job's latest verdict in the reaper's journal. One that wasn't enforced is only an alert.
+fn verdicts(journal: &str) -> Vec<(JobId, Verdict)> {
+    let parse = |line: &str| {
+        let field = |key: &str| line.split(' ').find_map(|word| word.strip_prefix(key));
+        let all = [Verdict::Healthy, Verdict::Alert, Verdict::Drain, Verdict::Cancel];
+        let verdict = all.into_iter().find(|verdict| field("verdict=") == Some(verdict.word()))?;
+        let strongest = if field("enforced=")? == "true" { Verdict::Cancel } else { Verdict::Alert };
+        Some((JobId(field("job_id=")?.parse().ok()?), verdict.min(strongest)))
+    };
+    let mut latest: Vec<(JobId, Verdict)> = Vec::new();
+    for entry in journal.lines().rev().filter_map(parse) {
+        if let Err(place) = latest.binary_search_by_key(&entry.0, |known| known.0) {
+            latest.insert(place, entry);
+        }
+    }
+    latest
 }
 
 /// Submits a job to a copy of the world. It is judged at the node, because the controller lists a job as running even if

@@ -1,7 +1,6 @@
 //! Compares the lanes with what a person would read in the terminal.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::operations::Failure;
 use switchyard_actions::operations::chain::{Chain, Status};
 use switchyard_actions::scenes::operations::source;
 use switchyard_actions::testing::pass;

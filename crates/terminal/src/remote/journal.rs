@@ -18,6 +18,7 @@ use crate::{Printed, refuse};
 pub(super) const OPTIONS: &str = "-0, -1, -b --boot, -e --pager-end, -k --dmesg, --list-boots, -n --lines=LINES, --no-pager, \
     -p --priority=err|warning, -S --since=TIME, -u --unit=UNIT, -x --catalog";
 const KERNEL: &str = "kernel";
+const REAPER: &str = "gpu-reaper";
 /// Only this many of a fault's most recent repeated lines are kept, as in a full journal.
 const REPEATS_KEPT: usize = 200;
 
@@ -72,7 +73,7 @@ pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Option
         .or(options.has("-k").then_some(KERNEL));
     let since =
         start.map(|text| moment(context, &text).ok_or_else(|| options.invalid("time", &text))).transpose()?;
-    let mut lines = Journal::of(context, host);
+    let mut lines = Journal::of(context, host, unit);
     lines.retain(|(at, own, text)| {
         let is_error = text.to_ascii_lowercase().contains("error")
             || ["Xid", "blocked", "not responding", "over limit"].iter().any(|word| text.contains(word));
@@ -98,12 +99,15 @@ fn moment(context: &Context<'_>, text: &str) -> Option<i64> {
 
 pub(super) fn dmesg(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Printed {
     let boot = booted(context, host).unwrap_or(0);
-    let lines = Journal::of(context, host).into_iter().filter(|(at, unit, _)| *unit == KERNEL && *at >= boot);
+    let lines = Journal::of(context, host, Some(KERNEL))
+        .into_iter()
+        .filter(|(at, unit, _)| *unit == KERNEL && *at >= boot);
     Ok(lines.map(|(at, _, text)| format!("[{}] {text}\n", context.calendar.moment(at))).collect())
 }
 
 impl<'a> Journal<'a> {
-    fn of(context: &'a Context<'a>, host: Host<'_>) -> Vec<(i64, &'static str, String)> {
+    /// If only one `unit` is wanted, the lines of the others may be missing.
+    fn of(context: &'a Context<'a>, host: Host<'_>, unit: Option<&str>) -> Vec<(i64, &'static str, String)> {
         let (world, mut journal) = (context.world, Journal { context, lines: Vec::new() });
         let mut first = 0;
         for outage in world.operations().outages() {
@@ -123,6 +127,8 @@ impl<'a> Journal<'a> {
         }
         for Record { at, event } in world.events() {
             let line = match host {
+                // The health checks read the reaper's log hundreds of times, so skip formatting every job's events.
+                _ if unit == Some(REAPER) && !matches!(event, Event::Found(_)) => None,
                 Host::Controller => journal.of_controller(event, second(*at)),
                 Host::Node(node) => journal.of_node(node, event),
                 Host::Database => None,
@@ -213,7 +219,7 @@ impl<'a> Journal<'a> {
             ),
             Event::Found(Finding::Waste { job, signature, verdict, enforced }) => {
                 return Some((
-                    "gpu-reaper",
+                    REAPER,
                     format!(
                         "job_id={job} verdict={} signature={} enforced={enforced}",
                         verdict.word(),
