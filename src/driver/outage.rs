@@ -31,7 +31,9 @@ impl Simulation {
     /// The reaper takes hours to cancel a job, while the health checks only pass for a moment after a key rotation.
     pub(super) fn pace_failure(&mut self) {
         let world = self.time.world();
-        let Some(failure) = Failure::latest(world).filter(|failure| failure.is_active(world)) else { return };
+        let Some(failure) = Failure::leading(world).filter(|failure| failure.is_active(world)) else {
+            return;
+        };
         let length = match failure {
             Failure::Metrics => WARM_UP + CANCEL_AFTER + WINDOW,
             Failure::Key => SimDuration::from_micros(world.timing().suspect_micros),

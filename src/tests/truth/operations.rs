@@ -26,7 +26,6 @@ pub(super) const CLAIMS: &[Claim] = &[
         let stored = o.world.accounting().records().iter();
         stored.zip(o.world.cluster_state().accounting()).all(|(stored, sent)| stored == sent)
     }),
-    ("the state directory be read-only", |o, _| o.world.storage_is_read_only()),
     ("the controller rejects every new job at once", |o, _| prints(o, "sbatch --wrap hostname", "error")),
     ("the controller accepts jobs again", |o, _| !prints(o, "sbatch --wrap hostname", "I/O error")),
     ("the health checks pass", |o, _| {
@@ -35,7 +34,6 @@ pub(super) const CLAIMS: &[Claim] = &[
             && !hangs(o, "sacct -j 1")
     }),
     ("no job can start", |o, _| prints(o, "srun hostname", "srun:")),
-    ("it's the old key that stops jobs", |o, _| has_old_key(o)),
     ("the script reported success", |o, _| has_old_key(o)),
     ("the nodes have the new key", |o, _| !has_old_key(o)),
     ("the nodes' leases expired", |o, _| {
@@ -82,6 +80,23 @@ pub(super) fn is_lead_true(oracle: &Oracle<'_>) -> bool {
         "Jobs rejected" => count(&shown.value) <= oracle.world.login().refused() as usize,
         _ => true,
     }
+}
+
+#[test]
+fn the_worst_failure_keeps_the_headline_and_the_lanes_show_the_others() {
+    let mut visit = Visit::open("v=1&scene=operations");
+    visit.press(Intent::Pause);
+    visit.press(Intent::ToggleFailure(Failure::Key));
+    visit.press(Intent::ToggleFailure(Failure::Metrics));
+    visit.go_to(130.0);
+    let shows_both = (0..200).any(|_| {
+        visit.app.frame();
+        let lanes = visit.scene().strip.unwrap().chart.description();
+        lanes.contains("Test job: Can't start") && lanes.contains("GPU metrics: No data")
+    });
+    assert!(shows_both && visit.captions().shown().title.contains("no job can start"));
+    assert!(visit.captions().shown().body.ends_with("Also broken: the metrics."));
+    assert_eq!(visit.scene().lead.unwrap().number.label, "Usable nodes");
 }
 
 #[test]

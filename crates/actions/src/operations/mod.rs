@@ -77,6 +77,20 @@ impl Failure {
         changed.clone().find(|failure| failure.is_active(world)).or_else(|| changed.next())
     }
 
+    /// The active failures, starting with the one that does the most harm.
+    pub fn active(world: &World) -> impl Iterator<Item = Failure> {
+        [Self::Key, Self::StateDirectory, Self::Metrics, Self::Storage]
+            .into_iter()
+            .filter(|failure| failure.is_active(world))
+    }
+
+    /// The failure to describe: the worst one that is active, or else the last one that was repaired.
+    pub fn leading(world: &World) -> Option<Failure> {
+        // An incident's hidden faults are active, but they aren't among the interventions.
+        let latest = Self::latest(world)?;
+        Some(Self::active(world).find(|failure| failure.since(world).is_some()).unwrap_or(latest))
+    }
+
     /// The commands that start the failure, or repair it if it is active.
     ///
     /// Losing the metrics also sets up a careless reaper. Daemons never resume a node, so the repair does that.

@@ -11,10 +11,10 @@ use super::{Lane, Lanes, Outcome, run};
 /// The number of events in one slice of work.
 const SLICE: u64 = 512;
 
-/// The period that the lanes show: from shortly before the latest failure until after the present. It grows in steps.
+/// The period that the lanes show: from shortly before the leading failure until after the present. It grows in steps.
 pub fn period(world: &World) -> Window {
     let minutes = |at: SimTime| at.as_micros() / 60_000_000;
-    let (failure, now) = (Failure::latest(world), minutes(world.now()));
+    let (failure, now) = (Failure::leading(world), minutes(world.now()));
     let start = failure.and_then(|failure| failure.since(world)).map_or(now / 30 * 30, minutes);
     // In its first minute, a cluster is still electing a leader.
     let from = start.saturating_sub(2).max(minutes(world.began()) + 1);
@@ -42,15 +42,23 @@ struct OtherRun {
 }
 
 impl Recording {
-    /// Records the checks that matter in `world`, starting at `from`. `earlier` is the same run before its latest failure,
+    /// The checks for the leading failure, along with one that notices each other failure.
+    pub fn checks(world: &World) -> &'static [Check] {
+        use Check::{HealthyJobs, Metrics, Reaper, Sacct, Sbatch, Sinfo, TestJob};
+        match Failure::leading(world) {
+            Some(Failure::Metrics) if Failure::Storage.is_active(world) => &[Metrics, Reaper, Sacct],
+            Some(Failure::Metrics) => &[Metrics, Reaper, HealthyJobs],
+            _ if Failure::Metrics.is_active(world) => &[Sinfo, Sbatch, TestJob, Sacct, Metrics],
+            _ => &[Sinfo, Sbatch, TestJob, Sacct],
+        }
+    }
+
+    /// Records the checks that matter in `world`, starting at `from`. `earlier` is the same run before its leading failure,
     /// and no later than `from`.
     pub fn new(mut earlier: World, from: SimTime, world: &World) -> Self {
         earlier.stop_checking();
-        let is_about_metrics = Failure::latest(world) == Some(Failure::Metrics);
-        let checks: &[Check] = match is_about_metrics {
-            true => &[Check::Metrics, Check::Reaper, Check::HealthyJobs],
-            false => &[Check::Sinfo, Check::Sbatch, Check::TestJob, Check::Sacct],
-        };
+        let is_about_metrics = Failure::leading(world) == Some(Failure::Metrics);
+        let checks = Self::checks(world);
         let mut lanes =
             Vec::from_iter(checks.iter().map(|&check| Lane { check, other_rule: None, changes: Vec::new() }));
         let other = (is_about_metrics && Failure::Metrics.is_active(world)).then(|| {

@@ -7,10 +7,10 @@ use switchyard_sim::World;
 
 use crate::scenes::{Button, ButtonIcon, SceneControl};
 
-pub(super) fn controls(world: &World, latest: Option<Failure>) -> Vec<SceneControl> {
+pub(super) fn controls(world: &World, leading: Option<Failure>) -> Vec<SceneControl> {
     let on = !world.operations().acts_on_absent_evidence();
     // The gold button is the active failure's repair, or else the next failure.
-    let main = match latest {
+    let main = match leading {
         Some(Failure::Metrics) if !on && Failure::Metrics.is_active(world) => None,
         Some(failure) if failure.is_active(world) => Some(failure),
         Some(failure) => Some(Failure::ALL[(failure as usize + 1) % Failure::ALL.len()]),

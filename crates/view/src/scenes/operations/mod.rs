@@ -6,7 +6,7 @@ mod words;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
-use switchyard_actions::operations::Failure;
+use switchyard_actions::operations::{Check, Failure};
 use switchyard_actions::resolve::repairs;
 use switchyard_actions::scenes::Scene;
 use switchyard_drawing::Canvas;
@@ -34,6 +34,7 @@ struct Subject {
     run: u64,
     branch: usize,
     from: SimTime,
+    checks: &'static [Check],
     /// If the lanes are about the metrics: when they were lost, whether they still are, and the rule for absent evidence.
     outage: Option<(Option<SimTime>, bool, bool)>,
 }
@@ -41,17 +42,23 @@ struct Subject {
 impl Subject {
     fn of(run: Run<'_>) -> Self {
         let world = run.world();
-        let outage = Failure::latest(world).filter(|failure| *failure == Failure::Metrics).map(|metrics| {
+        let outage = Failure::leading(world).filter(|failure| *failure == Failure::Metrics).map(|metrics| {
             (metrics.since(world), metrics.is_active(world), world.operations().acts_on_absent_evidence())
         });
-        Subject { run: run.number, branch: run.time.branch(), from: period(run).from, outage }
+        Subject {
+            run: run.number,
+            branch: run.time.branch(),
+            from: period(run).from,
+            checks: Recording::checks(world),
+            outage,
+        }
     }
 }
 
 /// The axis stays put while the visitor seeks back within it.
 fn period(run: Run<'_>) -> Window {
     let [shown, newest] = [run.world(), run.time.history().world()].map(checks::period);
-    let has_own_past = Failure::latest(run.world()) == Some(Failure::Metrics) && shown.from != newest.from;
+    let has_own_past = Failure::leading(run.world()) == Some(Failure::Metrics) && shown.from != newest.from;
     if run.world().now() < newest.from || has_own_past { shown } else { newest }
 }
 
@@ -94,7 +101,7 @@ impl SceneModel for Operations {
                 actions: Vec::new(),
             },
         };
-        let failure = Failure::latest(world);
+        let failure = Failure::leading(world);
         let caption = (story.is_none() || !is_upstaged(world, now, failure)).then(|| {
             let mut caption = words::caption(world, failure);
             caption.offers.extend(now.changes.can_undo.then(|| Offer::new("Undo", Intent::Undo)));
@@ -103,7 +110,8 @@ impl SceneModel for Operations {
         SceneView {
             name: Some(Scene::Operations.title()),
             caption,
-            chain: Some(failure.unwrap_or(Failure::Storage)),
+            // The services show the effect of the latest action, even while a worse failure has the caption.
+            chain: Some(Failure::latest(world).unwrap_or(Failure::Storage)),
             lead: Some(words::lead(world, failure, recording.and_then(|it| it.other_loss(world)))),
             strip: Some(Strip {
                 chart: Arc::new(lanes),

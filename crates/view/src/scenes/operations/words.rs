@@ -3,7 +3,7 @@
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::operations::{Check, Failure, RULE, Reaping};
 use switchyard_actions::scenes::Scene;
-use switchyard_actions::words::{counted, grouped, span};
+use switchyard_actions::words::{counted, grouped, listed, span};
 use switchyard_model::{Outcome as JobOutcome, SimDuration, SimTime};
 use switchyard_sim::operations::reaper::Verdict;
 use switchyard_sim::operations::{Daemon, Mode};
@@ -24,8 +24,8 @@ fn stage(stage: u8, title: &str, body: &str) -> Caption {
     Caption::new(Topic::Operations(stage), title, body)
 }
 
-pub(super) fn caption(world: &World, latest: Option<Failure>) -> Caption {
-    match latest {
+pub(super) fn caption(world: &World, leading: Option<Failure>) -> Caption {
+    let mut caption = match leading {
         None => stage(
             0,
             "Which failure stops jobs from starting?",
@@ -36,16 +36,23 @@ pub(super) fn caption(world: &World, latest: Option<Failure>) -> Caption {
         Some(Failure::StateDirectory) => stage(
             0,
             "The controller rejects every new job at once.",
-            match Failure::Key.is_active(world) {
-                true => "It can't save their scripts, so sbatch fails with an I/O error.",
-                false => {
-                    "It can't save their scripts, so sbatch fails with an I/O error. Accepted jobs still start."
-                }
-            },
+            "It can't save their scripts, so sbatch fails with an I/O error. Accepted jobs still start.",
         ),
         Some(Failure::Key) => key(world),
         Some(Failure::Metrics) => metrics(world),
+    };
+    let others = Vec::from_iter(Failure::active(world).skip(1).map(|failure| {
+        String::from(match failure {
+            Failure::Storage => "storage",
+            Failure::StateDirectory => "state directory",
+            Failure::Key => "key",
+            Failure::Metrics => "metrics",
+        })
+    }));
+    if !others.is_empty() {
+        caption.body = format!("{} Also broken: the {}.", caption.body, listed(&others));
     }
+    caption
 }
 
 fn storage(world: &World) -> Caption {
@@ -57,13 +64,7 @@ fn storage(world: &World) -> Caption {
         );
         return Caption { lifetime: Some(SimDuration::from_secs(60)), ..caption };
     }
-    let title = if Failure::Key.is_active(world) {
-        "Accounting is stuck, but it's the old key that stops jobs."
-    } else if Failure::StateDirectory.is_active(world) {
-        "Accounting is stuck, and the state directory is read-only."
-    } else {
-        "Accounting is stuck, but jobs keep starting."
-    };
+    let title = "Accounting is stuck, but jobs keep starting.";
     stage(1, title, "The controller queues its accounting records instead of waiting for the database.")
 }
 
@@ -135,9 +136,9 @@ fn repaired(world: &World, failure: Failure) -> Caption {
 }
 
 /// `other_loss` is the work that would have been lost with the other rule for absent evidence.
-pub(super) fn lead(world: &World, latest: Option<Failure>, other_loss: Option<f64>) -> Lead {
-    let since = latest.and_then(|failure| failure.since(world)).unwrap_or(SimTime::ZERO);
-    match latest {
+pub(super) fn lead(world: &World, leading: Option<Failure>, other_loss: Option<f64>) -> Lead {
+    let since = leading.and_then(|failure| failure.since(world)).unwrap_or(SimTime::ZERO);
+    match leading {
         Some(Failure::Metrics) => lost_work(world, other_loss),
         Some(Failure::StateDirectory) => {
             let about = "Submissions that failed since the state directory became read-only.";
@@ -157,9 +158,8 @@ pub(super) fn lead(world: &World, latest: Option<Failure>, other_loss: Option<f6
                 },
             )
         }
-        // With the old key, the controller records starts that never happen.
-        Some(Failure::Storage) if !Failure::Key.is_active(world) => starts(world, Some(since)),
-        Some(_) => usable_nodes(world),
+        Some(Failure::Storage) => starts(world, Some(since)),
+        Some(Failure::Key) => usable_nodes(world),
         None => starts(world, None),
     }
 }
@@ -187,7 +187,7 @@ fn starts(world: &World, stall: Option<SimTime>) -> Lead {
     let about = "Jobs that the controller has started. The model assumes that a stall delays each start by up to 30 seconds.";
     let unit = if started == 1 { "job" } else { "jobs" }.to_owned();
     let number = Cost { unit, ..number(label, grouped(started), detail, about, Tone::Good) };
-    let prediction = (stall.is_some() && !Failure::StateDirectory.is_active(world)).then(|| Prediction {
+    let prediction = stall.map(|_| Prediction {
         text: "A read-only state directory would reject every new job.".to_owned(),
         drawback: String::new(),
         intent: Intent::ToggleFailure(Failure::StateDirectory),
