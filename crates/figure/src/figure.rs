@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use switchyard_link::Link;
 use switchyard_model::{Names, SimDuration, SimTime};
 use switchyard_sim::{Command, CommandError, Intervention, Scenario, ScenarioError, World};
+use switchyard_workload::{LimitModel, Workload};
 
 use crate::description::{Attributes, Control, Description, FigureError, Kind, LONGEST, Series, Variable};
 use crate::draw::{self, Scene};
@@ -298,6 +299,14 @@ impl Figure {
             changed.set(key, value).ok()?;
             Some((self.outcome(build(&changed, self.planned.until).ok()?.1), name))
         });
+        let initial = Vec::from_iter(description.controls.iter().map(|control| control.initial));
+        let baseline = match baseline {
+            None if self.kind == Kind::Chart(Series::Wait) && initial != self.chosen => Some((
+                self.outcome(build(&adjusted(description, &initial)?, self.planned.until)?.1),
+                "unchanged",
+            )),
+            other => other,
+        };
         let fit = self.longest_fit(&current);
         self.outlook = Outlook::new(self.outlook.own.clone(), baseline);
         self.fitting = None;
@@ -336,7 +345,22 @@ fn adjusted(description: &Description, chosen: &[usize]) -> Result<Description, 
         control.apply(*option, &mut changed).map_err(|problem| FigureError::new("controls", &problem))?;
     }
     changed.check()?;
+    apply_limit_model(&mut changed)?;
     Ok(changed)
+}
+
+/// Replaces the `limits` setting with the time limit that it gives each job, because a scenario can only list those.
+fn apply_limit_model(description: &mut Description) -> Result<(), FigureError> {
+    let Some(index) = description.settings.iter().position(|(key, _)| key == "limits") else { return Ok(()) };
+    let (_, value) = description.settings.remove(index);
+    let model = value.parse::<LimitModel>().map_err(|error| FigureError::new("settings, limits", &error))?;
+    let (_, world) = build(description, SimTime::ZERO)?;
+    let mut workload = Workload::new("figure", world.jobs().to_vec());
+    model.apply(&mut workload);
+    for job in &workload.jobs {
+        description.jobs[job.spec.id.0 as usize - 1].limit = Some(job.spec.limit.min(LONGEST));
+    }
+    Ok(())
 }
 
 fn build(description: &Description, until: SimTime) -> Result<(Scenario, World), FigureError> {

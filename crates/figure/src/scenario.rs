@@ -27,7 +27,7 @@ pub(crate) fn check_setting(key: &str, value: &str) -> Result<String, String> {
 /// A figure lists its own jobs and reads no files.
 fn is_supported(setting: &Setting) -> bool {
     match setting.key {
-        "nodes" | "gpus" | "seed" => true,
+        "nodes" | "gpus" | "seed" | "limits" => true,
         "preempt" | "stop-after" | "failure-seed" => false,
         _ => {
             setting.source == Source::Text

@@ -43,7 +43,7 @@ impl Figure {
         if matches!(kind, Kind::Chart(Series::Position | Series::Progress)) {
             return Err(FigureError::new(
                 "plot",
-                &"a link has no job that is yours; use pending or utilization",
+                &"a link has no job that is yours; use pending, utilization or wait",
             ));
         }
         let link = read_link(attributes)?;

@@ -106,6 +106,7 @@ fn control(first: &Field, extras: &[Field], description: &Description) -> Result
     let (style, values) = match (key, first.value.as_str()) {
         ("backfill" | "reclaim", "") => (ControlStyle::Switch, list("off,on")),
         ("placement", "") => (ControlStyle::Choice, list("worst-fit,best-fit")),
+        ("limits", "") => (ControlStyle::Choice, list("as-given,exact")),
         (_, "") => return Err(format!("add its values, as in {0}=A,B or {0}=MIN..MAX", first.key)),
         (_, values) => match values.split_once("..") {
             Some((least, most)) => (ControlStyle::Slider, steps(least, most, extra("step"))?),
@@ -223,6 +224,7 @@ fn option_name(value: &str) -> String {
 fn default_label(key: &str) -> String {
     match key {
         "limit" => "Time limit".to_owned(),
+        "limits" => "Time limits".to_owned(),
         "checkpoint" => "Checkpoint every".to_owned(),
         "runs" => "Runtime".to_owned(),
         "at" => "Submitted after".to_owned(),

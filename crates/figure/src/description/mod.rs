@@ -63,6 +63,8 @@ pub(crate) enum Kind {
 pub(crate) enum Series {
     Pending,
     Utilization,
+    /// The mean wait so far, in minutes.
+    Wait,
     /// How many jobs are ahead of yours.
     Position,
     /// How much of your job's work is done.
@@ -74,9 +76,10 @@ impl Kind {
         let series = optional(attributes, "plot", &|text| match text {
             "pending" => Ok(Series::Pending),
             "utilization" => Ok(Series::Utilization),
+            "wait" => Ok(Series::Wait),
             "position" => Ok(Series::Position),
             "progress" => Ok(Series::Progress),
-            _ => Err("expected pending, utilization, position or progress".to_owned()),
+            _ => Err("expected pending, utilization, wait, position or progress".to_owned()),
         })?;
         match (text(attributes, "figure"), series) {
             ("chart", _) => Ok(Kind::Chart(series.unwrap_or(Series::Pending))),

@@ -1,4 +1,4 @@
-//! One value over time, next to its baseline: pending jobs, utilization, or a job's place in the queue.
+//! One value over time, next to its baseline: pending jobs, utilization, the mean wait, or a job's place in the queue.
 
 use switchyard_actions::words::{counted, counted_are, ordinal};
 use switchyard_drawing::{Axis, Canvas, Color, Dots, Label, Line, LineChart, Plot, Point, Rect, steps};
@@ -10,7 +10,7 @@ use super::Scene;
 use super::teams::Teams;
 use crate::description::Series;
 use crate::frame::{Frame, Sentence};
-use crate::outlook::{Outcome, attempts};
+use crate::outlook::{Outcome, attempts, mean_wait};
 
 /// Draws the title and the line for the present, and leaves room for the values: beside the plot, or on a phone below it.
 /// The lowest `footer` pixels stay empty.
@@ -87,6 +87,7 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
         (Series::Position, 0) => "Started".to_owned(),
         (Series::Position, place) => ordinal(place),
         (Series::Utilization, percent) => format!("{percent}%"),
+        (Series::Wait, _) => minutes(value),
         (_, count) => count.to_string(),
     };
     let (title, y, color, name) = match series {
@@ -94,6 +95,9 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
             ("Place in the queue", Axis::from_zero(most.max(4.0), 1.0, &text), Color::Yours, "your job")
         }
         Series::Utilization => ("GPU utilization", Axis::percent(), Color::Backfilled, "in use"),
+        Series::Wait => {
+            ("Mean wait so far", Axis::from_zero(most, 1.0, &text), Color::Backfilled, "mean wait")
+        }
         _ => ("Pending jobs", Axis::from_zero(most, 1.0, &text), Color::Backfilled, "pending"),
     };
     let teams = (series == Series::Position).then(|| Teams::of(scene, canvas)).flatten();
@@ -131,6 +135,10 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
             format!("GPU utilization is {}.", text(own)),
             would.unwrap_or_else(|| scene.counts()),
         ),
+        Series::Wait => {
+            Sentence::new(format!("The mean wait is {}.", text(own)), would.unwrap_or_else(|| scene.counts()))
+        }
+        _ if scene.world.now() == scene.window.until && own < 1.0 => final_waits(scene),
         _ => Sentence::new(format!("{} pending.", counted_are(own as u64, "job")), would.unwrap_or_default()),
     };
     Frame {
@@ -139,6 +147,18 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
         plot: Some(plot),
         ..Frame::default()
     }
+}
+
+fn minutes(value: f64) -> String {
+    format!("{} min", libm::round(10.0 * value) / 10.0)
+}
+
+/// Once the queue has emptied, its length no longer tells two runs apart.
+fn final_waits(scene: &Scene<'_>) -> Sentence {
+    let wait = |outcome: &Outcome| minutes(mean_wait(&outcome.world).as_secs_f64() / 60.0);
+    let baseline = scene.outlook.baseline.as_ref();
+    let would = baseline.map(|(other, change)| format!("{}, it would be {}.", capital(change), wait(other)));
+    Sentence::new(format!("The mean wait was {}.", wait(&scene.outlook.own)), would.unwrap_or_default())
 }
 
 fn position(scene: &Scene<'_>, place: u64) -> Sentence {

@@ -7,6 +7,7 @@ mod essay;
 mod layout;
 mod links;
 mod playing;
+mod waits;
 
 use switchyard_figure::{Attributes, Figure, Frame, Size, figures_in};
 use switchyard_model::SimTime;
