@@ -11,11 +11,12 @@ mod raft;
 mod raft_sentence;
 mod teams;
 
+use switchyard_actions::operations::Failure;
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::words::{counted_are, node_name};
 use switchyard_drawing::{Canvas, Color, Label, Plot};
 use switchyard_model::{JobId, Names, NodeId, SimTime};
-use switchyard_sim::{Command, Event, JobRecord, World};
+use switchyard_sim::{Command, Event, JobRecord, NodeState, World};
 
 use crate::description::{Kind, Series};
 use crate::frame::{Frame, Size};
@@ -74,6 +75,17 @@ impl Scene<'_> {
     /// Whether the node has lost power, even if the scheduler doesn't know yet.
     fn is_down(&self, node: NodeId) -> bool {
         self.world.agents().get(node.index()).is_some_and(|agent| !agent.is_up())
+    }
+
+    /// Why a node can't take jobs, in a word or two.
+    fn node_problem(&self, node: NodeId) -> Option<&'static str> {
+        let record = self.world.cluster_state().node(node)?;
+        match record.state {
+            _ if self.is_down(node) => Some("down"),
+            _ if Failure::Key.is_active(self.world) => Some("locked out"),
+            NodeState::Suspect | NodeState::Down => Some("silent"),
+            _ => record.drained.then_some("drained"),
+        }
     }
 
     /// When each node failed or was killed, latest first.

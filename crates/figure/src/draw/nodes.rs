@@ -205,7 +205,8 @@ fn draw_node(scene: &Scene<'_>, canvas: &mut Canvas, grid: &Grid, node: &Node) -
     let (card, key, is_down) =
         (grid.node(node.id.index()), format!("node{}", node.id.0), scene.is_down(node.id));
     let shape = canvas.rect(&key, card, (card.width / 12.0).min(8.0));
-    if is_down {
+    let problem = scene.node_problem(node.id);
+    if problem.is_some() {
         shape.fill(Color::Failed, 0.1).stroke(Color::Failed, 1.5, 1.0).tag("failed");
     } else {
         shape.fill(Color::Muted, 0.09);
@@ -218,7 +219,7 @@ fn draw_node(scene: &Scene<'_>, canvas: &mut Canvas, grid: &Grid, node: &Node) -
     }
     for slot in (0..node.capacity.gpus.min(MOST_GPUS)).filter(|slot| is_down || !used.contains(*slot)) {
         let tile = canvas.tile(&format!("{key}.{slot}"), grid.tile(card, slot), grid.pitch / 6.0);
-        if is_down {
+        if problem.is_some() {
             tile.fill(Color::Failed, 0.14).tag("failed");
         } else {
             tile.fill(Color::Surface, 1.0)
@@ -227,9 +228,9 @@ fn draw_node(scene: &Scene<'_>, canvas: &mut Canvas, grid: &Grid, node: &Node) -
         }
     }
     let idle = idle_gpus(scene, node);
-    let (note, name_color, note_color) = match idle {
-        _ if is_down => ("down".to_owned(), Color::Failed, Color::Failed),
-        0 => (String::new(), Color::Muted, Color::Ink),
+    let (note, name_color, note_color) = match (problem, idle) {
+        (Some(problem), _) => (problem.to_owned(), Color::Failed, Color::Failed),
+        (_, 0) => (String::new(), Color::Muted, Color::Ink),
         _ => (format!("{idle} idle"), Color::Muted, Color::Ink),
     };
     grid.caption(
@@ -238,11 +239,13 @@ fn draw_node(scene: &Scene<'_>, canvas: &mut Canvas, grid: &Grid, node: &Node) -
         card,
         [&|label| label.plain(&node.name, name_color), &|label| label.bold(&note, note_color)],
     );
-    let (verb, command, state) = match is_down {
-        true => ("Restart", Command::RestartNode(node.id), "It is down.".to_owned()),
-        false => {
-            ("Kill", Command::CrashNode(node.id), format!("It has {}.", counted(idle.into(), "idle GPU")))
-        }
+    let (verb, command) = match is_down {
+        true => ("Restart", Command::RestartNode(node.id)),
+        false => ("Kill", Command::CrashNode(node.id)),
+    };
+    let state = match problem {
+        Some(problem) => format!("It is {problem}."),
+        None => format!("It has {}.", counted(idle.into(), "idle GPU")),
     };
     Target { rect: card, state, action: Action { label: format!("{verb} {}", node.name), command } }
 }

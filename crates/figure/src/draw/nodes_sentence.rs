@@ -48,7 +48,7 @@ impl Loss {
 }
 
 pub(super) fn idle_gpus(scene: &Scene<'_>, node: &Node) -> u32 {
-    let record = scene.world.cluster_state().node(node.id).filter(|_| !scene.is_down(node.id));
+    let record = scene.world.cluster_state().node(node.id).filter(|_| scene.node_problem(node.id).is_none());
     record.map_or(0, |record| node.capacity.gpus.saturating_sub(record.used().gpus))
 }
 
@@ -63,7 +63,7 @@ pub(super) fn sentence(scene: &Scene<'_>, loss: Option<&Loss>, pending: &[JobId]
             Sentence::new(format!("{busy} of {all} GPUs are busy."), "No jobs are pending.".to_owned())
         }
     };
-    let Some(loss) = loss else { return usual };
+    let Some(loss) = loss else { return other_fault(scene).unwrap_or(usual) };
     let node = scene.node_name(loss.node);
     let Some(job) = loss.job.and_then(|job| scene.job(job)) else {
         return Sentence::new(format!("{node} is down, but it had no jobs."), usual.to_string());
@@ -91,6 +91,13 @@ pub(super) fn sentence(scene: &Scene<'_>, loss: Option<&Loss>, pending: &[JobId]
             format!("It now runs on {}.", nodes_of(scene, job)),
         ),
     }
+}
+
+/// The latest fault that is still in effect. The tiles alone don't explain it.
+fn other_fault(scene: &Scene<'_>) -> Option<Sentence> {
+    let mut faults = scene.world.interventions().iter().rev().filter_map(|one| one.command.fault());
+    let entry = faults.find(|(fault, _)| fault.is_active(scene.world))?.0.kind.entry();
+    Some(Sentence::new(format!("Fault: {}.", entry.name), entry.about.to_owned()))
 }
 
 fn blocked(scene: &Scene<'_>, job: &JobRecord) -> Sentence {

@@ -7,7 +7,7 @@ use switchyard_figure::Figure;
 use switchyard_link::{Files, Link, Opening};
 use switchyard_model::{JobId, SimTime};
 
-use crate::{BACKFILL, attributes, choose, click, figure, minute};
+use crate::{BACKFILL, attributes, choose, click, figure, labels, minute, sentence};
 
 /// Opens the figure's link as the app does, and compares the two runs.
 fn assert_opens_the_same_run(figure: &mut Figure, at: SimTime) {
@@ -88,4 +88,16 @@ fn what_a_figure_cannot_show_is_refused() {
             field
         );
     }
+}
+
+#[test]
+fn a_fault_is_named_and_unusable_nodes_are_not_idle() {
+    let open = |fault: &str| {
+        Figure::shared(&attributes(&format!("figure=nodes state='v=1&nodes=4&t=10&i=20:{fault}'")), None)
+            .unwrap()
+    };
+    let mut keys = open(r#"{"inject":{"fault":"stale_keys"}}"#);
+    assert!(sentence(&mut keys, minute(5)).starts_with("Fault: stale authentication key."));
+    assert_eq!(labels(&mut keys, minute(5)).iter().filter(|label| *label == "locked out").count(), 4);
+    assert!(sentence(&mut open("freeze_database"), minute(5)).starts_with("Fault: frozen database."));
 }
