@@ -35,10 +35,10 @@ export interface Attributes {
   /** A selector for the element whose paragraphs set the time, the camera and the actions as the reader scrolls. */
   story?: string | null;
   /** Draws a light figure instead of the 3D app. The attributes below describe its cluster. */
-  figure?: 'nodes' | 'gantt' | 'chart' | 'raft' | null;
+  figure?: 'nodes' | 'gantt' | 'chart' | 'raft' | 'levers' | 'operations' | 'guesses' | null;
   /** Enlarges a figure, from 0.5 to 4 times. */
   scale?: number | string | null;
-  plot?: 'pending' | 'utilization' | 'position' | 'progress' | null;
+  plot?: 'pending' | 'utilization' | 'wait' | 'position' | 'progress' | null;
   nodes?: number | string | null;
   /** Per node. */
   gpus?: number | string | null;

@@ -41,7 +41,8 @@
     i { pointer-events: none; transition: color 1ms, text-shadow 1ms; text-shadow: ${COLORS.map((name) => `0 0 var(--switchyard-${name}, red)`)}; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;
   /** Container queries can't use variables, and in Safari they ignore `zoom`. @param {number} scale */
   const figureStyle = (scale) => `
-    section { --scale: ${scale}; height: calc(var(--rows) * ${scale}); --rows: 370px }
+    :host(:is([figure=levers], [figure=operations], [figure=guesses])) section { --more: 100px; --controls: 1 !important }
+    section { --scale: ${scale}; height: calc((var(--rows) + var(--more)) * ${scale}); --rows: 370px; --more: 0px }
     @container (width < ${760 * scale}px) { section { --rows: calc(322px + max(var(--controls), 1) * 48px) } }
     @container (width < ${600 * scale}px) { section { --rows: calc(414px + var(--controls) * 48px) } }`;
 

@@ -66,6 +66,7 @@ export class LiveFigure {
   frame(at: number, width: number, height: number, stretch: number): string;
   choose(control: number, option: number): void;
   act(at: number, label: string): boolean;
+  work(): boolean;
   reset(): void;
   link(at: number): string | undefined;
   free(): void;

@@ -22,12 +22,15 @@ export class Bar {
   #controls = html('div', { class: 'controls' });
   #label = html('span');
   #button = html('button', { class: 'action', type: 'button', hidden: '' }, this.#label);
+  #secondLabel = html('span');
+  #second = html('button', { class: 'action second', type: 'button', hidden: '' }, this.#secondLabel);
   #hint = html('span', { class: 'hint' });
   #open = html('a', { class: 'open', target: '_blank', rel: 'noopener' }, icon(CUBE), 'Open in 3D');
-  element = html('div', { class: 'bar' }, this.#play, this.#clock, this.#controls, this.#button, this.#hint, this.#open);
+  element = html('div', { class: 'bar' }, this.#play, this.#clock, this.#controls, this.#button, this.#second, this.#hint, this.#open);
   /** @type {((control: Control) => void)[]} */
   #updaters = [];
   #action = '';
+  #secondAction = '';
   #handlers;
 
   /** @param {Handlers} handlers */
@@ -35,6 +38,7 @@ export class Bar {
     this.#handlers = handlers;
     this.#play.onclick = handlers.toggle;
     this.#button.onclick = () => handlers.act(this.#action);
+    this.#second.onclick = () => handlers.act(this.#secondAction);
     // Writing the link takes too long for every frame.
     for (const type of ['focus', 'pointerdown', 'click']) this.#open.addEventListener(type, () => { this.#open.href = handlers.link(); });
   }
@@ -60,8 +64,13 @@ export class Bar {
   }
 
   /** @param {Changes} changes */
-  apply({ clock, button, killable }) {
+  apply({ clock, button, secondButton, killable }) {
     setText(this.#clock, clock);
+    if ((secondButton ?? '') !== this.#secondAction) {
+      this.#secondAction = secondButton ?? '';
+      this.#second.hidden = !secondButton;
+      this.#secondLabel.textContent = secondButton;
+    }
     if ((button ?? '') !== this.#action) {
       if (!button && this.#button.matches(':focus')) this.#play.focus({ preventScroll: true });
       this.#action = button ?? '';

@@ -1,4 +1,4 @@
-// Keeps an SVG element in step with the engine's shapes, with a button over each node or replica.
+// Keeps an SVG element in step with the engine's shapes, with a button over each part that can be clicked.
 
 import { html, svg } from './dom.js';
 import { watchDrags } from './drag.js';
@@ -10,7 +10,7 @@ const ARROWS = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 
 export class Drawing {
   #svg = svg('svg', { role: 'img' });
-  #targets = html('div', { class: 'targets', role: 'toolbar', 'aria-label': 'Kill or restart', hidden: '' });
+  #targets = html('div', { class: 'targets', role: 'toolbar', hidden: '' });
   #dragArea = html('div', { class: 'plot', hidden: '' });
   element = html('div', { class: 'stage' }, this.#svg, this.#dragArea, this.#targets);
   /** @type {Plot | null} */
@@ -34,7 +34,7 @@ export class Drawing {
   }
 
   /** @param {Changes} changes @param {boolean} ringsChanges marks what has changed, where nothing is animated */
-  apply({ shapes, order, targets, plot, alt }, ringsChanges) {
+  apply({ shapes, order, targets, plot, alt, killable }, ringsChanges) {
     if (this.#svg.getAttribute('aria-label') !== alt) this.#svg.setAttribute('aria-label', alt);
     if (shapes.length > 0) for (const element of this.#svg.querySelectorAll('.changed')) element.classList.remove('changed');
     for (const shape of shapes) {
@@ -42,7 +42,10 @@ export class Drawing {
       if (ringsChanges && shape.name === 'rect' && /job-|yours/.test(shape.attributes['data-tags'] ?? '')) element.classList.add('changed');
     }
     if (order) this.#arrange(order);
-    if (targets) this.#placeTargets(targets);
+    if (targets) {
+      this.#targets.setAttribute('aria-label', killable ? 'Kill or restart' : 'Choose one');
+      this.#placeTargets(targets);
+    }
     this.#plot = plot;
     this.#dragArea.hidden = !plot;
     if (plot) Object.assign(this.#dragArea.style, { transform: `translateX(${plot.left}px)`, width: `${plot.width}px`, height: `${plot.bottom}px` });

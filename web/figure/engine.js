@@ -3,6 +3,8 @@
 import { loadFigures, loadFull } from '../engine/load.js';
 
 const ATTRIBUTES = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until', 't', 'seed', 'policy', 'state', 'lab'];
+/** These figures need parts of the engine that only the larger module has. */
+const FINDINGS = ['levers', 'operations', 'guesses'];
 
 /** An invalid attribute, as opposed to a failed download. */
 export class DescriptionError extends Error {}
@@ -18,9 +20,10 @@ let turn = Promise.resolve();
 
 /** @param {string} description */
 export async function openFigure(description) {
-  const { state, lab } = JSON.parse(description);
-  if (!state?.trim() && !lab?.trim()) {
-    const { LiveFigure } = await loadFigures();
+  const { figure, state, lab } = JSON.parse(description);
+  const isFinding = FINDINGS.includes(figure?.trim());
+  if (isFinding || (!state?.trim() && !lab?.trim())) {
+    const { LiveFigure } = await (isFinding ? loadFull() : loadFigures());
     return inTurn(() => LiveFigure.described(description));
   }
   // Only the larger module can open links.

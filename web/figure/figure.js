@@ -91,6 +91,7 @@ export class Figure {
   #time = 0;
   #held = 0;
   #announcement = 0;
+  #nextWork = 0;
   #isNear = false;
   #isVisible = false;
   #isPlaying = false;
@@ -190,9 +191,9 @@ export class Figure {
 
   /** @param {boolean} isPlaying */
   setPlaying(isPlaying) {
-    this.#isPlaying = isPlaying;
-    this.#bar.showPlaying(isPlaying);
-    if (isPlaying && this.#isVisible && this.#engine) {
+    this.#isPlaying = isPlaying && this.#outline.speed > 0;
+    this.#bar.showPlaying(this.#isPlaying);
+    if (this.#isPlaying && this.#isVisible && this.#engine) {
       running.add(this);
       if (!request) request = requestAnimationFrame(tick);
     } else {
@@ -237,12 +238,28 @@ export class Figure {
     this.#time = reducedMotion.matches ? this.#outline.pictured : this.#outline.from;
     this.#bar.build(this.#outline.controls, this.#site);
     this.#bar.showControls(this.#outline.controls);
+    this.#card.classList.toggle('timeless', this.#outline.speed === 0);
     this.#card.replaceChildren(this.#sentence, this.#drawing.element, this.#timeline.element, this.#bar.element, this.#live);
     this.setPlaying(!reducedMotion.matches);
     this.measure();
     this.#card.classList.remove('loading');
     this.#showStatus('ready');
     this.#host.dispatchEvent(new CustomEvent('ready', { detail: this.#state() }));
+    this.#work();
+  }
+
+  /** Runs the replays that a figure still needs, each in its own task so that the page stays responsive. */
+  #work() {
+    clearTimeout(this.#nextWork);
+    try {
+      if (!this.#engine?.work()) return;
+      this.#draw();
+      if (this.#isTouched) this.#announce();
+      this.#nextWork = window.setTimeout(() => this.#work());
+    } catch (error) {
+      this.#close();
+      this.#fail(Object(error));
+    }
   }
 
   #close() {
@@ -285,7 +302,7 @@ export class Figure {
     this.#drawing.setMoving(isMoving || isInput);
     this.#drawing.apply(changes, isInput && reducedMotion.matches);
     this.#bar.apply(changes);
-    this.#timeline.show(this.#time, this.#outline, changes);
+    if (this.#outline.speed > 0) this.#timeline.show(this.#time, this.#outline, changes);
     const { headline, detail } = changes;
     if (`${headline} ${detail}` === this.#text) return;
     this.#text = `${headline} ${detail}`;
@@ -338,6 +355,7 @@ export class Figure {
     try {
       this.#engine?.choose(control, option);
       this.#respond();
+      this.#work();
     } catch (error) {
       this.#close();
       this.#fail(new DescriptionError(Object(error).message));

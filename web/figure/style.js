@@ -99,6 +99,10 @@ button { padding: 0; border: 0; font: inherit; color: inherit; background: none;
 .hint { flex: 1 1 0; min-width: 0; color: var(--muted-text); white-space: normal; line-height: 1.1; max-height: 2.3em; overflow: hidden }
 .action, .open { flex: none; display: flex; align-items: center; min-height: 44px; font-weight: 600; border-radius: 8px }
 .action span { padding: 8px 14px; border-radius: 8px; color: var(--on-ink); background: var(--ink) }
+.second { margin-left: -12px; & span { color: inherit; background: none; box-shadow: inset 0 0 0 1px var(--muted) } }
+/* With a fixed width, the first button doesn't move the second when its label changes. */
+.action:has(+ .second:not([hidden])) span { min-width: 11em }
+.timeless { .play, .clock, .timeline, .targets button::after { display: none !important } .bar { padding-left: var(--padding) } .controls { padding-left: 0 !important } }
 .open { gap: 7px; margin-left: auto; color: var(--baseline-text); text-decoration: none; fill: none; stroke: currentColor; stroke-width: 1.4; stroke-linejoin: round }
 .open:hover { text-decoration: underline }
 input { appearance: none; margin: 0; background: none; cursor: pointer }
@@ -140,7 +144,8 @@ input::-moz-range-thumb { box-sizing: border-box; width: 20px; height: 20px; bor
   .hint { font-size: 12px }
   .action { flex: 1 1 0; font-size: 13px; white-space: normal; line-height: 1.05 }
   .action span { display: grid; align-content: center; min-height: 30px; padding: 3px 10px }
-  .action:not([hidden]) + .hint { display: none }
+  .action:not([hidden]) ~ .hint { display: none }
+  .bar:has(.second:not([hidden])) .action { order: -1; flex: 1 1 calc(50% - 20px); height: 48px; margin: 0 -14px 0 14px; & span { flex: 1; min-width: 0 } &.second { margin-right: 0 } }
   .open { font-size: 13px }
 }
 @media (prefers-reduced-motion) { *, ::before { transition: none !important; animation: none !important } }

@@ -50,6 +50,7 @@ export interface Changes {
   plot: Plot | null;
   killable: string;
   button: string | null;
+  secondButton: string | null;
   shapes: Shape[];
   order: string[] | null;
   targets: Target[] | null;

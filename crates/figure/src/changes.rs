@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value, json};
 
 use crate::description::ControlStyle;
-use crate::figure::Figure;
 use crate::frame::{Frame, Target};
+use crate::interactive::Interactive;
 
 /// Remembers the frame that is on the screen.
 #[derive(Debug, Default)]
@@ -49,6 +49,7 @@ impl Changes {
             "plot": frame.plot.as_ref().map(plot),
             "killable": frame.killable,
             "button": frame.button.as_ref().map(|action| &action.label),
+            "secondButton": frame.second_button.as_ref().map(|action| &action.label),
             "shapes": shapes,
             "order": (!is_same_order).then(order),
             "targets": (frame.targets != old.targets).then(|| frame.targets.iter().map(target).collect::<Value>()),
@@ -78,7 +79,7 @@ fn target(Target { rect, state, action }: &Target) -> Value {
     json!({ "rect": [rect.left, rect.top, rect.width, rect.height], "state": state, "action": action.label })
 }
 
-impl Figure {
+impl dyn Interactive {
     /// The times in seconds and the controls, as JSON. They change only with the reader's input.
     pub fn outline(&self) -> String {
         let control = |(index, control): (usize, &crate::Control)| {
@@ -90,12 +91,13 @@ impl Figure {
             let fits = self.fitting_options(index).map(|fits| [*fits.start(), *fits.end()]);
             json!({ "label": control.label, "style": style, "options": control.options, "chosen": self.chosen(index), "fits": fits })
         };
+        let playback = self.playback();
         let outline = json!({
-            "from": self.from().as_secs_f64(),
-            "until": self.until().as_secs_f64(),
-            "pictured": self.pictured().as_secs_f64(),
-            "speed": self.speed(),
-            "settle": self.settling_time().as_secs_f64(),
+            "from": playback.from.as_secs_f64(),
+            "until": playback.until.as_secs_f64(),
+            "pictured": playback.pictured.as_secs_f64(),
+            "speed": playback.speed,
+            "settle": playback.settling_time.as_secs_f64(),
             "controls": self.controls().iter().enumerate().map(control).collect::<Value>(),
         });
         outline.to_string()

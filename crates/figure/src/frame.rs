@@ -1,5 +1,6 @@
 //! Everything that a figure shows at one moment.
 
+use switchyard_actions::operations::Failure;
 use switchyard_drawing::{Canvas, Plot, Rect, Shape};
 use switchyard_sim::Command;
 
@@ -53,17 +54,31 @@ impl std::fmt::Display for Sentence {
     }
 }
 
-/// Something that the reader can do to the cluster.
+/// Something that the reader can do.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Action {
     /// The action's label, such as "Kill n7".
     pub label: String,
-    /// The command to pass to [`Figure::act`](crate::Figure::act).
-    pub command: Command,
+    pub(crate) effect: Effect,
 }
 
-/// A node or replica that can be clicked.
+impl Action {
+    pub(crate) const fn command(label: String, command: Command) -> Action {
+        Action { label, effect: Effect::Apply(command) }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Effect {
+    Apply(Command),
+    /// Starts or repairs a failure.
+    Toggle(Failure),
+    /// Selects the row or answer with this index.
+    Select(usize),
+}
+
+/// A part of the drawing that can be clicked.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Target {
@@ -93,6 +108,8 @@ pub struct Frame {
     pub targets: Vec<Target>,
     /// The button in the bar, if there is one.
     pub button: Option<Action>,
+    /// A less important button next to it.
+    pub second_button: Option<Action>,
     /// What a click or a tap kills, such as "node". May be empty.
     pub killable: &'static str,
 }
@@ -104,6 +121,7 @@ impl Frame {
             .iter()
             .map(|target| &target.action)
             .chain(&self.button)
+            .chain(&self.second_button)
             .find(|action| action.label == label)
     }
 }

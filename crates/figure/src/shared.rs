@@ -99,7 +99,7 @@ fn read_link(attributes: &Attributes) -> Result<Link, FigureError> {
     Ok(link)
 }
 
-fn write_link(shared: &Link, at: SimTime, actions: &[Intervention]) -> Option<String> {
+pub(crate) fn write_link(shared: &Link, at: SimTime, actions: &[Intervention]) -> Option<String> {
     let acts = shared.acts.iter().flat_map(|acts| acts.iter()).chain(actions).cloned().collect();
     let link = Link {
         origin: shared.origin.clone(),

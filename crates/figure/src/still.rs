@@ -4,15 +4,16 @@ use switchyard_drawing::svg::{self, STRETCH, Theme};
 use switchyard_drawing::{Canvas, Color, Label, Rect, point};
 use switchyard_model::SimTime;
 
-use crate::figure::Figure;
 use crate::frame::{Sentence, Size};
+use crate::interactive::Interactive;
 
 const BAR: f64 = 44.0;
 
 /// The figure at the time `at` as an SVG document that is `width` pixels wide.
-pub fn still(figure: &mut Figure, at: SimTime, width: u32, theme: Theme) -> String {
+pub fn still(figure: &mut dyn Interactive, at: SimTime, width: u32, theme: Theme) -> String {
     let width = f64::from(width);
     let (padding, header, drawing) = if width < 600.0 { (14.0, 80.0, 268.0) } else { (24.0, 52.0, 254.0) };
+    let drawing = drawing + if figure.is_tall() { 100.0 } else { 0.0 };
     let (inner, height) = (width - 2.0 * padding, header + drawing + 10.0 + BAR);
     let frame = figure.frame(at, Size::new(inner, drawing, STRETCH));
 
@@ -25,7 +26,8 @@ pub fn still(figure: &mut Figure, at: SimTime, width: u32, theme: Theme) -> Stri
     let mut choices = vec![bar.clone()];
     for (index, control) in figure.controls().iter().enumerate() {
         let value = control.options.get(figure.chosen(index)).map_or("", String::as_str);
-        bar = bar.plain(&format!(" · {}: ", control.label), Color::Muted).bold(value, Color::Ink);
+        let separator = if index == 0 && frame.clock.is_empty() { "" } else { " · " };
+        bar = bar.plain(&format!("{separator}{}: ", control.label), Color::Muted).bold(value, Color::Ink);
         choices.insert(0, bar.clone());
     }
     card.first_label("bar", choices);

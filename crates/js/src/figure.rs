@@ -1,14 +1,13 @@
 //! The figures of `web/figure/`. Times are simulated seconds, and structured values are JSON.
 
-use switchyard_figure::{Attributes, Changes, Figure, Size};
+use switchyard_figure::{Attributes, Changes, Figure, Interactive, Size};
 use switchyard_model::SimTime;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 /// One figure, and the frame of it that is on the screen.
 #[wasm_bindgen]
-#[derive(Debug)]
 pub struct LiveFigure {
-    figure: Figure,
+    figure: Box<dyn Interactive>,
     changes: Changes,
 }
 
@@ -17,7 +16,11 @@ impl LiveFigure {
     /// The figure that an element's attributes describe.
     pub fn described(attributes: &str) -> Result<LiveFigure, JsError> {
         let attributes: Attributes = serde_json::from_str(attributes)?;
-        Ok(LiveFigure { figure: Figure::new(&attributes)?, changes: Changes::default() })
+        #[cfg(feature = "readers")]
+        if let Some(figure) = switchyard_figure::findings::open(&attributes)? {
+            return Ok(LiveFigure { figure, changes: Changes::default() });
+        }
+        Ok(LiveFigure { figure: Box::new(Figure::new(&attributes)?), changes: Changes::default() })
     }
 
     /// The figure's times and controls, as JSON.
@@ -37,8 +40,12 @@ impl LiveFigure {
 
     /// Carries out the action with this label in the last frame, and returns whether that was possible.
     pub fn act(&mut self, at: f64, label: &str) -> bool {
-        let command = self.changes.shown().action(label).map(|action| action.command.clone());
-        command.is_some_and(|command| self.figure.act(time(at), command).is_ok())
+        self.changes.shown().action(label).is_some_and(|action| self.figure.perform(time(at), action))
+    }
+
+    /// Computes a small part of the results, and returns `false` if none was left.
+    pub fn work(&mut self) -> Result<bool, JsError> {
+        Ok(self.figure.work()?)
     }
 
     /// Forgets the reader's actions.
@@ -65,7 +72,7 @@ impl LiveFigure {
         let attributes: Attributes = serde_json::from_str(attributes)?;
         let lab_file = lab_file.map(String::into_bytes);
         Ok(LiveFigure {
-            figure: Figure::shared(&attributes, lab_file.as_deref())?,
+            figure: Box::new(Figure::shared(&attributes, lab_file.as_deref())?),
             changes: Changes::default(),
         })
     }

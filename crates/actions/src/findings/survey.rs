@@ -118,9 +118,23 @@ impl Survey {
     /// # Errors
     /// When a replay fails. The survey can't go on after that.
     pub fn step(&mut self) -> Result<&Findings, Error> {
-        let (index, experiment) = (self.series[0].trials.len(), &self.compare.experiment);
-        let Some(workload) = self.workloads.get(index) else { return Ok(&self.findings) };
-        for series in &mut self.series {
+        while !self.replay_one()? {}
+        Ok(&self.findings)
+    }
+
+    /// All that is known so far.
+    pub const fn findings(&self) -> &Findings {
+        &self.findings
+    }
+
+    /// Runs a single replay, for a caller that can't block for a whole step. Returns whether the step is complete.
+    ///
+    /// # Errors
+    /// When the replay fails. The survey can't go on after that.
+    pub fn replay_one(&mut self) -> Result<bool, Error> {
+        let (index, experiment) = (self.findings.rows[0].workloads.len(), &self.compare.experiment);
+        let Some(workload) = self.workloads.get(index) else { return Ok(true) };
+        if let Some(series) = self.series.iter_mut().find(|series| series.trials.len() == index) {
             let result = match &series.replayer {
                 Replayer::Policy(variant) => {
                     experiment.replay(&self.compare.variants[*variant], workload, &self.calibration)?
@@ -142,6 +156,7 @@ impl Survey {
                 }
             }
             series.trials.push(trial);
+            return Ok(false);
         }
         self.findings.is_done = index + 1 == self.workloads.len();
         let sample = self.findings.sample();
@@ -160,7 +175,7 @@ impl Survey {
         if self.findings.is_done && self.findings.rows[0].group.is_some() {
             self.findings.headline = levers::rank(&mut self.findings.rows);
         }
-        Ok(&self.findings)
+        Ok(true)
     }
 
     /// Replays all remaining workloads.

@@ -8,7 +8,7 @@ use switchyard_model::SimTime;
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::operations::reaper::Verdict;
 use switchyard_sim::operations::{Daemon, Mode};
-use switchyard_sim::{Command, Intervention, Order, World};
+use switchyard_sim::{Command, Event, Intervention, Order, World};
 
 pub use self::reaping::Reaping;
 
@@ -91,6 +91,44 @@ impl Failure {
         Some(Self::active(world).find(|failure| failure.since(world).is_some()).unwrap_or(latest))
     }
 
+    /// The name, short label and tooltip of the button that starts it, or repairs it if it is active.
+    pub const fn labels(self, is_active: bool) -> [&'static str; 3] {
+        match (self, is_active) {
+            (Failure::Storage, false) => [
+                "Stall the storage",
+                "Stall storage",
+                "Make the accounting database's volume stop responding",
+            ],
+            (Failure::Storage, true) => {
+                ["Repair the storage", "Repair storage", "Make the volume respond again"]
+            }
+            (Failure::StateDirectory, false) => [
+                "Make state read-only",
+                "Lock state",
+                "Keep the controller from saving new jobs in its state directory",
+            ],
+            (Failure::StateDirectory, true) => {
+                ["Make state writable", "Unlock state", "Let the controller save new jobs again"]
+            }
+            (Failure::Key, false) => [
+                "Rotate the key",
+                "Rotate key",
+                "Replace Slurm's authentication key, and then run kubectl rollout restart",
+            ],
+            (Failure::Key, true) => ["Give nodes the key", "Send key", "Make every node load the new key"],
+            (Failure::Metrics, false) => [
+                "Lose the metrics",
+                "Lose metrics",
+                "Stop the GPU metrics while a daemon is looking for idle jobs",
+            ],
+            (Failure::Metrics, true) => [
+                "Restore the metrics",
+                "Restore metrics",
+                "Restart the collector, and resume the nodes that the reaper drained",
+            ],
+        }
+    }
+
     /// The commands that start the failure, or repair it if it is active.
     ///
     /// Losing the metrics also sets up a careless reaper. Daemons never resume a node, so the repair does that.
@@ -109,6 +147,18 @@ impl Failure {
         commands.extend(self.fault().command(if starts { Phase::Begin } else { Phase::End }));
         commands
     }
+}
+
+/// The number of submissions that the controller has refused since then.
+pub fn rejected_since(world: &World, since: SimTime) -> u64 {
+    let recent = world.events().iter().rev().take_while(|record| record.at >= since);
+    recent.filter(|record| matches!(record.event, Event::SubmissionRefused(_))).count() as u64
+}
+
+/// The number of jobs that the controller has started since then.
+pub fn started_since(world: &World, since: SimTime) -> u64 {
+    let jobs = world.cluster_state().jobs().values();
+    jobs.filter(|job| !job.placement.0.is_empty() && job.started_at >= since).count() as u64
 }
 
 /// The orders that resume the nodes that the reaper drained although their jobs were healthy.

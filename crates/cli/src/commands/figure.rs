@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use switchyard_figure::{Attributes, Figure, Theme, figures_in, still};
+use switchyard_figure::{Attributes, Figure, FigureError, Theme, figures_in, findings, still};
 
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
@@ -92,21 +92,24 @@ fn chosen(args: &FigureArgs) -> Result<Vec<(String, Attributes)>, Failure> {
 }
 
 fn draw(args: &FigureArgs, id: &str, attributes: &Attributes) -> Result<String, Failure> {
-    let figure = if Figure::is_shared(attributes) {
-        let lab =
-            Figure::lab_name(attributes).map(|name| lab_file(args.lab.as_deref(), &name)).transpose()?;
-        Figure::shared(attributes, lab.as_deref())
-    } else {
-        Figure::new(attributes)
+    let invalid = |error: FigureError| Failure::invalid(&args.article, &format!("{id}: {error}"));
+    let mut figure = match findings::open(attributes).map_err(invalid)? {
+        Some(figure) => figure,
+        None if Figure::is_shared(attributes) => {
+            let lab =
+                Figure::lab_name(attributes).map(|name| lab_file(args.lab.as_deref(), &name)).transpose()?;
+            Box::new(Figure::shared(attributes, lab.as_deref()).map_err(invalid)?)
+        }
+        None => Box::new(Figure::new(attributes).map_err(invalid)?),
     };
-    let mut figure = figure.map_err(|error| Failure::invalid(&args.article, &format!("{id}: {error}")))?;
+    while figure.work().map_err(invalid)? {}
     let theme = match args.theme.as_str() {
         "light" => Theme::Light,
         "dark" => Theme::Dark,
         _ => Theme::Auto,
     };
-    let at = figure.pictured();
-    Ok(still(&mut figure, at, args.width, theme))
+    let at = figure.playback().pictured;
+    Ok(still(&mut *figure, at, args.width, theme))
 }
 
 fn lab_file(path: Option<&Path>, name: &str) -> Result<Vec<u8>, Failure> {

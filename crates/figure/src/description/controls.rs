@@ -46,6 +46,12 @@ pub struct Control {
 }
 
 impl Control {
+    /// A control that its figure applies by itself.
+    pub(crate) fn built_in(key: &str, style: ControlStyle, options: Vec<String>) -> Control {
+        let variable = Variable::Setting(key.to_owned());
+        Control { label: default_label(key), style, options, variable, values: Vec::new(), initial: 0 }
+    }
+
     pub(crate) fn apply(&self, option: usize, description: &mut Description) -> Result<(), String> {
         let value = self.values.get(option).ok_or("there is no such option")?;
         match &self.variable {

@@ -9,13 +9,13 @@ use super::{FigureError, LONGEST};
 
 /// A `key=value` pair, or a word with an empty value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Field {
-    pub(super) key: String,
-    pub(super) value: String,
+pub(crate) struct Field {
+    pub(crate) key: String,
+    pub(crate) value: String,
 }
 
 /// Splits an attribute into its non-empty lines. A semicolon also ends a line, and quotes around a value protect both it and spaces.
-pub(super) fn lines(attribute: &str, text: &str) -> Result<Vec<Vec<Field>>, FigureError> {
+pub(crate) fn lines(attribute: &str, text: &str) -> Result<Vec<Vec<Field>>, FigureError> {
     let (mut lines, mut line) = (Vec::new(), Vec::new());
     let mut rest = text;
     let ends_word = |letter: char| letter.is_whitespace() || letter == ';';

@@ -2,7 +2,7 @@
 
 mod controls;
 mod events;
-mod fields;
+pub(crate) mod fields;
 mod jobs;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -89,7 +89,11 @@ impl Kind {
             ("nodes", _) => Ok(Kind::Nodes),
             ("gantt", _) => Ok(Kind::Gantt),
             ("raft", _) => Ok(Kind::Raft),
-            (other, _) => Err(invalid("figure", other, "expected nodes, gantt, chart or raft")),
+            (other, _) => Err(invalid(
+                "figure",
+                other,
+                "expected nodes, gantt, chart, raft, levers, operations or guesses",
+            )),
         }
     }
 }

@@ -187,9 +187,8 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
         );
     }
 
-    let restart = |loss: &Loss| Action {
-        label: format!("Restart {}", scene.node_name(loss.node)),
-        command: Command::RestartNode(loss.node),
+    let restart = |loss: &Loss| {
+        Action::command(format!("Restart {}", scene.node_name(loss.node)), Command::RestartNode(loss.node))
     };
     Frame {
         sentence: sentence(scene, loss.as_ref(), &pending),
@@ -247,7 +246,7 @@ fn draw_node(scene: &Scene<'_>, canvas: &mut Canvas, grid: &Grid, node: &Node) -
         Some(problem) => format!("It is {problem}."),
         None => format!("It has {}.", counted(idle.into(), "idle GPU")),
     };
-    Target { rect: card, state, action: Action { label: format!("{verb} {}", node.name), command } }
+    Target { rect: card, state, action: Action::command(format!("{verb} {}", node.name), command) }
 }
 
 fn draw_card(

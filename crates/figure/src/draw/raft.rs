@@ -57,7 +57,7 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
         targets.push(Target {
             rect,
             state,
-            action: Action { label: format!("{verb} {}", shown.letter), command },
+            action: Action::command(format!("{verb} {}", shown.letter), command),
         });
     }
     let alt = format!("{} Raft replicas, each above its log.", order.len());
@@ -68,13 +68,13 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
 /// Heals the network, or strands the leader and the client in the largest minority.
 fn button(world: &World, sides: &[Vec<ReplicaId>]) -> Option<Action> {
     let [all] = sides else {
-        return Some(Action { label: "Heal the network".to_owned(), command: Command::Heal });
+        return Some(Action::command("Heal the network".to_owned(), Command::Heal));
     };
     let leader = world.leader().map(|(leader, _)| leader.id());
     let others = all.iter().copied().filter(|id| Some(*id) != leader);
     let minority = leader.into_iter().chain(others).take((all.len() - 1) / 2).map(Endpoint::Replica);
     let command = Command::Partition(minority.chain([Endpoint::Login]).collect());
-    (all.len() > 2).then(|| Action { label: "Partition the network".to_owned(), command })
+    (all.len() > 2).then(|| Action::command("Partition the network".to_owned(), command))
 }
 
 /// The labeled sides of a network partition. Empty if there is no partition.

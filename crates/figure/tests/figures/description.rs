@@ -1,6 +1,6 @@
 //! What authors write, and what they are told when it is wrong.
 
-use switchyard_figure::{ControlStyle, Figure, Theme, figures_in, still};
+use switchyard_figure::{ControlStyle, Figure, Theme, figures_in, findings, still};
 use switchyard_settings::Setting;
 
 use crate::{attributes, figure, labels, minute};
@@ -8,7 +8,7 @@ use crate::{attributes, figure, labels, minute};
 #[test]
 fn a_mistake_names_its_field() {
     let cases = [
-        (r#"figure="pie""#, "figure", "expected nodes, gantt, chart or raft"),
+        (r#"figure="pie""#, "figure", "expected nodes, gantt, chart, raft, levers, operations or guesses"),
         (r#"figure="gantt""#, "jobs", "at least one job"),
         (r#"figure="gantt" plot="pending""#, "plot", "only figure=\"chart\""),
         (r#"figure="gantt" nodes="65""#, "nodes", "64"),
@@ -87,9 +87,11 @@ fn the_manual_lists_the_settings_that_work() {
 fn the_examples_in_the_manual_are_valid() {
     let examples = figures_in(include_str!("../../../../docs/embed/figures.md"));
     let described: Vec<_> = examples.iter().filter(|example| !Figure::is_shared(example)).collect();
-    assert_eq!(described.len(), 4);
+    assert_eq!(described.len(), 9);
     for example in described {
-        Figure::new(example).unwrap();
+        if findings::open(example).unwrap().is_none() {
+            Figure::new(example).unwrap();
+        }
     }
 }
 

@@ -9,7 +9,7 @@ mod links;
 mod playing;
 mod waits;
 
-use switchyard_figure::{Attributes, Figure, Frame, Size, figures_in};
+use switchyard_figure::{Attributes, Figure, Frame, Interactive, Size, figures_in};
 use switchyard_model::SimTime;
 
 /// Five jobs on four nodes. Job 2 needs them all at 01:00, and jobs 3 and 4 end before that, but job 5 would not.
@@ -32,26 +32,26 @@ const fn minute(minutes: u64) -> SimTime {
     SimTime::from_secs(minutes * 60)
 }
 
-fn frame(figure: &mut Figure, at: SimTime) -> Frame {
+fn frame(figure: &mut dyn Interactive, at: SimTime) -> Frame {
     figure.frame(at, Size::new(728.0, 254.0, 1.0))
 }
 
-fn sentence(figure: &mut Figure, at: SimTime) -> String {
+fn sentence(figure: &mut dyn Interactive, at: SimTime) -> String {
     frame(figure, at).sentence.to_string()
 }
 
-fn labels(figure: &mut Figure, at: SimTime) -> Vec<String> {
+fn labels(figure: &mut dyn Interactive, at: SimTime) -> Vec<String> {
     frame(figure, at).shapes.iter().filter_map(|shape| Some(shape.label()?.0)).collect()
 }
 
 /// Clicks the node, replica or button with this label.
-fn click(figure: &mut Figure, at: SimTime, label: &str) {
-    let command = frame(figure, at).action(label).unwrap_or_else(|| panic!("no {label}")).command.clone();
-    figure.act(at, command).unwrap();
+fn click(figure: &mut dyn Interactive, at: SimTime, label: &str) {
+    let action = frame(figure, at).action(label).unwrap_or_else(|| panic!("no {label}")).clone();
+    assert!(figure.perform(at, &action), "{label}");
 }
 
 /// Sets the first control to the option with this name.
-fn choose(figure: &mut Figure, name: &str) {
+fn choose(figure: &mut dyn Interactive, name: &str) {
     let options = &figure.controls()[0].options;
     let option = options
         .iter()

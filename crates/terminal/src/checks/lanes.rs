@@ -97,7 +97,7 @@ impl Lane {
 }
 
 /// A check mark, a pause sign or a cross, so that no state is shown by color alone.
-fn draw_icon(canvas: &mut Canvas, key: &str, at: Point, meaning: Color, ink: Color) {
+pub fn draw_icon(canvas: &mut Canvas, key: &str, at: Point, meaning: Color, ink: Color) {
     let strokes = match meaning {
         Color::Good => [[-5.0, 0.0, -1.5, 4.0], [-1.5, 4.0, 5.0, -4.0]],
         Color::Warning => [[-2.5, -4.5, -2.5, 4.5], [2.5, -4.5, 2.5, 4.5]],

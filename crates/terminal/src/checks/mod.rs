@@ -14,7 +14,7 @@ use switchyard_model::{JobId, NodeId, SimDuration};
 use switchyard_sim::operations::reaper::Verdict;
 use switchyard_sim::{Agent, World};
 
-pub use self::lanes::{Lane, Lanes};
+pub use self::lanes::{Lane, Lanes, draw_icon};
 pub use self::recording::{Recording, period};
 use crate::context::Context;
 use crate::times::second;

@@ -95,7 +95,8 @@ impl ExampleRun {
         Ok(ExampleRun { example, nodes: example.nodes, load: example.load })
     }
 
-    pub(super) fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
+    /// Changes `nodes` or `load`.
+    pub fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
         let [fewest, .., most] = Self::SIZES;
         match (key, &mut self.nodes, &mut self.load) {
             ("nodes", Some(nodes), _) => *nodes = values::whole(value, fewest, most)?,

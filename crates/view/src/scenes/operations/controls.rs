@@ -19,7 +19,7 @@ pub(super) fn controls(world: &World, leading: Option<Failure>) -> Vec<SceneCont
     let mut controls = Vec::from(Failure::ALL.map(|failure| {
         let is_active = failure.is_active(world);
         let ([name, short, about], icon) =
-            (labels(failure, is_active), ButtonIcon::Failure { failure, is_active });
+            (failure.labels(is_active), ButtonIcon::Failure { failure, is_active });
         let (intent, is_main) = (Intent::ToggleFailure(failure), main == Some(failure));
         SceneControl::Button(Button { name, short, icon, about, intent, is_main })
     }));
@@ -30,38 +30,4 @@ pub(super) fn controls(world: &World, leading: Option<Failure>) -> Vec<SceneCont
         controls.push(SceneControl::Switch { switch, is_main: main.is_none() });
     }
     controls
-}
-
-/// A button's name, its short label and its tooltip.
-const fn labels(failure: Failure, is_active: bool) -> [&'static str; 3] {
-    match (failure, is_active) {
-        (Failure::Storage, false) => {
-            ["Stall the storage", "Stall storage", "Make the accounting database's volume stop responding"]
-        }
-        (Failure::Storage, true) => ["Repair the storage", "Repair storage", "Make the volume respond again"],
-        (Failure::StateDirectory, false) => [
-            "Make state read-only",
-            "Lock state",
-            "Keep the controller from saving new jobs in its state directory",
-        ],
-        (Failure::StateDirectory, true) => {
-            ["Make state writable", "Unlock state", "Let the controller save new jobs again"]
-        }
-        (Failure::Key, false) => [
-            "Rotate the key",
-            "Rotate key",
-            "Replace Slurm's authentication key, and then run kubectl rollout restart",
-        ],
-        (Failure::Key, true) => ["Give nodes the key", "Send key", "Make every node load the new key"],
-        (Failure::Metrics, false) => [
-            "Lose the metrics",
-            "Lose metrics",
-            "Stop the GPU metrics while a daemon is looking for idle jobs",
-        ],
-        (Failure::Metrics, true) => [
-            "Restore the metrics",
-            "Restore metrics",
-            "Restart the collector, and resume the nodes that the reaper drained",
-        ],
-    }
 }

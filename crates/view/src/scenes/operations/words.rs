@@ -1,13 +1,13 @@
 //! The caption and the leading number for each failure.
 
 use switchyard_actions::intent::{Intent, Tab};
-use switchyard_actions::operations::{Check, Failure, RULE, Reaping};
+use switchyard_actions::operations::{Check, Failure, RULE, Reaping, rejected_since, started_since};
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::words::{counted, grouped, listed, span};
 use switchyard_model::{Outcome as JobOutcome, SimDuration, SimTime};
 use switchyard_sim::operations::reaper::Verdict;
 use switchyard_sim::operations::{Daemon, Mode};
-use switchyard_sim::{Event, JobState, NodeState, World};
+use switchyard_sim::{JobState, NodeState, World};
 use switchyard_terminal::checks::{self, Outcome};
 
 use crate::captions::{Caption, LabLink, Offer, Tone, Topic, hours, hours_unit};
@@ -144,7 +144,7 @@ pub(super) fn lead(world: &World, leading: Option<Failure>, other_loss: Option<f
             let about = "Submissions that failed since the state directory became read-only.";
             let number = number(
                 "Jobs rejected",
-                grouped(rejected(world, since)),
+                grouped(rejected_since(world, since)),
                 "Each one got an error.".to_owned(),
                 about,
                 Tone::Bad,
@@ -168,18 +168,13 @@ const fn number(label: &'static str, value: String, detail: String, about: &'sta
     Cost { label, value, unit: String::new(), detail, about, tone, chart: None }
 }
 
-fn rejected(world: &World, since: SimTime) -> u64 {
-    let recent = world.events().iter().rev().take_while(|record| record.at >= since);
-    recent.filter(|record| matches!(record.event, Event::SubmissionRefused(_))).count() as u64
-}
-
 fn starts(world: &World, stall: Option<SimTime>) -> Lead {
-    let (since, mut started, mut failed) = (stall.unwrap_or(SimTime::ZERO), 0, 0);
-    for job in world.cluster_state().jobs().values() {
-        started += u64::from(!job.placement.0.is_empty() && job.started_at >= since);
-        failed += u64::from(job.state == JobState::Finished(JobOutcome::Failed) && job.ended_at >= since);
-    }
-    let detail = match (failed, rejected(world, since)) {
+    let since = stall.unwrap_or(SimTime::ZERO);
+    let (started, jobs) = (started_since(world, since), world.cluster_state().jobs().values());
+    let failed = jobs
+        .filter(|job| job.state == JobState::Finished(JobOutcome::Failed) && job.ended_at >= since)
+        .count();
+    let detail = match (failed, rejected_since(world, since)) {
         (0, 0) => "None failed or were rejected.".to_owned(),
         (failed, rejected) => format!("{failed} failed, {rejected} rejected"),
     };
