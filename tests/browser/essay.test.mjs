@@ -79,3 +79,40 @@ test('without JavaScript, each figure is a still picture', async (t) => {
   const widths = await page.locator('switch-yard[figure] img').evaluateAll((images) => images.map((image) => Object(image).naturalWidth));
   assert.deepEqual(widths, Array(7).fill(776));
 });
+
+test('the second essay asks before it shows, and its figures work in a blog column and on a phone', async (t) => {
+  const { page, errors } = await preparedTab(t, { settings: { viewport: { width: 660, height: 900 }, reducedMotion: 'reduce' }, drawEveryFrame: true });
+  await page.goto(`${await siteAddress()}essay/beliefs/`);
+  /** @type {(id: string, text: string) => Promise<void>} */
+  const says = (id, text) => page.locator(`#${id} .sentence`, { hasText: text }).waitFor();
+  /** @type {(name: string) => Promise<void>} */
+  const press = (name) => page.getByRole('button', { name }).first().click();
+
+  await page.locator('#levers[inert]').waitFor();
+  await page.getByRole('radio', { name: 'Exact time limits' }).check();
+  await page.getByText('No, it’s backfill.').waitFor();
+  await press('Favor large jobs');
+  await says('levers', 'rises by 33%');
+  await page.getByRole('radio', { name: 'All 11' }).check();
+  await says('levers', 'rises by 127%');
+  assert.match(await page.locator('#settings pre').textContent() ?? '', /embed\.js.*\n<switch-yard figure="levers" settings="example=slurm-lab"/);
+
+  await press('Skip the guess');
+  await press('Make state read-only');
+  await says('stall', 'rejects every new job');
+  await press('Skip the guess');
+  await page.getByRole('slider', { name: 'Incidents' }).press('End');
+  await says('blind', '0.204');
+  await press('Skip the guess');
+  await press('Give nodes the key');
+  await says('rotation', 'have the new key');
+
+  for (const width of [660, 360]) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+    assert.deepEqual(await page.evaluate(layoutProblems, 4), [], `${width} pixels`);
+  }
+  await page.evaluate(AXE);
+  assert.deepEqual(await page.evaluate(axeFindings), []);
+  assert.deepEqual(errors, []);
+});

@@ -209,8 +209,8 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
 
 test('the menu leads to the manual, and Learn to the essay', PUBLISHED, async (t) => {
   const visited = await visitReady(t);
-  for (const [place, item, folder] of [['Menu', 'Manual', 'manual'], ['Learn', 'Why is my job pending?', 'essay']]) {
-    await visited.press(place);
+  for (const [place, item, folder] of [['Menu', 'Manual', 'manual'], ['Learn', 'Why is my job pending?', 'essay'], ['', 'Four beliefs, tested', 'essay/beliefs']]) {
+    if (place) await visited.press(place);
     const [tab] = await Promise.all([visited.page.waitForEvent('popup'), visited.press(item)]);
     await tab.waitForURL(`**/${folder}/index.html`);
     await tab.close();

@@ -97,8 +97,10 @@ test('after one visit under the documented policy, the app, labs, incidents and 
   assertNoErrors(visited);
 
   stop();
-  await page.goto(`${address}essay/`);
-  await page.evaluate(() => Promise.all([...document.querySelectorAll('switch-yard')].filter(({ figure }) => figure).map((figure) => figure.load())));
+  for (const essay of ['essay/', 'essay/beliefs/']) {
+    await page.goto(address + essay);
+    await page.evaluate(() => Promise.all([...document.querySelectorAll('switch-yard')].filter(({ figure }) => figure).map((figure) => figure.load())));
+  }
   const response = await page.goto(`${address}index.html?from=mail#v=1&lab=own-scheduler`);
   assert.equal(response?.headers()['content-security-policy'], policy(address).trim());
   await visited.ready();

@@ -6,6 +6,7 @@ import { read, readNewest, write } from './store.mjs';
 
 /** A network that is connected but doesn't answer counts as offline after this long. */
 const PATIENCE_MS = 3000;
+const FULL_ENGINE = 'engine/full_bg.wasm';
 
 /** The server comes first, so that nobody is stuck on an old build. @param {Request} request @param {string} name */
 export async function answerPage(request, name) {
@@ -25,12 +26,19 @@ export async function answerFile(request, name, client) {
   if (name.startsWith('assets/')) return (await readNewest(name).catch(() => undefined)) ?? fetch(request);
   const build = await pinned(client).catch(() => undefined);
   if (!build) return fetch(request);
-  const saved = await read(build, name).catch(() => undefined);
+  const saved = await (name === FULL_ENGINE ? readEngine(build) : read(build, name)).catch(() => undefined);
   // Code that wasn't saved may come from the server only while that has the same build.
   if (!saved && /^(embed|engine|figure)\b/.test(name)) await fetchPage(build, APP);
   if (!EDITABLE.test(name)) return saved ?? fetch(request);
   const latest = withEdits(request, name, build, saved);
   return saved ? orSaved(latest, saved) : latest;
+}
+
+/** The app's workers run the same module as the second essay, so it is only saved under their name for it. @param {string} build */
+async function readEngine(build) {
+  const name = (await (await read(build, APP))?.text())?.match(/data-engine-module=["']?([^"'\s>]+)/)?.[1];
+  const module = name && (await read(build, name));
+  return module ? new Response(module.body, { headers: { 'Content-Type': 'application/wasm' } }) : undefined;
 }
 
 /**

@@ -8,7 +8,7 @@ import { FOLDER, removeAll } from './store.mjs';
 
 /** @import { FetchEvent, Order, Scope } from './types.js' */
 
-const SAVED_PAGES = [APP, 'essay/index.html'];
+const SAVED_PAGES = [APP, 'essay/index.html', 'essay/beliefs/index.html'];
 
 const scope = /** @type {Scope} */ (/** @type {unknown} */ (self));
 /** Tabs take turns, so that a file is downloaded once. */

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::words::ordinal;
-use switchyard_figure::{Attributes, Figure, Theme, figures_in, still};
+use switchyard_figure::{Attributes, Figure, Interactive, Theme, figures_in, still};
 use switchyard_model::{JobId, SimTime};
 use switchyard_sim::{JobRecord, JobState, StretchKind};
 
@@ -356,18 +356,20 @@ fn each_section_links_to_a_lab_and_to_pages_that_exist() {
 #[test]
 fn the_still_pictures_are_current() {
     for attributes in figures() {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR"))
-            .join(format!("../../web/essay/stills/{}.svg", attributes["id"]));
-        let mut figure = Figure::new(&attributes).unwrap();
-        let at = figure.pictured();
-        let svg = still(&mut figure, at, 776, Theme::Auto);
-        if std::env::var_os("UPDATE_DOCS").is_some() {
-            std::fs::write(&path, &svg).unwrap();
-        }
-        assert!(
-            std::fs::read_to_string(&path).unwrap() == svg,
-            "{} is out of date; run this test with UPDATE_DOCS=1",
-            path.display()
-        );
+        assert_still_is_current(&attributes["id"], &mut Figure::new(&attributes).unwrap());
     }
+}
+
+pub(crate) fn assert_still_is_current(id: &str, figure: &mut dyn Interactive) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../web/essay/stills/{id}.svg"));
+    let at = figure.playback().pictured;
+    let svg = still(figure, at, 776, Theme::Auto);
+    if std::env::var_os("UPDATE_DOCS").is_some() {
+        std::fs::write(&path, &svg).unwrap();
+    }
+    assert!(
+        std::fs::read_to_string(&path).unwrap() == svg,
+        "{} is out of date; run this test with UPDATE_DOCS=1",
+        path.display()
+    );
 }

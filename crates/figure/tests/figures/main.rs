@@ -1,6 +1,7 @@
 //! Tests of whole figures, through the attributes that an author writes.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "tests")]
 
+mod beliefs;
 mod description;
 mod early_ends;
 mod essay;

@@ -29,7 +29,10 @@ pub(super) fn course(view: LearnView<'_>, behind: &PageView) -> Contents {
     let labs = view.list.course();
     let mut body = Vec::new();
     if !labs.is_empty() {
-        body.push(group("div.suggestions", [suggestion(&labs)]).with(behind.has_essay.then(essay)));
+        body.push(
+            group("div.suggestions", [suggestion(&labs)])
+                .with(behind.has_essay.then(essays).into_iter().flatten()),
+        );
         body.push(group("div.chapters", (0..CHAPTERS.len()).map(|index| chapter(view.list, index))));
     } else if !view.is_loading {
         body.push(text("button", "Try again").sends(&Intent::Lab(LabIntent::ShowList)));
@@ -64,10 +67,24 @@ fn suggestion(labs: &[&ListEntry]) -> Element {
     )
 }
 
-fn essay() -> Element {
-    let words =
-        lines("Or read the essay", "Why is my job pending?", "The main ideas, with interactive figures.");
-    group("a.tile.next", [words]).external_link("essay/index.html")
+fn essays() -> [Element; 2] {
+    [
+        (
+            "Or read an essay",
+            "Why is my job pending?",
+            "The main ideas, with live figures.",
+            "essay/index.html",
+        ),
+        (
+            "And its sequel",
+            "Four beliefs, tested",
+            "Guess first, and then try it.",
+            "essay/beliefs/index.html",
+        ),
+    ]
+    .map(|(label, title, about, address)| {
+        group("a.tile.next", [lines(label, title, about)]).external_link(address)
+    })
 }
 
 fn lines(label: &str, title: &str, about: &str) -> Element {

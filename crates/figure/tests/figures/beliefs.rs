@@ -1,0 +1,156 @@
+//! The essay in `web/essay/beliefs` and its figures, used the way that its text tells the reader to.
+
+use std::collections::BTreeSet;
+
+use switchyard_actions::operations::{Failure, started_since};
+use switchyard_actions::scenes::compare::Pair;
+use switchyard_drawing::{Color, Geometry};
+use switchyard_figure::{Interactive, Size, figures_in, findings};
+use switchyard_link::{Files, Link, Opening};
+use switchyard_model::SimTime;
+
+use crate::essay::assert_still_is_current;
+use crate::{attributes, choose, click, frame, labels, minute, sentence};
+
+const ESSAY: &str = include_str!("../../../../web/essay/beliefs/index.html");
+const IDS: [&str; 4] = ["levers", "stall", "blind", "rotation"];
+
+fn open(id: &str) -> Box<dyn Interactive> {
+    let attributes = figures_in(ESSAY).into_iter().find(|figure| figure["id"] == id).unwrap();
+    let mut figure = findings::open(&attributes).unwrap().unwrap();
+    while figure.work().unwrap() {}
+    figure
+}
+
+/// Selects a row or an answer, and checks that the figure and the essay give the same result in their own words.
+#[track_caller]
+fn assert_agree(figure: &mut dyn Interactive, choice: &str, [shown, written]: [&str; 2], result: &str) {
+    click(figure, SimTime::ZERO, choice);
+    let sentence = sentence(figure, SimTime::ZERO);
+    assert!(sentence.contains(&format!("{shown} {result}")), "{sentence}");
+    assert!(ESSAY.contains(&format!("{written} {result}")), "the essay lacks {result}");
+}
+
+#[test]
+fn more_workloads_change_what_the_published_run_suggests() {
+    let figure = &mut *open("levers");
+    assert_agree(figure, "Turn backfill on", ["from"; 2], "1,913.0 to 373.7 minutes");
+    choose(figure, "All 11");
+    assert_eq!(sentence(figure, SimTime::ZERO), "Replaying workload 2…");
+    while figure.work().unwrap() {}
+    assert_agree(figure, "Turn backfill on", ["falls by", "cuts the wait by"], "74%");
+    assert_agree(figure, "Favor large jobs", ["rises by", "adds"], "127%");
+    assert_agree(figure, "Make limits exact", ["Longer in", "longer</span> in"], "10 of 11");
+    choose(figure, "Published");
+    assert_agree(figure, "Favor large jobs", ["rises by", "added"], "33%");
+
+    let link = Link::read(&figure.link(SimTime::ZERO).unwrap()).unwrap();
+    let scene = link.origin.scene.unwrap().open().unwrap();
+    let pair: &Pair = scene.session_as().unwrap();
+    assert_eq!(pair.sides[1].to_string(), "current+weight-size=100000");
+    assert_eq!((pair.example.unwrap().example.name, pair.shows_levers), ("slurm-lab", true));
+}
+
+#[test]
+fn the_load_slider_replays_the_jobs() {
+    let mut figure =
+        findings::open(&attributes("figure=levers controls='load; workloads'")).unwrap().unwrap();
+    let [light, heavy] = [0, 5].map(|option| {
+        figure.choose(1, option).unwrap();
+        while figure.work().unwrap() {}
+        assert_eq!(figure.chosen(1), option);
+        sentence(&mut *figure, SimTime::ZERO)
+    });
+    assert_ne!(light, heavy);
+    assert!(figure.choose(1, 9).is_err());
+}
+
+#[test]
+fn a_blind_answer_stops_working_as_the_set_grows() {
+    let figure = &mut *open("blind");
+    assert_agree(figure, "Database", ["scores"; 2], "0.400");
+    choose(figure, "12");
+    assert_agree(figure, "Database", ["scores", "falls to"], "0.204");
+    assert_agree(figure, "Unknown", ["scores", "know, at"], "0.208");
+    assert!(sentence(figure, SimTime::ZERO).ends_with("no blind answer beats the limit."));
+}
+
+#[test]
+fn jobs_start_during_a_stall_as_they_do_in_the_scene() {
+    let figure = &mut *open("stall");
+    let link = Link::read(&figure.link(minute(7)).unwrap()).unwrap();
+    let source = link.origin.source(Files::default()).unwrap();
+    let mut opening = Opening::new(link, source, Files::default()).unwrap();
+    while !opening.advance().unwrap() {}
+    let started = started_since(opening.time.world(), minute(3));
+    assert!(started > 1 && Failure::Storage.is_active(opening.time.world()));
+    assert!(sentence(figure, minute(7)).contains(&format!("started {started} jobs")));
+    assert!(frame(figure, minute(7)).alt.contains("sacct: Hangs"));
+
+    // Acting after going back replaces the results that were already recorded.
+    click(figure, minute(5), "Repair the storage");
+    assert!(labels(figure, minute(6)).contains(&"0 records".to_owned()));
+    click(figure, minute(6), "Make state read-only");
+    let shown = frame(figure, minute(6)).alt;
+    assert!(shown.contains("sbatch: Fails at once") && shown.contains("sacct: Answers"), "{shown}");
+    figure.reset();
+    assert!(sentence(figure, minute(6)).starts_with("Accounting is stuck"));
+}
+
+#[test]
+fn only_the_test_job_notices_the_old_key_for_two_minutes() {
+    let figure = &mut *open("rotation");
+    assert!(frame(figure, minute(3)).alt.contains("Test job: Can't start"));
+    for (at, start) in [(5, "The health checks pass"), (6, "Now sinfo"), (9, "Every job has stopped")] {
+        assert!(sentence(figure, minute(at)).starts_with(start), "{start}");
+    }
+    click(figure, minute(4), "Give nodes the key");
+    assert!(frame(figure, minute(5)).alt.contains("Test job: Starts"));
+}
+
+#[test]
+fn the_drawings_have_unique_keys_and_the_elements_colors() {
+    for id in IDS {
+        let mut figure = open(id);
+        for (width, height) in [(0.0, f64::NAN), (310.0, 369.0), (590.0, 352.0), (3_800.0, 900.0)] {
+            let shapes = figure.frame(minute(5), Size::new(width, height, 1.1)).shapes;
+            assert_eq!(
+                BTreeSet::from_iter(shapes.iter().map(|shape| &shape.key)).len(),
+                shapes.len(),
+                "{id}"
+            );
+            assert!(!format!("{shapes:?}").contains("NaN"), "{id} at {width}");
+            for shape in shapes {
+                let mut colors = Vec::from_iter(shape.fill.map(|fill| fill.0));
+                colors.extend(shape.stroke.map(|stroke| stroke.0));
+                if let Geometry::Text { spans, .. } = &shape.geometry {
+                    colors.extend(spans.iter().map(|span| span.color));
+                }
+                assert!(colors.iter().all(|color| Color::IN_FIGURES.contains(color)), "{shape:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_still_pictures_are_current() {
+    for id in IDS {
+        assert_still_is_current(id, &mut *open(id));
+    }
+}
+
+#[test]
+fn a_mistake_names_its_field() {
+    for (text, field) in [
+        ("figure=levers settings=example=mine", "settings, example"),
+        ("figure=levers settings=example=slurm-lab controls=load", "controls, load"),
+        ("figure=levers controls=backfill", "controls, backfill"),
+        ("figure=operations settings=failure=metrics", "settings, failure"),
+        ("figure=operations t=1h", "t"),
+        ("figure=guesses settings=incidents=99", "settings, incidents"),
+        ("figure=guesses settings='answer=unknown answer=unknown'", "settings, answer"),
+        ("figure=guesses jobs=runs=1h", "jobs"),
+    ] {
+        assert_eq!(findings::open(&attributes(text)).err().unwrap().field, field);
+    }
+}
