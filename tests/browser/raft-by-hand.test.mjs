@@ -15,6 +15,8 @@ test('typed logs, a previewed refusal, Undo, a link and a slide', async (t) => {
   await visited.press('Type your own logs');
   await page.getByRole('textbox').fill('1 1 3\n1 2 3\n1');
   await page.getByText('This breaks Log Matching').waitFor();
+  await page.getByRole('textbox').fill('S1 1 1\nS2 1 1\nS3 2');
+  await page.getByText(/No run reaches these logs.*S1 and S2/).waitFor();
   await page.getByRole('textbox').fill('');
   await page.keyboard.type('a 1 1 1\nb 1 2\nc 1');
   await page.locator('[data-intents*="c 1"]').click();
@@ -29,8 +31,12 @@ test('typed logs, a previewed refusal, Undo, a link and a slide', async (t) => {
   await visited.untilCaption(/is lost/);
   await visited.key('u');
   await visited.untilCaption(/B refuses/);
-  await visited.press('Deliver all');
-  await page.waitForURL(/scene=raft&logs=1.1.1,1.2,1&moves=timeout:A,deliver:AB,deliver$/);
+  for (const caption of [/C votes for A/, /A wins.*from C and itself. B refused/, /B and C reject/]) {
+    await visited.press('Deliver all');
+    await visited.untilCaption(caption);
+  }
+  await visited.act({ raft: { do: 'deliver' } });
+  await page.waitForURL(/scene=raft&logs=1.1.1,1.2,1&moves=timeout:A,deliver:AB,wave,wave,wave,deliver$/);
   await page.reload();
   await visited.ready();
   await page.getByRole('img', { name: /A: Leader, term 3.* B: Follower, term 3, log 1 1 1/ }).waitFor();

@@ -23,6 +23,7 @@ pub mod keymap;
 pub mod kubernetes;
 pub mod mark;
 pub mod message;
+pub mod names;
 pub mod operations;
 pub mod pace;
 

@@ -55,6 +55,7 @@ pub(crate) fn replicas(ui: &Ui, stage: &RaftStage, is_interactive: bool) -> Elem
     let mut parts = vec![html::chart(ui.ctx(), "replicas", &|canvas| {
         diagram(ui, stage, canvas.bounds.into(), is_narrow, is_interactive)
     })];
+    parts.push(group("div.warnings", stage.warnings.iter().map(|warning| text("p", warning))));
     if is_interactive {
         parts.push(stage.card().map_or_else(hint, |card| selection(ui, card)));
         let messages = (0..stage.group.in_flight.len()).map(|position| message_button(stage, position));
@@ -119,7 +120,12 @@ fn bulk_buttons(stage: &RaftStage) -> [Element; 2] {
             .set("data-key", label)
     };
     [
-        button("Deliver all", Move::DeliverAll, "Deliver every message, and the replies too"),
+        button(
+            "Deliver all",
+            Move::Wave,
+            "Deliver every message that is in flight. Their replies wait for the next click.",
+        )
+        .repeats(),
         button("Drop all", Move::DropAll, "Lose every message that is in flight"),
     ]
 }
@@ -146,9 +152,9 @@ fn selection(ui: &Ui, card: Card) -> Element {
         });
         field("entries[]", if entries.is_empty() { text("dd", "empty") } else { group("dd.terms", terms) })
     });
-    let links = card.links.iter().map(|(letter, is_cut, step)| {
-        text("button", *letter)
-            .set("aria-label", format!("Cut the link to {letter}"))
+    let links = card.links.iter().map(|(name, is_cut, step)| {
+        text("button", name)
+            .set("aria-label", format!("Cut the link to {name}"))
             .set("aria-pressed", is_cut)
             .sends(&step.intent())
     });
@@ -213,23 +219,27 @@ fn history(stage: &RaftStage) -> Element {
 
 fn editor_ui(ctx: &Context, initial: &str) {
     let typed = html::value(ctx, LOGS).unwrap_or_else(|| initial.to_owned());
-    let (problem, start) = (Logs::read(&typed).err(), text("button.gold", "Start"));
-    let start = if problem.is_some() {
+    let (logs, start) = (Logs::read(&typed), text("button.gold", "Start"));
+    let start = if logs.is_err() {
         start.set("aria-disabled", true)
     } else {
         start.sends(&Intent::Raft(RaftIntent::Start(typed)))
     };
+    let status = match logs {
+        Ok(logs) => text("p.warning", logs.warning().unwrap_or_default()),
+        Err(problem) => text("p.error", problem),
+    };
     let parts = vec![
         text(
             "p.muted",
-            "One line for each of 3 to 7 replicas, with the term of each entry, as in “A: 1 1 2”. All start as followers in the highest term.",
+            "One line for each of 3 to 7 replicas, with its name and the term of each entry, as in “S1: 1 1 2”. All start as followers in the highest term.",
         ),
         text("textarea", initial)
             .set("aria-label", LOGS)
             .set("data-sets", LOGS)
             .set("rows", 7)
             .set("spellcheck", false),
-        text("p.error", problem.unwrap_or_default()).set("role", "status"),
+        group("div", [status]).set("role", "status"),
         start,
     ];
     Dialog {

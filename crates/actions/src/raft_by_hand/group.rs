@@ -4,14 +4,15 @@
 
 use switchyard_model::{Stream, stream};
 use switchyard_raft::{
-    Config, Decision, Entry, HardState, Index, Message, Payload, PeerId, RawNode, Restored, Role, Rule,
+    Body, Config, Decision, Entry, HardState, Index, Message, Payload, PeerId, RawNode, Restored, Role, Rule,
     Rules, StepError, Term,
 };
 use switchyard_sim::{Invariant, RaftChecker, Violation};
 
-use super::logs::{Logs, MOST_ENTRIES};
+use super::logs::{Logs, MOST_ENTRIES, recency};
 use super::moves::{Move, Slot};
 use crate::events::decisions::letter;
+use crate::names::Names;
 
 /// A tick is a millisecond, so timeouts take the paper's 150 to 300 ms.
 const ELECTION_TICKS: u32 = 150;
@@ -27,6 +28,28 @@ pub struct Member {
     /// The replicas that it can't reach, as a bit set.
     cuts: u8,
     starts: u32,
+    pub(super) election: Election,
+}
+
+/// How the others answered a replica's latest request for votes, whether or not their replies have arrived.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Election {
+    pub(super) term: Term,
+    /// The voters, as bit sets.
+    pub(super) granted: u8,
+    pub(super) refused: u8,
+}
+
+impl Election {
+    fn record(&mut self, term: Term, voter: PeerId, is_granted: bool) {
+        if term > self.term {
+            *self = Election { term, ..Election::default() };
+        }
+        if term == self.term {
+            self.granted |= u8::from(is_granted) << voter;
+            self.refused = (self.refused | 1 << voter) & !self.granted;
+        }
+    }
 }
 
 impl Member {
@@ -81,6 +104,7 @@ pub struct Group {
     /// The undelivered messages, oldest first.
     pub in_flight: Vec<Message>,
     pub checker: RaftChecker,
+    pub names: Names,
     worst: Option<Violation>,
     broken: Rules,
     pub(super) report: Report,
@@ -99,7 +123,7 @@ const fn rank(violation: &Violation) -> u8 {
 impl Group {
     /// Every replica starts in the highest term of any log, so that no term can be used twice.
     pub fn new(logs: &Logs) -> Self {
-        let term = logs.rows().iter().flatten().copied().max().unwrap_or(0);
+        let term = logs.highest_term();
         let member = |terms: &Vec<Term>| {
             let entries = terms.iter().zip(1..).map(|(&term, index)| Entry {
                 term,
@@ -111,13 +135,14 @@ impl Group {
                 snapshot: None,
                 entries: entries.collect(),
             };
-            Member { node: None, disk, cuts: 0, starts: 0 }
+            Member { node: None, disk, cuts: 0, starts: 0, election: Election::default() }
         };
         let mut group = Group {
             members: logs.rows().iter().map(member).collect(),
             in_flight: Vec::new(),
             checker: RaftChecker::new(logs.rows().len() as u32),
             broken: Rules::NONE.with(Rule::PreVote).with(Rule::LeaderStickiness).with(Rule::CheckQuorum),
+            names: logs.names.clone(),
             worst: None,
             report: Report::default(),
         };
@@ -131,6 +156,33 @@ impl Group {
 
     pub fn member(&self, peer: PeerId) -> &Member {
         &self.members[peer as usize]
+    }
+
+    pub fn name(&self, peer: PeerId) -> String {
+        self.names.get(peer as usize)
+    }
+
+    /// The names of the replicas in a bit set, as in "A, B and C".
+    pub fn listed(&self, set: u8, conjunction: &str) -> String {
+        let names = self.peers().filter(|peer| set >> peer & 1 == 1).map(|peer| self.name(peer));
+        switchyard_format::listed_up_to(8, names.collect(), conjunction)
+    }
+
+    /// The replicas that meet a condition, as a bit set.
+    pub(super) fn those(&self, condition: &dyn Fn(PeerId) -> bool) -> u8 {
+        self.peers().filter(|peer| condition(*peer)).fold(0, |set, peer| set | 1 << peer)
+    }
+
+    /// The replicas that would vote for this one in a new term, including itself, and whether they are enough.
+    pub fn possible_votes(&self, candidate: PeerId) -> (u8, bool) {
+        let voters = self.those(&|voter| {
+            let [own, other] = [voter, candidate].map(|peer| self.member(peer));
+            let is_behind =
+                recency(&other.terms()) < recency(&own.terms()) && self.enforces(Rule::UpToDateVotes);
+            own.node.is_some() && other.node.is_some() && !self.is_cut(voter, candidate) && !is_behind
+        });
+        let needed = if self.enforces(Rule::ElectionMajority) { self.majority() } else { 1 };
+        (voters, voters.count_ones() as usize >= needed)
     }
 
     pub const fn majority(&self) -> usize {
@@ -187,9 +239,12 @@ impl Group {
         let mut next = Group { report: Report::default(), ..self.clone() };
         next.apply(step)?;
         next.report.violation = next.checker.take_violations().into_iter().min_by_key(rank);
+        if let Some(violation) = &mut next.report.violation {
+            violation.seen = self.names.substitute(&violation.seen);
+        }
         next.worst = next.worst.into_iter().chain(next.report.violation.clone()).min_by_key(rank);
         if next.in_flight.len() > MOST_IN_FLIGHT.max(self.in_flight.len())
-            && !matches!(step, Move::Deliver(_))
+            && !matches!(step, Move::Deliver(_) | Move::Wave)
         {
             return Err(format!(
                 "At most {MOST_IN_FLIGHT} messages can be in flight. Deliver or drop some first."
@@ -216,7 +271,7 @@ impl Group {
                 self.checker.stopped(peer);
             }
             Move::Restart(peer) if self.member(peer).node.is_some() => {
-                return Err(format!("{} is already running.", letter(peer)));
+                return Err(format!("{} is already running.", self.name(peer)));
             }
             Move::Restart(peer) => self.start(peer),
             Move::Request(peer) => {
@@ -238,6 +293,7 @@ impl Group {
                     self.deliver(0);
                 }
             }
+            Move::Wave => (0..self.in_flight.len()).for_each(|_| self.deliver(0)),
             Move::DropAll => self.in_flight.clear(),
             Move::Wait => self.wait()?,
             Move::Cut(one, other) | Move::Join(one, other) => {
@@ -273,7 +329,10 @@ impl Group {
     }
 
     fn running(&mut self, peer: PeerId) -> Result<&mut RawNode<Stream>, String> {
-        self.members[peer as usize].node.as_mut().ok_or_else(|| format!("{} is down.", letter(peer)))
+        self.members[peer as usize]
+            .node
+            .as_mut()
+            .ok_or_else(|| format!("{} is down.", self.names.get(peer as usize)))
     }
 
     fn start(&mut self, peer: PeerId) {
@@ -297,12 +356,18 @@ impl Group {
 
     fn deliver(&mut self, position: usize) {
         let message = self.in_flight.remove(position);
-        let to = message.to;
+        let Message { from, to, term, .. } = message;
+        let asks_for_vote = matches!(message.body, Body::Vote { .. });
         if self.can_deliver(&message)
             && let Ok(node) = self.running(to)
         {
             self.report.error = node.step(message).err().or(self.report.error.take());
             self.carry_out(to);
+            if asks_for_vote {
+                let voter = self.member(to);
+                let is_granted = (voter.term(), voter.disk.hard_state.vote) == (term, Some(from));
+                self.members[from as usize].election.record(term, to, is_granted);
+            }
         }
     }
 

@@ -5,6 +5,8 @@ use std::ops::RangeInclusive;
 use switchyard_raft::Term;
 
 use crate::events::decisions::letter;
+use crate::names::Names;
+use crate::words::listed;
 
 pub const REPLICAS: RangeInclusive<usize> = 3..=7;
 pub const MOST_ENTRIES: usize = 24;
@@ -12,7 +14,10 @@ const TERMS: RangeInclusive<Term> = 1..=99;
 
 /// Logs that keep Raft's invariants.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Logs(Vec<Vec<Term>>);
+pub struct Logs {
+    rows: Vec<Vec<Term>>,
+    pub names: Names,
+}
 
 impl Default for Logs {
     fn default() -> Self {
@@ -22,11 +27,14 @@ impl Default for Logs {
 
 impl Logs {
     pub fn empty(replicas: usize) -> Self {
-        Logs(vec![Vec::new(); replicas.clamp(*REPLICAS.start(), *REPLICAS.end())])
+        Logs {
+            rows: vec![Vec::new(); replicas.clamp(*REPLICAS.start(), *REPLICAS.end())],
+            names: Names::LETTERS,
+        }
     }
 
     pub fn rows(&self) -> &[Vec<Term>] {
-        &self.0
+        &self.rows
     }
 
     /// Reads one log from each line. A line may start with a name, as in `S1:` or `(a)`, and `-` or `0` is an empty log.
@@ -42,21 +50,69 @@ impl Logs {
         // Names decide the order if every replica has one.
         let by_name = (0..lines.len()).map(|place| lines.iter().copied().find(|line| is_named(line, place)));
         lines = by_name.collect::<Option<_>>().unwrap_or(lines);
+        let names = Names::pasted(&lines.iter().map(|line| split_label(line).0).collect::<Vec<_>>());
         let mut rows: Vec<Vec<Term>> = Vec::new();
-        for (line, name) in lines.into_iter().zip('A'..) {
-            let row = read_row(line, name)?;
-            for (earlier, peer) in rows.iter().zip(0..) {
-                compare((letter(peer), earlier), (name, &row))?;
+        for line in lines {
+            let name = names.get(rows.len());
+            let row = read_row(split_label(line).1, &name)?;
+            for (place, earlier) in rows.iter().enumerate() {
+                compare((&names.get(place), earlier), (&name, &row))?;
             }
             rows.push(row);
         }
-        Ok(Logs(rows))
+        Ok(Logs { rows, names })
+    }
+
+    /// Gives the replicas the names in a link, if it has any. The error is a clause.
+    pub fn named(mut self, names: Option<&str>) -> Result<Self, String> {
+        if let Some(names) = names {
+            self.names = Names::from_link(names, self.rows.len())?;
+        }
+        Ok(self)
+    }
+
+    pub(super) fn highest_term(&self) -> Term {
+        self.rows.iter().flatten().copied().max().unwrap_or(0)
+    }
+
+    /// Says why no run could have produced these logs by the term that the replicas start in.
+    pub fn warning(&self) -> Option<String> {
+        let now = self.highest_term();
+        let (term, refusers) = self.impossible_election(now)?;
+        Some(format!(
+            "No run reaches these logs by term {now}. The leader of term {term} couldn't have been elected, because {} had more up-to-date logs.",
+            listed(&refusers)
+        ))
+    }
+
+    /// A term whose leader can't have had a majority, and the replicas that must have refused it.
+    ///
+    /// A replica's entries only count against that leader if no later one, up to term `now`, could have delivered them
+    /// after the vote, as in Figure 8. Logs that really occur therefore always pass, but so do some that don't.
+    pub(super) fn impossible_election(&self, now: Term) -> Option<(Term, Vec<String>)> {
+        fn before(log: &[Term], term: Term) -> &[Term] {
+            &log[..log.partition_point(|other| *other < term)]
+        }
+        let when_elected =
+            |term| self.rows.iter().find(|log| log.contains(&term)).map(|log| before(log, term));
+        (1..=now).find_map(|term| {
+            let candidate = when_elected(term)?;
+            let refuses = |row: &usize| {
+                let own = before(&self.rows[*row], term);
+                recency(own) > recency(candidate)
+                    && (term + 1..=now)
+                        .all(|later| when_elected(later).is_some_and(|log| !log.starts_with(own)))
+            };
+            let refusers: Vec<String> =
+                (0..self.rows.len()).filter(refuses).map(|row| self.names.get(row)).collect();
+            (2 * refusers.len() >= self.rows.len()).then_some((term, refusers))
+        })
     }
 
     /// Its spelling in links, such as `1.1.2,1.1,0`.
     pub fn to_link(&self) -> String {
         let row = |terms: &Vec<Term>| if terms.is_empty() { "0".to_owned() } else { joined(terms, ".") };
-        self.0.iter().map(row).collect::<Vec<_>>().join(",")
+        self.rows.iter().map(row).collect::<Vec<_>>().join(",")
     }
 
     /// # Errors
@@ -66,13 +122,18 @@ impl Logs {
     }
 
     /// Rows of terms as [`Logs::read`] takes them.
-    pub fn typed(rows: &[Vec<Term>]) -> String {
+    pub fn typed(rows: &[Vec<Term>], names: &Names) -> String {
         rows.iter()
-            .zip('A'..)
-            .map(|(terms, name)| format!("{name}: {}", joined(terms, " ")))
+            .enumerate()
+            .map(|(row, terms)| format!("{}: {}", names.get(row), joined(terms, " ")))
             .collect::<Vec<_>>()
             .join("\n")
     }
+}
+
+/// Orders logs as a voter does: by their last term, and then by their length.
+pub(super) const fn recency(log: &[Term]) -> (Option<&Term>, usize) {
+    (log.last(), log.len())
 }
 
 fn joined(terms: &[Term], separator: &str) -> String {
@@ -85,13 +146,25 @@ fn is_named(line: &str, place: usize) -> bool {
     [letter(place as u64).to_string(), format!("S{}", place + 1)].contains(&name.to_ascii_uppercase())
 }
 
-fn read_row(line: &str, name: char) -> Result<Vec<Term>, String> {
-    let (is_named, rest) = line.split_once([':', '=']).map_or((false, line), |(_, rest)| (true, rest));
-    let is_separator = |c: char| c.is_whitespace() || ",|[]()\u{feff}".contains(c);
-    let mut words: Vec<&str> = rest.split(is_separator).filter(|word| !word.is_empty()).collect();
-    if !is_named && words.first().is_some_and(|word| word.starts_with(char::is_alphabetic)) {
-        words.remove(0);
+fn is_separator(c: char) -> bool {
+    c.is_whitespace() || ",|[]()\u{feff}".contains(c)
+}
+
+/// A line's label, which may be empty, and the rest of it.
+fn split_label(line: &str) -> (&str, &str) {
+    let start = line.trim_start_matches(is_separator);
+    match line.split_once([':', '=']) {
+        Some(parts) => parts,
+        None if start.starts_with(char::is_alphabetic) && start.trim_end_matches(is_separator) != "empty" => {
+            let rest = start.trim_start_matches(|c| !is_separator(c)).trim_start_matches(')');
+            line.split_at(line.len() - rest.len())
+        }
+        None => ("", line),
     }
+}
+
+fn read_row(text: &str, name: &str) -> Result<Vec<Term>, String> {
+    let words: Vec<&str> = text.split(is_separator).filter(|word| !word.is_empty()).collect();
     if let ["-" | "–" | "0" | "empty"] = words[..] {
         return Ok(Vec::new());
     }
@@ -115,7 +188,7 @@ fn read_row(line: &str, name: char) -> Result<Vec<Term>, String> {
     Ok(terms)
 }
 
-fn compare((one, ours): (char, &[Term]), (other, theirs): (char, &[Term])) -> Result<(), String> {
+fn compare((one, ours): (&str, &[Term]), (other, theirs): (&str, &[Term])) -> Result<(), String> {
     let shared = ours.iter().zip(theirs).take_while(|(a, b)| a == b).count();
     let first_difference = shared + 1;
     if let Some(index) = (shared..ours.len()).find(|index| theirs.get(*index) == Some(&ours[*index])) {

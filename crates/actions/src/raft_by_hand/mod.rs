@@ -7,6 +7,7 @@ mod group;
 mod logs;
 mod moves;
 mod session;
+mod summary;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -96,6 +96,8 @@ pub enum Move {
     Duplicate(Slot),
     /// Delivers messages, oldest first, until there are none.
     DeliverAll,
+    /// Delivers the messages that are in flight now, but not those that they cause.
+    Wave,
     DropAll,
     /// Lets time pass until a timer fires.
     Wait,
@@ -135,6 +137,7 @@ impl Move {
             ("restart", &[peer]) => Move::Restart(peer),
             ("request", &[peer]) => Move::Request(peer),
             ("deliver", []) => Move::DeliverAll,
+            ("wave", []) => Move::Wave,
             ("drop", []) => Move::DropAll,
             ("wait", []) => Move::Wait,
             ("cut", &[one, other]) if one != other => Move::Cut(one, other),
@@ -149,7 +152,7 @@ impl Move {
 }
 
 /// The letters of the replicas in a bit set.
-pub(super) fn letters(set: u8) -> Vec<String> {
+fn letters(set: u8) -> Vec<String> {
     (0..8).filter(|peer| set >> peer & 1 == 1).map(|peer| letter(peer).into()).collect()
 }
 
@@ -172,6 +175,7 @@ impl fmt::Display for Move {
             Move::Partition(side) => ("partition", letters(side).concat()),
             Move::Set(switch, is_on) => (if is_on { "on" } else { "off" }, switch.key.to_owned()),
             Move::DeliverAll => return f.write_str("deliver"),
+            Move::Wave => return f.write_str("wave"),
             Move::DropAll => return f.write_str("drop"),
             Move::Wait => return f.write_str("wait"),
             Move::Heal => return f.write_str("heal"),

@@ -195,6 +195,7 @@ fn random_moves_keep_the_invariants_and_do_what_their_previews_say() {
                     &RULES[random.random_range(0..if is_unsafe { RULES.len() } else { 2 })],
                     random.random_bool(0.3),
                 ),
+                (51, _) if peer == 0 => Move::Wave,
                 (51, _) => Move::DeliverAll,
                 (52, _) => Move::Wait,
                 (53..=57, _) => Move::Request(group.leader().unwrap_or(peer)),
@@ -223,14 +224,76 @@ fn random_moves_keep_the_invariants_and_do_what_their_previews_say() {
         assert!(is_unsafe || violation.is_none(), "seed {seed}: {violation:?}");
         if !is_unsafe {
             let rows: Vec<_> = session.group().members.iter().map(Member::terms).collect();
-            assert_eq!(
-                Logs::read(&Logs::typed(&rows)).unwrap().rows(),
-                rows,
-                "logs that really occur can be typed"
-            );
+            let typed = Logs::read(&Logs::typed(&rows, &session.group().names)).unwrap();
+            assert_eq!(typed.rows(), rows, "logs that really occur can be typed");
+            let now = session.group().members.iter().map(Member::term).max().unwrap();
+            assert_eq!(typed.impossible_election(now), None, "{rows:?}");
         }
         caught += usize::from(violation.is_some());
         commits += session.group().checker.committed();
     }
     assert!(commits > 300 && erasures > 30 && caught > 10, "{commits} {erasures} {caught}");
+}
+
+fn typed(text: &str) -> Session {
+    Session::new(Script { logs: Logs::read(text).unwrap(), ..Script::default() }).unwrap()
+}
+
+fn captions(session: &Session) -> String {
+    let lines = session.outcomes().iter().map(|outcome| format!("{} {}", outcome.title, outcome.body));
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn waves_stop_before_the_logs_are_repaired_and_add_up_to_delivering_everything() {
+    let start = play(example("figure-7"), "timeout:A");
+    assert_eq!(play(start.clone(), "wave").group().leader(), None);
+    let elected = play(start.clone(), "wave wave");
+    assert_eq!((elected.group().leader(), logs(&elected)), (Some(0), logs(&start)));
+    assert_eq!(state(&play(elected, "wave ".repeat(20).trim())), state(&play(start, "deliver")));
+}
+
+#[test]
+fn a_wave_names_the_voters_as_they_were_pasted() {
+    for (moves, caption) in [
+        ("timeout:B wave", "(b) and (c) vote for (a). leader refuses. (a)'s log is behind"),
+        ("timeout:B wave wave", "(a) got 3 of 4 votes, from (b), (c) and itself. leader refused."),
+        ("timeout:D wave wave", "(c) didn't win the election. (c) got 1 of 4 votes, only its own."),
+        ("timeout:A timeout:B deliver:BC wave", "The vote splits, and term 2 has no leader."),
+        ("on:pre_vote timeout:C timeout:D drop timeout:B wave", "(b) and (c) would vote for (a)."),
+        ("timeout:B wave wave wave", "(b) and (c) reject the AppendEntries."),
+        ("off:election_majority timeout:C", "(b) is the leader of term 2"),
+    ] {
+        let said = captions(&play(typed("leader 1 1 1\n(a) 1 1\n(b): 1\n(c)"), moves));
+        assert!(said.lines().last().unwrap().contains(caption), "{said}");
+    }
+}
+
+#[test]
+fn the_possible_votes_are_those_that_the_core_grants() {
+    for moves in ["heal", "restart:G", "kill:B", "cut:AE", "off:up_to_date_votes"] {
+        let start = play(example("figure-7"), moves);
+        for peer in start.group().peers() {
+            let end =
+                start.group().after(Move::TimeOut(peer)).and_then(|group| group.after(Move::DeliverAll));
+            let real =
+                end.map(|end| (end.member(peer).election.granted | 1 << peer, end.leader() == Some(peer)));
+            assert_eq!(start.group().possible_votes(peer), real.unwrap_or_default(), "{moves} {peer}");
+        }
+    }
+}
+
+#[test]
+fn logs_get_a_warning_if_one_of_their_leaders_could_not_have_been_elected() {
+    let impossible = |text, now| Logs::from_link(text).unwrap().impossible_election(now).map(|found| found.0);
+    assert_eq!(impossible("1.1,1.1,2", 2), Some(2));
+    assert_eq!(impossible("1.1,1.1,1.2,1.2.3", 3), Some(2));
+    // With one more term, A can copy its entries after C's election.
+    let reached = play(
+        typed("0;0;0"),
+        "timeout:A deliver request:A request:A drop timeout:C wave wave request:C drop kill:C timeout:A deliver",
+    );
+    assert_eq!((&*logs(&reached), impossible("1.1,1.1,2", 3)), ("11 11 2", None));
+    assert_eq!(impossible("1.2.4,1.2,1.2,1,1.3", 4), None);
+    assert_eq!(example("figure-7").script().logs.warning(), None);
 }

@@ -1,20 +1,20 @@
 //! Says what a move does, from the group before it and after it. A preview uses the same words in the future tense.
 
 use switchyard_raft::{
-    AppendOutcome, Body, Decision, DecisionKind, DecisionReason, Message, PeerId, Role, Status, StepError,
+    AppendOutcome, Body, Decision, DecisionKind, Message, PeerId, Role, Status, StepError,
 };
 use switchyard_sim::{Invariant, Violation};
 
-use super::group::{Group, Member};
-use super::moves::{Move, letters};
-use crate::events::decisions::{letter, reason, sentence};
-use crate::words::{capitalised, counted};
+use super::group::Group;
+use super::moves::Move;
+use crate::events::decisions::reason;
+use crate::words::capitalised;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
     pub title: String,
     pub body: String,
-    /// Every refusal and step-down, if the move delivered several messages.
+    /// Every vote, refusal and step-down, if the move delivered several messages.
     pub decisions: Vec<String>,
     pub is_violation: bool,
 }
@@ -38,11 +38,9 @@ impl Outcome {
     pub(super) fn of(before: &Group, step: Move, after: &Group, is_preview: bool) -> Self {
         let change = Change { before, after, is_preview };
         let (mut title, mut body) = change.describe(step);
-        if after.report.unreached != 0 && step != Move::DeliverAll {
-            body += &format!(
-                " Its messages can't reach {}.",
-                switchyard_format::listed_up_to(8, letters(after.report.unreached), "or")
-            );
+        let is_bulk = matches!(step, Move::DeliverAll | Move::Wave);
+        if after.report.unreached != 0 && !is_bulk {
+            body += &format!(" Its messages can't reach {}.", after.listed(after.report.unreached, "or"));
         }
         let violation = &after.report.violation;
         if let Some(Violation { invariant, seen, .. }) = violation {
@@ -53,8 +51,7 @@ impl Outcome {
                 violation_title(*invariant)
             };
         }
-        let decisions =
-            after.report.decisions.iter().filter(|_| step == Move::DeliverAll).map(sentence).collect();
+        let decisions = if is_bulk { change.details() } else { Vec::new() };
         Outcome {
             title: title + ".",
             body: body.trim().to_owned(),
@@ -68,10 +65,6 @@ impl Outcome {
 pub fn violation_title(invariant: Invariant) -> String {
     let (first, rest) = invariant.violation().split_at(1);
     format!("Unsafe: {}{rest}", first.to_ascii_lowercase())
-}
-
-fn listed(set: u8) -> String {
-    switchyard_format::listed_up_to(8, letters(set), "and")
 }
 
 /// The entries after the first `skipped`, up to `last`.
@@ -88,11 +81,11 @@ fn status(group: &Group, peer: PeerId) -> Option<Status> {
 }
 
 /// A title without its period, and a supporting line.
-type Words = (String, String);
+pub(super) type Words = (String, String);
 
-struct Change<'a> {
-    before: &'a Group,
-    after: &'a Group,
+pub(super) struct Change<'a> {
+    pub(super) before: &'a Group,
+    pub(super) after: &'a Group,
     is_preview: bool,
 }
 
@@ -100,14 +93,18 @@ impl Change<'_> {
     /// `B votes`, or `B will vote`.
     fn does(&self, peer: PeerId, verb: &str) -> String {
         if self.is_preview {
-            format!("{} will {verb}", letter(peer))
+            format!("{} will {verb}", self.after.name(peer))
         } else {
-            format!("{} {verb}s", letter(peer))
+            format!("{} {verb}s", self.after.name(peer))
         }
     }
 
+    pub(super) fn reason(&self, decision: &Decision) -> String {
+        self.after.names.substitute(&reason(decision))
+    }
+
     fn describe(&self, step: Move) -> Words {
-        let route = |from, to| format!("from {} to {}", letter(from), letter(to));
+        let route = |from, to| format!("from {} to {}", self.after.name(from), self.after.name(to));
         let (title, body) = match step {
             Move::TimeOut(_) | Move::Wait => return self.timer(self.after.report.fired),
             Move::Request(peer) => return self.request(peer),
@@ -118,12 +115,13 @@ impl Change<'_> {
                     .map(|position| self.delivery(&self.before.in_flight[position]))
                     .unwrap_or_default();
             }
-            Move::DeliverAll => return self.summary(),
-            Move::Kill(peer) => {
-                (format!("{} is down", letter(peer)), "Its term, its vote and its log are safe on disk.")
-            }
+            Move::DeliverAll | Move::Wave => return self.summary(),
+            Move::Kill(peer) => (
+                format!("{} is down", self.after.name(peer)),
+                "Its term, its vote and its log are safe on disk.",
+            ),
             Move::Restart(peer) => (
-                format!("{} restarts as a follower", letter(peer)),
+                format!("{} restarts as a follower", self.after.name(peer)),
                 "It kept its term, its vote and its log, but has to learn again what is committed.",
             ),
             Move::Drop(slot) => {
@@ -138,14 +136,14 @@ impl Change<'_> {
                 "Nothing is sent again until a timer fires or a job arrives.",
             ),
             Move::Cut(one, other) => (
-                format!("{} and {} can't reach each other", letter(one), letter(other)),
+                format!("{} and {} can't reach each other", self.after.name(one), self.after.name(other)),
                 "Messages are lost in both directions.",
             ),
             Move::Join(one, other) => {
-                (format!("{} and {} are connected again", letter(one), letter(other)), "")
+                (format!("{} and {} are connected again", self.after.name(one), self.after.name(other)), "")
             }
             Move::Partition(side) => (
-                format!("The partition cuts off {}", listed(side)),
+                format!("The partition cuts off {}", self.after.listed(side, "and")),
                 "To choose the links yourself, select a replica.",
             ),
             Move::Heal => {
@@ -160,9 +158,9 @@ impl Change<'_> {
     }
 
     fn timer(&self, peer: PeerId) -> Words {
-        let (name, member) = (letter(peer), self.after.member(peer));
+        let (name, member) = (self.after.name(peer), self.after.member(peer));
         match (self.after.report.decisions.first(), member.role()) {
-            (Some(decision), _) => (format!("{name} steps down"), reason(decision)),
+            (Some(decision), _) => (format!("{name} steps down"), self.reason(decision)),
             (_, Some(Role::Leader)) if self.before.member(peer).role() == Some(Role::Leader) => (
                 format!("{name} sends heartbeats"),
                 "Each is an AppendEntries with everything from that follower's nextIndex on.".to_owned(),
@@ -187,7 +185,7 @@ impl Change<'_> {
                     "That is {} of the {} {noun} that {} needs{own}.",
                     granted.len(),
                     self.after.majority(),
-                    letter(peer)
+                    self.after.name(peer)
                 )
             }
             _ => String::new(),
@@ -195,14 +193,14 @@ impl Change<'_> {
     }
 
     fn request(&self, peer: PeerId) -> Words {
-        let (name, length) = (letter(peer), self.after.member(peer).disk.entries.len());
+        let (name, length) = (self.after.name(peer), self.after.member(peer).disk.entries.len());
         match status(self.after, peer).and_then(|status| status.leader) {
             Some(leader) if leader == peer => (
                 format!("{name} appends your job as entry {length}"),
                 format!("It has to be on {} replicas before it is committed.", self.after.majority()),
             ),
             Some(leader) => (
-                format!("{name} redirects you to {}", letter(leader)),
+                format!("{name} redirects you to {}", self.after.name(leader)),
                 "Only a leader can append jobs.".to_owned(),
             ),
             None => (
@@ -212,18 +210,18 @@ impl Change<'_> {
         }
     }
 
-    fn win(&self, peer: PeerId) -> Option<String> {
+    pub(super) fn win(&self, peer: PeerId) -> Option<String> {
         let (before, after) = (self.before.member(peer), self.after.member(peer));
         (before.role() != after.role() && after.role() == Some(Role::Leader))
             .then(|| format!("{} the election for term {}", self.does(peer, "win"), after.term()))
     }
 
-    fn commit(&self, peer: PeerId) -> Option<String> {
+    pub(super) fn commit(&self, peer: PeerId) -> Option<String> {
         let (before, after) = (self.before.member(peer).commit(), self.after.member(peer).commit());
         (after > before).then(|| format!("{} {}", self.does(peer, "commit"), entries(before, after)))
     }
 
-    fn erasure(&self, peer: PeerId) -> Option<String> {
+    pub(super) fn erasure(&self, peer: PeerId) -> Option<String> {
         let before = self.before.member(peer);
         let (kept, length) = (before.shared_with(self.after.member(peer)), before.disk.entries.len());
         (kept < length).then(|| {
@@ -231,56 +229,8 @@ impl Change<'_> {
         })
     }
 
-    fn summary(&self) -> Words {
-        let Change { before, after, .. } = self;
-        let changed = |value: fn(&Member) -> u64| {
-            let peers =
-                before.peers().filter(|peer| value(before.member(*peer)) != value(after.member(*peer)));
-            peers.map(|peer| 1 << peer).reduce(|set, bit| set | bit).map(listed)
-        };
-        let loss = || {
-            let asked = before.peers().filter(|peer| {
-                matches!(before.member(*peer).role(), Some(Role::Candidate | Role::PreCandidate))
-            });
-            let asked = asked.filter(|peer| {
-                before.in_flight.iter().any(|message| [message.from, message.to].contains(peer))
-            });
-            Some(asked.fold(0, |set, peer| set | 1 << peer))
-                .filter(|set| *set != 0)
-                .map(|set| format!("{} didn't win the election", listed(set)))
-        };
-        let title = (after.peers().find_map(|peer| self.win(peer)))
-            .or_else(|| self.commit(after.leader()?))
-            .or_else(|| after.peers().find_map(|peer| self.erasure(peer)))
-            .or_else(loss)
-            .or_else(|| {
-                Some(format!("New entries reach {}", changed(|member| member.disk.entries.len() as u64)?))
-            })
-            .or_else(|| Some(format!("The commit index advances on {}", changed(Member::commit)?)));
-        let body = match &after.report.decisions[..] {
-            [] => String::new(),
-            // By now the picture shows the repaired log, so the reason alone would contradict it.
-            [
-                Decision {
-                    by,
-                    reason: DecisionReason::MissingEntry(_) | DecisionReason::ConflictingEntry { .. },
-                    ..
-                },
-                ..,
-            ] => format!(
-                "{}'s log didn't match at first, so it rejected an append. See Details for the reason.",
-                letter(*by)
-            ),
-            [only] => sentence(only),
-            [first, rest @ ..] => {
-                format!("{} See Details for {}.", sentence(first), counted(rest.len() as u64, "more reason"))
-            }
-        };
-        (title.unwrap_or_else(|| "No more messages are in flight".to_owned()), body)
-    }
-
     fn delivery(&self, message: &Message) -> Words {
-        let (peer, from, to) = (message.to, letter(message.from), letter(message.to));
+        let (peer, from, to) = (message.to, self.after.name(message.from), self.after.name(message.to));
         let Some((before, after)) = status(self.before, peer)
             .zip(status(self.after, peer))
             .filter(|_| self.before.can_deliver(message))
@@ -310,10 +260,10 @@ impl Change<'_> {
                 (format!("{} this message", self.does(peer, "ignore")), why)
             }
             (Body::Append { .. }, Some(decision)) => {
-                (format!("{} {from}'s AppendEntries", self.does(peer, "reject")), reason(decision))
+                (format!("{} {from}'s AppendEntries", self.does(peer, "reject")), self.reason(decision))
             }
             (_, Some(decision)) => {
-                (format!("{} to vote for {from}", self.does(peer, "refuse")), reason(decision))
+                (format!("{} to vote for {from}", self.does(peer, "refuse")), self.reason(decision))
             }
             (Body::PreVote { .. }, _) => (
                 format!("{} that it would vote for {from}", self.does(peer, "say")),
@@ -327,17 +277,17 @@ impl Change<'_> {
                 self.append(message, *prev_index, entries.is_empty())
             }
             _ if let Some(decision) = step_down => {
-                return (format!("{} down", self.does(peer, "step")), reason(decision));
+                return (format!("{} down", self.does(peer, "step")), self.reason(decision));
             }
             _ => self.reply(message, &before, &after),
         };
         let first =
-            step_down.map(|decision| format!("{} {} down. ", reason(decision), self.does(peer, "step")));
+            step_down.map(|decision| format!("{} {} down. ", self.reason(decision), self.does(peer, "step")));
         (title, first.unwrap_or_default() + &body)
     }
 
     fn append(&self, message: &Message, previous: u64, is_empty: bool) -> Words {
-        let (peer, from) = (message.to, letter(message.from));
+        let (peer, from) = (message.to, self.after.name(message.from));
         let (before, after) = (self.before.member(peer), self.after.member(peer));
         let (kept, length) = (before.shared_with(after) as u64, after.disk.entries.len() as u64);
         let commit = self.commit(peer).map(|commit| format!("Based on leaderCommit, {commit}."));
@@ -367,7 +317,7 @@ impl Change<'_> {
     }
 
     fn reply(&self, message: &Message, before: &Status, after: &Status) -> Words {
-        let (peer, from, to) = (message.to, letter(message.from), letter(message.to));
+        let (peer, from, to) = (message.to, self.after.name(message.from), self.after.name(message.to));
         let indexes = |status: &Status| {
             status
                 .peers

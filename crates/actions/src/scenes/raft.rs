@@ -10,7 +10,7 @@ use crate::raft_by_hand::{Example, Logs, Move, REPLICAS, Script, Selection, Sess
 use crate::thing::Thing;
 
 pub(super) static DEFINITION: Definition = Definition {
-    session: Some(read),
+    session: Some(|keys| Ok(Box::new(read(keys)?))),
     link_for: example_link,
     display_keys: "speed=1&paused=1",
     ..Definition::new("raft", "Raft by hand", "Deliver or drop every message.", SceneRun::Covered)
@@ -25,7 +25,8 @@ fn example_link(intent: &Intent) -> Option<String> {
     Some(format!("{}&example={name}", Scene::Raft.link()))
 }
 
-fn read(keys: KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError> {
+/// Reads a session from the keys of a link.
+pub fn read(keys: KeyLookup<'_, '_>) -> Result<Session, KeyError> {
     let invalid = |key, found: &str, expected| KeyError::Value { key, found: found.to_owned(), expected };
     let mut script = Script::default();
     if let Some(name) = keys("example") {
@@ -38,6 +39,8 @@ fn read(keys: KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError> {
         let count = text.parse().ok().filter(|count| REPLICAS.contains(count));
         script.logs = Logs::empty(count.ok_or_else(|| invalid("replicas", text, "a number from 3 to 7"))?);
     }
+    // The captions of an example use letters.
+    script.logs = script.logs.named(keys("names").filter(|_| script.example.is_none()))?;
     if let Some(moves) = keys("moves") {
         let read = |text| {
             Move::read(text, script.logs.rows().len())
@@ -50,7 +53,7 @@ fn read(keys: KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError> {
             .collect::<Result<_, _>>()?;
     }
     script.position = keys("step").and_then(|step| step.parse().ok()).unwrap_or(usize::MAX);
-    Ok(Box::new(Session::new(script)?))
+    Ok(Session::new(script)?)
 }
 
 impl SceneSession for Session {
@@ -60,6 +63,7 @@ impl SceneSession for Session {
         let keys = [
             ("example", example.map(|example| example.name.to_owned())),
             ("logs", (example.is_none() && *logs != Logs::default()).then(|| logs.to_link())),
+            ("names", logs.names.to_link()),
             (
                 "moves",
                 if moves.is_empty() { example.map(|_| "none".to_owned()) } else { Some(spelled.join(",")) },

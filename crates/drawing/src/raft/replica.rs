@@ -40,6 +40,8 @@ impl Role {
 #[allow(missing_docs, reason = "the names say it")]
 pub struct Replica {
     pub letter: char,
+    /// Up to three characters that rows show in place of its letter.
+    pub name: Option<String>,
     pub role: Role,
     pub role_name: &'static str,
     /// A few words that follow its role, such as its term. It may be empty.
@@ -55,7 +57,16 @@ pub struct Replica {
 impl Replica {
     /// A replica with nothing but its role.
     pub const fn new(letter: char, role: Role, role_name: &'static str) -> Replica {
-        Replica { letter, role, role_name, note: String::new(), timer: None, remark: None, log: Vec::new() }
+        Replica {
+            letter,
+            name: None,
+            role,
+            role_name,
+            note: String::new(),
+            timer: None,
+            remark: None,
+            log: Vec::new(),
+        }
     }
 
     pub(super) fn key(&self, part: &str) -> String {
@@ -107,9 +118,11 @@ impl Replica {
         if let Some(left) = self.timer.filter(|left| *left > 0.002) {
             canvas.line(&self.key("timer"), &at.arc(radius, left)).stroke(color, width, 1.0);
         }
-        let letter = Label::middle(at.x, at.y).size(libm::round(1.05 * radius).max(SMALL_TEXT));
+        let name = self.name.clone().unwrap_or_else(|| self.letter.to_string());
+        let scale = if name.chars().count() > 1 { 0.9 } else { 1.05 };
+        let letter = Label::middle(at.x, at.y).size(libm::round(scale * radius).max(SMALL_TEXT));
         let ink = if self.role == Role::Leader { Color::OnTerm } else { color };
-        canvas.label(&self.key("letter"), letter.bold(&self.letter.to_string(), ink));
+        canvas.label(&self.key("letter"), letter.bold(&name, ink));
     }
 
     /// Draws a leader's crown or a dead replica's cross, centered on `at`.

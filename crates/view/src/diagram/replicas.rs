@@ -43,6 +43,7 @@ impl ReplicasView {
             let tally = status.as_ref().map(votes).zip(asks_for);
             raft::Replica {
                 letter: replica.id().letter(),
+                name: None,
                 role,
                 role_name,
                 note: status.as_ref().map(|status| format!("Term {}", status.term)).unwrap_or_default(),

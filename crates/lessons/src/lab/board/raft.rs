@@ -20,6 +20,8 @@ const BASE: usize = 10;
 pub(in crate::lab) struct RaftSpec {
     /// The replicas' logs, as in a link to Raft by hand.
     logs: String,
+    /// The names to display, such as `S1,S2,S3`. Moves and goals still use letters.
+    names: Option<String>,
     /// The moves that lead from those logs to the starting state.
     #[serde(default)]
     moves: Vec<String>,
@@ -113,7 +115,7 @@ impl PartialEq for RaftBoard {
 
 impl RaftBoard {
     pub(super) fn new(spec: &RaftSpec) -> Result<Self, String> {
-        let logs = Logs::from_link(&spec.logs)?;
+        let logs = Logs::from_link(&spec.logs)?.named(spec.names.as_deref())?;
         let read = |text: &String| {
             Move::read(text, logs.rows().len())
                 .ok_or_else(|| format!("\"{text}\" isn't a move such as timeout:A"))
@@ -135,18 +137,28 @@ impl RaftBoard {
         &self.session.outcomes()[self.start.outcomes().len()..]
     }
 
+    fn made(&self) -> &[Move] {
+        &self.session.script().moves[self.start.outcomes().len()..self.session.outcomes().len()]
+    }
+
+    /// How many moves count against the limit.
+    pub fn moves_used(&self) -> usize {
+        self.made().chunk_by(is_same_move).count()
+    }
+
     pub(super) fn is_met(&self) -> bool {
         self.goal.is_met(self.start.group(), self.session.group())
     }
 
     pub(super) fn make(&mut self, choice: Choice) -> Result<(), String> {
-        if let Some(most) = self.most_moves.filter(|most| self.outcomes().len() >= *most) {
+        let step = decode(choice).and_then(|step| self.read(&step.to_string())).ok_or(NO_SUCH_MOVE)?;
+        let is_free = self.made().last().is_some_and(|last| is_same_move(last, &step));
+        if let Some(most) = self.most_moves.filter(|most| self.moves_used() >= *most && !is_free) {
             return Err(format!(
                 "You only have {}, so undo one or start over.",
                 counted(most as u64, "move")
             ));
         }
-        let step = decode(choice).and_then(|step| self.read(&step.to_string())).ok_or(NO_SUCH_MOVE)?;
         Arc::make_mut(&mut self.session).make(step)
     }
 
@@ -173,8 +185,13 @@ impl RaftBoard {
     }
 }
 
+/// Consecutive waves count as one move, because stored limits assume that one move can deliver the replies too.
+const fn is_same_move(one: &Move, next: &Move) -> bool {
+    matches!((one, next), (Move::Wave, Move::Wave))
+}
+
 /// The moves that a student can make, which don't include changing a rule. Links store an index into this list.
-const fn moves_at(place: usize) -> [Move; 11] {
+const fn moves_at(place: usize) -> [Move; 12] {
     let (from, to) = ((place % BASE) as PeerId, (place / BASE % BASE) as PeerId);
     let slot = Slot { from, to, older: place / (BASE * BASE) };
     [
@@ -189,6 +206,7 @@ const fn moves_at(place: usize) -> [Move; 11] {
         Move::DropAll,
         Move::Cut(from, to),
         Move::Join(from, to),
+        Move::Wave,
     ]
 }
 
@@ -215,7 +233,7 @@ pub(super) fn summary(choices: &[Choice]) -> Vec<String> {
         .iter()
         .copied()
         .filter_map(decode)
-        .filter(|step| !matches!(step, Move::Deliver(_) | Move::DeliverAll));
+        .filter(|step| !matches!(step, Move::Deliver(_) | Move::DeliverAll | Move::Wave));
     let words: Vec<_> = moves.take(6).map(|step| step.to_string().replace(':', " ")).collect();
     if words.is_empty() { vec!["only delivered messages".to_owned()] } else { words }
 }

@@ -15,8 +15,7 @@ pub(super) fn board(ui: &Ui, board: &RaftBoard) -> Element {
             vec![text("span", "Nothing happens until you make it happen. Each ring is an election timer.")]
         }
     };
-    let moves =
-        board.most_moves.map(|most| text("b", format!("Moves: {} of {most}", board.outcomes().len())));
+    let moves = board.most_moves.map(|most| text("b", format!("Moves: {} of {most}", board.moves_used())));
     let line = group("div.last-move", [group("p", news).set("role", "status")]).with(moves);
     group("div.raft-board", [line, replicas(ui, &stage, true).with(column(&stage, ui.max_rect(), false))])
 }

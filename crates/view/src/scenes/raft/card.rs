@@ -1,6 +1,5 @@
 //! The selected message or replica: its fields under the paper's names, and what can be done to it.
 
-use switchyard_actions::events::decisions::letter;
 use switchyard_actions::raft_by_hand::{Move, Selection, message_name};
 use switchyard_drawing::Color;
 use switchyard_raft::{AppendOutcome, Body, PeerId, Role};
@@ -15,8 +14,8 @@ pub struct Card {
     pub fields: Vec<(&'static str, String, bool)>,
     /// The term and color of each entry, if the message is an append.
     pub entries: Option<Vec<(u64, Color)>>,
-    /// A replica's link to each other one: the letter, whether it is cut, and the move that changes that.
-    pub links: Vec<(char, bool, Move)>,
+    /// A replica's link to each other one: its short name, whether it is cut, and the move that changes that.
+    pub links: Vec<(String, bool, Move)>,
     /// Each button's label and move. A button without a move keeps its place, so that the others don't shift.
     pub buttons: Vec<(&'static str, Option<Move>)>,
 }
@@ -38,16 +37,20 @@ impl RaftStage {
         let is_up = member.node.is_some();
         let link = |other| {
             let is_cut = group.is_cut(peer, other);
-            (letter(other), is_cut, if is_cut { Move::Join(peer, other) } else { Move::Cut(peer, other) })
+            (
+                group.names.short(other as usize),
+                is_cut,
+                if is_cut { Move::Join(peer, other) } else { Move::Cut(peer, other) },
+            )
         };
         Card {
-            title: format!("Replica {}", letter(peer)),
+            title: format!("Replica {}", self.group.name(peer)),
             subtitle: self.role(peer).1.to_owned(),
             fields: vec![
                 field("currentTerm", &member.term()),
                 field(
                     "votedFor",
-                    &member.disk.hard_state.vote.map_or("null".to_owned(), |vote| letter(vote).into()),
+                    &member.disk.hard_state.vote.map_or("null".to_owned(), |vote| self.group.name(vote)),
                 ),
                 field("commitIndex", &member.commit()),
             ],
@@ -66,10 +69,10 @@ impl RaftStage {
 
     fn message_card(&self, position: usize) -> Option<Card> {
         let (message, slot) = (self.group.in_flight.get(position)?, self.group.slot(position));
-        let from = letter(message.from);
+        let from = self.group.name(message.from);
         let mut card = Card {
             title: message_name(message).to_owned(),
-            subtitle: format!("from {from} to {}", letter(message.to)),
+            subtitle: format!("from {from} to {}", self.group.name(message.to)),
             fields: vec![field("term", &message.term)],
             buttons: vec![
                 ("Deliver", slot.map(Move::Deliver)),

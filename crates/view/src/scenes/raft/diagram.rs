@@ -96,9 +96,8 @@ impl RaftStage {
     /// A note about a replica: its vote while the election is open, and the cut links that no wall shows.
     fn remark(&self, peer: PeerId, has_walls: bool) -> Option<(String, Color)> {
         let (group, member) = (&self.group, self.group.member(peer));
-        let names = |peers: &[PeerId]| {
-            peers.iter().map(|peer| letter(*peer).to_string()).collect::<Vec<_>>().join(", ")
-        };
+        let names =
+            |peers: &[PeerId]| peers.iter().map(|peer| self.group.name(*peer)).collect::<Vec<_>>().join(", ");
         let is_open = |candidate: &PeerId| {
             (group.member(*candidate).role(), group.member(*candidate).term())
                 == (Some(Role::Candidate), member.term())
@@ -112,9 +111,12 @@ impl RaftStage {
                 if status.role == Role::Candidate { "Votes" } else { "Pre-votes" },
                 names(&status.granted)
             )),
-            _ => {
-                member.disk.hard_state.vote.filter(is_open).map(|vote| format!("Voted for {}", letter(vote)))
-            }
+            _ => member
+                .disk
+                .hard_state
+                .vote
+                .filter(is_open)
+                .map(|vote| format!("Voted for {}", self.group.name(vote))),
         };
         let is_walled = |other: PeerId| {
             has_walls && (peer.min(other) + 1..=peer.max(other)).any(|row| self.has_wall(row))
@@ -149,6 +151,7 @@ impl RaftStage {
                 timer: member.timer(),
                 remark: self.remark(peer, true),
                 log: shown.clone().map(entry).collect(),
+                name: Some(self.group.names.short(peer as usize)),
                 ..Replica::new(letter(peer), role, name)
             }
         };
@@ -192,7 +195,7 @@ impl RaftStage {
                 (grid.face(peer as usize), self.selection == Some(Selection::Replica(peer)));
             places.replicas.push(Target {
                 rect,
-                name: format!("Replica {}", letter(peer)),
+                name: format!("Replica {}", self.group.name(peer)),
                 is_selected,
                 intent: RaftIntent::SelectReplica(peer),
             });
@@ -248,7 +251,12 @@ impl StripChart for RaftStage {
                 format!("log {}, {} committed", terms.join(" "), member.commit())
             };
             let remark = self.remark(peer, false).map(|(text, _)| format!(" {text}.")).unwrap_or_default();
-            format!("{}: {}, term {}, {log}.{remark}", letter(peer), self.role(peer).1, member.term())
+            format!(
+                "{}: {}, term {}, {log}.{remark}",
+                self.group.name(peer),
+                self.role(peer).1,
+                member.term()
+            )
         };
         self.group.peers().map(replica).collect::<Vec<_>>().join(" ")
     }

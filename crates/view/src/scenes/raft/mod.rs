@@ -7,10 +7,9 @@ mod routes;
 
 use std::sync::Arc;
 
-use switchyard_actions::events::decisions::letter;
 use switchyard_actions::intent::{Intent, RaftIntent};
 use switchyard_actions::mark::Mark;
-use switchyard_actions::raft_by_hand::{Group, Logs, Member, Move, Outcome, Selection, Session};
+use switchyard_actions::raft_by_hand::{Group, Logs, Member, Move, Outcome, RULES, Selection, Session};
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::words::counted;
 use switchyard_raft::Rule;
@@ -50,6 +49,8 @@ pub struct RaftStage {
     pub history: Vec<Outcome>,
     /// The text that the dialog for typing logs starts with, while that is open.
     pub editor: Option<String>,
+    /// The reasons why Raft's guarantees may not hold here.
+    pub warnings: Vec<String>,
 }
 
 /// The stage, and what the selected message would do.
@@ -63,9 +64,17 @@ pub fn stage(session: &Session) -> (RaftStage, Option<Outcome>) {
         history: session.outcomes().iter().rev().take(LISTED_STEPS).cloned().collect(),
         editor: session
             .is_editing
-            .then(|| Logs::typed(&group.members.iter().map(Member::terms).collect::<Vec<_>>())),
+            .then(|| Logs::typed(&group.members.iter().map(Member::terms).collect::<Vec<_>>(), &group.names)),
+        warnings: warnings(session),
     };
     (stage, predicted)
+}
+
+fn warnings(session: &Session) -> Vec<String> {
+    let [_pre_vote, _check_quorum, safety @ ..] = &RULES;
+    let broken = safety.iter().filter(|switch| !session.group().enforces(switch.rule));
+    let logs = session.script().logs.warning().map(|_| "Impossible starting logs".to_owned());
+    broken.map(|switch| format!("{} is off", switch.name)).chain(logs).collect()
 }
 
 #[derive(Debug)]
@@ -113,7 +122,12 @@ fn caption(session: &Session, predicted: Option<&Outcome>) -> Caption {
         _ => Caption::new(
             Topic::RaftStep,
             "There is no leader yet. Which replica should time out first?",
-            "Nothing happens until you make it happen. Each ring is an election timer.",
+            session
+                .script()
+                .logs
+                .warning()
+                .as_deref()
+                .unwrap_or("Nothing happens until you make it happen. Each ring is an election timer."),
         ),
     };
     caption.offers.extend(session.can_undo().then(|| Offer::new("Undo", Intent::Undo)));
@@ -159,7 +173,7 @@ impl RaftStage {
         let Some(id) = group.leader() else { return "Only a leader can commit entries.".to_owned() };
         let leader = group.member(id);
         let Some(entry) = leader.disk.entries.get(committed) else {
-            return format!("Send a job to {} to add one.", letter(id));
+            return format!("Send a job to {} to add one.", self.group.name(id));
         };
         let copies = group.members.iter().filter(|member| member.shared_with(leader) > committed).count();
         let obstacle = if entry.term < leader.term() && group.enforces(Rule::OwnTermCommits) {
@@ -171,17 +185,17 @@ impl RaftStage {
         } else if copies < group.majority() {
             format!("It needs {} of the {}.", group.majority(), group.members.len())
         } else {
-            format!("{} is waiting for replies.", letter(id))
+            format!("{} is waiting for replies.", self.group.name(id))
         };
         format!("Entry {} is on {}. {obstacle}", entry.index, counted(copies as u64, "replica"))
     }
 
-    /// The leader's letter, and each follower's letter, next index and match index.
-    pub fn leader_table(&self) -> Option<(char, Vec<[String; 3]>)> {
+    /// The leader's name, and each follower's name, next index and match index.
+    pub fn leader_table(&self) -> Option<(String, Vec<[String; 3]>)> {
         let status = self.group.member(self.group.leader()?).node.as_ref()?.status();
         let rows = status.peers.iter().map(|peer| {
-            [letter(peer.id).to_string(), peer.next_index.to_string(), peer.match_index.to_string()]
+            [self.group.name(peer.id), peer.next_index.to_string(), peer.match_index.to_string()]
         });
-        Some((letter(status.id), rows.collect()))
+        Some((self.group.name(status.id), rows.collect()))
     }
 }

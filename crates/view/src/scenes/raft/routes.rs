@@ -1,6 +1,5 @@
 //! Draws each message as an arrow from its sender to its receiver, with a label that overlaps no other.
 
-use switchyard_actions::events::decisions::letter;
 use switchyard_actions::intent::RaftIntent;
 use switchyard_actions::raft_by_hand::{Selection, message_name};
 use switchyard_drawing::raft::{Grid, draw_route};
@@ -61,7 +60,12 @@ impl RaftStage {
         let message = &self.group.in_flight[position];
         (
             message_name(message),
-            format!("{} to {}, term {}", letter(message.from), letter(message.to), message.term),
+            format!(
+                "{} to {}, term {}",
+                self.group.names.short(message.from as usize),
+                self.group.names.short(message.to as usize),
+                message.term
+            ),
         )
     }
 
@@ -86,7 +90,12 @@ impl RaftStage {
         let room =
             Rect::between(x + 18.0, face.top, canvas.bounds.right() - 2.0, canvas.bounds.bottom() - 2.0);
         let size = (room.height / 24.0).min(room.width / 20.0).clamp(14.0, 22.0).floor();
-        let label = Rect::new(0.0, 0.0, canvas.text_width("AppendEntries ×2", size, true) + 6.0, 2.9 * size);
+        let small = (0.9 * size).floor().max(14.0);
+        let ways = routes
+            .iter()
+            .map(|route| canvas.text_width(&self.message_label(route.messages[0]).1, small, false));
+        let width = ways.fold(canvas.text_width("AppendEntries ×2", size, true), f64::max);
+        let label = Rect::new(0.0, 0.0, width + 6.0, 2.9 * size);
         let mut drawn: Vec<(&Route, Arrow)> = Vec::new();
         for (index, route) in routes.iter().enumerate() {
             let ends = route.rows.map(|row| port(&routes, index, row, grid.face(row)));
@@ -128,7 +137,7 @@ impl RaftStage {
             canvas.rect("message", rect, 7.0).fill(fill, 1.0).stroke(color, 2.0, 1.0);
             let line = |offset: f64| Label::middle(rect.center().x, rect.center().y + offset * size);
             canvas.label("name", line(-0.55).size(size).bold(&name, ink));
-            canvas.label("way", line(0.6).size((0.9 * size).floor().max(14.0)).plain(&way, faint));
+            canvas.label("way", line(0.6).size(small).plain(&way, faint));
             // Each click on a stack selects its next message.
             let intent =
                 RaftIntent::SelectMessage(route.messages[selected.map_or(0, |index| (index + 1) % count)]);
