@@ -5,7 +5,7 @@
 use super::logs::{Logs, REPLICAS};
 use super::moves::Move;
 
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Chapter {
     moves: &'static str,
     pub title: &'static str,
@@ -23,7 +23,7 @@ pub struct Example {
 
 impl Example {
     pub fn named(name: &str) -> Option<&'static Example> {
-        EXAMPLES.iter().find(|example| example.name == name)
+        EXAMPLES.iter().chain([&FIGURE_7_IN_TERM_7]).find(|example| example.name == name)
     }
 
     pub(super) fn logs(&self) -> Logs {
@@ -50,6 +50,37 @@ const fn chapter(moves: &'static str, title: &'static str, body: &'static str) -
 }
 
 const EMPTY: &str = "0,0,0,0,0";
+
+const FIGURE_7: [Chapter; 4] = [
+    chapter(
+        "kill:G",
+        "Which replicas can win the next election?",
+        "A to F have the logs (a) to (f) of Figure 7, and G has the leader's. Time one out to check.",
+    ),
+    chapter(
+        "timeout:F deliver",
+        "F gets no other vote, although its log is long.",
+        "Voters compare the last term first, and only then the length.",
+    ),
+    chapter(
+        "timeout:A deliver",
+        "A wins with the votes of B, E and F.",
+        "C and D refused, and either could have won too. A has already repaired its voters' logs.",
+    ),
+    chapter(
+        "request:A deliver timeout:A deliver",
+        "A's first entry replaces the extra ones on C and D.",
+        "Committing it also commits all entries before it.",
+    ),
+];
+
+/// Released links open this version, in which the figure's leader dies before it has won term 8.
+const FIGURE_7_IN_TERM_7: Example = Example {
+    name: "figure-7",
+    title: "Figure 7: who can win?",
+    logs: "1.1.1.4.4.5.5.6.6,1.1.1.4,1.1.1.4.4.5.5.6.6.6.6,1.1.1.4.4.5.5.6.6.6.7.7,1.1.1.4.4.4.4,1.1.1.2.2.2.3.3.3.3.3,1.1.1.4.4.5.5.6.6.6",
+    chapters: &FIGURE_7,
+};
 
 const FIGURE_8_A: Chapter = chapter(
     "timeout:B deliver request:B deliver timeout:B deliver timeout:A deliver request:A deliver:AB drop",
@@ -123,31 +154,14 @@ pub static EXAMPLES: [Example; 6] = [
         ],
     },
     Example {
-        name: "figure-7",
-        title: "Figure 7: who can win?",
-        logs: "1.1.1.4.4.5.5.6.6,1.1.1.4,1.1.1.4.4.5.5.6.6.6.6,1.1.1.4.4.5.5.6.6.6.7.7,1.1.1.4.4.4.4,1.1.1.2.2.2.3.3.3.3.3,1.1.1.4.4.5.5.6.6.6",
+        name: "figure-7-term-8",
         chapters: &[
-            chapter(
-                "kill:G",
-                "Which replicas can win the next election?",
-                "A to F have the logs (a) to (f) of Figure 7, and G has the leader's. Time one out to check.",
-            ),
-            chapter(
-                "timeout:F deliver",
-                "F gets no other vote, although its log is long.",
-                "Voters compare the last term first, and only then the length.",
-            ),
-            chapter(
-                "timeout:A deliver",
-                "A wins with the votes of B, E and F.",
-                "C and D refused, and either could have won too. A has already repaired its voters' logs.",
-            ),
-            chapter(
-                "request:A deliver timeout:A deliver",
-                "A's first entry replaces the extra ones on C and D.",
-                "Committing it also commits all entries before it.",
-            ),
+            Chapter { moves: "timeout:G wave wave drop kill:G", ..FIGURE_7[0] },
+            FIGURE_7[1],
+            FIGURE_7[2],
+            FIGURE_7[3],
         ],
+        ..FIGURE_7_IN_TERM_7
     },
     Example {
         name: "figure-8",

@@ -51,6 +51,14 @@ fn only_a_c_and_d_can_win_in_figure_7() {
 }
 
 #[test]
+fn the_listed_figure_7_starts_in_the_papers_term() {
+    let start = example("figure-7-term-8");
+    assert!(start.group().members.iter().all(|member| member.term() == 8));
+    assert_eq!(logs(&start), logs(&example("figure-7")));
+    assert_eq!(logs(&play(start, "next next next")), "11144556610 ".repeat(6) + "1114455666");
+}
+
+#[test]
 fn figure_8_has_the_papers_logs_in_every_panel() {
     assert_eq!(state(&example("figure-8")), ("12 12 1 1 1".into(), Some(0), 1, None));
     for (name, steps, logs, leader, committed, violation) in [
