@@ -17,7 +17,7 @@ use switchyard_view::scene_state::SceneState;
 use super::Captions;
 use super::explain::Explanation;
 use super::hall::HallOverlay;
-use super::job_letters::job_letters;
+use super::job_letters::{job_letters, job_names};
 use super::labeling::{Labeling, Placed};
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
@@ -112,7 +112,7 @@ fn draw(
     } else if scene.staging.chain.is_some() {
         drawn.labels.extend(labeling.chain_notes(flights.tag()));
     } else if scene.staging.has_queue_beside {
-        drawn.labels = labeling.overlay.job_letters(&job_letters(scene, &sight));
+        drawn.labels = labeling.overlay.job_letters(&job_letters(scene, &sight), &job_names(&simulation));
     } else if let Some(lab) = lab {
         drawn.lab(&mut labeling, lab, &flights, free.height() >= ROOMY && !is_on_replicas);
     } else {

@@ -41,7 +41,7 @@ test('a pasted round robin exercise is revealed with a clicker, and survives a r
   for (let press = 0; press < 3; press += 1) await page.keyboard.press('PageDown');
   await untilWaits(visited, '? 1 ? ?');
   await page.keyboard.press('PageUp');
-  await visited.untilCaption(/At 2, C arrives, A is preempted, and B starts.*queue is C, A\./);
+  await visited.untilCaption(/At 2, P3 arrives, P1 is preempted, and P2 starts.*queue is P3, P1\./);
   assertNoErrors(visited);
 });
 

@@ -3,12 +3,14 @@
 use super::row::whole;
 use super::{Column, JobTable, Minutes, Row, Rule};
 use crate::intent::Intent;
+use crate::names::Names;
 
 /// Each job is `arrival:nodes:runtime:limit:priority`, and may leave out the last two.
 const DEFAULT_JOBS: &str = "0:2:40:40:3,5:4:30:40:4,10:1:20:25:2,15:1:15:45:5,20:1:15:20:1,25:2:10:20:3";
 
 const DEFAULTS: JobTable = JobTable {
     rows: Vec::new(),
+    names: Names::LETTERS,
     nodes: 4,
     rule: Rule::Backfill,
     quantum: Minutes(1_000),
@@ -18,12 +20,16 @@ const DEFAULTS: JobTable = JobTable {
 };
 
 impl JobTable {
+    /// The keys of a link, in the order in which they are applied.
+    pub const KEYS: [&str; 8] =
+        ["nodes", "jobs", "names", "policy", "quantum", "first", "preemptive", "answers"];
+
     /// Reads a table from the values of a link's keys.
     pub fn read<'a>(value_of: &dyn Fn(&str) -> Option<&'a str>) -> Result<JobTable, String> {
         let mut table = DEFAULTS;
         table.set("jobs", DEFAULT_JOBS)?;
         // A small cluster shrinks the default jobs, but not the link's own.
-        for key in ["nodes", "jobs", "policy", "quantum", "first", "preemptive", "answers"] {
+        for key in Self::KEYS {
             value_of(key).map_or(Ok(()), |value| table.set(key, value))?;
         }
         table.checked()
@@ -57,6 +63,7 @@ impl JobTable {
         ] {
             entries.extend(differs.then(|| (key, value.to_owned())));
         }
+        entries.extend(self.names.to_link().map(|names| ("names", names)));
         entries
     }
 
@@ -80,6 +87,7 @@ impl JobTable {
         };
         match key {
             "jobs" => self.rows = value.split(',').enumerate().map(read_job).collect::<Result<_, _>>()?,
+            "names" => self.names = Names::from_link(value, self.rows.len())?,
             "nodes" => {
                 self.nodes = whole(value, 1, Self::MOST_NODES).map_err(|expected| invalid(&expected))?;
                 self.rows.iter_mut().for_each(|row| row.nodes = row.nodes.min(self.nodes));
@@ -100,7 +108,7 @@ impl JobTable {
             _ => {
                 let cell = Column::of_field(key).filter(|(row, _)| *row < self.rows.len());
                 let (row, column) = cell.ok_or_else(|| format!("this table has no setting named {key}"))?;
-                self.rows[row].set(row, column, value)?;
+                self.rows[row].set(&self.names.get(row), column, value)?;
             }
         }
         Ok(())
@@ -113,7 +121,7 @@ fn read_job((index, text): (usize, &str)) -> Result<Row, String> {
     }
     let mut row = Row::DEFAULT;
     for (column, cell) in Column::ALL.into_iter().zip(text.split(':')) {
-        row.set(index, column, cell)?;
+        row.set(&Names::LETTERS.get(index), column, cell)?;
     }
     Ok(row)
 }

@@ -21,6 +21,7 @@ pub use self::row::{Column, Minutes, Row};
 pub use self::rule::Rule;
 pub use self::schedule::{Schedule, Turn};
 use crate::accounts::BY_ROW;
+use crate::names::Names;
 
 const NAME: &str = "Jobs by hand";
 /// The scenario's description is the link to its table, because a policy's run leaves out the columns that it doesn't use.
@@ -32,6 +33,7 @@ const MOST_TURNS: u32 = 500;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JobTable {
     pub rows: Vec<Row>,
+    pub names: Names,
     pub nodes: u32,
     pub rule: Rule,
     pub quantum: Minutes,
@@ -58,7 +60,7 @@ pub enum TableIntent {
     PreviousEvent,
 }
 
-/// The name of the job in this row.
+/// The letter by which fields refer to this row, and its job's default name.
 pub const fn letter(row: usize) -> char {
     (b'A' + (row % JobTable::MOST_JOBS) as u8) as char
 }
@@ -88,7 +90,7 @@ impl JobTable {
             (job.at, job.nodes) = (row.arrival.moment(), row.nodes);
             (job.runs, job.limit) = (row.runtime.duration(), self.limit(row).duration());
             (job.priority, job.account) = (row.priority, letter(index).to_string().into());
-            job.label = Some(format!("Job {}", letter(index)).into());
+            job.label = Some(format!("Job {}", self.names.get(index)).into());
             job
         };
         let keys: Vec<String> = self.entries().iter().map(|(key, value)| format!("{key}={value}")).collect();
@@ -147,16 +149,18 @@ impl JobTable {
     pub fn without(mut self, row: usize) -> Result<JobTable, String> {
         if row < self.rows.len() {
             self.rows.remove(row);
+            self.names = self.names.without(row);
         }
         self.checked()
     }
 
-    fn checked(self) -> Result<JobTable, String> {
+    fn checked(mut self) -> Result<JobTable, String> {
         if !(1..=Self::MOST_JOBS).contains(&self.rows.len()) {
             return Err(format!("the table must have 1 to {} jobs", Self::MOST_JOBS));
         }
+        self.names = self.names.resized(self.rows.len());
         for (index, row) in self.rows.iter().enumerate() {
-            let job = letter(index);
+            let job = self.names.get(index);
             if row.nodes > self.nodes {
                 return Err(format!(
                     "job {job} needs {} nodes, but the cluster has {}",

@@ -2,6 +2,7 @@
 
 use super::Column::{Arrival, Limit, Nodes, Priority, Runtime};
 use super::{Column, JobTable, Row, Rule};
+use crate::names::Names;
 
 /// The words that identify a heading. The first match wins.
 const HEADINGS: [(Column, &[&str]); 5] = [
@@ -32,7 +33,7 @@ impl JobTable {
         {
             self.rows.resize(self.rows.len().max(top + lines.len()), Row::DEFAULT);
             for (line, index) in lines.iter().zip(top..) {
-                self.rows[index].set(index, column, line[0])?;
+                self.rows[index].set(&self.names.get(index), column, line[0])?;
             }
             return Ok((self.checked()?, vec![column]));
         }
@@ -45,6 +46,8 @@ None if is_numbered(&lines) => return Err("the first column could be IDs or arri
         if !columns.contains(&Some(Runtime)) {
             return Err("the pasted rows need a column named Runtime or Burst".to_owned());
         }
+        let labels = lines.iter().filter(|_| columns[0].is_none()).map(|line| line[0]);
+        self.names = Names::pasted(&labels.collect::<Vec<_>>());
         self.rows = vec![Row::DEFAULT; lines.len()];
         for (index, line) in lines.iter().enumerate() {
             // In this order, a runtime can't overwrite a limit.
@@ -53,7 +56,7 @@ None if is_numbered(&lines) => return Err("the first column could be IDs or arri
                     let advice =
                         if has_header { "" } else { ". If the columns were misread, add a row of headings" };
                     self.rows[index]
-                        .set(index, column, line.get(place).unwrap_or(&""))
+                        .set(&self.names.get(index), column, line.get(place).unwrap_or(&""))
                         .map_err(|why| why + advice)?;
                 }
             }

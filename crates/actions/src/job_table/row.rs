@@ -101,11 +101,9 @@ impl Row {
         }
     }
 
-    /// `index` is the row's place in the table. A time limit follows the runtime if it was exact, or would be too short.
-    pub(super) fn set(&mut self, index: usize, column: Column, text: &str) -> Result<(), String> {
-        let invalid = |expected| {
-            format!("job {}'s {} must be {expected}", super::letter(index), column.title().to_lowercase())
-        };
+    /// `name` is for errors. A time limit follows the runtime if it was exact, or would be too short.
+    pub(super) fn set(&mut self, name: &str, column: Column, text: &str) -> Result<(), String> {
+        let invalid = |expected| format!("job {name}'s {} must be {expected}", column.title().to_lowercase());
         match column {
             Column::Arrival => self.arrival = Minutes::parse(text, Minutes(0)).map_err(invalid)?,
             Column::Nodes => self.nodes = whole(text, 1, JobTable::MOST_NODES).map_err(invalid)?,

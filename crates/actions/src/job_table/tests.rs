@@ -50,6 +50,7 @@ fn scrambled(seed: u32) -> JobTable {
     });
     JobTable {
         rows: rows.collect(),
+        names: Names::LETTERS,
         nodes,
         rule: Rule::ALL[seed as usize % 6],
         quantum: Minutes(33 * (1 + below(3))),
@@ -100,6 +101,7 @@ fn invalid_values_say_why() {
         ("A.arrival", "1.234", "two decimals"),
         ("G.arrival", "1", "no setting"),
         ("quantum", "0.1", "at least 0.26"),
+        ("names", "P1,P2", "6 different names"),
         ("nodes", "17", "1 to 16"),
         ("jobs", &["0:1:1"; 27].join(","), "1 to 26"),
     ] {
@@ -111,18 +113,30 @@ fn invalid_values_say_why() {
 #[test]
 fn pasted_rows_can_have_many_shapes() {
     let paste = |field, text| table("").with_pasted(field, text).map(|(table, _)| table);
-    for text in [
-        "Process,Arrival Time,Burst Time\r\nP1,0,9\r\nP2,1,2.5\r\n",
-        "Process ID Burst Time (ms) Arrival Time\n1 9 0\n2 2.5 1",
-        "| Job | AT | BT | Wait |\n|---|---|---|---|\n| A | 0 | 9 | 0 |\n| B | 1 | 2.5 | 8 |",
-        "0\t9\n1\t2,5",
-        "P1 0 9 1\nP2 1 2.5 1",
+    for (text, names) in [
+        ("Process,Arrival Time,Burst Time\r\nP1,0,9\r\nP2,1,2.5\r\n", "P1,P2"),
+        ("Process ID Burst Time (ms) Arrival Time\n1 9 0\n2 2.5 1", "#1,#2"),
+        ("| Job | AT | BT | Wait |\n|---|---|---|---|\n| A | 0 | 9 | 0 |\n| B | 1 | 2.5 | 8 |", "A,B"),
+        ("0\t9\n1\t2,5", "A,B"),
+        ("P1 0 9 1\nP2 1 2.5 1", "P1,P2"),
+        ("same 0 9\nsame 1 2.5", "A,B"),
+        ("R&D 0 9\n进程 1 2.5", "RD,进程"),
     ] {
-        assert_eq!(paste("", text), Ok(table("nodes=1&policy=fcfs&jobs=0:1:9,1:1:2.5")), "{text}");
+        let expected = table(&format!("nodes=1&policy=fcfs&jobs=0:1:9,1:1:2.5&names={names}"));
+        assert_eq!(paste("", text), Ok(expected), "{text}");
     }
     assert_eq!(paste("", "A 0 8 10 20"), Ok(table("nodes=8&jobs=0:8:10:20")));
     assert_eq!(paste("B.arrival", "7\n8"), table("").with("B.arrival", "7").unwrap().with("C.arrival", "8"));
     for text in ["", "hello", "a,b\n1,2", "0 9\n1", "0 9\n1 x", &"0 1\n".repeat(27)] {
         assert!(table("").with_pasted("", text).is_err(), "{text}");
     }
+}
+
+#[test]
+fn names_stay_with_their_jobs() {
+    let named = table("jobs=0:1:1,0:1:2,0:1:3&names=P1,P2,Process 3");
+    let edited = named.without(0).unwrap().with_another_job().unwrap();
+    assert_eq!([0, 1, 2].map(|row| edited.names.short(row)), ["P2", "P3", "P4"]);
+    assert_eq!(JobTable::of(&edited.source().unwrap()).as_ref(), Some(&edited));
+    assert!(edited.with("A.runtime", "x").unwrap_err().starts_with("job P2's"));
 }

@@ -3,7 +3,7 @@
 
 use egui::Ui;
 use switchyard_actions::intent::Intent;
-use switchyard_actions::job_table::{JobTable, Minutes, Rule, TableIntent, color, letter};
+use switchyard_actions::job_table::{JobTable, Minutes, Rule, TableIntent, color};
 use switchyard_actions::words::capitalised;
 use switchyard_view::scenes::TableView;
 
@@ -58,8 +58,11 @@ pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policie
         [text("td.wait", wait), text("td.turnaround", turnaround), text("td.response", response)]
     };
     let rows = table.rows.iter().enumerate().map(|(job, row)| {
-        let (name, fill) = (letter(job), UiColours::of(ui).account(color(job)));
-        let chip = text("b", name).set("--job", fill.to_hex()).set("--on-job", ink_on(fill).to_hex());
+        let (name, fill) = (table.names.get(job), UiColours::of(ui).account(color(job)));
+        let chip = text("b", table.names.short(job))
+            .set("title", &name)
+            .set("--job", fill.to_hex())
+            .set("--on-job", ink_on(fill).to_hex());
         let cells = columns.iter().map(|column| {
             group(
                 "td",

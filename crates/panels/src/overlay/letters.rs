@@ -1,7 +1,8 @@
 //! Names the jobs of Jobs by hand, in the rack and in the queue.
 
 use egui::{Align2, FontId, Pos2, Rect, Vec2, pos2, vec2};
-use switchyard_actions::job_table::{color, letter};
+use switchyard_actions::job_table::color;
+use switchyard_actions::names::Names;
 use switchyard_model::JobId;
 
 use super::Overlay;
@@ -19,7 +20,7 @@ pub struct JobLetter {
 
 impl Overlay {
     /// Paints the letters and names that fit, and returns each text with its bounds.
-    pub fn job_letters(&mut self, letters: &[JobLetter]) -> Vec<(String, Rect)> {
+    pub fn job_letters(&mut self, letters: &[JobLetter], names: &Names) -> Vec<(String, Rect)> {
         let nodes = letters.iter().filter(|one| one.node.is_some());
         let right = nodes.clone().map(|one| one.seen.right()).fold(0.0, f32::max);
         let side = (0.6 * self.free.height() / nodes.count() as f32).min(22.0);
@@ -35,7 +36,7 @@ impl Overlay {
                 }
                 None => Rect::from_center_size(seen.center_top() - vec2(0.0, 14.0), Vec2::splat(22.0)),
             };
-            painted.extend(job.and_then(|job| self.chip(chip, job)));
+            painted.extend(job.and_then(|job| self.chip(chip, job, names)));
         }
         if let Some(first) = letters.iter().find(|one| one.node.is_none()) {
             painted
@@ -44,14 +45,16 @@ impl Overlay {
         painted
     }
 
-    fn chip(&mut self, rect: Rect, job: JobId) -> Option<(String, Rect)> {
+    fn chip(&mut self, square: Rect, job: JobId, names: &Names) -> Option<(String, Rect)> {
+        let row = job.0 as usize - 1;
+        let (name, fill) = (names.short(row), UiColours::of_context(self.painter.ctx()).account(color(row)));
+        let text = self.painter.layout_no_wrap(name.clone(), strong_font(14.0), ink_on(fill));
+        let rect = Rect::from_center_size(square.center(), square.size().max(vec2(text.size().x + 4.0, 0.0)));
         // The chips of neighbors may touch, as long as their letters stay clear.
         self.claim(rect.shrink(3.0))?;
-        let row = job.0 as usize - 1;
-        let fill = UiColours::of_context(self.painter.ctx()).account(color(row));
         self.painter.rect_filled(rect, 4.0, fill);
-        self.painter.text(rect.center(), Align2::CENTER_CENTER, letter(row), strong_font(14.0), ink_on(fill));
-        Some((letter(row).to_string(), rect))
+        self.painter.galley(rect.center() - text.size() / 2.0, text, ink_on(fill));
+        Some((name, rect))
     }
 
     fn plain_name(&mut self, left: Pos2, name: &str) -> Option<(String, Rect)> {

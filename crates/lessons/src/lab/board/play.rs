@@ -168,9 +168,13 @@ impl Player {
             view.tools =
                 vec![tool(Phrase::Undo, Adjustment::Undo), tool(Phrase::StartOver, Adjustment::StartOver)];
         }
-        if let Some(Held { piece, is_dragged: false, .. }) = board.held {
-            let place =
-                Control::staying(&format!("Place job {}", piece + 1), LabIntent::Board(BoardIntent::Drop));
+        if let Some(Held { piece, is_dragged: false, .. }) = board.held
+            && let Kind::Schedule(puzzle) = &board.kind
+        {
+            let place = Control::staying(
+                &format!("Place job {}", puzzle.names.or_number(piece)),
+                LabIntent::Board(BoardIntent::Drop),
+            );
             view.buttons = vec![Control {
                 leads_on: false,
                 ..Control::saying(Phrase::Cancel, LabIntent::Board(BoardIntent::Cancel))

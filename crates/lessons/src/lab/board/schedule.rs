@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::job_table::Minutes;
+use switchyard_actions::names::Names;
 use switchyard_model::{Fleet, Job, JobId, JobSpec, Shape, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 use switchyard_sim::Command;
@@ -46,6 +47,7 @@ pub(super) struct Puzzle {
     pub fleet: Arc<Fleet>,
     pub minutes_per_column: u32,
     pub jobs: Vec<Size>,
+    pub names: Names,
     /// The index of the first job that has to wait. The jobs before it are running, and the student places those after it.
     pub head: usize,
     pub fcfs: Vec<Slot>,
@@ -83,6 +85,7 @@ impl Puzzle {
             goal: backfill.clone(),
             backfill,
             minutes_per_column: MINUTES_PER_COLUMN,
+            names: Names::LETTERS,
             shortest: None,
             target: None,
         })
@@ -143,13 +146,17 @@ impl Puzzle {
         if slot.start < self.jobs[job].arrival {
             return Some(format!(
                 "Job {} doesn't arrive until {}.",
-                job + 1,
+                self.names.or_number(job),
                 self.clock(self.jobs[job].arrival)
             ));
         }
         let other = (0..fixed.len())
             .find(|other| *other != job && fixed[*other].is_some_and(|taken| taken.overlaps(slot)))?;
-        Some(format!("Job {} can't share a node with job {}.", job + 1, other + 1))
+        Some(format!(
+            "Job {} can't share a node with job {}.",
+            self.names.or_number(job),
+            self.names.or_number(other)
+        ))
     }
 
     /// Where a job stops if it slides to the left from a place.

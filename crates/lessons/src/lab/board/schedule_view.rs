@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use switchyard_actions::job_table::Minutes;
+use switchyard_actions::names::Names;
 use switchyard_actions::words::{counted, listed, minute};
 use switchyard_model::SimTime;
 
@@ -14,6 +15,7 @@ pub struct ScheduleView {
     pub nodes: Vec<String>,
     pub columns: u32,
     pub minutes_per_column: u32,
+    pub names: Names,
     pub queue: Vec<QueuedJob>,
     /// The schedules to draw. An open board draws the first, and lists the scores of all.
     pub charts: Vec<Chart>,
@@ -127,9 +129,11 @@ impl Puzzle {
             }
             (Some(job), _) => format!("Job {} would take a node that job {head} is waiting for.", job + 1),
             (None, Some((job, 0))) => {
-                format!("Drag job {} onto the nodes, or leave it in the queue.", job + 1)
+                format!("Drag job {} onto the nodes, or leave it in the queue.", self.names.or_number(job))
             }
-            (None, Some((job, _))) => format!("Job {} would start {}.", job + 1, self.describe(slots[job])),
+            (None, Some((job, _))) => {
+                format!("Job {} would start {}.", self.names.or_number(job), self.describe(slots[job]))
+            }
             (None, None) if self.meets_goal(&slots) && !self.reserves() => {
                 format!("Goal met: the mean wait is {wait}.")
             }
@@ -168,6 +172,7 @@ impl Puzzle {
             reserves: self.reserves(),
             minutes_per_column: self.minutes_per_column,
             goal: self.goal_wait(),
+            names: self.names.clone(),
             now: None,
             held: None,
         }
@@ -202,7 +207,8 @@ impl Puzzle {
             let earlier = slots.iter().filter(|slot| slot.start < due && slot.nodes & (1 << row) != 0);
             earlier.map(|slot| slot.end).max().unwrap_or(0)
         };
-        let starts = slots.iter().zip(1..).map(|(slot, job)| {
+        let starts = slots.iter().enumerate().map(|(job, slot)| {
+            let job = self.names.or_number(job);
             format!("Job {job} starts {}, and ends at {}.", self.describe(*slot), self.clock(slot.end))
         });
         Chart {

@@ -33,7 +33,11 @@ impl Board {
             Kind::Schedule(puzzle) => {
                 let placed = (0..puzzle.jobs.len()).filter_map(|job| {
                     let slot = puzzle.slot_at((job, place_of(&self.choices, job)))?;
-                    Some(format!("job {} at {} min", job + 1, slot.start * puzzle.minutes_per_column))
+                    Some(format!(
+                        "job {} at {} min",
+                        puzzle.names.or_number(job),
+                        slot.start * puzzle.minutes_per_column
+                    ))
                 });
                 placed.collect()
             }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_actions::job_table::{JobTable, Minutes};
+use switchyard_actions::names::Names;
 use switchyard_model::{FleetSpec, NodeClass, Resources, SharedSort};
 
 use super::schedule::{BACKFILL, Puzzle, Size, Slot, simulate};
@@ -27,6 +28,9 @@ pub struct TableSpec {
         schemars(with = "Vec<(u32, std::num::NonZeroU32, std::num::NonZeroU32)>")
     )]
     jobs: Vec<TableJob>,
+    /// The jobs' names, such as `P1,P2`. By default, they are numbered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    names: Option<String>,
     /// The highest mean wait that meets the goal, in minutes.
     #[cfg_attr(feature = "schemars", schemars(range(min = 0)))]
     goal: f64,
@@ -40,12 +44,15 @@ impl TableSpec {
         let step =
             [1, 5, 10, 30, 60].into_iter().find(|step| end <= 100 * step * MOST_COLUMNS).unwrap_or(300);
         let minutes = |time: Minutes| time.0.div_ceil(100 * step) * step;
-        let mut rows = table.rows.clone();
-        rows.shared_sort_by_key(|row| row.arrival);
+        let mut order = Vec::from_iter(0..table.rows.len());
+        order.shared_sort_by_key(|job| table.rows[*job].arrival);
+        let rows: Vec<_> = order.iter().map(|job| table.rows[*job]).collect();
+        let names = (table.names != Names::LETTERS)
+            .then(|| order.iter().map(|job| table.names.get(*job)).collect::<Vec<_>>().join(","));
         let is_rounded =
             rows.iter().flat_map(|row| [row.arrival, row.runtime]).any(|time| 100 * minutes(time) != time.0);
         let jobs = rows.iter().map(|row| (minutes(row.arrival), row.nodes, minutes(row.runtime))).collect();
-        let spec = TableSpec { nodes: table.nodes, jobs, goal: 0.0 };
+        let spec = TableSpec { nodes: table.nodes, jobs, names, goal: 0.0 };
         let [.., best] = spec.mean_waits()?;
         Ok((TableSpec { goal: best, ..spec }, is_rounded.then_some(step)))
     }
@@ -78,6 +85,10 @@ impl TableSpec {
             fleet,
             minutes_per_column: step,
             jobs,
+            names: self
+                .names
+                .as_ref()
+                .map_or(Ok(Names::LETTERS), |names| Names::from_link(names, self.jobs.len()))?,
             head: 0,
             fcfs,
             goal: Vec::new(),

@@ -33,7 +33,7 @@ fn colored(ui: &Ui, element: Element, index: usize) -> Element {
 }
 
 /// A job's name and a note. The style sheet drops whichever parts don't fit.
-fn job_label(index: usize, note: &str) -> Element {
-    let name = group("b", [text("span.word", "Job "), text("span", (index + 1).to_string())]);
+fn job_label(name: String, note: &str) -> Element {
+    let name = group("b", [text("span.word", "Job "), text("span", name)]);
     group("span.label", [name, text("span.note", note)])
 }

@@ -35,6 +35,7 @@ pub(super) fn board(ui: &Ui, view: &PackingView, is_open: bool) -> Element {
 }
 
 fn pod(ui: &Ui, pod: Pod) -> Element {
-    let element = group("span.job", [job_label(pod.index, &counted(pod.gpus.into(), "GPU"))]);
+    let element =
+        group("span.job", [job_label((pod.index + 1).to_string(), &counted(pod.gpus.into(), "GPU"))]);
     colored(ui, element.set("--w", pod.gpus), pod.index)
 }

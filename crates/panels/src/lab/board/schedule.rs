@@ -13,13 +13,14 @@ use crate::html::{Element, group, text};
 
 pub(super) fn editor(ui: &Ui, view: &ScheduleView) -> Element {
     let jobs = group("div.jobs", view.queue.iter().map(|job| queued_job(ui, view, job)));
-    let (head, last) = (view.head.0 + 1, view.head.0 + usize::from(view.reserves) + view.queue.len());
+    let (head, last) = (view.head.0 + 1, view.head.0 + 1 + view.queue.len());
+    let title =
+        if view.reserves { format!("Mean wait of jobs {head} to {last}") } else { "Mean wait".to_owned() };
     let help = match view.held {
         Some(_) => "Click a place or use the arrow keys. Enter places the job, and Esc cancels.",
         None => "FCFS is first come, first served. Drag a job, or select it with a click or Enter.",
     };
-    let wait =
-        score(view, &format!("Mean wait of jobs {head} to {last}"), view.goal, |chart| chart.mean_wait);
+    let wait = score(view, &title, view.goal, |chart| chart.mean_wait);
     let delay = view.reserves.then(|| {
         score(view, &format!("Delay to job {head}"), Minutes(0), |chart| Minutes(100 * chart.delay))
     });
@@ -68,19 +69,22 @@ fn at(element: Element, columns: &Range<u32>, rows: &Range<u32>) -> Element {
 fn queued_job(ui: &Ui, view: &ScheduleView, job: &QueuedJob) -> Element {
     let (nodes, minutes) = (counted(job.nodes.into(), "node"), job.columns * view.minutes_per_column);
     let arrival = if job.arrival > 0 { format!("\nfrom {}", view.clock(job.arrival)) } else { String::new() };
-    let button = group("button.job", [job_label(job.index, &format!("{minutes} min\n{nodes}{arrival}"))])
-        .set(
-            "aria-label",
-            format!(
-                "Job {}: {nodes} for {}{arrival}, {}",
-                job.index + 1,
-                counted(minutes.into(), "minute"),
-                job.place.as_deref().unwrap_or("in the queue")
-            ),
-        )
-        .set("aria-pressed", view.held == Some(job.index))
-        .set("data-piece", job.index)
-        .set_some("data-placed", job.place.as_ref().map(|_| ""));
+    let button = group(
+        "button.job",
+        [job_label(view.names.or_number(job.index), &format!("{minutes} min\n{nodes}{arrival}"))],
+    )
+    .set(
+        "aria-label",
+        format!(
+            "Job {}: {nodes} for {}{arrival}, {}",
+            view.names.or_number(job.index),
+            counted(minutes.into(), "minute"),
+            job.place.as_deref().unwrap_or("in the queue")
+        ),
+    )
+    .set("aria-pressed", view.held == Some(job.index))
+    .set("data-piece", job.index)
+    .set_some("data-placed", job.place.as_ref().map(|_| ""));
     let button = colored(ui, at(button, &(0..job.columns), &(0..job.nodes)), job.index);
     button.sends(&Intent::Lab(LabIntent::Board(BoardIntent::Pick(job.index))))
 }
@@ -132,7 +136,7 @@ fn job_block(ui: &Ui, view: &ScheduleView, block: &Block, is_open: bool) -> Elem
         group("span.excess", [text("b", format!("{} min too long", block.excess * view.minutes_per_column))])
             .set("--excess", block.excess)
     });
-    let element = group("div.cell.job", [job_label(block.job, &block.note)])
+    let element = group("div.cell.job", [job_label(view.names.or_number(block.job), &block.note)])
         .with(excess)
         .set("data-kind", kind)
         .set_some("data-piece", (is_open && (block.job > view.head.0 || !view.reserves)).then_some(block.job))

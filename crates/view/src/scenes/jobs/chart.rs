@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use switchyard_actions::job_table::{Minutes, Turn, color, letter};
+use switchyard_actions::job_table::{Minutes, Turn, color};
 use switchyard_drawing::{Axis, Bar, BarStyle, Canvas, Color, Gantt, Label, Rect, Row, point};
 
 use super::{Solved, TableView};
@@ -103,7 +103,7 @@ impl TableView {
             canvas
                 .line("arrival", &[point(x, tip), point(x - 5.0, tip - 7.0), point(x + 5.0, tip - 7.0)])
                 .fill(fill, 1.0);
-            let text: String = together.iter().flat_map(|job| [letter(*job), ' ']).collect();
+            let text: String = together.iter().map(|job| self.solved.table.names.short(*job) + " ").collect();
             let label = Label::start(x - 0.3 * size, tip - 8.0 - size / 2.0).size(size).nudged();
             canvas.label("arrival", label.bold(text.trim_end(), Color::Ink));
         }
@@ -136,14 +136,15 @@ impl TableView {
         let mut rect = cell(gantt, self.solved.node_names.len(), turn.start..self.shown_end(turn), nodes);
         let fill = Color::Account(color(turn.job));
         let (name, size, y) = (
-            letter(turn.job).to_string(),
+            self.solved.table.names.short(turn.job),
             (rect.height - 1.0).max(12.0).min(canvas.font + 3.0),
             rect.center().y,
         );
+        let name_width = canvas.text_width(&name, size, true).max(size);
         let is_open = !self.reveals(turn.end);
         if is_open {
             // A job that has only just started still needs room for its name.
-            rect.width = rect.width.max(size + 4.0);
+            rect.width = rect.width.max(name_width + 4.0);
         }
         let bar = Bar::new(rect, fill, if is_future { BarStyle::Outlined } else { BarStyle::Solid });
         bar.draw(canvas, "turn");
@@ -153,7 +154,7 @@ impl TableView {
         let has_times = !is_open
             && rect.height >= canvas.font + 2.0
             && self.solved.table.nodes > 1
-            && canvas.text_width(&times, canvas.font, false) + size + 16.0 < rect.width;
+            && canvas.text_width(&times, canvas.font, false) + name_width + 16.0 < rect.width;
         if !has_times {
             canvas.label("job", named(Label::middle(rect.center().x, y)).shrinking());
         } else if let Some(name) = canvas.label("job", named(Label::start(rect.left + 9.0, y)).shrinking()) {
@@ -171,7 +172,7 @@ impl StripChart for TableView {
         let mut text = "The schedule, in minutes.".to_owned();
         for turn in self.visible_turns() {
             let end = if self.reveals(turn.end) { format!(" to {}", turn.end) } else { String::new() };
-            text += &format!(" {} runs from {}{end}.", letter(turn.job), turn.start);
+            text += &format!(" {} runs from {}{end}.", self.solved.table.names.get(turn.job), turn.start);
         }
         text
     }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use switchyard_actions::job_table::{color, letter};
+use switchyard_actions::job_table::color;
 use switchyard_actions::words::counted;
 use switchyard_drawing::{Canvas, Color, Label, Rect, point};
 
@@ -33,15 +33,12 @@ impl Slide {
         }
         for (job, place) in jobs.zip(1..) {
             let (y, fill) = (line.center().y + line.height * f64::from(place), Color::Account(color(job)));
+            let (name, chip) =
+                (table.names.short(job), Rect::around(point(line.left + 20.0, y), 0.42 * line.height));
+            let spare = chip.width - canvas.text_width(&name, size, true) - 4.0;
+            canvas.rect("job", chip.inset(spare.min(0.0) / 2.0, 0.0), 4.0).fill(fill, 1.0);
             canvas
-                .rect("job", Rect::around(point(line.left + 20.0, y), 0.42 * line.height), 4.0)
-                .fill(fill, 1.0);
-            canvas.label(
-                "job",
-                Label::middle(line.left + 20.0, y)
-                    .size(size)
-                    .bold(&letter(job).to_string(), fill.contrasting()),
-            );
+                .label("job", Label::middle(line.left + 20.0, y).size(size).bold(&name, fill.contrasting()));
             for (index, column) in columns.iter().enumerate() {
                 canvas.label(
                     "cell",

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use switchyard_actions::job_table::{JobTable, Minutes, Rule, letter};
+use switchyard_actions::job_table::{JobTable, Minutes, Rule};
 use switchyard_actions::scenes::Scene;
 use switchyard_format::{counted, listed_up_to};
 use switchyard_sim::World;
@@ -23,12 +23,12 @@ pub(super) fn caption(view: &TableView, world: &World) -> Caption {
     if is_on_event || !view.reveals_means() {
         let title = latest.map_or("No job has arrived yet.".to_owned(), |at| event(&view.solved, at));
         let pending = world.plan().into_iter().flat_map(|plan| &plan.waiting);
-        let queue: Vec<String> = pending.map(|job| letter(job.job.0 as usize - 1).to_string()).collect();
+        let queue: Vec<String> = pending.map(|job| table.names.get(job.job.0 as usize - 1)).collect();
         let queue = if queue.is_empty() { "empty".to_owned() } else { queue.join(", ") };
         return Caption::new(Topic::JobTable, title, format!("The queue is {queue}. {}", rule(table)));
     }
     let advice = sooner.map(|(job, start)| {
-        let (name, row) = (letter(job), table.rows[job]);
+        let (name, row) = (table.names.get(job), table.rows[job]);
         format!("The scheduler only knows {name}'s {}-minute limit, not its runtime. Change it to {}, and {name} starts at {start} instead of {}.", row.limit, row.runtime, schedule.starts[job])
     });
     let mut caption =
@@ -66,8 +66,8 @@ pub(super) fn rule(table: &JobTable) -> String {
     }
 }
 
-fn names(jobs: &[usize]) -> String {
-    listed_up_to(5, jobs.iter().map(|job| letter(*job).to_string()).collect(), "and")
+fn names(table: &JobTable, jobs: &[usize]) -> String {
+    listed_up_to(5, jobs.iter().map(|job| table.names.get(*job)).collect(), "and")
 }
 
 fn summary(solved: &Solved) -> String {
@@ -80,7 +80,11 @@ fn summary(solved: &Solved) -> String {
     let (fcfs, minutes) = (means.first().map_or(own, |(_, mean)| *mean), counted(own, "minute"));
     match (table.rule, own.cmp(&fcfs)) {
         (Rule::Fcfs, _) => {
-            format!("Under FCFS, job {} has the longest wait: {}.", letter(job), counted(wait, "minute"))
+            format!(
+                "Under FCFS, job {} has the longest wait: {}.",
+                table.names.get(job),
+                counted(wait, "minute")
+            )
         }
         (Rule::Backfill, _) => backfilled(solved),
         (_, Ordering::Equal) => format!("The mean wait is {minutes}, the same as under FCFS."),
@@ -100,9 +104,17 @@ fn backfilled(Solved { table, schedule, .. }: &Solved) -> String {
         return "No job can skip ahead, so backfill is the same as FCFS.".to_owned();
     };
     match &jobs.clone().filter(|job| passed(*job) == Some(head)).collect::<Vec<_>>()[..] {
-        [job] => format!("Job {} skips ahead because it can't delay job {}.", letter(*job), letter(head)),
+        [job] => format!(
+            "Job {} skips ahead because it can't delay job {}.",
+            table.names.get(*job),
+            table.names.get(head)
+        ),
         several => {
-            format!("Jobs {} skip ahead because they can't delay job {}.", names(several), letter(head))
+            format!(
+                "Jobs {} skip ahead because they can't delay job {}.",
+                names(table, several),
+                table.names.get(head)
+            )
         }
     }
 }
@@ -114,7 +126,7 @@ fn event(Solved { table, schedule, .. }: &Solved, at: Minutes) -> String {
     let mut say = |one: &str, many: &str, applies: &dyn Fn(usize) -> bool| {
         let jobs: Vec<usize> = (0..table.rows.len()).filter(|job| applies(*job)).collect();
         if !jobs.is_empty() {
-            clauses.push(format!("{} {}", names(&jobs), if jobs.len() == 1 { one } else { many }));
+            clauses.push(format!("{} {}", names(table, &jobs), if jobs.len() == 1 { one } else { many }));
         }
     };
     let (arrives, starts) =
