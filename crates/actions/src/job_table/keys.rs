@@ -16,13 +16,14 @@ const DEFAULTS: JobTable = JobTable {
     quantum: Minutes(1_000),
     highest_first: false,
     preemptive: false,
+    conservative: false,
     hides_answers: false,
 };
 
 impl JobTable {
     /// The keys of a link, in the order in which they are applied.
-    pub const KEYS: [&str; 8] =
-        ["nodes", "jobs", "names", "policy", "quantum", "first", "preemptive", "answers"];
+    pub const KEYS: [&str; 9] =
+        ["nodes", "jobs", "names", "policy", "quantum", "first", "preemptive", "conservative", "answers"];
 
     /// Reads a table from the values of a link's keys.
     pub fn read<'a>(value_of: &dyn Fn(&str) -> Option<&'a str>) -> Result<JobTable, String> {
@@ -59,6 +60,7 @@ impl JobTable {
             ("quantum", &*self.quantum.to_string(), self.quantum != DEFAULTS.quantum),
             ("first", "highest", self.highest_first),
             ("preemptive", "1", self.preemptive),
+            ("conservative", "1", self.conservative),
             ("answers", "0", self.hides_answers),
         ] {
             entries.extend(differs.then(|| (key, value.to_owned())));
@@ -104,6 +106,7 @@ impl JobTable {
             "first" if matches!(value, "lowest" | "highest") => self.highest_first = value == "highest",
             "first" => return Err(invalid("lowest or highest")),
             "preemptive" => self.preemptive = flag()?,
+            "conservative" => self.conservative = flag()?,
             "answers" => self.hides_answers = !flag()?,
             _ => {
                 let cell = Column::of_field(key).filter(|(row, _)| *row < self.rows.len());

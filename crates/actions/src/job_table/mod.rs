@@ -40,6 +40,8 @@ pub struct JobTable {
     pub highest_first: bool,
     /// Whether the priority policy suspends jobs.
     pub preemptive: bool,
+    /// Whether backfill reserves a start for every pending job, instead of only the first.
+    pub conservative: bool,
     pub hides_answers: bool,
 }
 

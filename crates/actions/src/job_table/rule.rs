@@ -42,7 +42,9 @@ impl Rule {
 
 impl JobTable {
     pub(super) fn policy(&self) -> Option<Policy> {
-        let mut policy = Policy::named(self.rule.name()).ok()?;
+        let is_conservative = self.rule == Rule::Backfill && self.conservative;
+        let mut policy =
+            Policy::named(if is_conservative { "conservative" } else { self.rule.name() }).ok()?;
         if self.rule == Rule::RoundRobin {
             policy.set("quantum", &duration::print(self.quantum.duration())).ok()?;
         } else if self.rule == Rule::Priority {

@@ -57,6 +57,7 @@ fn scrambled(seed: u32) -> JobTable {
         highest_first: below(2) == 0,
         preemptive: below(3) > 0,
         hides_answers: below(2) == 0,
+        conservative: below(2) == 0,
     }
 }
 
@@ -139,4 +140,12 @@ fn names_stay_with_their_jobs() {
     assert_eq!([0, 1, 2].map(|row| edited.names.short(row)), ["P2", "P3", "P4"]);
     assert_eq!(JobTable::of(&edited.source().unwrap()).as_ref(), Some(&edited));
     assert!(edited.with("A.runtime", "x").unwrap_err().starts_with("job P2's"));
+}
+
+#[test]
+fn conservative_backfill_also_protects_the_second_pending_job() {
+    for (conservative, waits) in [(0, [0, 10, 30, 0]), (1, [0, 10, 20, 30])] {
+        let jobs = table(&format!("jobs=0:3:10,0:2:10,0:4:10,0:1:30&conservative={conservative}"));
+        assert_eq!(jobs.schedule().unwrap().waits, waits.map(|wait| Minutes(100 * wait)));
+    }
 }

@@ -83,7 +83,8 @@ pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policie
             .with(answers(Some(job)))
             .with([group("td.remove", remove)])
     });
-    let label = group("div", [group("div.options", options(table, &fields)), text("span.muted", "Mean")]);
+    let label =
+        group("div", [group("div.options", options(table, &fields)), text("span.muted.mean", "Mean (min)")]);
     let foot = group("tr", [group("td", [label]).set("colspan", columns.len() + 1)])
         .with(answers(None))
         .with([text("td", "")]);
@@ -106,15 +107,25 @@ fn options(table: &JobTable, fields: &Fields<'_>) -> Vec<Element> {
             text("span.muted", "min"),
         ],
         Rule::Priority if fields.is_interactive => vec![
-            text("button", format!("{} first", capitalised(table.first())))
-                .set("title", "Reverse the order of priorities")
-                .sends(&JobTable::edit("first", if table.highest_first { "lowest" } else { "highest" })),
-            text("button", "Preemptive")
-                .set("aria-pressed", table.preemptive)
-                .sends(&JobTable::edit("preemptive", if table.preemptive { "0" } else { "1" })),
+            switch("Preemptive", table.preemptive, "preemptive", ["0", "1"])
+                .set("title", "Suspend a running job when one with a better priority arrives"),
+            switch("Lowest first", !table.highest_first, "first", ["highest", "lowest"])
+                .set("title", "Run the lowest priority number first, instead of the highest"),
         ],
-        _ => vec![text("span.muted", "Times are in minutes.")],
+        Rule::Backfill if fields.is_interactive => vec![
+            switch("Conservative", table.conservative, "conservative", ["0", "1"])
+                .set("title", "Reserve a start time for every pending job, instead of only the first"),
+        ],
+        _ => Vec::new(),
     }
+}
+
+/// `values` are those of the link's `key` with the switch off and on.
+fn switch(label: &str, is_on: bool, key: &str, values: [&str; 2]) -> Element {
+    text("button", label)
+        .set("role", "switch")
+        .set("aria-checked", is_on)
+        .sends(&JobTable::edit(key, values[usize::from(!is_on)]))
 }
 
 fn tools(table: &JobTable) -> Element {

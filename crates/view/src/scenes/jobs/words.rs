@@ -45,6 +45,9 @@ pub(super) fn rule(table: &JobTable) -> String {
     const PREEMPTIVE_TIES: &str = "Ties go to a running job, then by arrival, then by row.";
     match table.rule {
         Rule::Fcfs => "Jobs start in order of arrival, and none may pass another. Ties go by row.".to_owned(),
+        Rule::Backfill if table.conservative => {
+            "Jobs queue by arrival, then by row. One may skip ahead if it can't delay any other's reservation.".to_owned()
+        }
         Rule::Backfill => {
             "Jobs queue by arrival, then by row. One may skip ahead if it can't delay the first in the queue."
                 .to_owned()
