@@ -21,6 +21,8 @@ export function watchBoard() {
   addEventListener('keydown', undoByKey, true);
   board.addEventListener('pointerdown', onPointerDown);
   board.addEventListener('click', onClick);
+  board.addEventListener('input', reportAnswer);
+  board.addEventListener('keydown', leaveAnswer);
   board.addEventListener('input', ({ target }) => {
     if (target instanceof HTMLInputElement && target.dataset.handle) send({ drag: [Number(target.dataset.handle), [target.valueAsNumber, 0]] });
   });
@@ -137,4 +139,19 @@ function copyOf(job) {
   const ghost = Object.assign(document.createElement('div'), { className: 'dragged-job', textContent: job.querySelector('b')?.textContent });
   ghost.style.cssText = `${job.style.cssText};left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
   return ghost;
+}
+
+/** Sends a field of an answer sheet in hundredths. Anything but a number counts as a blank. @param {Event} event */
+function reportAnswer({ target }) {
+  if (!(target instanceof HTMLInputElement) || !target.dataset.answer) return;
+  const number = target.value.normalize('NFKC').replace(',', '.').match(/^\s*(\d{1,5}(\.\d*)?|\.\d+)\s*[a-z]*$/)?.[1];
+  send({ drag: [Number(target.dataset.answer), number ? [Math.round(100 * Number(number)), 0] : null] });
+}
+
+/** Enter moves to the next field of an answer sheet, and checks the answers after the last. @param {KeyboardEvent} event */
+function leaveAnswer({ target, key, isComposing }) {
+  if (!(target instanceof HTMLInputElement) || !target.dataset.answer || key !== 'Enter' || isComposing) return;
+  const next = board.querySelector(`[data-answer="${Number(target.dataset.answer) + 1}"], [type="submit"]`);
+  if (next instanceof HTMLInputElement) next.focus();
+  else if (next instanceof HTMLButtonElement) next.click();
 }

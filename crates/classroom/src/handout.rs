@@ -1,4 +1,4 @@
-//! Turns a link to Raft or Jobs by hand into a board for a lab.
+//! Turns a link to Raft or Jobs by hand into the boards for a lab.
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -8,8 +8,12 @@ use switchyard_link::Link;
 
 #[derive(Debug, Serialize)]
 pub struct Handout {
-    /// A step's `board`. A Raft board has no goal yet.
+    /// The `board` on which students make moves. A Raft board has no goal yet, and jobs that fit no grid have `null`.
     pub board: Value,
+    /// The `board` that asks for the waits, or for the replicas that could win an election.
+    pub question: Value,
+    /// Why no run could have produced the replicas' logs.
+    pub warning: Option<String>,
     /// If the times of the jobs were rounded up, the step in minutes.
     pub rounded_to: Option<u32>,
 }
@@ -23,15 +27,29 @@ impl Handout {
             Some(Exercise::Replicas(script)) => {
                 let moves: Vec<String> =
                     script.moves[..script.position].iter().map(ToString::to_string).collect();
+                let mut board = json!({ "raft": { "logs": script.logs.to_link(), "moves": moves } });
+                let mut keys = format!("logs={}&moves={}", script.logs.to_link(), moves.join(","));
+                if let Some(names) = script.logs.names.to_link() {
+                    keys += &format!("&names={names}");
+                    board["raft"]["names"] = names.into();
+                }
                 Ok(Handout {
-                    board: json!({ "raft": { "logs": script.logs.to_link(), "moves": moves } }),
+                    board,
+                    question: json!({ "candidates": keys }),
+                    warning: script.logs.warning(),
                     rounded_to: None,
                 })
             }
             Some(Exercise::Table(table)) => {
-                let (table, rounded_to) = TableSpec::of(table)
-                    .map_err(|problem| format!("This can't be handed out: {problem}."))?;
-                Ok(Handout { board: json!({ "table": table }), rounded_to })
+                let (board, rounded_to) = TableSpec::of(table)
+                    .map(|(table, rounded_to)| (json!({ "table": table }), rounded_to))
+                    .unwrap_or_default();
+                Ok(Handout {
+                    board,
+                    question: json!({ "waits": table.to_keys() }),
+                    warning: None,
+                    rounded_to,
+                })
             }
             None => Err("Set up the exercise in Raft by hand or Jobs by hand first.".to_owned()),
         }

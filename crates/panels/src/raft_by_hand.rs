@@ -70,7 +70,7 @@ fn diagram(ui: &Ui, stage: &RaftStage, room: Rect, is_narrow: bool, is_interacti
     let tallest = 120.0 * stage.group.members.len() as f32;
     let mut canvas =
         drawing::canvas(ui, Rect::from_center_size(room.center(), room.size().min(vec2(1_500.0, tallest))));
-    let places = stage.draw_diagram(&mut canvas, if is_narrow { 0.0 } else { 0.38 });
+    let places = stage.draw_diagram(&mut canvas, if is_narrow || stage.is_still { 0.0 } else { 0.38 });
     let mut parts = vec![group("div", [html::svg(ui.ctx(), canvas)]).described(&stage.description())];
     if !is_interactive {
         return parts;

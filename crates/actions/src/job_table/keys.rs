@@ -41,6 +41,12 @@ impl JobTable {
         JobTable::read(&|key| keys.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('=')))
     }
 
+    /// The text that [`JobTable::from_keys`] reads.
+    pub fn to_keys(&self) -> String {
+        let keys: Vec<String> = self.entries().iter().map(|(key, value)| format!("{key}={value}")).collect();
+        keys.join("&")
+    }
+
     /// The keys and values that store the table in a link.
     pub fn entries(&self) -> Vec<(&'static str, String)> {
         let job = |row: &Row| {

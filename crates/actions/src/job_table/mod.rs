@@ -95,11 +95,10 @@ impl JobTable {
             job.label = Some(format!("Job {}", self.names.get(index)).into());
             job
         };
-        let keys: Vec<String> = self.entries().iter().map(|(key, value)| format!("{key}={value}")).collect();
         let policy = self.policy()?;
         let scenario = Scenario {
             name: NAME.into(),
-            about: Some(format!("{ABOUT}{}", keys.join("&")).into()),
+            about: Some(format!("{ABOUT}{}", self.to_keys()).into()),
             fleet: Some(self.fleet()),
             workload: WorkloadSource::DetailedJobs(self.rows.iter().enumerate().map(job).collect()),
             policy: Arc::clone(&policy.name),

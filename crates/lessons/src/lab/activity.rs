@@ -161,7 +161,7 @@ impl Activity {
                 let gives_up =
                     next.and_then(Move::adjustment).is_none_or(|next| next == Adjustment::StartOver);
                 let is_won = board.meets_own_goal();
-                (is_won || gives_up).then(|| board.as_try(is_won))
+                (is_won || gives_up || board.verdict().is_some()).then(|| board.as_try(is_won))
             }
             Self::Exercise(_) => player.exercise.as_ref()?.judged_round(player.index),
             Self::BoardReview { .. } | Self::Challenge(_) | Self::Tuning(_) | Self::Slider => None,

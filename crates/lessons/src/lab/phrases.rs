@@ -30,6 +30,7 @@ phrases! {
     ShowAnswer: "show_answer", "Show the answer";
     Tried: "tried", "tried";
     Undo: "undo", "Undo";
+    CheckAnswer: "check_answer", "Check my answer";
     StartOver: "start_over", "Start over";
     FurtherReading: "further_reading", "Further reading";
     Measured: "measured", "Measured";

@@ -5,6 +5,7 @@ mod table;
 use egui::{Context, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, vec2};
 use switchyard_view::scenes::TableView;
 
+pub(crate) use self::table::job_heading;
 use crate::access::Accessible;
 use crate::control::{take_bottom, take_right, take_top};
 use crate::outbox::Outbox;

@@ -58,11 +58,7 @@ pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policie
         [text("td.wait", wait), text("td.turnaround", turnaround), text("td.response", response)]
     };
     let rows = table.rows.iter().enumerate().map(|(job, row)| {
-        let (name, fill) = (table.names.get(job), UiColours::of(ui).account(color(job)));
-        let chip = text("b", table.names.short(job))
-            .set("title", &name)
-            .set("--job", fill.to_hex())
-            .set("--on-job", ink_on(fill).to_hex());
+        let name = table.names.get(job);
         let cells = columns.iter().map(|column| {
             group(
                 "td",
@@ -78,7 +74,7 @@ pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policie
                 .set("aria-label", format!("Remove job {name}"))
                 .sends(&Intent::JobTable(TableIntent::Remove(job)))
         });
-        group("tr", [group("th", [chip]).set("scope", "row")])
+        group("tr", [job_heading(ui, table, job)])
             .with(cells)
             .with(answers(Some(job)))
             .with([group("td.remove", remove)])
@@ -96,6 +92,14 @@ pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policie
     group("div.job-table", [scroller, text("p.problem", problem).set("id", PROBLEM_ID).set("role", "alert")])
         .with(is_interactive.then(|| tools(table)))
         .set("--rows", table.rows.len())
+}
+
+/// The first cell of a job's row, with its name in its color.
+pub(crate) fn job_heading(ui: &Ui, table: &JobTable, job: usize) -> Element {
+    let fill = UiColours::of(ui).account(color(job));
+    let chip =
+        text("b", table.names.short(job)).set("--job", fill.to_hex()).set("--on-job", ink_on(fill).to_hex());
+    group("th", [chip]).set("scope", "row").set("title", table.names.get(job))
 }
 
 /// The settings of the policy.

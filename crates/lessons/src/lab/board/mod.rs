@@ -9,6 +9,7 @@ mod raft;
 mod rounds;
 mod schedule;
 mod schedule_view;
+mod sheet;
 mod summary;
 mod table;
 #[cfg(test)]
@@ -21,6 +22,7 @@ pub use packing::{PackingView, Pod};
 pub use raft::RaftBoard;
 pub use schedule_view::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
 use serde::Deserialize;
+pub use sheet::{Sheet, SheetQuestion};
 use switchyard_actions::intent::LabIntent;
 use switchyard_model::{Fleet, SimDuration};
 use switchyard_sim::{Command, DetailedJob, World};
@@ -48,6 +50,10 @@ pub(super) enum BoardSpec {
     /// A schedule whose jobs arrive at different times.
     Table(TableSpec),
     Raft(raft::RaftSpec),
+    /// Asks for each job's wait. The value has the keys of a link to Jobs by hand.
+    Waits(String),
+    /// Asks which replicas could win the next election. The value has the `logs`, `names` and `moves` of a link to Raft by hand.
+    Candidates(String),
     /// A schedule with random jobs of this difficulty.
     Round(#[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 3)))] usize),
     /// The GPUs of each pod, in the order in which they arrive.
@@ -59,7 +65,10 @@ pub(super) enum BoardSpec {
 impl BoardSpec {
     /// Whether it has its own goal and cluster, so that it needs nothing else from its lab.
     pub(super) const fn stands_alone(&self) -> bool {
-        matches!(self, BoardSpec::Table(_) | BoardSpec::Raft(_))
+        matches!(
+            self,
+            BoardSpec::Table(_) | BoardSpec::Raft(_) | BoardSpec::Waits(_) | BoardSpec::Candidates(_)
+        )
     }
 }
 
@@ -85,6 +94,7 @@ pub enum BoardContent {
     Schedule(ScheduleView),
     Packing(PackingView),
     Faults(FaultsView),
+    Sheet(Sheet),
     Raft(RaftBoard),
     Exercise(Box<super::ExerciseView>),
 }
@@ -100,6 +110,7 @@ impl BoardView {
 enum Kind {
     Schedule(Arc<Puzzle>),
     Packing(Packing),
+    Sheet(Arc<SheetQuestion>),
     Raft(RaftBoard),
     Faults(Faults),
 }
@@ -131,6 +142,8 @@ impl Board {
             BoardSpec::Schedule(jobs) => Kind::Schedule(Arc::new(Puzzle::new(jobs, &board_fleet(world)?)?)),
             BoardSpec::Table(table) => Kind::Schedule(Arc::new(table.puzzle()?)),
             BoardSpec::Raft(raft) => Kind::Raft(RaftBoard::new(raft)?),
+            BoardSpec::Waits(keys) => Kind::Sheet(Arc::new(SheetQuestion::waits(keys)?)),
+            BoardSpec::Candidates(keys) => Kind::Sheet(Arc::new(SheetQuestion::candidates(keys)?)),
             BoardSpec::Round(level) => {
                 Kind::Schedule(Arc::new(rounds::generate(*level, seed, &board_fleet(world)?)?))
             }
@@ -144,14 +157,26 @@ impl Board {
     fn choose(&mut self, choice: Choice) -> bool {
         self.refusal = match &mut self.kind {
             Kind::Raft(raft) => raft.make(choice).err(),
+            Kind::Sheet(question) => Sheet::new(question, &self.choices).refusal(choice),
             Kind::Schedule(puzzle) => puzzle.refusal(&self.choices, choice),
             Kind::Packing(packing) => packing.refusal(&self.choices, choice),
             Kind::Faults(faults) => faults.refusal(&self.choices, choice),
         };
-        let stays = matches!(self.kind, Kind::Schedule(_)) && place_of(&self.choices, choice.0) == choice.1;
+        let stays = matches!(self.kind, Kind::Schedule(_)) && place_of(&self.choices, choice.0) == choice.1
+            || self.sheet().is_some_and(|sheet| sheet.repeats(choice));
         let is_made = self.refusal.is_none() && !stays;
         self.choices.extend(is_made.then_some(choice));
         is_made
+    }
+
+    fn sheet(&self) -> Option<Sheet> {
+        let Kind::Sheet(question) = &self.kind else { return None };
+        Some(Sheet::new(question, &self.choices))
+    }
+
+    /// Whether its answers were correct, if the student has just had them checked.
+    pub(super) fn verdict(&self) -> Option<bool> {
+        self.sheet()?.verdict
     }
 
     /// Keeps only the first choices, and returns whether there were more.
@@ -164,7 +189,7 @@ impl Board {
 
     fn commands(&self) -> Vec<Command> {
         match &self.kind {
-            Kind::Raft(_) => Vec::new(),
+            Kind::Raft(_) | Kind::Sheet(_) => Vec::new(),
             Kind::Schedule(puzzle) => puzzle.commands(&self.choices),
             Kind::Packing(packing) => packing.commands(&self.choices),
             Kind::Faults(faults) => faults.commands(&self.choices),

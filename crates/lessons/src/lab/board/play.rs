@@ -3,7 +3,7 @@
 use switchyard_actions::intent::{BoardIntent, LabIntent, RaftIntent};
 use switchyard_sim::World;
 
-use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Shown, place_of, place_piece};
+use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Sheet, Shown, place_of, place_piece};
 use crate::lab::{Adjustment, Control, LabView, Phrase, Player};
 
 impl Player {
@@ -23,7 +23,7 @@ impl Player {
             .ok_or("\"apply_board\" and \"show_board\" need an earlier step with a \"board\"")?;
         if self.lab.steps[board.step].has_own_goal() {
             return Err(
-                "\"apply_board\" and \"show_board\" can't follow a \"table\" or \"raft\" board".to_owned()
+                "\"apply_board\" and \"show_board\" can't follow a board with its own goal".to_owned()
             );
         }
         (board.held, board.refusal) = (None, None);
@@ -59,6 +59,11 @@ impl Player {
             return exercise.hold(intent);
         }
         self.step().board()?;
+        if let (Kind::Sheet(_), BoardIntent::Drag(row, value)) = (&self.board.as_ref()?.kind, intent) {
+            // Like an exercise's handle, a field reports its number as a column.
+            let hundredths = value.and_then(|(hundredths, _)| usize::try_from(hundredths).ok());
+            return Some(place_piece(u8::try_from(row).ok()?.into(), hundredths.map_or(0, |wait| wait + 1)));
+        }
         let Board { kind: Kind::Schedule(puzzle), choices, held, refusal, .. } = self.board.as_mut()? else {
             return None;
         };
@@ -145,6 +150,18 @@ impl Player {
                 let headline = raft.is_met().then(|| view.phrases.get(Phrase::GoalMet).to_owned());
                 (BoardContent::Raft(raft.clone()), headline, raft.is_met())
             }
+            Kind::Sheet(question) => {
+                let sheet = Sheet::new(question, &board.choices);
+                if sheet.verdict == Some(false) {
+                    (view.text, view.goal_met) = (sheet.feedback(), Some(false));
+                }
+                let is_met = sheet.verdict == Some(true);
+                (
+                    BoardContent::Sheet(sheet),
+                    is_met.then(|| view.phrases.get(Phrase::GoalMet).to_owned()),
+                    is_met,
+                )
+            }
             Kind::Faults(faults) => {
                 (BoardContent::Faults(faults.view(&board.choices, is_open, world)), None, true)
             }
@@ -191,6 +208,16 @@ impl Player {
                 Some(_) => Control::new("Skip this round", LabIntent::Next),
                 None => Control::saying(Phrase::SkipChallenge, LabIntent::Next),
             }];
+        }
+        if let Some(sheet) = board.sheet().filter(|_| !is_finished) {
+            for button in &mut view.buttons {
+                button.is_main = false;
+            }
+            view.buttons.push(Control {
+                is_main: true,
+                leads_on: false,
+                ..Control::saying(Phrase::CheckAnswer, sheet.check())
+            });
         }
         if matches!(&board.kind, Kind::Packing(packing) if packing.view(&board.choices).is_stuck) {
             for button in &mut view.buttons {

@@ -2,7 +2,7 @@
 
 use switchyard_model::SharedSort;
 
-use super::{Board, Kind, place_of};
+use super::{Board, Kind, Sheet, place_of};
 use crate::lab::goals::{Try, TryKind};
 
 impl Board {
@@ -19,6 +19,7 @@ impl Board {
                 (puzzle.reserves() || self.is_touched()) && puzzle.meets_goal(&puzzle.outcome(&self.choices))
             }
             Kind::Raft(raft) => raft.is_met(),
+            Kind::Sheet(_) => self.verdict() == Some(true),
             Kind::Packing(_) | Kind::Faults(_) => false,
         }
     }
@@ -50,6 +51,7 @@ impl Board {
                 });
                 sums.collect()
             }
+            Kind::Sheet(question) => Sheet::new(question, &self.choices).summary(),
             Kind::Faults(faults) => faults.summary(&self.choices),
             Kind::Raft(_) => super::raft::summary(&self.choices),
         }

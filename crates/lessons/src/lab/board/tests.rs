@@ -270,6 +270,35 @@ fn each_raft_goal_is_met_by_its_last_move_and_no_sooner() {
 }
 
 #[test]
+fn consecutive_waves_count_as_one_move() {
+    let mut page = Page::of(Arc::new(raft_lab("1.1,1.1,1", &[], "leader C")));
+    make(&mut page, "kill:B timeout:A wave wave wave wave wave wave timeout:C wave");
+    assert_eq!(make(&mut page, "restart:B wave").view().goal_met, Some(true));
+    assert_eq!(page.session.path().len(), 11);
+}
+
+#[test]
+fn an_answer_sheet_names_the_mistake_once_it_is_checked() {
+    let lab = |keys: &str| lab_with_board(&serde_json::json!({ "waits": keys }));
+    let mut page = Page::of(Arc::new(lab("nodes=1&jobs=0:1:9,1:1:3,2:1:1&policy=rr&quantum=2")));
+    assert!(page.press("Check my answer").view().text.starts_with("Enter A's wait"));
+    for (waits, reply) in [
+        ([13, 7, 3], "turnaround"),
+        ([0, 1, 2], "preempted"),
+        ([5, 5, 2], "B's wait"),
+        ([4, 4, 2], "Goal met"),
+    ] {
+        for (job, wait) in waits.into_iter().enumerate() {
+            page.send(&place_piece(job, 100 * wait + 1));
+        }
+        assert_eq!(page.view().goal_met, None);
+        let view = page.press("Check my answer").view();
+        assert!(view.text.contains(reply), "{}", view.text);
+    }
+    assert!(String::from(lab("polcy=rr").rehearse().unwrap_err()).contains("polcy"));
+}
+
+#[test]
 fn students_cannot_change_the_rules_or_exceed_their_moves() {
     let mut page = Page::of(Arc::new(raft_lab("1.1,1.1,1", &[], "leader C")));
     make(&mut page, "off:up_to_date_votes kill:D restart:A")

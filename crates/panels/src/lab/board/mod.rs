@@ -5,6 +5,7 @@ mod faults;
 mod packing;
 mod raft;
 mod schedule;
+mod sheet;
 
 use egui::Ui;
 use switchyard_lessons::lab::{BoardContent, BoardView};
@@ -21,6 +22,7 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
         BoardContent::Exercise(exercise) => exercise::board(ui, exercise),
         // A double-click on Time out would spend two moves, so this board doesn't repeat clicks.
         BoardContent::Raft(board) => return html::show(ui, "board", ui.max_rect(), raft::board(ui, board)),
+        BoardContent::Sheet(sheet) => sheet::board(ui, sheet),
         BoardContent::Faults(faults) => faults::board(faults, view.is_open),
     };
     html::show(ui, "board", ui.max_rect(), content.repeats());

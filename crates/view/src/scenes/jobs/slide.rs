@@ -6,7 +6,7 @@ use switchyard_actions::job_table::color;
 use switchyard_actions::words::counted;
 use switchyard_drawing::{Canvas, Color, Label, Rect, point};
 
-use super::{TableView, words};
+use super::TableView;
 use crate::scenes::{StripChart, StripPlaces};
 
 /// A longer table is split into two halves, side by side.
@@ -65,7 +65,7 @@ impl StripChart for Slide {
             Label::start(room.left, room.top + 56.0)
                 .size(20.0)
                 .shrinking()
-                .plain(&words::rule(table), Color::Muted),
+                .plain(&table.explanation(), Color::Muted),
         );
         let (count, height) = (table.rows.len(), (90.0 + 44.0 * f64::from(table.nodes)).clamp(170.0, 290.0));
         let (rows, width) = if count > MOST_ROWS {

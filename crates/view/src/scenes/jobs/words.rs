@@ -25,48 +25,22 @@ pub(super) fn caption(view: &TableView, world: &World) -> Caption {
         let pending = world.plan().into_iter().flat_map(|plan| &plan.waiting);
         let queue: Vec<String> = pending.map(|job| table.names.get(job.job.0 as usize - 1)).collect();
         let queue = if queue.is_empty() { "empty".to_owned() } else { queue.join(", ") };
-        return Caption::new(Topic::JobTable, title, format!("The queue is {queue}. {}", rule(table)));
+        return Caption::new(
+            Topic::JobTable,
+            title,
+            format!("The queue is {queue}. {}", table.explanation()),
+        );
     }
     let advice = sooner.map(|(job, start)| {
         let (name, row) = (table.names.get(job), table.rows[job]);
         format!("The scheduler only knows {name}'s {}-minute limit, not its runtime. Change it to {}, and {name} starts at {start} instead of {}.", row.limit, row.runtime, schedule.starts[job])
     });
     let mut caption =
-        Caption::new(Topic::JobTable, summary(&view.solved), advice.unwrap_or_else(|| rule(table)));
+        Caption::new(Topic::JobTable, summary(&view.solved), advice.unwrap_or_else(|| table.explanation()));
     if view.now >= schedule.end() {
         caption.offers.extend(ending(Scene::Scheduler));
     }
     caption
-}
-
-/// How the policy decides, and how it breaks ties.
-pub(super) fn rule(table: &JobTable) -> String {
-    const TIES: &str = "Ties go by arrival, then by row.";
-    const PREEMPTIVE_TIES: &str = "Ties go to a running job, then by arrival, then by row.";
-    match table.rule {
-        Rule::Fcfs => "Jobs start in order of arrival, and none may pass another. Ties go by row.".to_owned(),
-        Rule::Backfill if table.conservative => {
-            "Jobs queue by arrival, then by row. One may skip ahead if it can't delay any other's reservation.".to_owned()
-        }
-        Rule::Backfill => {
-            "Jobs queue by arrival, then by row. One may skip ahead if it can't delay the first in the queue."
-                .to_owned()
-        }
-        Rule::ShortestFirst => format!("The shortest pending job goes next, and runs to its end. {TIES}"),
-        Rule::ShortestRemaining => {
-            format!("The job with the least time left preempts the others. {PREEMPTIVE_TIES}")
-        }
-        Rule::RoundRobin => format!(
-            "Jobs take {}-minute turns. Arrivals queue by row, ahead of a job whose turn ends at the same time.",
-            table.quantum
-        ),
-        Rule::Priority if table.preemptive => {
-            format!("The {} priority number preempts the others. {PREEMPTIVE_TIES}", table.first())
-        }
-        Rule::Priority => {
-            format!("The {} priority number goes next, and runs to its end. {TIES}", table.first())
-        }
-    }
 }
 
 fn names(table: &JobTable, jobs: &[usize]) -> String {

@@ -45,6 +45,8 @@ pub struct RaftStage {
     /// The group after the selected message.
     preview: Option<Group>,
     pub step: usize,
+    /// Whether no move can follow, so that the logs can take the room for messages.
+    pub is_still: bool,
     /// The latest steps, newest first.
     pub history: Vec<Outcome>,
     /// The text that the dialog for typing logs starts with, while that is open.
@@ -60,6 +62,7 @@ pub fn stage(session: &Session) -> (RaftStage, Option<Outcome>) {
         group: group.clone(),
         selection: session.selection,
         preview,
+        is_still: false,
         step: session.script().position,
         history: session.outcomes().iter().rev().take(LISTED_STEPS).cloned().collect(),
         editor: session

@@ -1,0 +1,74 @@
+//! The answer sheet: a table of jobs with a field for each wait, or the replicas' logs with a switch for each.
+
+use egui::Ui;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::job_table::JobTable;
+use switchyard_actions::raft_by_hand::Session;
+use switchyard_actions::words::counted;
+use switchyard_lessons::lab::{Sheet, SheetQuestion, place_piece};
+use switchyard_view::scenes::raft;
+
+use crate::html::{self, Element, group, text};
+use crate::job_table::job_heading;
+use crate::raft_by_hand::replicas;
+
+pub(super) fn board(ui: &Ui, sheet: &Sheet) -> Element {
+    let is_solved = sheet.verdict == Some(true);
+    let content = match &*sheet.question {
+        SheetQuestion::Waits(table, _) => waits(ui, sheet, table, is_solved),
+        SheetQuestion::Candidates(session) => candidates(ui, sheet, session, is_solved),
+    };
+    content.set("data-solved", is_solved)
+}
+
+fn waits(ui: &Ui, sheet: &Sheet, table: &JobTable, is_solved: bool) -> Element {
+    let columns = table.columns();
+    let mut headings = vec!["Job".to_owned()];
+    headings.extend(columns.iter().map(|column| column.title().to_owned()));
+    headings.push("Wait".to_owned());
+    headings.extend(is_solved.then(|| "Runs from".to_owned()));
+    let rows = table.rows.iter().enumerate().map(|(job, row)| {
+        let field = text("input", "")
+            .set("data-answer", job)
+            .set("aria-label", format!("Wait of job {}", table.names.get(job)))
+            .set("inputmode", "decimal")
+            .set("autocomplete", "off")
+            .set_some("readonly", is_solved.then_some(""))
+            .controlled()
+            .set("value", sheet.wait(job).map(|wait| wait.to_string()).unwrap_or_default());
+        group("tr", [job_heading(ui, table, job)])
+            .with(columns.iter().map(|column| text("td", row.get(*column))))
+            .with([group("td", [field])])
+            .with(is_solved.then(|| text("td.turns", sheet.question.reason(job))))
+    });
+    let policy = format!("{} on {}", table.rule.title(), counted(table.nodes.into(), "node"));
+    let parts = [
+        text("h3", policy),
+        text("p.muted", format!("{} Times are in minutes.", table.explanation())),
+        html::table(&headings, rows.collect()),
+        // Enter in the last field clicks this.
+        text("button", "").set("type", "submit").set("hidden", "").sends(&Intent::Lab(sheet.check())),
+    ];
+    group("div.job-table.answer-sheet", [group("div.rows.scroller", parts)])
+        .set("--rows", table.rows.len() + 1)
+}
+
+fn candidates(ui: &Ui, sheet: &Sheet, session: &Session, is_solved: bool) -> Element {
+    let cluster = session.group();
+    let switches = cluster.peers().filter(|peer| cluster.member(*peer).node.is_some()).map(|peer| {
+        let (name, is_selected) = (cluster.name(peer), sheet.is_selected(peer));
+        let switch = text("button", &name)
+            .set("role", "switch")
+            .set("aria-label", format!("{name} could win"))
+            .set("aria-checked", is_selected)
+            .sends(&Intent::Lab(place_piece(peer as usize, (!is_selected).into())));
+        group("div.tile", [switch])
+            .with(is_solved.then(|| text("p.muted", sheet.question.reason(peer as usize))))
+    });
+    let longest = cluster.members.iter().map(|member| member.disk.entries.len()).max().unwrap_or(0);
+    let (mut stage, _) = raft::stage(session);
+    stage.is_still = true;
+    let logs = group("div.logs", [replicas(ui, &stage, false)]).set("--entries", longest);
+    group("div.candidates", [logs, group("div.choices", [text("h3", "Could win")]).with(switches)])
+        .set("--replicas", cluster.members.len())
+}
