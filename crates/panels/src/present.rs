@@ -54,7 +54,7 @@ impl PageUi {
                 ctx,
                 replicas,
                 free.with_min_y(free.top() + 6.0),
-                view.state.open_tab().is_some(),
+                &view.state,
                 true,
             );
         }

@@ -4,6 +4,7 @@ use egui::{Context, Frame, Rect, Ui, vec2};
 use switchyard_actions::intent::{Intent, RaftIntent};
 use switchyard_actions::raft_by_hand::{Logs, Move, Selection, violation_title};
 use switchyard_actions::words::capitalised;
+use switchyard_view::page::PageState;
 use switchyard_view::scenes::StripChart;
 use switchyard_view::scenes::raft::{Card, RaftStage, Target};
 
@@ -18,29 +19,34 @@ const NARROW: f32 = 560.0;
 const WIDE: f32 = 1_000.0;
 const LOGS: &str = "Logs";
 
-/// `has_history` lists the steps so far, which is what Details means in this scene. Returns the room for the cluster
+/// In this scene, Details lists the steps so far. Returns the room for the cluster
 /// behind the diagram, which keeps clear of the column's text.
 pub(crate) fn stage_area(
     ctx: &Context,
     stage: &RaftStage,
     room: Rect,
-    has_history: bool,
+    state: &PageState,
     is_interactive: bool,
 ) -> Rect {
     let veil = UiColours::of_context(ctx).backdrop.gamma_multiply(0.95);
     area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
-        let side = if has_history {
+        let side = if state.open_tab().is_some() {
             Some(history(stage))
         } else {
-            column(stage, room, is_interactive)
-                .map(|column| column.with(is_interactive.then(|| crate::metrics::lab_link(RaftStage::LAB))))
+            column(stage, room, is_interactive).map(|column| {
+                column.with(
+                    (is_interactive && !state.projector).then(|| crate::metrics::lab_link(RaftStage::LAB)),
+                )
+            })
         };
         // The timeline reaches into the bottom of the room.
         html::show(
             ui,
             "raft",
             room.with_max_y(room.bottom() - 9.0),
-            replicas(ui, stage, is_interactive).with(side),
+            replicas(ui, stage, is_interactive)
+                .with(side)
+                .set_some("data-presenting", state.projector.then_some("")),
         );
     });
     if let Some(initial) = &stage.editor {
@@ -59,7 +65,7 @@ pub(crate) fn replicas(ui: &Ui, stage: &RaftStage, is_interactive: bool) -> Elem
     if is_interactive {
         parts.push(stage.card().map_or_else(hint, |card| selection(ui, card)));
         let messages = (0..stage.group.in_flight.len()).map(|position| message_button(stage, position));
-        parts.extend(is_narrow.then(|| group("div.traffic", messages).with(bulk_buttons(stage))));
+        parts.extend(is_narrow.then(|| group("div.traffic", bulk_buttons(stage)).with(messages)));
     }
     group(if is_narrow { "div.raft.narrow" } else { "div.raft" }, parts)
         .set("--replicas", stage.group.members.len())
@@ -132,7 +138,7 @@ fn bulk_buttons(stage: &RaftStage) -> [Element; 2] {
 
 fn hint() -> Element {
     group(
-        "div.selection",
+        "div.selection.empty",
         [text(
             "p.muted",
             "Select a replica to time it out, kill it or send it a job. Select a message to see what it will do.",
@@ -167,9 +173,9 @@ fn selection(ui: &Ui, card: Card) -> Element {
     group("div.selection", parts).set("role", "group").set("aria-label", "Selection")
 }
 
-/// It goes beside the diagram if there is room, and below it on a narrow page that scrolls.
-pub(crate) fn column(stage: &RaftStage, room: Rect, scrolls: bool) -> Option<Element> {
-    if !(room.width() >= WIDE && room.height() >= 400.0 || room.width() < NARROW && scrolls) {
+/// It goes beside the diagram if there is room, and below it on a narrow page if `may_go_below`.
+pub(crate) fn column(stage: &RaftStage, room: Rect, may_go_below: bool) -> Option<Element> {
+    if !(room.width() >= WIDE && room.height() >= 400.0 || room.width() < NARROW && may_go_below) {
         return None;
     }
     let note = match stage.group.worst_violation() {

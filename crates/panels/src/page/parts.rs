@@ -184,7 +184,7 @@ impl<'a> Parts<'a> {
             });
         }
         if let Some(replicas) = &view.scene.replicas {
-            *free = stage_area(ctx, replicas, *free, view.state.open_tab().is_some(), self.is_interactive());
+            *free = stage_area(ctx, replicas, *free, &view.state, self.is_interactive());
         }
         let lab = view.lab.as_ref();
         let board = lab.and_then(|lab| lab.board.as_ref());
