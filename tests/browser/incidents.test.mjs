@@ -73,7 +73,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.until('the refusal', ({ notice }) => notice.includes("You can't change the cluster"));
   for (const control of ['Name the cause', 'Database', '50%', 'Submit answer']) await visited.press(control);
   await visited.untilText(/you were close: it was the shared storage/, CAPTION);
-  await visited.untilText(/Your answer: Database.+You found 1 of 3 key clues.+Found in “Database processes”.+Missed: .+\| Commit /s, 'Evidence');
+  await visited.untilText(/Your answer: Database.+You found 1 of 2 key clues.+Found in “Database processes”.+Missed: .+\| Commit /s, 'Evidence');
   assert.doesNotMatch(await visited.text(), /Brier/);
   await visited.until('the replay', ({ playing, now_micros }) => playing && now_micros < reported_s * 1e6);
   await visited.press('Score details');

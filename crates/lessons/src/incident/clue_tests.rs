@@ -102,6 +102,13 @@ fn the_verdict_marks_found_and_missed_clues() {
 }
 
 #[test]
+fn the_reported_symptom_is_not_a_missed_clue() {
+    let (mut game, world) = start(12);
+    game.grade_clues(&world);
+    assert_eq!(game.findings, [Finding::NotChecked(0), Finding::NotChecked(1), Finding::Reported]);
+}
+
+#[test]
 fn hints_lead_to_every_key_clue_without_typing() {
     let stored = [
         &include_bytes!("../../../../tests/compatibility/files/incident-database.json")[..],
@@ -122,7 +129,7 @@ fn hints_lead_to_every_key_clue_without_typing() {
         }
         assert!(game.next_hint(&world).text.starts_with("There are no more"), "{}", incident.id);
         game.grade_clues(&world);
-        let is_found = |finding: &Finding| matches!(finding, Finding::Found(_));
+        let is_found = |finding: &Finding| matches!(finding, Finding::Found(_) | Finding::Reported);
         assert!(game.findings.iter().all(is_found), "{}: {:?}", incident.id, game.findings);
     }
 }

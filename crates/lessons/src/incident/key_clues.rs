@@ -34,6 +34,8 @@ pub enum Finding {
     NotChecked(usize),
     /// No check showed the clue at the time of the answer.
     NotVisible,
+    /// The hop is the symptom that was reported, so there was nothing to find.
+    Reported,
 }
 
 /// Whether a line shows what `check` looks for, even if another command printed it.
@@ -56,10 +58,22 @@ fn shows(check: &Check, card: &Card, line: &str) -> bool {
     }
 }
 
-/// The checks that count as evidence for a hop. Without a cause to find, confirming the symptom is all that anyone can do.
+/// The checks that count as evidence for a hop. Confirming the symptom doesn't tell its causes apart, so it only counts
+/// if there is no cause to find, or if it is the only evidence of the cause.
 fn checks_of<'a>(incident: &'a Incident, hop: &'a Hop) -> Vec<&'a Check> {
-    let symptom = incident.confirmed_by.iter().filter(|_| incident.cause() == Component::Unknown);
-    hop.evidence.iter().chain(&hop.clues).chain(symptom).collect()
+    let own = hop.evidence.iter().chain(&hop.clues);
+    let is_new = |check: &&Check| {
+        !incident.confirmed_by.iter().any(|known| {
+            (&known.run, &known.shows, &known.lacks, known.hangs)
+                == (&check.run, &check.shows, &check.lacks, check.hangs)
+        })
+    };
+    match incident.cause() {
+        Component::Unknown => own.chain(&incident.confirmed_by).collect(),
+        _ if hop.evidence.iter().any(|check| is_new(&check)) => own.filter(is_new).collect(),
+        cause if cause == hop.component => own.collect(),
+        _ => Vec::new(),
+    }
 }
 
 /// The card and the line that match the earliest of `checks`.
@@ -91,7 +105,7 @@ impl Investigation {
         let (case, own_cards) = (Arc::clone(&self.case), self.notebook.added);
         for hop in &case.incident.chain {
             let checks = checks_of(&case.incident, hop);
-            let mut finding = None;
+            let mut finding = checks.is_empty().then_some(Finding::Reported);
             for index in 0..self.notebook.clues.len() {
                 if self.is_key(&checks, &self.notebook.clues[index]) {
                     self.notebook.clues[index].kind = ClueKind::Found;
@@ -118,7 +132,7 @@ impl Investigation {
         let next = incident.chain.iter().rev().find_map(|hop| {
             let checks = checks_of(incident, hop);
             let is_found = self.notebook.clues.iter().any(|clue| self.is_key(&checks, clue));
-            if is_found { None } else { self.search(&checks, world) }
+            if is_found || checks.is_empty() { None } else { self.search(&checks, world) }
         });
         let Some((card, line)) = next else {
             return hint(

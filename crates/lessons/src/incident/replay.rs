@@ -71,7 +71,9 @@ impl Investigation {
             Finding::Found(clue) | Finding::Overlooked(clue) | Finding::NotChecked(clue) => {
                 self.notebook.clues[clue].thing
             }
-            Finding::NotVisible => self.thing_of(self.case.incident.chain[hop].component, page),
+            Finding::NotVisible | Finding::Reported => {
+                self.thing_of(self.case.incident.chain[hop].component, page)
+            }
         });
     }
 

@@ -61,13 +61,26 @@ pub(super) fn side(view: &InvestigationView, places: &CluePlaces, layout: &Layou
 fn picture(view: &InvestigationView, places: &CluePlaces, rect: Rect) -> Element {
     let (mut pins, mut taken) = (text("div", ""), Vec::new());
     let room = rect.shrink(PIN_SPACING / 2.0);
+    let label = places
+        .label
+        .as_ref()
+        .map(|(label, top)| (label, pos2(top.x, top.y)))
+        .filter(|(_, top)| rect.contains(*top));
+    // The browser lays the label out, so this is an estimate with room for a pin's radius.
+    let covered = label.map_or(Rect::NOTHING, |(label, top)| {
+        let center = pos2(top.x, (top.y - 28.0).max(rect.top() + 20.0));
+        Rect::from_center_size(center, vec2(7.0 * label.len() as f32 + 50.0, 60.0))
+    });
     for (index, (clue, place)) in view.notebook.clues.iter().zip(&places.pins).enumerate() {
         let Some(place) = place.map(|at| pos2(at.x, at.y)).filter(|at| rect.contains(*at)) else { continue };
         // Pins on the same part line up next to each other.
         let steps = [0.0, 1.0, -1.0, 2.0, -2.0];
         let mut spots = (0..25).map(|n| room.clamp(place + PIN_SPACING * vec2(steps[n % 5], steps[n / 5])));
         let spot = spots
-            .find(|spot| taken.iter().all(|other| spot.distance(*other) > PIN_SPACING - 1.0))
+            .find(|spot| {
+                !covered.contains(*spot)
+                    && taken.iter().all(|other| spot.distance(*other) > PIN_SPACING - 1.0)
+            })
             .unwrap_or(place);
         taken.push(spot);
         let pin = badge("button.badge", index, clue)
@@ -81,9 +94,6 @@ fn picture(view: &InvestigationView, places: &CluePlaces, rect: Rect) -> Element
         .subject
         .as_ref()
         .map(|_| text("button.zoom", "Zoom out").sends(&investigate(InvestigateIntent::LookAt(None))));
-    let label = places.label.as_ref().map(|(label, top)| (label, pos2(top.x, top.y)));
-    let label = label
-        .filter(|(_, top)| rect.contains(*top))
-        .map(|(label, top)| at(text("p.label", label), top - rect.min));
+    let label = label.map(|(label, top)| at(text("p.label", label), top - rect.min));
     group("div.window", [pins]).with(zoom).with(label)
 }

@@ -81,7 +81,11 @@ pub(super) fn panel(cards: &mut Cards<'_>) -> Element {
 
 fn chain(hops: &[HopView], notebook: &Notebook) -> Element {
     let found = hops.iter().filter(|hop| matches!(hop.finding, Finding::Found(_))).count();
-    let title = match hops.iter().filter(|hop| hop.finding != Finding::NotVisible).count() {
+    let title = match hops
+        .iter()
+        .filter(|hop| !matches!(hop.finding, Finding::NotVisible | Finding::Reported))
+        .count()
+    {
         0 => "What happened".to_owned(),
         all => format!("You found {found} of {}", counted(all as u64, "key clue")),
     };
@@ -99,6 +103,7 @@ fn finding(finding: Finding, notebook: &Notebook) -> Element {
         Finding::Found(index) => (index, "Found in"),
         Finding::Overlooked(index) => (index, "Missed: you didn't pin it in"),
         Finding::NotChecked(index) => (index, "Missed: it shows up in"),
+        Finding::Reported => return text("p.muted", "This is the symptom that your colleague reported."),
         Finding::NotVisible => return text("p.muted", "No check showed this at the time of your answer."),
     };
     let clue = &notebook.clues[index];
