@@ -28,11 +28,10 @@ async function recordAndAssign(visited) {
   }
   await visited.act('play');
   await visited.act({ teach: 'record' });
-  await field('Title').fill('选举');
   await click('Start recording');
   await click('Add a step');
   const start = (await visited.state()).now_micros;
-  await field('Sentence or question').fill('领导者宕机后会发生什么？多数派是 {A, B, C}。');
+  await field('Text').fill('领导者宕机后会发生什么？多数派是 {A, B, C}。');
   await visited.page.getByText('Add answers').click();
   await fillAnswers(['集群停止', '重新选举']);
   await click('Save step');
@@ -42,9 +41,10 @@ async function recordAndAssign(visited) {
   await visited.act('kill_leader');
   const { now_micros: end } = await visited.runTo(Math.ceil(start / 1e6) + 10);
   await click('Add a step');
-  await field('Sentence or question').fill('现在 {leader} 是领导者。');
+  await field('Text').fill('现在 {leader} 是领导者。');
   await click('Save step');
-  await click('Review');
+  await click('Back to the editor');
+  await field('Title').fill('选举');
   await sees('Students watch');
   await click('Add a closing question');
   await field('Question').fill('五个副本能容忍几个故障？');
@@ -57,7 +57,7 @@ async function recordAndAssign(visited) {
   await reach('step-1');
   await click('Back to recording');
   await visited.until('the recorded run', (state) => !state.lab && !state.opening && state.now_micros === end);
-  await click('Review');
+  await click('Back to the editor');
   await click('Get file and link');
   await click('Share as assignment');
   await field('Title').fill('第一周');

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { addStep, moveUp, removeQuestion, removeStep } from '../../web/shell/classroom/editor/steps.mjs';
+import { completed, contradiction } from '../../web/shell/classroom/editor/replies.mjs';
+import { addPrediction, addStep, canRecordInto, emptyLab, ensureClosingStep, moveUp, removeQuestion, removeStep, replaceRecorded } from '../../web/shell/classroom/editor/steps.mjs';
 import { useBrowser } from './harness/browser.mjs';
 import { user } from './harness/classroom.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
@@ -32,11 +33,24 @@ test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns 
   await visited.act({ raft: { start: '1 1; 1 1; 1' } });
   await visited.untilText(/C: Follower, term 1/);
   await click('Use this state');
+  await field('Task').selectOption('Reach a goal by making moves');
+  await field('Moves allowed').fill('1');
+  await click('Save step');
+  await sees('reached in 1 move');
   await field('Moves allowed').fill('4');
   await click('Save step');
   await sees('Make C the leader within 4 moves');
+  await click('Edit step 5');
+  await field('Answer 2 is correct').check();
+  await sees('starts with “No”, but this answer is marked as correct');
+  await click('Cancel');
   await page.reload();
   await click('Back to the editor');
+  await click('Stop editing');
+  // This is all that closing the tab would lose.
+  await page.evaluate(() => sessionStorage.clear());
+  await visited.act({ teach: 'edit' });
+  await click('Continue: Fallos');
   await click('Translate');
   await page.getByText('The assignment’s bar and dialogs').click();
   for (const [english, spanish] of [['Start', 'Empezar'], ['Your score: {points} of {possible}', 'Nota: {points} de {possible}'], ['You earned this point.', 'Punto ganado.']]) {
@@ -52,9 +66,16 @@ test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns 
   await sees('Nota: 0 de 3');
   await click('Empezar: Fallos');
   await reach('try');
-  for (const name of ['Skip the practice', '<b>Jugar', 'Skip the challenge', 'Replica C', 'Time out', 'Deliver all']) await visited.press(name);
+  for (const name of ['Skip the practice', '<b>Jugar', 'Skip the challenge']) await visited.press(name);
+  /** @param {string} replica @param {number} waves */
+  async function runElection(replica, waves) {
+    for (const name of [replica, 'Time out', ...Array(waves).fill('Deliver all')]) await visited.press(name);
+  }
+  await runElection('Replica C', 2);
   await visited.untilText(/C didn't win the election/);
-  for (const name of ['Start over', 'Replica A', 'Time out', 'Deliver all', 'Replica C', 'Time out', 'Deliver all']) await visited.press(name);
+  await visited.press('Start over');
+  await runElection('Replica A', 6);
+  await runElection('Replica C', 2);
   await sees('Punto ganado.');
   await click('Show assignment');
   await sees('Nota: 1 de 3');
@@ -73,6 +94,27 @@ test('every path passes an added step, and removing it restores the lab', () => 
   removeStep(lab, 1);
   removeQuestion(lab);
   assert.equal(lab.steps[0].buttons[0].then, lab.steps[1].id);
+});
+
+test('recording again keeps the steps that were written before and after', () => {
+  const lab = emptyLab('T');
+  const recorded = (/** @type {string[]} */ ...ids) => ids.map((id) => ({ id, text: id, do: [] }));
+  addPrediction(lab, { text: 'before', answers: [] });
+  assert.ok(canRecordInto(lab));
+  replaceRecorded(lab, [], recorded('one', 'two'));
+  assert.ok(!canRecordInto(lab));
+  ensureClosingStep(lab);
+  addStep(lab, { text: 'after' });
+  replaceRecorded(lab, ['one', 'two'], recorded('one', 'two', 'three'));
+  assert.equal(lab.steps.slice(0, -1).map(({ text }) => text).join(' '), 'before before one two three after');
+});
+
+test('a reply is flagged if it gives the opposite verdict or was written for it', () => {
+  const answer = (/** @type {string} */ reply, correct = true) => ({ text: 'A', reply, correct });
+  assert.match(contradiction(answer('Yes, it does.', false)), /“Yes”/);
+  assert.match(contradiction(answer('Nein.'), answer('Nein.', false)), /hasn’t changed/);
+  assert.equal(contradiction(answer('No job starts.')), '');
+  assert.deepEqual(completed([answer('Ja.'), answer('', false)], true).map(({ reply }) => reply), ['Ja.', '→ A']);
 });
 
 test('every phrase that the dialogs use exists', () => {

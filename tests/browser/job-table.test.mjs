@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
+import { user } from './harness/classroom.mjs';
 import { shareAs } from './harness/studio.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -42,6 +43,21 @@ test('a pasted round robin exercise is revealed with a clicker, and survives a r
   await untilWaits(visited, '? 1 ? ?');
   await page.keyboard.press('PageUp');
   await visited.untilCaption(/At 2, P3 arrives, P1 is preempted, and P2 starts.*queue is P3, P1\./);
+  await visited.press('Exit');
+
+  const { click, copied } = user(visited);
+  await visited.act({ teach: 'hand_out' });
+  await click('Create link');
+  const link = await copied();
+  await page.keyboard.press('Escape');
+  await page.goto(link);
+  await page.getByLabel('Wait of job P1').click();
+  await page.keyboard.type('0\n1\n2\n');
+  await visited.untilText(/also waits while it is preempted/);
+  await page.getByLabel('Wait of job P1').fill('5');
+  await page.getByLabel('Wait of job P3').fill('4');
+  await visited.press('Check my answer');
+  await visited.untilText(/Goal met/);
   assertNoErrors(visited);
 });
 
@@ -57,6 +73,7 @@ test('on a phone, an invalid cell keeps the schedule, an edit can be undone, and
   await visited.press('Undo');
   await untilWaits(visited, '0 35 0 55 0 45 22.5');
   await shareAs(visited, 'Hand out');
+  await page.getByLabel('Task').selectOption({ index: 1 });
   await page.getByRole('button', { name: 'Create link' }).click();
   const link = await page.locator('#classroom [readonly]').first().inputValue();
   await page.keyboard.press('Escape');

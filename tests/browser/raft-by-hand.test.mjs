@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { user } from './harness/classroom.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -59,5 +60,21 @@ test('a clicker goes through Figure 8 in both directions, and Play finishes it',
   await visited.act('play');
   await visited.untilCaption(/\(d\)/);
   await visited.until('it pauses at the end', (state) => !state.playing);
+  assertNoErrors(visited);
+});
+
+test('Figure 7 is handed out as a question', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=raft&example=figure-7-term-8' });
+  const { page } = visited;
+  const { click, copied } = user(visited);
+  await visited.act({ teach: 'hand_out' });
+  await click('Create link');
+  const link = await copied();
+  await page.keyboard.press('Escape');
+  await page.goto(link);
+  for (const name of ['C could win', 'D could win', 'Check my answer']) await visited.press(name);
+  await visited.untilText(/doesn't need the most up-to-date log/);
+  for (const name of ['A could win', 'Check my answer']) await visited.press(name);
+  await visited.untilText(/4 of 7 votes: A, B, E and F/);
   assertNoErrors(visited);
 });

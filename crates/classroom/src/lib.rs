@@ -49,7 +49,7 @@ pub use hand_in::{
     Author, HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link,
 };
 pub use handout::Handout;
-pub use recording::{Listed, Recorded, Recording, Stop, check_start};
+pub use recording::{Listed, Recorded, Recording, Stop, StopAnswer, check_start};
 pub use replays::Replays;
 pub use roster::Column;
 pub use score::{GradedStep, Kind, Standing};

@@ -1,7 +1,5 @@
 //! Turns the stops of a recording into a lab file. Each stop is a link to what the page showed, with the teacher's words.
 
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard_actions::events::sentence;
@@ -10,7 +8,7 @@ use switchyard_actions::pace;
 use switchyard_actions::words::{span, thing_id, thing_name};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
-use switchyard_lessons::lab::{Lab, Phrase, StepError, Text};
+use switchyard_lessons::lab::{Lab, StepError, Text};
 use switchyard_link::{Base, Files, Link, Writer};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Event, Intervention, World};
@@ -29,11 +27,8 @@ pub struct Stop {
     pub link: String,
     pub text: String,
     /// Empty unless the text is a question.
-    pub answers: Vec<String>,
-    /// The index of the correct answer.
-    pub correct: usize,
-    /// Shown after the student has answered.
-    pub explanation: String,
+    #[serde(default)]
+    pub answers: Vec<StopAnswer>,
     /// Shown while students watch the run reach this stop. If it is empty, the previous stop's text stays.
     #[serde(default)]
     pub watching: String,
@@ -42,21 +37,26 @@ pub struct Stop {
     pub task: String,
 }
 
+#[derive(Clone, Debug, Deserialize)]
+pub struct StopAnswer {
+    pub text: String,
+    pub reply: String,
+    pub correct: bool,
+}
+
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Recording {
     pub title: String,
     pub stops: Vec<Stop>,
-    /// The closing question, which assignments grade. Its link isn't used.
-    pub question: Option<Stop>,
-    /// Replacements for the page's fixed phrases, by key.
-    pub phrases: BTreeMap<String, String>,
+    /// Whether the lab replaces the page's English phrases.
+    pub is_translated: bool,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Serialize)]
 pub struct Recorded {
     pub file: String,
-    /// Every step that students see before the closing question.
+    /// One for each step of the file.
     pub steps: Vec<Listed>,
 }
 
@@ -93,23 +93,10 @@ impl Recording {
         // The scenario plans what happened before the first stop.
         source.scenario.interventions.extend(actions(first));
         let (steps, mut keys): (Vec<_>, Vec<_>) = self.steps(&links, &world)?.into_iter().unzip();
-        let mut optional = String::new();
-        if let Some(question) = &self.question {
-            let label = self
-                .phrases
-                .get(Phrase::CorrectAnswer.key())
-                .map_or(Phrase::CorrectAnswer.english(), String::as_str);
-            let question =
-                json!({ "text": escaped(&question.text), "answers": answers(question, Some(label))? });
-            optional += &format!("\"question\": {question},\n");
-        }
-        if !self.phrases.is_empty() {
-            optional += &format!("\"phrases\": {},\n", json!(self.phrases));
-        }
         let jobs = Value::from(job_lines(&source, &world, moment(last))?);
         let file = |keys: &[Value]| {
             format!(
-                "{{\"lab\": 1, \"title\": {}, \"fixed_seed\": true,\n\"steps\": [\n{}\n],\n{optional}\"scenario\": {},\n\"jobs\": {jobs}}}\n",
+                "{{\"lab\": 1, \"title\": {}, \"fixed_seed\": true,\n\"steps\": [\n{}\n],\n\"scenario\": {},\n\"jobs\": {jobs}}}\n",
                 Value::from(self.title.trim()),
                 keys.iter().map(Value::to_string).collect::<Vec<_>>().join(",\n"),
                 source.scenario.to_json().trim_end(),
@@ -141,15 +128,8 @@ impl Recording {
             has_action: false,
             repeats: kind == "reply",
         };
-        let reply = |stop: usize| {
-            listed(
-                stop,
-                "reply",
-                &self.stops[stop].text,
-                "Students see the correct answer and your explanation.",
-            )
-        };
-        let is_english = self.phrases.is_empty()
+        let reply = |stop: usize| listed(stop, "reply", &self.stops[stop].text, "Students see your reply.");
+        let is_english = !self.is_translated
             && self.stops.iter().all(|stop| stop.text.chars().all(|c| c.is_ascii() || !c.is_alphabetic()));
         for (index, (stop, link)) in self.stops.iter().zip(links).enumerate() {
             let (all, at, previous) = (actions(link), moment(link), &self.stops[index.saturating_sub(1)]);
@@ -195,7 +175,7 @@ impl Recording {
                 _ => step["reply"] = (!previous.answers.is_empty()).into(),
             }
             if !stop.answers.is_empty() {
-                step["answers"] = answers(stop, None)?;
+                step["answers"] = answers(stop)?;
                 about += "This prediction isn't graded.";
                 // A step with answers forgets the last reply, so that needs a step of its own.
                 if step["reply"] == true {
@@ -210,7 +190,7 @@ impl Recording {
             done = all;
         }
         if self.stops.last().is_some_and(|stop| !stop.answers.is_empty()) {
-            steps.push((reply(self.stops.len() - 1), json!({ "id": "end", "reply": true })));
+            steps.push((reply(self.stops.len() - 1), json!({ "id": "last-reply", "reply": true })));
         }
         Ok(steps)
     }
@@ -248,21 +228,12 @@ fn escaped(text: &str) -> String {
     })
 }
 
-/// A closing question's reply is a headline above cards that mark the correct answer, so it has a `label` instead of an arrow.
-fn answers(stop: &Stop, label: Option<&str>) -> Result<Value, String> {
-    let correct = stop.answers.get(stop.correct).filter(|_| stop.answers.len() > 1);
-    let correct = correct.ok_or("A question needs at least two answers, with one marked as correct.")?;
-    let answers = stop.answers.iter().enumerate().map(|(index, text)| {
-        // The arrow points to the correct answer in any language.
-        let reply = match (stop.explanation.trim(), index == stop.correct || label.is_some()) {
-            ("", _) if let Some(label) = label => format!("{label}: {correct}"),
-            ("", _) => format!("→ {correct}"),
-            (explanation, true) => explanation.to_owned(),
-            (explanation, false) => format!("{explanation} → {correct}"),
-        };
-        json!({ "text": escaped(text), "reply": escaped(&reply), "correct": index == stop.correct })
-    });
-    Ok(answers.collect())
+fn answers(stop: &Stop) -> Result<Value, String> {
+    if stop.answers.len() < 2 {
+        return Err("A question needs at least two answers.".to_owned());
+    }
+    let answer = |StopAnswer { text, reply, correct }: &StopAnswer| json!({ "text": escaped(text), "reply": escaped(reply), "correct": correct });
+    Ok(stop.answers.iter().map(answer).collect())
 }
 
 fn read_link(fragment: &str) -> Result<Link, String> {

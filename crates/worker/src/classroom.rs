@@ -84,10 +84,7 @@ fn answer(
         Request::Handout(link) => json!(Handout::of_link(&link)?),
         Request::MeanWaits(table) => json!(table.mean_waits()?),
         Request::CheckStart(link) => check_start(&link)?.into(),
-        Request::Record(recording) => {
-            let recorded = recording.build()?;
-            json!({ "lab": lab(recorded.file.as_bytes())?, "steps": recorded.steps })
-        }
+        Request::Record(recording) => json!(recording.build()?),
         Request::Phrases => PHRASES
             .iter()
             .map(|(phrase, key, english)| json!([key, english, phrase.is_for_assignments()]))

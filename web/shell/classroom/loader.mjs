@@ -79,7 +79,6 @@ function openAssignment(link, showsLabs) {
 export function watchClassroom() {
   // The frames of a page share their session storage, so a frame only goes by its address.
   const stored = (/** @type {string} */ key) => (options.framed ? null : load('sessionStorage', key));
-  if (stored('recording')) run((tools) => tools.resumeRecording());
   if (stored('draft')) run((tools) => tools.resumeEditing());
   if (options.hero) return;
   const follow = () => openAssignment(location.hash, !/&(lab|lab_file|z|t|page)=/.test(location.hash));

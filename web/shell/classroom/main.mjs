@@ -3,6 +3,5 @@
 
 export { assign } from './assign.mjs';
 export { collect } from './collect.mjs';
-export { editLab, handOut, resumeEditing } from './editor/main.mjs';
-export { record, resumeRecording } from './recorder.mjs';
+export { editLab, handOut, record, resumeEditing } from './editor/main.mjs';
 export { assignedScript, isAssigned, leftLab, open as openAssignment, played } from './student.mjs';

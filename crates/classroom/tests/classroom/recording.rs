@@ -1,7 +1,7 @@
 //! Records labs, and plays them.
 
 use switchyard_actions::intent::LabIntent;
-use switchyard_classroom::{Recording, Stop, check_start, lab_link};
+use switchyard_classroom::{Recording, Stop, StopAnswer, check_start, lab_link};
 use switchyard_lessons::testing::Page;
 use switchyard_link::{Files, Link, write_moves};
 use switchyard_model::SimTime;
@@ -13,15 +13,16 @@ fn record(title: &str, stops: &[Stop]) -> Result<String, String> {
 }
 
 fn stop(link: &str, text: &str, answers: &[&str]) -> Stop {
-    let answers = answers.iter().map(|answer| (*answer).to_owned()).collect();
-    Stop {
-        link: link.to_owned(),
-        text: text.to_owned(),
-        answers,
-        correct: 1,
-        explanation: "Leases take time.".to_owned(),
-        ..Stop::default()
-    }
+    let answers = answers
+        .iter()
+        .enumerate()
+        .map(|(index, text)| StopAnswer {
+            text: (*text).to_owned(),
+            reply: format!("{text}!"),
+            correct: index == 1,
+        })
+        .collect();
+    Stop { link: link.to_owned(), text: text.to_owned(), answers, ..Stop::default() }
 }
 
 #[test]
@@ -42,7 +43,7 @@ fn a_recorded_lab_repeats_the_teachers_run() {
         let mut page = Page::of(lab_link(&file).unwrap().0);
         assert_eq!(page.view().pointers.len(), 1);
         page.press("Nothing").watch(1.0).is_at("reply-1");
-        assert_eq!(page.view().reply.unwrap().1, "Leases take time. → A requeue");
+        assert_eq!(page.view().reply.unwrap().1, "Nothing!");
         page.send(&LabIntent::Next).press("Down").watch(1.0).is_at("step-3");
 
         let link = Link::read(&stops[2].link).unwrap();
@@ -95,15 +96,14 @@ fn a_recording_can_start_late_or_else_offers_the_beginning() {
 
 #[test]
 fn students_see_the_listed_steps_with_only_the_teachers_words() {
-    let ask = |link, text| Stop { explanation: String::new(), ..stop(link, text, &["不会", "{会}"]) };
+    let ask = |link, text| stop(link, text, &["不会", "{会}"]);
     let recording = Recording {
         title: "选举".to_owned(),
         stops: vec![
             ask("v=1&t=20&sel=replica:1", "{A, B, C} {{ 有 {leaders} 个？"),
             ask("v=1&t=30&i=25:crash_node:n1", "现在呢？"),
         ],
-        question: Some(ask("", "最后？")),
-        phrases: [("next".to_owned(), "下一步".to_owned())].into(),
+        is_translated: true,
     };
     let recorded = recording.build().unwrap();
     let kinds: Vec<&str> = recorded.steps.iter().map(|step| step.kind).collect();
@@ -114,10 +114,10 @@ fn students_see_the_listed_steps_with_only_the_teachers_words() {
         assert_eq!(view.text, listed.text.replace("{leaders}", "1"));
         assert!(view.pointers.iter().all(|(_, label)| label == "B"));
         let reply = view.reply.map(|(_, reply)| reply).zip(view.verdict);
-        assert_eq!(reply, (listed.kind == "reply").then(|| ("→ {会}".to_owned(), true)));
+        assert_eq!(reply, (listed.kind == "reply").then(|| ("{会}!".to_owned(), true)));
         page.send(if view.answers.is_empty() { &LabIntent::Next } else { &LabIntent::Answer(1) });
     }
-    assert_eq!(page.is_at("question").view().phrases.get(switchyard_lessons::lab::Phrase::Next), "下一步");
+    assert!(page.view().is_last);
 }
 
 #[test]

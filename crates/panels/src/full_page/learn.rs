@@ -155,7 +155,6 @@ fn other_links(behind: &PageView) -> Element {
             text("button.quiet", if is_presenting { "Stop presenting" } else { "Present" }),
             Intent::ToggleProjector,
         ),
-        leaves(text("button.quiet", "Record a lab"), Intent::Teach(TeachIntent::Record)),
         leaves(text("button.quiet", "Edit a lab"), Intent::Teach(TeachIntent::Edit)),
         leaves(text("button", "Share as assignment"), Intent::Teach(TeachIntent::Assign)),
     ];

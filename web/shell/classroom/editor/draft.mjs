@@ -1,18 +1,56 @@
-// The lab that is being edited. It is always valid, and lasts as long as the tab.
+// The lab that is being edited. It is always valid, and the browser keeps it with the other drafts.
 
 import { options } from '../../options.mjs';
 import { ask, keep, load } from '../service.mjs';
 
 /** @import { Lab } from '../service.mjs' */
-/** @import { LabFile } from './types.js' */
+/** @import { LabFile, Recording, SavedDraft } from './types.js' */
 
-/** The frames of a page share their session storage, so they don't use it. @type {LabFile | null} */
-export let draft = options.framed ? null : load('sessionStorage', 'draft');
+/** The frames of a page share their session storage, so they don't use it. @param {string} key */
+const resumed = (key) => (options.framed ? null : load('sessionStorage', key));
+const newId = () => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
-/** @param {LabFile | null} lab */
-export function setDraft(lab) {
-  draft = lab;
-  if (!options.framed) keep('sessionStorage', 'draft', lab);
+/** @type {LabFile | null} */
+export let draft = resumed('draft');
+/** @type {Recording | undefined} */
+export let recording = resumed('editing')?.recording;
+/** Which saved draft this is, and when it was saved as far as this tab knows. @type {{ id: string, time: number }} */
+let { id, time } = resumed('editing') ?? { id: newId(), time: 0 };
+
+/** The latest comes first. @returns {SavedDraft[]} */
+export function savedDrafts() {
+  const all = load('localStorage', 'drafts');
+  return Array.isArray(all) ? all.filter((one) => Array.isArray(one?.lab?.steps)) : [];
+}
+
+/** Whether the draft would survive closing the tab. Storage can be blocked or full. */
+export const isSaved = () => savedDrafts().some((one) => one.id === id && JSON.stringify(one.lab) === JSON.stringify(draft));
+
+/** @param {string} unwanted its ID */
+export const deleteDraft = (unwanted) => keep('localStorage', 'drafts', savedDrafts().filter((one) => one.id !== unwanted));
+
+/** Switches to a new draft or a saved one. @param {Partial<SavedDraft> & { lab: LabFile }} other */
+export function openDraft(other) {
+  const same = savedDrafts().find((one) => !one.recording && JSON.stringify(one.lab) === JSON.stringify(other.lab));
+  ({ id, time } = { id: newId(), time: 0, ...same, ...other });
+  // The page isn't showing the recorded run yet.
+  const last = other.recording?.stops.at(-1);
+  setDraft(other.lab, last && other.recording && { returnsTo: last.link, ...other.recording });
+}
+
+/** @param {LabFile | null} lab null to close the draft, which stays saved @param {Recording | undefined} source */
+export function setDraft(lab, source) {
+  [draft, recording] = [lab, source];
+  if (lab) {
+    const all = savedDrafts();
+    // If another tab has saved this draft in the meantime, both versions are kept.
+    if (all.some((one) => one.id === id && one.time > time)) id = newId();
+    time = Math.max(Date.now(), time + 1);
+    keep('localStorage', 'drafts', [{ id, time, lab, recording }, ...all.filter((one) => one.id !== id)]);
+  }
+  if (options.framed) return;
+  keep('sessionStorage', 'draft', lab);
+  keep('sessionStorage', 'editing', { id, time, recording });
 }
 
 /** One line for each key of the lab or of a step. @param {LabFile} lab */

@@ -1,11 +1,12 @@
 // The forms for a step and for the closing question. Each edits a copy, and hands it to `save`.
 
 import { make } from '../../make.mjs';
-import { showForm } from '../authoring.mjs';
-import { button, buttons, field, hint, MAIN } from '../widgets.mjs';
-import { raftGoal, tableGoal } from './goals.mjs';
+import { button, buttons, field, hint, MAIN, QUIET } from '../widgets.mjs';
+import { showForm } from './dialogs.mjs';
+import { goalForm } from './goals.mjs';
+import { ARROW, completed, contradiction, isCorrect } from './replies.mjs';
 
-/** @import { Button, Question, Step } from './types.js' */
+/** @import { Board, Button, Question, Step } from './types.js' */
 
 /** A field that writes to one key of an object or an array. @param {object} owner @param {string | number} key */
 function textOf(owner, key, rows = 1) {
@@ -15,21 +16,50 @@ function textOf(owner, key, rows = 1) {
   return input;
 }
 
-/** @param {Button[]} answers @param {'radio' | 'checkbox'} type a closing question has only one correct answer */
-function answerFields(answers, type) {
-  return answers.flatMap((answer, index) => {
-    const text = field(`Answer ${index + 1}`, textOf(answer, 'text'));
+const MOST_ANSWERS = 4;
+
+/**
+ * The fields of every question, whether it is written or recorded.
+ * @param {Button[]} saved
+ * @param {boolean} isClosing a closing question has exactly one correct answer
+ */
+function answerForm(saved, isClosing) {
+  /** @type {Button[]} */
+  const answers = [];
+  /** @type {HTMLElement[]} */
+  const warnings = [];
+  const more = button('Add an answer', () => add().querySelector('input')?.focus(), QUIET);
+  const end = buttons(more);
+  const shown = make('div', {}, end, hint('Empty answers are left out. Without a reply, students just see the correct answer.'));
+  function warn() {
+    for (const [index, warning] of warnings.entries()) warning.textContent = contradiction(answers[index], saved[index]);
+  }
+  /** @param {Button} original */
+  function add(original = { text: '', reply: '' }) {
+    const answer = { ...original };
+    const number = answers.push(answer);
+    const warning = make('p', { className: 'fine warning', ariaLive: 'polite' });
+    const row = make('div', { className: 'choice' }, field(`Answer ${number}`, textOf(answer, 'text')));
+    warnings.push(warning);
+    end.before(row);
+    if (number >= MOST_ANSWERS) more.remove();
     // Another step responds to this answer.
-    if (answer.reply === undefined) return [text];
-    // A reworded reply may no longer start with "Yes".
-    answer.correct ??= /^Yes(?!\p{L})/u.test(answer.reply);
-    const mark = make('input', { type, name: 'correct', checked: answer.correct, ariaLabel: `Answer ${index + 1} is correct` });
+    if (answer.reply === undefined) return row;
+    answer.correct = isCorrect(answer);
+    if (answer.reply.startsWith(ARROW)) answer.reply = '';
+    const mark = make('input', { type: isClosing ? 'radio' : 'checkbox', name: 'correct', checked: answer.correct, ariaLabel: `Answer ${number} is correct` });
     mark.oninput = () => {
-      for (const other of type === 'radio' ? answers : []) other.correct = false;
+      for (const other of isClosing ? answers : []) other.correct = false;
       answer.correct = mark.checked;
     };
-    return [text, make('label', { className: 'answer' }, mark, 'Correct'), field(`Reply to answer ${index + 1}`, textOf(answer, 'reply', 2))];
-  });
+    row.append(make('label', { className: 'answer' }, mark, 'Correct'), field(`Reply to answer ${number}`, textOf(answer, 'reply', 2)), warning);
+    return row;
+  }
+  for (const answer of saved) add(answer);
+  while (answers.length < 2) add();
+  shown.oninput = warn;
+  warn();
+  return { shown, isEmpty: () => answers.every(({ text }) => !text), read: () => completed(answers, isClosing || saved.length === 0) };
 }
 
 /** @param {Step} step */
@@ -45,13 +75,21 @@ function otherTexts({ buttons: own = [], point = [], rows = [], goals = [], run,
 }
 
 /**
- * @param {Step} original
- * @param {{ title: string, label?: string, note?: string, save: (step: Step) => unknown, cancel: () => unknown }} form
+ * @typedef {object} StepForm
+ * @property {string} title
+ * @property {string} [label] of the main button
+ * @property {string} [note]
+ * @property {Board[]} [boards] the tasks to choose from
+ * @property {number} [roundedTo] the step in minutes, if a schedule's times had to be rounded
+ * @property {boolean} [mayAsk] whether answers can be added to the step, or all be removed
+ * @property {(step: Step) => unknown} save
+ * @property {() => unknown} cancel
  */
-export async function showStep(original, { title, label = 'Save step', note, save, cancel }) {
+
+/** @param {Step} original @param {StepForm} form */
+export async function showStep(original, { title, label = 'Save step', note, boards, roundedTo, mayAsk, save, cancel }) {
   const step = structuredClone(original);
-  const { raft, table } = step.board ?? {};
-  const goal = raft ? raftGoal(raft) : table && await tableGoal(table);
+  const goal = await goalForm(step, boards, roundedTo);
   let suggested = goal?.sentence() ?? '';
   step.text ||= suggested;
   const text = textOf(step, 'text', 3);
@@ -62,37 +100,43 @@ export async function showStep(original, { title, label = 'Save step', note, sav
     suggested = goal?.sentence() ?? '';
     if (isSuggested) [step.text, text.value] = [suggested, suggested];
   };
+  const answers = step.answers || mayAsk ? answerForm(step.answers ?? [], false) : undefined;
   function submit() {
-    goal?.check();
+    goal?.check?.();
+    if (!step.text) throw new Error('Write the step’s text.');
+    if (answers && !(mayAsk && answers.isEmpty())) step.answers = answers.read();
+    else delete step.answers;
     return save(step);
   }
   showForm(
     title,
     goalFields,
-    note ? hint(note) : '',
+    note ? make('p', { className: 'fine warning' }, note) : '',
     field('Text', text),
     hint('The first sentence becomes the headline. Names in braces, such as {time}, are replaced by their values, so don’t translate them.'),
-    ...answerFields(step.answers ?? [], 'checkbox'),
+    answers && !step.answers ? make('details', {}, make('summary', {}, 'Add answers'), answers.shown) : answers?.shown ?? '',
     ...otherTexts(step),
     buttons(button(label, submit, MAIN), button('Cancel', cancel)),
   );
 }
 
-/** @param {Question | undefined} original @param {(question: Question) => unknown} save @param {() => unknown} cancel */
-export function showQuestion(original, save, cancel) {
-  const question = { text: '', answers: [], ...structuredClone(original) };
-  while (question.answers.length < 4) question.answers.push({ text: '', reply: '' });
+/** Doubles each brace that can't start a value's name, as in a set such as {A, B}. @param {string} text */
+const escaped = (text) => text.replace(/\{\{|\{(?![a-z]{2})/g, '{{');
+
+/** @param {Question | undefined} original @param {boolean} isClosing @param {(question: Question) => unknown} save @param {() => unknown} cancel */
+export function showQuestion(original, isClosing, save, cancel) {
+  const question = { text: '', ...original };
+  const form = answerForm(question.answers ?? [], isClosing);
   function submit() {
-    const answers = question.answers.filter(({ text }) => text);
-    if (answers.length < 2 || !answers.some(({ correct }) => correct)) throw new Error('Fill in two or more answers, and mark the correct one.');
-    if (answers.some(({ reply }) => !reply)) throw new Error('Each answer needs a reply that says why it is right or wrong.');
-    return save({ ...question, answers });
+    if (!question.text || form.isEmpty()) throw new Error('Write the question and its answers.');
+    const answers = form.read().map((answer) => ({ ...answer, text: escaped(answer.text), reply: answer.reply && escaped(answer.reply) }));
+    return save({ ...question, text: escaped(question.text), answers });
   }
   showForm(
-    'Closing question',
-    hint('It comes after the last step. In an assignment, a student’s first answer is graded. Empty answers are left out.'),
+    isClosing ? 'Closing question' : 'Prediction',
+    hint(isClosing ? 'It comes after the last step. In an assignment, you see each student’s first answer.' : 'Students see your reply as soon as they have answered.'),
     field('Question', textOf(question, 'text', 3)),
-    ...answerFields(question.answers, 'radio'),
+    form.shown,
     buttons(button('Save question', submit, MAIN), button('Cancel', cancel)),
   );
 }

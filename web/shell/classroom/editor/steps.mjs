@@ -1,6 +1,6 @@
 // Adds, moves and removes the steps of a lab without breaking the paths through it.
 
-/** @import { LabFile, Step } from './types.js' */
+/** @import { LabFile, Question, Step } from './types.js' */
 
 const END = 'That was the last exercise.';
 
@@ -18,7 +18,7 @@ export function emptyLab(title) {
 }
 
 /** @param {Step} step */
-export const hasOwnGoal = ({ board }) => Boolean(board?.raft ?? board?.table);
+export const hasOwnGoal = ({ board }) => Boolean(board?.raft ?? board?.table ?? board?.waits ?? board?.candidates);
 
 /** Whether it neither changes the run nor depends on another step. @param {Step} step */
 export const isIndependent = (step) => Object.keys(step).every((key) => key === 'id' || key === 'text' || (key === 'board' && hasOwnGoal(step)));
@@ -70,4 +70,37 @@ export function removeQuestion(lab) {
   if (board || exercise || challenge || run || answers || buttons) lab.steps.push({ id: unusedId(lab), text: END });
   redirect(lab, 'question', lab.steps[lab.steps.length - 1].id);
   lab.question = undefined;
+}
+
+/** A prediction needs a second step, which shows the reply. @param {LabFile} lab @param {Question} question */
+export function addPrediction(lab, question) {
+  addStep(lab, question);
+  addStep(lab, { text: question.text, reply: true });
+}
+
+/** Whether this step and the next one are such a pair. @param {LabFile} lab @param {number} index */
+export function isAddedPrediction({ steps }, index) {
+  if (index < 0 || index + 1 >= steps.length) return false;
+  const [{ answers, ...question }, { reply, ...result }] = steps.slice(index);
+  return Boolean(answers && reply) && question.text === result.text && isIndependent(question) && isIndependent(result);
+}
+
+/** A recording brings its own cluster, so no step may depend on the lab's. @param {LabFile} lab */
+export const canRecordInto = (lab) => !lab.sweep && lab.steps.every((step, index) => isIndependent(step) || isAddedPrediction(lab, index) || isAddedPrediction(lab, index - 1));
+
+/** Added steps go before a closing step, which keeps them out of the recorded ones. @param {LabFile} lab */
+export function ensureClosingStep(lab) {
+  if (!lab.question && !isIndependent(lab.steps[lab.steps.length - 1])) lab.steps.push({ id: 'end', text: END });
+}
+
+/** @param {LabFile} lab @param {string[]} outdated the IDs of the steps that were recorded before @param {Step[]} recorded */
+export function replaceRecorded(lab, outdated, recorded) {
+  const start = lab.steps.findIndex(({ id }) => outdated.includes(id) || id === 'end');
+  lab.steps = lab.steps.filter(({ id }) => !outdated.includes(id));
+  lab.steps.splice(start < 0 ? lab.steps.length : start, 0, ...recorded);
+  // The recording's last step can end the lab, in the teacher's own words.
+  const [previous, last] = lab.steps.slice(-2);
+  if (last?.text === END && recorded.includes(previous)) lab.steps.pop();
+  const end = lab.steps.at(-1);
+  if (!end || (hasOwnGoal(end) && !lab.question)) lab.steps.push({ id: 'end', text: END });
 }

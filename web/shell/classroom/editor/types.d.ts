@@ -8,8 +8,9 @@ export interface Button {
   do?: unknown[];
 }
 
-export interface RaftBoard { logs: string; moves?: string[]; goal?: string; most?: number }
-export interface TableBoard { nodes: number; jobs: number[][]; goal: number }
+export interface RaftBoard { logs: string; names?: string; moves?: string[]; goal?: string; most?: number }
+export interface TableBoard { nodes: number; jobs: number[][]; names?: string; goal: number }
+export interface Board { raft?: RaftBoard; table?: TableBoard; waits?: string; candidates?: string }
 
 export interface Question {
   text: string;
@@ -23,7 +24,9 @@ export interface Step extends Question {
   rows?: [string, string][];
   goals?: [string, string][];
   run?: { pauses?: [string, string][] };
-  board?: { raft?: RaftBoard; table?: TableBoard };
+  board?: Board;
+  scene?: unknown;
+  reply?: boolean;
   exercise?: { mode: string };
   challenge?: { hints?: string[] };
   goal_met?: boolean;
@@ -38,3 +41,17 @@ export interface LabFile {
   question?: Question;
   phrases?: Record<string, string>;
 }
+
+// These two are as in crates/classroom/src/recording.rs.
+export interface Stop extends Question { link: string; watching?: string; task?: string }
+export interface Listed { stop: number; kind: string; text: string; about: string; has_action: boolean }
+
+/** What a lab's recorded steps were made from. They are made again whenever a stop changes. */
+export interface Recording {
+  stops: Stop[];
+  steps: (Listed & { id: string })[];
+  /** Where the teacher left the recorded run. It is unset while they are recording. */
+  returnsTo?: string;
+}
+
+export interface SavedDraft { id: string; time: number; lab: LabFile; recording?: Recording }

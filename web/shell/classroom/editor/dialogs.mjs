@@ -1,16 +1,16 @@
-// The parts that the recorder and the lab editor share.
+// The lab editor's smaller dialogs, and the parts that its forms share.
 
-import { make } from '../make.mjs';
-import { assign } from './assign.mjs';
-import { listPhrases } from './phrases.mjs';
-import { button, buttons, download, field, hint, linkField, MAIN, QUIET, say, showDialog } from './widgets.mjs';
+import { make } from '../../make.mjs';
+import { assign } from '../assign.mjs';
+import { listPhrases } from '../phrases.mjs';
+import { button, buttons, download, field, hint, linkField, MAIN, QUIET, say, showDialog } from '../widgets.mjs';
 
-/** @import { Lab } from './service.mjs' */
+/** @import { Lab } from '../service.mjs' */
 
-/** @param {number} number @param {string} text @param {string} about @param {Record<string, () => unknown>} tools by label */
-export function stepRow(number, text, about, tools) {
+/** @param {number} number @param {string} text @param {string} about @param {Record<string, () => unknown>} tools by label @param {string} warning */
+export function stepRow(number, text, about, tools, warning) {
   const controls = Object.entries(tools).map(([label, action]) => button(label, action, { ...QUIET, ariaLabel: `${label} step ${number}` }));
-  return make('li', { className: 'step' }, make('span', {}, `${number}. `, make('bdi', {}, text), make('small', {}, about)), ...controls);
+  return make('li', { className: 'step' }, make('span', {}, `${number}. `, make('bdi', {}, text), make('small', {}, about), make('small', { className: 'warning' }, warning)), ...controls);
 }
 
 /** Shows a form that asks before Escape or the close button would lose what was typed. @param {string} title @param {(Node | string)[]} contents */
