@@ -16,6 +16,7 @@ impl Lab {
         for step in &player.lab.steps {
             if let Some(board) = step.board().filter(|board| board.stands_alone()) {
                 Board::new(board, 0, 0, &player.world)
+                    .and_then(|board| board.check_solvable())
                     .map_err(|problem| StepError::Invalid(step.error(&problem)))?;
             }
         }

@@ -169,6 +169,11 @@ impl Board {
         is_made
     }
 
+    /// This is too slow to repeat whenever a student opens the board, so only its author's tools call it.
+    pub(super) fn check_solvable(&self) -> Result<(), String> {
+        if let Kind::Raft(raft) = &self.kind { raft.check_limit() } else { Ok(()) }
+    }
+
     fn sheet(&self) -> Option<Sheet> {
         let Kind::Sheet(question) = &self.kind else { return None };
         Some(Sheet::new(question, &self.choices))

@@ -185,6 +185,52 @@ impl RaftBoard {
     }
 }
 
+impl RaftBoard {
+    /// Refuses a limit on moves if a short search shows that no student could meet it.
+    pub(super) fn check_limit(&self) -> Result<(), String> {
+        const DEEPEST: usize = 3;
+        let mut budget = 30_000;
+        match self.most_moves {
+            Some(most @ ..=DEEPEST) if !self.may_reach_goal(self.start.group(), most, &mut budget) => {
+                Err(format!("the goal can't be reached in {}", counted(most as u64, "move")))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Tries every sequence of moves. It assumes that there is a solution once it has tried `budget` moves.
+    fn may_reach_goal(&self, group: &Group, moves: usize, budget: &mut u32) -> bool {
+        if *budget == 0 || self.goal.is_met(self.start.group(), group) {
+            return true;
+        }
+        *budget -= 1;
+        moves > 0
+            && offered_moves(group).into_iter().any(|step| {
+                let repeat = |last: &Group| {
+                    (step == Move::Wave && !last.in_flight.is_empty()).then(|| last.after(step).ok())?
+                };
+                std::iter::successors(group.after(step).ok(), repeat)
+                    .any(|next| self.may_reach_goal(&next, moves - 1, budget))
+            })
+    }
+}
+
+/// The moves that the board has buttons for.
+fn offered_moves(group: &Group) -> Vec<Move> {
+    let mut moves = vec![Move::Wave];
+    for peer in group.peers() {
+        moves.extend([Move::TimeOut(peer), Move::Request(peer), Move::Restart(peer), Move::Kill(peer)]);
+        moves.extend((0..peer).map(|other| {
+            if group.is_cut(peer, other) { Move::Join(peer, other) } else { Move::Cut(peer, other) }
+        }));
+    }
+    for slot in (0..group.in_flight.len()).filter_map(|position| group.slot(position)) {
+        moves.extend([Move::Deliver(slot), Move::Drop(slot), Move::Duplicate(slot)]);
+    }
+    moves.push(Move::DropAll);
+    moves
+}
+
 /// Consecutive waves count as one move, because stored limits assume that one move can deliver the replies too.
 const fn is_same_move(one: &Move, next: &Move) -> bool {
     matches!((one, next), (Move::Wave, Move::Wave))

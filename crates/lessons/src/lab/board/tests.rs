@@ -324,3 +324,13 @@ fn a_raft_goal_that_makes_no_exercise_is_refused() {
         assert!(error.contains(problem), "{error}");
     }
 }
+
+#[test]
+fn a_limit_that_no_student_could_meet_is_refused() {
+    for (goal, most, is_solvable) in [("leader A", 1, false), ("leader A", 2, true), ("leader C", 3, false)] {
+        let lab = lab_with_board(
+            &serde_json::json!({ "raft": { "logs": "1.1,1.1,1", "goal": goal, "most": most } }),
+        );
+        assert_eq!(lab.rehearse().is_ok(), is_solvable, "{goal} in {most}");
+    }
+}
