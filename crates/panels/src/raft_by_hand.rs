@@ -28,7 +28,8 @@ pub(crate) fn stage_area(
     state: &PageState,
     is_interactive: bool,
 ) -> Rect {
-    let veil = UiColours::of_context(ctx).backdrop.gamma_multiply(0.95);
+    let veil =
+        UiColours::of_context(ctx).backdrop.gamma_multiply(if room.width() < WIDE { 1.0 } else { 0.95 });
     area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
         let side = if state.open_tab().is_some() {
             Some(history(stage))
@@ -61,11 +62,13 @@ pub(crate) fn replicas(ui: &Ui, stage: &RaftStage, is_interactive: bool) -> Elem
     let mut parts = vec![html::chart(ui.ctx(), "replicas", &|canvas| {
         diagram(ui, stage, canvas.bounds.into(), is_narrow, is_interactive)
     })];
-    parts.push(group("div.warnings", stage.warnings.iter().map(|warning| text("p", warning))));
+    let committed = format!("Committed entries: {}", stage.group.checker.committed());
+    let warnings = stage.warnings.iter().map(|warning| text("p.warning", warning));
+    parts.push(group("div.state", (!stage.is_still).then(|| text("p.count", committed))).with(warnings));
     if is_interactive {
-        parts.push(stage.card().map_or_else(hint, |card| selection(ui, card)));
         let messages = (0..stage.group.in_flight.len()).map(|position| message_button(stage, position));
         parts.extend(is_narrow.then(|| group("div.traffic", bulk_buttons(stage)).with(messages)));
+        parts.push(stage.card().map_or_else(hint, |card| selection(ui, card)));
     }
     group(if is_narrow { "div.raft.narrow" } else { "div.raft" }, parts)
         .set("--replicas", stage.group.members.len())

@@ -2,7 +2,6 @@
 
 use switchyard_actions::intent::{Intent, RaftIntent};
 use switchyard_actions::raft_by_hand::{EXAMPLES, Group, Move, REPLICAS, RULES, Session};
-use switchyard_actions::switch::SwitchView;
 
 use crate::scenes::{Button, ButtonIcon, Menu, SceneControl};
 
@@ -34,17 +33,7 @@ pub(super) fn controls(session: &Session) -> Vec<SceneControl> {
             ..Button::PARTITION
         },
     };
-    let [pre_vote, others @ ..] = &RULES;
-    let on = group.enforces(pre_vote.rule);
-    let switch = SwitchView {
-        name: pre_vote.name,
-        on,
-        asked: None,
-        act: String::new(),
-        intent: Move::Set(pre_vote, !on).intent(),
-        words: pre_vote.meanings[usize::from(on)].to_owned(),
-    };
-    let rules = others.iter().map(|switch| {
+    let rules = RULES.iter().map(|switch| {
         let is_on = group.enforces(switch.rule);
         (format!("{}: {}", switch.name, if is_on { "on" } else { "off" }), Move::Set(switch, !is_on).intent())
     });
@@ -57,10 +46,9 @@ pub(super) fn controls(session: &Session) -> Vec<SceneControl> {
     vec![
         SceneControl::Button(next),
         SceneControl::Button(network),
-        SceneControl::Switch { switch, is_main: false },
         SceneControl::Menu(Menu {
             label: "Rules".to_owned(),
-            about: "Turn a rule off to see what it prevents",
+            about: "Turn pre-vote on, or turn a safety rule off to see what it prevents",
             items: rules.collect(),
         }),
         SceneControl::Menu(Menu {
