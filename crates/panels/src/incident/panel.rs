@@ -56,8 +56,14 @@ pub(super) fn panel(cards: &mut Cards<'_>) -> Element {
             parts.push(group("div.sheet", rows).with([tip]));
         }
         Panel::Causes(rows, meaning) => {
-            let rows = rows.iter().map(|(label, controls)| row(label, options(label, controls)));
-            parts.push(group("div.sheet", rows).with([text("p.meaning", *meaning).set("role", "status")]));
+            let mut rows: Vec<_> =
+                rows.iter().map(|(label, controls)| row(label, options(label, controls))).collect();
+            // "Not enough evidence" and the confidence stay in view while the components scroll.
+            let footer = group("div.footer", rows.split_off(rows.len().saturating_sub(2)));
+            parts.push(
+                group("div.sheet.causes", rows)
+                    .with([footer.with([text("p.meaning", *meaning).set("role", "status")])]),
+            );
         }
         Panel::Verdict(reply, hops) => {
             parts.extend(reply.as_ref().map(|(answer, why)| {
