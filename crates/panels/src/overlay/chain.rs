@@ -51,6 +51,8 @@ impl Overlay {
             ] {
                 let at = front.center_bottom() + vec2(0.0, drop);
                 let label = self.write(full, at, room - 6.0, &font, ink);
+                // A short label may be wider than its share, so the last one moves out of its neighbor's way.
+                let at = at + vec2(if neighbors[1].is_none() && room < 60.0 { 7.0 } else { 0.0 }, 0.0);
                 painted.extend(label.or_else(|| self.write(short, at, 1.3 * room, &font, ink)));
             }
             let (font, ink) = match service.id {

@@ -11,6 +11,8 @@ use switchyard_sim::operations::reaper::Verdict;
 use super::Outcome;
 
 const TEXT: f64 = 14.0;
+/// The height of a lane that only just holds its text.
+const LOWEST_LANE: f64 = 15.1;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
@@ -126,8 +128,14 @@ impl Lanes {
     /// Fills the canvas. Returns the area of the time axis, and each lane's row with its name.
     pub fn draw(&self, canvas: &mut Canvas) -> (Rect, Vec<Rect>) {
         let (mut rows, is_narrow) = (canvas.bounds, canvas.is_narrow());
-        let header = rows.take_top(if rows.height >= 130.0 { 27.0 } else { 21.0 });
-        let axis = rows.take_bottom(if rows.height >= 88.0 { 16.0 } else { 0.0 });
+        // When room is short, the axis goes first and then the header, so that each lane keeps its text.
+        let spare = rows.height - LOWEST_LANE * self.lanes.len() as f64;
+        let header = rows.take_top(match spare {
+            68.0.. => 27.0,
+            17.0.. => spare.min(21.0),
+            _ => 0.0,
+        });
+        let axis = rows.take_bottom(if spare >= 37.0 { 16.0 } else { 0.0 });
         let mut plot = rows;
         let names = plot.take_left(if is_narrow { 68.0 } else { 184.0 });
         let title = Label::start(header.left, header.top + 9.0).size(16.0).bold(Self::TITLE, Color::Ink);
@@ -191,7 +199,8 @@ impl Lanes {
     fn draw_events(&self, canvas: &mut Canvas, plot: Rect, header: Rect) {
         let (y, tip) = (header.top + header.height / 2.0 - 4.0, plot.top + 1.0);
         let y = y.max(header.top + 7.5);
-        for (index, (at, text, color)) in self.events().into_iter().enumerate() {
+        let events = if header.height > 0.0 { self.events() } else { Vec::new() };
+        for (index, (at, text, color)) in events.into_iter().enumerate() {
             let (x, key) = (self.x(plot, at), format!("event{index}"));
             canvas
                 .line(&key, &[point(x - 4.0, tip - 5.0), point(x + 4.0, tip - 5.0), point(x, tip)])
@@ -201,7 +210,14 @@ impl Lanes {
         }
         let x = self.x(plot, self.now);
         canvas.line("now", &[point(x, plot.top - 3.0), point(x, plot.bottom())]).stroke(Color::Now, 2.0, 1.0);
-        canvas.label("now", Label::middle(x, y).size(TEXT).nudged().bold("Now", Color::Leader));
+        canvas.label(
+            "now",
+            Label::middle(x, y)
+                .size(TEXT)
+                .nudged()
+                .within(header.inset(-8.0, 0.0))
+                .bold("Now", Color::Leader),
+        );
     }
 
     fn draw_axis(&self, canvas: &mut Canvas, plot: Rect, row: Rect) {
