@@ -7,6 +7,7 @@ import { html, icon, setText } from './dom.js';
 const PLAY = 'M4 2v12l10-6z';
 const PAUSE = 'M3 2h3.5v12H3zM9.5 2H13v12H9.5z';
 const CUBE = 'M8 1l6 3.5v7L8 15l-6-3.5v-7zM2 4.5L8 8l6-3.5M8 8v7';
+const touchScreen = matchMedia('(hover: none)');
 
 /**
  * @typedef {object} Handlers
@@ -81,7 +82,7 @@ export class Bar {
       this.#hint.replaceWith(hint);
       this.#hint = hint;
     }
-    setText(this.#hint, killable && `${matchMedia('(hover: none)').matches ? 'Tap' : 'Click'} a ${killable} to kill it.`);
+    setText(this.#hint, killable && `${touchScreen.matches ? 'Tap' : 'Click'} a ${killable} to kill it.`);
   }
 }
 

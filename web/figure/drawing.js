@@ -47,7 +47,7 @@ export class Drawing {
       this.#placeTargets(targets);
     }
     this.#plot = plot;
-    this.#dragArea.hidden = !plot;
+    this.#dragArea.toggleAttribute('hidden', !plot);
     if (plot) Object.assign(this.#dragArea.style, { transform: `translateX(${plot.left}px)`, width: `${plot.width}px`, height: `${plot.bottom}px` });
   }
 

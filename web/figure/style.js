@@ -80,8 +80,8 @@ button { padding: 0; border: 0; font: inherit; color: inherit; background: none;
 .timeline { flex: none; position: relative; height: 44px; margin: -22px var(--padding); cursor: pointer }
 .timeline::before, .played, .thumb { content: ''; position: absolute; inset: 21px 0 20px; border-radius: 2px; pointer-events: none }
 .timeline::before { background: var(--line) }
-.played { background: var(--now); transform: scaleX(var(--part)); transform-origin: left }
-.thumb { transform: translateX(calc(100% * var(--part))) }
+.played { background: var(--now); transform-origin: left }
+.played, .thumb { will-change: transform }
 .thumb::before { content: ''; position: absolute; top: -5px; left: -6.5px; width: 11px; height: 11px; border: 1px solid var(--leader); border-radius: 50%; background: var(--now) }
 .timeline:hover .thumb::before { scale: 1.25 }
 :focus-visible ~ .thumb::before { outline: 2px solid var(--baseline); outline-offset: 2px }

@@ -11,7 +11,9 @@ const STEPS = 60;
 export class Timeline {
   // Only for the keyboard and screen readers. On iOS, a native slider ignores a touch that misses its thumb.
   #input = html('input', { class: 'unseen', type: 'range', max: `${STEPS}`, 'aria-label': 'Time' });
-  element = html('div', { class: 'timeline' }, this.#input, html('span', { class: 'played' }), html('span', { class: 'thumb' }));
+  #played = html('span', { class: 'played' });
+  #thumb = html('span', { class: 'thumb' });
+  element = html('div', { class: 'timeline' }, this.#input, this.#played, this.#thumb);
 
   /**
    * @param {(part: number) => void} scrub gets a part of the whole, from 0 to 1
@@ -31,8 +33,11 @@ export class Timeline {
     const skipped = plot ? (plot.width * (from - plot.from)) / (plot.until - plot.from) : 0;
     this.element.style.transform = plot ? `translateX(${plot.left + skipped}px)` : '';
     this.element.style.width = plot ? `${plot.width - skipped}px` : '';
-    this.element.style.setProperty('--part', `${part}`);
-    this.#input.valueAsNumber = Math.round(part * STEPS);
-    this.#input.setAttribute('aria-valuetext', clock);
+    // This runs in every frame. A transform only moves a layer, while touching the input would lay out and repaint the figure.
+    this.#played.style.transform = `scaleX(${part})`;
+    this.#thumb.style.transform = `translateX(${100 * part}%)`;
+    const step = Math.round(part * STEPS);
+    if (this.#input.valueAsNumber !== step) this.#input.valueAsNumber = step;
+    if (this.#input.getAttribute('aria-valuetext') !== clock) this.#input.setAttribute('aria-valuetext', clock);
   }
 }
