@@ -8,6 +8,7 @@ use switchyard_view::scenes::{Run, SceneViewer};
 
 use crate::clock::Instant;
 use crate::driver::{FrameCost, Simulation};
+use crate::labs::Labs;
 use crate::modes::Lesson;
 use crate::panels::Page;
 use crate::redraw::RedrawState;
@@ -49,13 +50,14 @@ impl Simulation {
 
 pub(crate) fn advance(
     (simulation, lesson, time): (Res<Simulation>, Res<State<Lesson>>, Res<Time<Real>>),
-    (cost, page): (Res<FrameCost>, Res<Page>),
+    (cost, page, labs): (Res<FrameCost>, Res<Page>, Res<Labs>),
     mut slot: NonSendMut<SceneSlot>,
     mut redraw: ResMut<RedrawState>,
 ) {
     let is_guided = lesson.is_active() || simulation.is_on_detour();
-    // A lab or a detour has its own captions for the cluster.
+    // A lab or a detour has its own captions for the cluster, and a lab names the scene that it wants.
     let scene = simulation.scene().filter(|scene| !is_guided || scene.covers_cluster()).map(|scene| scene.id);
+    let scene = labs.view().and_then(|lab| lab.scene).or(scene);
     // A scene that also has a run of its own stays beside Details, but not in a lab.
     let is_shown = |tab| match Scene::of_tab(tab).and_then(|scene| scene.definition().also_opens_as) {
         Some(_) => !is_guided,

@@ -21,6 +21,7 @@ use crate::captions::Captions;
 use crate::compare::Surveying;
 use crate::driver::Simulation;
 use crate::files::Files;
+use crate::labs::Labs;
 use crate::modes::Lesson;
 use crate::now::Now;
 use crate::open_scene::SceneSlot;
@@ -61,6 +62,7 @@ pub(crate) fn observe(
     (simulation, baseline, lesson): (Res<Simulation>, Res<Baseline>, Res<State<Lesson>>),
     (time, captions, mut slot): (Res<Time<Real>>, Res<Captions>, NonSendMut<SceneSlot>),
     (files, forecast, surveying): (Res<Files>, Res<Now>, Res<Surveying>),
+    (labs, mut lab_sides): (Res<Labs>, Local<Option<(String, String)>>),
     mut last: Local<Option<(Inputs, f64)>>,
     mut observed: ResMut<Observed>,
 ) {
@@ -85,7 +87,10 @@ pub(crate) fn observe(
         may_follow: !lesson.is_active() && !captions.has_looked_away,
         price: world.price(),
     };
-    if let Some((before, at)) = *last {
+    let sides = labs.view().and_then(|lab| lab.sides.as_ref());
+    if lab_sides.as_ref() != sides {
+        *lab_sides = sides.cloned();
+    } else if let Some((before, at)) = *last {
         let can_wait = (playback.playing || playback.goal.is_some()) && time.elapsed_secs_f64() - at < EVERY;
         if before == inputs || can_wait && before == (Inputs { progress: before.progress, ..inputs }) {
             return;
@@ -114,6 +119,9 @@ pub(crate) fn observe(
             inputs.may_follow,
         ),
     };
+    if let Some(lab) = labs.view().filter(|_| files.scene.is_none()) {
+        observed.scene.adapt_to_lab(lab, simulation.as_run());
+    }
     observed.story = observed.scene.caption.clone().or(story);
     observed.situation = Some(situation);
 }

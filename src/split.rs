@@ -87,7 +87,7 @@ impl Split {
         let ui = SidesUi {
             view: sides,
             is_zoomed: stage.is_zoomed,
-            options: (stage.around.controls != Controls::None).then_some(&options),
+            options: (stage.around.controls != Controls::None && simulation.is_derived()).then_some(&options),
             has_details: view.tab.is_some(),
         };
         // The inside of a node and the control plane need the whole room.

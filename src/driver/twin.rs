@@ -7,6 +7,7 @@ use switchyard_actions::twin::Twin;
 use super::{FrameCost, Simulation};
 use crate::clock::Instant;
 use crate::export::Studio;
+use crate::labs::Labs;
 use crate::redraw::RedrawState;
 
 impl Simulation {
@@ -29,7 +30,12 @@ pub(super) fn follow(
     mut simulation: ResMut<Simulation>,
     (mut cost, studio): (ResMut<FrameCost>, Option<Res<Studio>>),
     mut redraw: ResMut<RedrawState>,
+    labs: Res<Labs>,
 ) {
+    let has_sides = labs.session(simulation.run).and(labs.view()).is_some_and(|lab| lab.sides.is_some());
+    if has_sides != simulation.twin.as_ref().is_some_and(Twin::is_baseline) && !simulation.is_derived() {
+        simulation.twin = has_sides.then(|| Twin::baseline_of(&simulation.time));
+    }
     if !simulation.is_twin_behind() {
         return;
     }

@@ -364,6 +364,9 @@ fn show(
     }
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
+        if let Some(twin) = simulation.twin() {
+            view.compare_with(twin.time().world());
+        }
         // A teacher's own lab keeps its order, which answers such as "Both of these" depend on.
         if let Some((Base::Lab(name), _)) = last {
             view.shuffle_answers();

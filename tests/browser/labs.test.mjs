@@ -41,7 +41,7 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await reach(visited, 'mig', 'answer');
   assert.match((await visited.page.getByRole('link', { name: "NVIDIA's MIG user guide" }).getAttribute('href')) ?? '', /^https:\/\/docs\.nvidia\.com\//);
   await visited.press('Next lab');
-  await reach(visited, 'scale', 'look');
+  await reach(visited, 'figure-8', 'lose');
 
   await visited.page.reload();
   await visited.ready();
@@ -49,6 +49,30 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await visited.untilText(/Up next\sTime limits.+Backfill \(started\).+MIG \(done\).+0 of 10 labs done/s);
   await visited.press('Reset progress');
   await visited.untilText(/Start here.+0 of \d+ labs done/s);
+  assertNoErrors(visited);
+});
+
+test("an elective is played with the scene's own controls, and a link keeps the verdict", async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&lab=broken-storage.2&step=reject' });
+  await reach(visited, 'broken-storage', 'reject');
+  /** @param {string} control */
+  const cause = async (control) => {
+    await visited.press('Start the clock');
+    const { now_micros: start } = await reach(visited, 'broken-storage', 'reject-run');
+    await visited.press(control);
+    await visited.runTo(Math.ceil(start / 1e6) + 120);
+  };
+  await cause('Stall the storage');
+  await reach(visited, 'broken-storage', 'reject-run');
+  await visited.press('Skip ahead');
+  await visited.untilText(/rejected 0 of the 3 jobs/, CAPTION);
+  await visited.press('Try again');
+  await reach(visited, 'broken-storage', 'reject');
+  await cause('Make state read-only');
+  await visited.press('Make state writable');
+  await reach(visited, 'broken-storage', 'reject-result');
+  const other = await visitQuickly(t, { hash: await visited.page.evaluate(() => window.wasmBindings.switchyard_link()) });
+  await other.untilText(/A read-only state directory rejected \d jobs/, CAPTION);
   assertNoErrors(visited);
 });
 

@@ -20,6 +20,7 @@ pub struct Twin {
     course: (usize, usize),
     /// The time up to which every event and action has happened.
     reached: Option<SimTime>,
+    is_baseline: bool,
 }
 
 fn course_of(main: &Timeline) -> (usize, usize) {
@@ -28,7 +29,22 @@ fn course_of(main: &Timeline) -> (usize, usize) {
 
 impl Twin {
     pub fn new(world: World) -> Twin {
-        Twin { time: Timeline::new(world), actions: Vec::new(), course: (0, 0), reached: None }
+        Twin {
+            time: Timeline::new(world),
+            actions: Vec::new(),
+            course: (0, 0),
+            reached: None,
+            is_baseline: false,
+        }
+    }
+
+    /// The main run without any actions. It only shares the clock.
+    pub fn baseline_of(main: &Timeline) -> Twin {
+        Twin { is_baseline: true, ..Twin::new(main.history().start().clone()) }
+    }
+
+    pub const fn is_baseline(&self) -> bool {
+        self.is_baseline
     }
 
     pub const fn time(&self) -> &Timeline {
@@ -46,7 +62,7 @@ impl Twin {
 
     /// Does one slice of the work of catching up. `speed` is the playback speed.
     pub fn approach(&mut self, main: &Timeline, scenario: &Scenario, speed: f64) {
-        if std::mem::replace(&mut self.course, course_of(main)) != self.course {
+        if std::mem::replace(&mut self.course, course_of(main)) != self.course && !self.is_baseline {
             self.adopt(visitor_acts(main.history().world(), scenario));
         }
         let (now, goal) = (self.time.world().now(), main.world().now());

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use clap::Args;
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_lessons::lab::{BoardContent, BoardView, Control, Lab, LabView, Player, SweepRuns, Variable};
+use switchyard_lessons::lab::{
+    BoardContent, BoardView, Control, Lab, LabView, Player, Stage, SweepRuns, Variable,
+};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -100,6 +102,10 @@ fn play(
             player.press(&LabIntent::Script(Arc::clone(script)))?;
             view = player.view();
         }
+        // The next --press may be meant for a later try.
+        if view.experiment.as_ref().is_some_and(|experiment| experiment.stage != Stage::Setup) {
+            view.settings.clear();
+        }
         // Only a listing of the steps shows the sweep, and measuring over seeds doesn't need it.
         while seed.is_none() && !player.advance_sweep(&mut runs)? {}
         view.sweep = player.sweep_view(&runs);
@@ -148,6 +154,12 @@ fn describe(lab: &Lab, view: &LabView, lines: &mut Vec<String>) {
     view.goals
         .iter()
         .for_each(|(goal, is_met)| add(format!("{}: {goal}", if *is_met { "met" } else { "not met" })));
+    for gauge in view.experiment.iter().filter(|one| one.stage == Stage::Verdict).flat_map(|one| &one.gauges)
+    {
+        let verdict = gauge.is_met.map_or("", |is_met| if is_met { "met: " } else { "not met: " });
+        let separator = if gauge.value.is_empty() { "" } else { " | " };
+        add(format!("{verdict}{}{separator}{}", gauge.label, gauge.value));
+    }
     if let Some(sweep) = &view.sweep {
         add(format!("{} | {}", sweep.label, sweep.axis));
         for (index, point) in sweep.points.iter().enumerate() {

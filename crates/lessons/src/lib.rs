@@ -16,6 +16,7 @@
 //! `tests/browser/harness/labs.mjs`. If it has a board, add moves that win and lose to `crates/lessons/src/testing.rs`.
 //! `crates/lessons/src/lab/activity.rs` defines what a student can do within a step.
 //! Exercises and their rounds are in `crates/lessons/src/lab/exercise/`.
+//! An elective's goal without settings needs ways to miss and meet it in `crates/lessons/src/lab/experiment/ways.json`.
 //! A board's rules are in `crates/lessons/src/lab/board/`, and its HTML in `crates/panels/src/lab/board/`. New terms go
 //! in `traces/labs/glossary.json`, and `UPDATE_DOCS=1 cargo test -p switchyard-lessons glossary` copies them to the
 //! manual. Add an incident to `crates/incident/incidents/`, and to the `index.json` there. Update the counts in

@@ -3,7 +3,8 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_actions::intent::{BoardIntent, LabIntent};
-use switchyard_lessons::testing::{Page, board_moves, editions, lab};
+use switchyard_lessons::lab::{LabList, Stage, latest_edition, place_piece};
+use switchyard_lessons::testing::{Page, board_moves, editions, lab, text_of};
 
 use crate::tests::open;
 use crate::{Base, Link, Origin, Writer};
@@ -59,6 +60,8 @@ fn every_lab_can_be_shared_after_every_move() {
 fn share_after_every_move(name: &str) {
     let (mut page, base) = (Page::open(name), Base::Lab(name.into()));
     assert!(link_of(&page, base.clone()).len() < 50);
+    let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
+    let is_listed = list.0.iter().any(|entry| entry.chapter.is_some() && latest_edition(&entry.name) == name);
     for turn in 0..16_usize {
         let view = page.view();
         let controls = view.answers.iter().chain(&view.buttons);
@@ -72,13 +75,22 @@ fn share_after_every_move(name: &str) {
             None => break,
         };
         change_settings(&mut page, turn);
-        page = sent(&page, base.clone());
+        // A link replays all earlier moves too, so a few links are enough for a lab that Learn no longer lists.
+        if is_listed || turn % 5 == 4 || page.view().is_last {
+            page = sent(&page, base.clone());
+        }
     }
 }
 
 fn change_settings(page: &mut Page, turn: usize) {
     for one in board_moves(&page.view()).pop().unwrap_or_default() {
         page.send(&one);
+    }
+    if let Some(experiment) = page.view().experiment {
+        if experiment.stage == Stage::Setup {
+            page.send(&place_piece(turn % 2, 1));
+        }
+        return;
     }
     if page.view().buttons.first().is_some_and(|button| button.text == "Run it") {
         page.send(&LabIntent::Board(BoardIntent::Drag(

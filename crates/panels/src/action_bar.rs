@@ -75,6 +75,7 @@ pub(crate) fn action_bar_ui(
     };
     match &view.lab {
         _ if view.state.is_following => crate::script::way_back_ui(ui, center),
+        Some(lab) if lab.is_hands_on() => controls_ui(ui, &view.scene, center, false, out),
         Some(lab) => steps_ui(ui, lab, center),
         None if let Some(ScenePanel::Forecast(forecast)) = &view.scene.panel => {
             crate::forecast::controls_ui(ui, forecast, center, out);

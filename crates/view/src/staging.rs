@@ -45,7 +45,11 @@ impl Attention<'_> {
             || matches!(self.focus.shot, Shot::ControlPlane | Shot::Logs)
             || usual.shows_gap
             || usual.pinned_job.is_some();
-        match self.lab.map_or(self.chain, |lab| lab.chain).filter(|_| !needs_floor) {
+        match self
+            .lab
+            .map_or(self.chain, |lab| lab.chain.or(lab.scene.and(self.chain)))
+            .filter(|_| !needs_floor)
+        {
             None => usual,
             chain => Staging {
                 chain,

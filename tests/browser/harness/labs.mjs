@@ -18,6 +18,16 @@ const ROUNDS = 'Play three rounds';
 /** @type {Move[]} */
 const PRACTICE = [['try', 'Run it'], ['try', 'Skip the practice']];
 
+/**
+ * Chooses these options, runs an experiment, and continues once its goals are met.
+ * @param {string} step
+ * @param {string[]} options
+ * @returns {Move[]}
+ */
+const meet = (step, ...options) => [...[...options, 'Run it'].map((name) => /** @type {Move} */ ([step, name])), [`${step}-result`, 'Next', /Met:/]];
+/** @type {(step: string, start?: string) => Move[]} */
+const miss = (step, start = 'Start the clock') => [[step, start], [`${step}-result`, SKIP, /Not met:/]];
+
 /** @type {Record<string, Move[]>} */
 export const WAYS = {
   backfill: [
@@ -31,8 +41,8 @@ export const WAYS = {
     ['why', ROUNDS], ['rounds', SKIP],
   ],
   priorities: [
-    ['look', 'Next'], ['guess', 'It goes up'], ['act', 'Favor small jobs'], ['see', 'Next', /77 min.+173 min/],
-    ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h.+7.8 h/], ['why', 'Test yourself'],
+    ['guess', 'A little later'], ['see', 'Next'], ...meet('weights', 'Favor: Small jobs', 'Points per minute: 15'),
+    ['why', 'Test yourself'],
   ],
   'fair-share': [
     ...PRACTICE, ['rule', 'Next'], ['look', 'Next'], ['guess', 'Two from each team'], ['places', 'Next', /Your answer: Two from each team\sNo/],
@@ -46,16 +56,16 @@ export const WAYS = {
     ['act', 'Fail NVSwitch 2'], ['see', 'Next', /Job 1 aborted/, CAPTION], ['why', 'Test yourself'],
   ],
   placement: [
-    ['look', 'Next'], ['guess', 'Just as fast'], ['act', 'Submit both'], ['see', 'Next', /63% longer/, CAPTION],
-    ['damage', 'Slow down one NIC'], ['slowed', 'Benchmark node pairs'], ['found', 'Next'], ['why', 'Test yourself'],
+    ['guess', 'Both, equally'], ['see', 'Next', /49% longer/, CAPTION], ...meet('place', 'Dense, 4 h: Two racks', 'MoE, 1 h: Two racks'),
+    ['why', 'Test yourself'],
   ],
   'start-now-or-run-fast': [
     ['look', 'Next'], ['guess', 'Splitting is faster'], ['act', 'Submit with --segment=8'],
     ['started', 'Next', /49% longer/, CAPTION], ['see', 'Next', /still finished first/, CAPTION], ['why', 'Test yourself'],
   ],
   mig: [
-    ['look', 'Next'], ['guess', 'It fits exactly'], ['see', 'Next'], ['act', 'Submit two jobs'],
-    ['result', 'Next', /job 8 is pending/, CAPTION], ['why', 'Test yourself'],
+    ['guess', 'It fits exactly'], ['see', 'Next'], ...meet('request', 'Fine-tune: 4g.40gb', '2 servers: 3g.40gb'),
+    ['why', 'Test yourself'],
   ],
   checkpoints: [
     ...PRACTICE, ['rule', ROUNDS, /Save every 35 min/, 'Diagram'], ['rounds', SKIP],
@@ -82,9 +92,8 @@ export const WAYS = {
     ['dark-hasty', 'Restore power'], ['lost', 'Next', /0 of 5/], ['counted', 'Next'], ['why', 'Test yourself'],
   ],
   'figure-8': [
-    ['look', 'Isolate, then submit a job'], ['two', 'k'], ['rival', 'Kill E and restart A'], ['guess', "It can't be lost"],
-    ['silent', 'Kill A and restart E', /(Your job, term 1, on disk.+){4}/, 'Diagram'], ['gone', 'Replay without the rules'], ['choose', 'Turn off both rules'],
-    ['promised', 'Kill A and restart E'], ['broken', 'Next'], ['counted', 'Next'], ['why', 'Test yourself'],
+    ['lose', SKIP], ['guess', 'It would be safe'], ['see', 'Next'], ['protect', SKIP],
+    ['why', 'Test yourself'],
   ],
   'accounting-down': [
     ['look', 'Next'], ['guess', 'Everything'], ['act', 'Freeze the database'], ['see', 'Unfreeze the database', /four accounting records are queued/, CAPTION],
@@ -94,15 +103,15 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'Much later'], ['act', 'Switch to Kubernetes'], ['see', 'Next', /Job 17's wait/], ['order', 'Next'], ['why', 'Test yourself'],
   ],
   gangs: [
-    ['look', 'Next'], ['guess', 'Job 2 holds them and waits'], ['torn', 'Next', /holding 24 GPUs without using them/, CAPTION], ['act', 'Try it with Slurm'],
-    ['see', 'Next', /Stranded GPU-hours/], ['why', 'Test yourself'],
+    ['guess', 'It runs more slowly'], ['see', 'Next'], ...meet('schedule', 'Place pods: All or none', 'Prefer: Full nodes'), ...miss('repair', 'Run it'),
+    ['why', 'Test yourself'],
   ],
   fragmentation: [
     ['look', 'Next'], ['guess', 'All of them'], ['three', 'Next', /pending pod: 0%.+25%.+100%/s, 'Diagram'], ['act', 'Replay with bin packing'], ['see', 'Next'], ['why', 'Test yourself'],
   ],
   quotas: [
-    ['look', 'Next'], ['guess', 'Immediately'], ['pending', 'Next', /Your answer: Immediately\sNo/], ['passed', 'Go back and turn on reclaim'],
-    ['decided', 'Next', /Preempt job 4/, 'Diagram'], ['cost', 'Test yourself'],
+    ['guess', 'As soon as it asks'], ['see', 'Next'], ...miss('reclaim'),
+    ['why', 'Test yourself'],
   ],
   'quota-without-room': [
     ['look', 'Next'], ['guess', 'Job 3'], ['stuck', 'Try a timeout', /Your answer: Job 3\sNo/],
@@ -114,8 +123,8 @@ export const WAYS = {
     ['why', 'Test yourself'],
   ],
   'five-schedulers': [
-    ['look', 'Next'], ['guess', 'Slurm'], ['slurm', 'Replay with kube-scheduler', /Slurm: Climate 68 min/, 'Diagram'], ['kubernetes', 'Replay with Kueue'],
-    ['kueue', 'Replay with Volcano'], ['volcano', 'Replay with KAI'], ['kai', 'Next'], ['why', 'Test yourself'],
+    ['guess', 'Vision'], ['see', 'Next'], ...meet('worse', 'Scheduler: Kueue'), ...miss('better', 'Run it'),
+    ['why', 'Test yourself'],
   ],
   inference: [
     ['look', 'Prepare for the morning', /Demand peaks at 6/, 'Diagram'], ...PRACTICE, ['evicting', 'Next', /6 needed and 2 ready/, 'Diagram'],
@@ -125,7 +134,10 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],
     ['see', 'Next', /No, a blocked daemon still looks healthy/], ['why', 'Test yourself'],
   ],
-  'broken-storage': [['look', 'Next'], ['guess', 'Submissions fail'], ['act', 'Stall the volume'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Test yourself']],
+  'broken-storage': [
+    ['guess', 'New jobs'], ...meet('runbook', 'Alert on: sacct', 'Then restart: Storage'), ['see', 'Next'], ...miss('reject'),
+    ['why', 'Test yourself'],
+  ],
   'broken-controller': [['look', 'Next'], ['guess', 'They are rejected'], ['act', 'Start the loop'], ['see', 'Next', /waited 28 s/, CAPTION], ['why', 'Test yourself']],
   'broken-limits': [['look', 'Next'], ['guess', 'They are rejected'], ['act', 'Limit climate to one job'], ['see', 'Remove the limit'], ['why', 'Test yourself']],
   'broken-gpu': [
@@ -133,10 +145,13 @@ export const WAYS = {
     ['driver', 'Hang the driver'], ['hung', 'Next'], ['why', 'Test yourself'],
   ],
   'broken-fabric': [['look', 'Next'], ['guess', 'None of them'], ['act', 'Degrade the port'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Test yourself']],
-  'key-rotation': [['look', 'Next'], ['guess', 'sinfo'], ['act', 'Rotate the key'], ['inside', 'Next'], ['see', 'Next'], ['why', 'Test yourself']],
+  'key-rotation': [
+    ['guess', 'Running jobs'], ...meet('runbook', 'Alert on: Test job', 'Then: Send key'), ['see', 'Next'], ...miss('lease'),
+    ['why', 'Test yourself'],
+  ],
   'absent-evidence': [
-    ['look', 'Turn on the reaper'], ['guess', 'Treat the GPUs as idle'], ['act', 'Stop the metrics'], ['see', 'Next', /548 GPU-hours/, CAPTION],
-    ['again', 'Stop the metrics again'], ['why', 'Test yourself'],
+    ['guess', 'It only hides problems'], ...miss('trick'), ['see', 'Next'], ...meet('rule', 'No data is: Unknown'),
+    ['why', 'Test yourself'],
   ],
   sandbox: [
     ['dares', 'Survive 20 faults'], ['faults', 'k'], ['faults', 'Other challenges', /1 so far/], ['dares', 'Lose an accepted job'],

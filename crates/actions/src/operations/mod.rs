@@ -27,6 +27,7 @@ pub enum Failure {
 
 /// Something that an operator can check from the terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub enum Check {
     Sinfo,

@@ -10,6 +10,7 @@ use switchyard_sim::World;
 
 use super::board::{BoardSpec, Shown};
 use super::exercise::ExerciseSpec;
+use super::experiment::{Experiment, Stage};
 use super::file::Step;
 use super::goals::Try;
 use super::tuning::Tuning;
@@ -26,6 +27,7 @@ pub(super) enum Activity {
     Exercise(ExerciseSpec),
     Challenge(Arc<Challenge>),
     Tuning(Tuning),
+    Experiment(Arc<Experiment>, Stage),
     /// The student tries the values of the lab's sweep.
     Slider,
 }
@@ -53,7 +55,11 @@ impl Activity {
             }
             Self::Challenge(challenge) => return challenge.check(lab),
             Self::Tuning(tuning) => return tuning.check(),
-            Self::Board(_) | Self::BoardReview { .. } | Self::Exercise(_) | Self::Slider => return Ok(()),
+            Self::Board(_)
+            | Self::BoardReview { .. }
+            | Self::Exercise(_)
+            | Self::Experiment(..)
+            | Self::Slider => return Ok(()),
         };
         Err(problem.to_owned())
     }
@@ -68,6 +74,7 @@ impl Activity {
                 let first = tuning.first_trial()?;
                 player.trials = Some((first.clone(), first));
             }
+            Self::Experiment(spec, stage) => spec.set_up(*stage, player)?,
             // An exercise needs no world, so it starts as soon as its step is entered.
             Self::Exercise(_) | Self::Slider => {}
         }
@@ -95,6 +102,9 @@ impl Activity {
                 }
                 _ => Ok(false),
             },
+            Self::Experiment(spec, stage) => {
+                Ok(*stage == Stage::Setup && spec.choose(&mut player.attempt, adjustment))
+            }
             // The player moves the slider, because a step that shows the whole curve has one too.
             Self::BoardReview { .. } | Self::Slider => Ok(false),
         }
@@ -120,6 +130,7 @@ impl Activity {
                     tuning.add_to(now, first, view);
                 }
             }
+            Self::Experiment(spec, stage) => spec.add_to(*stage, player, world, view),
             Self::Slider => player.add_tries(view),
         }
     }
@@ -135,7 +146,11 @@ impl Activity {
         match self {
             Self::Challenge(_) => true,
             Self::Tuning(_) => goals.iter().any(|(_, is_met)| !is_met),
-            Self::Board(_) | Self::BoardReview { .. } | Self::Exercise(_) | Self::Slider => false,
+            Self::Board(_)
+            | Self::BoardReview { .. }
+            | Self::Exercise(_)
+            | Self::Experiment(..)
+            | Self::Slider => false,
         }
     }
 
@@ -147,6 +162,7 @@ impl Activity {
                 spec.stands_alone() || verdicts.any(|step| step.goal_met == Some(true))
             }
             Self::Exercise(spec) => spec.has_rounds(),
+            Self::Experiment(_, stage) => *stage == Stage::Setup,
             // A script is graded separately, by replaying it.
             Self::BoardReview { .. } | Self::Challenge(_) | Self::Tuning(_) | Self::Slider => false,
         }
@@ -164,6 +180,7 @@ impl Activity {
                 (is_won || gives_up || board.verdict().is_some()).then(|| board.as_try(is_won))
             }
             Self::Exercise(_) => player.exercise.as_ref()?.judged_round(player.index),
+            Self::Experiment(spec, stage) => (*stage == Stage::Verdict).then(|| spec.as_try(player)),
             Self::BoardReview { .. } | Self::Challenge(_) | Self::Tuning(_) | Self::Slider => None,
         }
     }

@@ -6,7 +6,7 @@ use super::{Control, LabView};
 
 /// The built-in labs that have several editions, each with its latest. Captions link to labs before their list has been downloaded, so this repeats the
 /// `edition` keys of that list.
-const REVISED: [(&str, u8); 10] = [
+const REVISED: [(&str, u8); 20] = [
     ("backfill", 2),
     ("time-limits", 3),
     ("fair-share", 3),
@@ -17,6 +17,17 @@ const REVISED: [(&str, u8); 10] = [
     ("partition", 3),
     ("packing", 2),
     ("inference", 3),
+    // The electives.
+    ("priorities", 2),
+    ("placement", 2),
+    ("mig", 2),
+    ("figure-8", 2),
+    ("gangs", 2),
+    ("quotas", 2),
+    ("five-schedulers", 2),
+    ("broken-storage", 2),
+    ("key-rotation", 2),
+    ("absent-evidence", 2),
 ];
 
 /// A lab's name without its edition.

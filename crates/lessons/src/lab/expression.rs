@@ -31,6 +31,11 @@ impl Condition {
         self.holds(Facts { world, visits: 1 })
     }
 
+    /// The first value that the condition compares this variable with.
+    pub(super) fn limit_of(&self, variable: &Variable) -> Option<u64> {
+        self.0.iter().flatten().find(|one| one.variable == *variable).map(|one| one.value)
+    }
+
     pub(super) fn holds(&self, facts: Facts<'_>) -> bool {
         let holds = |one: &Comparison| {
             one.variable.value(facts).is_some_and(|value| one.allowed.contains(&value.cmp(&one.value)))

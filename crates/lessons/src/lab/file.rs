@@ -2,7 +2,6 @@
 
 use serde::Deserialize;
 use switchyard_actions::intent::Intent;
-use switchyard_actions::pace::{FASTEST, SLOWEST};
 use switchyard_actions::thing::Thing;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_engine::scenario_file::decode;
@@ -16,8 +15,8 @@ use super::board::{BoardSpec, Shown};
 use super::challenge::Challenge;
 use super::diagram::Diagram;
 use super::exercise::ExerciseSpec;
+use super::experiment::{Experiment, LabScene};
 use super::expression::{Condition, Text};
-use super::intents::is_allowed;
 use super::question::Question;
 use super::sweep::Sweep;
 use super::tuning::Tuning;
@@ -57,6 +56,8 @@ pub struct Lab {
     /// `true` hides the metrics, and on a narrow page the tabs of Details.
     #[serde(default)]
     pub(super) focused: bool,
+    /// Shows the run in the scene `operations` or `quotas`, with that scene's chart.
+    pub(super) scene: Option<LabScene>,
     /// A list of what to leave out of the scene: `replicas`, `queue` or both.
     #[serde(default)]
     pub(super) hide: Vec<ScenePart>,
@@ -124,6 +125,10 @@ pub(super) struct Step {
     board: Option<BoardSpec>,
     /// An [exercise](teach/labs.md#exercises) on a timeline.
     exercise: Option<ExerciseSpec>,
+    /// A [goal to meet in the scene](teach/labs.md#experiments) during this step's `run`.
+    pub experiment: Option<Experiment>,
+    /// Two names, to show the run without any actions and this run side by side.
+    pub sides: Option<(String, String)>,
     /// `true` carries out the choices on the latest [board](teach/labs.md#boards).
     #[serde(default)]
     apply_board: bool,
@@ -283,6 +288,7 @@ impl Lab {
         for step in &mut lab.steps {
             step.decode(default.as_ref());
         }
+        lab.expand_experiments()?;
         if let Some(mut sweep) = lab.sweep.take() {
             sweep.prepare(&lab).map_err(|problem| format!("sweep: {problem}"))?;
             lab.sweep = Some(sweep);
@@ -308,9 +314,7 @@ impl Lab {
 
     /// Every intent that the lab's steps, answers and buttons can send.
     pub fn intents(&self) -> impl Iterator<Item = &Intent> {
-        self.steps.iter().flat_map(|step| {
-            step.answers.iter().chain(&step.buttons).flat_map(|button| &button.intents).chain(&step.intents)
-        })
+        self.steps.iter().flat_map(Step::all_intents)
     }
 
     pub fn first_moment(&self) -> Option<SimTime> {
@@ -348,41 +352,6 @@ impl Lab {
         *scenario.jobs_mut() = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
         let bytes = (self.jobs.join("\n") + "\n").into_bytes();
         RunSource::new(scenario, JobSource::File(InputFile::inline(JOBS_FILE, &bytes)))
-    }
-
-    fn check_step(&self, index: usize, step: &Step) -> Result<(), String> {
-        let buttons = || step.answers.iter().chain(&step.buttons);
-        let targets =
-            buttons().filter_map(|button| button.then.as_ref()).chain(&step.then).chain(&step.resume);
-        let mut targets = targets.chain(step.branches.iter().map(|(_, id)| id));
-        if let Some(id) = targets.find(|id| self.index_of(id).is_none()) {
-            return Err(format!("there is no step \"{id}\"; choose one of {}", self.step_ids().join(", ")));
-        }
-        if step.run.as_ref().is_some_and(|run| !(SLOWEST..=FASTEST).contains(&run.speed)) {
-            return Err(format!("\"speed\" must be between {SLOWEST} and {FASTEST}"));
-        }
-        let mut intents = buttons().flat_map(|button| &button.intents).chain(&step.intents);
-        let is_last = index + 1 == self.steps.len();
-        let problem = if self.index_of(&step.id) != Some(index) {
-            "another step has the same id; step ids must be unique"
-        } else if !intents.all(is_allowed) {
-            "\"do\" contains an intent that a lab can't send; see docs/teach/labs.md for the allowed intents"
-        } else if step.answers.iter().any(|answer| answer.reply.is_none() && answer.then.is_none()) {
-            "an answer has no reply; add \"reply\", or use \"then\" to name a step that responds to it"
-        } else if is_last && (step.run.is_some() || buttons().next().is_some()) {
-            "the last step can't have \"run\", answers or buttons; add a closing step after it"
-        } else if step.start_at.is_some() && step.resume.is_some() {
-            "\"start_at\" and \"resume\" can't be used together; remove one"
-        } else if self.sweep.is_none() && step.diagram.as_ref().is_some_and(Diagram::needs_sweep) {
-            "the \"slider\", \"curve\" and \"bars\" diagrams show the lab's \"sweep\"; add one"
-        } else if step.run.as_ref().is_some_and(|run| run.free && !run.pauses.is_empty()) {
-            "\"pauses\" and \"free\" can't be used together; remove one"
-        } else if step.columns.is_some() && step.run.is_some() {
-            "\"columns\" and \"run\" can't be used together; move the comparison to its own step"
-        } else {
-            return step.activities.iter().try_for_each(|activity| activity.check(self, step, is_last));
-        };
-        Err(problem.to_owned())
     }
 }
 
@@ -446,8 +415,7 @@ impl Step {
     /// Checks that the cluster has everything the step points at, shows or selects. Jobs aren't checked,
     /// since they may arrive later.
     pub(super) fn check_things(&self, world: &World) -> Result<(), String> {
-        let intents = self.answers.iter().chain(&self.buttons).flat_map(|button| &button.intents);
-        let shown = intents.chain(&self.intents).filter_map(|intent| match intent {
+        let shown = self.all_intents().filter_map(|intent| match intent {
             Intent::Show(thing) | Intent::Select(Some(thing)) => Some(*thing),
             Intent::OpenNode(node) => node.map(Thing::Node),
             _ => None,

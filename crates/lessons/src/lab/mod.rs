@@ -10,6 +10,7 @@ mod challenge;
 mod diagram;
 mod edition;
 mod exercise;
+mod experiment;
 mod expression;
 mod file;
 mod fragmentation;
@@ -34,6 +35,7 @@ mod tests;
 mod transcript;
 mod tries;
 mod tuning;
+mod validation;
 mod variable;
 mod view;
 
@@ -49,6 +51,7 @@ pub use exercise::{
     Bar, BarKind, ExerciseView, Fact, Goal, Handle, Lane, LastRound, NodeGroup, Picture, RoundView, Score,
     Strip,
 };
+pub use experiment::{ExperimentView, Gauge, Stage};
 pub use expression::{Condition, Text};
 pub use file::{Lab, Measured, ScenePart};
 pub use fragmentation::Fragmentation;

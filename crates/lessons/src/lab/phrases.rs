@@ -40,6 +40,7 @@ phrases! {
     AllLabs: "all_labs", "All labs";
     Exit: "exit", "Exit lab";
     GoalMet: "goal_met", "Goal met.";
+    StartClock: "start_clock", "Start the clock";
     RunIt: "run_it", "Run it";
     NextRound: "next_round", "Next round";
     NewNumbers: "new_numbers", "Practice on new numbers";

@@ -12,6 +12,7 @@ use switchyard_sim::{Command, World};
 use super::Adjustment;
 use super::board::Board;
 use super::exercise::Exercise;
+use super::experiment::{Attempt, TRY_AGAIN};
 use super::file::{Button, Lab, Step};
 use super::lookahead::{Lookahead, run_to};
 use super::retrace::Move;
@@ -57,6 +58,8 @@ pub struct Player {
     pub(super) board: Option<Board>,
     /// The current step's exercise.
     pub(super) exercise: Option<Exercise>,
+    /// The try at the latest experiment.
+    pub(super) attempt: Attempt,
     /// The step index and answer index of the student's last answer.
     pub(super) guess: Option<(usize, usize)>,
     /// The current and initial trials of a tuning exercise.
@@ -104,6 +107,7 @@ impl Player {
             guess: None,
             board: None,
             exercise: None,
+            attempt: Attempt::default(),
             trials: None,
             outbox: Vec::new(),
         };
@@ -170,6 +174,10 @@ impl Player {
         let lab = Arc::clone(&self.lab);
         let step = &lab.steps[self.index];
         match *intent {
+            _ if *intent == TRY_AGAIN && step.stage().is_some() => {
+                self.try_again();
+                Ok(())
+            }
             LabIntent::Answer(number) if number < step.answers.len() => {
                 self.guess = Some((self.index, number));
                 self.press_button(&step.answers[number])
@@ -182,6 +190,7 @@ impl Player {
                     self.slider = lab.sweep.as_ref().map_or(0, |sweep| value.min(sweep.len() - 1));
                     Ok(())
                 }
+                Adjustment::Place(..) if step.stage().is_some() => self.apply(intent).map(drop),
                 Adjustment::Tune(..) => self.apply(intent).map(drop).map_err(|problem| step.error(&problem)),
                 _ => Ok(()),
             },
@@ -231,6 +240,9 @@ impl Player {
     pub(super) fn leave(&mut self, to: Option<&String>) -> Result<(), String> {
         if self.is_last() {
             return Ok(());
+        }
+        if self.awaits_alert() {
+            return self.enter(self.index);
         }
         let step = self.step();
         let branch = step.branches.iter().find(|(condition, _)| condition.holds(self.facts(&self.world)));
@@ -292,7 +304,8 @@ impl Player {
         if !step.answers.is_empty() {
             self.guess = None;
         }
-        self.deadline = step.run.as_ref().map_or(now, |run| now + run.lasts);
+        self.deadline =
+            self.experiment_deadline().unwrap_or(step.run.as_ref().map_or(now, |run| now + run.lasts));
         self.ahead = match &step.run {
             Some(run) if !run.free => Some(Lookahead::new(self.world.clone(), self.deadline)),
             None if step.columns.is_some() => {

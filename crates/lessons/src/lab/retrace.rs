@@ -29,8 +29,12 @@ pub enum Move {
 impl Player {
     /// Applies a move and records it.
     pub(super) fn make(&mut self, next: Move) -> Result<(), String> {
+        let is_experiment = self.step().stage().is_some();
+        if is_experiment && !self.step().is_free() && !matches!(next, Move::Press(_)) {
+            return Err(self.step().error("only its settings can change this run"));
+        }
         match &next {
-            Move::Press(intent @ LabIntent::Set(..)) if self.step().has_board() => {
+            Move::Press(intent @ LabIntent::Set(..)) if self.step().has_board() || is_experiment => {
                 if !self.apply(intent)? {
                     return Ok(());
                 }

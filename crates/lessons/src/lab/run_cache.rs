@@ -33,6 +33,8 @@ struct Start {
     /// Which visit to the step this is. None on the way to the step's `start_at`, which is the same on every visit.
     visit: Option<u64>,
     now: SimTime,
+    /// In an experiment, this depends on the check that the student chose.
+    deadline: Option<SimTime>,
     digest: String,
     actions: Vec<Intervention>,
     scenario: Scenario,
@@ -48,6 +50,7 @@ impl Start {
             step: player.index,
             visit: player.approach.is_none().then(|| player.visits[player.index]),
             now: world.now(),
+            deadline: player.experiment_deadline(),
             digest: world.digest().to_string(),
             actions: world.interventions().to_vec(),
             scenario: player.source.scenario.clone(),

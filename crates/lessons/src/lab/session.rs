@@ -8,14 +8,15 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, World};
 
-use super::Phrase;
 use super::challenge::Task;
+use super::experiment::{Stage, TRY_AGAIN};
 use super::file::{Button, Lab};
 use super::player::Player;
 use super::retrace::Move;
 use super::sweep::SweepRuns;
 use super::variable::begins_with;
 use super::view::{Control, LabView};
+use super::{Adjustment, Phrase};
 
 /// Steps that "Back" remembers.
 const MOST_BACK: usize = 40;
@@ -172,6 +173,12 @@ impl Session {
         if self.player.approach.is_some() {
             return Ok(());
         }
+        // Changing a setting during or after a run starts the next try.
+        if matches!(Adjustment::of(intent), Some(Adjustment::Place(..)))
+            && matches!(self.player.step().stage(), Some(Stage::Run | Stage::Verdict))
+        {
+            self.press(&TRY_AGAIN, page)?;
+        }
         let mut next = self.player.clone();
         let step = self.player.step();
         let button = if let LabIntent::Press(number) = intent { step.buttons.get(*number) } else { None };
@@ -300,7 +307,7 @@ impl Session {
                 0,
                 Control { is_main: true, ..Control::saying(Phrase::Continue, LabIntent::Continue) },
             );
-        } else if is_live && (!playing || self.player.step().is_free()) {
+        } else if is_live && !view.is_hands_on() && (!playing || self.player.step().is_free()) {
             let (phrase, intent) =
                 if playing { (Phrase::Pause, Intent::Pause) } else { (Phrase::Play, Intent::Play) };
             view.buttons.push(Control {
@@ -317,6 +324,10 @@ impl Session {
         let (step, world) = (self.player.step(), &self.player.world);
         if step.ignores_scene() {
             return false;
+        }
+        // The student may rewind a finished experiment to see what happened.
+        if step.stage() == Some(Stage::Verdict) && page.now() < world.now() {
+            return !self.stray.is_empty();
         }
         !self.stray.is_empty()
             || !step.is_free() && !page.interventions().starts_with(world.interventions())

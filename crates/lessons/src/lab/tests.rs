@@ -34,6 +34,7 @@ fn explore(name: &str) -> Vec<LabView> {
         if page.playing.is_none()
             && !["partition", "durable"].contains(&base_name(name))
             && view.step != "stuck"
+            && view.scene.is_none()
         {
             let facts = variable::Facts { world: page.time.world(), visits: 1 };
             let starting = Variable::parse("starting").unwrap().value(facts);
@@ -63,9 +64,9 @@ fn explore(name: &str) -> Vec<LabView> {
         }
         if let Some((speed, until)) = page.playing {
             let secs = until.since(page.time.world().now()).as_secs_f64() / speed;
-            assert!(secs < 15.0, "{name}, {}: {secs} s of watching", view.step);
+            assert!(secs < 15.0 || view.is_hands_on(), "{name}, {}: {secs} s of watching", view.step);
             let mut next = page;
-            next.frame(15.0);
+            next.frame(secs.max(15.0));
             open.push((next, guess));
         }
     }
@@ -77,7 +78,9 @@ fn every_step_is_reached_and_every_answer_gets_its_reply() {
     let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
     for name in editions().iter().filter(|name| *name != "sandbox") {
         let (lab, views) = (lab(name), explore(name));
-        assert_eq!(lab.title, list.find(base_name(name)).unwrap().title);
+        if *name == latest_edition(base_name(name)) {
+            assert_eq!(lab.title, list.find(base_name(name)).unwrap().title);
+        }
         let reached: BTreeSet<_> = views.iter().map(|view| view.step.as_str()).collect();
         assert_eq!(reached, lab.step_ids().into_iter().collect(), "{name}");
         let replies: BTreeSet<_> = views.iter().filter_map(|view| view.reply.clone()).collect();

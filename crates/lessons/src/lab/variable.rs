@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 use serde::Deserialize;
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
+use switchyard_actions::requests::priority_of;
 use switchyard_actions::words::{grouped, minute};
 use switchyard_fabric::Hardware;
 use switchyard_format::{measured, to_the_millisecond};
@@ -59,12 +60,14 @@ enum Argument {
     /// The name of a hardware preset.
     Preset,
     PresetAndJob,
+    /// One of the failures of What really breaks.
+    Failure,
 }
 
 type Read = fn(Facts<'_>, &str) -> Option<u64>;
 
 #[rustfmt::skip]
-static VARIABLES: [(&str, Argument, Unit, Read); 42] = [
+static VARIABLES: [(&str, Argument, Unit, Read); 43] = [
     ("time", Argument::None, Unit::Moment, |f, _| Some(f.world.now().as_micros())),
     ("since_act", Argument::None, Unit::Duration, |f, _| Some(f.world.now().since(f.world.interventions().last()?.at).as_micros())),
     ("visits", Argument::None, Unit::Count, |f, _| Some(f.visits)),
@@ -77,6 +80,7 @@ static VARIABLES: [(&str, Argument, Unit, Read); 42] = [
     ("idle_nodes", Argument::None, Unit::Count, |f, _| count(f.world.agents().iter().filter(|node| node.is_up() && node.running().next().is_none()))),
     ("mean_wait", Argument::Account, Unit::Duration, mean_wait),
     ("mean_wait_secs", Argument::Account, Unit::Count, |f, account| Some(mean_wait(f, account)? / 1_000_000)),
+    ("priority", Argument::Account, Unit::Count, top_priority),
     ("start", Argument::Job, Unit::Moment, |f, job| started(record(f, job)?).map(SimTime::as_micros)),
     ("wait", Argument::Job, Unit::Duration, |f, job| Some(wait(f, record(f, job)?))),
     ("limit", Argument::Job, Unit::Duration, |f, job| Some(record(f, job)?.spec.limit.as_micros())),
@@ -172,6 +176,9 @@ impl Variable {
             Argument::PresetAndJob if Hardware::preset(preset).is_none() || job_id(job.trim()).is_none() => {
                 Err(format!("{name} needs a hardware preset and a job ID, as in \"{name} pcie 3\""))
             }
+            Argument::Failure if control::failure(&argument).is_none() => {
+                Err(format!("{name} needs a failure; choose storage, state_directory, key or metrics"))
+            }
             Argument::Invariant if !argument.is_empty() => match argument.parse::<Invariant>() {
                 Ok(_) => Ok(Variable { unit, name, read, argument }),
                 Err(error) => Err(error.to_string()),
@@ -260,6 +267,15 @@ fn mean_wait(facts: Facts<'_>, account: &str) -> Option<u64> {
     let (sum, jobs) =
         jobs.fold((0u64, 0), |(sum, jobs), job| (sum.saturating_add(wait(facts, job)), jobs + 1));
     sum.checked_div(jobs)
+}
+
+fn top_priority(facts: Facts<'_>, account: &str) -> Option<u64> {
+    let is_wanted = |job: &JobId| {
+        account.is_empty()
+            || facts.world.cluster_state().job(*job).is_some_and(|job| *job.spec.account == *account)
+    };
+    let first = facts.world.pending_queue().iter().find(is_wanted)?;
+    priority_of(facts.world, first)?.try_into().ok()
 }
 
 /// The number of a job's attempts that are really running on nodes, regardless of what the control plane

@@ -3,6 +3,7 @@
 use switchyard_actions::intent::{BoardIntent, Intent, LabIntent};
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::operations::Failure;
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
 use switchyard_sim::World;
@@ -88,6 +89,11 @@ pub struct LabView {
     /// An incident's evidence, which takes most of the page.
     pub investigation: Option<crate::incident::InvestigationView>,
     pub board: Option<super::BoardView>,
+    pub experiment: Option<super::ExperimentView>,
+    /// The scene that describes the lab's run.
+    pub scene: Option<Scene>,
+    /// The names of the run without any actions and of the lab's run, if they are shown side by side.
+    pub sides: Option<(String, String)>,
     /// The buttons of an open board, which replace the playback controls.
     pub tools: Vec<Control>,
     /// The table's column headings, except the first.
@@ -147,7 +153,7 @@ impl LabView {
     /// Replaces the caption and the buttons with a question. Restarting again confirms it.
     pub fn ask_before_restart(&mut self) {
         "Restart from the beginning? You will lose your work so far.".clone_into(&mut self.text);
-        (self.goal_met, self.can_go_back) = (None, false);
+        (self.goal_met, self.experiment, self.can_go_back) = (None, None, false);
         if self.quiz.is_none() {
             self.answers.clear();
         }
@@ -275,6 +281,10 @@ impl Player {
         for activity in &step.activities {
             activity.view(self, world, &mut view);
         }
+        if view.quiz.is_none() && view.board.is_none() && view.diagram.is_none() && view.task.is_none() {
+            view.scene = self.lab.scene.map(Scene::from);
+            view.sides.clone_from(&step.sides);
+        }
         view
     }
 
@@ -290,8 +300,11 @@ impl Player {
     fn step_number(&self) -> (usize, usize) {
         let is_counted = |&index: &usize| {
             let step = &self.lab.steps[index];
-            let leads_back =
-                step.buttons.iter().any(|button| self.target_of(button).is_some_and(|target| target < index));
+            let leads_back = step.stage() == Some(super::Stage::Verdict)
+                || step
+                    .buttons
+                    .iter()
+                    .any(|button| self.target_of(button).is_some_and(|target| target < index));
             index == 0 || step.run.is_none() && !leads_back && self.lab.question_index() != Some(index - 1)
         };
         let counted = || (0..self.lab.steps.len()).filter(is_counted);

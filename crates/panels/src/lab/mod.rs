@@ -4,6 +4,7 @@ mod answers;
 mod board;
 mod diagram;
 
+mod experiment;
 mod steps;
 mod worksheet;
 

@@ -11,6 +11,7 @@ use crate::html::{self, Element, group, text};
 pub(crate) fn has_worksheet(view: &LabView, has_strip: bool) -> bool {
     view.note.is_some()
         || view.reply.is_some() && !(has_strip && view.verdict.is_some())
+        || view.experiment.is_some()
         || view.measured.is_some()
         || !answers_fit_in_bar(view)
         || !(view.hint.is_empty()
@@ -39,7 +40,13 @@ pub(crate) fn worksheet_ui(ui: &Ui, key: Id, view: &LabView, has_strip: bool) {
     }
     if view.quiz.is_none() {
         // The settings are above the reply, so that they don't move when choosing one changes it.
-        parts.extend(view.settings.iter().map(|(label, options)| setting(label, options)));
+        let settings = view.settings.iter().map(|(label, options)| setting(label, options));
+        match &view.experiment {
+            Some(experiment) => {
+                parts.push(super::experiment::panel(view, experiment, group("div.settings", settings)))
+            }
+            None => parts.extend(settings),
+        }
         parts.extend(reply(view).filter(|_| !has_strip || view.verdict.is_none()));
         parts.extend(table(&view.columns, &view.rows));
         parts.extend(view.goals.iter().map(|(words, is_met)| goal(words, *is_met)));

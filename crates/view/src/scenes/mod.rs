@@ -29,6 +29,7 @@ use switchyard_actions::timeline::Timeline;
 use switchyard_actions::twin::Twin;
 use switchyard_drawing::{Canvas, Rect, Swatch};
 use switchyard_engine::run_source::RunSource;
+use switchyard_lessons::lab::LabView;
 use switchyard_model::{NodeId, SimDuration, SimTime};
 use switchyard_scheduler::metrics::Window;
 use switchyard_sim::World;
@@ -84,6 +85,22 @@ pub struct SceneView {
     pub is_precomputed: bool,
     /// The nodes that get a numbered pin in a hall, from 1 on.
     pub numbered_nodes: Vec<NodeId>,
+}
+
+impl SceneView {
+    /// Adds a lab's two sides. In a lab's scene, the prediction and the gold control would give away the answer, so they go.
+    pub fn adapt_to_lab(&mut self, lab: &LabView, run: Run<'_>) {
+        if self.panel.is_some() {
+            return;
+        }
+        if let Some((left, right)) = &lab.sides {
+            self.sides = Some(Arc::new(compare::SidesView::named(run, [left, right])));
+        }
+        if lab.scene.is_some() {
+            self.lead = None;
+            self.controls.iter_mut().for_each(SceneControl::demote);
+        }
+    }
 }
 
 /// What a scene that covers the cluster shows in the rest of the page.

@@ -219,7 +219,13 @@ impl Player {
                 ..Control::saying(Phrase::CheckAnswer, sheet.check())
             });
         }
-        if matches!(&board.kind, Kind::Packing(packing) if packing.view(&board.choices).is_stuck) {
+        let miss = if let Kind::Raft(raft) = &board.kind { raft.miss() } else { None };
+        if let Some(reason) = miss {
+            (view.text, view.goal_met) = (reason.clone(), Some(false));
+        }
+        if miss.is_some()
+            || matches!(&board.kind, Kind::Packing(packing) if packing.view(&board.choices).is_stuck)
+        {
             for button in &mut view.buttons {
                 button.is_main = false;
             }

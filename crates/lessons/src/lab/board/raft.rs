@@ -27,6 +27,9 @@ pub(in crate::lab) struct RaftSpec {
     moves: Vec<String>,
     #[cfg_attr(feature = "schemars", schemars(extend("examples" = ["leader C", "commit 3", "overwrite B", "two_leaders", "violation"])))]
     goal: String,
+    /// Pairs of another goal and a caption. Reaching one of these first ends the try, and its caption says why.
+    #[serde(default)]
+    missed: Vec<(String, String)>,
     /// How many moves the student may make.
     #[cfg_attr(feature = "schemars", schemars(range(min = 1)))]
     most: Option<usize>,
@@ -104,6 +107,7 @@ pub struct RaftBoard {
     pub most_moves: Option<usize>,
     start: Arc<Session>,
     goal: Goal,
+    dead_ends: Vec<(Goal, String)>,
 }
 
 /// The session is copied on write, so a view that still shares it is up to date.
@@ -129,7 +133,14 @@ impl RaftBoard {
         if spec.most == Some(0) {
             return Err("\"most\" must allow at least one move".to_owned());
         }
-        Ok(RaftBoard { session: Arc::clone(&start), most_moves: spec.most, start, goal })
+        let mut dead_ends = Vec::new();
+        for (text, reason) in &spec.missed {
+            let end =
+                Goal::read(text, start.group()).ok_or("each entry of \"missed\" must start with a goal")?;
+            end.check(start.group())?;
+            dead_ends.push((end, reason.clone()));
+        }
+        Ok(RaftBoard { session: Arc::clone(&start), most_moves: spec.most, start, goal, dead_ends })
     }
 
     /// What each of the student's moves did.
@@ -150,7 +161,17 @@ impl RaftBoard {
         self.goal.is_met(self.start.group(), self.session.group())
     }
 
+    /// Why the goal is out of reach, if the student has run into one of the board's dead ends.
+    pub(super) fn miss(&self) -> Option<&String> {
+        let reached =
+            self.dead_ends.iter().find(|(end, _)| end.is_met(self.start.group(), self.session.group()));
+        reached.filter(|_| !self.is_met()).map(|(_, reason)| reason)
+    }
+
     pub(super) fn make(&mut self, choice: Choice) -> Result<(), String> {
+        if let Some(reason) = self.miss() {
+            return Err(reason.clone());
+        }
         let step = decode(choice).and_then(|step| self.read(&step.to_string())).ok_or(NO_SUCH_MOVE)?;
         let is_free = self.made().last().is_some_and(|last| is_same_move(last, &step));
         if let Some(most) = self.most_moves.filter(|most| self.moves_used() >= *most && !is_free) {

@@ -27,7 +27,7 @@ const LIMITS: LabLink =
 const WEIGHTS: LabLink =
     LabLink { name: "fair-share", title: "Fair share", question: "Whose job goes first?" };
 const GANGS: LabLink =
-    LabLink { name: "gangs", title: "Gang scheduling", question: "Why start all pods at once?" };
+    LabLink { name: "gangs", title: "Gangs and fragmentation", question: "Why start all pods at once?" };
 const ON_KTH: &str = "It depends on the jobs. On a real trace (KTH), exact limits make waits shorter.";
 
 pub(super) fn add_to(view: &mut SceneView, run: Run<'_>, pair: &Pair) {

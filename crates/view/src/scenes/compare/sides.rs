@@ -1,6 +1,6 @@
 //! The two clusters at one instant: their names and their counts.
 
-use switchyard_actions::scenes::compare::{LEFT, Pair, SideName};
+use switchyard_actions::scenes::compare::{LEFT, Pair, RIGHT, SideName};
 use switchyard_model::Job;
 use switchyard_sim::World;
 
@@ -34,12 +34,24 @@ pub struct Counts {
 
 impl SidesView {
     pub(super) fn of(run: Run<'_>, pair: &Pair) -> SidesView {
-        let counts_gpus = mostly_use_gpus(run.world().jobs());
         let mut modifiers = pair.sides[pair.main_side].policy.modifiers.iter();
+        let limits = modifiers.find(|(key, _)| key == "limits").map(|(_, model)| model.clone());
+        SidesView { limits, ..Self::new(run, pair.names(run.source), pair.main_side) }
+    }
+
+    /// The sides of a lab, whose own run is on the right.
+    pub(in crate::scenes) fn named(run: Run<'_>, names: [&String; 2]) -> SidesView {
+        let name =
+            |name: &String| SideName { full: name.clone(), short: name.clone(), phrase: format!("({name})") };
+        Self::new(run, names.map(name), RIGHT)
+    }
+
+    fn new(run: Run<'_>, names: [SideName; 2], main: usize) -> SidesView {
+        let counts_gpus = mostly_use_gpus(run.world().jobs());
         let mut view = SidesView {
-            limits: modifiers.find(|(key, _)| key == "limits").map(|(_, model)| model.clone()),
-            sides: pair.names(run.source).map(|name| SideView { name, counts: None }),
-            main: pair.main_side,
+            limits: None,
+            sides: names.map(|name| SideView { name, counts: None }),
+            main,
             unit: if counts_gpus { "GPU" } else { "CPU" },
         };
         for (world, side) in view.worlds(run).into_iter().zip(&mut view.sides) {

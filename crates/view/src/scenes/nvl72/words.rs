@@ -18,11 +18,8 @@ use crate::cost::Cost;
 use crate::scenes::own_caption::ending;
 use crate::scenes::{Lead, Prediction};
 
-const LAB: LabLink = LabLink {
-    name: "start-now-or-run-fast",
-    title: "Start now or run fast",
-    question: "When does waiting pay off?",
-};
+const LAB: LabLink =
+    LabLink { name: "placement", title: "Placement", question: "When does waiting pay off?" };
 
 pub(super) fn caption(world: &World, job: RackJob, racks: &[RackUse]) -> Caption {
     let Some(record) = world.cluster_state().job(RackJob::ID) else {
