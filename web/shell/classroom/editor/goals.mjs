@@ -34,7 +34,7 @@ export async function goalForm(step, boards = [step.board ?? {}], roundedTo = 0)
   const forms = await Promise.all(boards.map((board) => formOf(board, roundedTo)));
   if (!forms[0]) return undefined;
   const task = make('select', { ariaLabel: 'Task' }, ...forms.map((form) => new Option(form?.task)));
-  const own = make('div');
+  const own = make('div', {});
   const chosen = () => forms[task.selectedIndex];
   function choose() {
     step.board = boards[task.selectedIndex];
