@@ -23,9 +23,17 @@ export function watchBoard() {
   board.addEventListener('click', onClick);
   board.addEventListener('input', reportAnswer);
   board.addEventListener('keydown', leaveAnswer);
-  board.addEventListener('input', ({ target }) => {
-    if (target instanceof HTMLInputElement && target.dataset.handle) send({ drag: [Number(target.dataset.handle), [target.valueAsNumber, 0]] });
-  });
+  board.addEventListener('input', moveHandle);
+  board.addEventListener('change', moveHandle);
+}
+
+/** A slider moves its handle at once, and a typed number once it is complete. @param {Event} event */
+function moveHandle({ target, type }) {
+  if (!(target instanceof HTMLInputElement) || !target.dataset.handle || !target.value) return;
+  if (type !== (target.type === 'range' ? 'input' : 'change')) return;
+  const [min, max, step] = [target.min, target.max, target.step].map(Number);
+  target.valueAsNumber = Math.min(max, Math.max(min, Math.round(target.valueAsNumber / step) * step));
+  send({ drag: [Number(target.dataset.handle), [target.valueAsNumber, 0]] });
 }
 
 /** @param {unknown} intent */

@@ -8,15 +8,15 @@ use super::{Control, LabView};
 /// `edition` keys of that list.
 const REVISED: [(&str, u8); 20] = [
     ("backfill", 2),
-    ("time-limits", 3),
-    ("fair-share", 3),
+    ("time-limits", 4),
+    ("fair-share", 4),
     ("own-scheduler", 2),
-    ("checkpoints", 3),
+    ("checkpoints", 4),
     ("leader-lost", 2),
     ("minority", 2),
-    ("partition", 3),
+    ("partition", 4),
     ("packing", 2),
-    ("inference", 3),
+    ("inference", 4),
     // The electives.
     ("priorities", 2),
     ("placement", 2),

@@ -2,7 +2,7 @@
 //!
 //! Submissions are scored by these rules, so a change to the points of any released lab needs a new submission version.
 
-use super::exercise::{ExerciseSpec, ROUNDS, WINS_TO_PASS};
+use super::exercise::{ExerciseSpec, ROUNDS, STREAK, WINS_TO_PASS};
 use super::file::Step;
 use super::{Lab, LabView, Move, Player, Transcript};
 
@@ -18,8 +18,30 @@ pub(super) struct Try {
 pub(super) enum TryKind {
     /// The student's choices, in words.
     Board(String),
-    /// The round's index within its set.
-    Round(usize),
+    Round(Round),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Round {
+    pub seed: u32,
+    /// Its index among the rounds of that seed.
+    pub index: usize,
+    /// Whether it belongs to a set of three.
+    pub is_in_set: bool,
+    /// How many wins in a row end with it.
+    pub streak: usize,
+    /// The student's answer and the rule's.
+    pub answers: [String; 2],
+    pub mistake: Option<&'static str>,
+}
+
+/// What it takes to pass rounds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RoundRule {
+    /// In a set of three, two wins on the first try.
+    FirstTries,
+    /// A streak in any attempt, so that erasing the other attempts gains nothing.
+    Streak,
 }
 
 /// How a student did on one goal, over all attempts.
@@ -34,11 +56,25 @@ pub struct GoalResult<'a> {
     rounds: [Option<(usize, bool)>; ROUNDS],
     /// The index of the first attempt that met it.
     pub met_in: Option<usize>,
-    /// The first board that missed it before then.
-    pub mistake: Option<&'a str>,
+    /// Until then: the first board that missed it, or each kind of mistake in its rounds.
+    pub mistakes: Vec<&'a str>,
+    /// Each different try until then.
+    tries: Vec<&'a Try>,
 }
 
 impl GoalResult<'_> {
+    /// Each try in words, with whether it won.
+    pub fn tries(&self) -> Vec<(String, bool)> {
+        let words = |one: &Try| match &one.kind {
+            TryKind::Board(choices) => choices.clone(),
+            TryKind::Round(Round { answers: [own, _], mistake: None, .. }) => own.clone(),
+            TryKind::Round(Round { answers: [own, rule], mistake: Some(kind), .. }) => {
+                format!("{own} instead of {rule}: {kind}")
+            }
+        };
+        self.tries.iter().map(|one| (words(one), one.is_won)).collect()
+    }
+
     /// How many of the graded rounds the student has won, and how many they have missed.
     pub fn tally(&self) -> [usize; 2] {
         [true, false]
@@ -58,14 +94,14 @@ impl GoalResult<'_> {
 
 impl Lab {
     /// The result of each step that has a scored activity.
-    pub fn goal_results<'a>(&'a self, attempts: &'a [Transcript]) -> Vec<GoalResult<'a>> {
+    pub fn goal_results<'a>(&'a self, attempts: &'a [Transcript], rule: RoundRule) -> Vec<GoalResult<'a>> {
         let goals = self.steps.iter().enumerate().filter_map(|(index, step)| {
             let is_goal = step.activities.iter().any(|one| one.is_scored(&self.steps[index + 1..]));
             is_goal.then(|| GoalResult {
                 step: &step.id,
                 name: name_of(step),
                 has_rounds: step.exercise().is_some_and(ExerciseSpec::has_rounds),
-                ..result_of(index, attempts)
+                ..result_of(index, attempts, rule)
             })
         });
         goals.collect()
@@ -77,21 +113,33 @@ fn name_of(step: &Step) -> String {
     view.caption().0.trim_end_matches(['.', '?', '!', '。']).to_owned()
 }
 
-fn result_of(step: usize, attempts: &[Transcript]) -> GoalResult<'_> {
+fn result_of(step: usize, attempts: &[Transcript], rule: RoundRule) -> GoalResult<'_> {
     let mut result = GoalResult::default();
     for (index, attempt) in attempts.iter().enumerate() {
         for one in attempt.tries.iter().filter(|one| one.step == step) {
             result.is_tried = true;
+            // Attempts that branch off from each other share their first tries.
+            if !result.tries.contains(&one) {
+                result.tries.push(one);
+            }
             let is_met = match &one.kind {
                 TryKind::Board(_) if one.is_won => true,
                 TryKind::Board(choices) => {
-                    result.mistake.get_or_insert(choices);
+                    if result.mistakes.is_empty() {
+                        result.mistakes.push(choices);
+                    }
                     false
                 }
-                &TryKind::Round(round) => {
-                    // Only the first try at each round counts, because guessing would pass sooner or later.
-                    result.rounds[round].get_or_insert((index, one.is_won));
-                    result.tally()[0] >= WINS_TO_PASS
+                TryKind::Round(round) => {
+                    if let Some(kind) = round.mistake.filter(|kind| !result.mistakes.contains(kind)) {
+                        result.mistakes.push(kind);
+                    }
+                    if round.is_in_set && rule == RoundRule::FirstTries {
+                        result.rounds[round.index].get_or_insert((index, one.is_won));
+                        result.tally()[0] >= WINS_TO_PASS
+                    } else {
+                        round.streak >= STREAK
+                    }
                 }
             };
             if is_met {

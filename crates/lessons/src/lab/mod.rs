@@ -48,14 +48,14 @@ pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig, Period};
 pub use edition::{base_name, latest_edition};
 pub use exercise::{
-    Bar, BarKind, ExerciseView, Fact, Goal, Handle, Lane, LastRound, NodeGroup, Picture, RoundView, Score,
-    Strip,
+    Bar, BarKind, ExerciseView, Fact, Goal, Handle, Lane, LastRound, NodeGroup, Picture, Plot, RoundView,
+    Score, Strip,
 };
 pub use experiment::{ExperimentView, Gauge, Stage};
 pub use expression::{Condition, Text};
 pub use file::{Lab, Measured, ScenePart};
 pub use fragmentation::Fragmentation;
-pub use goals::GoalResult;
+pub use goals::{GoalResult, RoundRule};
 pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
 pub use phrases::{PHRASES, Phrase, Phrases};
 pub use player::{Player, StepError};

@@ -44,6 +44,8 @@ phrases! {
     RunIt: "run_it", "Run it";
     NextRound: "next_round", "Next round";
     NewNumbers: "new_numbers", "Practice on new numbers";
+    NextProblem: "next_problem", "Next problem";
+    StartRounds: "start_rounds", "Start the rounds";
     SkipPractice: "skip_practice", "Skip the practice";
 
     // The rest are for an assignment's bar and dialogs. `web/shell/classroom/` looks them up by key.
@@ -52,6 +54,8 @@ phrases! {
     GradedGoal: "graded_goal", "Graded: best try counts.";
     GradedRounds: "graded_rounds", "Graded: first try at each round ({won} won, {missed} missed).";
     RoundsOver: "rounds_over", "Your graded rounds are over. You can keep practicing.";
+    GradedStreak: "graded_streak", "Graded: 4 wins in a row, at any time.";
+    BestTryRules: "best_try_rules", "Each goal is worth a point, and you can try as often as you like. A lab without goals earns a point when you finish it. Answer the questions too: a wrong answer costs nothing.";
     PointEarned: "point_earned", "You earned this point.";
     QuestionRules: "question_rules", "Predictions aren’t graded. Your first answer to each closing question counts.";
     GoalRules: "goal_rules", "Each goal is also worth a point. Your best try counts, except that each round is graded on your first try.";

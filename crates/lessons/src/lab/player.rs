@@ -253,8 +253,11 @@ impl Player {
     fn enter(&mut self, index: usize) -> Result<(), String> {
         self.index = index;
         self.pauses.clear();
-        self.exercise =
-            self.step().exercise().map(|spec| Exercise::new(spec, self.source.scenario.seed as u32));
+        let previous = self.exercise.take();
+        self.exercise = self
+            .step()
+            .exercise()
+            .map(|spec| Exercise::new(spec, self.source.scenario.seed as u32).after(previous));
         self.visits[index] += 1;
         let Some(at) = self.step().start_at else { return self.arrive() };
         self.approach = Some(Lookahead::new(World::clone(&self.beginning), at));

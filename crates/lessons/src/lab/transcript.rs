@@ -207,6 +207,25 @@ impl Transcript {
 }
 
 impl Lab {
+    /// The closing question as it is before anyone has reached it.
+    pub fn closing_question(&self) -> Option<Question> {
+        let step = &self.steps[self.question_index()?];
+        let answers = step.answers.iter().map(|answer| Answer {
+            text: answer.text.without_values(),
+            reply: String::new(),
+            is_correct: answer.is_correct(),
+            is_passive: true,
+        });
+        Some(Question {
+            step: step.id.clone(),
+            text: step.text.without_values(),
+            answers: answers.collect(),
+            is_closing: true,
+            chosen: None,
+            position: 0,
+        })
+    }
+
     pub const fn has_closing_question(&self) -> bool {
         self.question_index().is_some()
     }

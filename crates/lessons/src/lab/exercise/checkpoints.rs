@@ -3,12 +3,14 @@
 use switchyard_model::{JobId, Reliability, SimTime, stream};
 use switchyard_sim::{ProgressStrip, StretchKind};
 
-use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip, in_minutes, minutes};
+use super::picture::{BarKind, Lane, NodeGroup, Picture, Plot, Strip, in_minutes, minutes};
 use super::problem::{Dice, Handle, Positions, Problem};
 use crate::lab::lookahead::run_to;
 use crate::lab::small_runs::{duration, world};
 
 const INTERVAL: Handle = Handle { name: "Save every", unit: "min", min: 2, max: 150, step: 1, start: 120 };
+/// The varied situations reach longer intervals, where the usual start would win.
+const WIDE_INTERVAL: Handle = Handle { max: 160, start: 160, ..INTERVAL };
 const RESTART: u32 = 10;
 /// Far shorter than on real hardware, so that the nodes fit in the picture.
 const NODE_BETWEEN_FAILURES: u32 = 1_440;
@@ -22,6 +24,17 @@ pub(super) struct Checkpoints {
     between_failures: u32,
     write: u32,
     best: u32,
+    situation: Option<Situation>,
+}
+
+/// Which numbers the student is given.
+#[derive(Clone, Copy, Debug)]
+enum Situation {
+    Direct,
+    /// The MTBF of one node, instead of the job's.
+    NodeFailures,
+    /// The checkpoint's size and this write speed in GB per minute, instead of the write time.
+    WriteSpeed(u32),
 }
 
 pub(super) fn practice() -> Checkpoints {
@@ -30,6 +43,23 @@ pub(super) fn practice() -> Checkpoints {
 
 pub(super) fn draw(dice: &mut Dice) -> Checkpoints {
     Checkpoints::new(dice.pick(&[45, 60, 90, 120, 180, 240, 300]), dice.pick(&[1, 2, 3, 4, 6, 8, 10]))
+}
+
+pub(super) fn vary(situation: usize, dice: &mut Dice) -> Checkpoints {
+    let situation = Some(match situation {
+        0 => Situation::Direct,
+        1 => Situation::NodeFailures,
+        _ => Situation::WriteSpeed(dice.pick(&[20, 50, 200])),
+    });
+    // The curve's top is flat, so the answers are spread evenly on a log scale to keep one guess from winning often.
+    let target = dice.pick(&[10, 14, 20, 28, 40, 56, 80, 112]);
+    loop {
+        let between_failures = dice.pick(&[45, 60, 90, 120, 180, 240, 360, 480]);
+        let write = dice.pick(&[1, 2, 3, 4, 6, 8, 10, 12, 15]);
+        if 6 * (2 * write * between_failures).isqrt().abs_diff(target) <= target {
+            return Checkpoints { situation, ..Checkpoints::new(between_failures, write) };
+        }
+    }
 }
 
 /// Answers are judged at the precision that the student sees.
@@ -43,7 +73,7 @@ fn percent(share: f64) -> String {
 
 impl Checkpoints {
     fn new(between_failures: u32, write: u32) -> Self {
-        let mut problem = Checkpoints { between_failures, write, best: INTERVAL.min };
+        let mut problem = Checkpoints { between_failures, write, best: INTERVAL.min, situation: None };
         while problem.useful(problem.best + 1) > problem.useful(problem.best) {
             problem.best += 1;
         }
@@ -83,6 +113,8 @@ impl Checkpoints {
         for index in 1..times.len() {
             times[index] += times[index - 1];
         }
+        // A failure at the very end would lose work without a mark to explain it.
+        times.retain(|at| *at < SAMPLE_SPAN);
         times
     }
 
@@ -115,19 +147,58 @@ impl Checkpoints {
 
 impl Problem for Checkpoints {
     fn handles(&self) -> &'static [Handle] {
-        &[INTERVAL]
+        if self.situation.is_some() { &[WIDE_INTERVAL] } else { &[INTERVAL] }
     }
 
     fn facts(&self) -> Vec<(&'static str, String)> {
-        vec![
-            ("Mean time between failures", in_minutes(self.between_failures)),
-            ("Writing a checkpoint", in_minutes(self.write)),
-            ("Restarting", in_minutes(RESTART)),
-        ]
+        let failures = ("Mean time between failures", in_minutes(self.between_failures));
+        let write = ("Writing a checkpoint", in_minutes(self.write));
+        match self.situation {
+            None | Some(Situation::Direct) => vec![failures, write, ("Restarting", in_minutes(RESTART))],
+            Some(Situation::NodeFailures) => vec![
+                ("MTBF of one node", in_minutes(NODE_BETWEEN_FAILURES)),
+                ("Your job's nodes", (NODE_BETWEEN_FAILURES / self.between_failures).to_string()),
+                write,
+            ],
+            Some(Situation::WriteSpeed(speed)) => vec![
+                failures,
+                ("Checkpoint size", format!("{} GB", speed * self.write)),
+                ("Write speed", format!("{speed} GB/min")),
+            ],
+        }
     }
 
-    fn wins(&self, [interval, _]: Positions) -> bool {
-        per_mille(self.useful(interval)) + TOLERANCE >= per_mille(self.useful(self.best))
+    fn task(&self) -> String {
+        match self.situation {
+            None | Some(Situation::Direct) => "Get the most useful work out of this job.",
+            Some(Situation::NodeFailures) => "This job fails whenever any one of its nodes does.",
+            Some(Situation::WriteSpeed(_)) => "This job pauses until its whole checkpoint has been written.",
+        }
+        .to_owned()
+    }
+
+    fn formula(&self) -> Option<&'static str> {
+        Some("Interval ≈ √(2 × write time × MTBF)")
+    }
+
+    fn plot(&self, tries: &[Positions], shows_curve: bool) -> Option<Lane> {
+        let Handle { min, max, .. } = self.handles()[0];
+        let (top, bottom) = (self.useful(self.best), self.useful(min).min(self.useful(max)));
+        let point = |interval| [interval, per_mille((self.useful(interval) - bottom) / (top - bottom))];
+        let plot = Plot {
+            tries: tries
+                .iter()
+                .map(|one| (point(one[0]), self.wins(*one), percent(self.useful(one[0]))))
+                .collect(),
+            curve: (min..=max).filter(|_| shows_curve).map(point).collect(),
+        };
+        let lane = if tries.is_empty() { Lane::hidden } else { Lane::new };
+        Some(Lane { plot: Some(plot), ..lane("Useful work", 7) })
+    }
+
+    fn mistake(&self, [interval, _]: Positions) -> Option<&'static str> {
+        let is_close = per_mille(self.useful(interval)) + TOLERANCE >= per_mille(self.useful(self.best));
+        (!is_close).then_some(if interval < self.best { "saved too often" } else { "saved too rarely" })
     }
 
     fn solution(&self) -> Positions {
@@ -135,8 +206,18 @@ impl Problem for Checkpoints {
     }
 
     fn explanation(&self) -> String {
+        let derived = match self.situation {
+            None | Some(Situation::Direct) => String::new(),
+            Some(Situation::NodeFailures) => format!(
+                "The job's MTBF is {NODE_BETWEEN_FAILURES} ÷ {} nodes. ",
+                NODE_BETWEEN_FAILURES / self.between_failures
+            ),
+            Some(Situation::WriteSpeed(speed)) => {
+                format!("The write time is {} ÷ {speed}. ", speed * self.write)
+            }
+        };
         format!(
-            "Young's estimate is the square root of 2 × {} × {}, or about {} minutes.",
+            "{derived}Young's estimate is √(2 × {} × {}), or about {} minutes.",
             self.write,
             self.between_failures,
             self.solution()[0]
@@ -166,8 +247,8 @@ impl Problem for Checkpoints {
         )
     }
 
-    fn key_lane(&self) -> (usize, usize) {
-        (1, 0)
+    fn key_lane(&self) -> Option<(usize, usize)> {
+        Some((1, 0))
     }
 
     fn run(&self, answer @ [interval, _]: Positions) -> Result<Picture, String> {

@@ -8,19 +8,31 @@ const NODES: u32 = 12;
 /// Both teams then submit a job that needs every node.
 const MORNING: u32 = 540;
 const NEXT_JOB_RUNS: u32 = 90;
+const EXTRA_NODES: u32 = 2;
 const LENGTH: Handle = Handle { name: "Run for", unit: "min", min: 10, max: 530, step: 10, start: 530 };
 
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(super) struct FairShare {
     shares: u32,
     nodes: u32,
     their_shares: u32,
     their_nodes: u32,
     their_length: u32,
+    /// The length of a second job of the other team, or 0.
+    their_extra: u32,
+    /// The length of a teammate's job, or 0.
+    extra: u32,
 }
 
-pub(super) const PRACTICE: FairShare =
-    FairShare { shares: 2, nodes: 3, their_shares: 1, their_nodes: 4, their_length: 120 };
+pub(super) const PRACTICE: FairShare = FairShare {
+    shares: 2,
+    nodes: 3,
+    their_shares: 1,
+    their_nodes: 4,
+    their_length: 120,
+    their_extra: 0,
+    extra: 0,
+};
 
 pub(super) fn draw(dice: &mut Dice) -> FairShare {
     loop {
@@ -30,6 +42,7 @@ pub(super) fn draw(dice: &mut Dice) -> FairShare {
             their_shares: dice.between(1, 3),
             their_nodes: dice.pick(&[2, 3, 4, 6]),
             their_length: 60 * dice.between(2, 8),
+            ..PRACTICE
         };
         // The arithmetic comes out even, and copying the other team's job doesn't win.
         let tie = problem.tie();
@@ -41,19 +54,42 @@ pub(super) fn draw(dice: &mut Dice) -> FairShare {
     }
 }
 
+pub(super) fn vary(situation: usize, dice: &mut Dice) -> FairShare {
+    loop {
+        let (plain, length) = (draw(dice), 60 * dice.between(2, 6));
+        let problem = match situation {
+            0 => plain,
+            1 => FairShare { extra: length, ..plain },
+            _ => FairShare { their_extra: length, ..plain },
+        };
+        let (tie, FairShare { nodes, their_nodes, shares, their_shares, .. }) = (problem.tie(), &problem);
+        // Overlooking the shares, the nodes or the extra job must lose.
+        let needs_every_number = shares != their_shares
+            && nodes != their_nodes
+            && (situation == 0 || 5 * tie.abs_diff(plain.tie()) > tie);
+        if needs_every_number
+            && tie >= 60
+            && tie.is_multiple_of(LENGTH.step)
+            && problem.usage(tie) == problem.their_usage()
+        {
+            return problem;
+        }
+    }
+}
+
 impl FairShare {
     /// In node-minutes per share.
     const fn usage(&self, length: u32) -> u32 {
-        self.nodes * length / self.shares
+        (self.nodes * length + EXTRA_NODES * self.extra) / self.shares
     }
 
     const fn their_usage(&self) -> u32 {
-        self.their_nodes * self.their_length / self.their_shares
+        (self.their_nodes * self.their_length + EXTRA_NODES * self.their_extra) / self.their_shares
     }
 
     /// The length at which both teams have the same priority. The other team then goes first, because it submits first.
     const fn tie(&self) -> u32 {
-        self.their_usage() * self.shares / self.nodes
+        (self.their_usage() * self.shares).saturating_sub(EXTRA_NODES * self.extra) / self.nodes
     }
 
     fn percent_of_most(&self, length: u32) -> u32 {
@@ -75,8 +111,24 @@ impl Problem for FairShare {
         ]
     }
 
-    fn wins(&self, [length, _]: Positions) -> bool {
-        length < self.tie() && self.percent_of_most(length) >= 90
+    fn task(&self) -> String {
+        let rival = format!("Climate's job has {} nodes, and Climate wins a tie.", self.their_nodes);
+        match (self.extra, self.their_extra) {
+            (0, 0) => rival,
+            (0, length) => {
+                format!("{rival} It also runs a second job, on {EXTRA_NODES} nodes for {length} minutes.")
+            }
+            (length, _) => {
+                format!("{rival} Your teammate also runs a job, on {EXTRA_NODES} nodes for {length} minutes.")
+            }
+        }
+    }
+
+    fn mistake(&self, [length, _]: Positions) -> Option<&'static str> {
+        if length >= self.tie() {
+            return Some("used too much to go first");
+        }
+        (self.percent_of_most(length) < 90).then_some("used less than the shares allow")
     }
 
     fn solution(&self) -> Positions {
@@ -85,8 +137,12 @@ impl Problem for FairShare {
 
     fn explanation(&self) -> String {
         let (usage, FairShare { shares, nodes, .. }) = (self.their_usage(), self);
+        let allowance = match EXTRA_NODES * self.extra {
+            0 => format!("{usage} × {shares}"),
+            used => format!("({usage} × {shares} − your teammate's {used})"),
+        };
         format!(
-            "Climate used {usage} node-minutes per share, so you had to stay just under {usage} × {shares} ÷ {nodes} nodes = {} minutes.",
+            "Climate used {usage} node-minutes per share, so you had to stay just under {allowance} ÷ {nodes} nodes = {} minutes.",
             self.tie()
         )
     }
@@ -98,10 +154,21 @@ impl Problem for FairShare {
                 .with(kind, 0..length, &format!("{nodes} nodes × {length} min"))
                 .with(BarKind::Hidden, MORNING..u32::MAX, "Next job")
         };
-        let lanes = vec![
+        let mut lanes = vec![
             lane("Climate", self.their_nodes, BarKind::Other, self.their_length),
             lane("You", self.nodes, BarKind::Planned, length).with_handle(0, 0),
         ];
+        for (name, kind, length) in
+            [("Climate again", BarKind::Other, self.their_extra), ("Your team", BarKind::Yours, self.extra)]
+        {
+            if length > 0 {
+                lanes.push(Lane::new(name, EXTRA_NODES).with(
+                    kind,
+                    0..length,
+                    &format!("{EXTRA_NODES} nodes × {length} min"),
+                ));
+            }
+        }
         let night = Strip {
             guides: vec![MORNING],
             ..Strip::new("Time", MORNING + 2 * NEXT_JOB_RUNS, 180, clock, lanes)
@@ -127,8 +194,8 @@ impl Problem for FairShare {
         )
     }
 
-    fn key_lane(&self) -> (usize, usize) {
-        (0, 1)
+    fn key_lane(&self) -> Option<(usize, usize)> {
+        Some((0, 1))
     }
 
     fn run(&self, answer @ [length, _]: Positions) -> Result<Picture, String> {
@@ -139,30 +206,36 @@ impl Problem for FairShare {
             self.shares, self.their_shares
         );
         let next = SmallJob::new(MORNING, NODES, NEXT_JOB_RUNS);
-        let jobs = [
+        let mut jobs = vec![
             SmallJob::new(0, self.their_nodes, self.their_length),
             SmallJob { account: "yours", ..SmallJob::new(0, self.nodes, length) },
             next,
             SmallJob { account: "yours", ..next },
         ];
+        for (account, length) in [("other", self.their_extra), ("yours", self.extra)] {
+            if length > 0 {
+                jobs.insert(0, SmallJob { account, ..SmallJob::new(0, EXTRA_NODES, length) });
+            }
+        }
         let spans = schedule(NODES, &scenario(NODES, &keys)?.policies[0], &jobs)?;
+        let next_jobs = &spans[spans.len() - 2..];
         let mut picture = self.plan(answer);
         for (team, kind, usage) in
             [(0, BarKind::Other, self.their_usage()), (1, BarKind::Yours, self.usage(length))]
         {
-            let (lane, start) = (&mut picture.strips[0].lanes[team], minutes(spans[2 + team].start));
+            let (lane, start) = (&mut picture.strips[0].lanes[team], minutes(next_jobs[team].start));
             lane.bars.truncate(1);
             lane.bars[0].kind = kind;
             lane.add(BarKind::Waiting, MORNING..start, "Pending");
-            lane.add(kind, start..minutes(spans[2 + team].end), "Next job");
+            lane.add(kind, start..minutes(next_jobs[team].end), "Next job");
             let lane = picture.redraw(1, team);
             lane.add(kind, 0..usage, &format!("{usage} node-minutes per share"));
         }
         picture.strips[1].span = self.usage(length).max(self.their_usage());
-        let (is_first, percent) = (spans[3].start < spans[2].start, self.percent_of_most(length));
-        picture.judge(0, is_first, &format!("Started at {}", clock(minutes(spans[3].start))));
+        let (is_first, percent) = (next_jobs[1].start < next_jobs[0].start, self.percent_of_most(length));
+        picture.judge(0, is_first, &format!("Started at {}", clock(minutes(next_jobs[1].start))));
         picture.judge(1, percent >= 90, &format!("You used {percent}%"));
-        picture.measure(is_first, &(minutes(spans[3].start) - MORNING));
+        picture.measure(is_first, &(minutes(next_jobs[1].start) - MORNING));
         let (headline, hint) = match (is_first, percent >= 90) {
             (false, _) if length == self.tie() => {
                 ("It was a tie, and Climate submitted first.", "Use a little less.")

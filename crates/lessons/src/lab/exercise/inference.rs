@@ -3,13 +3,15 @@
 use switchyard_model::{JobId, SimTime};
 
 use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip, clock, in_minutes, minutes};
-use super::problem::{Dice, Handle, Positions, Problem};
+use super::problem::{Dice, Handle, Positions, Problem, first_mistake};
 use crate::lab::lookahead::run_to;
 use crate::lab::small_runs::{duration, world};
 
 const EARLY: Handle = Handle { name: "Ask early by", unit: "min", min: 0, max: 90, step: 5, start: 0 };
 const MAX_IDLE: u32 = 5;
-const SPAN: u32 = 220;
+pub(super) const TOO_LATE: &str = "asked too late";
+pub(super) const TOO_EARLY: &str = "asked too early";
+pub(super) const SPAN: u32 = 220;
 
 #[derive(Debug)]
 pub(super) struct Inference {
@@ -32,6 +34,33 @@ fn time_of_day(minutes: u32) -> String {
     clock(360 + minutes)
 }
 
+/// Simulates a service that asks for its nodes `early`. Returns when training had left, and when the model was ready.
+pub(super) fn scale_up(eviction: u32, load: u32, rises: u32, early: u32) -> Result<[u32; 2], String> {
+    let grace = 60 * eviction;
+    let keys = format!(
+        r#""timing": {{"tick_micros": 10000000, "report_micros": 60000000, "suspect_micros": 130000000, "lease_micros": 300000000}},
+            "policy": "kai", "queues": {{"grace_secs": {grace}}}, "interventions": [{{"at": "0 s", "do": {{"campaign": "A"}}}}],
+            "services": ["chat:gpus=8,min=2,max=6,load={load}min,early={early}min,demand=0h:2/{rises}min:6/20h:2"],
+            "workload": {{"jobs": [{{"at": "0 s", "nodes": 4, "runs": "30 h", "limit": "36 h"}}]}}"#
+    );
+    let mut world = world(6, &keys)?;
+    run_to(&mut world, SimTime::ZERO + duration(SPAN))?;
+    let mut attempts = (0..world.attempts().len()).filter_map(|index| world.attempts().get(index));
+    let evicted =
+        attempts.find_map(|attempt| attempt.until.filter(|_| attempt.job == JobId(1))).map_or(SPAN, minutes);
+    let serving = world.serving().ok_or("the service didn't start")?;
+    let ready =
+        serving.services[0].ready.iter().find(|(_, count)| *count == 6).map_or(SPAN, |(at, _)| minutes(*at));
+    Ok([evicted, ready])
+}
+
+pub(super) fn node_groups() -> Vec<NodeGroup> {
+    vec![
+        NodeGroup::new(BarKind::Yours, 2, "Chat"),
+        NodeGroup::new(BarKind::Other, 4, "Training").noting("4 borrowed nodes"),
+    ]
+}
+
 impl Problem for Inference {
     fn handles(&self) -> &'static [Handle] {
         &[EARLY]
@@ -45,8 +74,9 @@ impl Problem for Inference {
         ]
     }
 
-    fn wins(&self, [early, _]: Positions) -> bool {
-        early.checked_sub(self.eviction + self.load).is_some_and(|idle| idle <= MAX_IDLE)
+    fn mistake(&self, [early, _]: Positions) -> Option<&'static str> {
+        let lead = self.eviction + self.load;
+        first_mistake(&[(early < lead, TOO_LATE), (early > lead + MAX_IDLE, TOO_EARLY)])
     }
 
     fn solution(&self) -> Positions {
@@ -78,42 +108,21 @@ impl Problem for Inference {
             Lane::hidden("Requests", 2),
         ];
         let strip = Strip { guides: vec![rises], ..Strip::new("Time", SPAN, 60, time_of_day, lanes) };
-        let nodes = vec![
-            NodeGroup::new(BarKind::Yours, 2, "Chat"),
-            NodeGroup::new(BarKind::Other, 4, "Training").noting("4 borrowed nodes"),
-        ];
         Picture::new(
-            nodes,
+            node_groups(),
             vec![strip],
             ["Requests went unserved for", "min"],
             &["Serve every request", "Leave GPUs idle for at most 5 min"],
         )
     }
 
-    fn key_lane(&self) -> (usize, usize) {
-        (0, 1)
+    fn key_lane(&self) -> Option<(usize, usize)> {
+        Some((0, 1))
     }
 
     fn run(&self, answer @ [early, _]: Positions) -> Result<Picture, String> {
-        let (rises, load, grace) = (self.demand_rises, self.load, 60 * self.eviction);
-        let keys = format!(
-            r#""timing": {{"tick_micros": 10000000, "report_micros": 60000000, "suspect_micros": 130000000, "lease_micros": 300000000}},
-            "policy": "kai", "queues": {{"grace_secs": {grace}}}, "interventions": [{{"at": "0 s", "do": {{"campaign": "A"}}}}],
-            "services": ["chat:gpus=8,min=2,max=6,load={load}min,early={early}min,demand=0h:2/{rises}min:6/20h:2"],
-            "workload": {{"jobs": [{{"at": "0 s", "nodes": 4, "runs": "30 h", "limit": "36 h"}}]}}"#
-        );
-        let mut world = world(6, &keys)?;
-        run_to(&mut world, SimTime::ZERO + duration(SPAN))?;
-        let mut attempts = (0..world.attempts().len()).filter_map(|index| world.attempts().get(index));
-        let evicted = attempts
-            .find_map(|attempt| attempt.until.filter(|_| attempt.job == JobId(1)))
-            .map_or(SPAN, minutes);
-        let serving = world.serving().ok_or("the service didn't start")?;
-        let ready = serving.services[0]
-            .ready
-            .iter()
-            .find(|(_, count)| *count == 6)
-            .map_or(SPAN, |(at, _)| minutes(*at));
+        let rises = self.demand_rises;
+        let [evicted, ready] = scale_up(self.eviction, self.load, rises, early)?;
         let (short, idle) = (ready.saturating_sub(rises), rises.saturating_sub(ready));
 
         let mut picture = self.plan(answer);

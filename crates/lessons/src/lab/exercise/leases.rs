@@ -4,13 +4,15 @@
 use switchyard_model::SimTime;
 
 use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip};
-use super::problem::{Dice, Handle, Positions, Problem};
+use super::problem::{Dice, Handle, Positions, Problem, first_mistake};
 use crate::lab::lookahead::run_to;
 use crate::lab::small_runs::world;
 
 const STOP: Handle =
     Handle { name: "Node stops its job at", unit: "s", min: 5, max: 180, step: 5, start: 150 };
 const RESTART: Handle = Handle { name: "Scheduler restarts it at", start: 100, ..STOP };
+/// This leaves room on the axis for the larger lags of the varied situations.
+const EARLIER_STOP: Handle = Handle { max: 150, ..STOP };
 const SPAN: u32 = 210;
 /// When the link is cut, by the simulation's clock.
 const CUT: u32 = 3;
@@ -22,9 +24,21 @@ pub(super) struct Leases {
     /// How late the node's timer can fire.
     clock_error: u32,
     restart_by: u32,
+    situation: Situation,
 }
 
-pub(super) const PRACTICE: Leases = Leases { glitch: 68, clock_error: 12, restart_by: 110 };
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Situation {
+    /// The student is told both the glitch and the time to restart by.
+    BothGiven,
+    EarliestRestart,
+    LongestLease,
+    /// Like `EarliestRestart`, but the node's timer can take this many percent longer than it should.
+    Drift(u32),
+}
+
+pub(super) const PRACTICE: Leases =
+    Leases { glitch: 68, clock_error: 12, restart_by: 110, situation: Situation::BothGiven };
 
 pub(super) fn draw(dice: &mut Dice) -> Leases {
     // These are far enough from the practice's glitch that none of its answers win.
@@ -34,6 +48,29 @@ pub(super) fn draw(dice: &mut Dice) -> Leases {
         glitch: stop - dice.between(2, 3),
         clock_error: margin - dice.between(2, 3),
         restart_by: stop + margin + 5 * dice.between(1, 2),
+        situation: Situation::BothGiven,
+    }
+}
+
+/// Exactly one answer wins.
+pub(super) fn vary(situation: usize, dice: &mut Dice) -> Leases {
+    let situation = match situation {
+        0 => Situation::EarliestRestart,
+        1 => Situation::LongestLease,
+        _ => Situation::Drift(dice.pick(&[10, 20, 30])),
+    };
+    loop {
+        let stop = 5 * dice.between(6, 27);
+        let hundredths = if let Situation::Drift(percent) = situation {
+            stop * percent
+        } else {
+            100 * dice.between(7, 38)
+        };
+        let clock_error = hundredths / 100;
+        if clock_error > STOP.step && matches!(hundredths % 500, 200 | 300) {
+            let restart_by = (stop + clock_error).next_multiple_of(RESTART.step);
+            return Leases { glitch: stop - dice.between(2, 3), clock_error, restart_by, situation };
+        }
     }
 }
 
@@ -42,11 +79,16 @@ fn seconds(value: u32) -> String {
 }
 
 impl Leases {
+    /// How late a timer for this deadline can fire.
+    const fn lag(&self, stop: u32) -> u32 {
+        if let Situation::Drift(percent) = self.situation { stop * percent / 100 } else { self.clock_error }
+    }
+
     /// Cuts off the job's node for this long. Returns when it stopped the job, and when the other node started it.
-    fn simulate(&self, [stop, restart]: Positions, outage: u32) -> Result<[Option<u32>; 2], String> {
+    fn simulate([stop, restart]: Positions, lag: u32, outage: u32) -> Result<[Option<u32>; 2], String> {
         // The control plane derives both deadlines from one lease, which is always safe. To set them separately, the
         // leader requeues as soon as the node is suspect, and the node's clock skips the rest of a long lease.
-        let (skipped, healed) = (SPAN - stop - self.clock_error, CUT + outage);
+        let (skipped, healed) = (SPAN - stop - lag, CUT + outage);
         let keys = format!(
             r#""timing": {{"tick_micros": 200000, "report_micros": 400000, "suspect_micros": {restart}000000, "lease_micros": {SPAN}000000}},
             "workload": {{"jobs": [{{"at": "1 s", "nodes": 1, "runs": "1 h", "limit": "1 h"}}]}},
@@ -71,19 +113,39 @@ impl Leases {
 
 impl Problem for Leases {
     fn handles(&self) -> &'static [Handle] {
-        &[STOP, RESTART]
+        if self.situation == Situation::BothGiven { &[STOP, RESTART] } else { &[EARLIER_STOP, RESTART] }
     }
 
     fn facts(&self) -> Vec<(&'static str, String)> {
-        vec![
-            ("Longest glitch", seconds(self.glitch)),
-            ("Node's clock can lag by", seconds(self.clock_error)),
-            ("Restart within", seconds(self.restart_by)),
-        ]
+        let glitch = ("Longest glitch", seconds(self.glitch));
+        let lag = ("Node's clock can lag by", seconds(self.clock_error));
+        let deadline = ("Restart within", seconds(self.restart_by));
+        match self.situation {
+            Situation::BothGiven => vec![glitch, lag, deadline],
+            Situation::EarliestRestart => vec![glitch, lag],
+            Situation::LongestLease => vec![deadline, lag],
+            Situation::Drift(percent) => {
+                vec![glitch, ("Node's timer can run long by", format!("{percent}%"))]
+            }
+        }
     }
 
-    fn wins(&self, [stop, restart]: Positions) -> bool {
-        self.glitch < stop && stop + self.clock_error < restart && restart <= self.restart_by
+    fn task(&self) -> String {
+        match self.situation {
+Situation::BothGiven => "",
+Situation::EarliestRestart => "Job 1 has to survive the glitch. After a long cut, restart it as early as is safe.",
+Situation::LongestLease => "After a long cut, job 1 has to restart in time. Let the node keep it running for as long as is safe.",
+Situation::Drift(_) => "This node's clock drifts, so a longer wait has a larger error. Survive the glitch, and restart job 1 as early as is safe.",
+}.to_owned()
+    }
+
+    fn mistake(&self, [stop, restart]: Positions) -> Option<&'static str> {
+        first_mistake(&[
+            (restart < stop, "restarted before the node's deadline"),
+            (restart <= stop + self.lag(stop), "too little margin for the clock lag"),
+            (stop <= self.glitch, "stopped the job too soon"),
+            (restart > self.restart_by, "restarted too late"),
+        ])
     }
 
     fn solution(&self) -> Positions {
@@ -92,15 +154,25 @@ impl Problem for Leases {
     }
 
     fn explanation(&self) -> String {
-        let Leases { glitch, clock_error, restart_by } = self;
-        format!(
-            "The node had to wait more than {glitch} s. The scheduler had to wait over {clock_error} s longer than the node, but at most {restart_by} s in all."
-        )
+        let (Leases { glitch, clock_error, restart_by, .. }, [stop, _]) = (self, self.solution());
+        match self.situation {
+            Situation::BothGiven => format!(
+                "The node had to wait more than {glitch} s. The scheduler had to wait over {clock_error} s longer than the node, but at most {restart_by} s in all."
+            ),
+            Situation::LongestLease => format!(
+                "The node can stop {clock_error} s late, so its deadline had to be just under {restart_by} − {clock_error} = {} s.",
+                restart_by - clock_error
+            ),
+            Situation::EarliestRestart | Situation::Drift(_) => format!(
+                "A deadline of {stop} s outlasts the glitch. The node can stop {clock_error} s late, so the restart had to come just after {} s.",
+                stop + clock_error
+            ),
+        }
     }
 
     fn plan(&self, [stop, restart]: Positions) -> Picture {
         let lanes = vec![
-            Lane::new("In a short glitch", 2).with(
+            Lane { is_guide: true, ..Lane::new("In a short glitch", 2) }.with(
                 BarKind::Given,
                 0..self.glitch,
                 &format!("Link down for {}\u{a0}s", self.glitch),
@@ -123,22 +195,28 @@ impl Problem for Leases {
             NodeGroup::new(BarKind::Yours, 1, "Job 1").noting("still running"),
             NodeGroup::new(BarKind::Planned, 1, "A free node").noting("ready for job 1"),
         ];
-        let goals = ["Survive the glitch", "Never run twice", &in_time];
+        let [survival, deadline] = match self.situation {
+            Situation::BothGiven => ["Survive the glitch", &in_time],
+            Situation::LongestLease => ["Longest safe lease", &in_time],
+            Situation::EarliestRestart | Situation::Drift(_) => {
+                ["Survive the glitch", "Earliest safe restart"]
+            }
+        };
+        let goals = [survival, "Never run twice", deadline];
         Picture {
             has_cut_link: true,
             ..Picture::new(nodes, vec![strip], ["Job 1 ran twice for", "s"], &goals)
         }
     }
 
-    fn key_lane(&self) -> (usize, usize) {
-        (0, 2)
+    fn key_lane(&self) -> Option<(usize, usize)> {
+        Some((0, 2))
     }
 
     fn run(&self, answer @ [stop, _]: Positions) -> Result<Picture, String> {
         // An exact clock is the worst case in a glitch, and a slow one in a long cut.
-        let interrupted =
-            Leases { clock_error: 0, ..*self }.simulate(answer, self.glitch)?.into_iter().flatten().min();
-        let [stopped, restarted] = self.simulate(answer, SPAN)?.map(|at| at.unwrap_or(SPAN));
+        let interrupted = Self::simulate(answer, 0, self.glitch)?.into_iter().flatten().min();
+        let [stopped, restarted] = Self::simulate(answer, self.lag(stop), SPAN)?.map(|at| at.unwrap_or(SPAN));
         let twice = stopped.saturating_sub(restarted);
         let overlap = format!("Ran twice for {twice} s");
 

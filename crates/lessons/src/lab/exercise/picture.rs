@@ -41,6 +41,16 @@ impl Picture {
         self.goals[goal].result = Some((is_met, detail.to_owned()));
     }
 
+    /// Removes whatever a handle could be lined up with, so that the answer has to be worked out.
+    pub(super) fn hide_guides(&mut self) {
+        for strip in &mut self.strips {
+            (strip.guides, strip.deadline) = (Vec::new(), None);
+            for lane in strip.lanes.iter_mut().filter(|lane| lane.is_guide) {
+                *lane = Lane::hidden(&lane.name, lane.weight);
+            }
+        }
+    }
+
     /// Empties a lane, so that a result can replace its plan.
     pub(super) fn redraw(&mut self, strip: usize, lane: usize) -> &mut Lane {
         let lane = &mut self.strips[strip].lanes[lane];
@@ -122,6 +132,18 @@ pub struct Lane {
     pub handle: Option<(usize, u32)>,
     /// Whether that value grows toward the left.
     pub is_reversed: bool,
+    pub plot: Option<Plot>,
+    /// Whether its bars give away the answer.
+    pub(super) is_guide: bool,
+}
+
+/// How well each value of a handle does. A point has its place on the axis, and its height in thousandths of the lane's.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Plot {
+    /// The student's tries in order, each with whether it won and its score.
+    pub tries: Vec<([u32; 2], bool, String)>,
+    /// Empty while it would give away the answer.
+    pub curve: Vec<[u32; 2]>,
 }
 
 impl Lane {
@@ -133,6 +155,8 @@ impl Lane {
             failures: Vec::new(),
             handle: None,
             is_reversed: false,
+            plot: None,
+            is_guide: false,
         }
     }
 

@@ -32,8 +32,8 @@ impl Exercise {
             }
             BoardIntent::Drop => {
                 // Run it takes the place of Next round, so pressing Enter twice would otherwise forfeit a round.
-                self.needs_answer = self.has_run
-                    || self.spec.mode == Mode::Rounds && self.positions == self.problem().start();
+                self.needs_answer =
+                    self.has_run || self.spec.has_rounds() && self.positions == self.problem().start();
                 (!self.needs_answer).then(|| Adjustment::Run(self.positions).intent())
             }
             _ => None,
@@ -58,7 +58,7 @@ impl Player {
         if exercise.has_run && exercise.result.is_none() {
             exercise.result = Some(exercise.problem().run(exercise.positions)?);
         }
-        if exercise.round > 1 && exercise.last_result.is_none() {
+        if exercise.spec.mode == Mode::Rounds && exercise.round > 1 && exercise.last_result.is_none() {
             exercise.last_result =
                 Some(exercise.problems[exercise.round - 1].run(exercise.answers[exercise.round - 2])?);
         }
@@ -66,7 +66,7 @@ impl Player {
             *seen_seed = Some(exercise.seed);
         } else if let Some(seed) = seen_seed.map(|seed| seed.wrapping_add(1))
             && seed != exercise.seed
-            && exercise.spec.mode == Mode::Rounds
+            && exercise.spec.has_rounds()
         {
             self.make(Move::Press(Adjustment::NewRounds(seed).intent()))?;
         }

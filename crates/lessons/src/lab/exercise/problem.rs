@@ -7,8 +7,8 @@ use rand::Rng as _;
 use serde::Deserialize;
 use switchyard_model::{Stream, stream};
 
-use super::picture::Picture;
-use super::{ROUNDS, checkpoints, fair_share, inference, leases, time_limits};
+use super::picture::{Lane, Picture};
+use super::{ROUNDS, checkpoints, fair_share, gaps, inference, leases, mornings, time_limits};
 
 /// The value of each handle, in minutes or seconds. The second is 0 if there is only one.
 pub(super) type Positions = [u32; 2];
@@ -35,20 +35,43 @@ impl Handle {
     }
 }
 
+/// The first of these mistakes that was made.
+pub(super) fn first_mistake(mistakes: &[(bool, &'static str)]) -> Option<&'static str> {
+    mistakes.iter().find(|(is_made, _)| *is_made).map(|(_, kind)| *kind)
+}
+
 /// A topic with one set of numbers.
 pub(super) trait Problem: Debug + Send + Sync {
     fn handles(&self) -> &'static [Handle];
     /// The numbers that the student is given, with their labels.
     fn facts(&self) -> Vec<(&'static str, String)>;
-    fn wins(&self, answer: Positions) -> bool;
+    /// What to do, if the step's text can't say because the situation varies.
+    fn task(&self) -> String {
+        String::new()
+    }
+    /// The formula that stays in view once the lab has introduced it.
+    fn formula(&self) -> Option<&'static str> {
+        None
+    }
+    /// The kind of mistake that an answer makes, as the teacher sees it.
+    fn mistake(&self, answer: Positions) -> Option<&'static str>;
+    fn wins(&self, answer: Positions) -> bool {
+        self.mistake(answer).is_none()
+    }
     /// The answer that the lab's rule gives.
     fn solution(&self) -> Positions;
     /// The rule, worked out for these numbers.
     fn explanation(&self) -> String;
     /// An answer before it has run, which must not give away its result.
     fn plan(&self, answer: Positions) -> Picture;
-    /// The strip and the lane that sum up a result.
-    fn key_lane(&self) -> (usize, usize);
+    /// The strip and the lane that sum up a result, if the next round repeats it for comparison.
+    fn key_lane(&self) -> Option<(usize, usize)> {
+        None
+    }
+    /// A lane that plots how well these tries did, if the topic has a curve.
+    fn plot(&self, _tries: &[Positions], _shows_curve: bool) -> Option<Lane> {
+        None
+    }
     /// Simulates an answer.
     fn run(&self, answer: Positions) -> Result<Picture, String>;
 }
@@ -56,6 +79,14 @@ pub(super) trait Problem: Debug + Send + Sync {
 impl dyn Problem {
     pub(super) fn start(&self) -> Positions {
         [0, 1].map(|index| self.handles().get(index).map_or(0, |handle| handle.start))
+    }
+
+    /// An answer next to the rule's.
+    pub(super) fn compare(&self, answer: Positions) -> [String; 2] {
+        [answer, self.solution()].map(|[first, second]| match self.handles() {
+            [_, last] => format!("{first} and {second}\u{a0}{}", last.unit),
+            handles => format!("{first}\u{a0}{}", handles[0].unit),
+        })
     }
 
     pub(super) fn allows(&self, answer: Positions) -> bool {
@@ -71,7 +102,10 @@ impl dyn Problem {
     }
 }
 
-#[derive(Clone, Copy, Debug, Deserialize)]
+/// How many different situations each topic has.
+pub(super) const SITUATIONS: usize = 3;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Topic {
@@ -103,7 +137,26 @@ impl Topic {
         }
     }
 
-    /// Draws rounds that the rule wins. The starting position and the practice's solution lose them all, no answer wins
+    /// Draws one problem of an endless series. The situations take turns, so that a streak has to cover them all.
+    pub(super) fn varied(self, seed: u32, series: &str, index: usize) -> Arc<dyn Problem> {
+        let (dice, situation) =
+            (&mut Dice(stream(seed.into(), &format!("{series} {index}"))), index % SITUATIONS);
+        loop {
+            let problem: Arc<dyn Problem> = match self {
+                Topic::TimeLimits => Arc::new(gaps::vary(situation, dice)),
+                Topic::FairShare => Arc::new(fair_share::vary(situation, dice)),
+                Topic::Checkpoints => Arc::new(checkpoints::vary(situation, dice)),
+                Topic::Leases => Arc::new(leases::vary(situation, dice)),
+                Topic::Inference => Arc::new(mornings::vary(situation, dice)),
+            };
+            let solution = problem.solution();
+            if problem.allows(solution) && problem.wins(solution) && !problem.wins(problem.start()) {
+                return problem;
+            }
+        }
+    }
+
+    /// Draws a set of rounds that the rule wins. The starting position and the practice's solution lose them all, no answer wins
     /// two, and at most a fifth of the answers win each.
     pub(super) fn rounds(self, seed: u32) -> Vec<Arc<dyn Problem>> {
         const DRAWS_PER_SET: usize = 30;

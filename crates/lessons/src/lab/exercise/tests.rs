@@ -9,7 +9,7 @@ use super::*;
 use crate::lab::{Lab, LabView, Transcript};
 use crate::testing::{Page, assert_fits, text_of};
 
-const TOPICS: [Topic; 5] =
+pub(super) const TOPICS: [Topic; 5] =
     [Topic::TimeLimits, Topic::FairShare, Topic::Checkpoints, Topic::Leases, Topic::Inference];
 
 fn rounds(topic: Topic, seed: u32) -> Exercise {
@@ -44,7 +44,8 @@ fn the_rule_passes_but_guessing_and_repeating_do_not() {
 
 /// Tries the answers around the solution, where the verdict changes, and the extremes.
 fn assert_simulation_agrees(topic: Topic) {
-    for problem in (0..4).flat_map(|seed| topic.rounds(seed)).chain([topic.practice()]) {
+    let varied = (0..9).map(|index| topic.varied(0, "streak", index));
+    for problem in (0..4).flat_map(|seed| topic.rounds(seed)).chain([topic.practice()]).chain(varied) {
         let (answers, solution) = (problem.all_answers(), problem.solution());
         let is_near = |answer: &&Positions| {
             answer[0].abs_diff(solution[0]) + answer[1].abs_diff(solution[1]) <= 3 * problem.handles()[0].step
@@ -123,11 +124,11 @@ fn at_rounds() -> Page {
     page
 }
 
-fn exercise(page: &Page) -> &Exercise {
+pub(super) fn exercise(page: &Page) -> &Exercise {
     page.session.player.exercise.as_ref().unwrap()
 }
 
-fn drag(page: &mut Page, value: u32) -> &mut Page {
+pub(super) fn drag(page: &mut Page, value: u32) -> &mut Page {
     page.send(&LabIntent::Board(BoardIntent::Drag(0, Some((value.cast_signed(), 0)))))
 }
 

@@ -5,12 +5,15 @@ use switchyard_model::Outcome;
 use switchyard_scheduler::Policy;
 
 use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip, clock, in_minutes, minutes};
-use super::problem::{Dice, Handle, Positions, Problem};
+use super::problem::{Dice, Handle, Positions, Problem, first_mistake};
 use crate::lab::small_runs::{SmallJob, schedule};
 
-const NODES: u32 = 6;
-const LARGE_JOB_RUNS: u32 = 40;
-const LIMIT: Handle = Handle { name: "Time limit", unit: "min", min: 5, max: 120, step: 5, start: 120 };
+pub(super) const TOO_LONG: &str = "limit too long for the gap";
+pub(super) const TOO_SHORT: &str = "limit too short to finish";
+pub(super) const NODES: u32 = 6;
+pub(super) const LARGE_JOB_RUNS: u32 = 40;
+pub(super) const LIMIT: Handle =
+    Handle { name: "Time limit", unit: "min", min: 5, max: 120, step: 5, start: 120 };
 
 #[derive(Debug)]
 pub(super) struct TimeLimits {
@@ -48,8 +51,8 @@ impl Problem for TimeLimits {
         ]
     }
 
-    fn wins(&self, [limit, _]: Positions) -> bool {
-        (self.longest..=self.gap).contains(&limit)
+    fn mistake(&self, [limit, _]: Positions) -> Option<&'static str> {
+        first_mistake(&[(limit > self.gap, TOO_LONG), (limit < self.longest, TOO_SHORT)])
     }
 
     fn solution(&self) -> Positions {
@@ -93,8 +96,8 @@ impl Problem for TimeLimits {
         )
     }
 
-    fn key_lane(&self) -> (usize, usize) {
-        (0, 4)
+    fn key_lane(&self) -> Option<(usize, usize)> {
+        Some((0, 4))
     }
 
     fn run(&self, answer @ [limit, _]: Positions) -> Result<Picture, String> {

@@ -1,14 +1,17 @@
 //! An exercise's board, caption and buttons.
 
+use std::ops::Range;
+
 use switchyard_actions::intent::{BoardIntent, LabIntent};
 
-use super::problem::{Handle, Positions};
-use super::{BarKind, Exercise, Lane, Mode, Picture, ROUNDS, Strip, WINS_TO_PASS};
+use super::problem::{Handle, SITUATIONS};
+use super::{BarKind, Exercise, Lane, Mode, Picture, ROUNDS, STREAK, Strip, WINS_TO_PASS};
 use crate::lab::{Adjustment, BoardContent, BoardView, Control, LabView, Phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExerciseView {
     pub facts: Vec<Fact>,
+    pub formula: Option<&'static str>,
     pub picture: Picture,
     pub handles: &'static [Handle],
     pub positions: [u32; 2],
@@ -41,6 +44,7 @@ pub struct Fact {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoundView {
+    pub number: usize,
     pub is_current: bool,
     /// Whether it was won, and the student's answer next to the rule's.
     pub result: Option<(bool, String)>,
@@ -49,7 +53,10 @@ pub struct RoundView {
 impl Exercise {
     pub(in crate::lab) fn add_to(&self, view: &mut LabView) {
         let problem = self.problem();
-        let earlier = self.problems[self.round.saturating_sub(1)].facts();
+        // A different situation has different facts, so there is nothing to compare.
+        let earlier =
+            if self.spec.is_varied() { problem } else { &*self.problems[self.round.saturating_sub(1)] }
+                .facts();
         let facts = problem.facts().into_iter().zip(earlier).map(|((label, value), (_, before))| Fact {
             label,
             before: (before != value).then_some(before),
@@ -57,14 +64,15 @@ impl Exercise {
         });
         let exercise = Box::new(ExerciseView {
             facts: facts.collect(),
-            picture: self.result.clone().unwrap_or_else(|| problem.plan(self.positions)),
+            formula: problem.formula().filter(|_| self.spec.mode != Mode::Practice),
+            picture: self.picture(),
             handles: problem.handles(),
             positions: self.positions,
             is_locked: self.is_locked(),
             status: self.status(),
             round: self.round,
             last_round: self.last_round(),
-            rounds: (1..self.problems.len()).map(|round| self.round_view(round)).collect(),
+            rounds: self.listed_rounds().map(|round| self.round_view(round)).collect(),
         });
         view.board = Some(BoardView { is_open: true, content: BoardContent::Exercise(exercise) });
         if self.spec.mode != Mode::Solution {
@@ -73,9 +81,48 @@ impl Exercise {
         }
     }
 
+    fn picture(&self) -> Picture {
+        let problem = self.problem();
+        let mut picture = self.result.clone().unwrap_or_else(|| problem.plan(self.positions));
+        if self.spec.is_varied() && self.tries.is_empty() {
+            picture.hide_guides();
+        }
+        // A set of rounds needs the room for the previous round.
+        if self.spec.mode != Mode::Rounds {
+            let shows_curve = self.is_locked() || self.tries.iter().any(|answer| problem.wins(*answer));
+            if let Some(plot) = problem.plot(&self.tries, shows_curve) {
+                picture.strips[0].lanes.insert(0, plot);
+            }
+        }
+        picture
+    }
+
+    /// The numbers of a set's rounds, or of those that would make a streak.
+    fn listed_rounds(&self) -> Range<usize> {
+        match self.spec.mode {
+            Mode::Rounds => 1..ROUNDS + 1,
+            Mode::Streak => {
+                let earlier = (1..self.round).rev().take(STREAK - 1);
+                let first = self.round
+                    - earlier.take_while(|round| self.problems[*round].wins(self.answers[round - 1])).count();
+                first..first + STREAK
+            }
+            Mode::Practice | Mode::Solution | Mode::WarmUp => 0..0,
+        }
+    }
+
     fn status(&self) -> String {
         match (self.spec.mode, self.wins()) {
             (Mode::Practice, _) => "Practice: try as often as you like".to_owned(),
+            (Mode::WarmUp, _) => {
+                format!("Practice: situation {} of {SITUATIONS}", (self.round - 1) % SITUATIONS + 1)
+            }
+            (Mode::Streak, _) if self.is_complete => format!("You passed with {STREAK} wins in a row"),
+            (Mode::Streak, _) if self.streak > 0 => {
+                format!("You have won {} of {STREAK} in a row", self.streak)
+            }
+            (Mode::Streak, _) if self.has_run => "The next round starts a new streak".to_owned(),
+            (Mode::Streak, _) => format!("Win {STREAK} rounds in a row to pass"),
             (Mode::Solution, _) => "The rule at work".to_owned(),
             (Mode::Rounds, wins) if self.is_retry => format!("Practice: you have won {wins} of {ROUNDS}"),
             (Mode::Rounds, wins @ WINS_TO_PASS..) => format!("You have won {wins} of {ROUNDS} rounds"),
@@ -87,7 +134,8 @@ impl Exercise {
     }
 
     fn last_round(&self) -> Option<LastRound> {
-        let (result, (strip, lane)) = (self.last_result.as_ref()?, self.problem().key_lane());
+        let result = self.last_result.as_ref().filter(|_| !self.spec.is_varied())?;
+        let (strip, lane) = self.problem().key_lane()?;
         let strip = &result.strips[strip];
         let lanes = vec![Lane { handle: None, weight: 1, ..strip.lanes[lane].clone() }];
         Some(LastRound {
@@ -98,28 +146,36 @@ impl Exercise {
     }
 
     fn round_view(&self, round: usize) -> RoundView {
-        let problem = &self.problems[round];
-        let text = |[first, second]: Positions| match problem.handles() {
-            [_, last] => format!("{first} and {}", last.text(second)),
-            handles => handles[0].text(first),
-        };
+        let is_current = round == self.round;
         let result = self.answers.get(round - 1).map(|answer| {
+            let problem = &self.problems[round];
+            let [own, rule] = problem.compare(*answer);
+            let has_room = is_current || !self.spec.is_varied();
             (
                 problem.wins(*answer),
-                format!("You: {}. By the rule: {}.", text(*answer), text(problem.solution())),
+                if has_room { format!("You: {own}. By the rule: {rule}.") } else { String::new() },
             )
         });
-        RoundView { is_current: round == self.round, result }
+        RoundView { number: round, is_current, result }
     }
 
     fn add_caption(&self, view: &mut LabView) {
+        if self.spec.is_varied() {
+            view.text = format!("{} {}", view.text, self.problem().task());
+        }
         if let Some(Picture { verdict: (headline, hint), .. }) = &self.result {
-            view.goal_met = Some(self.problem().wins(self.positions));
-            view.text = match self.round {
-                0 if self.needs_answer => format!("{headline} Drag a handle to try another answer."),
-                0 => format!("{headline} {hint}"),
-                ROUNDS => format!("{headline} {} {}.", self.problem().explanation(), self.status()),
-                _ => format!("{headline} {}", self.problem().explanation()),
+            let (is_won, explanation) = (self.problem().wins(self.positions), self.problem().explanation());
+            view.goal_met = Some(is_won);
+            view.text = match self.spec.mode {
+                Mode::Practice | Mode::WarmUp if self.needs_answer => {
+                    format!("{headline} Drag a handle to try another answer.")
+                }
+                Mode::Practice => format!("{headline} {hint}"),
+                Mode::WarmUp if !is_won && self.tries.len() == 1 => format!("{headline} {hint}"),
+                mode if mode == Mode::Streak || self.is_set_over() => {
+                    format!("{headline} {explanation} {}.", self.status())
+                }
+                _ => format!("{headline} {explanation}"),
             };
         } else if self.needs_answer {
             view.lead_with(Some(&"Drag a handle to your answer first.".to_owned()));
@@ -129,14 +185,31 @@ impl Exercise {
         }
     }
 
+    /// The main button leads through each situation once, and then on to the rounds.
+    fn add_warm_up_buttons(&self, view: &mut LabView) {
+        let (is_won, is_last) =
+            (self.has_run && self.problem().wins(self.positions), self.round >= SITUATIONS);
+        let staying =
+            |phrase, intent, is_main| Control { is_main, leads_on: false, ..Control::saying(phrase, intent) };
+        let onward = if is_last { Phrase::StartRounds } else { Phrase::SkipPractice };
+        view.buttons = vec![
+            staying(Phrase::RunIt, LabIntent::Board(BoardIntent::Drop), !is_won),
+            staying(Phrase::NextProblem, Adjustment::NextRound.intent(), is_won && !is_last),
+            Control { is_main: is_won && is_last, ..Control::saying(onward, LabIntent::Next) },
+        ];
+    }
+
     /// The step has one button so far, which leads to the next step.
     fn add_buttons(&self, view: &mut LabView) {
-        let (is_practice, is_over) = (self.spec.mode == Mode::Practice, self.answers.len() == ROUNDS);
+        let (is_practice, is_over) = (self.spec.is_practice(), self.is_set_over());
         if !self.earlier_positions.is_empty() && !self.is_locked() {
             view.tools = vec![Control {
                 leads_on: false,
                 ..Control::saying(Phrase::Undo, LabIntent::Board(BoardIntent::Undo))
             }];
+        }
+        if self.spec.mode == Mode::WarmUp {
+            return self.add_warm_up_buttons(view);
         }
         if !self.is_complete {
             // An assignment counts a skipped challenge as unfinished work, and practice is optional.
@@ -145,6 +218,9 @@ impl Exercise {
             } else {
                 Control::saying(Phrase::SkipChallenge, LabIntent::Next)
             }];
+        } else if self.spec.mode == Mode::Streak {
+            // The point is earned, so the only button left leads on.
+            return;
         } else if !is_practice
             && !is_over
             && view.buttons.iter().any(|button| button.phrase == Some(Phrase::Next))

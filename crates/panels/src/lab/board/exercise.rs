@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use switchyard_lessons::lab::{
-    Bar, BarKind, ExerciseView, Fact, Lane, NodeGroup, Picture, RoundView, Score, Strip,
+    Bar, BarKind, ExerciseView, Fact, Handle, Lane, NodeGroup, Picture, Plot, RoundView, Score, Strip,
 };
 
 use super::colored;
@@ -18,7 +18,7 @@ pub(super) fn board(ui: &Ui, view: &ExerciseView) -> Element {
     let goals = view.picture.goals.iter().map(|goal| check(&goal.text, goal.result.as_ref()));
     let side = [
         text("h3", &view.status),
-        group("ul.rounds", view.rounds.iter().zip(1..).map(round)),
+        group("ul.rounds", view.rounds.iter().map(round)),
         score(&view.picture.score),
         group("ul.aims", goals),
     ];
@@ -29,7 +29,9 @@ pub(super) fn board(ui: &Ui, view: &ExerciseView) -> Element {
     });
     let parts = [
         group("div.problem", [hardware(ui, &view.picture), facts(view)]),
-        group("div.strips", last_round).with(view.picture.strips.iter().map(|one| strip(ui, view, one))),
+        group("div.strips", last_round)
+            .with([answer(view)])
+            .with(view.picture.strips.iter().map(|one| strip(ui, view, one))),
         group("div.outcome", side).with(averages(view)),
     ];
     colored(ui, group("div.board.exercise", parts), YOUR_COLOR)
@@ -66,14 +68,54 @@ fn facts(view: &ExerciseView) -> Element {
     group("dl.givens", view.facts.iter().map(fact))
 }
 
-fn round((round, number): (&RoundView, u32)) -> Element {
+/// The formula, and a field for typing the value of each handle.
+fn answer(view: &ExerciseView) -> Element {
+    let field = |(index, handle): (usize, &Handle)| {
+        let input = handle_input(view, index, "number").set_some("disabled", view.is_locked.then_some(""));
+        group("label", [text("span", handle.name), input, text("span", handle.unit)])
+    };
+    group("div.typed", view.formula.map(|formula| text("p.formula", formula)))
+        .with(view.handles.iter().enumerate().map(field))
+}
+
+fn handle_input(view: &ExerciseView, index: usize, kind: &str) -> Element {
+    let handle = view.handles[index];
+    text("input", "")
+        .set("type", kind)
+        .set("min", handle.min)
+        .set("max", handle.max)
+        .set("step", handle.step)
+        .set("data-controlled", "")
+        .set("value", view.positions[index])
+        .set("data-handle", index)
+}
+
+/// It shares the timeline's axis, so each dot stands above the place where the handle was.
+fn plot(plot: &Plot, handle: &Handle, span: u32) -> Element {
+    let points: Vec<String> = plot.curve.iter().map(|[x, y]| format!("{x},-{y}")).collect();
+    let curve = group("svg", [text("polyline", "").set("points", points.join(" "))])
+        .set("viewBox", format!("0 -1000 {span} 1000"))
+        .set("preserveAspectRatio", "none")
+        .set("aria-hidden", true);
+    let dots = plot.tries.iter().map(|([x, y], is_won, score)| {
+        let name = format!("{}: {score}", handle.text(*x));
+        group(if *is_won { "i.good" } else { "i" }, [text("b", score)])
+            .described(&name)
+            .set("title", name)
+            .set("--x", x)
+            .set("--y", y)
+    });
+    group("div.try-plot", [curve]).with(dots)
+}
+
+fn round(round: &RoundView) -> Element {
     let state = match round.result {
         Some((true, _)) => "Won",
         Some((false, _)) => "Missed",
         None if round.is_current => "Now",
         None => "",
     };
-    check(&format!("Round {number}"), round.result.as_ref())
+    check(&format!("Round {}", round.number), round.result.as_ref())
         .with([text("small", state)])
         .set_some("aria-current", round.is_current.then_some("step"))
 }
@@ -130,7 +172,8 @@ fn lane(ui: &Ui, view: &ExerciseView, lane: &Lane, span: u32) -> Element {
     let bars = group("div.periods", lane.bars.iter().filter(|bar| bar.range.start < span).map(bar));
     let failures =
         lane.failures.iter().filter(|at| **at < span).map(|at| text("i.failure", "").set("--x", at));
-    let track = group("div.track", [bars]).with(failures).with(handle(view, lane));
+    let plot = lane.plot.as_ref().map(|tries| plot(tries, &view.handles[0], span));
+    let track = group("div.track", [bars]).with(plot).with(failures).with(handle(view, lane));
     group(
         if lane.handle.is_some() { "div.lane.adjustable" } else { "div.lane" },
         [text("p", &lane.name), track],
@@ -143,17 +186,10 @@ fn handle(view: &ExerciseView, lane: &Lane) -> Option<Element> {
     let (index, origin) = lane.handle?;
     let (handle, value) = (view.handles[index], view.positions[index]);
     let place = |value: u32| if lane.is_reversed { origin - value } else { origin + value };
-    let input = text("input", "")
-        .set("type", "range")
-        .set("min", handle.min)
-        .set("max", handle.max)
-        .set("step", handle.step)
-        .set("data-controlled", "")
-        .set("value", value)
+    let input = handle_input(view, index, "range")
         .set("dir", if lane.is_reversed { "rtl" } else { "ltr" })
         .set("aria-label", handle.name)
         .set("aria-valuetext", handle.text(value))
-        .set("data-handle", index)
         .set("--x", place(handle.min).min(place(handle.max)))
         .set("--w", handle.max - handle.min);
     let parts = [text("i", ""), text("b", format!("{} {}", handle.name, handle.text(value)))];
