@@ -380,7 +380,7 @@ fn show(
         if (view.is_last || !view.can_go_back) && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));
         }
-        // Skipping the closing question would forfeit its point.
+        // Skipping the closing question would leave the lab unfinished.
         if view.quiz.is_some() && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| button.phrase != Some(Phrase::SkipQuestion));
         }

@@ -20,12 +20,12 @@ const MAX_MOVES: usize = 60;
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("usage: hand_ins FOLDER [--scripts]")?;
     let last =
-        if std::env::args().any(|word| word == "--scripts") { "own-scheduler.2" } else { "time-limits.3" };
+        if std::env::args().any(|word| word == "--scripts") { "own-scheduler.2" } else { "time-limits.4" };
     std::fs::create_dir_all(&folder)?;
     let mut replays = Replays::default();
     for student in 0..STUDENTS {
         let mut draws = stream(student, "student");
-        let labs = ["backfill.2", "leader-lost.2", "partition.3", last].map(|name| {
+        let labs = ["backfill.2", "leader-lost.2", "partition.4", last].map(|name| {
             let mut work = Work::default();
             for _ in 0..=draws.random_range(0..3) / 2 {
                 play(name, &mut work, &mut draws);

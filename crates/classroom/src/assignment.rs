@@ -7,7 +7,7 @@ use switchyard_lessons::lab::{Lab, LabList};
 use switchyard_link::{Link, LinkError, Writer, pack, unpack};
 
 /// The latest version of assignments and submissions.
-pub const VERSION: u64 = 3;
+pub const VERSION: u64 = 4;
 const KEY: &str = "assignment";
 pub(crate) const MOST_LABS: usize = 40;
 /// The maximum length of a title or a student's name.

@@ -82,8 +82,11 @@ impl Checker {
                 None => format!("{step}: no script"),
             });
         }
-        let correct =
-            score.responses.iter().filter(|one| one.kind == Kind::Question && one.earns_point()).count();
+        let correct = score
+            .responses
+            .iter()
+            .filter(|one| matches!(one.kind, Kind::Question | Kind::Closing) && one.is_correct())
+            .count();
         let questions = if version == 1 { lab.score().1 } else { lab.lab.has_closing_question().into() };
         let answers = lab.first_answers().into_iter().map(|question| match question.answer() {
             Some(answer) => format!("{} ({})", answer.text, verdict(question, version)),

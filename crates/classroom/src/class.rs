@@ -9,7 +9,7 @@ use switchyard_model::SharedSort;
 
 use crate::check::Checked;
 use crate::hand_in::Author;
-use crate::score::{Kind, LabScore, Response};
+use crate::score::{Kind, LabScore, Response, grades_first_tries};
 
 #[derive(Debug, Serialize)]
 pub struct Class {
@@ -42,8 +42,42 @@ pub struct Student {
     pub score: usize,
     /// The maximum score. In version 1, this depends on the student's path through each lab.
     pub possible: usize,
+    /// What the student did in each lab.
+    pub details: Vec<Vec<Detail>>,
     #[serde(skip)]
     labs: Vec<LabScore>,
+}
+
+/// One student's work on a question or a goal.
+#[derive(Debug, Serialize)]
+pub struct Detail {
+    pub kind: Kind,
+    pub text: String,
+    /// The first answer or the goal's result, with whether it is correct.
+    pub answer: Option<(String, bool)>,
+    /// Each try at a board or a round, with whether it won.
+    pub tries: Vec<(String, bool)>,
+}
+
+impl Detail {
+    fn all(lab: &LabScore) -> Vec<Detail> {
+        let unreached =
+            lab.closing.iter().filter(|closing| !lab.responses.iter().any(|one| one.is_to_same(closing)));
+        // Some questions only ask what to try next.
+        let responses = lab
+            .responses
+            .iter()
+            .chain(unreached)
+            .filter(|one| one.options.iter().any(|(_, is_correct)| *is_correct));
+        responses
+            .map(|one| Detail {
+                kind: one.kind,
+                text: one.text.clone(),
+                answer: one.answer().cloned(),
+                tries: one.tries.clone(),
+            })
+            .collect()
+    }
 }
 
 #[derive(Debug, Serialize)]
@@ -60,7 +94,8 @@ pub struct Chart {
     pub kind: Kind,
     pub text: String,
     pub bars: Vec<Bar>,
-    /// The most common wrong boards.
+    pub has_rounds: bool,
+    /// The most common wrong boards, or kinds of mistakes in rounds.
     pub mistakes: Vec<Bar>,
     /// The indexes of the students who didn't answer.
     pub missing: Vec<usize>,
@@ -95,7 +130,7 @@ impl Class {
     pub(crate) fn all(files: &[Checked]) -> Vec<Class> {
         let assignments = grouped(files.iter().filter(|file| !file.labs.is_empty()), |file| {
             let labs = file.labs.iter().map(|lab| (&lab.title, (file.version > 1).then_some(lab.possible)));
-            (&file.rows[0].assignment, labs.collect::<Vec<_>>())
+            (&file.rows[0].assignment, grades_first_tries(file.version), labs.collect::<Vec<_>>())
         });
         let mut classes: Vec<Class> = assignments.into_iter().map(Class::of).collect();
         classes.shared_sort_by_key(|class| Reverse(class.students.len()));
@@ -173,6 +208,7 @@ impl Student {
             points: labs.iter().map(|lab| is_tried(lab).then(|| lab.points())).collect(),
             possible: labs.iter().map(|lab| lab.possible).sum(),
             score: labs.iter().map(LabScore::points).sum(),
+            details: labs.iter().map(Detail::all).collect(),
             labs,
         }
     }
@@ -181,7 +217,9 @@ impl Student {
 impl LabSummary {
     fn of(index: usize, files: &[&Checked], students: &[Student]) -> LabSummary {
         let mut asked: Vec<&Response> = Vec::new();
-        for response in files.iter().flat_map(|file| &file.labs[index].responses) {
+        for response in
+            files.iter().flat_map(|file| &file.labs[index].responses).chain(&files[0].labs[index].closing)
+        {
             if !asked.iter().any(|known| known.is_to_same(response)) {
                 asked.push(response);
             }
@@ -212,6 +250,7 @@ impl Chart {
             kind: question.kind,
             text: question.text.clone(),
             bars,
+            has_rounds: question.has_rounds,
             mistakes: common_mistakes(question, scores),
             missing: who_chose(None),
         }
@@ -220,16 +259,15 @@ impl Chart {
 
 fn common_mistakes(goal: &Response, scores: &[&LabScore]) -> Vec<Bar> {
     const SHOWN: usize = 3;
-    let mut boards = BTreeMap::<String, Vec<usize>>::new();
+    let mut mistakes = BTreeMap::<String, Vec<usize>>::new();
     for (student, score) in scores.iter().enumerate() {
-        if let Some(board) =
-            score.responses.iter().find(|one| one.is_to_same(goal)).and_then(|one| one.mistake.clone())
+        for mistake in score.responses.iter().filter(|one| one.is_to_same(goal)).flat_map(|one| &one.mistakes)
         {
-            boards.entry(board).or_default().push(student);
+            mistakes.entry(mistake.clone()).or_default().push(student);
         }
     }
     let mut bars: Vec<Bar> =
-        boards.into_iter().map(|(text, students)| Bar { text, is_correct: false, students }).collect();
+        mistakes.into_iter().map(|(text, students)| Bar { text, is_correct: false, students }).collect();
     bars.shared_sort_by_key(|bar| Reverse(bar.students.len()));
     bars.truncate(SHOWN);
     bars

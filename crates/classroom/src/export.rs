@@ -31,6 +31,8 @@ pub struct Export {
     pub columns: Vec<Column>,
     /// The index of the roster column with this assignment's title.
     pub same_title: Option<usize>,
+    /// The column by which Moodle can identify every exported student, if there is one.
+    pub identifier: Option<String>,
 }
 
 /// Each exported student, after the cells that identify them.
@@ -38,6 +40,10 @@ type Identified<'a> = Vec<(Vec<String>, &'a Student)>;
 
 fn owned<const N: usize>(cells: [&str; N]) -> Vec<String> {
     cells.map(str::to_owned).into()
+}
+
+fn is_valid_maximum(points: f64) -> bool {
+    points > 0.0 && points <= 1e6
 }
 
 fn csv(rows: impl IntoIterator<Item = Vec<String>>) -> String {
@@ -53,7 +59,7 @@ impl Class {
     pub fn export(&self, format: Format, roster: Option<&[u8]>) -> Result<Export, String> {
         Ok(match format {
             Format::Canvas => self.export_to_canvas(roster, None)?,
-            Format::Moodle => self.for_moodle(roster.map(Roster::of_moodle).transpose()?),
+            Format::Moodle => self.export_to_moodle(roster, None)?,
             Format::Csv => Export { csv: self.csv(), grades: self.students.len(), ..Export::default() },
         })
     }
@@ -67,7 +73,7 @@ impl Class {
             if header.trim().is_empty() {
                 return Err("Enter the assignment's name in Canvas.".to_owned());
             }
-            if !points.is_some_and(|points| points > 0.0 && points <= 1e6) {
+            if !points.is_some_and(is_valid_maximum) {
                 return Err(
                     "Enter the assignment's points in Canvas, above 0 and up to 1,000,000.".to_owned()
                 );
@@ -125,16 +131,30 @@ impl Class {
         }
     }
 
-    /// The teacher maps the columns while importing. A grade item is out of 100 by default, so there is a percentage too.
-    fn for_moodle(&self, roster: Option<Roster>) -> Export {
+    /// Moodle stores the bare number, so this scales the scores to the grade item's `maximum`.
+    ///
+    /// # Errors
+    /// When the roster isn't Moodle's, or the maximum is invalid.
+    pub fn export_to_moodle(&self, roster: Option<&[u8]>, maximum: Option<f64>) -> Result<Export, String> {
+        if !maximum.is_none_or(is_valid_maximum) {
+            return Err("Enter the maximum grade in Moodle, above 0 and up to 1,000,000.".to_owned());
+        }
+        let roster = roster.map(Roster::of_moodle).transpose()?;
         let (students, export) =
             self.identify(roster.as_ref(), |student| owned([&student.id, &student.name]));
-        let mut header = roster.map_or_else(|| owned(["ID number", "Full name"]), |roster| roster.header);
+        let (mut header, ids) = roster.map_or_else(
+            || (owned(["ID number", "Full name"]), vec![0]),
+            |roster| (roster.header, roster.ids),
+        );
+        // Moodle rejects the whole file if one row has nothing in the column that identifies users.
+        let is_filled = |column: &usize| students.iter().all(|(cells, _)| !cells[*column].trim().is_empty());
+        let identifier = ids.into_iter().find(is_filled).map(|column| header[column].clone());
         header.extend([self.title.clone(), format!("{} (%)", self.title)]);
         let rows = students.into_iter().map(|(cells, student)| {
-            [cells, vec![student.score.to_string(), Self::scaled(student, 100.0)]].concat()
+            let grade = Self::scaled(student, maximum.unwrap_or(student.possible as f64));
+            [cells, vec![grade, Self::scaled(student, 100.0)]].concat()
         });
-        Export { csv: csv([header].into_iter().chain(rows)), ..export }
+        Ok(Export { csv: csv([header].into_iter().chain(rows)), scaled_to: maximum, identifier, ..export })
     }
 
     fn scaled(student: &Student, most: f64) -> String {

@@ -8,8 +8,8 @@
 //! compressed in the same way.
 //!
 //! A submission has its format version in the attribute `data-switchyard-hand-in`. Its only `<script>` element holds
-//! JSON with `name`, `title` and `labs`, and since version 2, `version`, `id` and `date` (UTC). Version 3 may have
-//! a `partner` with a `name` and an `id`. Each lab has these keys:
+//! JSON with `name`, `title` and `labs`, and since version 2, `version`, `id` and `date` (UTC). Since version 3, it may
+//! have a `partner` with a `name` and an `id`. Version 4 only changes the scoring. Each lab has these keys:
 //!
 //! - **`file`:** The whole lab file, so that checking doesn't depend on the site's labs.
 //! - **`attempts`:** Lists of moves, as in a link's `path`.
@@ -42,7 +42,7 @@ mod score;
 
 pub use assignment::{Assigned, Assignment, VERSION, lab_link};
 pub use check::{Checked, Checker};
-pub use class::{Bar, Chart, Class, LabSummary, Student};
+pub use class::{Bar, Chart, Class, Detail, LabSummary, Student};
 pub use export::{Export, Format};
 pub use gradebook::{COLUMNS, Gradebook, Row, Status};
 pub use hand_in::{

@@ -17,6 +17,8 @@ pub(crate) const POINTS_POSSIBLE: &str = "Points Possible";
 pub(crate) struct Roster {
     /// The headers of the columns that identify a student. The site's other columns are dropped.
     pub(crate) header: Vec<String>,
+    /// The indexes of those that hold an ID or an email address.
+    pub(crate) ids: Vec<usize>,
     pub(crate) people: Vec<Person>,
     /// Canvas's assignments.
     pub(crate) columns: Vec<Column>,
@@ -126,7 +128,7 @@ impl Roster {
             cells.truncate(header.len());
             people.push(Person { name, cells });
         }
-        Roster { header: header.to_vec(), people, columns: Vec::new(), lookups }
+        Roster { header: header.to_vec(), ids: ids.to_vec(), people, columns: Vec::new(), lookups }
     }
 
     /// The index of a student, or why there is none. Only a submission without an ID is matched by name.

@@ -2,10 +2,11 @@
 //!
 //! In version 2, the closing question and each challenge are worth a point, and a lab with neither is worth one for finishing.
 //! Version 3 adds a point for each goal on a board or in rounds.
+//! Version 4 grades no first tries, because a student can erase them: rounds take a streak, and the closing question has no point.
 //! Version 1 also grades predictions, and scores the latest script on hidden seeds.
 
 use serde::{Deserialize, Serialize};
-use switchyard_lessons::lab::{GoalResult, Phrase, Phrases, Question, Transcript};
+use switchyard_lessons::lab::{GoalResult, Phrase, Phrases, Question, RoundRule, Transcript};
 
 use crate::hand_in::{Solution, Work};
 use crate::replays::{Grades, Replayed, Replays};
@@ -17,8 +18,21 @@ pub enum Kind {
     Prediction,
     /// The first answer counts.
     Question,
-    /// A challenge, a board, a set of rounds, or finishing the lab. The best try counts, except in rounds.
+    /// The closing question since version 4. The teacher sees the first answer, but it earns no point.
+    Closing,
+    /// A challenge, a board, a set of rounds, or finishing the lab. The best try counts, except in the rounds of version 3.
     Goal,
+}
+
+impl Kind {
+    pub(crate) const fn is_graded(self) -> bool {
+        matches!(self, Kind::Question | Kind::Goal)
+    }
+}
+
+/// Whether this version grades the first answer to a closing question, and the first try at a round.
+pub(crate) const fn grades_first_tries(version: u64) -> bool {
+    version < 4
 }
 
 /// A student's response to one question or goal.
@@ -31,16 +45,24 @@ pub(crate) struct Response {
     pub options: Vec<(String, bool)>,
     /// None if it was skipped.
     pub chosen: Option<usize>,
-    /// The student's first wrong board.
-    pub mistake: Option<String>,
+    /// The student's first wrong board, or each kind of mistake in their rounds.
+    pub mistakes: Vec<String>,
+    /// Each try at a board or a round, with whether it won.
+    pub tries: Vec<(String, bool)>,
+    pub has_rounds: bool,
     /// Whether the student has used up their tries at this goal without meeting it.
     pub is_lost: bool,
 }
 
 impl Response {
-    fn for_question(question: &Question, is_graded: bool) -> Response {
+    fn for_question(question: &Question, version: u64) -> Response {
         Response {
-            kind: if is_graded { Kind::Question } else { Kind::Prediction },
+            kind: match question.is_closing {
+                _ if version == 1 && question.is_graded() => Kind::Question,
+                true if grades_first_tries(version) => Kind::Question,
+                true => Kind::Closing,
+                false => Kind::Prediction,
+            },
             step: question.step.clone(),
             text: question.text.clone(),
             options: question
@@ -50,7 +72,9 @@ impl Response {
                 .collect(),
             chosen: question.chosen,
             is_lost: false,
-            mistake: None,
+            mistakes: Vec::new(),
+            tries: Vec::new(),
+            has_rounds: false,
         }
     }
 
@@ -63,7 +87,9 @@ impl Response {
             options,
             chosen: is_met.map(|met| usize::from(!met)),
             is_lost: false,
-            mistake: None,
+            mistakes: Vec::new(),
+            tries: Vec::new(),
+            has_rounds: false,
         }
     }
 
@@ -72,9 +98,27 @@ impl Response {
         (self.kind, &self.step) == (other.kind, &other.step)
     }
 
+    pub(crate) fn answer(&self) -> Option<&(String, bool)> {
+        self.options.get(self.chosen?)
+    }
+
+    pub(crate) fn is_correct(&self) -> bool {
+        self.answer().is_some_and(|(_, is_correct)| *is_correct)
+    }
+
     pub(crate) fn earns_point(&self) -> bool {
-        let chosen = self.chosen.and_then(|index| self.options.get(index));
-        self.kind != Kind::Prediction && chosen.is_some_and(|(_, is_correct)| *is_correct)
+        self.kind.is_graded() && self.is_correct()
+    }
+
+    /// Adds the tries at the same goal from a later file, which usually begins with the same ones.
+    fn add_tries(&mut self, later: &Response) {
+        let shared = self.tries.iter().zip(&later.tries).take_while(|(own, other)| own == other).count();
+        self.tries.extend_from_slice(&later.tries[shared..]);
+        for mistake in &later.mistakes {
+            if self.mistakes.is_empty() || self.has_rounds && !self.mistakes.contains(mistake) {
+                self.mistakes.push(mistake.clone());
+            }
+        }
     }
 }
 
@@ -82,6 +126,8 @@ impl Response {
 pub(crate) struct LabScore {
     pub title: String,
     pub responses: Vec<Response>,
+    /// The closing question without an answer, so that it can be listed even if no student reached it.
+    pub closing: Option<Response>,
     /// The result of each board and set of rounds, in words.
     #[serde(skip)]
     pub goals: Vec<String>,
@@ -104,12 +150,15 @@ impl LabScore {
                 is_met.map_or("not tried", |met| if met { "met" } else { "not met" })
             ));
             responses.push(Response {
-                mistake: goal.mistake.map(str::to_owned),
+                mistakes: goal.mistakes.iter().map(ToString::to_string).collect(),
+                tries: goal.tries(),
+                has_rounds: goal.has_rounds,
                 is_lost: goal.is_lost(),
                 ..Response::for_goal(goal.step, text, is_met)
             });
         }
-        let possible = responses.len() + usize::from(lab.lab.has_closing_question());
+        let possible =
+            responses.len() + usize::from(lab.lab.has_closing_question() && grades_first_tries(version));
         let is_complete = |attempt: &Transcript| {
             // Where finishing earns the point, it takes an answer to every question.
             let mut required =
@@ -120,14 +169,21 @@ impl LabScore {
         };
         let is_finished = responses.iter().all(|goal| goal.earns_point() || goal.is_lost)
             && lab.attempts.iter().any(is_complete);
-        responses.extend(
-            lab.first_answers().iter().map(|question| Response::for_question(question, question.is_closing)),
-        );
+        responses
+            .extend(lab.first_answers().iter().map(|question| Response::for_question(question, version)));
         if possible == 0 {
             let result = (!lab.attempts.is_empty()).then_some(is_finished);
             responses.push(Response::for_goal("", "Finish the lab".to_owned(), result));
         }
-        LabScore { title: lab.title.clone(), responses, goals, possible: possible.max(1), is_finished }
+        let closing = lab.lab.closing_question().map(|question| Response::for_question(&question, version));
+        LabScore {
+            title: lab.title.clone(),
+            responses,
+            closing,
+            goals,
+            possible: possible.max(1),
+            is_finished,
+        }
     }
 
     pub(crate) fn of_version_1(lab: &Replayed, grades: &mut Grades) -> LabScore {
@@ -135,12 +191,11 @@ impl LabScore {
         let mut responses =
             challenges(scripts.map(|(step, task)| (step, task.map(|task| grades.of(&lab.lab, task).is_met))));
         let possible = responses.len() + lab.score().1;
-        responses.extend(
-            lab.first_answers().iter().map(|question| Response::for_question(question, question.is_graded())),
-        );
+        responses.extend(lab.first_answers().iter().map(|question| Response::for_question(question, 1)));
         LabScore {
             title: lab.title.clone(),
             responses,
+            closing: None,
             goals: Vec::new(),
             possible,
             is_finished: lab.is_finished(),
@@ -159,7 +214,7 @@ impl LabScore {
                 Some(own) if own.kind == Kind::Goal && !own.earns_point() && !own.is_lost => {
                     own.is_lost = response.is_lost;
                     own.chosen = response.chosen.or(own.chosen);
-                    own.mistake = own.mistake.take().or_else(|| response.mistake.clone());
+                    own.add_tries(response);
                 }
                 Some(_) => {}
             }
@@ -193,7 +248,8 @@ impl LabScore {
 }
 
 fn graded_goals(lab: &Replayed, version: u64) -> Vec<GoalResult<'_>> {
-    if version > 2 { lab.lab.goal_results(&lab.attempts) } else { Vec::new() }
+    let rule = if grades_first_tries(version) { RoundRule::FirstTries } else { RoundRule::Streak };
+    if version > 2 { lab.lab.goal_results(&lab.attempts, rule) } else { Vec::new() }
 }
 
 fn challenges<'a>(results: impl Iterator<Item = (&'a str, Option<bool>)>) -> Vec<Response> {
@@ -244,14 +300,19 @@ impl Replays {
             .responses
             .iter()
             .filter(|response| response.kind == Kind::Goal && !response.step.is_empty());
-        let question = lab.lab.graded_steps().last().filter(|_| lab.lab.has_closing_question());
+        let question = lab
+            .lab
+            .graded_steps()
+            .last()
+            .filter(|_| lab.lab.has_closing_question() && grades_first_tries(version));
         let results = graded_goals(&lab, version);
         let goals = goals.map(|goal| {
             let rounds = results.iter().find(|result| result.step == goal.step && result.has_rounds);
             let phrase = match rounds {
                 _ if goal.earns_point() => Phrase::PointEarned,
                 Some(_) if goal.is_lost => Phrase::RoundsOver,
-                Some(_) => Phrase::GradedRounds,
+                Some(_) if grades_first_tries(version) => Phrase::GradedRounds,
+                Some(_) => Phrase::GradedStreak,
                 None => Phrase::GradedGoal,
             };
             (goal.step.as_str(), phrase, rounds.map_or([0, 0], GoalResult::tally))

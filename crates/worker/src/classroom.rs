@@ -41,7 +41,7 @@ enum Request {
         problem: Option<String>,
     },
     Summarize(Vec<Checked>),
-    /// Exports a class of the last summary. The flag says whether a roster is attached, and the column is Canvas's.
+    /// Exports a class of the last summary. The flag says whether a roster is attached, and the column gets the grades.
     Export(usize, Format, bool, Option<Column>),
 }
 
@@ -114,7 +114,9 @@ fn answer(
             let roster = has_roster.then_some(file).transpose()?;
             json!(match format {
                 Format::Canvas => class.export_to_canvas(roster, column)?,
-                _ => class.export(format, roster)?,
+                Format::Moodle =>
+                    class.export_to_moodle(roster, column.map(|column| column.points.unwrap_or(0.0)))?,
+                Format::Csv => class.export(format, roster)?,
             })
         }
     })

@@ -46,7 +46,7 @@ export function assign(recorded) {
 
   async function share() {
     const labs = [...list.querySelectorAll('input')].filter((box) => box.checked).map((box) => choices.get(box));
-    const { shown, copy } = linkField(await ask({ assign: { version: 3, title: title.value.trim(), labs } }));
+    const { shown, copy } = linkField(await ask({ assign: { version: 4, title: title.value.trim(), labs } }));
     const next = hint('Students open the link, do the labs, and send you one file each. The link also works in a frame on your course page. To check the files, drop them or your course site’s zip on this page.');
     showDialog(title.value, next, shown, buttons(copy));
   }

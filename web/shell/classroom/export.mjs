@@ -19,13 +19,15 @@ const SITES = {
   Moodle: {
     roster: 'In Moodle, open Grades and export them as a plain text file.',
     without: 'Without a roster, one mistyped ID makes Moodle reject the whole file.',
-    upload: 'In Moodle, open Grades and import this CSV file. Identify users by ID number or email address, and map the points or the percentage to your grade item.',
+    upload: 'In Moodle, open Grades and import this CSV file.',
   },
 };
 
-/** @typedef {{ header: string, points: number | null }} Column an assignment in Canvas */
+/** @typedef {{ header: string, points: number | null }} Column an assignment in Canvas, or a grade item in Moodle */
 
 let format = 'Canvas';
+/** This starts at Moodle's own default. */
+let moodleMaximum = '100';
 
 /** A frame may block the download without telling the page. @param {string} name @param {string} csv */
 function save(name, csv) {
@@ -73,14 +75,27 @@ function columnFields({ title, possible }, columns, sameTitle) {
   };
 }
 
+/**
+ * Moodle doesn't scale scores either, and its roster doesn't have the maximum.
+ * @param {Class} shown @param {string | null} identifier the column that every student has
+ */
+function gradeItemFields({ title }, identifier) {
+  const points = make('input', { inputMode: 'decimal', value: moodleMaximum, oninput: () => { moodleMaximum = points.value; } });
+  const users = identifier ? `When you import, identify users by “${identifier}”` : 'No column identifies every student, so fill in the missing IDs';
+  return {
+    fields: [field('Maximum grade in Moodle', points), hint(`Scores are scaled to this maximum. ${users}, and map “${title}” to your grade item.`)],
+    chosen: () => ({ header: title, points: Number(points.value.replace(',', '.')) }),
+  };
+}
+
 /** @param {Class} shown @param {number} index @param {File} [roster] */
 async function showExport(shown, index, roster) {
   const write = (/** @type {Column | undefined} */ column) => ask({ export: [index, format.toLowerCase(), Boolean(roster), column] }, roster?.slice(0, MOST_BYTES + 1));
-  const { csv, grades, unmatched, absent, columns, same_title: sameTitle } = await write(undefined);
-  const canvas = format === 'Canvas' ? columnFields(shown, columns, sameTitle) : undefined;
+  const { csv, grades, unmatched, absent, columns, identifier, same_title: sameTitle } = await write(undefined);
   const site = SITES[format];
-  const saveGrades = async () => save(`${shown.title} ${site ? format : ''} grades`, canvas ? (await write(canvas.chosen())).csv : csv);
-  if (!site) return saveGrades();
+  if (!site) return save(`${shown.title} grades`, csv);
+  const target = format === 'Canvas' ? columnFields(shown, columns, sameTitle) : gradeItemFields(shown, identifier);
+  const saveGrades = async () => save(`${shown.title} ${format} grades`, (await write(target.chosen())).csv);
   const useRoster = (/** @type {File[]} */ [file]) => showExport(shown, index, file);
   const choose = () => pick({ multiple: false, accept: '.csv,.txt' }, useRoster);
   /** @param {string} title @param {string[]} lines @param {boolean} open */
@@ -92,13 +107,13 @@ async function showExport(shown, index, roster) {
     make('p', {}, `Matched ${grades} of ${counted(shown.students.length, 'student')} in ${roster.name}.`),
     list('Not matched, so enter these grades by hand', unmatched, true),
     list('In the roster, with no matching submission', absent, false),
-    ...canvas?.fields ?? [],
+    ...target.fields,
     hint(site.upload),
     buttons(grades > 0 ? button(`Download ${counted(grades, 'grade')}`, saveGrades, MAIN) : '', button('Choose another roster', choose)),
   ] : [
     make('p', {}, `Add your roster, so that each grade gets ${format}’s own ID. ${site.roster} Then choose or drop that file here.`),
     hint(hasIds ? site.without : 'These submissions have no IDs, so they are matched by name.'),
-    ...(hasIds && canvas?.fields) || [],
+    ...(hasIds ? target.fields : []),
     buttons(button('Choose roster', choose, MAIN), hasIds ? button('Download without a roster', saveGrades) : ''),
   ];
   onDrop(showDialog(`Export for ${format}`, ...contents), useRoster);

@@ -204,6 +204,13 @@ function row(work, lab) {
   return make('li', {}, words, hint(scored ? phrase('points', scored) : ''), button(label, start, { ariaLabel: `${label}: ${title}`, ...(isNext && MAIN) }));
 }
 
+/** @param {number} version of the assignment */
+function rulesOf(version) {
+  if (version > 3) return phrase('best_try_rules');
+  if (version > 1) return `${phrase('question_rules')} ${version > 2 ? phrase('goal_rules') : 'If a lab asks for code, your best script counts.'}`;
+  return 'Your submission lists every attempt. It scores your first answer to each question, and your last script in each challenge.';
+}
+
 function showLabs() {
   const work = current;
   if (!work) return;
@@ -225,12 +232,9 @@ function showLabs() {
   };
   work.save();
   redraw();
-  const rules = work.version > 1
-    ? `${phrase('question_rules')} ${work.version > 2 ? phrase('goal_rules') : 'If a lab asks for code, your best script counts.'}`
-    : 'Your submission lists every attempt. It scores your first answer to each question, and your last script in each challenge.';
   showDialog(
     work.title,
-    hint(rules),
+    hint(rulesOf(work.version)),
     storageNotice(work, showLabs),
     list,
     total,

@@ -3,7 +3,7 @@
 import { make } from '../make.mjs';
 import { button, MAIN, QUIET, showPage } from './widgets.mjs';
 
-/** @import { Chart, Class } from './types.js' */
+/** @import { Chart, Class, Detail } from './types.js' */
 /** @typedef {(pressed: HTMLElement, students: number[], label: string) => void} Filter */
 
 /** @param {number} count @param {string} noun */
@@ -16,13 +16,19 @@ const mark = (isCorrect) => make('i', { className: isCorrect ? 'right' : 'wrong'
 const heading = (title, note) => make('h3', {}, title, make('span', {}, ` (${note})`));
 
 /** @param {Class} shown */
-const headings = ({ version }) => [heading('Predicted', 'not graded'), heading(version > 2 ? 'Goals and closing question' : version > 1 ? 'Answered afterward' : 'Answered', 'graded')];
+function headings({ version }) {
+  if (version > 3) return [heading('First answers', 'not graded'), heading('Goals', 'graded')];
+  return [heading('Predicted', 'not graded'), heading(version > 2 ? 'Goals and closing question' : version > 1 ? 'Answered afterward' : 'Answered', 'graded')];
+}
+
+/** @param {Chart['kind']} kind */
+const isGraded = (kind) => kind === 'question' || kind === 'goal';
 
 /**
  * Without a filter, this is the chart for the projector.
  * @param {Chart} chart @param {number} longest the count that fills a bar @param {Filter} [filter]
  */
-function barChart({ kind, text, bars, mistakes, missing }, longest, filter) {
+function barChart({ kind, text, bars, mistakes, missing, has_rounds: hasRounds }, longest, filter) {
   /** @param {string} className @param {number[]} students @param {string} label @param {(Node | string)[]} contents */
   function line(className, students, label, ...contents) {
     if (!filter) return make('div', { className }, ...contents);
@@ -39,21 +45,21 @@ function barChart({ kind, text, bars, mistakes, missing }, longest, filter) {
     const amount = make('span', { className: 'amount' }, fill, ` ${bar.students.length}`);
     return line(`bar ${tone}`, bar.students, `“${label}”`, tone ? mark(bar.is_correct) : make('i', {}), make('bdi', {}, label), amount);
   }
-  const isCommon = kind === 'question' && mistake && mistake.students.length > bars[0].students.length;
+  const isCommon = kind !== 'goal' && mistake && mistake.students.length > bars[0].students.length;
   const question = filter ? (text.match(/^.*[?？؟]/)?.[0] ?? text) : text;
   return make('div', { className: `chart ${kind}`, role: 'group', ariaLabel: question },
-    kind === 'goal' ? '' : make('p', { title: text }, make('bdi', {}, question)),
+    kind === 'goal' ? '' : make('p', { title: text }, kind === 'closing' ? make('small', {}, 'Closing question: ') : '', make('bdi', {}, question)),
     ...bars.map((bar) => barLine(bar, kind === 'goal' ? `${text}: ${bar.text}` : bar.text)),
-    ...mistakes.map((bar) => barLine(bar, `Wrong first try: ${bar.text}`)),
+    ...mistakes.map((bar) => barLine(bar, `${hasRounds ? 'Missed a round' : 'Wrong first try'}: ${bar.text}`)),
     isCommon ? make('p', { className: 'bad' }, `Most common wrong answer: “${mistake.text}”`) : '',
     missing.length > 0 ? line('missing', missing, 'No answer', `${counted(missing.length, 'student')} didn’t ${kind === 'goal' ? 'try' : 'answer'}.`) : '');
 }
 
-/** A lab's predictions, and its graded work. @param {Class} shown @param {number} index @param {Filter} [filter] */
+/** A lab's ungraded answers, and its graded work. @param {Class} shown @param {number} index @param {Filter} [filter] */
 function columns(shown, index, filter) {
   const longest = Math.max(1, ...shown.labs.flatMap((lab) => lab.charts).flatMap((chart) => chart.bars).map((bar) => bar.students.length));
   return headings(shown).map((title, column) => {
-    const charts = shown.labs[index].charts.filter(({ kind }) => (kind === 'prediction') === (column === 0));
+    const charts = shown.labs[index].charts.filter(({ kind }) => isGraded(kind) === (column === 1));
     if (!filter) title.ariaLevel = '2';
     if (charts.length === 0) return filter ? make('div', {}, title, make('small', {}, 'None')) : '';
     return make('div', {}, title, ...charts.map((chart) => barChart(chart, longest, filter)));
@@ -76,17 +82,70 @@ function present(shown, index) {
   };
 }
 
+/** @param {Detail} detail */
+function detailOf({ kind, text, answer, tries }) {
+  const line = (/** @type {[string, boolean]} */ [words, isCorrect]) => make('li', {}, mark(isCorrect), make('bdi', {}, words));
+  const label = { prediction: 'Prediction', question: 'Question', closing: 'Closing question', goal: `Goal ${answer?.[0] ?? 'not tried'}` }[kind];
+  const lines = kind === 'goal' ? tries.map(line) : [answer ? line(answer) : make('li', {}, make('small', {}, 'No answer'))];
+  const tone = kind === 'goal' && answer ? (answer[1] ? 'good' : 'bad') : '';
+  return make('div', {}, make('p', {}, make('b', { className: tone }, `${label}: `), make('bdi', {}, text)), lines.length > 0 ? make('ul', {}, ...lines) : '');
+}
+
+/** Every answer and try of one student. @param {Class} shown @param {number} index */
+function showStudent(shown, index) {
+  const { id, name, score, possible, points, details } = shown.students[index];
+  const labs = shown.labs.map((lab, at) =>
+    make('section', {}, make('h2', {}, make('bdi', {}, lab.title), make('small', {}, `${points[at] ?? 0} of ${lab.possible}`)), ...details[at].map(detailOf)));
+  const step = (/** @type {string} */ label, /** @type {number} */ to) => button(label, () => showStudent(shown, to), { disabled: !shown.students[to] });
+  showPage({ id: 'class-student', title: id ? `${name} (${id})` : name, subtitle: `Score: ${score} of ${possible}. Tries are listed in order.`, back: 'Back to summary' },
+    make('div', { className: 'student-work', tabIndex: 0 }, ...labs),
+    make('footer', {}, make('p', {}, `Student ${index + 1} of ${shown.students.length}`), step('Previous', index - 1), step('Next', index + 1)));
+}
+
+/**
+ * Says which of the labs' columns are in view, and scrolls to the others. A scrollbar alone is often invisible.
+ * @param {HTMLElement} scroller @param {HTMLElement[]} heads of which the first and the last stay in place
+ */
+function columnPager(scroller, heads) {
+  const labs = heads.slice(1, -1);
+  /** How far each lab's column reaches under the first column, and under the last. */
+  function overlaps() {
+    const [first, last] = [heads[0], heads[heads.length - 1]].map((head) => head.getBoundingClientRect());
+    return labs.map((head) => head.getBoundingClientRect()).map(({ left, right }) => [first.right - left, right - last.left]);
+  }
+  const hidden = (/** @type {number} */ side) => overlaps().map((both) => both[side]).filter((pixels) => pixels > 2);
+  const arrows = [-1, 1].map((sign, side) => button('', () => scroller.scrollBy(sign * Math.min(...hidden(side)), 0), QUIET));
+  const pager = make('p', { className: 'pager' }, ...arrows);
+  function update() {
+    const counts = [0, 1].map((side) => hidden(side).length);
+    pager.hidden = counts[0] + counts[1] === 0;
+    arrows[0].textContent = `‹ ${counted(counts[0], 'earlier lab')}`;
+    arrows[1].textContent = `${counted(counts[1], 'more lab')} ›`;
+    const hadFocus = arrows.some((arrow, side) => counts[side] === 0 && arrow.matches(':focus'));
+    for (const [side, arrow] of arrows.entries()) arrow.style.visibility = counts[side] > 0 ? '' : 'hidden';
+    if (hadFocus) scroller.focus();
+  }
+  scroller.onscroll = update;
+  // Showing the pager resizes the scroller, which must not happen within the observer's callback.
+  const observer = new ResizeObserver(() => setTimeout(update));
+  for (const element of [scroller, heads[0]]) observer.observe(element);
+  return pager;
+}
+
 /** @param {Class} shown */
-function studentTable({ students, labs, possible, version }) {
-  const rows = students.map(({ id, name, partner, files, date, points, score, possible }) => {
+function studentTable(shown) {
+  const { students, labs, possible, version } = shown;
+  const rows = students.map(({ id, name, partner, files, date, points, score, possible }, student) => {
     const cells = points.map((earned, index) => {
       if (earned === null) return make('small', {}, 'Skipped');
       return labs[index].possible === 1 ? mark(earned === 1) : `${earned} of ${labs[index].possible}`;
     });
     const title = date ? `${name}, saved ${new Date(date).toLocaleString()}` : name;
     const names = id && make('small', { className: 'who' }, make('bdi', {}, name), partner ? `, with ${partner}` : '');
-    const who = make('th', { scope: 'row', title }, make('bdi', {}, id || name), files > 1 ? make('small', {}, ` ${files} files`) : '', names);
-    return make('tr', {}, who, ...[...cells, `${score} of ${possible}`].map((cell) => make('td', {}, cell)));
+    // Its click reaches the row.
+    const open = make('button', { ...QUIET, ariaLabel: `Show the work of ${id || name}` }, make('bdi', {}, id || name));
+    const who = make('th', { scope: 'row', title }, open, files > 1 ? make('small', {}, ` ${files} files`) : '', names);
+    return make('tr', { onclick: () => showStudent(shown, student) }, who, ...[...cells, `${score} of ${possible}`].map((cell) => make('td', {}, cell)));
   });
   const heads = [version > 1 ? 'Student' : 'Name', ...labs.map((lab) => lab.title), 'Score'].map((text) => make('th', { scope: 'col' }, text));
   const [body, status] = [make('tbody', {}), make('span', { role: 'status' })];
@@ -95,8 +154,10 @@ function studentTable({ students, labs, possible, version }) {
     active?.click();
   }, QUIET);
   const mean = students.reduce((sum, { score }) => sum + score, 0) / students.length;
+  const scroller = make('div', { tabIndex: 0 }, make('table', {}, make('thead', {}, make('tr', {}, ...heads)), body));
   const panel = make('section', { className: 'students', ariaLabel: 'Students' },
-    make('div', { tabIndex: 0 }, make('table', {}, make('thead', {}, make('tr', {}, ...heads)), body)),
+    columnPager(scroller, heads),
+    scroller,
     make('p', {}, status, clear, make('b', {}, `Class mean: ${mean.toFixed(1)} of ${possible}`)));
 
   /** @type {HTMLElement | undefined} */

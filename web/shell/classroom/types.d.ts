@@ -1,13 +1,22 @@
 // The class summary as the worker sends it: see crates/classroom/src/class.rs.
 
 export interface Chart {
-  kind: 'prediction' | 'question' | 'goal';
+  kind: 'prediction' | 'question' | 'closing' | 'goal';
   text: string;
   /** Students are indexes into the class's list. */
   bars: { text: string; is_correct: boolean; students: number[] }[];
-  /** The most common wrong boards. */
+  has_rounds: boolean;
+  /** The most common wrong boards, or kinds of mistakes in rounds. */
   mistakes: Chart['bars'];
   missing: number[];
+}
+
+/** One student's work on a question or a goal. Each answer or try comes with whether it is correct. */
+export interface Detail {
+  kind: Chart['kind'];
+  text: string;
+  answer: [string, boolean] | null;
+  tries: [string, boolean][];
 }
 
 export interface Class {
@@ -16,7 +25,7 @@ export interface Class {
   headline: string;
   possible: number;
   files: number;
-  students: { id: string; name: string; partner: string | null; files: number; date: string; points: (number | null)[]; score: number; possible: number }[];
+  students: { id: string; name: string; partner: string | null; files: number; date: string; points: (number | null)[]; score: number; possible: number; details: Detail[][] }[];
   labs: { title: string; possible: number; perfect: number; charts: Chart[] }[];
   review: number | null;
   warnings: string[];

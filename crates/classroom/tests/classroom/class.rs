@@ -212,3 +212,23 @@ fn an_attempt_counts_up_to_the_move_that_cannot_be_replayed() {
     assert_eq!(Replays::default().standing(work.clone(), 2).unwrap().valid_moves, [1, 2, 6]);
     assert_eq!(class_of([hand_in("s1", "A", 1, work)]).students[0].score, 1);
 }
+
+#[test]
+fn moodle_grades_are_scaled_and_identified_by_a_column_that_every_student_has() {
+    let class = class();
+    for (id, identifier) in [("s2", "ID number"), ("", "Email address")] {
+        let roster = format!("First name,Last name,ID number,Email address\nBo,B,{id},s2@example.edu\n");
+        let export = class.export_to_moodle(Some(roster.as_bytes()), Some(20.0)).unwrap();
+        assert_eq!(lines(&export.csv)[1], format!("Bo|B|{id}|s2@example.edu|20|100"));
+        assert_eq!(export.identifier.unwrap(), identifier);
+    }
+    for maximum in [0.0, -1.0, f64::NAN] {
+        assert!(class.export_to_moodle(None, Some(maximum)).is_err());
+    }
+}
+
+#[test]
+fn since_version_4_any_closing_answer_finishes_a_lab_without_goals() {
+    let points = |attempts| Replays::default().standing(work(attempts), 4).unwrap().points;
+    assert_eq!([&[RIGHT][..], &[WRONG], &[SKIPPED, WRONG], &[SKIPPED]].map(points), [1, 1, 1, 0]);
+}

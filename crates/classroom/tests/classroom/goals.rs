@@ -9,12 +9,12 @@ use switchyard_link::write_moves;
 use super::class::{class_of, hand_in};
 use super::{checked, moves};
 
-fn work(lab: &str, attempts: Vec<Vec<String>>) -> Work {
+pub(super) fn work(lab: &str, attempts: Vec<Vec<String>>) -> Work {
     Work { file: text_of(&format!("traces/labs/{lab}.json")), attempts, ..Work::default() }
 }
 
 /// Takes the last way out of every step, which never solves anything.
-fn click_through(lab: &str, until: &str) -> Page {
+pub(super) fn click_through(lab: &str, until: &str) -> Page {
     let mut page = Page::open(lab);
     for _ in 0..40 {
         let view = page.watch(15.0).view();

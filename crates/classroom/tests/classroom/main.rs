@@ -4,6 +4,7 @@
 mod class;
 mod goals;
 mod recording;
+mod streaks;
 
 use std::sync::Arc;
 
