@@ -89,7 +89,7 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await framed.press('自测');
   await framed.press('三个');
   await guest.click('Submit work');
-  await guest.sees('Your score: 0 of 1');
+  await guest.sees('Your score: 1 of 1');
   await guest.field('Your name').fill('<img src=x>');
   await guest.field('Student ID').fill('=s2');
   await guest.click('Download submission');
@@ -111,7 +111,7 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await later.page.goto(page.url());
   await later.ready();
   await user(later).click('Continue without a name');
-  await user(later).sees('first answer counts');
+  await user(later).sees('0 of 1 finished');
   await later.press('两个');
   await user(later).sees('1 of 1 finished');
   await later.page.close();
@@ -143,9 +143,9 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await teacher.sees('week/c/work.html: The file was changed');
   await teacher.sees('week/d/essay.pdf: This file isn\'t a submission');
   const rows = () => desk.page.locator('#class tbody tr').allTextContents();
-  assert.deepEqual(await rows(), ['=s2<img src=x>0 of 1', 's1 2 files李明1 of 1']);
+  assert.deepEqual(await rows(), ['=s2<img src=x>1 of 1', 's1 2 files李明1 of 1']);
   await teacher.click('Incorrect 三个 1');
-  assert.deepEqual(await rows(), ['=s2<img src=x>0 of 1']);
+  assert.deepEqual(await rows(), ['=s2<img src=x>1 of 1']);
   await teacher.click('Show in class: 选举');
   assert.doesNotMatch(await desk.page.locator('#class-slide').innerHTML(), /s1|s2|李明/);
   await teacher.click('Back to summary');

@@ -63,7 +63,7 @@ test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns 
   await click('Create link');
 
   await page.goto(await copied());
-  await sees('Nota: 0 de 3');
+  await sees('Nota: 0 de 2');
   await click('Empezar: Fallos');
   await reach('try');
   for (const name of ['Skip the practice', '<b>Jugar', 'Skip the challenge']) await visited.press(name);
@@ -78,7 +78,7 @@ test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns 
   await runElection('Replica C', 2);
   await sees('Punto ganado.');
   await click('Show assignment');
-  await sees('Nota: 1 de 3');
+  await sees('Nota: 1 de 2');
   assertNoErrors(visited);
 });
 

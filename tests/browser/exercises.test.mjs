@@ -29,7 +29,7 @@ async function reload(visited) {
 }
 
 test('a student finds the lease with the mouse and the keyboard, and Learn returns to it', async (t) => {
-  const visited = await visitQuickly(t, { hash: 'v=1&lab=partition.3&path=b0,s202.1,b0,n,n' });
+  const visited = await visitQuickly(t, { hash: 'v=1&lab=partition.4&path=b0,s202.1,b0,n,n' });
   const { page } = visited;
   await reach(visited, 'partition', 'try');
   await page.mouse.move(...await along(visited, 150 / 210));
@@ -48,7 +48,7 @@ test('a student finds the lease with the mouse and the keyboard, and Learn retur
   await reach(visited, 'mig', 'look');
   await reload(visited);
   await visited.press('Learn');
-  await page.locator('a[href$="lab=partition.3"]').last().click();
+  await page.locator('a[href$="lab=partition.4"]').last().click();
   await visited.untilText(/restarted safely in time/, CAPTION);
   await visited.key('r');
   await visited.press('Discard and restart');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { user } from './harness/classroom.mjs';
 import { LABS, visitQuickly } from './harness/course.mjs';
 import { visitHost } from './harness/host.mjs';
 import { CAPTION, reach, WAYS } from './harness/labs.mjs';
@@ -41,7 +42,6 @@ function hastyStudent(visited) {
     /** @type {{ text: string, reply: string }[]} */
     const answers = (await readJson(`../../traces/labs/${file}.json`)).question.answers;
     await reloadAt(file.split('.')[0], 'question');
-    await sees('Graded: first answer counts');
     await visited.frames(2);
     assert.doesNotMatch(await visited.text(), /Skip the question/);
     await click(answers.find(({ reply }) => reply.startsWith('Yes'))?.text ?? assert.fail());
@@ -55,7 +55,7 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
   const { click, sees, reloadAt, answer } = hastyStudent(visited);
   const field = (/** @type {string} */ label) => page.locator('#classroom').getByLabel(label, { exact: true });
   await visited.act({ teach: 'assign' });
-  for (const title of ['Raft leader election', 'Inference beside training']) await field(title).check();
+  for (const title of ['Raft leader election', 'Checkpoints']) await field(title).check();
   await field('Title').fill('Week 5');
   await click('Create link');
   const link = await page.locator('#classroom textarea').inputValue();
@@ -73,40 +73,53 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
   }
   await answer('leader-lost.2');
   await click('Choose the next lab');
-  await click('Start: Inference beside training');
-  for (const [step, name] of [['look', 'Prepare for the morning'], ['try', 'Skip the practice'], ['evicting', 'Next'], ['cost', 'Next'], ['rule', 'Play three rounds']]) {
-    await reloadAt('inference', step);
+  await click('Start: Checkpoints');
+  for (const [step, name] of [['try', 'Skip the practice'], ['rule', 'Practice on new numbers'], ['practice', 'Skip the practice']]) {
+    await reloadAt('checkpoints', step);
     await click(name);
   }
-  for (const round of [1, 2]) {
-    await visited.untilText(new RegExp(`Round ${round} of 3`), CAPTION);
-    const [eviction, load] = (await page.locator('.givens b').allTextContents()).map((text) => Number.parseInt(text, 10));
-    await reloadAt('inference', 'rounds');
-    await sees(`first try at each round (${round - 1} won`);
-    await visited.act({ lab: { board: { drag: [0, [eviction + load, 0]] } } });
+  for (const round of [1, 2, 3, 4, 5]) {
+    await page.locator('.rounds [aria-current]').getByText(`Round ${round}`).waitFor();
+    if (round % 2 === 1) await reloadAt('checkpoints', 'rounds');
+    await sees('4 wins in a row, at any time');
+    const [a, b, c] = (await page.locator('.givens b').allTextContents()).map((text) => Number.parseInt(text, 10));
+    const interval = round === 1 ? 2 : Math.sqrt(2 * [a * b, a / b * c, a * b / c][(round - 1) % 3]);
+    await page.getByRole('spinbutton', { name: 'Save every' }).fill(interval.toFixed(3));
     await click('Run it');
-    await click(round === 1 ? 'Next round' : 'Test yourself');
+    await click(round < 5 ? 'Next round' : 'Test yourself');
   }
   const bookmark = page.url();
   assert.match(bookmark, /s115\.\d+/, 'the rounds have their own seed');
-  await answer('inference.3');
+  await answer('checkpoints.4');
   await click('Submit work');
-  await sees('Your score: 4 of 4');
+  await sees('Your score: 2 of 2');
 
   await page.goto(link);
   await click('Start as someone else');
-  await sees('Your score: 0 of 4');
+  await sees('Your score: 0 of 2');
   assert.equal(await field('Student ID').inputValue(), '');
   await page.goto(bookmark);
   await page.getByText('belongs to another student').first().waitFor();
-  await sees('Your score: 0 of 4');
+  await sees('Your score: 0 of 2');
   await click('Switch student');
   await click('Continue as Ada and Bo');
   const [file] = await Promise.all([page.waitForEvent('download'), click('Download submission')]);
   await page.setInputFiles('#file-picker', { name: 'ada.html', mimeType: 'text/html', buffer: await readFile(await file.path()) });
   await sees('1 submission from 2 students');
   await sees('Wrong first try: killed C');
-  assert.deepEqual(await page.locator('#class tbody tr').allTextContents(), ['s1Ada, with Bo2 of 22 of 24 of 4', 's2Bo, with Ada2 of 22 of 24 of 4']);
+  assert.deepEqual(await page.locator('#class tbody tr').allTextContents(), ['s1Ada, with Bo2 of 2', 's2Bo, with Ada2 of 2']);
+  await sees('Missed a round: saved too often');
+  const teacher = user(visited);
+  await teacher.click('Show the work of s2');
+  await page.locator('#class-student').getByText(/^2\smin instead of \d+\smin: saved too often$/).waitFor();
+  await teacher.click('Back to summary');
+  await page.setViewportSize({ width: 340, height: 700 });
+  await teacher.click('1 more lab ›');
+  await sees('‹ 1 earlier lab');
+  await teacher.field('Moodle').check();
+  await teacher.click('Export 2 grades');
+  await field('Maximum grade in Moodle').fill('20');
+  assert.match(await teacher.download('Download without a roster'), /"s1","Ada","20","100"/);
   assertNoErrors(visited);
 });
 
@@ -132,8 +145,8 @@ test('the whole course survives a double-click on every button and a reload at e
     await reloadAt(name, 'answer');
     await click(name === course.at(-1)?.name ? 'Show assignment' : 'Choose the next lab');
   }
-  // That is every closing question, and the two boards that these ways solve.
-  await sees('Your score: 12 of 24');
+  // These ways solve two boards.
+  await sees('Your score: 2 of 14');
   assertNoErrors(visited);
 });
 

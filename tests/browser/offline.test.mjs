@@ -109,6 +109,8 @@ test('after one visit under the documented policy, the app, labs, incidents and 
   await runDroppedTrace(visited);
   await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&incident=5-817e71&paused=1'));
   await visited.until('the incident', ({ incident }) => incident?.ready);
+  await visited.act({ teach: 'assign' });
+  await page.locator('#classroom').getByLabel('Backfill', { exact: true }).waitFor();
 });
 
 test('after an upgrade, a new tab gets the new build, and an open tab keeps its own until it is closed', OPTIONS, async (t) => {

@@ -1,15 +1,17 @@
-// The engine module: what works without it, that it is downloaded once, and what happens when the download fails.
+// The engine module and the classroom's script: what works without them, and what happens when a download fails.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { runDroppedTrace } from './harness/dump.mjs';
-import { ownServer } from './harness/published.mjs';
+import { ownServer, PUBLISHED } from './harness/published.mjs';
 import { assertNoErrors, preparedTab, Visit, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
 const ENGINE = /(assets\/engine-\w+|worker\/full_bg)\.wasm/;
+const CLASSROOM = /assets\/classroom-\w+\.js|classroom\/main\.mjs/;
 const TRACE = 'submit,runtime,procs\n0,60,1\n';
 
 /** @param {Visit} visited */
@@ -31,6 +33,7 @@ test('the four actions, their baseline and labs need no second module, and all o
   await visited.act({ lab: { open: 'fair-share' } });
   await visited.until('the lab', (state) => state.lab?.name === 'fair-share');
   assert.equal(downloads(), 0);
+  assert.deepEqual(requests.filter(({ name }) => CLASSROOM.test(name)), []);
 
   await runDroppedTrace(visited);
   await visited.act({ compare: 'run' });
@@ -79,4 +82,13 @@ test('after Cancel, the page keeps running and the next request tries again', as
   await visited.page.unroute(ENGINE);
   await visited.act({ compare: 'run' });
   await visited.until('the comparison', (state) => state.compare.stage === 'done');
+});
+
+test('an assignment stays in the address if its script fails to download, and Try again opens it', PUBLISHED, async (t) => {
+  const { link } = JSON.parse(readFileSync(new URL('../compatibility/files/assignment-2.json', import.meta.url), 'utf8'));
+  const { page } = await visitReady(t, { hash: link, prepare: (page) => page.route(CLASSROOM, (route) => route.abort(), { times: 1 }) });
+  await page.getByText('Couldn’t download the classroom tools').waitFor();
+  assert.match(page.url(), /assignment=/);
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByText('Your score: 0 of 2').waitFor();
 });

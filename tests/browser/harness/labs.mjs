@@ -14,7 +14,9 @@ export const CAPTION = 'What is happening';
  */
 
 const SKIP = 'Skip the challenge';
-const ROUNDS = 'Play three rounds';
+const NEW_NUMBERS = 'Practice on new numbers';
+/** @type {Move[]} */
+const STREAK = [['practice', 'Skip the practice'], ['rounds', SKIP]];
 /** @type {Move[]} */
 const PRACTICE = [['try', 'Run it'], ['try', 'Skip the practice']];
 
@@ -38,7 +40,7 @@ export const WAYS = {
   ],
   'time-limits': [
     ...PRACTICE, ['rule', 'Next'], ['look', 'Next'], ['guess', 'Shorten it'], ['gap', 'Next'], ['see', 'Next', /103 min.+ 7 min/], ['because', 'Next'],
-    ['why', ROUNDS], ['rounds', SKIP],
+    ['why', NEW_NUMBERS], ...STREAK,
   ],
   priorities: [
     ['guess', 'A little later'], ['see', 'Next'], ...meet('weights', 'Favor: Small jobs', 'Points per minute: 15'),
@@ -46,7 +48,7 @@ export const WAYS = {
   ],
   'fair-share': [
     ...PRACTICE, ['rule', 'Next'], ['look', 'Next'], ['guess', 'Two from each team'], ['places', 'Next', /Your answer: Two from each team\sNo/],
-    ['see', ROUNDS, /30 min.+150 min/], ['rounds', SKIP], ['why', 'Test yourself'],
+    ['see', NEW_NUMBERS, /30 min.+150 min/], ...STREAK, ['why', 'Test yourself'],
   ],
   'own-scheduler': [
     ['look', 'Next'], ['mean-wait', 'Skip the challenge'], ['starvation', 'Skip the challenge'], ['backfill', 'Skip the challenge'], ['why', 'Test yourself'],
@@ -68,7 +70,7 @@ export const WAYS = {
     ['why', 'Test yourself'],
   ],
   checkpoints: [
-    ...PRACTICE, ['rule', ROUNDS, /Save every 35 min/, 'Diagram'], ['rounds', SKIP],
+    ...PRACTICE, ['rule', NEW_NUMBERS, /Save every 35 min/, 'Diagram'], ...STREAK,
   ],
   scale: [
     ['look', 'Next'], ['guess', 'A few months'], ['act', 'Run 24 hours'], ['see', 'Next', /interrupted 11 times/, CAPTION],
@@ -84,7 +86,7 @@ export const WAYS = {
   ],
   partition: [
     ['look', 'Try to break it'], ['cut', 'Cut the link between A and Rack R1'], ['cut', 'Run the cluster'], ['twice', 'Next'],
-    ...PRACTICE, ['rule', 'Next'], ['stopped', 'Next'], ['rounds', SKIP],
+    ...PRACTICE, ['rule', 'Next'], ['stopped', 'Next'], ...STREAK,
   ],
   durable: [
     ['look', 'Submit a job'], ['accepted', 'Cut the power', /after 2.0 s/, CAPTION], ['dark', 'Restore power'], ['kept', 'Make it faster'],
@@ -128,7 +130,7 @@ export const WAYS = {
   ],
   inference: [
     ['look', 'Prepare for the morning', /Demand peaks at 6/, 'Diagram'], ...PRACTICE, ['evicting', 'Next', /6 needed and 2 ready/, 'Diagram'],
-    ['cost', 'Next', /short for 45 min/, CAPTION], ['rule', ROUNDS], ['rounds', SKIP],
+    ['cost', 'Next', /short for 45 min/, CAPTION], ['rule', NEW_NUMBERS], ...STREAK,
   ],
   'broken-database': [
     ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],

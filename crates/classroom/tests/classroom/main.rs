@@ -82,7 +82,7 @@ fn an_assignment_survives_its_link_and_truncation_is_noticed() {
     assert!(
         Assignment { labs: vec![Assigned::Name("../x".to_owned())], ..assignment.clone() }.link().is_err()
     );
-    assert!(Assignment { version: 4, ..assignment.clone() }.link().unwrap_err().contains("newer version"));
+    assert!(Assignment { version: 5, ..assignment.clone() }.link().unwrap_err().contains("newer version"));
     assert!(Assignment { labs: Vec::new(), ..assignment }.link().is_err());
 }
 

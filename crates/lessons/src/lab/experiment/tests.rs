@@ -8,7 +8,7 @@ use switchyard_actions::intent::{LabIntent, RaftIntent};
 use switchyard_sim::Intervention;
 
 use super::*;
-use crate::lab::{LabList, LabView, Move, Player, Transcript, latest_edition, place_piece};
+use crate::lab::{LabList, LabView, Move, Player, RoundRule, Transcript, latest_edition, place_piece};
 use crate::testing::{Page, assert_fits, lab, text_of};
 
 const NEXT: Move = Move::Press(LabIntent::Next);
@@ -108,7 +108,7 @@ fn each_goal_of_an_elective_can_be_met_but_not_with_the_first_button() {
             make(&mut player, Move::Press(next));
         }
         let attempts = [Transcript::replay(Arc::clone(&lab), &player.path).unwrap()];
-        let goals = lab.goal_results(&attempts);
+        let goals = lab.goal_results(&attempts, RoundRule::Streak);
         unfair.extend((goals.is_empty() || goals.iter().any(|goal| goal.met_in.is_none())).then_some(name));
     }
     insta::assert_snapshot!("outcomes", report);
@@ -124,7 +124,7 @@ fn a_missed_try_is_recorded_and_changing_a_setting_starts_the_next() {
     let grade = |moves: &[Move]| {
         let lab = lab("key-rotation.2");
         let attempts = [Transcript::replay(Arc::clone(&lab), moves).ok()?];
-        Some(lab.goal_results(&attempts)[0].met_in.is_some())
+        Some(lab.goal_results(&attempts, RoundRule::Streak)[0].met_in.is_some())
     };
     assert_eq!(grade(page.session.path()), Some(false));
     assert_eq!(page.send(&place_piece(0, 2)).is_at("runbook").time.world().digest(), start);
@@ -162,5 +162,5 @@ fn the_stored_experiment_keeps_its_moves_and_its_score() {
     let [again, turn_on] = [LabIntent::Press(0), LabIntent::Set(200, 1)].map(Move::Press);
     let moves = [NEXT, NEXT, again, turn_on, NEXT, NEXT];
     let attempts = [&moves[..2], &moves].map(|moves| Transcript::replay(Arc::clone(&lab), moves).unwrap());
-    assert_eq!(lab.goal_results(&attempts)[0].met_in, Some(1));
+    assert_eq!(lab.goal_results(&attempts, RoundRule::Streak)[0].met_in, Some(1));
 }
