@@ -31,7 +31,7 @@ pub fn recording(name: &str) -> String {
 }
 
 /// The paths in a folder, without hidden files such as the `.DS_Store` that Finder leaves behind.
-pub fn files_in(folder: impl AsRef<std::path::Path>) -> Vec<PathBuf> {
+pub fn files_in(folder: impl AsRef<Path>) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap().map(Result::unwrap);
     entries
         .filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'))
