@@ -21,9 +21,7 @@ def output_of(code, names):
     return printed.getvalue()
 
 
-@pytest.mark.parametrize(
-    "page", ["docs/cluster/library.md", "README.md", "crates/python/README.md"]
-)
+@pytest.mark.parametrize("page", ["docs/cluster/library.md", "crates/python/README.md"])
 def test_documented_examples(page, monkeypatch):
     monkeypatch.chdir(CHECKOUT)
     examples, names = EXAMPLE.findall((CHECKOUT / page).read_text()), {}

@@ -14,6 +14,7 @@ import { opened, openLink } from '../harness/links.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { openStudio, saveFrom } from '../harness/studio.mjs';
 import { Visit } from '../harness/visit.mjs';
+import { filmTour } from './tour.mjs';
 
 /** @typedef {{ link: string, action: import('../harness/types.js').Intent, seconds: number }} Film */
 
@@ -21,7 +22,6 @@ const IMAGES = new URL('../../../docs/images/', import.meta.url);
 
 /** @type {Record<string, Film>} */
 const FILMS = {
-  'node-killed.webp': { link: 't=720&speed=30', action: 'kill_node', seconds: 13 },
   'leader-lost.webp': { link: 't=660', action: 'kill_leader', seconds: 15 },
   'backfill.webp': { link: 't=750&speed=150', action: 'toggle_backfill', seconds: 10 },
 };
@@ -45,7 +45,7 @@ async function film(browser, address, name, { link, action, seconds }) {
   // ffmpeg can't read a GIF from a pipe.
   const gif = join(tmpdir(), `switchyard-${name}.gif`);
   await writeFile(gif, await saveFrom(dialog, { Width: 960, Height: 540, Seconds: seconds }));
-  // The README opens with one of these, and WebP is much smaller.
+  // WebP is much smaller.
   const webp = ['-c:v', 'libwebp_anim', '-loop', '0', '-quality', '72', fileURLToPath(new URL(name, IMAGES))];
   execFileSync('ffmpeg', ['-y', '-loglevel', 'error', '-i', gif, ...webp]);
   await page.close();
@@ -181,7 +181,7 @@ const DRAWINGS = {
   'figure.svg': 'figure ../embed/choose.md --theme dark -o ../images/figure.svg',
 };
 
-const all = [DRAWINGS, PICTURES, FILMS].flatMap(Object.keys).concat('scenes');
+const all = [DRAWINGS, PICTURES, FILMS].flatMap(Object.keys).concat('scenes', 'tour.webp');
 const wanted = process.argv.length > 2 ? process.argv.slice(2) : all;
 if (!wanted.every((name) => all.includes(name))) throw new Error(`Choose among ${all.join(', ')}.`);
 const site = await serveSite();
@@ -189,6 +189,7 @@ const browser = await launch();
 for (const name of wanted) {
   if (name in DRAWINGS) execFileSync(CLI[0], [...CLI.slice(1), ...DRAWINGS[name].split(' ')], { cwd: new URL('../samples', IMAGES) });
   else if (name === 'scenes') await sceneCards(browser, site.address);
+  else if (name === 'tour.webp') await filmTour(browser, site.address, fileURLToPath(new URL(name, IMAGES)));
   else if (name in PICTURES) await picture(browser, site.address, name);
   else await film(browser, site.address, name, FILMS[name]);
 }

@@ -1,4 +1,4 @@
-//! The README's `switchyard` commands work outside the clone, and show the differences that they promise.
+//! The commands of the README and the install page work outside the clone, and show the differences that they promise.
 #![cfg(unix)]
 
 use std::path::{Path, PathBuf};
@@ -9,14 +9,10 @@ fn repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
-/// The `switchyard` commands in the README's shell blocks, either those that need a Slurm cluster or all others.
-fn commands(need_cluster: bool) -> Vec<String> {
-    let readme = fs::read_to_string(repository("README.md")).unwrap().replace("\\\n", "");
-    let pieces: Vec<&str> = readme.split("```").collect();
-    let blocks = pieces
-        .chunks_exact(2)
-        .filter(|pair| pair[0].ends_with("<!-- needs: a Slurm cluster -->\n") == need_cluster);
-    let lines = blocks.flat_map(|pair| pair[1].lines());
+/// A page's `switchyard` commands, up to its optional installation steps.
+fn commands(page: &str) -> Vec<String> {
+    let text = fs::read_to_string(repository(page)).unwrap().replace("\\\n", "");
+    let lines = text.split("\n## A lean install").next().unwrap().lines();
     lines.filter(|line| line.starts_with("switchyard ")).map(str::to_owned).collect()
 }
 
@@ -54,7 +50,7 @@ fn changes_in_wait(compare: &str, directory: &Path) -> Vec<[f64; 3]> {
 
 #[test]
 fn the_examples_work_in_an_empty_directory() {
-    let (directory, commands) = (empty_directory("readme"), commands(false));
+    let (directory, commands) = (empty_directory("readme"), commands("docs/open/install.md"));
     assert!(commands.len() >= 5, "{commands:?}");
     for command in &commands {
         let printed = run(command, &directory);
@@ -72,11 +68,11 @@ fn the_examples_work_in_an_empty_directory() {
 
 #[test]
 fn the_examples_for_a_cluster_work_on_the_sample_files() {
-    let (directory, commands) = (empty_directory("readme-cluster"), commands(true));
+    let (directory, commands) = (empty_directory("readme-cluster"), commands("README.md"));
     for name in ["jobs.txt", "slurm.conf"] {
         fs::copy(repository("traces/sample").join(name), directory.join(name)).unwrap();
     }
-    assert!(commands.len() >= 2, "{commands:?}");
+    assert!(!commands.is_empty());
     for command in commands.iter().map(|command| command.replace("/etc/slurm/", "")) {
         assert!(!run(&command, &directory).is_empty(), "{command}");
         if command.starts_with("switchyard compare") {
