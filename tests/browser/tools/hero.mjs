@@ -21,7 +21,9 @@ const EMBEDS = {
 
 const own = new Map([['peer.js', modelViewerScript()], ['torus.gltf', torus()], ['blank.html', Buffer.from('<!doctype html>')]]);
 const read = (/** @type {string} */ name) => own.get(name) ?? readFileSync(join(SITE, name));
-const site = await serveSite({ brotli: true, read: async (name) => read(name) });
+// DevTools keeps a decoded copy of each response in the renderer. Without brotli, the hero cancels its request for the module
+// and takes the gzipped file instead, whose copy is 6 MB smaller.
+const site = await serveSite({ read: async (name) => read(name) });
 
 /** Runs in pages and workers. Without a GPU, drawing would hide every other cost. Counts the frames that would have been drawn. */
 function stubDrawing() {
@@ -79,7 +81,7 @@ async function measure(embed) {
   const memory = Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(/RssAnon:\s*(\d+)/)?.[1]) * 1024;
   await browser.close();
   return {
-    'Download with gzip, kB': site.requests.filter(({ bytes }) => bytes).reduce((sum, { name }) => sum + gzipSync(read(name)).length, 0) / 1000,
+    'Download with gzip, kB': site.requests.filter(({ name, bytes }) => bytes && !name.endsWith('.wasm')).reduce((sum, { name }) => sum + gzipSync(read(name)).length, 0) / 1000,
     'Main thread until the tenth frame, ms': tasks.reduce((sum, ms) => sum + ms),
     'Its longest task, ms': Math.max(...tasks),
     'Main thread while playing, ms/s': playing.main,
