@@ -145,7 +145,7 @@ input::-moz-range-thumb { box-sizing: border-box; width: 20px; height: 20px; bor
   .action { flex: 1 1 0; font-size: 13px; white-space: normal; line-height: 1.05 }
   .action span { display: grid; align-content: center; min-height: 30px; padding: 3px 10px }
   .action:not([hidden]) ~ .hint { display: none }
-  .bar:has(.second:not([hidden])) .action { order: -1; flex: 1 1 calc(50% - 20px); height: 48px; margin: 0 -14px 0 14px; & span { flex: 1; min-width: 0 } &.second { margin-right: 0 } }
+  .bar:has(.second:not([hidden])) .action { order: -1; flex: 1 1 calc(50% - 20px); height: 48px; margin: 0 -14px 0 14px; & span { flex: 1; min-width: 0; padding-inline: 2px } &.second { margin-right: 0 } }
   .open { font-size: 13px }
 }
 @media (prefers-reduced-motion) { *, ::before { transition: none !important; animation: none !important } }

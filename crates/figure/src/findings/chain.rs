@@ -53,7 +53,12 @@ pub(super) fn draw(canvas: &mut Canvas, mut room: Rect, chain: &Chain, failure: 
         draw_service(canvas, &key, rect, service, chain.queued_records);
         let [name, short] = service.name.each_ref().map(String::as_str);
         let names = [name, if service.id == ServiceId::Accounting { "Accounting" } else { short }];
-        draw_caption(canvas, &key, cells[index], names, service.state.each_ref().map(String::as_str), color);
+        let mut states = service.state.each_ref().map(String::as_str);
+        if service.id == ServiceId::Controller && chain.is_stalled {
+            // This is the finding, so it isn't shortened as far as in the scene.
+            states[1] = "Scheduling";
+        }
+        draw_caption(canvas, &key, cells[index], names, states, color);
 
         let end = if (index + 1).is_multiple_of(columns) { room.right() + 4.0 } else { body(index + 1).left };
         let [from, to] = [rect.right() + 4.0, end - 4.0].map(|x| point(x, rect.center().y));

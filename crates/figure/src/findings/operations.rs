@@ -108,10 +108,7 @@ fn sentence(world: &World, lanes: &Lanes) -> Sentence {
         }
         (Failure::Storage, true) => say(
             "Accounting is stuck, but jobs keep starting.",
-            &format!(
-                "The controller has started {} since the stall.",
-                counted(started_since(world, since), "job")
-            ),
+            &format!("{} started since the stall.", counted(started_since(world, since), "job")),
         ),
         (Failure::Storage, false) => say("The storage is back,", "and no record was lost."),
         (Failure::StateDirectory, true) => say(

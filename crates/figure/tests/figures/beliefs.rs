@@ -84,7 +84,7 @@ fn jobs_start_during_a_stall_as_they_do_in_the_scene() {
     while !opening.advance().unwrap() {}
     let started = started_since(opening.time.world(), minute(3));
     assert!(started > 1 && Failure::Storage.is_active(opening.time.world()));
-    assert!(sentence(figure, minute(7)).contains(&format!("started {started} jobs")));
+    assert!(sentence(figure, minute(7)).contains(&format!(" {started} jobs started")));
     assert!(frame(figure, minute(7)).alt.contains("sacct: Hangs"));
 
     // Acting after going back replaces the results that were already recorded.

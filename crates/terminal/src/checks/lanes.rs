@@ -222,7 +222,7 @@ impl Lanes {
 
     fn draw_axis(&self, canvas: &mut Canvas, plot: Rect, row: Rect) {
         let step =
-            time_step((self.period.length().as_secs_f64() * 64.0 / plot.width.max(64.0)).max(60.0)) as u64;
+            time_step((self.period.length().as_secs_f64() * 56.0 / plot.width.max(56.0)).max(60.0)) as u64;
         let [first, last] = [self.period.from, self.period.to].map(|at| at.as_micros() / 1_000_000);
         for tick in first.div_ceil(step)..=last / step {
             let at = SimTime::from_secs(tick * step);
