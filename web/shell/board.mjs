@@ -153,7 +153,9 @@ function copyOf(job) {
 function reportAnswer({ target }) {
   if (!(target instanceof HTMLInputElement) || !target.dataset.answer) return;
   const number = target.value.normalize('NFKC').replace(',', '.').match(/^\s*(\d{1,5}(\.\d*)?|\.\d+)\s*[a-z]*$/)?.[1];
-  send({ drag: [Number(target.dataset.answer), number ? [Math.round(100 * Number(number)), 0] : null] });
+  const drag = [Number(target.dataset.answer), number ? [Math.round(100 * Number(number)), 0] : null];
+  // This uses the same queue as the buttons, so that checking can't overtake the last keystroke.
+  window.wasmBindings.switchyard_html('intents', '', JSON.stringify([{ lab: { board: { drag } } }]));
 }
 
 /** Enter moves to the next field of an answer sheet, and checks the answers after the last. @param {KeyboardEvent} event */
