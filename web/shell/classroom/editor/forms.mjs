@@ -6,7 +6,7 @@ import { showForm } from './dialogs.mjs';
 import { goalForm } from './goals.mjs';
 import { ARROW, completed, contradiction, isCorrect } from './replies.mjs';
 
-/** @import { Board, Button, Question, Step } from './types.js' */
+/** @import { Board, Button, Experiment, Question, Step } from './types.js' */
 
 /** A field that writes to one key of an object or an array. @param {object} owner @param {string | number} key */
 function textOf(owner, key, rows = 1) {
@@ -62,13 +62,41 @@ function answerForm(saved, isClosing) {
   return { shown, isEmpty: () => answers.every(({ text }) => !text), read: () => completed(answers, isClosing || saved.length === 0) };
 }
 
+/** @param {Experiment} experiment */
+function experimentFields(experiment) {
+  /** @param {string} label @param {object} owner @param {string} key */
+  const ifPresent = (label, owner, key, rows = 2) => (key in owner ? [field(label, textOf(owner, key, rows))] : []);
+  const goals = experiment.goals.flatMap((goal, index) => [
+    field(`Goal ${index + 1}`, textOf(goal, 'text')),
+    ...ifPresent(`Condition of goal ${index + 1}`, goal, 'when', 1),
+    ...ifPresent(`Text if goal ${index + 1} is missed`, goal, 'missed'),
+  ]);
+  const settings = experiment.settings?.flatMap((setting, index) => [
+    field(`Setting ${index + 1}`, textOf(setting, 0)),
+    ...setting[1].flatMap((option, place) => [
+      field(`Setting ${index + 1}, option ${place + 1}`, textOf(option, 'text')),
+      ...ifPresent(`Text if “${option.text}” misses a goal`, option, 'missed'),
+    ]),
+  ]);
+  return [
+    ...goals,
+    ...settings ?? [],
+    ...ifPresent('Text during the run', experiment, 'running'),
+    ...ifPresent('Text after the alert', experiment, 'alerted'),
+    ...ifPresent('Text if every goal is met', experiment, 'met'),
+  ];
+}
+
 /** @param {Step} step */
-function otherTexts({ buttons: own = [], point = [], rows = [], goals = [], run, challenge }) {
+function otherTexts({ buttons: own = [], point = [], rows = [], goals = [], sides = [], run, challenge, board, experiment }) {
   return [
     ...own.map((one, index) => field(`Button ${index + 1}`, textOf(one, 'text'))),
     ...point.map((one, index) => field(`Label ${index + 1} in the scene`, textOf(one, 1))),
     ...rows.map((one, index) => field(`Table row ${index + 1}`, textOf(one, 0))),
     ...goals.map((one, index) => field(`Goal ${index + 1}`, textOf(one, 0))),
+    ...sides.map((_, index) => field(`Name of side ${index + 1}`, textOf(sides, index))),
+    ...board?.raft?.missed?.map((one, index) => field(`Text at dead end ${index + 1}`, textOf(one, 1, 2))) ?? [],
+    ...experiment ? experimentFields(experiment) : [],
     ...run?.pauses?.map((one, index) => field(`Text at pause ${index + 1}`, textOf(one, 1, 2))) ?? [],
     ...challenge?.hints?.map((_, index, hints) => field(`Hint ${index + 1}`, textOf(hints, index, 2))) ?? [],
   ];
@@ -117,7 +145,7 @@ export async function showStep(original, { title, label = 'Save step', note, boa
     answers && !step.answers ? make('details', {}, make('summary', {}, 'Add answers'), answers.shown) : answers?.shown ?? '',
     ...otherTexts(step),
     buttons(button(label, submit, MAIN), button('Cancel', cancel)),
-  );
+  ).className = answers || step.experiment ? 'wide' : '';
 }
 
 /** Doubles each brace that can't start a value's name, as in a set such as {A, B}. @param {string} text */
@@ -138,5 +166,5 @@ export function showQuestion(original, isClosing, save, cancel) {
     field('Question', textOf(question, 'text', 3)),
     form.shown,
     buttons(button('Save question', submit, MAIN), button('Cancel', cancel)),
-  );
+  ).className = 'wide';
 }

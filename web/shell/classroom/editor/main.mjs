@@ -217,10 +217,10 @@ async function preview(lab, step) {
 /** @param {Step} step */
 function describe(step) {
   if (hasOwnGoal(step)) return `A graded ${step.board?.raft || step.board?.candidates ? 'Raft' : 'scheduling'} exercise`;
-  if (step.exercise) return { rounds: 'Three graded rounds', practice: 'Practice' }[step.exercise.mode] ?? '';
+  if (step.exercise) return { rounds: 'Graded rounds', streak: 'Graded rounds', warm_up: 'Practice on new numbers', practice: 'Practice' }[step.exercise.mode] ?? '';
   if (step.challenge) return 'A graded scheduler challenge';
   if (step.board) return 'A puzzle';
-  if (step.scene) return 'An activity in a scene';
+  if (step.experiment) return 'A graded experiment';
   if (step.goal_met !== undefined) return `Shown if the goal ${step.goal_met ? 'is' : 'isn’t'} met`;
   if (step.answers) return 'A prediction, which isn’t graded';
   return step.run ? 'Students watch the run' : '';

@@ -86,7 +86,7 @@ export function isAddedPrediction({ steps }, index) {
 }
 
 /** A recording brings its own cluster, so no step may depend on the lab's. @param {LabFile} lab */
-export const canRecordInto = (lab) => !lab.sweep && lab.steps.every((step, index) => isIndependent(step) || isAddedPrediction(lab, index) || isAddedPrediction(lab, index - 1));
+export const canRecordInto = (lab) => !lab.sweep && !lab.scene && lab.steps.every((step, index) => isIndependent(step) || isAddedPrediction(lab, index) || isAddedPrediction(lab, index - 1));
 
 /** Added steps go before a closing step, which keeps them out of the recorded ones. @param {LabFile} lab */
 export function ensureClosingStep(lab) {

@@ -8,9 +8,17 @@ export interface Button {
   do?: unknown[];
 }
 
-export interface RaftBoard { logs: string; names?: string; moves?: string[]; goal?: string; most?: number }
+export interface RaftBoard { logs: string; names?: string; moves?: string[]; goal?: string; most?: number; missed?: [string, string][] }
 export interface TableBoard { nodes: number; jobs: number[][]; names?: string; goal: number }
 export interface Board { raft?: RaftBoard; table?: TableBoard; waits?: string; candidates?: string }
+
+export interface Experiment {
+  settings?: [string, { text: string; missed?: string }[]][];
+  goals: { text: string; when?: string; missed?: string }[];
+  running: string;
+  alerted?: string;
+  met: string;
+}
 
 export interface Question {
   text: string;
@@ -25,7 +33,8 @@ export interface Step extends Question {
   goals?: [string, string][];
   run?: { pauses?: [string, string][] };
   board?: Board;
-  scene?: unknown;
+  experiment?: Experiment;
+  sides?: string[];
   reply?: boolean;
   exercise?: { mode: string };
   challenge?: { hints?: string[] };
