@@ -169,7 +169,7 @@ impl Group {
     }
 
     /// The replicas that meet a condition, as a bit set.
-    pub(super) fn those(&self, condition: &dyn Fn(PeerId) -> bool) -> u8 {
+    pub fn those(&self, condition: &dyn Fn(PeerId) -> bool) -> u8 {
         self.peers().filter(|peer| condition(*peer)).fold(0, |set, peer| set | 1 << peer)
     }
 

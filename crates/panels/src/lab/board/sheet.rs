@@ -62,7 +62,12 @@ fn candidates(ui: &Ui, sheet: &Sheet, session: &Session, is_solved: bool) -> Ele
             .set("aria-label", format!("{name} could win"))
             .set("aria-checked", is_selected)
             .sends(&Intent::Lab(place_piece(peer as usize, (!is_selected).into())));
+        // A small diagram has no room to label its cut links, and the answer depends on them.
+        let cuts = cluster.those(&|other| cluster.is_cut(peer, other));
         group("div.tile", [switch])
+            .with(
+                (cuts != 0).then(|| text("p.muted", format!("Cut off from {}", cluster.listed(cuts, "and")))),
+            )
             .with(is_solved.then(|| text("p.muted", sheet.question.reason(peer as usize))))
     });
     let longest = cluster.members.iter().map(|member| member.disk.entries.len()).max().unwrap_or(0);
