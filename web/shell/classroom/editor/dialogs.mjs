@@ -10,7 +10,7 @@ import { button, buttons, download, field, hint, linkField, MAIN, QUIET, say, sh
 /** @param {number} number @param {string} text @param {string} about @param {Record<string, () => unknown>} tools by label @param {string} warning */
 export function stepRow(number, text, about, tools, warning) {
   const controls = Object.entries(tools).map(([label, action]) => button(label, action, { ...QUIET, ariaLabel: `${label} step ${number}` }));
-  return make('li', { className: 'step' }, make('span', {}, `${number}. `, make('bdi', {}, text), make('small', {}, about), make('small', { className: 'warning' }, warning)), ...controls);
+  return make('li', { className: 'step' }, make('span', {}, `${number}. `, make('bdi', {}, text.replaceAll('{{', '{')), make('small', {}, about), make('small', { className: 'warning' }, warning)), ...controls);
 }
 
 /** Shows a form that asks before Escape or the close button would lose what was typed. @param {string} title @param {(Node | string)[]} contents */
