@@ -52,7 +52,7 @@ pub(crate) struct Inputs {
     leaders_term: Option<u64>,
     /// When the other run diverges, and whether the scene shows it.
     comparison: Option<(SimTime, bool)>,
-    is_twin_behind: bool,
+    is_twin_behind: Option<bool>,
     is_lab: bool,
     may_follow: bool,
     price: Option<Price>,
@@ -82,7 +82,7 @@ pub(crate) fn observe(
         interventions: world.interventions().len(),
         leaders_term: world.leader().map(|(_, term)| term),
         comparison: baseline.map(|view| (view.since, view.swapped)),
-        is_twin_behind: simulation.is_twin_behind(),
+        is_twin_behind: simulation.twin().map(|_| simulation.is_twin_behind()),
         is_lab: lesson.is_active(),
         may_follow: !lesson.is_active() && !captions.has_looked_away,
         price: world.price(),

@@ -329,6 +329,11 @@ fn lab_step(lab: &LabView, world: &switchyard_sim::World, playing: bool) -> Capt
         let focus = Focus { shot: Shot::Close(*thing), subjects: vec![*thing], ..Focus::default() };
         return Caption { focus, ..Caption::of_lab(lab) };
     }
+    if lab.sides.is_some() {
+        let pinned_job =
+            if let Some((Thing::Job(job), _)) = lab.pointers.first() { Some(*job) } else { None };
+        return Caption { focus: Focus { pinned_job, ..Focus::default() }, ..Caption::of_lab(lab) };
+    }
     let shot = lab.frame.map_or(Shot::Cluster, |(first, last)| Shot::Racks(first, last));
     Caption { focus: Focus { shot, ..Focus::of_pointers(&lab.pointers, !playing) }, ..Caption::of_lab(lab) }
 }

@@ -36,7 +36,7 @@ pub(super) fn draw(
         let note = match scene.staging.pinned_job {
             _ if !has_notes => None,
             Some(job) => Some((job_note(world, job, has_reason), Priority::Required)),
-            None if (room.size() - ROOMY).min_elem() < 0.0 => None,
+            None if twin.is_baseline() || (room.size() - ROOMY).min_elem() < 0.0 => None,
             None => blocker_note(world).map(|note| (note, Priority::Normal)),
         };
         if let Some((note, priority)) = note

@@ -43,7 +43,7 @@ export const WAYS = {
     ['why', NEW_NUMBERS], ...STREAK,
   ],
   priorities: [
-    ['guess', 'A little later'], ['see', 'Next'], ...meet('weights', 'Favor: Small jobs', 'Points per minute: 15'),
+    ['guess', 'A little later'], ['see', 'Next'], ...meet('weights', 'Favor: Small jobs', 'Points per minute: 10'),
     ['why', 'Test yourself'],
   ],
   'fair-share': [

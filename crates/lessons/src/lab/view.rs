@@ -168,7 +168,8 @@ impl LabView {
 
     /// Whether to hide the playback controls. A board or a slider has runs of its own, so the page's clock would mislead.
     pub fn hides_playback(&self) -> bool {
-        self.has_open_board() || matches!(self.diagram, Some(Diagram::Slider | Diagram::Curve))
+        self.board.as_ref().is_some_and(super::BoardView::replaces_run)
+            || matches!(self.diagram, Some(Diagram::Slider | Diagram::Curve))
     }
 
     pub fn has_open_board(&self) -> bool {

@@ -100,9 +100,15 @@ pub enum BoardContent {
 }
 
 impl BoardView {
+    /// Whether the lab's run has nothing to do with what the board shows.
+    pub const fn replaces_run(&self) -> bool {
+        self.is_open || matches!(self.content, BoardContent::Raft(_))
+    }
+
     /// Whether the 3D cluster is in view next to the board.
     pub fn keeps_scene(&self) -> bool {
-        !self.is_open && !matches!(&self.content, BoardContent::Schedule(view) if view.charts.len() > 1)
+        !self.replaces_run()
+            && !matches!(&self.content, BoardContent::Schedule(view) if view.charts.len() > 1)
     }
 }
 

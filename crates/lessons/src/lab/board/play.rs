@@ -21,9 +21,10 @@ impl Player {
             .board
             .as_mut()
             .ok_or("\"apply_board\" and \"show_board\" need an earlier step with a \"board\"")?;
-        if self.lab.steps[board.step].has_own_goal() {
+        if self.lab.steps[board.step].has_own_goal() && (applies || !matches!(board.kind, Kind::Raft(_))) {
             return Err(
-                "\"apply_board\" and \"show_board\" can't follow a board with its own goal".to_owned()
+                "a board with its own goal can't be applied, and only a \"raft\" one can be shown again"
+                    .to_owned(),
             );
         }
         (board.held, board.refusal) = (None, None);

@@ -14,6 +14,7 @@ use serde::Deserialize;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::operations::Check;
 use switchyard_actions::scenes::Scene;
+use switchyard_actions::thing::Thing;
 use switchyard_model::SimDuration;
 
 pub(super) use self::play::{Attempt, TRY_AGAIN};
@@ -40,6 +41,9 @@ pub(super) struct Experiment {
     policies: Vec<String>,
     /// Up to 6 goals, which are judged when the run ends.
     goals: Vec<Target>,
+    /// Pairs of object and label, for the run and the verdict.
+    #[serde(default)]
+    point: Vec<(Thing, Text)>,
     /// The caption during the run.
     running: Text,
     /// The caption once the chosen `check` has failed.
@@ -153,7 +157,7 @@ impl Lab {
                 (step.id, step.text) = (format!("{}-{suffix}", setup.id), text.clone());
                 (step.diagram, step.sides, step.frame) =
                     (setup.diagram.clone(), setup.sides.clone(), setup.frame);
-                step.activities = activities(stage);
+                (step.activities, step.point) = (activities(stage), spec.point.clone());
                 step
             };
             let mut run = later("run", &spec.running, Stage::Run);

@@ -7,7 +7,7 @@ use switchyard_sim::World;
 use super::play::Alert;
 use super::{Experiment, Stage, TRY_AGAIN, Target};
 use crate::lab::variable::Facts;
-use crate::lab::{Control, LabView, Phrase, Player, Variable, place_piece};
+use crate::lab::{Control, LabView, Phrase, Player, Unit, Variable, place_piece};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExperimentView {
@@ -35,7 +35,12 @@ pub struct Gauge {
 }
 
 fn value_text(metric: Option<&Variable>, facts: Facts<'_>) -> String {
-    metric.and_then(|metric| Some(metric.unit.words(metric.value(facts)?))).unwrap_or_default()
+    match metric.and_then(|metric| Some((metric.unit, metric.value(facts)?))) {
+        // Rounding to minutes would show a short time as having reached its limit too soon.
+        Some((Unit::Duration, micros @ ..600_000_000)) => format!("{} s", micros / 1_000_000),
+        Some((unit, value)) => unit.words(value),
+        None => String::new(),
+    }
 }
 
 impl Target {

@@ -21,7 +21,9 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
         BoardContent::Packing(packing) => packing::board(ui, packing, view.is_open),
         BoardContent::Exercise(exercise) => exercise::board(ui, exercise),
         // A double-click on Time out would spend two moves, so this board doesn't repeat clicks.
-        BoardContent::Raft(board) => return html::show(ui, "board", ui.max_rect(), raft::board(ui, board)),
+        BoardContent::Raft(board) => {
+            return html::show(ui, "board", ui.max_rect(), raft::board(ui, board, view.is_open));
+        }
         BoardContent::Sheet(sheet) => sheet::board(ui, sheet),
         BoardContent::Faults(faults) => faults::board(faults, view.is_open),
     };

@@ -7,8 +7,11 @@ use switchyard_view::scenes::raft;
 use crate::html::{Element, group, text};
 use crate::raft_by_hand::{column, replicas};
 
-pub(super) fn board(ui: &Ui, board: &RaftBoard) -> Element {
+pub(super) fn board(ui: &Ui, board: &RaftBoard, is_open: bool) -> Element {
     let (stage, predicted) = raft::stage(&board.session);
+    if !is_open {
+        return replicas(ui, &stage, false);
+    }
     let news = match predicted.as_ref().or(board.outcomes().last()) {
         Some(outcome) => vec![text("b", format!("{} ", outcome.title)), text("span", &outcome.body)],
         None => {

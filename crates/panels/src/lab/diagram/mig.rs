@@ -69,6 +69,12 @@ fn draw_instance(canvas: &mut Canvas, place: Rect, instance: &Instance) {
             ("Idle".to_owned(), Color::Ink)
         }
     };
+    // With room for only one line, an idle instance's type says more than "Idle".
+    if place.height < 30.0 && instance.job.is_none() {
+        let slices = instance.profile.split('.').next().unwrap_or_default();
+        canvas.fit_text(place, Align::Center, &[&instance.profile, slices], 14.0, ink);
+        return;
+    }
     let mut upper = place.limit_height(2.0 * canvas.line_height());
     let lower = upper.take_bottom(if place.height >= 30.0 { upper.height / 2.0 } else { 0.0 });
     canvas.text(upper, Align::Center, &name, ink);
