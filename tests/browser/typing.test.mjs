@@ -78,7 +78,7 @@ test('on a Mac, Option, dead keys and input methods type at the caret', async (t
 
   await visited.key('5');
   await keyboard.type('Jos');
-  await untilLine(visited, 'Jos');
+  await visited.page.waitForSelector('input[data-caret="3"]', { state: 'attached' });
   await compose('´', 'é');
   await withOption('|', 'Digit7');
   await untilLine(visited, 'José|');
