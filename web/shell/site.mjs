@@ -5,15 +5,15 @@
  * Only `cargo xtask dist` sets more than `module` and `bytes`.
  * @type {Partial<Record<'module' | 'bytes' | 'version' | 'gzip' | 'worker' | 'classroom' | 'engineModule' | 'engineBytes' | 'engineGzip' | 'engineWorker', string>>}
  */
-export const build = { ...self.document?.getElementById('app')?.dataset };
+export const build = { ...globalThis.document?.getElementById('app')?.dataset };
 
 /** The address of the JavaScript that wasm-bindgen wrote, unless it is bundled. Both Trunk and xtask name it in such a link. */
-export const bindings = /** @type {HTMLLinkElement | null} */ (self.document?.querySelector('link[rel=modulepreload][href*=switchyard-app]'))?.href ?? '';
+export const bindings = /** @type {HTMLLinkElement | null} */ (globalThis.document?.querySelector('link[rel=modulepreload][href*=switchyard-app]'))?.href ?? '';
 
 /** In a sandboxed frame or from `file:` the page's own folder counts as another origin. */
-export const isOpaque = self.origin === 'null';
+export const isOpaque = globalThis.origin === 'null';
 
-let isFetchRefused = location.protocol === 'file:';
+let isFetchRefused = globalThis.location?.protocol === 'file:';
 
 /**
  * Answers `fetch(path)`. Where that needs a CORS header and gets none, answers the file `instead` from its copy as a script.
