@@ -28,3 +28,12 @@ fn a_submission_of_version_3_keeps_its_grades_in_every_format() {
         assert_eq!(difference(&old, &new), None);
     }
 }
+
+/// The file has a miss and then a streak in four labs, and one win too few in the fifth.
+#[test]
+fn a_submission_of_version_4_keeps_its_points() {
+    let mut book = Gradebook::default();
+    book.add(Checker::default().check("hand-in-4.txt", Ok(include_bytes!("files/hand-in-4.txt"))));
+    let student = &book.classes()[0].students[0];
+    assert_eq!((&student.points[..], student.possible), (&[1, 1, 1, 1, 0].map(Some)[..], 6));
+}

@@ -152,7 +152,7 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
         (with_new_checksum(&page.replace("[\"a0\",", "[\"a7\",")), Status::Altered, "no answer 7"),
         (edited_lab, Status::OtherLabs, "lab files differ"),
         (page[..page.len() - 200].to_owned(), Status::Unreadable, "incomplete"),
-        (page.replace("hand-in=\"1\"", "hand-in=\"4\""), Status::Unreadable, "version 4"),
+        (page.replace("hand-in=\"1\"", "hand-in=\"5\""), Status::Unreadable, "version 5"),
         ("%PDF-1.7".to_owned(), Status::Unreadable, "isn't a submission"),
     ];
     let mut files = vec![page.as_bytes(), &utf16];
