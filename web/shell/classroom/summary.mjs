@@ -48,8 +48,8 @@ function barChart({ kind, text, bars, mistakes, missing, has_rounds: hasRounds }
   const isCommon = kind !== 'goal' && mistake && mistake.students.length > bars[0].students.length;
   const question = filter ? (text.match(/^.*[?？؟]/)?.[0] ?? text) : text;
   return make('div', { className: `chart ${kind}`, role: 'group', ariaLabel: question },
-    kind === 'goal' ? '' : make('p', { title: text }, kind === 'closing' ? make('small', {}, 'Closing question: ') : '', make('bdi', {}, question)),
-    ...bars.map((bar) => barLine(bar, kind === 'goal' ? `${text}: ${bar.text}` : bar.text)),
+    make('p', { title: text }, kind === 'closing' ? make('small', {}, 'Closing question: ') : '', make('bdi', {}, question)),
+    ...bars.map((bar) => barLine(bar, kind === 'goal' ? `Goal ${bar.text}` : bar.text)),
     ...mistakes.map((bar) => barLine(bar, `${hasRounds ? 'Missed a round' : 'Wrong first try'}: ${bar.text}`)),
     isCommon ? make('p', { className: 'bad' }, `Most common wrong answer: “${mistake.text}”`) : '',
     missing.length > 0 ? line('missing', missing, 'No answer', `${counted(missing.length, 'student')} didn’t ${kind === 'goal' ? 'try' : 'answer'}.`) : '');

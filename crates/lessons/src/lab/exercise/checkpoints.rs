@@ -15,6 +15,8 @@ const RESTART: u32 = 10;
 /// Far shorter than on real hardware, so that the nodes fit in the picture.
 const NODE_BETWEEN_FAILURES: u32 = 1_440;
 const PLAN_SPAN: u32 = 160;
+/// How far the plot extends below the worst try, as a share of useful work.
+const PLOT_MARGIN: f64 = 0.06;
 const SAMPLE_SPAN: u32 = 720;
 /// How far below the best an answer's useful work may be, in tenths of a percentage point.
 const TOLERANCE: u32 = 5;
@@ -110,6 +112,8 @@ impl Checkpoints {
             gap += self.between_failures / remaining;
             times.insert(dice.between(0, times.len() as u32) as usize, gap);
         }
+        // The sample begins halfway between two failures.
+        times[0] /= 2;
         for index in 1..times.len() {
             times[index] += times[index - 1];
         }
@@ -183,14 +187,19 @@ impl Problem for Checkpoints {
 
     fn plot(&self, tries: &[Positions], shows_curve: bool) -> Option<Lane> {
         let Handle { min, max, .. } = self.handles()[0];
-        let (top, bottom) = (self.useful(self.best), self.useful(min).min(self.useful(max)));
+        // The curve's top is flat, so the plot only reaches down as far as the tries need.
+        let top = self.useful(self.best);
+        let bottom = tries.iter().map(|one| self.useful(one[0])).fold(top, f64::min) - PLOT_MARGIN;
         let point = |interval| [interval, per_mille((self.useful(interval) - bottom) / (top - bottom))];
         let plot = Plot {
             tries: tries
                 .iter()
                 .map(|one| (point(one[0]), self.wins(*one), percent(self.useful(one[0]))))
                 .collect(),
-            curve: (min..=max).filter(|_| shows_curve).map(point).collect(),
+            curve: (min..=max)
+                .filter(|interval| shows_curve && self.useful(*interval) >= bottom)
+                .map(point)
+                .collect(),
         };
         let lane = if tries.is_empty() { Lane::hidden } else { Lane::new };
         Some(Lane { plot: Some(plot), ..lane("Useful work", 7) })

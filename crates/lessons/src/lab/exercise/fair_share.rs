@@ -173,7 +173,7 @@ impl Problem for FairShare {
             guides: vec![MORNING],
             ..Strip::new("Time", MORNING + 2 * NEXT_JOB_RUNS, 180, clock, lanes)
         };
-        let lanes = vec![Lane::hidden("Climate's usage", 1), Lane::hidden("Your usage", 1)];
+        let lanes = vec![Lane::hidden("Their usage", 1), Lane::hidden("Your usage", 1)];
         let usage = Strip {
             axis: "",
             span: self.usage(LENGTH.max),

@@ -4,11 +4,12 @@ use switchyard_scheduler::Policy;
 
 use super::picture::{BarKind, Lane, NodeGroup, Picture, Strip, in_minutes, minutes};
 use super::problem::{Dice, Handle, Positions, Problem, first_mistake};
-use super::time_limits::{LARGE_JOB_RUNS, LIMIT, NODES, TOO_LONG, TOO_SHORT};
+use super::time_limits::{LIMIT, NODES, TOO_LONG, TOO_SHORT};
 use crate::lab::small_runs::{SmallJob, schedule};
 
 /// The student's job needs exactly the nodes that are idle.
 const IDLE_NODES: u32 = 2;
+const LARGE_JOB_RUNS: u32 = 60;
 const SPAN: u32 = 210;
 const JOB_NAMES: [&str; 2] = ["Job 1", "Job 2"];
 

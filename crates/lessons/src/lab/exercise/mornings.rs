@@ -204,11 +204,11 @@ impl Problem for Mornings {
             }
         };
         let verdict = match ready.cmp(&best) {
-            Ordering::Less => "You asked too early",
-            Ordering::Equal => "The best trade-off",
-            Ordering::Greater => "You asked too late",
+            Ordering::Less => "Too early",
+            Ordering::Equal => "Best trade-off",
+            Ordering::Greater => "Too late",
         };
-        picture.verdict = (format!("{verdict}: {late} minutes late and {idle} idle."), hint);
+        picture.verdict = (format!("{verdict}: {late} min late and {idle} min idle in all."), hint);
         Ok(picture)
     }
 }

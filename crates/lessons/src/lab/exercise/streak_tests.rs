@@ -170,7 +170,10 @@ fn seeds_keep_their_streaks() {
         });
         winners.flatten().fold(0_u32, |hash, value| hash.wrapping_mul(31).wrapping_add(value))
     };
-    assert_eq!(TOPICS.map(fingerprint), [0; 5]);
+    assert_eq!(
+        TOPICS.map(fingerprint),
+        [1_159_119_423, 369_586_128, 3_535_400_919, 817_169_887, 385_327_720]
+    );
 }
 
 fn board(view: LabView) -> ExerciseView {
@@ -221,7 +224,11 @@ fn checkpoints_plot_the_tries_and_keep_the_formula_in_view() {
     let mut page = Page::open("checkpoints.4");
     assert_eq!(shown(drag(page.press("Run it"), 8).press("Run it")), (vec![120, 8], false, false));
     assert_eq!(shown(page.press("Skip the practice")), (vec![120, 8, 35], true, true));
-    page.press("Practice on new numbers").press("Run it").press("Next problem").press("Next problem");
+    page.press("Practice on new numbers").press("Run it");
+    for _ in 1..SITUATIONS {
+        let [solution, _] = exercise(&page).problem().solution();
+        drag(&mut page, solution).press("Run it").press("Next problem");
+    }
     assert_eq!(shown(&page), (vec![], false, true));
     assert_eq!(shown(page.press("Start the rounds")), (vec![], false, true));
     assert_eq!(shown(drag(&mut page, 3).press("Run it")), (vec![3], true, true));

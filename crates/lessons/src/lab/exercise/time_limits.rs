@@ -11,7 +11,7 @@ use crate::lab::small_runs::{SmallJob, schedule};
 pub(super) const TOO_LONG: &str = "limit too long for the gap";
 pub(super) const TOO_SHORT: &str = "limit too short to finish";
 pub(super) const NODES: u32 = 6;
-pub(super) const LARGE_JOB_RUNS: u32 = 40;
+const LARGE_JOB_RUNS: u32 = 40;
 pub(super) const LIMIT: Handle =
     Handle { name: "Time limit", unit: "min", min: 5, max: 120, step: 5, start: 120 };
 

@@ -193,8 +193,11 @@ impl Exercise {
             |phrase, intent, is_main| Control { is_main, leads_on: false, ..Control::saying(phrase, intent) };
         let onward = if is_last { Phrase::StartRounds } else { Phrase::SkipPractice };
         view.buttons = vec![
-            staying(Phrase::RunIt, LabIntent::Board(BoardIntent::Drop), !is_won),
-            staying(Phrase::NextProblem, Adjustment::NextRound.intent(), is_won && !is_last),
+            if is_won {
+                staying(Phrase::NextProblem, Adjustment::NextRound.intent(), !is_last)
+            } else {
+                staying(Phrase::RunIt, LabIntent::Board(BoardIntent::Drop), true)
+            },
             Control { is_main: is_won && is_last, ..Control::saying(onward, LabIntent::Next) },
         ];
     }

@@ -72,7 +72,9 @@ fn facts(view: &ExerciseView) -> Element {
 fn answer(view: &ExerciseView) -> Element {
     let field = |(index, handle): (usize, &Handle)| {
         let input = handle_input(view, index, "number").set_some("disabled", view.is_locked.then_some(""));
-        group("label", [text("span", handle.name), input, text("span", handle.unit)])
+        let is_stepped = handle.step > 1 && index + 1 == view.handles.len();
+        let steps = if is_stepped { format!(", in steps of {}", handle.step) } else { String::new() };
+        group("label", [text("span", handle.name), input, text("span", format!("{}{steps}", handle.unit))])
     };
     group("div.typed", view.formula.map(|formula| text("p.formula", formula)))
         .with(view.handles.iter().enumerate().map(field))
