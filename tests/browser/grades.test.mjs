@@ -7,7 +7,7 @@ import { useBrowser } from './harness/browser.mjs';
 import { user } from './harness/classroom.mjs';
 import { LABS, visitQuickly } from './harness/course.mjs';
 import { visitHost } from './harness/host.mjs';
-import { CAPTION, reach, WAYS } from './harness/labs.mjs';
+import { reach, WAYS } from './harness/labs.mjs';
 import { RELEASE } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
