@@ -72,9 +72,17 @@ test('Figure 7 is handed out as a question', async (t) => {
   const link = await copied();
   await page.keyboard.press('Escape');
   await page.goto(link);
-  for (const name of ['C could win', 'D could win', 'Check my answer']) await visited.press(name);
-  await visited.untilText(/doesn't need the most up-to-date log/);
-  for (const name of ['A could win', 'Check my answer']) await visited.press(name);
+  /** @param {string} name @param {string} votes */
+  async function select(name, votes) {
+    await visited.press(`${name} could win`);
+    await page.getByLabel(`Votes for ${name}`).fill(votes);
+  }
+  await select('C', '5');
+  await select('D', '6');
+  await visited.press('Check my answer');
+  await visited.untilText(/No, check your replicas and their votes/);
+  await select('A', '4');
+  await page.getByLabel('Votes for D').press('Enter');
   await visited.untilText(/4 of 7 votes: A, B, E and F/);
   assertNoErrors(visited);
 });

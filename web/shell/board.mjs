@@ -161,7 +161,8 @@ function reportAnswer({ target }) {
 /** Enter moves to the next field of an answer sheet, and checks the answers after the last. @param {KeyboardEvent} event */
 function leaveAnswer({ target, key, isComposing }) {
   if (!(target instanceof HTMLInputElement) || !target.dataset.answer || key !== 'Enter' || isComposing) return;
-  const next = board.querySelector(`[data-answer="${Number(target.dataset.answer) + 1}"], [type="submit"]`);
+  const stops = [...board.querySelectorAll('[data-answer], [type="submit"]')];
+  const next = stops[stops.indexOf(target) + 1];
   if (next instanceof HTMLInputElement) next.focus();
   else if (next instanceof HTMLButtonElement) next.click();
 }

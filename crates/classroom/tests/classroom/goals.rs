@@ -137,7 +137,7 @@ fn a_handout_earns_its_point_only_when_its_goal_is_met() {
 
 #[test]
 fn stored_answers_to_exam_questions_keep_their_points() {
-    let path = "s200.1,s201.1001,s202.2001,s203.3001,s204.1,n,s200.1,s201.1,s203.1,n,s200.1,s211.0,s211.0,n,s201.1,n";
+    let path = "s200.1,s201.1001,s202.2001,s203.3001,s204.1,n,s200.4,s201.3,s203.1,n,s200.1,s211.0,s211.0,n,s201.1,n";
     let file = text_of("tests/compatibility/files/lab-exam.json");
     let work = Work { file, attempts: vec![moves(path)], ..Work::default() };
     let standing = Replays::default().standing(work, 3).unwrap();

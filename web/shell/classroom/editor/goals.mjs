@@ -23,7 +23,7 @@ async function formOf({ raft, table, waits, candidates }, roundedTo) {
   }
   if (!candidates) return undefined;
   const fields = [hint(`Students see the logs, but can’t make moves. Messages in flight are dropped. ${CHECKING}`)];
-  return { task: 'Select the replicas that can win an election', fields, sentence: () => 'Which replicas could win the next election? Select every one that would get enough votes if it ran for a new term now.' };
+  return { task: 'Select the replicas that can win an election', fields, sentence: () => 'Which replicas could win the next election? Select each one, and enter the most votes that it could get in a new term, including its own.' };
 }
 
 /**

@@ -60,10 +60,10 @@ impl Player {
             return exercise.hold(intent);
         }
         self.step().board()?;
-        if let (Kind::Sheet(_), BoardIntent::Drag(row, value)) = (&self.board.as_ref()?.kind, intent) {
+        if let (Kind::Sheet(question), BoardIntent::Drag(row, value)) = (&self.board.as_ref()?.kind, intent) {
             // Like an exercise's handle, a field reports its number as a column.
             let hundredths = value.and_then(|(hundredths, _)| usize::try_from(hundredths).ok());
-            return Some(place_piece(u8::try_from(row).ok()?.into(), hundredths.map_or(0, |wait| wait + 1)));
+            return Some(place_piece(u8::try_from(row).ok()?.into(), question.place_for(hundredths)));
         }
         let Board { kind: Kind::Schedule(puzzle), choices, held, refusal, .. } = self.board.as_mut()? else {
             return None;

@@ -1,27 +1,30 @@
 //! The answer sheet: the student works out an exam question, fills in one answer for each row, and has them checked.
 //!
-//! A stored move is a row and a place. Place 0 is a blank. For a replica, 1 selects it, and for a job, the place is its
-//! wait in hundredths of a minute, plus 1. The row after the last stands for checking.
+//! A stored move is a row and a place. Place 0 is a blank. For a job, the place is its wait in hundredths of a minute,
+//! plus 1. For a selected replica, it is the number of votes plus 1. The row after the last stands for checking.
 
 use std::sync::Arc;
 
 use switchyard_actions::intent::LabIntent;
 use switchyard_actions::job_table::{JobTable, Minutes, Schedule};
-use switchyard_actions::raft_by_hand::{Group, Move, Session};
+use switchyard_actions::raft_by_hand::{Move, Session};
 use switchyard_actions::scenes::{KeyError, raft};
-use switchyard_actions::words::listed;
+use switchyard_actions::words::{counted, listed};
 use switchyard_raft::PeerId;
 
 use super::{Choice, NO_SUCH_MOVE, place_of, place_piece};
 
 /// This is far beyond the longest wait in any table.
 const LAST_PLACE: usize = 100_000_000;
+/// The place of a replica that is selected, but whose votes haven't been entered.
+const SELECTED: usize = 1;
 
 #[derive(Debug)]
 pub enum SheetQuestion {
     /// How long does each job wait?
     Waits(JobTable, Box<Schedule>),
-    /// Which replicas could win the next election?
+    /// Which replicas could win the next election, and with how many votes? Without the votes, there would be few enough
+    /// answers to try them all.
     Candidates(Box<Session>),
 }
 
@@ -51,8 +54,19 @@ impl SheetQuestion {
         match self {
             Self::Waits(_, schedule) => schedule.waits.iter().map(|wait| wait.0 as usize + 1).collect(),
             Self::Candidates(session) => {
-                session.group().peers().map(|peer| session.group().possible_votes(peer).1.into()).collect()
+                let elections = session.group().peers().map(|peer| session.group().possible_votes(peer));
+                elections
+                    .map(|(voters, wins)| if wins { SELECTED + voters.count_ones() as usize } else { 0 })
+                    .collect()
             }
+        }
+    }
+
+    /// The place for the number in a row's field, if there is one.
+    pub(super) fn place_for(&self, hundredths: Option<usize>) -> usize {
+        match self {
+            Self::Waits(..) => hundredths.map_or(0, |wait| wait + 1),
+            Self::Candidates(_) => SELECTED + hundredths.unwrap_or(0) / 100,
         }
     }
 
@@ -116,6 +130,10 @@ impl Sheet {
         self.places[peer as usize] > 0
     }
 
+    pub fn votes(&self, peer: PeerId) -> Option<usize> {
+        self.places[peer as usize].checked_sub(SELECTED).filter(|votes| *votes > 0)
+    }
+
     pub const fn check(&self) -> LabIntent {
         place_piece(self.places.len(), 1)
     }
@@ -131,8 +149,14 @@ impl Sheet {
                 let blank = self.places.iter().position(|place| *place == 0)?;
                 Some(format!("Enter {}'s wait as a number of minutes.", table.names.get(blank)))
             }
-            SheetQuestion::Waits(..) if row < self.places.len() && place <= LAST_PLACE => None,
-            SheetQuestion::Candidates(_) if row <= self.places.len() && place <= 1 => None,
+            SheetQuestion::Candidates(session) if row == self.places.len() => {
+                let blank = self.places.iter().position(|place| *place == SELECTED)?;
+                Some(format!(
+                    "Enter how many votes {} could get, including its own.",
+                    session.group().names.get(blank)
+                ))
+            }
+            _ if row < self.places.len() && place <= LAST_PLACE => None,
             _ => Some(NO_SUCH_MOVE.to_owned()),
         }
     }
@@ -157,18 +181,8 @@ impl Sheet {
                 };
                 format!("No, {mistake}. A job's wait is its end, minus its arrival, minus its runtime.")
             }
-            SheetQuestion::Candidates(session) => format!(
-                "No, that isn't the set of replicas that could win. {}",
-                self.election_hint(session.group())
-            ),
-        }
-    }
-
-    fn election_hint(&self, group: &Group) -> &'static str {
-        if group.peers().any(|peer| self.is_selected(peer) && !group.possible_votes(peer).1) {
-            "Voters compare the last term first, and then the length. Replicas that are down or cut off don't vote."
-        } else {
-            "A winner doesn't need the most up-to-date log. It only needs enough votes, and its own counts."
+            // A hint that depended on the answer would let the student test one replica at a time.
+            SheetQuestion::Candidates(_) => "No, check your replicas and their votes. A replica votes for any log that is at least as up to date as its own: compare the last term, and then the length.".to_owned(),
         }
     }
 
@@ -179,7 +193,8 @@ impl Sheet {
                 Some(format!("{} waits {}", table.names.get(row), self.wait(row)?))
             }
             SheetQuestion::Candidates(session) => {
-                self.is_selected(row as PeerId).then(|| session.group().names.get(row))
+                let votes = counted(self.votes(row as PeerId)? as u64, "vote");
+                Some(format!("{} with {votes}", session.group().names.get(row)))
             }
         };
         let mut parts: Vec<String> = (0..self.places.len()).filter_map(answer).collect();

@@ -299,6 +299,18 @@ fn an_answer_sheet_names_the_mistake_once_it_is_checked() {
 }
 
 #[test]
+fn selecting_the_winners_takes_their_votes_too() {
+    let mut page = Page::of(Arc::new(lab_with_board(&serde_json::json!({ "candidates": "logs=1.1,1,0" }))));
+    for (votes, reply) in [([0, 0], "Enter how many votes A"), ([2, 2], "No,"), ([3, 2], "Goal met")] {
+        for (replica, count) in votes.into_iter().enumerate() {
+            page.send(&place_piece(replica, count + 1));
+        }
+        let view = page.press("Check my answer").view();
+        assert!(view.text.starts_with(reply), "{}", view.text);
+    }
+}
+
+#[test]
 fn students_cannot_change_the_rules_or_exceed_their_moves() {
     let mut page = Page::of(Arc::new(raft_lab("1.1,1.1,1", &[], "leader C")));
     make(&mut page, "off:up_to_date_votes kill:D restart:A")

@@ -1,4 +1,4 @@
-//! The answer sheet: a table of jobs with a field for each wait, or the replicas' logs with a switch for each.
+//! The answer sheet: a table of jobs with a field for each wait, or the replicas' logs with a switch and a vote count for each.
 
 use egui::Ui;
 use switchyard_actions::intent::Intent;
@@ -18,7 +18,20 @@ pub(super) fn board(ui: &Ui, sheet: &Sheet) -> Element {
         SheetQuestion::Waits(table, _) => waits(ui, sheet, table, is_solved),
         SheetQuestion::Candidates(session) => candidates(ui, sheet, session, is_solved),
     };
-    content.set("data-solved", is_solved)
+    // Enter in the last field clicks this.
+    let submit =
+        text("button", "").set("type", "submit").set("hidden", "").sends(&Intent::Lab(sheet.check()));
+    content.with([submit]).set("data-solved", is_solved)
+}
+
+fn answer_field(row: usize, label: &str, value: Option<String>) -> Element {
+    text("input", "")
+        .set("data-answer", row)
+        .set("aria-label", label)
+        .set("inputmode", "decimal")
+        .set("autocomplete", "off")
+        .controlled()
+        .set("value", value.unwrap_or_default())
 }
 
 fn waits(ui: &Ui, sheet: &Sheet, table: &JobTable, is_solved: bool) -> Element {
@@ -28,14 +41,9 @@ fn waits(ui: &Ui, sheet: &Sheet, table: &JobTable, is_solved: bool) -> Element {
     headings.push("Wait".to_owned());
     headings.extend(is_solved.then(|| "Runs from".to_owned()));
     let rows = table.rows.iter().enumerate().map(|(job, row)| {
-        let field = text("input", "")
-            .set("data-answer", job)
-            .set("aria-label", format!("Wait of job {}", table.names.get(job)))
-            .set("inputmode", "decimal")
-            .set("autocomplete", "off")
-            .set_some("readonly", is_solved.then_some(""))
-            .controlled()
-            .set("value", sheet.wait(job).map(|wait| wait.to_string()).unwrap_or_default());
+        let label = format!("Wait of job {}", table.names.get(job));
+        let field = answer_field(job, &label, sheet.wait(job).map(|wait| wait.to_string()))
+            .set_some("readonly", is_solved.then_some(""));
         group("tr", [job_heading(ui, table, job)])
             .with(columns.iter().map(|column| text("td", row.get(*column))))
             .with([group("td", [field])])
@@ -46,8 +54,6 @@ fn waits(ui: &Ui, sheet: &Sheet, table: &JobTable, is_solved: bool) -> Element {
         text("h3", policy),
         text("p.muted", format!("{} Times are in minutes.", table.explanation())),
         html::table(&headings, rows.collect()),
-        // Enter in the last field clicks this.
-        text("button", "").set("type", "submit").set("hidden", "").sends(&Intent::Lab(sheet.check())),
     ];
     group("div.job-table.answer-sheet", [group("div.rows.scroller", parts)])
         .set("--rows", table.rows.len() + 1)
@@ -64,7 +70,15 @@ fn candidates(ui: &Ui, sheet: &Sheet, session: &Session, is_solved: bool) -> Ele
             .sends(&Intent::Lab(place_piece(peer as usize, (!is_selected).into())));
         // A small diagram has no room to label its cut links, and the answer depends on them.
         let cuts = cluster.those(&|other| cluster.is_cut(peer, other));
-        group("div.tile", [switch])
+        let votes = (is_selected && !is_solved).then(|| {
+            answer_field(
+                peer as usize,
+                &format!("Votes for {name}"),
+                sheet.votes(peer).map(|votes| votes.to_string()),
+            )
+            .set("placeholder", "votes")
+        });
+        group("div.tile", [group("div.vote", [switch]).with(votes)])
             .with(
                 (cuts != 0).then(|| text("p.muted", format!("Cut off from {}", cluster.listed(cuts, "and")))),
             )
@@ -74,6 +88,9 @@ fn candidates(ui: &Ui, sheet: &Sheet, session: &Session, is_solved: bool) -> Ele
     let (mut stage, _) = raft::stage(session);
     stage.is_still = true;
     let logs = group("div.logs", [replicas(ui, &stage, false)]).set("--entries", longest);
-    group("div.candidates", [logs, group("div.choices", [text("h3", "Could win")]).with(switches)])
-        .set("--replicas", cluster.members.len())
+    group(
+        "div.candidates",
+        [logs, group("div.choices", [text("h3", "Winners and their votes")]).with(switches)],
+    )
+    .set("--replicas", cluster.members.len())
 }
