@@ -27,7 +27,7 @@ impl Names {
     /// A row without a label keeps its letter, and so do all rows if the labels don't tell them apart.
     pub fn pasted(labels: &[&str]) -> Names {
         let name = |(row, label): (usize, &&str)| {
-            let mut name = label.replace(|c| !is_allowed(c), "").trim().to_owned();
+            let mut name = without_noun(label.replace(|c| !is_allowed(c), "").trim()).to_owned();
             if name.chars().count() > MOST_CHARACTERS {
                 name = name.chars().take_while(|c| *c != ' ').take(MOST_CHARACTERS).collect();
             }
@@ -77,17 +77,17 @@ impl Names {
     /// The name on a badge, such as S2 for Server 2.
     pub fn short(&self, row: usize) -> String {
         let name = self.get(row);
-        let initials = |name: &str| -> String {
-            let marks = name.chars().skip(1).filter(|c| c.is_ascii_digit() || c.is_ascii_uppercase());
-            name.chars().take(1).map(|c| c.to_ascii_uppercase()).chain(marks).take(SHORT).collect()
-        };
-        let is_ambiguous =
-            || self.all().iter().any(|other| *other != name && initials(other) == initials(&name));
-        if name.chars().count() <= SHORT || is_ambiguous() {
-            name.chars().take(SHORT).collect()
-        } else {
-            initials(&name)
+        if name.chars().count() <= SHORT {
+            return name;
         }
+        let abbreviations: [fn(&str) -> String; 3] = [initials, beginning, ends];
+        let is_unique = |shorten: &fn(&str) -> String| {
+            self.all().iter().all(|other| *other == name || shorten(other) != shorten(&name))
+        };
+        abbreviations
+            .into_iter()
+            .find(is_unique)
+            .map_or_else(|| format!("#{}", row + 1), |shorten| shorten(&name))
     }
 
     pub fn without(&self, row: usize) -> Names {
@@ -126,7 +126,50 @@ impl Names {
     }
 }
 
+/// Sentences add the noun themselves, so a name that kept it would read as "job Job A".
+fn without_noun(label: &str) -> &str {
+    let is_noun = |word: &str| word.eq_ignore_ascii_case("job") || word.eq_ignore_ascii_case("replica");
+    label.split_once(' ').filter(|(word, _)| is_noun(word)).map_or(label, |(_, rest)| rest.trim_start())
+}
+
+fn initials(name: &str) -> String {
+    let marks = name.chars().skip(1).filter(|c| c.is_ascii_digit() || c.is_ascii_uppercase());
+    name.chars().take(1).map(|c| c.to_ascii_uppercase()).chain(marks).take(SHORT).collect()
+}
+
+fn beginning(name: &str) -> String {
+    name.chars().take(SHORT).collect()
+}
+
+fn ends(name: &str) -> String {
+    name.chars().take(1).chain(name.chars().skip(name.chars().count().saturating_sub(SHORT - 1))).collect()
+}
+
 /// None of these separates the parts of a link or starts a lab's placeholder.
 fn is_allowed(c: char) -> bool {
     c.is_alphanumeric() || " ()_-#".contains(c)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Names;
+
+    #[test]
+    fn similar_names_get_different_badges() {
+        for (labels, badges) in [
+            (["Server 1", "Server 2"], ["S1", "S2"]),
+            (["train", "test"], ["tra", "tes"]),
+            (["node-a", "node-b"], ["n-a", "n-b"]),
+            (["4661", "4662"], ["#61", "#62"]),
+            (["big-a-run", "big-b-run"], ["#1", "#2"]),
+        ] {
+            assert_eq!([0, 1].map(|row| Names::pasted(&labels).short(row)), badges);
+        }
+    }
+
+    #[test]
+    fn a_name_does_not_repeat_its_noun() {
+        assert_eq!(Names::pasted(&["Job A", "job b"]), Names::LETTERS);
+        assert_eq!(Names::pasted(&["Replica 1", "Replica 2"]).get(1), "#2");
+    }
 }
