@@ -59,29 +59,29 @@ impl JobTable {
         const TIES: &str = "Ties go by arrival, then by row.";
         const PREEMPTIVE_TIES: &str = "Ties go to a running job, then by arrival, then by row.";
         match self.rule {
-        Rule::Fcfs => "Jobs start in order of arrival, and none may pass another. Ties go by row.".to_owned(),
-        Rule::Backfill if self.conservative => {
-            "Jobs queue by arrival, then by row. One may skip ahead if it can't delay any other's reservation.".to_owned()
+            Rule::Fcfs => "Jobs start in order of arrival, and none may pass another. Ties go by row.".to_owned(),
+            Rule::Backfill if self.conservative => {
+                "Jobs queue by arrival, then by row. One may skip ahead if it can't delay any other job's reservation.".to_owned()
+            }
+            Rule::Backfill => {
+                "Jobs queue by arrival, then by row. One may skip ahead if it can't delay the first in the queue."
+                    .to_owned()
+            }
+            Rule::ShortestFirst => format!("The shortest pending job goes next, and runs to its end. {TIES}"),
+            Rule::ShortestRemaining => {
+                format!("The job with the least time left preempts the others. {PREEMPTIVE_TIES}")
+            }
+            Rule::RoundRobin => format!(
+                "Jobs take {}-minute turns. Arrivals queue by row, ahead of a job whose turn ends at the same time.",
+                self.quantum
+            ),
+            Rule::Priority if self.preemptive => {
+                format!("The {} priority number preempts the others. {PREEMPTIVE_TIES}", self.first())
+            }
+            Rule::Priority => {
+                format!("The {} priority number goes next, and runs to its end. {TIES}", self.first())
+            }
         }
-        Rule::Backfill => {
-            "Jobs queue by arrival, then by row. One may skip ahead if it can't delay the first in the queue."
-                .to_owned()
-        }
-        Rule::ShortestFirst => format!("The shortest pending job goes next, and runs to its end. {TIES}"),
-        Rule::ShortestRemaining => {
-            format!("The job with the least time left preempts the others. {PREEMPTIVE_TIES}")
-        }
-        Rule::RoundRobin => format!(
-            "Jobs take {}-minute turns. Arrivals queue by row, ahead of a job whose turn ends at the same time.",
-            self.quantum
-        ),
-        Rule::Priority if self.preemptive => {
-            format!("The {} priority number preempts the others. {PREEMPTIVE_TIES}", self.first())
-        }
-        Rule::Priority => {
-            format!("The {} priority number goes next, and runs to its end. {TIES}", self.first())
-        }
-    }
     }
 
     /// Which priority number goes first.

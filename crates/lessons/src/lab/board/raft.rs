@@ -204,9 +204,7 @@ impl RaftBoard {
     fn read(&self, text: &str) -> Option<Move> {
         Move::read(text, self.start.group().members.len())
     }
-}
 
-impl RaftBoard {
     /// Refuses a limit on moves if a short search shows that no student could meet it.
     pub(super) fn check_limit(&self) -> Result<(), String> {
         const DEEPEST: usize = 3;

@@ -132,11 +132,12 @@ impl Problem for Leases {
 
     fn task(&self) -> String {
         match self.situation {
-Situation::BothGiven => "",
-Situation::EarliestRestart => "Job 1 has to survive the glitch. After a long cut, restart it as early as is safe.",
-Situation::LongestLease => "After a long cut, job 1 has to restart in time. Let the node keep it running for as long as is safe.",
-Situation::Drift(_) => "This node's clock drifts, so a longer wait has a larger error. Survive the glitch, and restart job 1 as early as is safe.",
-}.to_owned()
+            Situation::BothGiven => "",
+            Situation::EarliestRestart => "Job 1 has to survive the glitch. After a long cut, restart it as early as is safe.",
+            Situation::LongestLease => "After a long cut, job 1 has to restart in time. Let the node keep it running for as long as is safe.",
+            Situation::Drift(_) => "This node's clock drifts, so a longer wait has a larger error. Survive the glitch, and restart job 1 as early as is safe.",
+        }
+        .to_owned()
     }
 
     fn mistake(&self, [stop, restart]: Positions) -> Option<&'static str> {
