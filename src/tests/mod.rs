@@ -63,9 +63,10 @@ impl TestApp {
         let browser = Arc::new(browser);
         let mut app = App::new();
         app.add_plugins(WindowPlugin::default());
-        app.insert_resource(TimeUpdateStrategy::ManualDuration(FRAME));
         app.insert_resource(Browser(browser.clone()));
         app.add_plugins(crate::app::plugin);
+        // This has to come after the plugins, which insert the wall clock.
+        app.insert_resource(TimeUpdateStrategy::ManualDuration(FRAME));
         TestApp { app, browser }
     }
 
