@@ -38,8 +38,13 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
+/** This takes precedence over the style sheet's font of the same weight. @param {number} weight @param {Uint8Array} file */
+function addFont(weight, file) {
+  document.fonts.add(new FontFace('Switchyard Sans Condensed', file.slice(), { weight: `${weight}` }));
+}
+
 const text = { show, isCaptionSelected, rasterize };
-window.switchyardShell = { classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, webgl, workers };
+window.switchyardShell = { addFont, classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, webgl, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {

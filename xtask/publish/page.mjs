@@ -10,8 +10,8 @@ import { misplacedCode } from './on-demand.mjs';
 /** @import { Compressor } from './compress.mjs' */
 /** @import { Files } from './files.mjs' */
 
-/** The fonts of the poster, the header and the caption. The others are fetched when they are needed. */
-const FIRST_FONTS = /sans-condensed-[456]00/;
+/** The font of the loading screen. The others come with the app, or are fetched when they are needed. */
+const FIRST_FONTS = /sans-condensed-600/;
 /** web/shell/classroom/loader.mjs loads this on demand. */
 const CLASSROOM = { module: 'shell/classroom/main.mjs', globalName: 'switchyardClassroom' };
 

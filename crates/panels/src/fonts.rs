@@ -9,11 +9,19 @@ pub(crate) const MEDIUM: &str = "medium";
 /// The font family for metrics, headings and reasons.
 pub(crate) const STRONG: &str = "strong";
 
+static REGULAR_FILE: &[u8] = include_bytes!("../fonts/sans-condensed-400.ttf");
+static MEDIUM_FILE: &[u8] = include_bytes!("../fonts/sans-condensed-500.ttf");
+
+/// The files that the page's HTML takes from the app instead of downloading them again, each with its weight.
+pub fn shared_with_html() -> [(u16, &'static [u8]); 2] {
+    [(400, REGULAR_FILE), (500, MEDIUM_FILE)]
+}
+
 /// The font definitions, which egui needs before it can draw text.
 pub(crate) fn definitions() -> FontDefinitions {
     let fonts: [(&str, &'static [u8], FontFamily); 4] = [
-        ("text", include_bytes!("../fonts/sans-condensed-400.ttf"), FontFamily::Proportional),
-        ("medium", include_bytes!("../fonts/sans-condensed-500.ttf"), FontFamily::Name(MEDIUM.into())),
+        ("text", REGULAR_FILE, FontFamily::Proportional),
+        ("medium", MEDIUM_FILE, FontFamily::Name(MEDIUM.into())),
         ("strong", include_bytes!("../fonts/sans-condensed-600.ttf"), FontFamily::Name(STRONG.into())),
         ("mono", include_bytes!("../fonts/mono-400.ttf"), FontFamily::Monospace),
     ];

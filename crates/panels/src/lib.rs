@@ -22,7 +22,7 @@ mod events;
 pub mod export;
 mod files;
 mod focus;
-mod fonts;
+pub mod fonts;
 mod forecast;
 mod forms;
 mod full_page;

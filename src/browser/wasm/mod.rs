@@ -24,6 +24,9 @@ use super::{Browser, Command, Download, Platform, Saved, Timeout, WorkerPort};
 /// Builds the app and runs it.
 pub(crate) fn run() {
     console::print_warnings();
+    for (weight, file) in switchyard_panels::fonts::shared_with_html() {
+        shell::add_font(weight, file);
+    }
     // `App::new` would link reflection for every primitive type.
     let mut app = App::empty();
     app.world_mut().insert_resource(AppTypeRegistry(TypeRegistryArc {

@@ -10,6 +10,8 @@ extern "C" {
     pub(super) fn pick_folder();
     #[wasm_bindgen(js_name = placePins)]
     pub(super) fn place_pins(json: &str);
+    #[wasm_bindgen(js_name = addFont)]
+    pub(super) fn add_font(weight: u16, file: &[u8]);
     pub(super) fn fail(kind: &str, detail: &str);
 }
 
