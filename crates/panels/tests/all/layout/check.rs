@@ -91,7 +91,9 @@ fn defects(page: &Page) -> Vec<String> {
     let mut defects =
         [pointer_defects(page), text_defects(page, drawn.as_ref().unwrap().caption.unwrap())].concat();
     // In an embed, a board or a challenge is all HTML, which the browser tests check.
-    if view.lab.as_ref().is_some_and(|lab| lab.has_open_board() || lab.task.is_some()) {
+    if view.lab.as_ref().is_some_and(|lab| {
+        lab.board.as_ref().is_some_and(switchyard_lessons::lab::BoardView::replaces_run) || lab.task.is_some()
+    }) {
         defects.retain(|defect| defect != NO_TEXT);
     }
     defects
