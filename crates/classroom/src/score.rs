@@ -312,6 +312,7 @@ impl Replays {
                 _ if goal.earns_point() => Phrase::PointEarned,
                 Some(_) if goal.is_lost => Phrase::RoundsOver,
                 Some(_) if grades_first_tries(version) => Phrase::GradedRounds,
+                Some(rounds) if rounds.has_sets => Phrase::GradedSets,
                 Some(_) => Phrase::GradedStreak,
                 None => Phrase::GradedGoal,
             };

@@ -51,6 +51,8 @@ pub struct GoalResult<'a> {
     /// The step's headline, without its final punctuation.
     pub name: String,
     pub has_rounds: bool,
+    /// Whether its rounds come in sets of three.
+    pub has_sets: bool,
     pub is_tried: bool,
     /// The first try at each round: the index of its attempt, and whether it won.
     rounds: [Option<(usize, bool)>; ROUNDS],
@@ -101,6 +103,7 @@ impl Lab {
                 step: &step.id,
                 name: name_of(step),
                 has_rounds: step.exercise().is_some_and(ExerciseSpec::has_rounds),
+                has_sets: step.exercise().is_some_and(ExerciseSpec::has_sets),
                 ..result_of(index, attempts, rule)
             })
         });

@@ -55,6 +55,7 @@ phrases! {
     GradedRounds: "graded_rounds", "Graded: first try at each round ({won} won, {missed} missed).";
     RoundsOver: "rounds_over", "Your graded rounds are over. You can keep practicing.";
     GradedStreak: "graded_streak", "Graded: 4 wins in a row, at any time.";
+    GradedSets: "graded_sets", "Graded: 4 wins in a row, not 2 of 3. Your streak continues on new numbers.";
     BestTryRules: "best_try_rules", "Each goal is worth a point, and you can try as often as you like. A lab without goals earns a point when you finish it. Answer the questions too: a wrong answer costs nothing.";
     PointEarned: "point_earned", "You earned this point.";
     QuestionRules: "question_rules", "Predictions aren’t graded. Your first answer to each closing question counts.";

@@ -220,6 +220,10 @@ impl ExerciseSpec {
         matches!(self.mode, Mode::Rounds | Mode::Streak)
     }
 
+    pub(super) fn has_sets(self) -> bool {
+        self.mode == Mode::Rounds
+    }
+
     const fn is_practice(self) -> bool {
         matches!(self.mode, Mode::Practice | Mode::WarmUp)
     }
