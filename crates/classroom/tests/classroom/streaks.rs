@@ -1,7 +1,8 @@
 //! Version 4: a streak earns its point at any time, and no first try is graded.
 
-use switchyard_classroom::{HandIn, Kind, Replays};
+use switchyard_classroom::{Assigned, Assignment, HandIn, Kind, Replays};
 use switchyard_lessons::lab::{Adjustment, BoardContent};
+use switchyard_lessons::testing::text_of;
 use switchyard_link::write_moves;
 
 use super::class::{class_of, hand_in};
@@ -78,4 +79,14 @@ fn the_teacher_sees_each_round_and_a_closing_question_that_no_student_reached() 
     let [rounds, closing] = &class.labs[0].charts[..] else { unreachable!() };
     assert_eq!((&*rounds.mistakes[0].text, &rounds.mistakes[0].students), ("saved too often", &vec![0]));
     assert_eq!((closing.kind, closing.missing.len(), class.students[0].score), (Kind::Closing, 2, 1));
+}
+
+#[test]
+fn a_stored_link_keeps_its_version_and_labs() {
+    let link = text_of("tests/compatibility/files/assignment-4.txt");
+    let labs = ["time-limits.4", "priorities.2"].map(|name| Assigned::Name(name.to_owned())).into();
+    assert_eq!(
+        Assignment::of_link(link.trim()),
+        Ok(Assignment { version: 4, title: "Week 4".to_owned(), labs })
+    );
 }
