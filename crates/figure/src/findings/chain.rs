@@ -64,10 +64,10 @@ pub(super) fn draw(canvas: &mut Canvas, mut room: Rect, chain: &Chain, failure: 
         let [from, to] = [rect.right() + 4.0, end - 4.0].map(|x| point(x, rect.center().y));
         match service.id {
             ServiceId::Accounting if chain.is_stalled => {
-                draw_stop(canvas, [from, to], room.top, "The stall stops here", color)
+                draw_stop(canvas, [from, to], room.top, "The stall stops here", color);
             }
             ServiceId::Controller if chain.nodes_have_old_key => {
-                draw_stop(canvas, [from, to], room.top, "The restart skips the nodes", Color::Failed)
+                draw_stop(canvas, [from, to], room.top, "The restart skips the nodes", Color::Failed);
             }
             _ => canvas.arrow(&format!("{key}.arrow"), from, to, color),
         }

@@ -43,7 +43,7 @@ pub(crate) fn worksheet_ui(ui: &Ui, key: Id, view: &LabView, has_strip: bool) {
         let settings = view.settings.iter().map(|(label, options)| setting(label, options));
         match &view.experiment {
             Some(experiment) => {
-                parts.push(super::experiment::panel(view, experiment, group("div.settings", settings)))
+                parts.push(super::experiment::panel(view, experiment, group("div.settings", settings)));
             }
             None => parts.extend(settings),
         }
