@@ -56,6 +56,14 @@ test('a student finds the lease with the mouse and the keyboard, and Learn retur
   assertNoErrors(visited);
 });
 
+test('one tap on Run it runs the number that was just typed', async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&lab=checkpoints.4&step=rounds', settings: { ...PHONE, deviceScaleFactor: 1 } });
+  await visited.page.getByRole('spinbutton', { name: 'Save every' }).fill('50');
+  await visited.page.getByRole('button', { name: 'Run it' }).tap();
+  await visited.untilText(/You:\s50\smin/, 'Diagram');
+  assertNoErrors(visited);
+});
+
 test('the rule passes the rounds on a phone, despite double-clicks and reloads', async (t) => {
   const visited = await visitQuickly(t, { hash: 'v=1&lab=inference.3&step=rounds', settings: { ...PHONE, deviceScaleFactor: 1 } });
   const { page } = visited;

@@ -36,9 +36,12 @@ function moveHandle({ target, type }) {
   send({ drag: [Number(target.dataset.handle), [target.valueAsNumber, 0]] });
 }
 
-/** @param {unknown} intent */
+/**
+ * This shares the buttons' queue, because one tap can both complete a typed number and press Run it, in that order.
+ * @param {unknown} intent
+ */
 function send(intent) {
-  window.wasmBindings.switchyard_act(JSON.stringify({ lab: { board: intent } }));
+  window.wasmBindings.switchyard_html('intents', '', JSON.stringify([{ lab: { board: intent } }]));
 }
 
 /**
