@@ -98,7 +98,7 @@ test('the second essay asks before it shows, and its figures work in a blog colu
   assert.match(await page.locator('#settings pre').textContent() ?? '', /embed\.js.*\n<switch-yard figure="levers" settings="example=slurm-lab"/);
 
   await press('Skip the guess');
-  await press('Make state read-only');
+  await page.getByRole('button', { name: 'Make state read-only' }).dblclick({ delay: 60 });
   await says('stall', 'rejects every new job');
   await press('Skip the guess');
   await page.getByRole('slider', { name: 'Incidents' }).press('End');

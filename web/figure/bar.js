@@ -38,8 +38,9 @@ export class Bar {
   constructor(handlers) {
     this.#handlers = handlers;
     this.#play.onclick = handlers.toggle;
-    this.#button.onclick = () => handlers.act(this.#action);
-    this.#second.onclick = () => handlers.act(this.#secondAction);
+    // A button that breaks something then offers the repair, so a double-click would undo itself.
+    this.#button.onclick = ({ detail }) => detail !== 2 && handlers.act(this.#action);
+    this.#second.onclick = ({ detail }) => detail !== 2 && handlers.act(this.#secondAction);
     // Writing the link takes too long for every frame.
     for (const type of ['focus', 'pointerdown', 'click']) this.#open.addEventListener(type, () => { this.#open.href = handlers.link(); });
   }
