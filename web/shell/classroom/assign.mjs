@@ -69,5 +69,7 @@ export function assign(recorded) {
       // The edition is pinned, so that the whole class plays the same lab.
       offer(chapter ?? 'Other labs', title, { name: edition ? `${name}.${edition}` : name });
     }
+    const others = groups.get('Other labs');
+    if (others) list.append(others);
   });
 }
