@@ -96,7 +96,7 @@ impl Problem for Inference {
         let (rises, asked) = (self.demand_rises, self.demand_rises - early);
         let nodes = Lane::new("The 4 borrowed nodes", 4)
             .with(BarKind::Other, 0..asked, "Training")
-            .with(BarKind::Planned, asked..SPAN, "Requested for chat")
+            .with(BarKind::Planned, asked..SPAN, "For chat")
             .with_handle(0, rises);
         let lanes = vec![
             Lane::new("Demand for chat", 2).with(BarKind::Waiting, 0..rises, "Needs 2 nodes").with(

@@ -140,7 +140,7 @@ impl Problem for Mornings {
         let nodes = Lane::new("The 4 nodes", 4).with(BarKind::Other, 0..asked, "Training").with(
             BarKind::Planned,
             asked..SPAN,
-            "Requested for chat",
+            "For chat",
         );
         let mut lanes = vec![nodes.with_handle(0, 0)];
         for (day, rise) in DAYS.into_iter().zip(self.rises) {
