@@ -177,7 +177,7 @@ impl Sheet {
                 } else if are(&schedule.starts) {
                     "those are the start times".to_owned()
                 } else {
-                    format!("take another look at {}", table.names.get(first))
+                    format!("take another look at {}'s wait", table.names.get(first))
                 };
                 format!("No, {mistake}. A job's wait is its end, minus its arrival, minus its runtime.")
             }
