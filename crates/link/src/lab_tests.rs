@@ -40,7 +40,9 @@ fn sent(page: &Page, base: Base) -> Page {
             page.sweep();
         }
         let mut view = page.view();
-        (view.sweep.take().map(|sweep| sweep.chosen), view, page.playing)
+        // Raft boards are equal only if they share their session, so compare the contents.
+        let board = format!("{:?}", view.board.take());
+        (view.sweep.take().map(|sweep| sweep.chosen), board, view, page.playing)
     };
     assert_eq!(seen(&other), seen(page), "{text}");
     assert_eq!(other.time.world().digest(), page.time.world().digest(), "{text}");
