@@ -9,12 +9,12 @@ import { defineLinesOf, visitReady } from './visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
 /** @import { Visit, VisitOptions } from './visit.mjs' */
-/** @typedef {{ text: string, reply?: string }} Answer */
+/** @typedef {{ text: string, reply?: string, correct?: boolean }} Answer */
 
 /** @param {string} name */
 const read = (name) => JSON.parse(readFileSync(new URL(`../../../traces/labs/${name}.json`, import.meta.url), 'utf8'));
 /** @param {Answer} answer */
-const isRight = (answer) => answer.reply?.startsWith('Yes');
+const isRight = (answer) => answer.correct ?? answer.reply?.startsWith('Yes');
 
 /** @type {{ name: string, title: string, chapter?: string, edition?: number, elective?: boolean }[]} */
 export const LABS = read('index');
