@@ -26,7 +26,7 @@ const LONG_SENTENCE = 125;
 
 const style = new CSSStyleSheet();
 style.replaceSync(STYLE);
-whenBuilding.then(() => style.insertRule('.loading::before { content: "This figure is still being built, and will appear here."; position: absolute }'));
+whenBuilding.then(() => style.insertRule('.loading::before { content: "This figure is still being built, and will appear here."; position: absolute; padding: 16px }'));
 const reducedMotion = matchMedia('(prefers-reduced-motion)');
 /** @type {Set<Figure>} */
 const figures = new Set();
