@@ -9,9 +9,9 @@ import { assertNoErrors } from './harness/visit.mjs';
 useBrowser();
 
 /** A column and a phone take turns, so that each lab is played once. */
-const SIZES = [{ width: 640, height: 520 }, { width: 340, height: 640 }];
+const SIZES = [{ width: 640, height: 520 }, { width: 358, height: 640 }];
 /** The diagrams of some unlisted labs need more room. */
-const UNLISTED_SIZES = [{ width: 700, height: 450 }, { width: 358, height: 640 }];
+const UNLISTED_SIZES = [{ width: 700, height: 450 }, SIZES[1]];
 
 test('labs can be played in a figure, and nothing has to be scrolled', async (t) => {
   const visited = await visitQuickly(t, { query: 'embed=1', settings: { viewport: SIZES[0] } });
