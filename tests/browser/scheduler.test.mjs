@@ -193,7 +193,7 @@ test('a student hands in a script, and the gradebook scores it', async (t) => {
   await visited.act({ lab: { script: 'fn priority(job) { 0 }' } });
   await page.waitForFunction(() => Object.values(localStorage).join().includes('{ 0 }'));
   await click('Show assignment');
-  await page.getByText('Your score: 1 of 4').waitFor();
+  await page.getByText('Your score: 1 of 3').waitFor();
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=own-scheduler.2&path=n'));
   await visited.until('another try starts with the best script', (state) => Object(state).script.given.text === SHORTEST);
