@@ -162,8 +162,8 @@ function reportAnswer({ target }) {
 }
 
 /** Enter moves to the next field of an answer sheet, and checks the answers after the last. @param {KeyboardEvent} event */
-function leaveAnswer({ target, key, isComposing }) {
-  if (!(target instanceof HTMLInputElement) || !target.dataset.answer || key !== 'Enter' || isComposing) return;
+function leaveAnswer({ target, key }) {
+  if (!(target instanceof HTMLInputElement) || !target.dataset.answer || key !== 'Enter') return;
   const stops = [...board.querySelectorAll('[data-answer], [type="submit"]')];
   const next = stops[stops.indexOf(target) + 1];
   if (next instanceof HTMLInputElement) next.focus();

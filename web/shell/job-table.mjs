@@ -74,7 +74,7 @@ function onShortcut(event) {
 /** The arrows step a number, Enter moves down its column, and a clicker still works. @param {KeyboardEvent} event */
 function onFieldKey(event) {
   const { target, key } = event;
-  if (!(target instanceof HTMLInputElement) || event.isComposing) return;
+  if (!(target instanceof HTMLInputElement)) return;
   if (key === 'ArrowUp' || key === 'ArrowDown') {
     const stepped = Number(target.value.replace(',', '.')) + (key === 'ArrowUp' ? 1 : -1);
     if (stepped >= 0) target.value = String(Math.round(100 * stepped) / 100);
