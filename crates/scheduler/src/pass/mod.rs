@@ -11,7 +11,7 @@ pub(crate) mod ranking;
 pub(crate) mod standstill;
 mod topology;
 
-use std::cell::RefCell;
+use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -69,7 +69,8 @@ pub(crate) struct Pass<'a> {
     /// Like `in_service`, but excluding the nodes of advance reservations.
     unreserved: ShapeMemo<u64, Demand>,
     /// The licenses and limited resources taken by the jobs that this pass starts.
-    pub(crate) taken: Holdings,
+    /// Most passes never need it, and even its empty maps take time to drop.
+    pub(crate) taken: LazyCell<Box<Holdings>>,
     /// Which periodic passes can be skipped until the next job or node event, because they couldn't start or preempt a job.
     pub(crate) standstill: Standstill,
     pub(crate) throttle: Throttle,
@@ -108,7 +109,7 @@ impl<'a> Pass<'a> {
             expected: BTreeMap::new(),
             in_service: ShapeMemo::new(),
             unreserved: ShapeMemo::new(),
-            taken: Holdings::default(),
+            taken: LazyCell::default(),
             standstill: Standstill::No,
             throttle: Throttle::default(),
             work: Work::default(),
@@ -313,7 +314,7 @@ impl<'a> Pass<'a> {
             _ if self.policy.has_backfill() => PassingBy::MovingUp,
             _ => PassingBy::Nobody,
         };
-        let taken = std::mem::take(&mut self.taken);
+        let taken = std::mem::take(&mut **self.taken);
         let mut explainer = Explainer::new(self.cluster, self.room, taken, self.now, passing);
         let (expected, mut given) = (&self.expected, self.given.drain(..));
         let waiting = outcomes.into_iter().map(|(job, outcome)| Waiting {
