@@ -38,15 +38,14 @@ impl Agent {
             return;
         };
         let (end, node, incarnation) = (end.max(context.now), self.node, self.incarnation);
-        if let Some(PartState::Running { rescheduled, .. }) = Arc::make_mut(&mut self.parts).get_mut(&part) {
+        if let Some(PartState::Running { rescheduled, .. }) = self.state_mut(part) {
             *rescheduled = Some(end);
         }
         context.queue.push(end, ScheduledEvent::PartEnds { node, incarnation, part });
     }
 
     pub(crate) fn part_ends(&mut self, incarnation: u32, part: Part, context: &mut SimContext) {
-        let Some(running @ PartState::Running { since, rescheduled, .. }) = self.parts.get(&part).copied()
-        else {
+        let Some(running @ PartState::Running { since, rescheduled, .. }) = self.state_of(part) else {
             return;
         };
         if !self.up || incarnation != self.incarnation || rescheduled.is_some_and(|end| context.now < end) {
@@ -89,8 +88,10 @@ impl Agent {
     }
 
     fn end(&mut self, part: Part, outcome: Outcome, context: &mut SimContext) {
-        let ended = PartState::Ended { outcome, at: context.now };
-        if let Some(PartState::Running { share, .. }) = Arc::make_mut(&mut self.parts).insert(part, ended) {
+        let ended = Box::new(PartState::Ended { outcome, at: context.now });
+        if let Some(PartState::Running { share, .. }) =
+            Arc::make_mut(&mut self.parts).insert(part, ended).as_deref()
+        {
             context.operations.part_ended(self.node, part.job, share.gpus);
         }
         context.part_ends(part, self.node);

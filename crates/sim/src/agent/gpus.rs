@@ -24,7 +24,7 @@ impl Agent {
 
     /// Aborts the job's processes on this node if they use an unavailable GPU. Returns whether it did.
     pub(crate) fn abort(&mut self, part: Part, context: &mut SimContext) -> bool {
-        let Some(PartState::Running { share, .. }) = self.parts.get(&part) else { return false };
+        let Some(PartState::Running { share, .. }) = self.state_of(part) else { return false };
         let Some(slot) = share.gpus.intersection(self.unavailable).slots().next() else { return false };
         self.kill(part, context);
         self.died.push((part, DeadGpu { slot, fault: GpuFault::Unavailable }));
@@ -33,11 +33,8 @@ impl Agent {
     }
 
     pub(crate) fn break_gpu(&mut self, slot: u32, fault: GpuFault, context: &mut SimContext) {
-        let runs_there = |(part, state): (&Part, &PartState)| match state {
-            PartState::Running { share, .. } => share.gpus.contains(slot).then_some(*part),
-            PartState::Ended { .. } => None,
-        };
-        let there: Vec<Part> = self.parts.iter().filter_map(runs_there).collect();
+        let there = self.running().filter(|part| part.share.gpus.contains(slot));
+        let there: Vec<Part> = there.map(|part| Part { job: part.job, attempt: part.attempt }).collect();
         for part in there {
             self.kill(part, context);
             self.died.push((part, DeadGpu { slot, fault }));

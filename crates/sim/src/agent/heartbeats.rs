@@ -14,7 +14,7 @@ impl Agent {
             && !self.unanswered
             && self.lease_until.is_some_and(|until| now < until)
             && self.died.is_empty()
-            && self.parts.values().all(|state| matches!(state, PartState::Running { .. }));
+            && self.parts.values().all(|state| matches!(**state, PartState::Running { .. }));
         is_steady.then_some(self.leader)
     }
 
@@ -25,7 +25,7 @@ impl Agent {
 
     /// The running parts with their time limits, as a heartbeat lists them.
     pub(crate) fn limits(&self) -> impl Iterator<Item = (Part, SimDuration)> {
-        self.parts.iter().filter_map(|(part, state)| match *state {
+        self.parts.iter().filter_map(|(part, state)| match **state {
             PartState::Running { limit, .. } => Some((*part, limit)),
             PartState::Ended { .. } => None,
         })

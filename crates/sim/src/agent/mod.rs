@@ -60,7 +60,8 @@ pub struct Agent {
     /// The number of its last report.
     reports: u64,
     /// The job parts on this node. Clones of the world share this and `barred` until a part starts or ends on this node.
-    parts: Arc<BTreeMap<Part, PartState>>,
+    /// The states are boxed because a map reserves room for eleven, and most nodes have one.
+    parts: Arc<BTreeMap<Part, Box<PartState>>>,
     /// For each job, attempts up to this one never start here.
     barred: Arc<BTreeMap<JobId, u32>>,
     gpus: GpuFaults,
@@ -127,7 +128,7 @@ impl Agent {
 
     /// The job parts that are running on this node.
     pub fn running(&self) -> impl Iterator<Item = RunningPart> {
-        self.parts.iter().filter_map(|(part, state)| match *state {
+        self.parts.iter().filter_map(|(part, state)| match **state {
             PartState::Running { share, since, .. } => {
                 Some(RunningPart { job: part.job, attempt: part.attempt, share, since })
             }
@@ -138,6 +139,14 @@ impl Agent {
     /// Whether the part is running here, or has ended and is still to be reported.
     pub(crate) fn has(&self, part: Part) -> bool {
         self.parts.contains_key(&part)
+    }
+
+    fn state_of(&self, part: Part) -> Option<PartState> {
+        self.parts.get(&part).map(|state| **state)
+    }
+
+    fn state_mut(&mut self, part: Part) -> Option<&mut PartState> {
+        Arc::make_mut(&mut self.parts).get_mut(&part).map(Box::as_mut)
     }
 
     const fn endpoint(&self) -> Endpoint {
@@ -198,7 +207,7 @@ impl Agent {
     fn report(&mut self, context: &mut SimContext) {
         self.unanswered = true;
         self.reports += u64::from(context.hardware.is_some());
-        let ended = self.parts.iter().filter_map(|(part, state)| match *state {
+        let ended = self.parts.iter().filter_map(|(part, state)| match **state {
             PartState::Ended { outcome, at } => Some((*part, outcome, at)),
             PartState::Running { .. } => None,
         });
@@ -230,10 +239,10 @@ impl Agent {
             (Wire::ReportHeard(heard), _) => self.report_heard(&heard, context),
             (Wire::Launch(order), _) => self.launch(order, from, context),
             (Wire::Kill { part }, _) => {
-                let answer = match self.parts.get(&part) {
+                let answer = match self.state_of(part) {
                     // The part has already ended, so report its real outcome.
                     Some(PartState::Ended { outcome, at }) => {
-                        Wire::Ended { node: self.node, part, outcome: *outcome, at: *at }
+                        Wire::Ended { node: self.node, part, outcome, at }
                     }
                     _ => {
                         self.kill(part, context);
@@ -352,7 +361,7 @@ impl Agent {
         let state = PartState::Running { share, since, limit, kept, allowance, revision, rescheduled: None };
         let Some(end) = state.expected_end(part, context) else { return };
         let end = if context.environment.is_past(end) { context.environment.first_pass() } else { end };
-        Arc::make_mut(&mut self.parts).insert(part, state);
+        Arc::make_mut(&mut self.parts).insert(part, Box::new(state));
         let capacity = context.fleet.node(self.node).map(|node| node.capacity).unwrap_or_default();
         context.progress.launched(part);
         context.part_starts(part, share, capacity);
@@ -360,7 +369,7 @@ impl Agent {
     }
 
     fn change_limit(&mut self, order: LaunchOrder, context: &mut SimContext) {
-        let state = Arc::make_mut(&mut self.parts).get_mut(&order.part);
+        let state = self.state_mut(order.part);
         if let Some(PartState::Running { limit, allowance, revision, .. }) = state
             && order.revision > *revision
         {
@@ -381,7 +390,9 @@ impl Agent {
 
     fn kill(&mut self, part: Part, context: &mut SimContext) {
         self.bar(part);
-        if let Some(PartState::Running { share, .. }) = Arc::make_mut(&mut self.parts).remove(&part) {
+        if let Some(PartState::Running { share, .. }) =
+            Arc::make_mut(&mut self.parts).remove(&part).as_deref()
+        {
             context.operations.part_ended(self.node, part.job, share.gpus);
             context.progress.stop(part, context.now);
             context.part_ends(part, self.node);
@@ -389,7 +400,7 @@ impl Agent {
     }
 
     fn forget(&mut self, part: Part) {
-        if let Some(PartState::Ended { .. }) = self.parts.get(&part) {
+        if let Some(PartState::Ended { .. }) = self.state_of(part) {
             Arc::make_mut(&mut self.parts).remove(&part);
             self.bar(part);
         }
@@ -398,7 +409,7 @@ impl Agent {
     /// Stops the running parts. Ended parts are kept until the leader acknowledges them.
     fn stop_running(&mut self, context: &mut SimContext) {
         Arc::make_mut(&mut self.parts).retain(|part, state| {
-            let running = matches!(state, PartState::Running { .. });
+            let running = matches!(**state, PartState::Running { .. });
             if running {
                 context.progress.stop(*part, context.now);
                 context.part_ends(*part, self.node);
@@ -409,92 +420,4 @@ impl Agent {
 }
 
 #[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use std::collections::BTreeMap;
-    use std::sync::Arc;
-
-    use switchyard_model::{FleetSpec, Truth};
-
-    use super::*;
-    use crate::cluster_state::Roster;
-    use crate::policies::Policies;
-    use crate::timing::Timing;
-
-    const LEADER: Endpoint = Endpoint::Replica(ReplicaId(0));
-
-    fn leased() -> (Agent, SimContext) {
-        let fleet = Arc::new(FleetSpec::yard().build().unwrap());
-        let truths = BTreeMap::from([(JobId(1), Truth::new(SimDuration::from_secs(5)))]);
-        let policies = Policies::new(&[], &"fcfs".into()).unwrap();
-        let (roster, queues) = (Roster::new(3, 0), Arc::default());
-        let mut context = SimContext::new(1, roster, Timing::default(), fleet, policies, queues, truths);
-        let mut agent = Agent::new(NodeId(0), 3);
-        let granted = ReportHeard {
-            incarnation: 1,
-            sent_at: SimTime::ZERO,
-            verdict: LeaseDecision::Granted,
-            acknowledged: vec![],
-        };
-        agent.receive(LEADER, Wire::ReportHeard(granted), &mut context);
-        (agent, context)
-    }
-
-    fn order(incarnation: u32) -> Wire {
-        let share = NodeShare { node: NodeId(0), cpus: 8, memory_mib: 0, gpus: GpuSet(1) };
-        let part = Part { job: JobId(1), attempt: 1 };
-        Wire::Launch(LaunchOrder {
-            part,
-            incarnation,
-            share,
-            limit: SimDuration::from_secs(60),
-            kept: SimDuration::ZERO,
-            allowance: Allowance::default(),
-            revision: 2,
-        })
-    }
-
-    #[test]
-    fn an_order_that_arrives_twice_is_carried_out_once() {
-        let part = Part { job: JobId(1), attempt: 1 };
-        let (mut agent, mut context) = leased();
-        agent.receive(LEADER, order(1), &mut context);
-        assert_eq!(agent.running().count(), 1);
-        context.now = SimTime::from_secs(5);
-        agent.part_ends(1, part, &mut context);
-        agent.receive(LEADER, Wire::EndHeard { part }, &mut context);
-        agent.receive(LEADER, order(1), &mut context);
-        assert_eq!(agent.running().count(), 0, "however late the second order comes");
-        assert_eq!(context.checker.violations(), []);
-    }
-
-    #[test]
-    fn a_superseded_time_limit_stops_nothing() {
-        let Wire::Launch(first) = order(1) else { unreachable!() };
-        for (revision, running) in [(1, 1), (3, 0)] {
-            let (mut agent, mut context) = leased();
-            let longer = LaunchOrder { limit: SimDuration::from_secs(9), ..first };
-            let shorter = LaunchOrder { limit: SimDuration::from_secs(1), revision, ..first };
-            for order in [LaunchOrder { revision: 0, ..first }, longer, shorter] {
-                agent.receive(LEADER, Wire::Launch(order), &mut context);
-            }
-            context.now = SimTime::from_secs(1);
-            agent.part_ends(1, first.part, &mut context);
-            assert_eq!(agent.running().count(), running);
-        }
-    }
-
-    #[test]
-    fn a_part_needs_a_lease_the_right_incarnation_and_no_stop_order_to_start() {
-        let (mut agent, mut context) = leased();
-        agent.receive(LEADER, order(2), &mut context);
-        assert_eq!(agent.running().count(), 0, "the order is for another life");
-        context.now = SimTime::from_secs(21);
-        agent.receive(LEADER, order(1), &mut context);
-        assert_eq!(agent.running().count(), 0, "the lease has ended");
-        let (mut agent, mut context) = leased();
-        agent.receive(LEADER, Wire::Kill { part: Part { job: JobId(1), attempt: 1 } }, &mut context);
-        agent.receive(LEADER, order(1), &mut context);
-        assert_eq!(agent.running().count(), 0, "it was stopped before it came");
-    }
-}
+mod tests;

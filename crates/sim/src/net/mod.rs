@@ -27,6 +27,9 @@ use crate::hosts::Hosts;
 use crate::timing::Timing;
 use crate::wire::Wire;
 
+/// The most messages that the network keeps room for while none is in flight.
+const MAX_IDLE_CAPACITY: usize = 256;
+
 /// The network's links, messages in flight and faults.
 #[derive(Clone, Debug)]
 pub struct Network {
@@ -160,6 +163,10 @@ impl Network {
         let (cut, held) =
             (link.cut, link.held != 0 && !in_flight.freed && link.held & in_flight.wire.kind().bit() != 0);
         let in_flight = self.flights.remove(flight as usize);
+        // Otherwise, every later copy of the world would keep room for the largest burst so far.
+        if self.flights.is_empty() && self.flights.capacity() > MAX_IDLE_CAPACITY {
+            self.flights = Slab::new();
+        }
         if cut {
             Landed::Lost(in_flight)
         } else if held {
