@@ -119,6 +119,8 @@ pub(crate) struct SimContext {
     /// The replicas as the scenario has them at the start.
     pub(crate) roster: Arc<Roster>,
     pub(crate) recorder: Recorder,
+    /// The last snapshot that any replica took.
+    pub(crate) last_image: Arc<[u8]>,
     pub(crate) checker: InvariantChecker,
     /// Rules that are broken on purpose.
     pub(crate) broken: Broken,
@@ -182,6 +184,7 @@ impl SimContext {
             paused: BTreeMap::new(),
             roster: Arc::new(roster),
             recorder,
+            last_image: Arc::default(),
             checker,
             broken: Broken::default(),
             broken_since: BrokenSince::default(),
@@ -260,6 +263,14 @@ impl SimContext {
             self.tell_checker_limits(Some(at));
         }
         applied
+    }
+
+    /// Returns an equal snapshot. The replicas take theirs at the same index, so one copy usually serves them all.
+    pub(crate) fn share_image(&mut self, image: Arc<[u8]>) -> Arc<[u8]> {
+        if image != self.last_image {
+            self.last_image = image;
+        }
+        Arc::clone(&self.last_image)
     }
 
     /// Gives the checker the limits of the committed queues. They apply to what is decided after `since`.

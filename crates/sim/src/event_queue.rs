@@ -45,6 +45,11 @@ impl<T> EventQueue<T> {
         self.asked += 1;
     }
 
+    /// The approximate size of the pending events.
+    pub(crate) fn bytes(&self) -> usize {
+        self.heap.len() * (size_of::<u128>() + size_of::<T>())
+    }
+
     pub(crate) fn next_at(&self) -> Option<SimTime> {
         self.heap.peek().map(|next| moment(next.0))
     }

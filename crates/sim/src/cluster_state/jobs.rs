@@ -7,7 +7,7 @@ use imbl::OrdMap;
 use serde::{Deserialize, Serialize};
 use switchyard_model::JobId;
 
-use super::JobRecord;
+use super::{ClusterState, JobRecord};
 
 /// Job records by ID.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -44,7 +44,22 @@ impl Jobs {
         self.0.get_mut(&job).map(Arc::make_mut)
     }
 
+    /// Uses `other`'s record of the job in place of its own, if they are equal.
+    fn share(&mut self, job: JobId, other: &Jobs) {
+        if let Some(record) = other.0.get(&job).filter(|&record| self.0.get(&job) == Some(record)) {
+            self.0.insert(job, Arc::clone(record));
+        }
+    }
+
     pub(super) fn insert(&mut self, record: JobRecord) {
         self.0.insert(record.spec.id, Arc::new(record));
+    }
+}
+
+impl ClusterState {
+    /// Saves memory by sharing the records of these jobs with `other`. A record that differs stays as it is, so this
+    /// can't hide a replica that has diverged.
+    pub(crate) fn share_jobs(&mut self, jobs: impl IntoIterator<Item = JobId>, other: &ClusterState) {
+        jobs.into_iter().for_each(|job| self.jobs.share(job, &other.jobs));
     }
 }

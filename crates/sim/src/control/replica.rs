@@ -421,6 +421,8 @@ impl Process {
         context.checker.snapshot(id, snapshot.index, &snapshot.data);
         if let Some(cluster_state) = ClusterState::decode(&snapshot.data) {
             self.cluster_state = cluster_state;
+            let committed = context.recorder.cluster_state();
+            self.cluster_state.share_jobs(committed.jobs().iter().map(|(&job, _)| job), committed);
             self.applied = snapshot.index;
             self.applied_term = snapshot.term;
         }
@@ -433,7 +435,7 @@ impl Process {
         {
             context.checker.snapshot(id, entry.index, &image);
             // This can't fail: the entry was just applied, and is newer than any snapshot.
-            drop(self.node.compact(entry.index, image));
+            drop(self.node.compact(entry.index, context.share_image(image)));
         }
     }
 
@@ -455,6 +457,9 @@ impl Process {
         let applied = self.cluster_state.apply(&said, &context.fleet, &context.policies, broken);
         if first {
             context.committed(&said, broken);
+        }
+        if let Entry::Finish { job, .. } = said {
+            self.cluster_state.share_jobs([job], context.recorder.cluster_state());
         }
         if let Some(controller) = &mut self.controller {
             controller.applied(&said, applied, &self.cluster_state, context);

@@ -25,8 +25,8 @@ const PER_EVENT: usize = 3_000;
 const DISTINCT_EVENTS: u64 = 64;
 /// A decision of Kueue, Volcano or KAI, with its explanation.
 const PER_DECISION: usize = 800;
-/// A job in one replica's state.
-const PER_JOB_RECORD: usize = 500;
+/// A job in one replica's state, with that replica's share of its record.
+const PER_JOB_RECORD: usize = 250;
 /// A log entry, with one replica's share of its payload.
 const PER_ENTRY: usize = 64;
 
@@ -37,6 +37,7 @@ impl World {
         let (counts, net) = (self.counts(), self.network());
         let stored_entries: usize = self.replicas.iter().map(|replica| replica.disk().entries().len()).sum();
         BASE + PER_NODE * self.agents.len()
+            + self.context.queue.bytes()
             + PER_ACTIVE_JOB * (counts.pending + counts.running) as usize
             + size_of::<InFlightMessage>() * (net.under_way() + net.held())
             + size_of::<Intervention>() * (self.interventions.len() + self.planned.len())
@@ -49,7 +50,14 @@ impl World {
         self.weight()
             + self.unshared_records(other)
             + self.unshared_jobs(other)
+            + self.unshared_snapshot(other)
             + replicas.map(|(own, other)| unshared_state(own, other)).sum::<usize>()
+    }
+
+    /// The replicas usually share one snapshot.
+    fn unshared_snapshot(&self, other: &World) -> usize {
+        let (own, other) = (&self.context.last_image, &other.context.last_image);
+        if Arc::ptr_eq(own, other) { 0 } else { own.len() }
     }
 
     fn unshared_records(&self, other: &World) -> usize {
@@ -78,7 +86,6 @@ fn unshared_state(own: &Replica, other: &Replica) -> usize {
     let Some((log, state)) = own.raft().map(RawNode::log).zip(own.cluster_state()) else { return disk };
     let (mut jobs, mut entries) =
         (state.jobs().len(), (log.last_index() + 1).saturating_sub(log.first_index()));
-    let mut snapshot = log.snapshot();
     // A restarted replica has read everything from its disk again, so it shares none of this.
     if let Some((other_log, other_state)) = other.raft().map(RawNode::log).zip(other.cluster_state())
         && own.epoch() == other.epoch()
@@ -86,7 +93,6 @@ fn unshared_state(own: &Replica, other: &Replica) -> usize {
         jobs = jobs.saturating_sub(other_state.jobs().len());
         let compacted = other_log.first_index().saturating_sub(log.first_index());
         entries = entries.min(compacted + log.last_index().saturating_sub(other_log.last_index()));
-        snapshot.take_if(|own| other_log.snapshot().is_some_and(|other| Arc::ptr_eq(&own.data, &other.data)));
     }
-    disk + PER_JOB_RECORD * jobs + PER_ENTRY * entries as usize + snapshot.map_or(0, |own| own.data.len())
+    disk + PER_JOB_RECORD * jobs + PER_ENTRY * entries as usize
 }

@@ -154,6 +154,28 @@ fn older_copies_are_thinned_out_first() {
     assert_eq!(secs(&history).len(), 5);
 }
 
+#[test]
+fn replicas_share_their_snapshot_and_finished_jobs_even_after_a_restart() {
+    let mut scenario = scenario(11, 3, 4);
+    scenario.timing.snapshot_entries = 16;
+    let mut world = start(&scenario);
+    for command in [Command::CrashReplica, Command::RestartReplica] {
+        world.run_until(world.now() + SimDuration::from_secs(90), u64::MAX);
+        world.apply(command(ReplicaId(0))).unwrap();
+    }
+    world.run_until(SimTime::from_secs(1_200), u64::MAX);
+    assert_eq!(world.counts().finished, 30);
+
+    let snapshot =
+        |replica: usize| &*world.replicas()[replica].raft().unwrap().log().snapshot().unwrap().data;
+    for (index, replica) in world.replicas().iter().enumerate() {
+        assert!(std::ptr::eq(snapshot(index), snapshot(0)));
+        for (&job, record) in world.cluster_state().jobs().iter() {
+            assert!(std::ptr::eq(replica.cluster_state().unwrap().job(job).unwrap(), record), "job {job}");
+        }
+    }
+}
+
 fn limited(bytes: usize) -> History {
     let mut history =
         History::new("first", start(&scenario(11, 3, 4)), SimDuration::from_secs(1), usize::MAX);
