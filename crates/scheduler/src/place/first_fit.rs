@@ -2,9 +2,9 @@
 
 use std::cmp::Reverse;
 
-use switchyard_model::{NodeId, NodeShare, Placement, Resources, Shape};
+use switchyard_model::{GpuSet, NodeId, NodeShare, Placement, Resources, Shape};
 
-use super::view::Usable;
+use super::view::{PlacementView, Usable};
 use crate::Pending;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::request::parts_on;
@@ -32,7 +32,28 @@ pub(super) fn first_fit_in(
             let gpus = gpus.lowest(give.gpus)?;
             chosen.push(NodeShare { node, cpus: give.cpus, memory_mib: give.memory_mib, gpus });
             left -= here;
+        } else if let Some(later) = cap.and_then(|cap| cap.get(from.index()..)) {
+            // A large reservation closes long runs of idle nodes.
+            from.0 += later.iter().take_while(|cap| !cap.covers(each)).count() as u32;
         }
+    }
+    Some(Placement(chosen))
+}
+
+/// First fit on any view of the capacity.
+pub(super) fn first_fit_on(view: &PlacementView<'_>) -> Option<Placement> {
+    let (mut left, each) = view.job.request.shape.parts();
+    let nodes =
+        view.fleet.nodes().iter().map(|node| node.id).filter(|&node| view.job.machines.contains(node));
+    let mut candidates = nodes.filter_map(|node| view.candidate(node, GpuSet(u64::MAX)));
+    let mut chosen = Vec::new();
+    while left > 0 {
+        let candidate = candidates.next()?;
+        let here = candidate.parts.min(left);
+        let give = each.scaled(here);
+        let gpus = candidate.slots.lowest(give.gpus)?;
+        chosen.push(NodeShare { node: candidate.node, cpus: give.cpus, memory_mib: give.memory_mib, gpus });
+        left -= here;
     }
     Some(Placement(chosen))
 }

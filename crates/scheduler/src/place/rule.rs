@@ -194,6 +194,9 @@ impl PlacementRule {
         if parts == 0 {
             return Some(Placement::default());
         }
+        if self == PlacementRule::FirstFit && !view.job.wants_one_domain() {
+            return first_fit::first_fit_on(view);
+        }
         let mut taken = self.choose(view)?;
         taken.sort_unstable_by_key(|(candidate, _)| candidate.node);
         let share = |(candidate, parts): (Candidate, u32)| {
@@ -205,9 +208,6 @@ impl PlacementRule {
     }
 
     fn choose(self, view: &PlacementView<'_>) -> Option<Taken> {
-        if self == PlacementRule::FirstFit && !view.job.wants_one_domain() {
-            return self.choose_among(view, &view.first_candidates());
-        }
         let candidates = view.candidates();
         if view.job.wants_one_domain() {
             return domain::in_one(self, view, &candidates);

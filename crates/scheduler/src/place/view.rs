@@ -85,23 +85,6 @@ impl<'a> PlacementView<'a> {
         candidates
     }
 
-    /// The first candidates in node order that together fit the job, or all of them if they don't.
-    pub(super) fn first_candidates(&self) -> Vec<Candidate> {
-        let mut missing = self.job.request.parts();
-        let mut candidates = Vec::new();
-        let all = self.fleet.nodes().iter().map(|node| node.id);
-        for node in all.filter(|&node| self.job.machines.contains(node)) {
-            if missing == 0 {
-                break;
-            }
-            if let Some(candidate) = self.candidate(node, GpuSet(u64::MAX)) {
-                missing = missing.saturating_sub(candidate.parts);
-                candidates.push(candidate);
-            }
-        }
-        candidates
-    }
-
     /// The node as a placement candidate, using only the GPUs in `gpus`. `None` if the job's per-node or per-task
     /// request doesn't fit.
     pub(super) fn candidate(&self, node: NodeId, gpus: GpuSet) -> Option<Candidate> {

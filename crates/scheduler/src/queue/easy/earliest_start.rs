@@ -212,9 +212,9 @@ impl<'a> EarliestStart<'a> {
     }
 
     fn count(&mut self) {
-        let nodes = (0..).map(NodeId).take(self.free.len());
-        self.parts = nodes.map(|node| self.parts_on(node)).sum();
-        self.sum = self.all_usable().fold(Resources::default(), |sum, free| sum.plus(&free));
+        (self.parts, self.sum) = self.all_usable().fold((0, Resources::default()), |(parts, sum), free| {
+            (parts + u64::from(parts_on(&self.job.request.shape, &free)), sum.plus(&free))
+        });
     }
 
     fn fits(&self) -> bool {
@@ -261,10 +261,6 @@ impl<'a> EarliestStart<'a> {
         domains::count(fleet, &self.job.request.shape, free).parts
     }
 
-    fn parts_on(&self, node: NodeId) -> u64 {
-        u64::from(parts_on(&self.job.request.shape, &self.usable(node)))
-    }
-
     /// What the job may use of a node.
     fn usable(&self, node: NodeId) -> Resources {
         let Some(free) = self.free.get(node.index()) else { return Resources::default() };
@@ -306,7 +302,7 @@ impl<'a> EarliestStart<'a> {
         let given = |(node, need): (NodeId, Resources)| {
             if self.job.is_exclusive() {
                 (node, self.room.capacity(node))
-            } else if self.divides(node) {
+            } else if self.job.wants_one_domain() && self.has_several_domains(node) {
                 (node, Resources { gpus: self.usable(node).gpus, ..need })
             } else {
                 (node, need)
@@ -315,13 +311,13 @@ impl<'a> EarliestStart<'a> {
         Some(chosen.into_iter().map(given).collect())
     }
 
-    /// Whether the job wants a single domain, and this node has several.
-    fn divides(&self, node: NodeId) -> bool {
+    /// Whether the node's free GPUs are in more than one NVSwitch domain.
+    fn has_several_domains(&self, node: NodeId) -> bool {
         let (Some(fleet), Some(free)) = (self.room.fleet(), self.free.get(node.index())) else {
             return false;
         };
         let mut domains = free.gpus.slots().map(|slot| fleet.domain_of(node, slot));
         let first = domains.next();
-        self.job.wants_one_domain() && domains.any(|domain| Some(domain) != first)
+        domains.any(|domain| Some(domain) != first)
     }
 }
