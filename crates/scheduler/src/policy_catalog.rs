@@ -113,7 +113,7 @@ static CATALOG: &[NamedPolicy] = &[
     named(&["kube-scheduler", "K0"], || fifo(Discipline::KubeScheduler(Profile::default())),
         "kube-scheduler 1.34 with default settings. Each pod starts running as soon as it is bound.", "")
         .titled("kube-scheduler").listed_as("kube-scheduler")
-        .summarized("Each pod is bound as soon as it fits. Compare lets it start at once, but in the scene it waits for the rest of its job."),
+        .summarized("Each pod is bound as soon as it fits. A replay lets it start at once, but in the scene it waits for the rest of its job."),
     named(&["kube-scheduler-pack", "K0-pack"], || fifo(Discipline::KubeScheduler(Profile::bin_packing())),
         "kube-scheduler with bin packing (MostAllocated). Each pod starts running as soon as it is bound.", ""),
     named(&["first-fit-fifo", "D-fifo"], || fifo(Discipline::first_fit(PodOrder::Fifo)),
