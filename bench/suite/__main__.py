@@ -34,7 +34,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "frames": web.frames,
     "drawing": web.drawing,
     "what-if": web.what_if,
-    "levers": partial(web.results_of, "levers"),
+    "levers": web.levers,
     "sliders": partial(web.results_of, "sliders"),
     "memory": web.memory,
     "submissions": web.submissions,

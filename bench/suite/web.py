@@ -81,6 +81,13 @@ def hero() -> Table:
     return table
 
 
+def levers() -> Table:
+    table = Table("Measure", "Result", "Target")
+    for name, *cells in parse(in_browser("levers")):
+        table.add(name, cells)
+    return table
+
+
 def memory() -> Table:
     columns = ["Simulated hours", "Page, MB", "Workers, MB", "Slowest seek, ms", "Slider, ms"]
     table = Table("Scene", *columns)
