@@ -120,7 +120,7 @@ pub(crate) struct SimContext {
     pub(crate) roster: Arc<Roster>,
     pub(crate) recorder: Recorder,
     /// The last snapshot that any replica took.
-    pub(crate) last_image: Arc<[u8]>,
+    pub(crate) last_snapshot: Arc<[u8]>,
     pub(crate) checker: InvariantChecker,
     /// Rules that are broken on purpose.
     pub(crate) broken: Broken,
@@ -184,7 +184,7 @@ impl SimContext {
             paused: BTreeMap::new(),
             roster: Arc::new(roster),
             recorder,
-            last_image: Arc::default(),
+            last_snapshot: Arc::default(),
             checker,
             broken: Broken::default(),
             broken_since: BrokenSince::default(),
@@ -266,11 +266,11 @@ impl SimContext {
     }
 
     /// Returns an equal snapshot. The replicas take theirs at the same index, so one copy usually serves them all.
-    pub(crate) fn share_image(&mut self, image: Arc<[u8]>) -> Arc<[u8]> {
-        if image != self.last_image {
-            self.last_image = image;
+    pub(crate) fn share_snapshot(&mut self, image: Arc<[u8]>) -> Arc<[u8]> {
+        if image != self.last_snapshot {
+            self.last_snapshot = image;
         }
-        Arc::clone(&self.last_image)
+        Arc::clone(&self.last_snapshot)
     }
 
     /// Gives the checker the limits of the committed queues. They apply to what is decided after `since`.

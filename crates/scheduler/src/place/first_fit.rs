@@ -33,7 +33,7 @@ pub(super) fn first_fit_in(
             chosen.push(NodeShare { node, cpus: give.cpus, memory_mib: give.memory_mib, gpus });
             left -= here;
         } else if let Some(later) = cap.and_then(|cap| cap.get(from.index()..)) {
-            // A large reservation closes long runs of idle nodes.
+            // Skip the following nodes whose cap is too small. Under a large reservation, that is most of them.
             from.0 += later.iter().take_while(|cap| !cap.covers(each)).count() as u32;
         }
     }
@@ -41,7 +41,7 @@ pub(super) fn first_fit_in(
 }
 
 /// First fit on any view of the capacity.
-pub(super) fn first_fit_on(view: &PlacementView<'_>) -> Option<Placement> {
+pub(super) fn first_fit_in_view(view: &PlacementView<'_>) -> Option<Placement> {
     let (mut left, each) = view.job.request.shape.parts();
     let nodes =
         view.fleet.nodes().iter().map(|node| node.id).filter(|&node| view.job.machines.contains(node));

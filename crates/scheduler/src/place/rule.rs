@@ -195,7 +195,7 @@ impl PlacementRule {
             return Some(Placement::default());
         }
         if self == PlacementRule::FirstFit && !view.job.wants_one_domain() {
-            return first_fit::first_fit_on(view);
+            return first_fit::first_fit_in_view(view);
         }
         let mut taken = self.choose(view)?;
         taken.sort_unstable_by_key(|(candidate, _)| candidate.node);

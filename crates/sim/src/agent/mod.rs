@@ -60,7 +60,7 @@ pub struct Agent {
     /// The number of its last report.
     reports: u64,
     /// The job parts on this node. Clones of the world share this and `barred` until a part starts or ends on this node.
-    /// The states are boxed because a map reserves room for eleven, and most nodes have one.
+    /// The states are boxed because a `BTreeMap` allocates eleven entries at a time, and most nodes have one.
     parts: Arc<BTreeMap<Part, Box<PartState>>>,
     /// For each job, attempts up to this one never start here.
     barred: Arc<BTreeMap<JobId, u32>>,

@@ -435,7 +435,7 @@ impl Process {
         {
             context.checker.snapshot(id, entry.index, &image);
             // This can't fail: the entry was just applied, and is newer than any snapshot.
-            drop(self.node.compact(entry.index, context.share_image(image)));
+            drop(self.node.compact(entry.index, context.share_snapshot(image)));
         }
     }
 

@@ -163,7 +163,7 @@ impl Network {
         let (cut, held) =
             (link.cut, link.held != 0 && !in_flight.freed && link.held & in_flight.wire.kind().bit() != 0);
         let in_flight = self.flights.remove(flight as usize);
-        // Otherwise, every later copy of the world would keep room for the largest burst so far.
+        // Free the memory, or every later copy of the world would keep room for the largest burst.
         if self.flights.is_empty() && self.flights.capacity() > MAX_IDLE_CAPACITY {
             self.flights = Slab::new();
         }

@@ -56,7 +56,7 @@ impl World {
 
     /// The replicas usually share one snapshot.
     fn unshared_snapshot(&self, other: &World) -> usize {
-        let (own, other) = (&self.context.last_image, &other.context.last_image);
+        let (own, other) = (&self.context.last_snapshot, &other.context.last_snapshot);
         if Arc::ptr_eq(own, other) { 0 } else { own.len() }
     }
 

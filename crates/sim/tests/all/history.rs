@@ -155,7 +155,7 @@ fn older_copies_are_thinned_out_first() {
 }
 
 #[test]
-fn replicas_share_their_snapshot_and_finished_jobs_even_after_a_restart() {
+fn a_restarted_replica_ends_up_sharing_its_snapshot_and_finished_jobs_with_the_others() {
     let mut scenario = scenario(11, 3, 4);
     scenario.timing.snapshot_entries = 16;
     let mut world = start(&scenario);
