@@ -188,7 +188,9 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
             next
         }
         Intent::SameStartAgain => {
-            let paused = !current.playback.playing && !current.playback.ended;
+            let playback = &current.playback;
+            // A paused run that has just restarted plays until it is back at its opening time.
+            let paused = !playback.playing && !playback.ended || playback.stop_at == Some(current.opened_at);
             let source = source_again(current, current.source.scenario.seed);
             // Reuse the initial state, since replaying up to a late start can be slow.
             let next = if current.world().began() > SimTime::ZERO && !current.is_derived() {

@@ -2,6 +2,7 @@
 
 use switchyard_actions::intent::{Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent, Tab};
 use switchyard_actions::thing::Thing;
+use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
 use switchyard_view::present::PresentView;
 
@@ -30,6 +31,14 @@ fn a_lab_restarts_itself_and_returns_to_the_default_cluster() {
     app.act([Intent::Lab(LabIntent::Leave)]);
     assert!(app.state()["lab"].is_null());
     assert_eq!(app.state()["scenario"], default_scenario);
+}
+
+#[test]
+fn a_paused_run_stays_paused_after_a_double_click_on_restart() {
+    let mut app = TestApp::paused();
+    app.act([Intent::SameStartAgain, Intent::SameStartAgain]);
+    app.run_until(|state| state["now_micros"].as_u64() >= Some(FIRST_MOMENT.as_micros()));
+    assert!(!app.simulation().playback.playing);
 }
 
 #[test]
