@@ -17,12 +17,14 @@ import { assertNoErrors, Visit } from '../harness/visit.mjs';
  * @property {number} hours how far the run gets in an hour at the scene's speed, or about when it ends
  * @property {Intent[]} actions repeated as often as needed
  * @property {Intent} [slider]
+ * @property {string} [startButton] starts the scene's run
  */
 
 const WAIT_MS = 900_000;
 const SEEKS = 12;
 const load = (/** @type {number} */ percent) => ({ do: { set_arrival_rate: percent } });
 const setting = (/** @type {string} */ key, /** @type {string} */ value) => ({ edit_setting: { key, value } });
+const fault = (/** @type {string} */ name) => ({ do: { inject: { fault: name } } });
 const FAULTS = ['kill_node', 'repair_all', 'kill_leader', 'repair_all', 'kill_node', 'undo'];
 const MIXED = [...FAULTS, { your_job: 'add' }, load(110), load(100), 'partition_network', 'undo'];
 
@@ -35,6 +37,8 @@ const CASES = {
   quotas: { name: 'Kubernetes quotas', hours: 14, actions: FAULTS },
   compare: { name: 'Side by side', hours: 12, actions: FAULTS, slider: setting('load', '110') },
   nvl72: { name: 'NVL72 racks', hours: 12, actions: FAULTS, slider: setting('job_racks', '2') },
+  operations: { name: 'What really breaks', hours: 16, actions: [fault('storage_stall'), 'repair_all', fault('stale_keys'), 'undo'] },
+  forecast: { name: 'When will my job start?', hours: 24, actions: FAULTS, startButton: 'Open the sample' },
   scheduler: { name: 'Write a scheduler', hours: 55, actions: [{ script: { run: 'fn priority(job) { -job.limit_minutes }' } }, ...FAULTS] },
   jobs: { name: 'Jobs by hand', hours: 2, actions: [{ job_table: 'add' }, { job_table: { remove: 0 } }] },
   raft: { name: 'Raft by hand', hours: 0, actions: [{ raft: 'next' }] },
@@ -127,9 +131,14 @@ const [site, browser] = await Promise.all([serveSite(), launch()]);
 try {
   console.log('| Scene | Simulated hours | Page, MB | Workers, MB | Slowest seek, ms | Slider, ms |\n|---|--:|--:|--:|--:|--:|');
   for (const key of positionals.length > 0 ? positionals : Object.keys(CASES)) {
-    const { name, actions, slider } = CASES[key];
+    const { name, actions, slider, startButton } = CASES[key];
     const hours = Math.min(CASES[key].hours, Number(values.hours ?? Infinity));
     const visit = await open(browser, site.address + (key === 'default' ? '' : `#v=1&scene=${key}`));
+    if (startButton) {
+      const { scenario } = await visit.state();
+      await visit.press(startButton);
+      await visit.until('the new run', (state) => state.scenario !== scenario, WAIT_MS);
+    }
     const workers = await play(visit, actions, Number(values.actions ?? 50), hours * 3600);
     const seek = hours && (await longestFrame(browser, visit, () => seekAround(visit, hours * 3600)));
     const move = slider && (await longestFrame(browser, visit, () => act(visit, slider, 40)));
