@@ -61,11 +61,16 @@ impl History {
         forks.max().map(|(.., index)| index)
     }
 
-    pub(super) fn thin_out(&mut self) {
+    /// The bytes left for the copies. Thinning changes it, because a first copy shares less with a later neighbor.
+    fn room_for_copies(&self) -> usize {
         // A few heavy branches must not leave the current one without copies.
-        let room = self.max_bytes.map_or(usize::MAX, |max| max - self.weight_of_branches().min(max / 2));
+        self.max_bytes.map_or(usize::MAX, |max| max - self.weight_of_branches().min(max / 2))
+    }
+
+    pub(super) fn thin_out(&mut self) {
         while self.copies() > self.most
-            || self.copies() > self.branches.len() + MIN_COPIES && self.weight_of_copies() > room
+            || self.copies() > self.branches.len() + MIN_COPIES
+                && self.weight_of_copies() > self.room_for_copies()
         {
             let Some((branch, copy)) = self.most_dispensable() else { return };
             self.branches[branch].copies.remove(copy);
