@@ -132,7 +132,7 @@ try {
   console.log('| Scene | Simulated hours | Page, MB | Workers, MB | Slowest seek, ms | Slider, ms |\n|---|--:|--:|--:|--:|--:|');
   for (const key of positionals.length > 0 ? positionals : Object.keys(CASES)) {
     const { name, actions, slider, startButton } = CASES[key];
-    const hours = Math.min(CASES[key].hours, Number(values.hours ?? Infinity));
+    const hours = CASES[key].hours && Number(values.hours ?? CASES[key].hours);
     const visit = await open(browser, site.address + (key === 'default' ? '' : `#v=1&scene=${key}`));
     if (startButton) {
       const { scenario } = await visit.state();
