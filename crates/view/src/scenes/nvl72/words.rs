@@ -150,7 +150,7 @@ fn prediction(own: &Trial, other: &Trial, job: RackJob) -> Option<Prediction> {
     let (held, would_hold) = (before.saturating_sub(own.wait()), after.saturating_sub(other.wait()));
     let (in_queue, on_gpus) = (other.wait().abs_diff(own.wait()), would_hold.abs_diff(held));
     let drawback = match after < before {
-        true if would_hold > held => format!("But it would run {on_gpus} min longer."),
+        true if would_hold > held => format!("It would wait less, but run {on_gpus} min longer."),
         true if other.wait() > own.wait() => format!("But it would wait {in_queue} min longer."),
         false if would_hold < held => format!("But its runtime would be {on_gpus} min shorter."),
         false if other.wait() < own.wait() => format!("But its wait would be {in_queue} min shorter."),
