@@ -149,8 +149,8 @@ async function picture(browser, address, name) {
   await page.close();
 }
 
-/** The cards of the Scenes page: the width, height, left and top of the part of the window that each one shows. */
-const CARDS = { cluster: '960:436:10:92', llama3: '776:352:130:112' };
+/** The cards of the Scenes page: the window's height, and the width, height, left and top of the part that the card shows. */
+const CARDS = { cluster: { height: 720, crop: '960:436:10:92' }, llama3: { height: 780, crop: '1012:460:0:84' } };
 
 /**
  * @param {import('playwright-core').Browser} browser
@@ -158,8 +158,8 @@ const CARDS = { cluster: '960:436:10:92', llama3: '776:352:130:112' };
  */
 async function sceneCards(browser, address) {
   for (const colorScheme of /** @type {const} */ (['dark', 'light'])) {
-    for (const [name, crop] of Object.entries(CARDS)) {
-      const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, deviceScaleFactor: 2, colorScheme });
+    for (const [name, { height, crop }] of Object.entries(CARDS)) {
+      const page = await browser.newPage({ viewport: { width: 1280, height }, deviceScaleFactor: 2, colorScheme });
       await page.addInitScript(allowSkippingTime);
       await page.addInitScript(deferDrawing);
       await page.goto(`${address}#v=1&scene=${name}&paused=1`);
@@ -168,7 +168,7 @@ async function sceneCards(browser, address) {
       await opened(visited);
       await visited.settle();
       const path = join(CHECKOUT, `assets/scenes/${name}-${colorScheme}.webp`);
-      const filters = `scale=1280:720,crop=${crop},scale=776:352`;
+      const filters = `scale=1280:${height},crop=${crop},scale=776:352`;
       execFileSync('ffmpeg', ['-y', '-loglevel', 'error', '-f', 'image2pipe', '-i', '-', '-vf', filters, '-quality', '80', path], { input: await visited.shot(name) });
       await page.close();
     }
