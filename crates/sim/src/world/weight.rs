@@ -86,7 +86,7 @@ fn unshared_state(own: &Replica, other: &Replica) -> usize {
     let Some((log, state)) = own.raft().map(RawNode::log).zip(own.cluster_state()) else { return disk };
     let (mut jobs, mut entries) =
         (state.jobs().len(), (log.last_index() + 1).saturating_sub(log.first_index()));
-    // A restarted replica has read everything from its disk again, so it shares none of this.
+    // A restarted replica has read everything from its disk again, so assume that it shares none of this.
     if let Some((other_log, other_state)) = other.raft().map(RawNode::log).zip(other.cluster_state())
         && own.epoch() == other.epoch()
     {
