@@ -132,11 +132,13 @@ fn each_placement_wins_at_some_size_by_the_predicted_margin() {
             (after.abs_diff(before), after < before),
             (count(&advice.text), advice.text.contains("sooner"))
         );
-        let cost = if advice.drawback.contains("wait") {
-            (after - runs).abs_diff(before - ran)
+        // The drawback is the part that changes in the opposite direction to the total.
+        let (part, cost) = if runs.cmp(&ran) == before.cmp(&after) {
+            ("run", runs.abs_diff(ran))
         } else {
-            runs.abs_diff(ran)
+            ("wait", (after - runs).abs_diff(before - ran))
         };
+        assert!(advice.drawback.contains(part), "{}", advice.drawback);
         assert_eq!(cost, count(&advice.drawback));
         winners.insert(advice.text.contains("racks") == (after < before));
     }
