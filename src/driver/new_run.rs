@@ -181,19 +181,16 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
             current.restarted(source_again(current, *seed))?.in_scene_of(current)
         }
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?.in_scene_of(current),
-        Intent::SameStartAgain if current.is_scenario_file => {
-            let mut next = scenario_file(current.source.clone())?.in_scene_of(current);
-            next.opened_at = current.opened_at;
-            next.playback.hurry_to(next.opened_at, false);
-            next
-        }
         Intent::SameStartAgain => {
             let playback = &current.playback;
+            let has_ended = playback.ended || playback.end == Some(current.world().now());
             // A paused run that has just restarted plays until it is back at its opening time.
-            let paused = !playback.playing && !playback.ended || playback.stop_at == Some(current.opened_at);
+            let paused = !playback.playing && !has_ended || playback.stop_at == Some(current.opened_at);
             let source = source_again(current, current.source.scenario.seed);
-            // Reuse the initial state, since replaying up to a late start can be slow.
-            let next = if current.world().began() > SimTime::ZERO && !current.is_derived() {
+            let next = if current.is_scenario_file {
+                scenario_file(current.source.clone())?
+            } else if current.world().began() > SimTime::ZERO && !current.is_derived() {
+                // Reuse the initial state, since replaying up to a late start can be slow.
                 Simulation::of(source, Timeline::new(current.time.history().at(SimTime::ZERO)))
             } else {
                 current.restarted(source)?

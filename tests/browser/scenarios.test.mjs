@@ -20,6 +20,13 @@ test('a scenario plays to its end, tells its story, and starts again', async (t)
   await visited.until('its start', (state) => state.playing);
   await visited.act({ set_speed: 60 });
   await visited.until('the same end', (state) => state.digest === digest);
+
+  await visited.act({ set_speed: 0.01 });
+  await visited.press('Restart');
+  await visited.until('its second start', (state) => state.playing && state.now_micros > 0);
+  await visited.press('Pause');
+  await visited.press('Restart');
+  await visited.until('a paused start', (state) => !state.playing && state.now_micros === 0);
   assertNoErrors(visited);
 });
 
