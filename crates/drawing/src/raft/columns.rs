@@ -8,8 +8,8 @@ use crate::{Canvas, Color, Dash, Label, Point, Rect, point};
 const LOG_SHARE: f64 = 0.45;
 /// The height of an entry with one line of text.
 const ENTRY_HEIGHT: f64 = 18.0;
-/// The width of the column of log indexes.
-const INDEXES: f64 = 20.0;
+/// The room for each digit of a log index.
+const DIGIT_WIDTH: f64 = 10.0;
 
 struct Layout {
     /// The middle of each column.
@@ -95,7 +95,8 @@ impl Diagram {
 impl Layout {
     fn new(canvas: &Canvas, diagram: &Diagram) -> Layout {
         let (bounds, is_narrow) = (canvas.bounds, canvas.is_narrow());
-        let indexes = if is_narrow { 0.0 } else { INDEXES };
+        let digits = (diagram.first_index + diagram.log_length() as u64).to_string().len().max(2);
+        let indexes = if is_narrow { 0.0 } else { DIGIT_WIDTH * digits as f64 };
         let (count, aisle) = (diagram.replicas.len().max(1) as f64, if is_narrow { 10.0 } else { 40.0 });
         let free = bounds.width - indexes - aisle * diagram.groups.len().saturating_sub(1) as f64;
         let column = (free / count).min(13.0 * canvas.font);
