@@ -49,11 +49,15 @@ test('a folder, dropped or picked, runs start by start as the command runs it', 
   }
   const { files } = await visited.until('the list', (state) => state.import);
   assert.deepEqual(files.map(({ standing }) => standing), ['unused', 'used', 'used', 'used', 'refused', 'used']);
+  // The cards grow when the preview arrives, which moves their buttons.
+  const untilPreview = () => visited.untilText(/Replay 1 job/);
+  await untilPreview();
   await visited.press('Remove all');
   await visited.until('an empty list', (state) => state.files.length === 0);
   const [chooser] = await Promise.all([visited.page.waitForEvent('filechooser'), visited.press('Choose a folder')]);
   await chooser.setFiles(folder);
   assert.deepEqual((await visited.until('the list again', (state) => state.import)).files, files);
+  await untilPreview();
   await visited.press('Use etc/a.csv');
   await visited.untilText(/notes.txt, line 1/);
   await visited.press('Replay 12 jobs');
