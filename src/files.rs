@@ -18,6 +18,7 @@ use crate::labs::fetch;
 use crate::panels::Page;
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
+use crate::web::exports::StateExtras;
 
 /// The paths of the sample job history and its configuration on the website.
 pub(crate) const SAMPLE: [&str; 2] = ["sample/jobs.txt", "sample/slurm.conf"];
@@ -78,6 +79,7 @@ pub(crate) fn update(
     (mut simulation, mut page, mut selected): (ResMut<Simulation>, ResMut<Page>, ResMut<Selected>),
     (browser, mut redraw): (Res<Browser>, ResMut<RedrawState>),
     mut look: MessageWriter<LookAt>,
+    mut extras: ResMut<StateExtras>,
 ) {
     let (intake, was_open) = (&mut simulation.intake, files.scene.is_some());
     match (page.0.full_page == Some(FullPage::Files), intake.import.view().is_some()) {
@@ -110,6 +112,7 @@ pub(crate) fn update(
             }
         }
     }
+    extras.set("reading_preview", || files.reading.is_under_way().into());
     if let Some((preview, cluster)) = preview {
         files.preview = Some((Arc::new(preview), cluster));
         // These refer to the run's cluster.

@@ -44,6 +44,7 @@ interface Window {
     messages: typeof import('./shell/messages.mjs');
     mayStart(): boolean;
     pickFile(): void;
+    whenFilesDelivered(): Promise<void>;
     addFont(weight: number, file: Uint8Array): void;
     pickFolder(): void;
     placePins(json: string): void;

@@ -16,7 +16,7 @@ use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
 use crate::camera::FreeRect;
 use crate::driver::Simulation;
-use crate::gui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
+use crate::gui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet, EguiPrimaryContextPass};
 use crate::intents::reactions::Interacted;
 use crate::scene::CurrentScene;
 use crate::situation::Observed;
@@ -34,6 +34,8 @@ pub(crate) struct Announce(pub(crate) Topic, pub(crate) String);
 pub(crate) struct Mirrored {
     at_secs: f64,
     passes_due: u8,
+    /// The widget that has taken a click since the last update.
+    clicked: Option<egui::Id>,
 }
 
 impl Mirrored {
@@ -49,6 +51,7 @@ pub(crate) struct Mirroring;
 pub(crate) fn plugin(app: &mut App) {
     app.add_message::<Announce>().insert_resource(Mirrored { passes_due: PASSES_AFTER_INPUT, ..default() });
     app.add_systems(Update, prepare.in_set(AppSystems::Decide));
+    app.add_systems(EguiPrimaryContextPass, record_click);
     app.add_systems(PostUpdate, publish.in_set(Mirroring).after(EguiPostUpdateSet::ProcessOutput));
 }
 
@@ -80,6 +83,11 @@ fn prepare(
     }
 }
 
+/// A frame can have several passes, and only the first one sees the click.
+fn record_click(mut context: Single<&mut EguiContext>, mut mirrored: ResMut<Mirrored>) {
+    mirrored.clicked = context.get_mut().interaction_snapshot(|input| input.clicked).or(mirrored.clicked);
+}
+
 fn publish(
     context: Single<(&mut EguiContext, &mut EguiOutput)>,
     window: Single<&Window>,
@@ -97,7 +105,11 @@ fn publish(
     let mut regions = regions(ctx, &update);
     regions.extend((!simulation.is_covered()).then(|| scene(&simulation, &observed, &current.0.chain, free)));
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
-    let controls = json!({ "focus": update.focus.0.to_string(), "regions": to_json(&regions, scale) });
+    let controls = json!({
+        "focus": update.focus.0.to_string(),
+        "clicked": mirrored.clicked.take().map(|id| id.value().to_string()),
+        "regions": to_json(&regions, scale),
+    });
     browser.run(Command::ShowControls(&controls.to_string()));
 }
 

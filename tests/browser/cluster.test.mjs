@@ -139,6 +139,7 @@ test('the page draws on a phone and in an embedded frame without errors', async 
   for (const [name, settings] of Object.entries({ phone: PHONE, embedded: { viewport: { width: 800, height: 450 } } })) {
     const visited = await busyYard(t, settings);
     await visited.frames(3);
+    await visited.assertSceneDrawn();
     await visited.keepPicture(name);
     assertNoErrors(visited);
     await visited.page.close();

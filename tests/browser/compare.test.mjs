@@ -120,7 +120,6 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
 test('a year of jobs runs to the end, and opens at any moment', needs(KTH), async (t) => {
   const visited = await visitReady(t);
   await visited.drop(tracePath(KTH));
-  await visited.untilText(/Replay [\d,]+ jobs/);
   await visited.press('Other ways to run');
   await visited.press('Run all jobs');
   const { words, command } = await results(visited);

@@ -49,15 +49,11 @@ test('a folder, dropped or picked, runs start by start as the command runs it', 
   }
   const { files } = await visited.until('the list', (state) => state.import);
   assert.deepEqual(files.map(({ standing }) => standing), ['unused', 'used', 'used', 'used', 'refused', 'used']);
-  // The cards grow when the preview arrives, which moves their buttons.
-  const untilPreview = () => visited.untilText(/Replay 1 job/);
-  await untilPreview();
   await visited.press('Remove all');
   await visited.until('an empty list', (state) => state.files.length === 0);
   const [chooser] = await Promise.all([visited.page.waitForEvent('filechooser'), visited.press('Choose a folder')]);
   await chooser.setFiles(folder);
   assert.deepEqual((await visited.until('the list again', (state) => state.import)).files, files);
-  await untilPreview();
   await visited.press('Use etc/a.csv');
   await visited.untilText(/notes.txt, line 1/);
   await visited.press('Replay 12 jobs');
@@ -79,8 +75,8 @@ test('a large file is read by a worker: it can be canceled, acts wait for it, an
     let held = 0;
     Worker.prototype.postMessage = () => { if (++held === 2) Worker.prototype.postMessage = postMessage; };
   });
-  await visited.dropBytes('slow.gz', gzipSync(dump(1)));
-  await visited.press('Cancel');
+  await visited.dropBytes('slow.gz', gzipSync(dump(1)), { wait: false });
+  await visited.press('Cancel', undefined, { wait: false });
   await visited.untilText(/reading was canceled/);
 
   await page.evaluate(([text, conf]) => {

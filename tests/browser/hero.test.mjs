@@ -109,9 +109,8 @@ test('a hero', async (t) => {
     await page.waitForFunction(() => scrollY === 100);
     await page.keyboard.press('End');
     await page.waitForFunction(() => scrollY > 2000);
-    let before = -1;
-    for (let now = 0; now !== before; await page.waitForTimeout(300)) [before, now] = [now, (await yard.evaluate((yard) => yard.getState())).t];
-    assert.ok(before < 5000, `it played on to ${before} s`);
+    await untilAtRest(worker);
+    assert.equal((await state()).playing, true, 'it rests although its run is still playing');
   });
 
   await t.test('hands its run to the full app for a command, without a second ready event', async () => {

@@ -121,7 +121,6 @@ test('a demonstration plays from its address, and Back undoes it', async (t) => 
 
 test('each action links to its lab, even on a phone', async (t) => {
   const visited = await visitReady(t, { settings: PHONE, hash: 'v=1&scene=cluster&paused=1' });
-  await visited.until('the link', (state) => !state.opening && !state.playing);
   const labs = { kill_node: 'partition', kill_leader: 'leader-lost', partition_during_write: 'minority', toggle_backfill: 'backfill' };
   for (const [action, lab] of Object.entries(labs)) {
     await visited.act('same_start_again');

@@ -72,7 +72,7 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
 });
 
 test('a far moment shows progress in place of the first screen, and can be stopped or cancelled', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&seed=9&t=1e99' });
+  const visited = await visitReady(t, { hash: 'v=1&seed=9&t=1e99', wait: false });
   const { page } = visited;
   await page.locator('#opening.covers').getByText(/^Simulated .+ of /).waitFor();
   assert.equal((await visited.state()).now_micros, 0, 'the usual run is not simulated');
@@ -174,10 +174,10 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   await page.keyboard.press('Escape');
   await page.locator('#share').waitFor({ state: 'detached' });
 
-  const receiver = await visitReady(t, { hash: link });
+  const receiver = await visitReady(t, { hash: link, wait: false });
   for (const [asked, name, bytes] of /** @type {const} */ ([['Drop the same trace', 'a.txt', 'hello'], ['not a trace', 'a.swf', await keptFile('jobs.swf')], ['a different trace', 'b.txt', trace], ['slurm.conf', 'c.conf', conf]])) {
     await receiver.page.locator('#opening').getByText(asked).waitFor();
-    await receiver.dropBytes(name, bytes);
+    await receiver.dropBytes(name, bytes, { wait: false });
   }
   assert.equal((await opened(receiver)).digest, before.digest);
   assertNoErrors(visited);

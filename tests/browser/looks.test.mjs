@@ -21,6 +21,7 @@ for (const [index, [width, height, density]] of SCREENS.entries()) {
       const visited = await visitReady(t, { settings: { ...device, viewport: { width, height }, colorScheme } });
       const state = await visited.pauseAt(BUSY);
       await visited.settle();
+      await visited.assertSceneDrawn();
       await visited.keepPicture(`yard-${width}-${colorScheme}-${density}x`);
       assert.deepEqual(await visited.page.$eval('canvas', (canvas) => [canvas.width, canvas.height]), [width * density, height * density]);
       assert.ok(state.pending > 0 && state.running > 0);

@@ -101,8 +101,6 @@ test('a guessed cluster takes its real size in Your files and in the check, and 
   assert.equal((await visited.until('the run', (state) => state.scenario === 'history.swf')).replay_check, null);
 
   await visited.act({ import: 'show' });
-  // The preview adds a chart to the file's card, which moves the field down.
-  await visited.untilText(/A guessed cluster of/);
   await visited.fill('Real number of nodes', '2');
   await visited.untilText(/Your 2 nodes/);
   await visited.press(/^Replay \d/);

@@ -90,7 +90,7 @@ test('a dropped file reaches the app with name and bytes, under a veil while it 
   });
   assert.ok(await page.isVisible('#drop-veil'));
   await visited.keepPicture('drop-veil');
-  await visited.dropBytes('trace.swf', '; a trace\n1 0');
+  await visited.dropBytes('trace.swf', '; a trace\n1 0', { wait: false });
   await page.waitForFunction(() => window.got.length > 0);
   assert.deepEqual(await got(visited), [{ name: 'trace.swf', text: '; a trace\n1 0', array: true }]);
   assert.equal(await page.isVisible('#drop-veil'), false);
@@ -110,7 +110,7 @@ test('a picked file reaches the app, and the picker forgets it, so that it can b
 test('a file that is dropped while the app starts waits for it', async (t) => {
   const visited = await visit(t, { prepare: (page) => page.route('**/*.wasm', () => {}) });
   await visited.page.waitForFunction(() => window.switchyardShell !== undefined);
-  await visited.dropBytes('early.swf', '1');
+  await visited.dropBytes('early.swf', '1', { wait: false });
   await visited.page.evaluate(() => {
     window.got = [];
     window.wasmBindings = { ...window.wasmBindings, switchyard_open_file: (name) => window.got.push(name) };

@@ -11,11 +11,13 @@ const controls = element('controls');
 const CLIPBOARD_KEYS = new Set(['c', 'v', 'x']);
 
 /**
- * Takes the painted regions, and the id of egui's focused widget.
+ * Takes the painted regions, and the IDs of egui's focused and clicked widgets.
  * @param {string} json
  */
 export function showControls(json) {
-  const { focus, regions } = JSON.parse(json);
+  const { focus, clicked, regions } = JSON.parse(json);
+  // A click on a painted control goes to the canvas, so this is how the browser tests tell which control took it.
+  if (clicked) controls.querySelector(`[data-id="${clicked}"]`)?.dispatchEvent(new Event('paintedclick'));
   keepFocus(() => mirrorRegions(regions), focus);
   countUpdate();
 }

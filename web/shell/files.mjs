@@ -19,6 +19,9 @@ const veil = element('drop-veil');
 /** Files reach the app in the order in which they were given, however long each takes to load. */
 let delivered = Promise.resolve();
 
+/** Resolves once the app has all files that were dropped or picked so far. */
+export const whenFilesDelivered = () => delivered;
+
 /** Opens the browser's file dialogue; call it from a click or a key. */
 export function pickFile() {
   picker.webkitdirectory = false;

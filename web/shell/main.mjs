@@ -7,7 +7,7 @@ import { showControls, watchControls } from './controls.mjs';
 import { correctDevicePixelSize, includeDisplayScale, reportDensityChanges } from './density.mjs';
 import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
-import { watchFiles, pickFile, pickFolder } from './files.mjs';
+import { watchFiles, pickFile, pickFolder, whenFilesDelivered } from './files.mjs';
 import { watchFocus } from './focus.mjs';
 import * as guest from './guest.mjs';
 import { placePins, watchHero } from './hero/page.mjs';
@@ -44,7 +44,7 @@ function addFont(weight, file) {
 }
 
 const text = { show, isCaptionSelected, rasterize };
-window.switchyardShell = { addFont, classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, webgl, workers };
+window.switchyardShell = { addFont, classroom, fail, guest, history, link, loading, mayStart, messages, pickFile, pickFolder, placePins, progress, save, script, showControls, stored, studio, text, webgl, whenFilesDelivered, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {

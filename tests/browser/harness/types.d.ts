@@ -41,6 +41,7 @@ export interface State {
   import: { Read?: object; Failed?: object } | null;
   files: { name: string; standing: 'used' | 'unused' | 'refused' | 'unread'; role: string }[];
   reading: number | null;
+  reading_preview: boolean;
   selected: string | Record<string, number | number[]> | null;
   baseline: { since_micros: number; at_micros: number; swapped: boolean; sentence: string; with: Course; without: Course } | null;
   planner: { stage: 'running' | 'canceled' | 'refused' | 'done'; words: string; question: string; cluster: string; command: string; answer: unknown; preliminary: { runs: number; total_runs: number; words: string } | null } | null;
@@ -78,7 +79,8 @@ interface Course {
 declare global {
   interface Window {
     linesOf(parent: Element): string[];
-    deferredDrawing?: { draw(): void };
+    deferredDrawing?: { draw(): void; sceneCoverage(): number };
+    locatedControl: { wasClicked: boolean };
     skipTime(milliseconds: number): void;
     endFramePause?(): void;
     nextFrame?(): Promise<unknown>;

@@ -5,12 +5,14 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { newTab, siteAddress, TIMEOUT_MS } from './browser.mjs';
 import { allowSkippingTime, slowUnwatchedFrames } from './clock.mjs';
+import { findControl } from './controls.mjs';
 import { deferDrawing } from './drawing.mjs';
 import { prepareHeroWorkers } from './hero.mjs';
 import { IS_RELEASE } from './published.mjs';
 
 /** @import { TestContext } from 'node:test' */
 /** @import { BrowserContextOptions, CDPSession, Frame, Page } from 'playwright-core' */
+/** @import { Control } from './controls.mjs' */
 /** @import { Intent, State } from './types.js' */
 
 /**
@@ -23,10 +25,15 @@ import { IS_RELEASE } from './published.mjs';
  * @property {boolean} [drawEveryFrame] otherwise only screenshots are drawn
  */
 
+/** @typedef {{ wait?: boolean }} Waiting `wait: false` skips `untilLoaded`, for a test of what happens during loading */
+
 const ARTEFACTS = new URL('../../../artefacts/', import.meta.url);
 const CANVAS = '#switchyard-canvas';
 /** A wait that takes more tries than this is probably for a computation, and slows down. */
 const QUICK_TRIES = 4;
+/** A control stands still if it moves less than this between two updates. */
+const STILL_PIXELS = 3;
+const MIN_SCENE_COVERAGE = 0.05;
 
 /**
  * A fresh tab that collects errors, and whose frames all get the harness's clock and drawing.
@@ -69,13 +76,14 @@ export async function visit(t, { query = '', hash = '', ...options } = {}) {
 }
 
 /**
- * Opens the page and waits until the app has drawn its first picture.
+ * Opens the page and waits until the app has drawn its first picture and opened its link.
  * @param {TestContext} t
- * @param {VisitOptions} [options]
+ * @param {VisitOptions & Waiting} [options]
  */
-export async function visitReady(t, options) {
+export async function visitReady(t, { wait = true, ...options } = {}) {
   const visited = await visit(t, options);
   await visited.ready();
+  if (wait) await visited.untilLoaded();
   return visited;
 }
 
@@ -100,6 +108,13 @@ export class Visit {
     await this.frame.waitForSelector(':root[data-ready="1"], :root[data-failed]', { state: 'attached', timeout: TIMEOUT_MS });
     const failed = await this.frame.evaluate(() => 'failed' in document.documentElement.dataset && document.getElementById('report')?.textContent);
     assert.equal(failed, false, `the page failed: ${failed}\n${this.errors.join('\n')}`);
+  }
+
+  /** Waits until no link is opening and no file is being read. Either one can replace the run, or move the controls. */
+  async untilLoaded() {
+    await this.frame.evaluate(() => window.switchyardShell.whenFilesDelivered());
+    await this.frames(2);
+    await this.until('the link and the files', (state) => !state.opening && state.reading === null && !state.reading_preview);
   }
 
   /**
@@ -303,40 +318,37 @@ export class Visit {
    * Waits for an enabled control, scrolls it into sight, and returns its middle once it stands still.
    * @param {string | RegExp} name without its key cap
    * @param {string} [region] the name of a region, dialog or group
+   * @param {{ hover?: boolean }} [options] with `hover`, the mouse follows the control, since hovering can move it
    * @returns {Promise<[number, number]>}
    */
-  async locate(name, region) {
+  async locate(name, region, { hover = false } = {}) {
     const end = Date.now() + TIMEOUT_MS;
-    /** @type {{ id?: string, clipped: boolean, x: number, y: number } | undefined} */
+    /** @type {Control | undefined} */
     let last;
     for (let tries = 1; ; tries += 1) {
       if (!last && tries > QUICK_TRIES) await this.#slowFrames(3);
       await this.#refresh(last?.clipped ? last.id : '');
-      const controls = await this.frame.locator(scope(region)).locator(':is(button, input, a):not([aria-disabled])').evaluateAll((all, wanted) => all.map((control, index) => {
-        const id = control.dataset.id ?? `html ${index}`;
-        if (id === wanted && control.closest('.text[tabindex], .overlay')) control.scrollIntoView({ block: 'nearest' });
-        const { x, y, width, height } = control.getBoundingClientRect();
-        const name = control.ariaLabel ?? (control.querySelector('h3, b') ?? control).textContent;
-        return { name, id, clipped: 'clipped' in control.dataset, x: x + width / 2, y: y + height / 2 };
-      }), last?.id);
-      const found = controls.find((control) => (typeof name === 'string' ? control.name === name : name.test(control.name)));
-      if (found && last && !found.clipped && Math.hypot(found.x - last.x, found.y - last.y) < 3) return [found.x, found.y];
-      assert.ok(Date.now() < end, `no control ${name} in sight among: ${controls.map((control) => control.name).join(' | ')}`);
+      const { found, names } = await this.frame.evaluate(findControl, { scope: scope(region), name, reveal: last?.id });
+      if (found && last && !found.clipped && Math.hypot(found.x - last.x, found.y - last.y) < STILL_PIXELS) return [found.x, found.y];
+      assert.ok(Date.now() < end, `no control ${name} in sight among: ${names.join(' | ')}`);
       last = found;
+      if (found && hover) await this.page.mouse.move(...(await this.onPage(found.x, found.y)));
     }
   }
 
   /**
-   * Clicks the first control of this name with the mouse. Down and up come at once, or a slow machine would make it a long press.
+   * Clicks the first control of this name with the mouse, and throws unless that control takes the click. Down and up come
+   * at once, or a slow machine would make it a long press.
    * @param {string | RegExp} name
    * @param {string} [region]
+   * @param {Waiting} [waiting]
    */
-  async press(name, region) {
-    const [x, y] = await this.onPage(...(await this.locate(name, region)));
-    await this.page.mouse.move(x, y);
-    await this.frames(2);
+  async press(name, region, { wait = true } = {}) {
+    if (wait) await this.untilLoaded();
+    const [x, y] = await this.onPage(...(await this.locate(name, region, { hover: true })));
     await this.page.mouse.click(x, y);
     await this.frames(4);
+    assert.ok(await this.frame.evaluate(() => window.locatedControl.wasClicked), `the click at ${x}, ${y} missed the control ${name}`);
   }
 
   /**
@@ -393,8 +405,9 @@ export class Visit {
    * Drops a file that exists for this test alone.
    * @param {string} name
    * @param {string | Uint8Array} bytes
+   * @param {Waiting} [waiting]
    */
-  async dropBytes(name, bytes) {
+  async dropBytes(name, bytes, { wait = true } = {}) {
     const base64 = Buffer.from(bytes).toString('base64');
     await this.frame.evaluate(
       async ({ canvas, name, base64 }) => {
@@ -407,6 +420,7 @@ export class Visit {
       },
       { canvas: CANVAS, name, base64 },
     );
+    if (wait) await this.untilLoaded();
   }
 
   /**
@@ -432,6 +446,12 @@ export class Visit {
     const png = await this.#screenshot();
     await writeFile(new URL(`${name}.png`, ARTEFACTS), png);
     return png;
+  }
+
+  /** Draws the last frame, and asserts that it shows the cluster. */
+  async assertSceneDrawn() {
+    const coverage = await this.frame.evaluate(() => window.deferredDrawing?.sceneCoverage() ?? 0);
+    assert.ok(coverage > MIN_SCENE_COVERAGE, `the scene is blank: it covers ${coverage} of the canvas`);
   }
 
   /**
