@@ -1,16 +1,12 @@
 //! Switchyard's page: the Bevy app that displays the simulation and handles user input.
+//!
+//! It runs only in a browser. It also compiles natively, without its renderer, for its tests and for Cargo's tools.
 #![allow(
     clippy::needless_pass_by_value,
     clippy::too_many_arguments,
     reason = "Bevy hands a system its parameters by value, and they are what it touches"
 )]
-
-#[cfg(any(target_arch = "wasm32", all(test, feature = "headless")))]
-use modules::*;
-
-/// All modules of the app. Their files are next to this one.
-#[cfg(any(target_arch = "wasm32", all(test, feature = "headless")))]
-#[cfg_attr(
+#![cfg_attr(
     not(target_arch = "wasm32"),
     allow(
         dead_code,
@@ -18,58 +14,56 @@ use modules::*;
         reason = "the renderer and the JavaScript callers exist only in the browser"
     )
 )]
-#[path = ""]
-mod modules {
-    pub(crate) mod access;
-    pub(crate) mod app;
-    pub(crate) mod baseline;
-    pub(crate) mod browser;
-    pub(crate) mod camera;
-    pub(crate) mod captions;
-    pub(crate) mod classroom;
-    #[cfg_attr(not(target_arch = "wasm32"), path = "tests/clock.rs")]
-    pub(crate) mod clock;
-    pub(crate) mod compare;
-    pub(crate) mod driver;
-    pub(crate) mod export;
-    pub(crate) mod files;
-    pub(crate) mod follow;
-    #[cfg_attr(not(target_arch = "wasm32"), path = "tests/gui.rs")]
-    pub(crate) mod gui;
-    pub(crate) mod hero;
-    pub(crate) mod host;
-    pub(crate) mod idle;
-    pub(crate) mod input;
-    pub(crate) mod intents;
-    pub(crate) mod labs;
-    pub(crate) mod link;
-    pub(crate) mod modes;
-    pub(crate) mod navigation;
-    pub(crate) mod now;
-    pub(crate) mod open_scene;
-    pub(crate) mod panels;
-    pub(crate) mod planner;
-    pub(crate) mod present;
-    pub(crate) mod redraw;
-    pub(crate) mod render;
-    pub(crate) mod replay_check;
-    pub(crate) mod runtime;
-    pub(crate) mod scene;
-    pub(crate) mod script;
-    pub(crate) mod situation;
-    pub(crate) mod split;
-    #[cfg(not(target_arch = "wasm32"))]
-    mod tests;
-    pub(crate) mod text;
-    pub(crate) mod theme;
-    pub(crate) mod web;
-    pub(crate) mod worker;
 
-    /// Replaces Rust's default allocator for the browser, which is too slow for the simulation's many allocations.
-    #[cfg(target_arch = "wasm32")]
-    #[global_allocator]
-    static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
-}
+mod access;
+mod app;
+mod baseline;
+mod browser;
+mod camera;
+mod captions;
+mod classroom;
+#[cfg_attr(test, path = "tests/clock.rs")]
+mod clock;
+mod compare;
+mod driver;
+mod export;
+mod files;
+mod follow;
+#[cfg_attr(not(target_arch = "wasm32"), path = "tests/gui.rs")]
+mod gui;
+mod hero;
+mod host;
+mod idle;
+mod input;
+mod intents;
+mod labs;
+mod link;
+mod modes;
+mod navigation;
+mod now;
+mod open_scene;
+mod panels;
+mod planner;
+mod present;
+mod redraw;
+mod render;
+mod replay_check;
+mod runtime;
+mod scene;
+mod script;
+mod situation;
+mod split;
+#[cfg(test)]
+mod tests;
+mod text;
+mod theme;
+mod web;
+mod worker;
+
+/// Replaces Rust's default allocator for the browser, which is too slow for the simulation's many allocations.
+#[cfg(target_arch = "wasm32")]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

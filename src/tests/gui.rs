@@ -1,4 +1,4 @@
-//! Stands in for `gui.rs` in native tests: runs a real egui pass in every frame, without input or painting.
+//! Stands in for `gui.rs` in native builds: runs a real egui pass in every frame, without input or painting.
 
 use bevy::ecs::schedule::ScheduleLabel;
 use bevy::ecs::system::SystemParam;

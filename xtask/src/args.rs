@@ -16,10 +16,11 @@ Tasks:
   dist [--url URL]              Build the site for publishing, and the npm package (needs Node.js)
   dist --quick [--url URL]      Package the build of `serve` instead, as the minimal folder and the npm package
   docs                          Build the manual into dist/manual/ and check its links
-  test                          Test the simulation and the engine (needs only rustup and a C compiler)
-  test --all [--skip-short]     Run the whole check, or only what `test` leaves out (needs Node.js, Python and browsers)
-  test --release                Run the whole check on the fully optimized site, plus installs, site builders and real hosts
-  test <PART>... [--release]    Run parts of the check: lint, rust, package, python, browser or hosts
+  test                          Test the simulation and the app (needs only rustup and a C compiler)
+  test --gate                   Run what every change must pass (also needs Node.js, Python and Chromium)
+  test --all                    Run the full check, with all browser tests and longer random searches
+  test --release                Run the full check on the fully optimized site, plus installs, site builders and real hosts
+  test <PART>...                Run parts of the full check, or of --gate or --release: lint, rust, package, python, browser or hosts
   check-package                 Package the crates, then install and run the command-line tool
   check-python                  Lint the Python package, then build, install and test its wheel
   check-trunk [--release]       Check that Trunk builds the same site
@@ -31,10 +32,11 @@ Tasks:
   help                          Print this help
 
 Options:
-  --release  Optimize the WebAssembly module as for publishing (slower to build, but smaller and faster)
-  --port N   Port to serve on at 127.0.0.1 [default: 8080]
-  --url URL  URL that the site will be published at, for link previews
-  --crates   Break the size down by crate
+  --release     Optimize the WebAssembly module as for publishing (slower to build, but smaller and faster)
+  --port N      Port to serve on at 127.0.0.1 [default: 8080]
+  --url URL     URL that the site will be published at, for link previews
+  --crates      Break the size down by crate
+  --skip-short  Leave out the tests that a plain `test` runs
 
 On two cores, the first build takes 10 to 19 minutes. Set CARGO_TARGET_DIR to choose where build artifacts are kept.";
 
@@ -198,7 +200,6 @@ mod tests {
             ("bild", "bild"),
             ("test --skip-short", "requires --all"),
             ("test browsers", "browsers"),
-            ("test lint --all", "--all"),
             ("tidy --release", "--release"),
             ("serve --port", "--port"),
             ("serve --port 70000", "70000"),

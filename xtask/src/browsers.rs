@@ -96,15 +96,15 @@ impl Requirement {
     }
 }
 
-/// The browsers to test in, separated by commas. Firefox and WebKit are only driven on Linux.
+/// The browsers that the full check tests in, separated by commas. Firefox and WebKit are only driven on Linux.
 pub(crate) fn chosen() -> String {
     let default = if cfg!(target_os = "linux") { BROWSERS.join(",") } else { "chromium".to_owned() };
     env::var("BROWSERS").ok().filter(|list| !list.is_empty()).unwrap_or(default)
 }
 
-/// Installs what is missing where that is possible, and returns the path of Chromium.
-pub(crate) fn ensure() -> Outcome<PathBuf> {
-    let (required, is_ubuntu) = (required(&chosen())?, apt::is_ubuntu());
+/// Installs what a comma-separated list of browsers needs, where that is possible, and returns the path of Chromium.
+pub(crate) fn ensure(list: &str) -> Outcome<PathBuf> {
+    let (required, is_ubuntu) = (required(list)?, apt::is_ubuntu());
     let missing = || required.iter().copied().filter(|one| one.find().is_none()).collect::<Vec<_>>();
     let packages = packages(&missing(), is_ubuntu);
     if !packages.is_empty() && apt::may_be_used() {
@@ -127,7 +127,7 @@ pub(crate) fn install_headless_shell() {
 
 /// The Chromium to test in. A release is tested in the full browser.
 pub(crate) fn chromium(release: bool) -> Outcome<PathBuf> {
-    HEADLESS_SHELL.find().filter(|_| !release).map_or_else(ensure, Ok)
+    HEADLESS_SHELL.find().filter(|_| !release).map_or_else(|| ensure("chromium"), Ok)
 }
 
 /// What the tests need for a comma-separated list of browsers.
@@ -164,7 +164,9 @@ fn explain(missing: &[&Requirement], is_ubuntu: bool) -> Problem {
         );
     }
     lines.push("Set CHROMIUM or FIREFOX to use a browser that isn't on your PATH.".into());
-    lines.push("Set BROWSERS=chromium to leave out Firefox and WebKit.".into());
+    if missing.iter().any(|one| one.used_by != ["chromium"]) {
+        lines.push("Set BROWSERS=chromium to leave out Firefox and WebKit.".into());
+    }
     Problem::new(lines.join("\n"))
 }
 

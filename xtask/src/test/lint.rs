@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use super::compile::{EXTENSION, HEADLESS};
+use super::compile::EXTENSION;
 use super::prerequisites;
 use super::results::Results;
 use crate::problem::Outcome;
@@ -26,7 +26,7 @@ pub(super) fn scripts(results: &mut Results) {
 
 pub(super) fn rust(release: bool, results: &mut Results) {
     // This is also the step that checks the examples and benchmarks.
-    let mut native = clippy(&["--workspace", "--all-targets", HEADLESS, EXTENSION]);
+    let mut native = clippy(&["--workspace", "--all-targets", EXTENSION]);
     results.record(lint("native code", for_check(&mut native)));
 
     // With the site's own profile, build scripts and macros are compiled once for both.
@@ -48,6 +48,12 @@ pub(super) fn rust(release: bool, results: &mut Results) {
         let mut lean = clippy(&["-pswitchyard-cli", "--no-default-features"]);
         results.record(lint("the command without default features", for_check(&mut lean)));
     }
+}
+
+pub(super) fn rustdoc() -> Outcome {
+    let mut cargo = low_priority("cargo");
+    cargo.args(["doc", "--locked", "--keep-going", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings");
+    step("Linting doc comments", || run(for_check(&mut cargo)))
 }
 
 fn clippy(arguments: &[&str]) -> Command {

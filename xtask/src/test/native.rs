@@ -5,7 +5,7 @@ use std::{env, thread};
 
 use super::compile::{Executable, compile, test_cargo};
 use super::results::{Results, require_tests};
-use super::{Plan, Scope, join};
+use super::{Plan, Tier, join};
 use crate::paths;
 use crate::problem::{Outcome, Problem};
 use crate::run::{command, run_reading, step};
@@ -13,17 +13,15 @@ use crate::skipped::{self, Skipped};
 
 /// Multiplies the size of random searches and generated inputs (`tests/data/lib.rs`).
 const SCALE: &str = "SWITCHYARD_TEST_SCALE";
-const SHORT_SCALE: &str = "0.1";
 
-/// Compiles and runs the scope's tests. Returns whether all of them compiled.
+/// Compiles and runs the plan's tests. Returns whether all of them compiled.
 pub(super) fn test(plan: &Plan, results: &mut Results) -> bool {
     let mut executables = Vec::new();
-    let is_compiled =
-        results.record(step("Compiling the Rust tests", || compile(plan.scope, &mut executables)));
+    let is_compiled = results.record(step("Compiling the Rust tests", || compile(plan, &mut executables)));
     // The last ones to compile tend to run the longest.
     executables.reverse();
     let outcome = step("Rust tests", || {
-        results.merge(run_all(&executables, plan.scope, plan.release));
+        results.merge(run_all(&executables, plan.tier));
         require_tests(results.rust_tests)
     });
     results.record(outcome);
@@ -39,12 +37,12 @@ pub(super) fn test_documentation(results: &mut Results) {
     results.record(outcome);
 }
 
-fn run_all(executables: &[Executable], scope: Scope, release: bool) -> Results {
+fn run_all(executables: &[Executable], tier: Tier) -> Results {
     let next = AtomicUsize::new(0);
     let work = || {
         let mut results = Results::default();
         while let Some(executable) = executables.get(next.fetch_add(1, Ordering::Relaxed)) {
-            results.merge(run_with_traces(executable, scope, release));
+            results.merge(run_with_traces(executable, tier));
         }
         results
     };
@@ -57,27 +55,27 @@ fn run_all(executables: &[Executable], scope: Scope, release: bool) -> Results {
 }
 
 /// Runs the ordinary tests, then the ignored ones whose third-party traces are present.
-fn run_with_traces(executable: &Executable, scope: Scope, release: bool) -> Results {
+fn run_with_traces(executable: &Executable, tier: Tier) -> Results {
     let mut results = Results::default();
-    let outcome = run_once(executable, scope, &[], &mut results);
+    let outcome = run_once(executable, tier, &[], &mut results);
     results.record(outcome);
-    let mut arguments = skipped::take_runnable(&mut results.skipped, &paths::traces(), release);
+    let mut arguments = skipped::take_runnable(&mut results.skipped, &paths::traces(), tier == Tier::Release);
     if !arguments.is_empty() {
         arguments.extend(["--ignored", "--exact"].map(str::to_owned));
-        let outcome = run_once(executable, scope, &arguments, &mut results);
+        let outcome = run_once(executable, tier, &arguments, &mut results);
         results.record(outcome);
     }
     results
 }
 
 /// Starts it as Cargo would. Prints its summary, and if it fails, everything but the tests that passed.
-fn run_once(executable: &Executable, scope: Scope, arguments: &[String], results: &mut Results) -> Outcome {
-    let Executable { path, package, source } = executable;
+fn run_once(executable: &Executable, tier: Tier, arguments: &[String], results: &mut Results) -> Outcome {
+    let Executable { path, package, source, .. } = executable;
     let name = source.strip_prefix(paths::root()).unwrap_or(source).display();
     println!("Running {name}{}", if arguments.is_empty() { "" } else { " on third-party traces" });
     let mut test = command(path);
-    if scope == Scope::Short && env::var_os(SCALE).is_none() {
-        test.env(SCALE, SHORT_SCALE);
+    if tier >= Tier::Full && env::var_os(SCALE).is_none() {
+        test.env(SCALE, "1");
     }
     let output = test.args(arguments).current_dir(package).env("CARGO_MANIFEST_DIR", package).output();
     let output =
@@ -122,9 +120,10 @@ mod tests {
                 path: path.into(),
                 package: paths::root(),
                 source: source.into(),
+                is_short: false,
             });
         let message =
-            run_all(&executables, Scope::All, false).verdict().unwrap_or_else(|problem| problem.to_string());
+            run_all(&executables, Tier::Gate).verdict().unwrap_or_else(|problem| problem.to_string());
         assert_eq!(
             ["a.rs", "b.rs", "c.rs", "missing"].map(|name| message.contains(name)),
             [true, false, true, true]

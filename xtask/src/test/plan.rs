@@ -1,7 +1,32 @@
-//! Decides which parts of the check a command line selects.
+//! Decides which tier and which parts of the check a command line selects.
 
-use super::Scope;
+use crate::browsers;
 use crate::problem::{Outcome, Problem};
+
+/// How thorough a check is. Each tier includes the ones before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Tier {
+    /// The README's command, which needs only rustup and a C compiler.
+    Short,
+    /// What every change has to pass.
+    Gate,
+    /// Runs every night.
+    Full,
+    /// Tests what is published.
+    Release,
+}
+
+impl Tier {
+    /// The next larger tier, and the option that selects it.
+    const fn next(self) -> Option<(Self, &'static str)> {
+        match self {
+            Self::Short => Some((Self::Gate, "--gate")),
+            Self::Gate => Some((Self::Full, "--all")),
+            Self::Full => Some((Self::Release, "--release")),
+            Self::Release => None,
+        }
+    }
+}
 
 /// A part of the check that can be run by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,36 +57,33 @@ impl Part {
             ))
         })
     }
-
-    /// What only the release check does in this part.
-    const fn release_only(self) -> Option<&'static str> {
-        match self {
-            Self::Lint => Some("Clippy on the command without its default features"),
-            Self::Package => Some("installing the command with `cargo install`"),
-            Self::Python => Some("building and installing the wheel with pip"),
-            Self::Browser => Some(
-                "the fully optimized site and its size limits, every lab in every layout, Trunk, Next.js, Vite and Hugo",
-            ),
-            Self::Rust => Some("the forecast's backtests on the Theta and Curie logs"),
-            Self::Hosts => None,
-        }
-    }
 }
 
-const LEFT_OUT_OF_SHORT: &str = "\
-This was the short check, which tests the simulation and the engine. It left out:
-  - most cases of the longest random searches, unless you set SWITCHYARD_TEST_SCALE
-  - the tests of the command, the page, the labs and the libraries
-  - the compatibility tests and the examples in the documentation
-  - Clippy, and the JavaScript and Python lints
-  - packaging and the browser tests
-Run `cargo xtask test --all` to include them.";
+/// What each tier adds to the one before it.
+const ADDITIONS: &[(Tier, Part, &str)] = &[
+    (Tier::Gate, Part::Lint, "Clippy, and the JavaScript and Python lints"),
+    (Tier::Gate, Part::Rust, "the other Rust tests, including the unit tests and those of the command"),
+    (Tier::Gate, Part::Package, "packaging"),
+    (Tier::Gate, Part::Python, "the Python tests"),
+    (Tier::Gate, Part::Browser, "the size limits, and browser tests of each feature"),
+    (Tier::Full, Part::Lint, "the warnings of `cargo doc`"),
+    (Tier::Full, Part::Rust, "ten times as many cases in the longest random searches"),
+    (Tier::Full, Part::Browser, "the remaining browser tests, including those in Firefox and WebKit"),
+    (Tier::Release, Part::Lint, "Clippy on the command without its default features"),
+    (Tier::Release, Part::Rust, "the forecast's backtests on the Theta and Curie logs"),
+    (Tier::Release, Part::Package, "installing the command with `cargo install`"),
+    (Tier::Release, Part::Python, "building and installing the wheel with pip"),
+    (Tier::Release, Part::Browser, "the fully optimized site and its size limits"),
+    (Tier::Release, Part::Browser, "every lab in every layout, Trunk, Next.js, Vite and Hugo"),
+    (Tier::Release, Part::Hosts, "the faults on real hosts"),
+];
 
 /// What one run of `cargo xtask test` does.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Plan {
-    pub(super) scope: Scope,
-    pub(super) release: bool,
+    pub(super) tier: Tier,
+    /// Whether to leave out what the short check has already run.
+    pub(super) skip_short: bool,
     /// Empty unless the command line names some.
     named: Vec<Part>,
 }
@@ -69,46 +91,53 @@ pub(crate) struct Plan {
 impl Plan {
     /// Reads the arguments after `cargo xtask test`.
     pub(crate) fn parse(arguments: impl Iterator<Item = String>) -> Outcome<Self> {
-        let (mut all, mut release, mut skip_short) = (false, false, false);
-        let mut named = Vec::new();
+        let (mut tier, mut skip_short, mut named) = (Tier::Short, false, Vec::new());
         for argument in arguments {
             match argument.as_str() {
-                "--all" => all = true,
-                "--release" => release = true,
+                "--gate" => tier = tier.max(Tier::Gate),
+                "--all" => tier = tier.max(Tier::Full),
+                "--release" => tier = Tier::Release,
                 "--skip-short" => skip_short = true,
                 name => named.push(Part::parse(name)?),
             }
         }
-        if all && !named.is_empty() {
-            return Err(Problem::new("--all can't be combined with the name of a part."));
+        if skip_short && tier == Tier::Short {
+            return Err(Problem::new("--skip-short requires --all, --gate or --release."));
         }
-        let scope = match (all, skip_short) {
-            (true, true) => Scope::Rest,
-            (false, true) => return Err(Problem::new("--skip-short requires --all.")),
-            (false, false) if !release && named.is_empty() => Scope::Short,
-            (_, false) => Scope::All,
-        };
-        Ok(Self { scope, release, named })
+        if tier == Tier::Short && !named.is_empty() {
+            tier = Tier::Full;
+        }
+        Ok(Self { tier, skip_short, named })
+    }
+
+    pub(super) fn is_release(&self) -> bool {
+        self.tier == Tier::Release
     }
 
     /// Whether to run this part. The short check has no parts.
     pub(super) fn has(&self, part: Part) -> bool {
         if self.named.is_empty() {
-            return self.scope != Scope::Short && (self.release || part != Part::Hosts);
+            return self.tier != Tier::Short && (self.is_release() || part != Part::Hosts);
         }
         self.named.contains(&part)
     }
 
+    /// The browsers to test in, separated by commas.
+    pub(super) fn browsers(&self) -> String {
+        if self.tier >= Tier::Full { browsers::chosen() } else { "chromium".to_owned() }
+    }
+
     /// Describes what the next larger check would add.
     pub(super) fn left_out(&self) -> Option<String> {
-        if self.scope == Scope::Short {
-            return Some(LEFT_OUT_OF_SHORT.to_owned());
-        }
-        let parts = PARTS.into_iter().map(|(_, part)| part).filter(|&part| self.has(part));
-        let hosts = self.named.is_empty().then_some("the faults on real hosts");
-        let items: Vec<_> = parts.filter_map(Part::release_only).chain(hosts).collect();
-        (!self.release && !items.is_empty())
-            .then(|| format!("Left out without --release:\n  - {}", items.join("\n  - ")))
+        let (next, option) = self.tier.next()?;
+        // Naming `hosts` runs all of it, in any tier.
+        let applies = |part| self.named.is_empty() || (self.has(part) && part != Part::Hosts);
+        let items: String = ADDITIONS
+            .iter()
+            .filter(|(tier, part, _)| *tier == next && applies(*part))
+            .flat_map(|(.., what)| ["\n  - ", what])
+            .collect();
+        (!items.is_empty()).then(|| format!("Left out here, but run by `cargo xtask test {option}`:{items}"))
     }
 }
 
@@ -121,21 +150,24 @@ mod tests {
     fn arguments_select_parts() {
         let (ordinary, every) =
             ("lint rust package python browser", "lint rust package python browser hosts");
-        for (line, scope, parts, leaves_out) in [
-            ("", Scope::Short, "", true),
-            ("--all", Scope::All, ordinary, true),
-            ("--skip-short --all", Scope::Rest, ordinary, true),
-            ("--release", Scope::All, every, false),
-            ("--all --skip-short --release", Scope::Rest, every, false),
-            ("browser lint", Scope::All, "lint browser", true),
-            ("browser --release", Scope::All, "browser", false),
-            ("hosts", Scope::All, "hosts", false),
+        for (line, tier, parts, leaves_out) in [
+            ("", Tier::Short, "", true),
+            ("--gate --skip-short", Tier::Gate, ordinary, true),
+            ("--all", Tier::Full, ordinary, true),
+            ("--skip-short --all", Tier::Full, ordinary, true),
+            ("--release", Tier::Release, every, false),
+            ("--release --skip-short --all", Tier::Release, every, false),
+            ("browser lint", Tier::Full, "lint browser", true),
+            ("lint --all", Tier::Full, "lint", true),
+            ("browser --gate", Tier::Gate, "browser", true),
+            ("browser --release", Tier::Release, "browser", false),
+            ("hosts", Tier::Full, "hosts", false),
         ] {
             let plan = Plan::parse(line.split_whitespace().map(str::to_owned)).unwrap();
             let selected: Vec<_> =
                 PARTS.iter().filter(|(_, part)| plan.has(*part)).map(|(name, _)| *name).collect();
             assert_eq!(selected.join(" "), parts, "{line}");
-            assert_eq!((plan.scope, plan.left_out().is_some()), (scope, leaves_out), "{line}");
+            assert_eq!((plan.tier, plan.left_out().is_some()), (tier, leaves_out), "{line}");
         }
     }
 }

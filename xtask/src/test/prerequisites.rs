@@ -19,7 +19,7 @@ pub(super) fn ensure(plan: &Plan) -> Outcome {
         Some(git()),
         needs_node.then(node::ensure_node),
         needs_python.then(python::ensure_python),
-        plan.has(Part::Browser).then(|| browsers::ensure().map(drop)),
+        plan.has(Part::Browser).then(|| browsers::ensure(&plan.browsers()).map(drop)),
     ];
     let problems: Vec<_> =
         outcomes.into_iter().flatten().filter_map(Result::err).map(|problem| problem.to_string()).collect();
@@ -37,7 +37,7 @@ pub(super) fn ensure(plan: &Plan) -> Outcome {
     }
     if plan.has(Part::Browser) {
         docs::mdbook::ensure()?;
-        if plan.release {
+        if plan.is_release() {
             install_optional(SITE_BUILDERS)?;
         } else {
             browsers::install_headless_shell();

@@ -5,9 +5,9 @@
 
 use std::thread;
 
-use super::plan::{Part, Plan};
+use super::plan::{Part, Plan, Tier};
 use super::results::Results;
-use super::{Scope, compile, join, lint, native, prerequisites, site};
+use super::{compile, join, lint, native, prerequisites, site};
 use crate::problem::Outcome;
 use crate::skipped::Skipped;
 use crate::{apt, package, python, real_hosts, tools};
@@ -23,7 +23,7 @@ pub(super) fn run(plan: &Plan, results: &mut Results) -> Outcome {
         tools::ensure_wasm_target()?;
     }
     thread::scope(|threads| {
-        let site = threads.spawn(|| plan.has(Part::Browser).then(|| site::compile(plan.release)));
+        let site = threads.spawn(|| plan.has(Part::Browser).then(|| site::compile(plan.is_release())));
         let rust = threads.spawn(|| build_and_test_rust(plan));
         if installs_tools && !results.record(prerequisites::ensure(plan)) {
             results.merge(join(rust).1);
@@ -32,10 +32,10 @@ pub(super) fn run(plan: &Plan, results: &mut Results) -> Outcome {
         let site = threads.spawn(|| {
             let mut results = Results::default();
             let is_built = join(site).is_some_and(|outcome| results.record(outcome));
-            (is_built && site::package(plan.release, &mut results), results)
+            (is_built && site::package(plan.is_release(), &mut results), results)
         });
         if plan.has(Part::Lint) {
-            if plan.scope == Scope::All {
+            if !plan.skip_short {
                 lint::conventions(results);
             }
             lint::scripts(results);
@@ -50,7 +50,7 @@ pub(super) fn run(plan: &Plan, results: &mut Results) -> Outcome {
             results.record(outcome);
         }
         if should_run(plan.has(Part::Browser), has_programs && has_site, "all browser tests", results) {
-            site::test(plan.release, results);
+            site::test(plan, results);
         }
         results.merge(join(background));
     });
@@ -71,21 +71,24 @@ fn background_steps(plan: &Plan, has_programs: bool) -> Results {
     let mut results = Results::default();
     if plan.has(Part::Python) {
         // On other systems, the module needs linker settings that maturin provides.
-        results.record(if plan.release || !cfg!(target_os = "linux") {
+        results.record(if plan.is_release() || !cfg!(target_os = "linux") {
             python::test()
         } else {
             compile::python_module().and_then(|module| python::test_module(&module))
         });
     }
     if should_run(plan.has(Part::Package), has_programs, "packaging", &mut results) {
-        results.record(if plan.release {
+        results.record(if plan.is_release() {
             package::check()
         } else {
             package::check_built(&compile::switchyard())
         });
     }
     if plan.has(Part::Lint) {
-        lint::rust(plan.release, &mut results);
+        lint::rust(plan.is_release(), &mut results);
+        if plan.tier >= Tier::Full {
+            results.record(lint::rustdoc());
+        }
     }
     results
 }

@@ -1,6 +1,7 @@
 //! Builds and packages the site, and tests it in browsers.
 
 use super::compile::switchyard;
+use super::plan::{Plan, Tier};
 use super::results::{Results, require_tests};
 use crate::problem::Outcome;
 use crate::run::{command, run, run_reading, step};
@@ -35,13 +36,14 @@ pub(super) fn package(release: bool, results: &mut Results) -> bool {
     is_packaged
 }
 
-pub(super) fn test(release: bool, results: &mut Results) {
+pub(super) fn test(plan: &Plan, results: &mut Results) {
     let outcome = step("Browser tests", || {
         let mut npm = command(node::NPM);
         npm.args(["run", "test:browser"])
-            .env("CHROMIUM", browsers::chromium(release)?)
+            .env("CHROMIUM", browsers::chromium(plan.is_release())?)
+            .env("GATE", if plan.tier == Tier::Gate { "1" } else { "0" })
             .env("SWITCHYARD", switchyard());
-        run_reading(npm.env("SITE", paths::site()).env("BROWSERS", browsers::chosen()), |line| {
+        run_reading(npm.env("SITE", paths::site()).env("BROWSERS", plan.browsers()), |line| {
             results.browser_tests += passed(line).unwrap_or(0);
             results.skipped.extend(Skipped::by_node(line));
         })?;

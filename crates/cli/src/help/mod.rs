@@ -27,6 +27,9 @@ const COMMON_OPTIONS: [(&str, &[&str]); 10] = [
     ("pods", &["nodes", "policy", "demand", "json"]),
 ];
 
+/// `cargo run` starts this command, so people who wanted the page end up here.
+const PAGE: &str = "To open the 3D cluster, run `cargo xtask serve` in a clone of the repository.";
+
 /// The command line with its help. Use this instead of `Args::command()`.
 pub(crate) fn command() -> Command {
     Args::command()
@@ -35,7 +38,7 @@ pub(crate) fn command() -> Command {
         .after_help(
             "Run `switchyard <COMMAND> -h` for a summary, or use `--help` for all options and examples.",
         )
-        .after_long_help(format!("{}\n\n{}", examples::OVERVIEW, exit::help()))
+        .after_long_help(format!("{}\n\n{PAGE}\n\n{}", examples::OVERVIEW, exit::help()))
         .mut_subcommands(with_help)
 }
 
