@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -65,7 +66,7 @@ test('regions come in reading order, and every control of every tab has a name',
   assertNoErrors(visited);
 });
 
-test('the focus follows Tab, goes into a dialog and back, and sliders and shortcuts work from it', async (t) => {
+test('the focus follows Tab, goes into a dialog and back, and sliders and shortcuts work from it', FULL, async (t) => {
   const visited = await visitReady(t);
   const { page } = visited;
   await visited.key('Tab');
@@ -116,7 +117,7 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   assertNoErrors(visited);
 });
 
-test('an action, what came of it and a new leader are each announced once', async (t) => {
+test('an action, what came of it and a new leader are each announced once', FULL, async (t) => {
   const visited = await visitReady(t);
   /** @type {string[]} */
   let heard = [];
@@ -149,7 +150,7 @@ test('an action, what came of it and a new leader are each announced once', asyn
   assertNoErrors(visited);
 });
 
-test('on a phone the terminal is a real text field, and what is typed stays text', async (t) => {
+test('on a phone the terminal is a real text field, and what is typed stays text', FULL, async (t) => {
   const visited = await visitReady(t, { settings: PHONE });
   const { page } = visited;
   await visited.act('pause');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { FIRST_SCREEN, onTheCommandLine } from './harness/first-yard.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -54,7 +55,7 @@ test('backfill off and on again: the page says the difference that the command l
   assertNoErrors(visited);
 });
 
-test('a click swaps the courses, and another one stops the worker', async (t) => {
+test('a click swaps the courses, and another one stops the worker', FULL, async (t) => {
   const visited = await visitReady(t);
   await atTheFirstMoment(visited);
   assert.equal(visited.page.workers().length, 0);
@@ -73,7 +74,7 @@ test('a click swaps the courses, and another one stops the worker', async (t) =>
   assertNoErrors(visited);
 });
 
-test('a run that was kept over a reload has its baseline', async (t) => {
+test('a run that was kept over a reload has its baseline', FULL, async (t) => {
   const visited = await visitReady(t);
   const interventions = ['n1', 'n2'].map((node) => ({ at: '700 s', do: { crash_node: node } }));
   await visited.act({ take_up: { seed: 56, nodes: null, interventions, at_micros: 800e6, paused: true } });
@@ -83,7 +84,7 @@ test('a run that was kept over a reload has its baseline', async (t) => {
   await visited.until('the other course', (state) => state.digest === baseline?.without.digest);
 });
 
-test('a phone has the explanation, the switch and the difference', async (t) => {
+test('a phone has the explanation, the switch and the difference', FULL, async (t) => {
   const visited = await visitReady(t, { settings: PHONE });
   await atTheFirstMoment(visited);
   await visited.untilText(/Lit tiles are GPUs at work, colored by team\. Tap a node to look inside\./);
@@ -97,7 +98,7 @@ test('a phone has the explanation, the switch and the difference', async (t) => 
   await visited.untilText(/Mean wait since the change: 12 min in this run, 6 min with backfill/);
 });
 
-test('where no worker starts, the page says so and goes on', async (t) => {
+test('where no worker starts, the page says so and goes on', FULL, async (t) => {
   // An ordinary build also has workers.mjs, which is part of the page itself.
   const visited = await visitReady(t, { prepare: (page) => page.route(/\/worker(?!s)[^/]*$/, (route) => route.abort()) });
   await visited.act('toggle_backfill');
@@ -105,7 +106,7 @@ test('where no worker starts, the page says so and goes on', async (t) => {
   await visited.until('time passes', (state) => state.now_micros > now_micros);
 });
 
-test('a script may stop the first run before the moment at which it opens', async (t) => {
+test('a script may stop the first run before the moment at which it opens', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.page.evaluate(() => window.wasmBindings.switchyard_stop_at(120e6));
   await visited.until('the stop', (state) => !state.playing && state.now_micros === 120e6);

@@ -6,6 +6,7 @@ import { SCENES } from '../../web/embed/scenes.js';
 import { useBrowser } from './harness/browser.mjs';
 import { yardAt } from './harness/element.mjs';
 import { visitHost } from './harness/host.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -53,7 +54,7 @@ async function assertSwipeScrollsHost(figure, y) {
   await page.evaluate(() => scrollTo(0, 0));
 }
 
-test('every scene keeps its result and its main control, and lets a swipe scroll the article', async (t) => {
+test('every scene keeps its result and its main control, and lets a swipe scroll the article', FULL, async (t) => {
   const host = await visitHost(t, ARTICLE, { settings: { viewport: PHONE, isMobile: true, hasTouch: true, reducedMotion: 'reduce' } });
   const { page } = host;
   await page.getByRole('button', { name: 'Start' }).tap();

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -31,7 +32,7 @@ async function captioned(visited, words) {
   return state;
 }
 
-test('a caption stays during a pause, and goes with a seek or its key', async (t) => {
+test('a caption stays during a pause, and goes with a seek or its key', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.pauseAt(600);
   await visited.key('k');
@@ -68,7 +69,7 @@ test('a partition is explained on a phone and in a small frame', async (t) => {
 /** @type {[number, number]} The election timer of the leftmost replica, on a page of 1280 by 720. */
 const TIMER = [166, 476];
 
-test('objects explain themselves by key, hover and click; jobs that backfill would have started are circled', async (t) => {
+test('objects explain themselves by key, hover and click; jobs that backfill would have started are circled', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.pauseAt(600);
   await visited.settle();

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { DIGEST } from '../../web/check/checks.js';
 import { siteAddress, TIMEOUT_MS, useBrowser } from './harness/browser.mjs';
 import { BUILT_IN, onTheCommandLine } from './harness/first-yard.mjs';
+import { FULL } from './harness/published.mjs';
 import { preparedTab } from './harness/visit.mjs';
 
 useBrowser();
@@ -28,7 +29,7 @@ test('the check expects the digest of the command line', async () => {
   assert.equal((await onTheCommandLine(BUILT_IN, actions, 1800)).digest, DIGEST);
 });
 
-test('the check fails the one scene that a device doesn’t draw, reports the slow ones, and sends nothing', async (t) => {
+test('the check fails the one scene that a device doesn’t draw, reports the slow ones, and sends nothing', FULL, async (t) => {
   const report = await check(t, () => {
     // The check's own clock runs fast, so even 60 frames per second count as slow.
     if (window === top) performance.now = () => 4 * Date.now();
@@ -45,7 +46,7 @@ test('the check fails the one scene that a device doesn’t draw, reports the sl
   assert.match(report, /Graphics: .*SwiftShader.*version \d.*16,384 GPUs: (under )?\d+ fps/s);
 });
 
-test('without WebGL2 the check still gives a report', async (t) => {
+test('without WebGL2 the check still gives a report', FULL, async (t) => {
   const report = await check(t, () => { HTMLCanvasElement.prototype.getContext = () => null; });
   assert.match(report, /Graphics: no WebGL2.*FAIL {2}Startup: .*needs WebGL2.*SKIP {2}Simulation/s);
 });

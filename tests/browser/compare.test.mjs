@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
 import { CHECKOUT, CLI } from './harness/first-yard.mjs';
+import { FULL } from './harness/published.mjs';
 import { needs, tracePath } from './harness/traces.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -117,7 +118,7 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   assertNoErrors(visited);
 });
 
-test('a year of jobs runs to the end, and opens at any moment', needs(KTH), async (t) => {
+test('a year of jobs runs to the end, and opens at any moment', { ...needs(KTH), ...FULL }, async (t) => {
   const visited = await visitReady(t);
   await visited.drop(tracePath(KTH));
   await visited.press('Other ways to run');

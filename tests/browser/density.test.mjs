@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { devices } from 'playwright-core';
 import { TIMEOUT_MS, useBrowser } from './harness/browser.mjs';
 import { difference } from './harness/pictures.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -108,13 +109,13 @@ function onRealDisplay(t, flag) {
 }
 
 for (const density of [1.5, 2, 3]) {
-  test(`emulated density ${density}`, async (t) => {
+  test(`emulated density ${density}`, FULL, async (t) => {
     const visited = await pausedYard(t, { settings: { viewport: SIZE, deviceScaleFactor: density } });
     await assertSameLook(t, visited, 'emulated', density);
     await assertSameTargets(t, visited, 'click');
   });
 
-  test(`real density ${density}`, async (t) => {
+  test(`real density ${density}`, FULL, async (t) => {
     const visited = await onRealDisplay(t, `--force-device-scale-factor=${density}`);
     await assertSameLook(t, visited, 'real', density);
     await assertSameTargets(t, visited, 'click');
@@ -130,7 +131,7 @@ test('an emulated phone, turned and touched', async (t) => {
   await assertSameTargets(t, visited, 'tap');
 });
 
-test('the density changes while the page runs, with and without its size', async (t) => {
+test('the density changes while the page runs, with and without its size', FULL, async (t) => {
   const visited = await onRealDisplay(t, '--force-device-scale-factor=2');
   const devtools = await visited.devtools();
   /** @param {number} deviceScaleFactor */
@@ -149,7 +150,7 @@ test('the density changes while the page runs, with and without its size', async
   await assertSameTargets(t, visited, 'click');
 });
 
-test('the window moves to a display of another density, and back', async (t) => {
+test('the window moves to a display of another density, and back', FULL, async (t) => {
   const visited = await onRealDisplay(t, '--screen-info={0,0 1000x1000}{1000,0 2000x2000 devicePixelRatio=2}');
   const devtools = await visited.devtools();
   const { windowId } = await devtools.send('Browser.getWindowForTarget');
@@ -163,7 +164,7 @@ test('the window moves to a display of another density, and back', async (t) => 
   await assertSameTargets(t, visited, 'click');
 });
 
-test('on a 5K display, the panels get every pixel and only the scene is limited', async (t) => {
+test('on a 5K display, the panels get every pixel and only the scene is limited', FULL, async (t) => {
   const visited = await visitReady(t, { settings: { viewport: { width: 2560, height: 400 }, deviceScaleFactor: 2 } });
   const widths = await visited.page.evaluate(() => new Promise((resolve) => {
     window.switchyardShell.webgl.afterNextScene((gl) => resolve([gl.drawingBufferWidth, gl.getRenderbufferParameter(gl.RENDERBUFFER, gl.RENDERBUFFER_WIDTH)]));

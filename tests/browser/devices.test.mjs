@@ -8,6 +8,7 @@ import { SCRIPT, untilStatus } from './harness/element.mjs';
 import { HOME_PAGE } from './harness/hero.mjs';
 import { visitHost } from './harness/host.mjs';
 import { difference } from './harness/pictures.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -37,7 +38,7 @@ test('after each lost context, the page and an embed show the same run again', a
   await untilStatus(host.page, 'ready');
 });
 
-test('a context that is lost while the app starts is restored', async (t) => {
+test('a context that is lost while the app starts is restored', FULL, async (t) => {
   const prepare = (/** @type {import('playwright-core').Page} */ page) => page.addInitScript(() => {
     const { prototype } = WebGL2RenderingContext;
     const { linkProgram } = prototype;
@@ -57,7 +58,7 @@ test('a context that is lost while the app starts is restored', async (t) => {
   assert.equal(difference(shots[0], shots[1]), 0);
 });
 
-test('the lowest quality draws the same scene with fewer pixels, and the buttons with all of theirs', async (t) => {
+test('the lowest quality draws the same scene with fewer pixels, and the buttons with all of theirs', FULL, async (t) => {
   const shots = [];
   for (const level of [2, 0]) {
     const app = await visitReady(t, { hash: PAUSED, settings: { ...STILL, deviceScaleFactor: 2 }, prepare: (page) => page.addInitScript(`window.switchyardQuality = ${level}`) });
@@ -71,7 +72,7 @@ test('the lowest quality draws the same scene with fewer pixels, and the buttons
   assert.deepEqual([high.equals(low), high.subarray(actionBar).equals(low.subarray(actionBar)), difference(shots[0], shots[1])], [false, true, 0]);
 });
 
-test('the hero’s still picture survives a browser that fakes the pixels of a canvas', async (t) => {
+test('the hero’s still picture survives a browser that fakes the pixels of a canvas', FULL, async (t) => {
   const shots = [];
   for (const script of ['', 'CanvasRenderingContext2D.prototype.getImageData = (x, y, w, h) => new ImageData(new Uint8ClampedArray(4 * w * h).fill(200), w)']) {
     const host = await visitHost(t, HOME_PAGE, { settings: STILL, prepare: (page) => page.addInitScript(script) });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { useBrowser } from './harness/browser.mjs';
-import { PUBLISHED } from './harness/published.mjs';
+import { FULL, PUBLISHED } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { preparedTab, Visit } from './harness/visit.mjs';
 
@@ -25,7 +25,7 @@ test('the essay shows its still pictures and runs its cluster, and a figure with
   await page.getByRole('alert').getByText('A light figure needs a web server').waitFor();
 });
 
-test('Share and assignments warn about a local link, and take a public address', PUBLISHED, async (t) => {
+test('Share and assignments warn about a local link, and take a public address', { ...PUBLISHED, ...FULL }, async (t) => {
   const { page, errors } = await preparedTab(t, {});
   const visited = new Visit(page, errors);
   await page.goto(`${onDisk('index.html')}#v=1&paused=1`);

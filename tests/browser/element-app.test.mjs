@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { assertSentence, SCRIPT, untilStatus, yardAt } from './harness/element.mjs';
 import { visitHost } from './harness/host.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -53,7 +54,7 @@ test('methods, attributes and events work in a sandbox, under a strict policy of
   assertNoErrors(host);
 });
 
-test('an unknown lab or policy is named, and a failure of the app ends all calls', async (t) => {
+test('an unknown lab or policy is named, and a failure of the app ends all calls', FULL, async (t) => {
   const host = await visitHost(t, `${SCRIPT}<switch-yard lab="bakfill" start="visible"></switch-yard>`);
   const yard = await yardAt(host.page);
   await assertSentence(host.page, /bakfill/);
@@ -72,7 +73,7 @@ test('an unknown lab or policy is named, and a failure of the app ends all calls
   assert.equal(await yard.evaluate((yard) => yard.play().catch((error) => error.code)), 'failed');
 });
 
-test('the wheel scrolls over three figures, keys stay with the host, and Esc gives them back', async (t) => {
+test('the wheel scrolls over three figures, keys stay with the host, and Esc gives them back', FULL, async (t) => {
   const figures = ['minimal', 'none', 'full'].map((controls) => `<switch-yard id="${controls}" controls="${controls}" state="paused=1" start="visible" width="700" height="500"></switch-yard><p style="height: 500px; margin: 0"><a href="#">After ${controls}</a></p>`);
   const host = await visitHost(t, `${SCRIPT}<body style="margin: 0 0 2000px"><input style="position: fixed; right: 0">${figures.join('')}`);
   const { page } = host;
@@ -99,7 +100,7 @@ test('the wheel scrolls over three figures, keys stay with the host, and Esc giv
   assertNoErrors(host);
 });
 
-test('Restart returns to what the author gave, also after unloading', async (t) => {
+test('Restart returns to what the author gave, also after unloading', FULL, async (t) => {
   const host = await visitHost(t, `${SCRIPT}<switch-yard state="i=20:set_backfill:false&t=30&paused=1" width="700" height="100%"></switch-yard>`);
   const yard = await yardAt(host.page);
   const first = await yard.evaluate((yard) => yard.load());

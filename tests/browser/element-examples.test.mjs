@@ -9,6 +9,7 @@ import { compileScript, parse } from 'vue/compiler-sfc';
 import { useBrowser } from './harness/browser.mjs';
 import { untilStatus, yardAt } from './harness/element.mjs';
 import { visitHost } from './harness/host.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -49,14 +50,14 @@ test('the example in plain HTML', async (t) => {
 });
 
 for (const [name, contents] of Object.entries(ENTRIES)) {
-  test(`the example in ${name}`, async (t) => {
+  test(`the example in ${name}`, FULL, async (t) => {
     const resolveDir = fileURLToPath(new URL('../../web/examples', import.meta.url));
     const { outputFiles } = await build({ stdin: { contents, resolveDir, loader: 'jsx' }, jsx: 'automatic', bundle: true, write: false, plugins: [vue] });
     await tryExample(await visitHost(t, '<main></main><script src="/main.js"></script>', { files: { '/main.js': outputFiles[0].text } }));
   });
 }
 
-test('the snippets of the manual do what it says', async (t) => {
+test('the snippets of the manual do what it says', FULL, async (t) => {
   const [manual] = (await readFile(new URL('../../docs/embed/element.md', import.meta.url), 'utf8')).split('\n## Messages\n');
   const [quickStart, moment, css, script, frame, ...untested] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map((match) => match[1]);
   assert.deepEqual(untested, []);

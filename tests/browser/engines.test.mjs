@@ -12,7 +12,7 @@ import { deferDrawing } from './harness/drawing.mjs';
 import { dump } from './harness/dump.mjs';
 import { ENGINES } from './harness/engines.mjs';
 import { serveHost } from './harness/host.mjs';
-import { ownServer } from './harness/published.mjs';
+import { FULL, ownServer } from './harness/published.mjs';
 
 /** @import { Engine } from './harness/engines.mjs' */
 /** @import { Intent, State } from './harness/types.js' */
@@ -262,12 +262,12 @@ async function visit(t, name) {
 /** @type {Awaited<ReturnType<typeof visit>> | undefined} */
 let inChromium;
 
-test('chromium draws, takes clicks and keys, computes the baseline, runs a dropped trace, and embeds', LIMIT, async (t) => {
+test('chromium draws, takes clicks and keys, computes the baseline, runs a dropped trace, and embeds', { ...LIMIT, ...FULL }, async (t) => {
   inChromium = await visit(t, 'chromium');
 });
 
 for (const name of (BROWSERS ? BROWSERS.split(',') : Object.keys(ENGINES)).filter((name) => name !== 'chromium')) {
-  test(`${name} does the same, with the same digests`, LIMIT, async (t) => {
+  test(`${name} does the same, with the same digests`, { ...LIMIT, ...FULL }, async (t) => {
     assert.deepEqual(await visit(t, name), inChromium);
   });
 }

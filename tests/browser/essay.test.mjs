@@ -7,7 +7,7 @@ import { newTab, siteAddress, TIMEOUT_MS, useBrowser } from './harness/browser.m
 import { ENGINES } from './harness/engines.mjs';
 import { AXE, axeFindings, layoutProblems } from './harness/figures.mjs';
 import { serveHost } from './harness/host.mjs';
-import { ownServer } from './harness/published.mjs';
+import { FULL, ownServer } from './harness/published.mjs';
 import { preparedTab } from './harness/visit.mjs';
 
 useBrowser();
@@ -18,7 +18,7 @@ const read = (/** @type {string} */ name) => readFileSync(new URL(`../../web/ess
 const SCREENS = [[360, 740, 'light'], [390, 844, 'dark'], [660, 900, 'light'], [1280, 720, 'light'], [3840, 2160, 'dark']];
 
 for (const [width, height, colorScheme] of SCREENS) {
-  test(`at ${width} pixels in the ${colorScheme} theme, nothing shifts or overlaps, and axe-core finds nothing`, async (t) => {
+  test(`at ${width} pixels in the ${colorScheme} theme, nothing shifts or overlaps, and axe-core finds nothing`, FULL, async (t) => {
     const { page, errors } = await preparedTab(t, { settings: { viewport: { width, height }, colorScheme }, drawEveryFrame: true });
     await page.goto(`${await siteAddress()}essay/`);
     await page.evaluate(() => {
@@ -39,7 +39,7 @@ for (const [width, height, colorScheme] of SCREENS) {
 }
 
 for (const name of (process.env.BROWSERS?.split(',') ?? Object.keys(ENGINES)).filter((name) => name !== 'chromium')) {
-  test(`${name} lays it out without overlaps or findings too`, { timeout: 10 * TIMEOUT_MS }, async (t) => {
+  test(`${name} lays it out without overlaps or findings too`, { timeout: 10 * TIMEOUT_MS, ...FULL }, async (t) => {
     const engine = await ENGINES[name](t);
     // WebDriver can't set the color scheme or make a window this narrow, so the essay gets its theme in a frame.
     const essay = (/** @type {string} */ theme) => read('index.html').replace('<head>', '<head><base href="/switchyard/essay/">').replace('"essay.css">', `"/${theme}.css"><script src="/axe.js"></script>`);
@@ -73,7 +73,7 @@ test('the old article leads to the essay, whose figures share one download and l
   assert.deepEqual(requests.map(({ name }) => name).filter((name) => /\.wasm|^index|stills/.test(name)), ['engine/figures_bg.wasm']);
 });
 
-test('without JavaScript, each figure is a still picture', async (t) => {
+test('without JavaScript, each figure is a still picture', FULL, async (t) => {
   const page = await newTab(t, { javaScriptEnabled: false });
   await page.goto(`${await siteAddress()}essay/`);
   const widths = await page.locator('switch-yard[figure] img').evaluateAll((images) => images.map((image) => Object(image).naturalWidth));

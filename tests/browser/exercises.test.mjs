@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { visitQuickly } from './harness/course.mjs';
 import { CAPTION, reach } from './harness/labs.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -56,7 +57,7 @@ test('a student finds the lease with the mouse and the keyboard, and Learn retur
   assertNoErrors(visited);
 });
 
-test('one tap on Run it runs the number that was just typed', async (t) => {
+test('one tap on Run it runs the number that was just typed', FULL, async (t) => {
   const visited = await visitQuickly(t, { hash: 'v=1&lab=checkpoints.4&step=rounds', settings: { ...PHONE, deviceScaleFactor: 1 } });
   await visited.page.getByRole('spinbutton', { name: 'Save every' }).fill('50');
   await visited.page.getByRole('button', { name: 'Run it' }).tap();
@@ -64,7 +65,7 @@ test('one tap on Run it runs the number that was just typed', async (t) => {
   assertNoErrors(visited);
 });
 
-test('the rule passes the rounds on a phone, despite double-clicks and reloads', async (t) => {
+test('the rule passes the rounds on a phone, despite double-clicks and reloads', FULL, async (t) => {
   const visited = await visitQuickly(t, { hash: 'v=1&lab=inference.3&step=rounds', settings: { ...PHONE, deviceScaleFactor: 1 } });
   const { page } = visited;
   for (const round of [1, 2, 3]) {
@@ -82,7 +83,7 @@ test('the rule passes the rounds on a phone, despite double-clicks and reloads',
   assertNoErrors(visited);
 });
 
-test('an incident keeps its cards, pins and answer across a reload, until it is restarted', async (t) => {
+test('an incident keeps its cards, pins and answer across a reload, until it is restarted', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&incident=5983&paused=1' });
   await visited.until('the incident', ({ incident }) => incident?.ready);
   await visited.act({ enter: 'sinfo' });
@@ -102,7 +103,7 @@ test('an incident keeps its cards, pins and answer across a reload, until it is 
   assertNoErrors(visited);
 });
 
-test('a phase of a demonstration can be clicked, linked and reloaded', async (t) => {
+test('a phase of a demonstration can be clicked, linked and reloaded', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=cluster&present=partition' });
   await visited.press(/^Go to phase 3/);
   await visited.page.waitForURL(/&slide=\d/);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { LABS, labsFor, playLab, visitQuickly } from './harness/course.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -13,7 +14,7 @@ const SIZES = [{ width: 640, height: 520 }, { width: 358, height: 640 }];
 /** The diagrams of some unlisted labs need more room. */
 const UNLISTED_SIZES = [{ width: 700, height: 450 }, SIZES[1]];
 
-test('labs can be played in a figure, and nothing has to be scrolled', async (t) => {
+test('labs can be played in a figure, and nothing has to be scrolled', FULL, async (t) => {
   const visited = await visitQuickly(t, { query: 'embed=1', settings: { viewport: SIZES[0] } });
   const problems = [];
   for (const lab of labsFor('figure')) {

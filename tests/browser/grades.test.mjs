@@ -8,7 +8,7 @@ import { user } from './harness/classroom.mjs';
 import { LABS, visitQuickly } from './harness/course.mjs';
 import { visitHost } from './harness/host.mjs';
 import { reach, WAYS } from './harness/labs.mjs';
-import { RELEASE } from './harness/published.mjs';
+import { FULL, RELEASE } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -150,7 +150,7 @@ test('the whole course survives a double-click on every button and a reload at e
   assertNoErrors(visited);
 });
 
-test('a frame warns about Safari, and a damaged attempt continues from its last valid move', async (t) => {
+test('a frame warns about Safari, and a damaged attempt continues from its last valid move', FULL, async (t) => {
   const { link, step, storage } = await readJson('../compatibility/files/assignment-2.json');
   const key = Object.keys(storage).find((one) => one.startsWith('switchyard-work-')) ?? assert.fail();
   const work = JSON.parse(storage[key]);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, TIMEOUT_MS, useBrowser } from './harness/browser.mjs';
 import { visitHost } from './harness/host.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -68,7 +69,7 @@ function setOptions({ page }, payload) {
   return page.evaluate((payload) => frames[0].postMessage({ target: 'switchyard', version: 1, type: 'setOptions', payload }, '*'), payload);
 }
 
-test('with mouse and keys', async (t) => {
+test('with mouse and keys', FULL, async (t) => {
   const figure = await article(t, '{{site}}?embed=1&origin={{host}}');
   const { page, frame } = figure;
   const { mouse, keyboard } = page;
@@ -239,7 +240,7 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
   assertNoErrors(figure);
 });
 
-test('out of view nothing runs, and it goes on where it was', async (t) => {
+test('out of view nothing runs, and it goes on where it was', FULL, async (t) => {
   // From the host's own origin, where the browser would not stop it.
   const figure = await article(t, '/switchyard/?embed=1', { viewport: { width: 760, height: 720 } });
   const { page, frame } = figure;

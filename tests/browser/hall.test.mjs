@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -63,7 +64,7 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
   assertNoErrors(visited);
 });
 
-test('the hall numbers its failures, and its controls replay them', async (t) => {
+test('the hall numbers its failures, and its controls replay them', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=llama3&checkpoint=2h&t=7200&paused=1' });
   await visited.untilCaption(/^The training run had 2 failures today and lost 1 h 2\d min/);
   await pin(visited, '1');
@@ -85,7 +86,7 @@ test('the hall numbers its failures, and its controls replay them', async (t) =>
   assertNoErrors(visited);
 });
 
-test('on a phone, a tap on distant racks zooms in on their pod', async (t) => {
+test('on a phone, a tap on distant racks zooms in on their pod', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&nodes=2048&i=20:crash_node:n1400&t=30&paused=1', settings: PHONE });
   // This close to the right edge, the pin's name is left of its foot.
   const [, , right, bottom] = await pin(visited, 'n1401');
@@ -97,7 +98,7 @@ test('on a phone, a tap on distant racks zooms in on their pod', async (t) => {
   assertNoErrors(visited);
 });
 
-test('a camera from a phone, where the pods are stacked, shows the same pod on a desktop', async (t) => {
+test('a camera from a phone, where the pods are stacked, shows the same pod on a desktop', FULL, async (t) => {
   const hash = 'v=1&nodes=2048&i=20:crash_node:n1900&t=30&paused=1';
   const phone = await visitReady(t, { hash, settings: PHONE });
   await pin(phone, 'n1901');

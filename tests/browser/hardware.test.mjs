@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -50,7 +51,7 @@ test('a visitor opens a node, reads what an NVSwitch does, breaks one, and is to
   assertNoErrors(visited);
 });
 
-test('a link restores the open node, and Escape closes it', async (t) => {
+test('a link restores the open node, and Escape closes it', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.act('pause');
   await visited.act({ open_node: 9 });
@@ -64,7 +65,7 @@ test('a link restores the open node, and Escape closes it', async (t) => {
   assertNoErrors(other);
 });
 
-test('a job with a slow NIC shows its traffic, its bottleneck and its time per step', async (t) => {
+test('a job with a slow NIC shows its traffic, its bottleneck and its time per step', FULL, async (t) => {
   const visited = await visitReady(t);
   const job = { at: '0 s', nodes: 4, runs: '10 h', limit: '12 h', profile: 'data-parallel' };
   const scenario = { version: 1, name: 'One job', seed: 1, hardware: 'dgx-h100', nodes: 32, workload: { jobs: [job] } };
@@ -84,7 +85,7 @@ test('a job with a slow NIC shows its traffic, its bottleneck and its time per s
   assertNoErrors(visited);
 });
 
-test('with reduced motion on a phone, the whole node is in view at once and its labels stay apart', async (t) => {
+test('with reduced motion on a phone, the whole node is in view at once and its labels stay apart', FULL, async (t) => {
   const visited = await visitReady(t, {
     settings: { viewport: { width: 390, height: 844 }, reducedMotion: 'reduce', colorScheme: 'light' },
   });
@@ -104,7 +105,7 @@ test('with reduced motion on a phone, the whole node is in view at once and its 
   assertNoErrors(visited);
 });
 
-test('keys step through nodes and parts, and each one is announced', async (t) => {
+test('keys step through nodes and parts, and each one is announced', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.act('pause');
   for (const [key, name] of [['y', 'n01'], ['q', 'NVSwitch 0 on n01'], ['Q', 'NIC 7 on n01'], ['Y', 'n32']]) {
@@ -116,7 +117,7 @@ test('keys step through nodes and parts, and each one is announced', async (t) =
   assertNoErrors(visited);
 });
 
-test('a phone in landscape labels the scene, says Tap, and names the fences when they appear', async (t) => {
+test('a phone in landscape labels the scene, says Tap, and names the fences when they appear', FULL, async (t) => {
   const visited = await visitReady(t, { settings: { viewport: { width: 844, height: 390 }, hasTouch: true } });
   await visited.act('pause');
   await visited.untilCaption(/Tap a node/);

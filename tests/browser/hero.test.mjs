@@ -8,7 +8,7 @@ import { TIMEOUT_MS, useBrowser } from './harness/browser.mjs';
 import { assertSentence, untilStatus, yardAt } from './harness/element.mjs';
 import { drawHero, HOME_PAGE } from './harness/hero.mjs';
 import { visitHost } from './harness/host.mjs';
-import { documented, ownServer, PUBLISHED } from './harness/published.mjs';
+import { documented, FULL, ownServer, PUBLISHED } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -34,7 +34,7 @@ async function untilAtRest(worker) {
   for (const deadline = Date.now() + TIMEOUT_MS; (await request()) + 1 !== (await request()); ) assert.ok(Date.now() < deadline, 'the worker keeps drawing');
 }
 
-test('a hero', async (t) => {
+test('a hero', FULL, async (t) => {
   const host = await visitHost(t, homeWith('state="scene=cluster&speed=20&paused=1"'));
   const { page } = host;
   assert.equal(await livePage(page), 'hero.html');
@@ -139,7 +139,7 @@ test('start="click" waits for the button, which then kills nodes', async (t) => 
   await untilLink(page, /crash_node/);
 });
 
-test('the full app runs another cluster, and in a browser without OffscreenCanvas', async (t) => {
+test('the full app runs another cluster, and in a browser without OffscreenCanvas', FULL, async (t) => {
   for (const [attributes, script] of [['state="v=1"', ''], ['', 'delete HTMLCanvasElement.prototype.transferControlToOffscreen']]) {
     const host = await visitHost(t, homeWith(attributes), { prepare: (page) => page.addInitScript(script) });
     assert.equal(await livePage(host.page), 'index.html');
@@ -148,7 +148,7 @@ test('the full app runs another cluster, and in a browser without OffscreenCanva
   }
 });
 
-test('the small app runs under the documented content security policies', PUBLISHED, async (t) => {
+test('the small app runs under the documented content security policies', { ...PUBLISHED, ...FULL }, async (t) => {
   /** @type {(index: number, address: string) => Record<string, string>} */
   const policy = (index, address) => ({
     'Content-Security-Policy': documented('Content security policy', 'embed/hosting.md')[index].replaceAll('https://example.org/switchyard/', address).replaceAll('\n', ' '),
@@ -160,7 +160,7 @@ test('the small app runs under the documented content security policies', PUBLIS
   assertNoErrors(host);
 });
 
-test('the still picture stays without WebGL2, and no module is downloaded', async (t) => {
+test('the still picture stays without WebGL2, and no module is downloaded', FULL, async (t) => {
   const { address, requests } = await ownServer(t, {});
   const body = `${HOME_PAGE.replace('{{site}}', address)}<script>document.querySelector('switch-yard').addEventListener('event', () => { document.title = 'tried' })</script>`;
   const host = await visitHost(t, body, { flags: ['--disable-gpu', '--disable-software-rasterizer', '--use-gl=disabled'] });
@@ -171,7 +171,7 @@ test('the still picture stays without WebGL2, and no module is downloaded', asyn
   assertNoErrors(host);
 });
 
-test('the still picture stays with reduced motion and with data saving', async (t) => {
+test('the still picture stays with reduced motion and with data saving', FULL, async (t) => {
   const scripts = [
     '',
     'Object.defineProperty(navigator, "connection", { value: { saveData: true } })',
@@ -186,7 +186,7 @@ test('the still picture stays with reduced motion and with data saving', async (
   }
 });
 
-test('an invalid color or target is reported by name, also after the app has loaded', async (t) => {
+test('an invalid color or target is reported by name, also after the app has loaded', FULL, async (t) => {
   const { page } = await visitHost(t, EXAMPLE.replace('#9468f5', 'blurple').replace('rack:2', 'shelf'));
   await page.locator('.live').waitFor();
   await assertSentence(page, /--switchyard-running: blurple must be a CSS color\. data-target="shelf" must be a rack/);

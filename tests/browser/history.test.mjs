@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { opened } from './harness/links.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -60,7 +61,7 @@ test('Back leads out of a node, from a lab to Learn, and on to the run as it was
   assertNoErrors(visited);
 });
 
-test('Scenes opens from its address, and Details offers only the views of the chosen scene', async (t) => {
+test('Scenes opens from its address, and Details offers only the views of the chosen scene', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&page=scenes' });
   await visited.untilText(/A small cluster\nPaused at/);
   await visited.press('Kubernetes quotas');
@@ -78,7 +79,7 @@ test('Scenes opens from its address, and Details offers only the views of the ch
   assertNoErrors(visited);
 });
 
-test("going back keeps a run of the visitor's own files, which never gets into the address", async (t) => {
+test("going back keeps a run of the visitor's own files, which never gets into the address", FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&page=files' });
   await visited.untilText(/Drop files anywhere/);
   await visited.dropBytes('own.json', JSON.stringify({ version: 1, name: 'own', seed: 1, workload: { jobs: [{ at: '0 s', nodes: 1, runs: '9 h', limit: '9 h' }] } }));
@@ -90,7 +91,7 @@ test("going back keeps a run of the visitor's own files, which never gets into t
   assertNoErrors(visited);
 });
 
-test('Back returns to a forecast, and time stands still behind a page', async (t) => {
+test('Back returns to a forecast, and time stands still behind a page', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&page=files' });
   const { now_micros } = await opened(visited);
   await visited.settle();
@@ -104,7 +105,7 @@ test('Back returns to a forecast, and time stands still behind a page', async (t
   assertNoErrors(visited);
 });
 
-test('a demonstration plays from its address, and Back undoes it', async (t) => {
+test('a demonstration plays from its address, and Back undoes it', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=cluster&present=election' });
   await arrive(visited, 'Leader election demo', /present=election$/);
   await visited.untilCaption(/is down/);
@@ -119,7 +120,7 @@ test('a demonstration plays from its address, and Back undoes it', async (t) => 
   assertNoErrors(visited);
 });
 
-test('each action links to its lab, even on a phone', async (t) => {
+test('each action links to its lab, even on a phone', FULL, async (t) => {
   const visited = await visitReady(t, { settings: PHONE, hash: 'v=1&scene=cluster&paused=1' });
   const labs = { kill_node: 'partition', kill_leader: 'leader-lost', partition_during_write: 'minority', toggle_backfill: 'backfill' };
   for (const [action, lab] of Object.entries(labs)) {

@@ -8,6 +8,7 @@ import { useBrowser } from './harness/browser.mjs';
 import { SCRIPT, untilStatus, yardAt } from './harness/element.mjs';
 import { HOME_PAGE } from './harness/hero.mjs';
 import { visitHost } from './harness/host.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -40,7 +41,7 @@ test('the 3D cluster follows its host’s colors, and its text stays readable on
   assertNoErrors(app);
 });
 
-test('a transparent story shows the page behind it, and no pixel is brighter than its alpha', async (t) => {
+test('a transparent story shows the page behind it, and no pixel is brighter than its alpha', FULL, async (t) => {
   const host = await visitHost(t, `${SCRIPT}<body style="margin: 0; color: white; background: linear-gradient(#401 0 0); --switchyard-surface: transparent">
     <switch-yard story="body" height="500"></switch-yard><p data-camera="home">`, { settings });
   await (await yardAt(host.page)).evaluate((yard) => yard.load());
@@ -56,7 +57,7 @@ test('a transparent story shows the page behind it, and no pixel is brighter tha
   assert.deepEqual([translucent > 0, tooBright], [true, 0]);
 });
 
-test('a figure keeps the host’s fills, but makes its labels readable and backfilled jobs distinct', async (t) => {
+test('a figure keeps the host’s fills, but makes its labels readable and backfilled jobs distinct', FULL, async (t) => {
   const { page } = await visitHost(t, `${SCRIPT}<body style="background: #faf5eb"><b data-highlight="reserved">Reserved</b>
     <switch-yard figure="gantt" nodes="4" t="50min" jobs="nodes=2 runs=60min; nodes=4 runs=30min at=2min; nodes=1 runs=45min at=5min"></switch-yard>`, { settings });
   await untilStatus(page, 'ready');
@@ -70,7 +71,7 @@ test('a figure keeps the host’s fills, but makes its labels readable and backf
   assert.ok(blue > green, 'it is no longer green');
 });
 
-test('a pin inherits the host’s own variables', async (t) => {
+test('a pin inherits the host’s own variables', FULL, async (t) => {
   const names = ['--ink', '--ground', '--bar', '--height', '--x', '--y'];
   const { page } = await visitHost(t, `${HOME_PAGE.replace('rack:2', 'node:n10')}<style>:root { ${names.map((name) => `${name}: red;`).join('')} }</style>`, { settings });
   const pin = page.getByRole('link', { name: 'My work' });

@@ -11,7 +11,7 @@ import { CHECKOUT, readFolder, writeFolder } from '../../xtask/publish/files.mjs
 import { useBrowser } from './harness/browser.mjs';
 import { untilStatus, yardAt } from './harness/element.mjs';
 import { visitHost } from './harness/host.mjs';
-import { ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
+import { FULL, ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { preparedTab, Visit } from './harness/visit.mjs';
 
@@ -37,7 +37,7 @@ async function serve(t, configuration) {
 }
 
 for (const configuration of [{}, { trailingSlash: false }]) {
-  test(`under serve with ${JSON.stringify(configuration)}`, PUBLISHED, async (t) => {
+  test(`under serve with ${JSON.stringify(configuration)}`, { ...PUBLISHED, ...FULL }, async (t) => {
     const { site, kill } = await serve(t, configuration);
 
     await t.test('an embed on another origin keeps its options, at the first attempt', async (t) => {
@@ -80,7 +80,7 @@ test('a deployment keeps the assets of the live site, and nothing else', async (
   assert.deepEqual([...readFolder(folder).keys()].sort(), ['assets/new.wasm', 'assets/old.wasm', 'assets/old.wasm.gz']);
 });
 
-test('a commit that changes only docs leaves the version in the modules unchanged', async (t) => {
+test('a commit that changes only docs leaves the version in the modules unchanged', FULL, async (t) => {
   const [root, tools] = [await temporaryFolder(t), await temporaryFolder(t)];
   const [script, program] = ['crates/engine/build.rs', join(tools, 'build.exe')];
   execFileSync('rustc', ['--edition=2024', script, '-o', program], { cwd: CHECKOUT, env: { ...process.env, CARGO_PKG_VERSION: '1.0.0' } });

@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
 import { CHECKOUT, CLI } from './harness/first-yard.mjs';
 import { CAPTION } from './harness/labs.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -37,7 +38,7 @@ async function open(visited, number) {
   return visited.until(`incident ${number}`, ({ incident }) => incident?.number === number && incident.ready && incident.step === 'look');
 }
 
-test('every incident has the digest of the command line, and no script is told its answer', async (t) => {
+test('every incident has the digest of the command line, and no script is told its answer', FULL, async (t) => {
   const visited = await visitReady(t);
   for (const { id, title } of await incident('list')) {
     const native = await incident('show', id, '--seed', '5');
@@ -103,7 +104,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   assertNoErrors(visited);
 });
 
-test('a pin attaches to its GPU and leads back to its line, by mouse, keyboard and touch', async (t) => {
+test('a pin attaches to its GPU and leads back to its line, by mouse, keyboard and touch', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&incident=3130&paused=1', settings: { hasTouch: true, reducedMotion: 'reduce' } });
   const { page } = visited;
   const xid = page.locator('.output li', { hasText: 'Xid (PCI' });
@@ -143,7 +144,7 @@ test('a pin attaches to its GPU and leads back to its line, by mouse, keyboard a
   assertNoErrors(visited);
 });
 
-test("the list begins one; the manual's file plays when it is dropped, and its mistakes are told", async (t) => {
+test("the list begins one; the manual's file plays when it is dropped, and its mistakes are told", FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.press('Learn');
   await visited.press('Diagnose an incident');
@@ -160,7 +161,7 @@ test("the list begins one; the manual's file plays when it is dropped, and its m
   assertNoErrors(visited);
 });
 
-test('without its rule the reaper hurts healthy jobs, and the baseline shows none hurt', async (t) => {
+test('without its rule the reaper hurts healthy jobs, and the baseline shows none hurt', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.act('pause');
   await visited.key('0');

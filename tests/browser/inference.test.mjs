@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { inflateSync } from 'node:zlib';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { linkOf, openLink } from './harness/links.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -50,7 +51,7 @@ test('the example is short in the morning, and scaling up early fixes that at th
   assertNoErrors(visited);
 });
 
-test('both sliders work by keyboard, a changed service keeps a killed node, and a price adds dollars', async (t) => {
+test('both sliders work by keyboard, a changed service keeps a killed node, and a price adds dollars', FULL, async (t) => {
   const visited = await visitReady(t);
   await openLink(visited, `${SMALL}&t=600`);
   await visited.untilText(/24 hours: 768 GPU-hours, 100\.0%/, PANEL);
@@ -74,7 +75,7 @@ test('both sliders work by keyboard, a changed service keeps a killed node, and 
   assertNoErrors(visited);
 });
 
-test('a dropped demand curve needs a service, and stays out of the address', async (t) => {
+test('a dropped demand curve needs a service, and stays out of the address', FULL, async (t) => {
   const visited = await visitReady(t, { settings: PHONE });
   const csv = 'time,replicas\n0,2\n3600,3\n7200,1\n';
   await visited.dropBytes('demand.csv', csv);

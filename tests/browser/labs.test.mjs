@@ -6,13 +6,13 @@ import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { LABS, labsFor, playLab, visitQuickly } from './harness/course.mjs';
 import { CAPTION, reach } from './harness/labs.mjs';
-import { IS_RELEASE } from './harness/published.mjs';
+import { FULL, IS_RELEASE } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
 for (const [device, settings] of /** @type {const} */ ([['desktop', {}], ['phone', { ...PHONE, deviceScaleFactor: 1 }]])) {
-  test(`labs on a ${device}, with the subject of each step in view`, async (t) => {
+  test(`labs on a ${device}, with the subject of each step in view`, FULL, async (t) => {
     const visited = await visitQuickly(t, { settings });
     const labs = labsFor(device);
     const others = LABS.filter((lab) => !labs.includes(lab)).map(({ name }) => name);
@@ -28,7 +28,7 @@ for (const [device, settings] of /** @type {const} */ ([['desktop', {}], ['phone
   });
 }
 
-test('Learn suggests where to start, remembers finished labs, and has a glossary', async (t) => {
+test('Learn suggests where to start, remembers finished labs, and has a glossary', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.press('Learn');
   await visited.untilText(/Start here\sBackfill/);
@@ -76,7 +76,7 @@ test("an elective is played with the scene's own controls, and a link keeps the 
   assertNoErrors(visited);
 });
 
-test("job 7's time limit can be dragged, and changed with the keyboard", async (t) => {
+test("job 7's time limit can be dragged, and changed with the keyboard", FULL, async (t) => {
   const visited = await visitQuickly(t, { hash: 'v=1&lab=backfill&step=goal' });
   await reach(visited, 'backfill', 'goal');
   const [x, y] = await visited.locate('Time limit of job 7');
@@ -97,7 +97,7 @@ test("job 7's time limit can be dragged, and changed with the keyboard", async (
   assertNoErrors(visited);
 });
 
-test("a lab's slider follows the keyboard and a finger, and a link keeps its position", async (t) => {
+test("a lab's slider follows the keyboard and a finger, and a link keeps its position", FULL, async (t) => {
   const visited = await visitQuickly(t, { hash: 'v=1&lab=checkpoints&step=why', settings: { ...PHONE, deviceScaleFactor: 1 } });
   const { digest } = await reach(visited, 'checkpoints', 'why');
   const slider = visited.page.getByRole('slider', { name: 'Checkpoint interval' });
@@ -119,7 +119,7 @@ test("a lab's slider follows the keyboard and a finger, and a link keeps its pos
   assertNoErrors(visited);
 });
 
-test('a visitor strays, goes back, acts early, starts again and leaves', async (t) => {
+test('a visitor strays, goes back, acts early, starts again and leaves', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.act({ lab: { open: 'leader-lost' } });
   const first = await reach(visited, 'leader-lost', 'look');
@@ -145,7 +145,7 @@ test('a visitor strays, goes back, acts early, starts again and leaves', async (
   assertNoErrors(visited);
 });
 
-test('a missing lab and a mistake are told; a dropped lab plays until another run begins', async (t) => {
+test('a missing lab and a mistake are told; a dropped lab plays until another run begins', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.act({ lab: { open: 'nowhere' } });
   await visited.untilText(/nowhere can't be opened: the server responded with status 404/);

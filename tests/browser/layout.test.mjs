@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { TIMEOUT_MS, useBrowser } from './harness/browser.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -134,7 +135,7 @@ test('with normal text', async (t) => {
   await checkAllSizes(t, visited);
 });
 
-test('with 200% text', async (t) => {
+test('with 200% text', FULL, async (t) => {
   const visited = await visitReady(t, {
     settings: { reducedMotion: 'reduce' },
     prepare: async (page) => (await page.context().newCDPSession(page)).send('Page.setFontSizes', { fontSizes: { standard: 32 } }),

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { PHONE, siteAddress, useBrowser } from './harness/browser.mjs';
 import { JOBS } from './harness/figures.mjs';
 import { visitHost } from './harness/host.mjs';
-import { documented } from './harness/published.mjs';
+import { documented, FULL } from './harness/published.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
 
@@ -38,7 +38,7 @@ async function press(page, keys) {
   return page.evaluate(() => Object(window).keys.splice(0));
 }
 
-test('a scaled figure follows the mouse and the keyboard through time', async (t) => {
+test('a scaled figure follows the mouse and the keyboard through time', FULL, async (t) => {
   const { page, errors } = await visitHost(t, post('figure="gantt" scale="1.25"'), { drawEveryFrame: true, settings: { viewport: { width: 1016, height: 600 } } });
   const [from, to] = [await across(page.locator('.stroke-now'), 0.5), await across(page.locator('text', { hasText: '01:00' }), 0.5)];
   await press(page, ['Tab', 'End']);
@@ -59,7 +59,7 @@ test('a scaled figure follows the mouse and the keyboard through time', async (t
   assert.deepEqual(errors, []);
 });
 
-test('a finger scrubs sideways, and still scrolls the page', async (t) => {
+test('a finger scrubs sideways, and still scrolls the page', FULL, async (t) => {
   const { page } = await visitHost(t, `${post('figure="nodes"')}<div style="height: 300vh"></div>`, { drawEveryFrame: true, settings: { ...PHONE, ...STILL } });
   const session = await page.context().newCDPSession(page);
   const [start, end] = [await across(page.locator('.timeline'), 0.2), await across(page.locator('.timeline'), 0.8)];
@@ -75,7 +75,7 @@ test('a finger scrubs sideways, and still scrolls the page', async (t) => {
   await untilNear(page, 120);
 });
 
-test('after a click on any control, a clicker’s keys reach the deck and leave the figure alone', async (t) => {
+test('after a click on any control, a clicker’s keys reach the deck and leave the figure alone', FULL, async (t) => {
   const { page } = await visitHost(t, post('figure="nodes" controls="backfill; limit=5min..70min"'), { drawEveryFrame: true, settings: STILL });
   for (const selector of ['.switch div', '.track input', '.targets button', '.timeline']) {
     await page.locator(selector).first().click();

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { useBrowser } from './harness/browser.mjs';
 import { linkOf, openLink, opened } from './harness/links.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Intent, State } from './harness/types.js' */
@@ -28,7 +29,7 @@ function dice() {
   return { below, pick };
 }
 
-test('200 random states come back from their links with the same digest', async (t) => {
+test('200 random states come back from their links with the same digest', FULL, async (t) => {
   const { below, pick } = dice();
   const scenario = await readFile(new URL('files/operator.json', KEPT), 'utf8');
   const act = () => pick([
@@ -84,7 +85,7 @@ test('kept links open with their digests', async (t) => {
   assertNoErrors(visited);
 });
 
-test('10,000 malformed or hostile hashes leave the page alive, unchanged and quiet', async (t) => {
+test('10,000 malformed or hostile hashes leave the page alive, unchanged and quiet', FULL, async (t) => {
   const { below, pick } = dice();
   /** @param {string} text */
   const packed = (text) => `z=${deflateSync(text).toString('base64url')}`;

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { PHONE, siteAddress, useBrowser } from './harness/browser.mjs';
 import { linkOf, openLink, opened } from './harness/links.mjs';
-import { PUBLISHED } from './harness/published.mjs';
+import { FULL, PUBLISHED } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -48,7 +48,7 @@ test('the address is clean until the visitor acts, follows without history, and 
   assertNoErrors(visited);
 });
 
-test('a lab comes back at its step and goes on; a comparison with its results', async (t) => {
+test('a lab comes back at its step and goes on; a comparison with its results', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&lab=backfill&seed=5' });
   assert.deepEqual((await opened(visited)).lab, { name: 'backfill', step: 'look', ready: true });
   await visited.act({ lab: 'next' });
@@ -71,7 +71,7 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   assertNoErrors(visited);
 });
 
-test('a far moment shows progress in place of the first screen, and can be stopped or cancelled', async (t) => {
+test('a far moment shows progress in place of the first screen, and can be stopped or cancelled', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&seed=9&t=1e99', wait: false });
   const { page } = visited;
   await page.locator('#opening.covers').getByText(/^Simulated .+ of /).waitFor();
@@ -89,7 +89,7 @@ test('a far moment shows progress in place of the first screen, and can be stopp
   assertNoErrors(visited);
 });
 
-test('Restart keeps all of a link, and a comparison on the default cluster comes back', async (t) => {
+test('Restart keeps all of a link, and a comparison on the default cluster comes back', FULL, async (t) => {
   const visited = await visitReady(t);
   for (const link of ['v=1&policy=fcfs&lease=100&t=30&paused=1', 'v=1&from=7200&from_limits=exact&t=7200&paused=1']) {
     const { digest } = await openLink(visited, link);
@@ -106,7 +106,7 @@ test('Restart keeps all of a link, and a comparison on the default cluster comes
   assertNoErrors(visited);
 });
 
-test('an election in a link plays in slow motion, from before it or from within', async (t) => {
+test('an election in a link plays in slow motion, from before it or from within', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 't=30&paused=1' });
   const { leader } = await opened(visited);
   for (const moment of [29, 30.1]) {
@@ -119,7 +119,7 @@ test('an election in a link plays in slow motion, from before it or from within'
   }
 });
 
-test('a mistyped lab is named, whatever the server answers', async (t) => {
+test('a mistyped lab is named, whatever the server answers', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'lab=bakfill' });
   await visited.page.locator('#notice').getByText('no lab named "bakfill"').waitFor({ state: 'attached' });
   for (const status of [200, 403]) {
@@ -131,7 +131,7 @@ test('a mistyped lab is named, whatever the server answers', async (t) => {
   assert.ok(await visited.page.isHidden('#notice'));
 });
 
-test('a dropped scenario stays out of the address, also when it is kept over a failure', async (t) => {
+test('a dropped scenario stays out of the address, also when it is kept over a failure', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'seed=5&t=1' });
   const { page } = visited;
   await opened(visited);
@@ -184,7 +184,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   assertNoErrors(receiver);
 });
 
-test('a phone shares by its own sheet; a denied clipboard leaves the text selected; a newer link gets a sentence', async (t) => {
+test('a phone shares by its own sheet; a denied clipboard leaves the text selected; a newer link gets a sentence', FULL, async (t) => {
   const phone = () => {
     window.got = [];
     navigator.canShare = () => true;
@@ -207,7 +207,7 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   assertNoErrors(visited);
 });
 
-test('the menu leads to the manual, and Learn to the essay', PUBLISHED, async (t) => {
+test('the menu leads to the manual, and Learn to the essay', { ...PUBLISHED, ...FULL }, async (t) => {
   const visited = await visitReady(t);
   for (const [place, item, folder] of [['Menu', 'Manual', 'manual'], ['Learn', 'Why is my job pending?', 'essay'], ['', 'Four beliefs, tested', 'essay/beliefs']]) {
     if (place) await visited.press(place);

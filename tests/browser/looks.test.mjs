@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
-import { IS_RELEASE } from './harness/published.mjs';
+import { FULL, IS_RELEASE } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -16,7 +16,7 @@ const THEMES = /** @type {const} */ (['dark', 'light']);
 
 for (const [index, [width, height, density]] of SCREENS.entries()) {
   for (const colorScheme of IS_RELEASE ? THEMES : [THEMES[index % THEMES.length]]) {
-    test(`${width} x ${height} at density ${density}, ${colorScheme}`, async (t) => {
+    test(`${width} x ${height} at density ${density}, ${colorScheme}`, FULL, async (t) => {
       const device = density === 3 ? PHONE : {};
       const visited = await visitReady(t, { settings: { ...device, viewport: { width, height }, colorScheme } });
       const state = await visited.pauseAt(BUSY);

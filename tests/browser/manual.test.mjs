@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { newTab, PHONE, siteAddress, useBrowser } from './harness/browser.mjs';
 import { untilStatus, yardAt } from './harness/element.mjs';
-import { PUBLISHED } from './harness/published.mjs';
+import { FULL, PUBLISHED } from './harness/published.mjs';
 
 useBrowser();
 
@@ -47,7 +47,7 @@ test('a search leads to a formula, in the fonts and colours of the page', PUBLIS
   assert.deepEqual(problems, []);
 });
 
-test('the chapter on embedding runs its example', PUBLISHED, async (t) => {
+test('the chapter on embedding runs its example', { ...PUBLISHED, ...FULL }, async (t) => {
   const page = await newTab(t);
   await page.goto(`${await siteAddress()}manual/embed/element.html`);
   await page.locator('switch-yard').scrollIntoViewIfNeeded();
@@ -55,7 +55,7 @@ test('the chapter on embedding runs its example', PUBLISHED, async (t) => {
   assert.equal(await (await yardAt(page)).evaluate((yard) => yard.current?.t), 1800);
 });
 
-test('each kind of embed runs below its code', PUBLISHED, async (t) => {
+test('each kind of embed runs below its code', { ...PUBLISHED, ...FULL }, async (t) => {
   const page = await newTab(t);
   await page.goto(`${await siteAddress()}manual/embed/choose.html`);
   await page.locator('switch-yard').first().getByRole('button', { name: 'Start' }).waitFor();
@@ -79,7 +79,7 @@ test('an old address leads to its section, without inline scripts', PUBLISHED, a
   assert.deepEqual(problems, []);
 });
 
-test('every chapter loads without errors and fits a phone', PUBLISHED, async (t) => {
+test('every chapter loads without errors and fits a phone', { ...PUBLISHED, ...FULL }, async (t) => {
   // With reduced motion, a live example doesn't start the app, which needs a wider policy.
   const page = await newTab(t, { viewport: PHONE.viewport, reducedMotion: 'reduce' });
   const problems = await open(page);

@@ -10,7 +10,7 @@ import { siteAddress, useBrowser } from './harness/browser.mjs';
 import { visitHost } from './harness/host.mjs';
 import { opened } from './harness/links.mjs';
 import { Conversation, fitsSchema, MANUAL, mutations, RECORDER, request } from './harness/messages.mjs';
-import { temporaryFolder } from './harness/published.mjs';
+import { FULL, temporaryFolder } from './harness/published.mjs';
 import { preparedTab } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -38,7 +38,7 @@ const assertHas = (found, expected) => assert.deepEqual(found, { ...found, ...ex
 /** @param {Report[]} heard */
 const eventsOf = (heard) => heard.filter(({ type }) => type === 'event').map(({ payload }) => payload);
 
-test('a conversation with a host', async (t) => {
+test('a conversation with a host', FULL, async (t) => {
   let release = () => {};
   const held = new Promise((resolve) => { release = () => resolve(undefined); });
   const { host, talk } = await framed(t, { prepare: (page) => page.route(/\.wasm/, (route) => held.then(() => route.continue())) });
@@ -269,7 +269,7 @@ async function assertIgnored(page, talk) {
   assert.deepEqual(await talk.window.evaluate('[...new Set(heard.splice(0))]'), ['last']);
 }
 
-test('a host of another origin is neither obeyed nor told anything', async (t) => {
+test('a host of another origin is neither obeyed nor told anything', FULL, async (t) => {
   const { host, talk } = await framed(t, { src: '{{site}}?embed=1&origin=https://example.org' });
   const app = await host.embedded();
   await assertIgnored(host.page, talk);
@@ -282,7 +282,7 @@ test('a host of another origin is neither obeyed nor told anything', async (t) =
   assert.deepEqual(host.errors, []);
 });
 
-test('only the parent is answered, and only by an exact origin', async (t) => {
+test('only the parent is answered, and only by an exact origin', FULL, async (t) => {
   for (const query of ['', '?origin=*', '?origin=null', '?origin=http://127.0.0.1']) {
     const { host, talk } = await framed(t, { src: `{{site}}${query}`, prepare: withholdApp });
     await assertIgnored(host.page, talk);
@@ -293,7 +293,7 @@ test('only the parent is answered, and only by an exact origin', async (t) => {
   assert.deepEqual((await talk.heard()).map(({ payload }) => payload.kind ?? payload.code), ['loading', 'invalid']);
 });
 
-test('the same origin, a sandboxed frame, and opaque hosts that are named get answers', async (t) => {
+test('the same origin, a sandboxed frame, and opaque hosts that are named get answers', FULL, async (t) => {
   const sandboxedHost = { headers: { 'Content-Security-Policy': 'sandbox allow-scripts' }, prepare: withholdApp };
   for (const options of [{ src: '/switchyard/' }, { attributes: 'sandbox="allow-scripts"' }, { ...sandboxedHost, src: '{{site}}?origin=null' }]) {
     const { talk } = await framed(t, { prepare: withholdApp, ...options });
@@ -309,7 +309,7 @@ test('the same origin, a sandboxed frame, and opaque hosts that are named get an
   assertHas(await new Conversation(page).ask('nonesuch'), { code: 'invalid' });
 });
 
-test('a sandboxed frame answers while the host hides it, from the start or later', async (t) => {
+test('a sandboxed frame answers while the host hides it, from the start or later', FULL, async (t) => {
   const { host, talk } = await framed(t, { attributes: 'sandbox="allow-scripts" style="display: none"' });
   for (const [step, style] of ['display: none', '', 'visibility: hidden', '', 'display: none'].entries()) {
     await host.page.locator('iframe').evaluate((frame, style) => frame.setAttribute('style', style), style);
@@ -318,7 +318,7 @@ test('a sandboxed frame answers while the host hides it, from the start or later
   }
 });
 
-test('a first link that waits for a trace holds up ready', async (t) => {
+test('a first link that waits for a trace holds up ready', FULL, async (t) => {
   const { host, talk } = await framed(t, { link: 'trace=00000000' });
   const app = await host.embedded();
   await app.state();

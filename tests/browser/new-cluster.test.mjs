@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
 import { CHECKOUT, CLI } from './harness/first-yard.mjs';
 import { linkOf, openLink } from './harness/links.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 import { assertLaidOut } from './harness/workspace.mjs';
 
@@ -65,7 +66,7 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   assertNoErrors(visited);
 });
 
-test('the keyboard works the lists and sliders, and fields follow the form', async (t) => {
+test('the keyboard works the lists and sliders, and fields follow the form', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=4&workload=small&paused=1&what_if=more-nodes:8' });
   const { page } = visited;
   const field = (/** @type {string} */ name) => page.getByRole('textbox', { name, exact: true });
@@ -97,7 +98,7 @@ test('the keyboard works the lists and sliders, and fields follow the form', asy
   assertNoErrors(visited);
 });
 
-test('a slurm.conf without a trace gets generated jobs', async (t) => {
+test('a slurm.conf without a trace gets generated jobs', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=0&paused=1' });
   await visited.dropBytes('slurm.conf', 'ClusterName=c\nNodeName=gpu[1-6] CPUs=32 Gres=gpu:4\nPartitionName=batch Nodes=gpu[1-6]\n');
   await visited.press('Generate jobs');
@@ -108,7 +109,7 @@ test('a slurm.conf without a trace gets generated jobs', async (t) => {
   assertNoErrors(visited);
 });
 
-test('a kept run and a link with a question bring the form back', async (t) => {
+test('a kept run and a link with a question bring the form back', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=4&workload=small&failure_rate=900&paused=1&what_if=checkpoint:1h' });
   assert.equal((await answerTo(visited, 'checkpoint=1h')).cluster, '1 rack, 4 nodes, 32 GPUs');
   await visited.key('Escape');
@@ -145,7 +146,7 @@ function holdReplays() {
   };
 }
 
-test('an answer is preliminary until all runs are in, and Cancel ends all workers', async (t) => {
+test('an answer is preliminary until all runs are in, and Cancel ends all workers', FULL, async (t) => {
   const hash = 'v=1&hardware=pcie&nodes=4&workload=training&run_days=2&load=90&failure_rate=200&checkpoint=4h&price=2.5&what_if=checkpoint:1h';
   const visited = await visitReady(t, { hash, prepare: (page) => page.addInitScript(holdReplays) });
   /** @param {number} count */
@@ -171,7 +172,7 @@ test('an answer is preliminary until all runs are in, and Cancel ends all worker
   assertNoErrors(visited);
 });
 
-test('a price can be entered without restarting the run, and goes into its link', async (t) => {
+test('a price can be entered without restarting the run, and goes into its link', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&nodes=4&t=3600&paused=1&tab=charts' });
   const { digest } = await visited.until('the first hour', (state) => state.now_micros === 3600e6);
   await visited.fill('Price in dollars per GPU-hour', '2.5');
@@ -188,7 +189,7 @@ test('a price can be entered without restarting the run, and goes into its link'
   assertNoErrors(visited);
 });
 
-test('a service can be added, compared with a fixed split, and scaled up early', async (t) => {
+test('a service can be added, compared with a fixed split, and scaled up early', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=8&workload=training&run_nodes=2&run_days=2&load=90&price=2&what_if=nodes:9' });
   await visited.press('Inference: Service');
   assert.match((await answerTo(visited, 'split=fixed')).words, /^With sharing instead of a fixed split, /);

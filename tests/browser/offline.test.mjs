@@ -9,7 +9,7 @@ import { TIMEOUT_MS, useBrowser } from './harness/browser.mjs';
 import { deferDrawing } from './harness/drawing.mjs';
 import { runDroppedTrace } from './harness/dump.mjs';
 import { ENGINES } from './harness/engines.mjs';
-import { documented, manifest, ownServer, PUBLISHED } from './harness/published.mjs';
+import { documented, FULL, manifest, ownServer, PUBLISHED } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { assertNoErrors, preparedTab, Visit } from './harness/visit.mjs';
 
@@ -113,7 +113,7 @@ test('after one visit under the documented policy, the app, labs, incidents and 
   await page.locator('#classroom').getByLabel('Backfill', { exact: true }).waitFor();
 });
 
-test('after an upgrade, a new tab gets the new build, and an open tab keeps its own until it is closed', OPTIONS, async (t) => {
+test('after an upgrade, a new tab gets the new build, and an open tab keeps its own until it is closed', { ...OPTIONS, ...FULL }, async (t) => {
   const { host, page, open, stop } = await smallSite(t);
   await open();
   host.files = smallBuild('new');
@@ -130,7 +130,7 @@ test('after an upgrade, a new tab gets the new build, and an open tab keeps its 
   assert.equal(await contents(second), 'new new new');
 });
 
-test('a deployment during the download, or half of one, leaves the last complete build', OPTIONS, async (t) => {
+test('a deployment during the download, or half of one, leaves the last complete build', { ...OPTIONS, ...FULL }, async (t) => {
   const { host, page, open, stop } = await smallSite(t);
   await open();
   host.files = smallBuild('half').set(PICTURE, Buffer.from('old'));
@@ -144,7 +144,7 @@ test('a deployment during the download, or half of one, leaves the last complete
   assert.equal(await contents(page), 'old old old');
 });
 
-test('a host’s changes to a lab show up and are saved, and a silent network counts as offline', OPTIONS, async (t) => {
+test('a host’s changes to a lab show up and are saved, and a silent network counts as offline', { ...OPTIONS, ...FULL }, async (t) => {
   const { host, page, open } = await smallSite(t);
   host.files.set(LAB, Buffer.from('edited'));
   assert.equal(await open(), 'ready');
@@ -154,7 +154,7 @@ test('a host’s changes to a lab show up and are saved, and a silent network co
   assert.equal(await fetched(page, LAB), 'again');
 });
 
-test('copies on one origin are separate, and each goes away with its offline.json or its folder', OPTIONS, async (t) => {
+test('copies on one origin are separate, and each goes away with its offline.json or its folder', { ...OPTIONS, ...FULL }, async (t) => {
   const { host, page, open, address, stop } = await smallSite(t);
   for (const copy of ['a', 'b']) for (const [name, bytes] of smallBuild(copy)) host.files.set(`${copy}/${name}`, bytes);
   for (const path of ['', 'a/', 'b/']) assert.equal(await open(page, path), 'ready');
@@ -169,7 +169,7 @@ test('copies on one origin are separate, and each goes away with its offline.jso
   assert.equal(await contents(page), 'a a a');
 });
 
-test('with full storage, the page works online, gives the space back, and tries again on the next visit', OPTIONS, async (t) => {
+test('with full storage, the page works online, gives the space back, and tries again on the next visit', { ...OPTIONS, ...FULL }, async (t) => {
   const { host, page, open, address } = await smallSite(t);
   addOfflineList(host.files.set('pictures/large.png', Buffer.alloc(3e6)));
   const [devtools, { origin }] = [await page.context().newCDPSession(page), new URL(address)];
@@ -181,7 +181,7 @@ test('with full storage, the page works online, gives the space back, and tries 
   assert.equal(await open(), 'ready');
 });
 
-test('with denied storage or a denied worker, the page works online', OPTIONS, async (t) => {
+test('with denied storage or a denied worker, the page works online', { ...OPTIONS, ...FULL }, async (t) => {
   const { host, page, open } = await smallSite(t);
   const deny = '() => Promise.reject(new DOMException("Denied", "SecurityError"))';
   host.files.set('service-worker.js', Buffer.from(`caches.open = caches.match = caches.keys = ${deny};${host.files.get('service-worker.js')}`));
@@ -192,7 +192,7 @@ test('with denied storage or a denied worker, the page works online', OPTIONS, a
   assert.equal(await contents(page), 'old old old');
 });
 
-test('nothing is registered by a frame, an embed, an unpublished page, or with Save-Data', OPTIONS, async (t) => {
+test('nothing is registered by a frame, an embed, an unpublished page, or with Save-Data', { ...OPTIONS, ...FULL }, async (t) => {
   const { host, page, open, address } = await smallSite(t);
   host.files.set('host.html', Buffer.from('<iframe src="index.html"></iframe>'));
   host.files.set('unpublished.html', Buffer.from(String(host.files.get('index.html')).replace('data-switchyard-build', 'data-other')));
@@ -207,7 +207,7 @@ test('nothing is registered by a frame, an embed, an unpublished page, or with S
 for (const name of process.env.BROWSERS?.split(',') ?? Object.keys(ENGINES)) {
   // Chromium has had the full folder above.
   const isMinimal = name === 'chromium';
-  test(`${name} opens a lab offline from the ${isMinimal ? 'minimal' : 'full'} folder on a server that doesn't compress`, OPTIONS, async (t) => {
+  test(`${name} opens a lab offline from the ${isMinimal ? 'minimal' : 'full'} folder on a server that doesn't compress`, { ...OPTIONS, ...FULL }, async (t) => {
     const files = isMinimal ? minimalFolder(readFolder(SITE)) : undefined;
     const { address, stop } = await ownServer(t, { offline: true, script: `(${deferDrawing})();`, read: files && (async (file) => files.get(file)) });
     const engine = await ENGINES[name](t);
@@ -226,7 +226,7 @@ for (const name of process.env.BROWSERS?.split(',') ?? Object.keys(ENGINES)) {
   });
 }
 
-test('a download goes on after the browser has stopped the worker', OPTIONS, async (t) => {
+test('a download goes on after the browser has stopped the worker', { ...OPTIONS, ...FULL }, async (t) => {
   const { host, page, open } = await smallSite(t);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('ServiceWorker.enable');

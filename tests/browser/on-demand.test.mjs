@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { runDroppedTrace } from './harness/dump.mjs';
-import { ownServer, PUBLISHED } from './harness/published.mjs';
+import { FULL, ownServer, PUBLISHED } from './harness/published.mjs';
 import { assertNoErrors, preparedTab, Visit, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -42,7 +42,7 @@ test('the four actions, their baseline and labs need no second module, and all o
   assertNoErrors(visited);
 });
 
-test('a slow download shows progress, and after a failure, Try again continues the work', async (t) => {
+test('a slow download shows progress, and after a failure, Try again continues the work', FULL, async (t) => {
   const visited = await visitReady(t);
   const { page } = visited;
   await page.route(ENGINE, async (route) => {
@@ -66,7 +66,7 @@ test('a slow download shows progress, and after a failure, Try again continues t
   assert.deepEqual(visited.errors.filter((error) => !error.includes('net::ERR_FAILED')), []);
 });
 
-test('after Cancel, the page keeps running and the next request tries again', async (t) => {
+test('after Cancel, the page keeps running and the next request tries again', FULL, async (t) => {
   const visited = await visitReady(t, { prepare: (page) => page.route(ENGINE, (route) => route.fulfill({ status: 503 })) });
   await visited.page.setInputFiles('#file-picker', ['a.csv', 'b.csv'].map((name) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(TRACE) })));
   await failure(visited).getByRole('button', { name: 'Cancel' }).click();
@@ -84,7 +84,7 @@ test('after Cancel, the page keeps running and the next request tries again', as
   await visited.until('the comparison', (state) => state.compare.stage === 'done');
 });
 
-test('an assignment stays in the address if its script fails to download, and Try again opens it', PUBLISHED, async (t) => {
+test('an assignment stays in the address if its script fails to download, and Try again opens it', { ...PUBLISHED, ...FULL }, async (t) => {
   const { link } = JSON.parse(readFileSync(new URL('../compatibility/files/assignment-2.json', import.meta.url), 'utf8'));
   const { page } = await visitReady(t, { hash: link, prepare: (page) => page.route(CLASSROOM, (route) => route.abort(), { times: 1 }) });
   await page.getByText('Couldn’t download the classroom tools').waitFor();

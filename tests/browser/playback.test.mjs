@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { holdClock, tick } from './harness/clock.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visit, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -27,7 +28,7 @@ async function slowPage(t) {
   return { visited, afterFrames };
 }
 
-test('at five frames a second an election takes eight to ten seconds, and its votes are shown', async (t) => {
+test('at five frames a second an election takes eight to ten seconds, and its votes are shown', FULL, async (t) => {
   const { visited, afterFrames } = await slowPage(t);
   await visited.act('kill_leader');
   const notes = new Set();
@@ -40,7 +41,7 @@ test('at five frames a second an election takes eight to ten seconds, and its vo
   assert.match([...notes].join(), /1 vote so far/);
 });
 
-test('what is typed within one frame of the terminal’s key goes to the terminal', async (t) => {
+test('what is typed within one frame of the terminal’s key goes to the terminal', FULL, async (t) => {
   const { visited, afterFrames } = await slowPage(t);
   // The second time the terminal is open already.
   for (const job of [36, 38]) {
@@ -54,7 +55,7 @@ test('what is typed within one frame of the terminal’s key goes to the termina
   }
 });
 
-test('without a majority the caption promises no election, and jobs run until their leases end', async (t) => {
+test('without a majority the caption promises no election, and jobs run until their leases end', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.pauseAt(600);
   await visited.act({ partition: ['A', 'B'] });
@@ -91,7 +92,7 @@ test('the end tells what came out, and the same jobs run again without backfill'
   assertNoErrors(visited);
 });
 
-test('a pause does not count as a slow computer', async (t) => {
+test('a pause does not count as a slow computer', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.act('pause');
   await visited.until('a pause', (state) => !state.playing);
@@ -106,7 +107,7 @@ test('a pause does not count as a slow computer', async (t) => {
   assert.equal(first.reached, first.speed);
 });
 
-test('a computer that runs out of time in every frame still finishes the instant at which it stops', async (t) => {
+test('a computer that runs out of time in every frame still finishes the instant at which it stops', FULL, async (t) => {
   const visited = await visitReady(t);
   // More happens at 10 s than fits in one frame.
   const interventions = Array.from({ length: 200 }, (_, index) => ({ at: '10 s', do: { [index % 2 ? 'restart_node' : 'crash_node']: 'n0' } }));

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -49,7 +50,7 @@ test('a policy that is asked for counts once it is committed, and the live regio
   assertNoErrors(visited);
 });
 
-test('the keyboard opens the list, walks it and chooses', async (t) => {
+test('the keyboard opens the list, walks it and chooses', FULL, async (t) => {
   const visited = await busyYard(t);
   await visited.act('pause');
   const before = await visited.state();
@@ -68,7 +69,7 @@ test('the keyboard opens the list, walks it and chooses', async (t) => {
   assertNoErrors(visited);
 });
 
-test('the list opens during a lab too, and Escape gives the keys back', async (t) => {
+test('the list opens during a lab too, and Escape gives the keys back', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.act({ lab: { open: 'backfill' } });
   await visited.until('the lab', (state) => state.lab?.ready);

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { useBrowser } from './harness/browser.mjs';
 import { runDroppedTrace } from './harness/dump.mjs';
 import { visitHost } from './harness/host.mjs';
-import { documented, ownServer, PUBLISHED } from './harness/published.mjs';
+import { documented, FULL, ownServer, PUBLISHED } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { saveScreenshot, shareAs } from './harness/studio.mjs';
 import { preparedTab, Visit } from './harness/visit.mjs';
@@ -81,7 +81,7 @@ test('under the documented policies all works, nothing is stored, and nothing ou
   assert.deepEqual(requests.filter(({ bytes }) => bytes === undefined), []);
 });
 
-test('a sandboxed frame fetches its files where the server allows it, and saves files where the host does', PUBLISHED, async (t) => {
+test('a sandboxed frame fetches its files where the server allows it, and saves files where the host does', { ...PUBLISHED, ...FULL }, async (t) => {
   const { visited, requests } = await embed(t, 'sandbox="allow-scripts allow-downloads"', true);
   assert.equal(await visited.frame.evaluate(() => origin), 'null');
   for (const use of [useBaseline, useExport, useLab]) await use(visited);
@@ -90,7 +90,7 @@ test('a sandboxed frame fetches its files where the server allows it, and saves 
   await runDroppedTrace(visited);
 });
 
-test('allow-scripts alone is enough, on a server without CORS too', PUBLISHED, async (t) => {
+test('allow-scripts alone is enough, on a server without CORS too', { ...PUBLISHED, ...FULL }, async (t) => {
   const { visited } = await embed(t, 'sandbox="allow-scripts"', false);
   assert.equal(await visited.frame.evaluate(() => origin), 'null');
   for (const use of [useBaseline, useCompare, useLab, runDroppedTrace]) await use(visited);
@@ -101,7 +101,7 @@ test('allow-scripts alone is enough, on a server without CORS too', PUBLISHED, a
   await visited.ready();
 });
 
-test('the folder opens from the disk', PUBLISHED, async (t) => {
+test('the folder opens from the disk', { ...PUBLISHED, ...FULL }, async (t) => {
   const { page, errors } = await preparedTab(t, {});
   await page.goto(pathToFileURL(join(SITE, 'index.html')).href);
   const visited = new Visit(page, errors);

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { BUILT_IN, onTheCommandLine } from './harness/first-yard.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -26,7 +27,7 @@ async function run(visited, script) {
   await visited.page.keyboard.press('Control+Enter');
 }
 
-test('the editor behaves like a text field, and keeps its text', async (t) => {
+test('the editor behaves like a text field, and keeps its text', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
   const { page } = visited;
   const [editor, keys] = [editorOf(visited), page.keyboard];
@@ -92,7 +93,7 @@ test('a script drives the scene, travels in a link, and gives the digest of the 
   assertNoErrors(visited);
 });
 
-test('errors appear under their line, and the last script that worked keeps running', async (t) => {
+test('errors appear under their line, and the last script that worked keeps running', FULL, async (t) => {
   const visited = await visitReady(t, { hash: OPEN });
   const { page } = visited;
   await run(visited, SHORTEST);
@@ -119,7 +120,7 @@ test('errors appear under their line, and the last script that worked keeps runn
   assertNoErrors(visited);
 });
 
-test('on a phone, the editor fills the screen while it is being typed in', async (t) => {
+test('on a phone, the editor fills the screen while it is being typed in', FULL, async (t) => {
   const visited = await visitReady(t, { hash: OPEN, settings: PHONE });
   const view = visited.page.locator('#script');
   await editorOf(visited).tap();
@@ -130,7 +131,7 @@ test('on a phone, the editor fills the screen while it is being typed in', async
   assertNoErrors(visited);
 });
 
-test('attempts are plotted, restored without losing the draft, followed, and kept across a reload', async (t) => {
+test('attempts are plotted, restored without losing the draft, followed, and kept across a reload', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&lab=own-scheduler&step=starvation' });
   const { page } = visited;
   const [points, row] = [page.locator('.plot .dot:not(.hollow)'), (/** @type {RegExp} */ name) => page.getByRole('button', { name })];
@@ -170,7 +171,7 @@ test('attempts are plotted, restored without losing the draft, followed, and kep
   assertNoErrors(visited);
 });
 
-test('a student hands in a script, and the gradebook scores it', async (t) => {
+test('a student hands in a script, and the gradebook scores it', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
   const { page } = visited;
   const click = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true }).click();

@@ -8,7 +8,7 @@ import { CHECKOUT } from '../../xtask/publish/files.mjs';
 import { useBrowser } from './harness/browser.mjs';
 import { SCRIPT } from './harness/element.mjs';
 import { visitHost } from './harness/host.mjs';
-import { documented } from './harness/published.mjs';
+import { documented, FULL } from './harness/published.mjs';
 import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
@@ -16,7 +16,7 @@ useBrowser();
 const DECK = documented('reveal.js')[0].replace('switchyard/', '{{site}}');
 const files = Object.fromEntries([...DECK.matchAll(/node_modules[^"]+/g)].map(([path]) => [`/${path}`, readFileSync(join(CHECKOUT, path), 'utf8')]));
 
-test('in a reveal.js deck', async (t) => {
+test('in a reveal.js deck', FULL, async (t) => {
   const host = await visitHost(t, DECK, { files, settings: { viewport: { width: 1280, height: 900 } } });
   const { page } = host;
   const untilSlide = (/** @type {number} */ index) => page.waitForFunction(`Reveal.isReady() && Reveal.getIndices().h === ${index}`);

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { PNG } from 'pngjs';
 import { useBrowser } from './harness/browser.mjs';
 import { opened } from './harness/links.mjs';
+import { FULL } from './harness/published.mjs';
 import { openStudio, saveFrom } from './harness/studio.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -26,7 +27,7 @@ test('a picture has the chosen size, and can be transparent', async (t) => {
   assertNoErrors(visited);
 });
 
-test('a video can be canceled, plays, and leaves the run as it was', async (t) => {
+test('a video can be canceled, plays, and leaves the run as it was', FULL, async (t) => {
   const visited = await visitReady(t, { hash });
   const [{ page }, { digest }] = [visited, await opened(visited)];
   const dialog = await openStudio(visited, 'clip');
@@ -46,7 +47,7 @@ test('a video can be canceled, plays, and leaves the run as it was', async (t) =
   assertNoErrors(visited);
 });
 
-test('a slow machine saves the same GIF', async (t) => {
+test('a slow machine saves the same GIF', FULL, async (t) => {
   const files = [];
   for (const delay of [0, 1]) {
     const visited = await visitReady(t, { hash });

@@ -3,11 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-test('an assigned lab ends with the way to the submission, not to the next lab of the course', async (t) => {
+test('an assigned lab ends with the way to the submission, not to the next lab of the course', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
   const { page } = visited;
   await visited.act({ teach: 'assign' });

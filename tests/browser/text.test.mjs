@@ -7,7 +7,7 @@ import { PNG } from 'pngjs';
 import { useBrowser } from './harness/browser.mjs';
 import { AXE, axeFindings } from './harness/figures.mjs';
 import { openLink } from './harness/links.mjs';
-import { documented, ownServer, PUBLISHED } from './harness/published.mjs';
+import { documented, FULL, ownServer, PUBLISHED } from './harness/published.mjs';
 import { assertNoErrors, preparedTab, Visit, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -26,7 +26,7 @@ function labWith(/** @type {string} */ text) {
   return `v=1&lab_file=${encodeURIComponent(JSON.stringify(lab))}`;
 }
 
-test('captions and terminal output can be selected, found and copied, and so can tables', async (t) => {
+test('captions and terminal output can be selected, found and copied, and so can tables', FULL, async (t) => {
   const visited = await visitReady(t, { hash: `${PAUSED}&tab=terminal` });
   const { page } = visited;
   const copied = await page.evaluateHandle(() => {
@@ -61,7 +61,7 @@ test('captions and terminal output can be selected, found and copied, and so can
   assertNoErrors(visited);
 });
 
-test("a translator's text stays until the wording changes, and translated buttons work", async (t) => {
+test("a translator's text stays until the wording changes, and translated buttons work", FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&lab=backfill&step=guess' });
   const { page } = visited;
   await visited.locate('Later');
@@ -81,7 +81,7 @@ test("a translator's text stays until the wording changes, and translated button
   assertNoErrors(visited);
 });
 
-test('other alphabets are laid out properly, and the browser draws them where text is painted', async (t) => {
+test('other alphabets are laid out properly, and the browser draws them where text is painted', FULL, async (t) => {
   const visited = await visitReady(t, { settings: { reducedMotion: 'reduce' } });
   const { page } = visited;
   const pictures = new Set();
@@ -135,7 +135,7 @@ test('markup in a link, a lab or a command stays text under the documented polic
   assertNoErrors(visited);
 });
 
-test('an exported picture has its caption', async (t) => {
+test('an exported picture has its caption', FULL, async (t) => {
   const visited = await visitReady(t, { hash: PAUSED, drawEveryFrame: true, settings: { viewport: { width: 640, height: 360 }, colorScheme: 'dark' } });
   const box = await visited.page.locator('.caption h2').boundingBox();
   assert.ok(box);
@@ -149,7 +149,7 @@ test('an exported picture has its caption', async (t) => {
   assert.ok(ink > 0.1 * box.width * box.height, `${ink} light pixels`);
 });
 
-test('axe-core finds nothing, and no text is cut off, from a phone to 4K', async (t) => {
+test('axe-core finds nothing, and no text is cut off, from a phone to 4K', FULL, async (t) => {
   const visited = await visitReady(t, { settings: { reducedMotion: 'reduce' } });
   const { page } = visited;
   await page.evaluate(AXE);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
-import { RELEASE } from './harness/published.mjs';
+import { FULL, RELEASE } from './harness/published.mjs';
 import { needs, tracePath } from './harness/traces.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -13,7 +13,7 @@ const FOR_EVER = 4e15;
 const PLAY_MS = 900_000;
 
 for (const [file, jobs, skipped, isSlow] of /** @type {const} */ ([['KTH-SP2-1996-head1000.swf', 1000, 0, true], ['sacct_xdmod_phillips.txt', 4046, 239, false]])) {
-  test(`${file} plays to the end`, isSlow && RELEASE.skip ? RELEASE : needs(file), async (t) => {
+  test(`${file} plays to the end`, isSlow && RELEASE.skip ? RELEASE : { ...needs(file), ...FULL }, async (t) => {
     const visited = await visitReady(t);
     await visited.drop(tracePath(file));
     const read = await visited.until('the report', (state) => state.import !== null);
@@ -57,7 +57,7 @@ test('bad files are answered with file, line, what was expected and what stood t
   assertNoErrors(visited);
 });
 
-test('the Run button opens a trace with a quiet beginning where it is busy, and a script runs it from its start', async (t) => {
+test('the Run button opens a trace with a quiet beginning where it is busy, and a script runs it from its start', FULL, async (t) => {
   const DAY = 86_400;
   const visited = await visitReady(t);
   // One of eight processors is used for ten minutes. Two days later, five jobs ask for four each.

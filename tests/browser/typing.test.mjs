@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit, VisitOptions } from './harness/visit.mjs' */
@@ -59,7 +60,7 @@ async function cameraDistance(visited) {
   return visited.page.evaluate(() => Number(new URLSearchParams(window.wasmBindings.switchyard_link()).get('cam')?.split(',')[2]));
 }
 
-test('on a Mac, Option, dead keys and input methods type at the caret', async (t) => {
+test('on a Mac, Option, dead keys and input methods type at the caret', FULL, async (t) => {
   const visited = await visitReady(t, ON_A_MAC);
   const [{ keyboard }, devtools] = [visited.page, await visited.devtools()];
   /** @param {string} key @param {string} code */
@@ -92,7 +93,7 @@ test('on a Mac, Option, dead keys and input methods type at the caret', async (t
   assertNoErrors(visited);
 });
 
-test('on Windows, shortcuts follow the character, and AltGr types', async (t) => {
+test('on Windows, shortcuts follow the character, and AltGr types', FULL, async (t) => {
   const visited = await visitReady(t, { hash: CAMERA });
   // These are the Swedish layout's keys. Its plus is where the US layout has minus.
   for (const [key, code, direction] of [['+', 'Minus', -1], ['-', 'Slash', 1]]) {
@@ -113,7 +114,7 @@ test('on Windows, shortcuts follow the character, and AltGr types', async (t) =>
   assertNoErrors(visited);
 });
 
-test('on a Mac, a pinch zooms as far as the fingers move, and Control-click opens the menu', async (t) => {
+test('on a Mac, a pinch zooms as far as the fingers move, and Control-click opens the menu', FULL, async (t) => {
   const visited = await visitReady(t, { ...ON_A_MAC, hash: CAMERA });
   const [before, devtools] = [await cameraDistance(visited), await visited.devtools()];
   await visited.page.mouse.move(500, 330);
