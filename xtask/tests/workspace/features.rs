@@ -1,0 +1,30 @@
+//! Cargo chooses features from the selected packages, and a single new feature of `syn` would compile the whole
+//! simulation again. These builds have to agree, so that they can share their libraries.
+
+use std::collections::BTreeSet;
+
+use crate::{root, run};
+
+/// Each crate that these options select, with its features. The wrappers for Python and JavaScript are left out,
+/// because they differ by design and nothing depends on them.
+fn crates(options: &str) -> BTreeSet<String> {
+    run(root(), &format!("cargo tree --locked --prefix=none --format={{p}}:{{f}} {options}"))
+        .lines()
+        .filter(|line| !line.starts_with("switchyard-python ") && !line.starts_with("switchyard-js "))
+        .map(|line| line.trim_end_matches(" (*)").to_owned())
+        .collect()
+}
+
+#[test]
+fn the_python_module_reuses_the_libraries_of_the_tests() {
+    let changed = &crates("--workspace") - &crates("--workspace --features=switchyard-python/extension");
+    assert!(changed.is_empty(), "enable PyO3's features in the app's build dependencies: {changed:?}");
+}
+
+/// Trunk names no package, so it selects the default members.
+#[test]
+fn trunk_compiles_the_same_app_as_xtask() {
+    let wasm = "--target=wasm32-unknown-unknown --edges=no-dev";
+    let changed = &crates(&format!("{wasm} --package=switchyard-app")) - &crates(wasm);
+    assert!(changed.is_empty(), "a default member changes the page's features: {changed:?}");
+}
