@@ -38,6 +38,7 @@ function showState(state) {
   [element('heading').textContent, element('advice').textContent] = TEXT[state];
   element('meter').hidden = state === 'failed' || state === 'stopped';
   element('preview').hidden = state === 'failed';
+  element('essays').hidden = state !== 'building';
   element('output').hidden = state !== 'failed';
 }
 

@@ -17,12 +17,14 @@ function askFirst(section, figure) {
     // The button disappears, so the focus needs somewhere to go.
     Object.assign(figure.parentElement ?? figure, { tabIndex: -1 }).focus({ preventScroll: true });
   });
+  onGuess(section, reveal);
+}
+
+/** @param {Element} section @param {(reply: string) => void} listener */
+function onGuess(section, listener) {
   for (const input of section.querySelectorAll('input')) {
-    const answer = () => {
-      section.querySelector('.reply')?.replaceChildren(input.dataset.reply ?? '');
-      reveal();
-    };
-    input.onchange = answer;
+    const answer = () => listener(input.dataset.reply ?? '');
+    input.addEventListener('change', answer);
     // The reader may have guessed before this script ran.
     if (input.checked) answer();
   }
@@ -47,10 +49,11 @@ function offerCode(section, figure) {
   });
 }
 
-await customElements.whenDefined('switch-yard');
 for (const section of document.querySelectorAll('main section')) {
   const figure = section.querySelector('switch-yard');
   if (!figure) continue;
-  askFirst(section, figure);
+  // A guess gets its reply even if the element never loads, as during the first build.
+  onGuess(section, (reply) => section.querySelector('.reply')?.replaceChildren(reply));
+  customElements.whenDefined('switch-yard').then(() => askFirst(section, figure));
   offerCode(section, figure);
 }

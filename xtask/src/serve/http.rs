@@ -16,6 +16,10 @@ const FOLDERS: [(&str, &str); 4] = [
     ("images/", "docs/images"),
     ("icons/", "assets/icons"),
 ];
+/// The parts of the site that are served from these folders during a build. The library's scripts wait for its modules,
+/// and the essays show still pictures.
+const NEEDS_NO_BUILD: [(&str, &str); 3] =
+    [("engine/", "web"), ("essay/", "web"), ("poster.svg", "assets/poster")];
 /// The header that tells the site's scripts to ask again.
 const BUILDING: &str = "Switchyard-Building";
 const WAITING_PAGE: &str = include_str!("../../../web/building/index.html");
@@ -54,11 +58,9 @@ fn answer(url: &str, site: &Path, status: &Status) -> Response {
 
 /// The answer for a file that isn't built yet. Holding the request instead would make Safari give up after a minute.
 fn pending(path: &str) -> Response {
-    // The library's own scripts need no build, and they wait for its modules.
-    if path.starts_with("engine/")
-        && let Some(script) = file(&paths::root().join("web"), path)
-    {
-        return file_response(Some(script));
+    let source = NEEDS_NO_BUILD.iter().find(|(prefix, _)| path.starts_with(prefix));
+    if let Some(found) = source.and_then(|(_, folder)| file(&paths::root().join(folder), path)) {
+        return file_response(Some(found));
     }
     let mut response = Response::ok("text/html; charset=utf-8", WAITING_PAGE);
     response.headers.extend([
@@ -176,6 +178,18 @@ mod tests {
         let readme = std::fs::read_to_string(paths::root().join("README.md")).unwrap();
         let clip = readme.split("](docs/images/").nth(1).unwrap().split(')').next().unwrap();
         assert!(WAITING_PAGE.contains(clip), "{clip}");
+    }
+
+    #[test]
+    fn both_essays_can_be_read_with_their_pictures_during_the_first_build() {
+        let address = start(paths::root(), Stage::Compile);
+        let essays = ["/essay/", "/essay/beliefs/"];
+        assert!(essays.iter().all(|url| WAITING_PAGE.contains(&format!("href={url:?}"))));
+        for url in essays.into_iter().chain(["/essay/essay.css", "/essay/stills/stall.svg", "/poster.svg"]) {
+            assert!(get(address, url).starts_with("HTTP/1.0 200"), "{url}");
+        }
+        // The element would replace the still pictures with figures that can't run yet.
+        assert!(get(address, "/embed.js").starts_with("HTTP/1.0 503"));
     }
 
     #[test]
