@@ -1,10 +1,13 @@
-# Runs the checks on pull requests and on main. The Release workflow calls it before it publishes.
+# Runs the gate on pull requests and on main, and the full check every night. The Release workflow calls it for the
+# release check, which includes the full one.
 name: Check
 
 on:
   pull_request:
   push:
     branches: [main]
+  schedule:
+    - cron: "23 3 * * *"
   workflow_call:
     inputs:
       release:
@@ -14,7 +17,7 @@ on:
   workflow_dispatch:
     inputs:
       release:
-        description: Run the release check
+        description: Run the release check instead of the full check
         type: boolean
         default: false
 
@@ -30,7 +33,7 @@ jobs:
     runs-on: ${{ matrix.os }}
     # Until these have been seen to pass, a failure doesn't hold back a release.
     continue-on-error: ${{ github.event_name != 'pull_request' }}
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
         with:
@@ -56,9 +59,11 @@ jobs:
       volumes:
         - /usr/local/lib/android:/unused/android
         - /usr/share/dotnet:/unused/dotnet
-    timeout-minutes: 120
+    # A cold release check takes three hours on two cores, which is what a private repository gets.
+    timeout-minutes: ${{ inputs.release && 300 || 150 }}
     env:
       CARGO_INCREMENTAL: 0
+      TIER: ${{ inputs.release && '--release' || (github.event_name == 'pull_request' || github.event_name == 'push') && '--gate' || '--all' }}
     steps:
       # GitHub promises only 14 GB, which the build, the container and the browsers can exceed.
       - name: Free disk space by removing the runner's Android and .NET SDKs
@@ -77,7 +82,7 @@ jobs:
       - name: Run the check
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          cargo xtask test ${{ matrix.parts }} ${{ inputs.release && '--release' || '' }}
+          cargo xtask test ${{ matrix.parts }} "$TIER"
         env:
           # Firefox doesn't start as root if another user owns the home folder.
           HOME: /root

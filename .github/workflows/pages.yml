@@ -11,20 +11,36 @@ permissions: {}
 concurrency: pages
 
 jobs:
-  build:
+  # A new repository has no Pages site, and the workflow's token can't create one. That only fails a run started by hand.
+  site:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 5
+    permissions:
+      pages: read
+    outputs:
+      address: ${{ steps.pages.outputs.base_url }}
+    steps:
+      - id: pages
+        uses: actions/configure-pages@v6
+        continue-on-error: ${{ github.event_name == 'push' }}
+      - if: steps.pages.outcome == 'failure'
+        run: echo "::notice::No Pages site was found, so nothing was published. Under Settings > Pages, set Source to GitHub Actions."
+
+  build:
+    needs: site
+    if: needs.site.outputs.address
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    env:
+      ADDRESS: ${{ needs.site.outputs.address }}
     permissions:
       contents: read
-      pages: read
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
           # The version names the last commit that changed more than the docs.
           fetch-depth: 0
-      - id: pages
-        uses: actions/configure-pages@v6
       - uses: actions/cache@v5
         with:
           path: |
@@ -33,16 +49,12 @@ jobs:
           key: dist-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml') }}
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask dist --url "$ADDRESS"
-        env:
-          ADDRESS: ${{ steps.pages.outputs.base_url }}
       - name: Open the app and every kind of embed in Chrome
         run: npm run test:smoke
         env:
           CHROMIUM: google-chrome
       - name: Keep the previous build's assets for pages that are still open
         run: node xtask/publish/keep-assets.mjs "$ADDRESS" dist
-        env:
-          ADDRESS: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -31,7 +31,7 @@ jobs:
           - { os: macos-15-intel, target: x86_64-apple-darwin }
           - { os: windows-2025, target: x86_64-pc-windows-msvc, suffix: .exe }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 150
     env:
       TARGET: ${{ matrix.target }}
       PROGRAM: target/${{ matrix.target }}/dist/switchyard${{ matrix.suffix }}
@@ -81,7 +81,7 @@ jobs:
           - { os: macos-15-intel, target: x86_64-apple-darwin }
           - { os: windows-2025, target: x86_64-pc-windows-msvc }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 150
     env:
       TARGET: ${{ matrix.target }}
     steps:
@@ -112,7 +112,7 @@ jobs:
 
   site:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v6
         with:
