@@ -1,4 +1,4 @@
-//! Stands in for `src/clock.rs`, so that a test's frames can do the same work on every machine.
+//! Stands in for `src/clock.rs`, so that a test's frames do the same work on every machine.
 
 use std::cell::Cell;
 use std::ops::Add;
@@ -8,25 +8,21 @@ use std::time::Duration;
 const STEP: Duration = Duration::from_micros(100);
 
 thread_local! {
-static STEPPED: Cell<Option<Instant>> = const { Cell::new(None) };
+    static NOW: Cell<Duration> = const { Cell::new(Duration::ZERO) };
 }
 
-/// From now on, this thread's clock advances only by a fixed step each time it is read.
-pub(crate) fn use_fixed_steps() {
-    STEPPED.set(Some(Instant::now()));
-}
-
+/// A reading of this thread's clock, which advances by a fixed step each time it is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Instant(bevy::platform::time::Instant);
+pub(crate) struct Instant(Duration);
 
 impl Instant {
     pub(crate) fn now() -> Self {
-        STEPPED.set(STEPPED.get().map(|last| last + STEP));
-        STEPPED.get().unwrap_or_else(|| Instant(bevy::platform::time::Instant::now()))
+        NOW.set(NOW.get() + STEP);
+        Instant(NOW.get())
     }
 
     pub(crate) fn elapsed(self) -> Duration {
-        Self::now().0.duration_since(self.0)
+        Self::now().0.saturating_sub(self.0)
     }
 }
 

@@ -12,6 +12,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_model::{NodeId, stream};
 use switchyard_sim::{Agent, Command, Endpoint, JobState};
+use switchyard_test_data::seeds;
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::layout::pick::bounds_of;
 
@@ -145,12 +146,12 @@ fn visit(seed: u64, size: Vec2) {
 
 #[test]
 fn on_a_desktop() {
-    (1..4).for_each(|seed| visit(seed, Vec2::new(1_280.0, 720.0)));
+    seeds(3).for_each(|seed| visit(1 + seed, Vec2::new(1_280.0, 720.0)));
 }
 
 #[test]
 fn on_a_phone() {
-    (4..7).for_each(|seed| visit(seed, Vec2::new(390.0, 844.0)));
+    seeds(3).for_each(|seed| visit(4 + seed, Vec2::new(390.0, 844.0)));
 }
 
 #[test]

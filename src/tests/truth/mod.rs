@@ -57,7 +57,6 @@ struct Visit {
 
 impl Visit {
     fn open(link: &str) -> Self {
-        crate::clock::use_fixed_steps();
         let browser = FakeBrowser::default();
         browser.contents().address = format!("{link}&paused=1");
         let mut app = TestApp::in_browser(browser);
@@ -255,7 +254,8 @@ fn play(seed: u64) {
 
 #[test]
 fn random_sequences() {
-    let seeds = std::env::var("SEQUENCES").unwrap_or("0..12".to_owned());
+    let seeds =
+        std::env::var("SEQUENCES").unwrap_or_else(|_| format!("0..{}", switchyard_test_data::scaled(12)));
     let (from, to) = seeds.split_once("..").unwrap();
     // An app's mailboxes are thread-local, so each one gets a new thread.
     let fails = |&seed: &u64| {
