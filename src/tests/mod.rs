@@ -5,6 +5,7 @@ mod close_up;
 mod details;
 mod fake_browser;
 mod findings;
+mod four_actions;
 mod history;
 mod idle;
 mod intents;
@@ -35,7 +36,7 @@ use crate::panels::Page;
 use crate::web::exports::{switchyard_act, switchyard_state};
 
 const FRAME: Duration = Duration::from_millis(20);
-/// Some work has a wall-clock budget per frame, so the number of frames that it takes depends on the machine.
+/// How long a test waits for a condition before it fails.
 const MAX_FRAMES: u32 = 500;
 
 /// The app in a fake browser. Its mailboxes are thread-local, so a thread can have only one at a time.
