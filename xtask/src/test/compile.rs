@@ -16,7 +16,10 @@ pub(super) const EXTENSION: &str = "--features=switchyard-python/extension";
 
 /// The short check's targets: the app's tests, and each integration test with one of these names. It selects targets
 /// rather than packages, because other packages would give dependencies other features, and so compile them again.
-const SHORT_TARGETS: [&str; 3] = ["--bin=switchyard-app", "--test=all", "--test=raft"];
+const SHORT_TARGETS: [&str; 3] = [APP, "--test=all", "--test=raft"];
+const APP: &str = "--bin=switchyard-app";
+/// These play whole scenes, which takes minutes, so the short check leaves them to the gate.
+const SLOW_APP_TESTS: &str = "tests::truth::";
 
 /// A compiled test executable.
 #[derive(Debug, PartialEq)]
@@ -26,8 +29,8 @@ pub(super) struct Executable {
     pub(super) package: PathBuf,
     /// Its root source file.
     pub(super) source: PathBuf,
-    /// Whether the short check runs it.
-    pub(super) is_short: bool,
+    /// The arguments that select which of its tests to run.
+    pub(super) filter: &'static [&'static str],
 }
 
 /// A Cargo command with the settings that all test builds share.
@@ -47,8 +50,8 @@ pub(super) fn compile(plan: &Plan, compiled: &mut Vec<Executable>) -> Outcome {
     let mut child = spawn(command.arg("--message-format=json-render-diagnostics").stdout(Stdio::piped()))?;
     if let Some(output) = child.stdout.take() {
         let executables =
-            BufReader::new(output).lines().map_while(Result::ok).filter_map(|line| parse(&line));
-        compiled.extend(executables.filter(|executable| !(plan.skip_short && executable.is_short)));
+            BufReader::new(output).lines().map_while(Result::ok).filter_map(|line| parse(&line, plan));
+        compiled.extend(executables);
     }
     wait(&command, child)
 }
@@ -79,8 +82,18 @@ fn with_test_libraries() -> Outcome<Command> {
     test_cargo(&["build", "--profile=test", "--workspace", "--test=replica"])
 }
 
+/// Which of this target's tests the plan runs, or `None` if it runs none of them.
+fn filter(target: &str, plan: &Plan) -> Option<&'static [&'static str]> {
+    match target {
+        APP if plan.tier == Tier::Short => Some(&["--skip", SLOW_APP_TESTS]),
+        APP if plan.skip_short => Some(&[SLOW_APP_TESTS]),
+        _ if plan.skip_short && SHORT_TARGETS.contains(&target) => None,
+        _ => Some(&[]),
+    }
+}
+
 /// Reads one of Cargo's JSON messages.
-fn parse(line: &str) -> Option<Executable> {
+fn parse(line: &str, plan: &Plan) -> Option<Executable> {
     let message =
         serde_json::from_str::<Value>(line).ok().filter(|message| message["profile"]["test"] == true)?;
     let path = |value: &Value| value.as_str().map(PathBuf::from);
@@ -90,40 +103,42 @@ fn parse(line: &str) -> Option<Executable> {
         path: path(&message["executable"])?,
         package: path(&message["manifest_path"])?.parent()?.to_owned(),
         source: path(&target["src_path"])?,
-        is_short: SHORT_TARGETS.contains(&option.as_str()),
+        filter: filter(&option, plan)?,
     })
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
+    #![allow(clippy::unwrap_used)]
     use super::*;
 
-    fn message(kind: &str, name: &str, is_test: bool) -> String {
-        let target = json!({ "kind": [kind], "name": name, "src_path": "a/lib.rs" });
-        json!({ "profile": { "test": is_test }, "executable": "x", "manifest_path": "a/Cargo.toml", "target": target })
-            .to_string()
+    fn plan(arguments: &str) -> Plan {
+        Plan::parse(arguments.split_whitespace().map(str::to_owned)).unwrap()
     }
 
     #[test]
     fn only_test_executables_are_collected() {
+        let test = r#"{"profile":{"test":true},"executable":"x","manifest_path":"a/Cargo.toml",
+            "target":{"kind":["test"],"name":"raft","src_path":"a/lib.rs"}}"#;
         assert_eq!(
-            parse(&message("test", "raft", true)),
+            parse(test, &plan("")),
             Some(Executable {
                 path: "x".into(),
                 package: "a".into(),
                 source: "a/lib.rs".into(),
-                is_short: true
+                filter: &[]
             })
         );
-        assert_eq!(parse(&message("bin", "switchyard", false)), None);
-        assert_eq!(parse(r#"{"reason":"build-finished"}"#), None);
+        assert_eq!(parse(test, &plan("--gate --skip-short")), None);
+        assert_eq!(parse(&test.replace("true", "false"), &plan("")), None);
+        assert_eq!(parse(r#"{"reason":"build-finished"}"#, &plan("")), None);
     }
 
-    /// Otherwise, neither the short check nor `--skip-short` would run it.
     #[test]
-    fn a_target_of_another_kind_is_not_in_the_short_check() {
-        assert!(parse(&message("lib", "raft", true)).is_some_and(|executable| !executable.is_short));
+    fn skip_short_runs_what_the_short_check_left_out() {
+        let rest = plan("--gate --skip-short");
+        assert_eq!(filter(APP, &plan("")).unwrap(), [&["--skip"], filter(APP, &rest).unwrap()].concat());
+        assert!(filter("--lib=raft", &rest).unwrap().is_empty());
+        assert!(filter(APP, &plan("--gate")).unwrap().is_empty());
     }
 }

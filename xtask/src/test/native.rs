@@ -70,14 +70,15 @@ fn run_with_traces(executable: &Executable, tier: Tier) -> Results {
 
 /// Starts it as Cargo would. Prints its summary, and if it fails, everything but the tests that passed.
 fn run_once(executable: &Executable, tier: Tier, arguments: &[String], results: &mut Results) -> Outcome {
-    let Executable { path, package, source, .. } = executable;
+    let Executable { path, package, source, filter } = executable;
     let name = source.strip_prefix(paths::root()).unwrap_or(source).display();
     println!("Running {name}{}", if arguments.is_empty() { "" } else { " on third-party traces" });
     let mut test = command(path);
     if tier >= Tier::Full && env::var_os(SCALE).is_none() {
         test.env(SCALE, "1");
     }
-    let output = test.args(arguments).current_dir(package).env("CARGO_MANIFEST_DIR", package).output();
+    let output =
+        test.args(*filter).args(arguments).current_dir(package).env("CARGO_MANIFEST_DIR", package).output();
     let output =
         output.map_err(|error| Problem::new(format!("Failed to start {}: {error}.", path.display())))?;
     let printed = String::from_utf8_lossy(&output.stdout);
@@ -120,7 +121,7 @@ mod tests {
                 path: path.into(),
                 package: paths::root(),
                 source: source.into(),
-                is_short: false,
+                filter: &[],
             });
         let message =
             run_all(&executables, Tier::Gate).verdict().unwrap_or_else(|problem| problem.to_string());
