@@ -3,7 +3,7 @@
 use serde_json::{Map, Value};
 
 /// The versions in the recorded outputs.
-const RELEASES: [&str; 4] = ["0.1.0", "0.3.0", "0.4.0", "0.5.0"];
+const RELEASES: [&str; 5] = ["0.1.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"];
 
 /// Whether this is the version of this build, which may end in a commit, as in `0.2.0+1a2b3c4`.
 fn is_this_version(version: &Value) -> bool {

@@ -37,3 +37,24 @@ fn a_submission_of_version_4_keeps_its_points() {
     let student = &book.classes()[0].students[0];
     assert_eq!((&student.points[..], student.possible), (&[1, 1, 1, 1, 0].map(Some)[..], 6));
 }
+
+/// Commit b4471711 wrote these files, which cover every exercise and elective. One meets all goals, some after a miss,
+/// and the other narrowly misses all but two. Each round's answer is just inside or just outside its winning range.
+#[test]
+fn right_and_wrong_submissions_of_version_4_keep_their_grades_in_every_format() {
+    let (mut book, mut checker) = (Gradebook::default(), Checker::default());
+    book.add(checker.check("right.txt", Ok(include_bytes!("files/hand-in-4-right.txt"))));
+    book.add(checker.check("wrong.txt", Ok(include_bytes!("files/hand-in-4-wrong.txt"))));
+    for row in book.rows() {
+        assert_eq!(row.problem, "", "{}", row.file);
+    }
+    for (format, recorded) in [
+        (Format::Csv, include_str!("files/grades-4.csv")),
+        (Format::Canvas, include_str!("files/grades-4-canvas.csv")),
+        (Format::Moodle, include_str!("files/grades-4-moodle.csv")),
+    ] {
+        let csv = book.classes()[0].export(format, None).unwrap().csv;
+        let [old, new] = [recorded, &csv].map(|table| table.replace(' ', "_"));
+        assert_eq!(difference(&old, &new), None);
+    }
+}

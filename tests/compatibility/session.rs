@@ -88,3 +88,5 @@ sessions!(settings_replay settings_compare settings_sweep settings_run settings_
 sessions!(results_913973ea formats_913973ea classroom);
 // Recorded from commit e6a25588.
 sessions!(results_e6a25588 formats_e6a25588 classroom_e6a25588);
+// Recorded from commit b4471711.
+sessions!(results_b4471711 failover_b4471711 classroom_b4471711);

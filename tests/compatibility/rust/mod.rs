@@ -54,6 +54,7 @@ macro_rules! members {
 mod at_082562b9;
 mod at_913973ea;
 mod at_b441148a;
+mod at_b4471711;
 mod at_e6a25588;
 mod enums;
 mod model;
