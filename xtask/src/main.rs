@@ -29,6 +29,8 @@ mod test;
 mod tidy;
 mod tools;
 mod trunk;
+#[cfg(test)]
+mod workspace_tests;
 
 use std::process::ExitCode;
 

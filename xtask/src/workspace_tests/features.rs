@@ -3,12 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::{root, run};
+use super::run;
+use crate::paths::root;
 
 /// Each crate that these options select, with its features. The wrappers for Python and JavaScript are left out,
 /// because they differ by design and nothing depends on them.
 fn crates(options: &str) -> BTreeSet<String> {
-    run(root(), &format!("cargo tree --locked --prefix=none --format={{p}}:{{f}} {options}"))
+    run(&root(), &format!("cargo tree --locked --prefix=none --format={{p}}:{{f}} {options}"))
         .lines()
         .filter(|line| !line.starts_with("switchyard-python ") && !line.starts_with("switchyard-js "))
         .map(|line| line.trim_end_matches(" (*)").to_owned())

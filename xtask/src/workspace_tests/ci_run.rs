@@ -2,17 +2,18 @@
 
 use std::fs::{self, File};
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::Output;
 use std::time::{Duration, SystemTime};
 
-use crate::{root, run};
+use super::{command, run};
+use crate::paths::root;
 
 fn write(path: &Path, text: &str) {
     fs::create_dir_all(path.parent().unwrap()).unwrap();
     fs::write(path, text).unwrap();
 }
 
-/// The source looks older than any build, so Cargo would take a cached executable for up to date.
+/// The source looks older than any build, so Cargo would treat a cached executable as up to date.
 fn write_check(clone: &Path, word: &str, exit_code: u8) {
     let path = clone.join("src/main.rs");
     write(&path, &format!("fn main() {{ println!({word:?}); std::process::exit({exit_code}) }}"));
@@ -32,7 +33,7 @@ fn create_clone(clone: &Path, word: &str, exit_code: u8) {
 
 /// All clones in a folder are offered the same cache and the same target directory.
 fn check(clone: &Path) -> Output {
-    Command::new("bash")
+    command("bash")
         .arg(clone.join(".ci/run"))
         .env("XDG_CACHE_HOME", clone.with_file_name("cache"))
         .env("CARGO_TARGET_DIR", clone.with_file_name("target"))
@@ -48,7 +49,7 @@ fn assert_ran(output: &Output, word: &str, passed: bool) {
 
 #[test]
 fn a_clone_is_never_checked_with_the_executable_of_another() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("ci-run-{}", std::process::id()));
+    let folder = std::env::temp_dir().join(format!("switchyard-ci-run-{}", std::process::id()));
     let [good, broken] = ["good", "broken"].map(|name| folder.join(name));
     create_clone(&good, "good", 0);
     create_clone(&broken, "broken", 1);
