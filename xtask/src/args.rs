@@ -20,7 +20,7 @@ Tasks:
   test --gate                   Run what every change must pass (also needs Node.js, Python and Chromium)
   test --all                    Run the full check, with all browser tests and longer random searches
   test --release                Run the full check on the fully optimized site, plus installs, site builders and real hosts
-  test <PART>...                Run parts of the full check, or of --gate or --release: lint, rust, package, python, browser or hosts
+  test <PART>...                Run only these parts: lint, rust, package, python, browser or hosts [default: with --all]
   check-package                 Package the crates, then install and run the command-line tool
   check-python                  Lint the Python package, then build, install and test its wheel
   check-trunk [--release]       Check that Trunk builds the same site
@@ -36,7 +36,7 @@ Options:
   --port N      Port to serve on at 127.0.0.1 [default: 8080]
   --url URL     URL that the site will be published at, for link previews
   --crates      Break the size down by crate
-  --skip-short  Leave out the tests that a plain `test` runs
+  --skip-short  With --gate, leave out the tests that a plain `test` runs
 
 On two cores, the first build takes 10 to 19 minutes. Set CARGO_TARGET_DIR to choose where build artifacts are kept.";
 

@@ -139,6 +139,7 @@ mod tests {
         let rest = plan("--gate --skip-short");
         assert_eq!(filter(APP, &plan("")).unwrap(), [&["--skip"], filter(APP, &rest).unwrap()].concat());
         assert!(filter("--lib=raft", &rest).unwrap().is_empty());
+        assert!(filter(APP, &plan("--all --skip-short")).unwrap().is_empty());
         assert!(filter(APP, &plan("--gate")).unwrap().is_empty());
     }
 }

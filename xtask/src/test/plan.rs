@@ -62,7 +62,7 @@ impl Part {
 /// What each tier adds to the one before it.
 const ADDITIONS: &[(Tier, Part, &str)] = &[
     (Tier::Gate, Part::Lint, "Clippy, and the JavaScript and Python lints"),
-    (Tier::Gate, Part::Rust, "the other Rust tests, including the unit tests and those of the command"),
+    (Tier::Gate, Part::Rust, "the unit tests, the command's tests and the remaining Rust tests"),
     (Tier::Gate, Part::Package, "packaging"),
     (Tier::Gate, Part::Python, "the Python tests"),
     (Tier::Gate, Part::Browser, "the size limits, and browser tests of each feature"),
@@ -107,7 +107,8 @@ impl Plan {
         if tier == Tier::Short && !named.is_empty() {
             tier = Tier::Full;
         }
-        Ok(Self { tier, skip_short, named })
+        // The larger tiers run the same tests with longer searches, so they can't skip any.
+        Ok(Self { tier, skip_short: skip_short && tier == Tier::Gate, named })
     }
 
     pub(super) fn is_release(&self) -> bool {
