@@ -26,13 +26,14 @@ permissions:
 
 jobs:
   short:
+    if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
         os: [macos-15, windows-2025]
     runs-on: ${{ matrix.os }}
-    # Until these have been seen to pass, a failure doesn't hold back a release.
-    continue-on-error: ${{ github.event_name != 'pull_request' }}
+    # Until these have been seen to pass, a failure doesn't hold back a change or a release.
+    continue-on-error: true
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6

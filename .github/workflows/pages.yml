@@ -11,7 +11,7 @@ permissions: {}
 concurrency: pages
 
 jobs:
-  # A new repository has no Pages site, and the workflow's token can't create one. That only fails a run started by hand.
+  # A new repository has no Pages site, and the workflow's token can't create one. Only a manual run fails because of that.
   site:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
