@@ -154,9 +154,9 @@ test('on a phone the terminal is a real text field, and what is typed stays text
   const visited = await visitReady(t, { settings: PHONE });
   const { page } = visited;
   await visited.act('pause');
-  for (const name of ['Menu', 'Details']) await visited.tap(...await visited.locate(name));
-  await visited.tap(...await visited.locate('Terminal'));
-  await visited.tap(...await visited.locate('Command line'));
+  for (const name of ['Menu', 'Details']) await visited.tapControl(name);
+  await visited.tapControl('Terminal');
+  await visited.tapControl('Command line');
   assert.equal(await focused(visited), 'textbox Command line');
   // A soft keyboard sends text without keys.
   await page.keyboard.insertText('<img>');

@@ -46,7 +46,7 @@ test('the check fails the one scene that a device doesn’t draw, reports the sl
   assert.match(report, /Graphics: .*SwiftShader.*version \d.*16,384 GPUs: (under )?\d+ fps/s);
 });
 
-test('without WebGL2 the check still gives a report', FULL, async (t) => {
+test('without WebGL2 the check still gives a report', async (t) => {
   const report = await check(t, () => { HTMLCanvasElement.prototype.getContext = () => null; });
   assert.match(report, /Graphics: no WebGL2.*FAIL {2}Startup: .*needs WebGL2.*SKIP {2}Simulation/s);
 });

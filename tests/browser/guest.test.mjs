@@ -69,7 +69,7 @@ function setOptions({ page }, payload) {
   return page.evaluate((payload) => frames[0].postMessage({ target: 'switchyard', version: 1, type: 'setOptions', payload }, '*'), payload);
 }
 
-test('with mouse and keys', FULL, async (t) => {
+test('with mouse and keys', async (t) => {
   const figure = await article(t, '{{site}}?embed=1&origin={{host}}');
   const { page, frame } = figure;
   const { mouse, keyboard } = page;
@@ -231,7 +231,7 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
   const [top] = await figure.untilText(/^Job \d+$/m, 'Jobs panel');
   await swipe([...(await figure.locate(top)), 0, -30]);
   await eventually(figure, 'other rows', async () => !(await figure.text('Jobs panel')).split('\n').includes(top));
-  await figure.tap(...(await figure.locate('Kill the leader')));
+  await figure.tapControl('Kill the leader');
   await figure.until('no leader', (state) => state.leader === null);
   const [x, y] = await figure.onPage(44, 160);
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });

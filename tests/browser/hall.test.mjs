@@ -35,6 +35,7 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
   await visited.settle();
   await visited.untilNote(/^One training run/);
   await visited.untilText(/The failure rate is Llama 3's\. Other settings are our assumptions/);
+  await visited.assertSceneDrawn();
   await visited.keepPicture('hall');
 
   for (const node of [345, 1900, 1901]) await visited.act({ kill: { node } });

@@ -37,6 +37,7 @@ test('a visitor opens a node, reads what an NVSwitch does, breaks one, and is to
   await visited.untilCaption(/talk through its NVSwitches/);
   const labels = await partLabels(visited);
   assert.equal([...labels.keys()].filter((text) => /^GPU \d$/.test(text)).length, 8);
+  await visited.assertSceneDrawn();
   await visited.keepPicture('node-open');
 
   await visited.click(...middle(labels.get('NVSwitch 2')));
@@ -65,7 +66,7 @@ test('a link restores the open node, and Escape closes it', FULL, async (t) => {
   assertNoErrors(other);
 });
 
-test('a job with a slow NIC shows its traffic, its bottleneck and its time per step', FULL, async (t) => {
+test('a job with a slow NIC shows its traffic, its bottleneck and its time per step', async (t) => {
   const visited = await visitReady(t);
   const job = { at: '0 s', nodes: 4, runs: '10 h', limit: '12 h', profile: 'data-parallel' };
   const scenario = { version: 1, name: 'One job', seed: 1, hardware: 'dgx-h100', nodes: 32, workload: { jobs: [job] } };

@@ -1,4 +1,4 @@
-// The harness notices a click that misses and a scene that isn't drawn. Otherwise, other tests could pass without either.
+// The harness notices a click that misses and a scene that isn't drawn. Otherwise, other tests could pass without clicking or drawing.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -28,7 +28,7 @@ test('a click that lands elsewhere fails at once, and a control that moves on ho
 
 test('a draw call that throws, is invalid or draws nothing fails the test', async (t) => {
   const page = await newTab(t, { viewport: { width: 640, height: 400 } });
-  // This comes first, so that the harness takes it for the browser's own function.
+  // This comes first, so that the harness treats it as the browser's own function.
   await page.addInitScript(() => {
     const { drawArraysInstanced } = WebGL2RenderingContext.prototype;
     /** @type {typeof drawArraysInstanced} */

@@ -34,7 +34,7 @@ async function untilAtRest(worker) {
   for (const deadline = Date.now() + TIMEOUT_MS; (await request()) + 1 !== (await request()); ) assert.ok(Date.now() < deadline, 'the worker keeps drawing');
 }
 
-test('a hero', FULL, async (t) => {
+test('a hero', async (t) => {
   const host = await visitHost(t, homeWith('state="scene=cluster&speed=20&paused=1"'));
   const { page } = host;
   assert.equal(await livePage(page), 'hero.html');
@@ -110,7 +110,7 @@ test('a hero', FULL, async (t) => {
     await page.keyboard.press('End');
     await page.waitForFunction(() => scrollY > 2000);
     await untilAtRest(worker);
-    assert.equal((await state()).playing, true, 'it rests although its run is still playing');
+    assert.equal((await state()).playing, true, 'the run should still be playing while drawing is suspended');
   });
 
   await t.test('hands its run to the full app for a command, without a second ready event', async () => {

@@ -131,7 +131,7 @@ test('each action links to its lab, even on a phone', FULL, async (t) => {
     await visited.act(action);
     await visited.page.locator(`a[href^="#v=1&lab=${lab}."]`).waitFor();
   }
-  await visited.tap(...await visited.locate('Try the lab'));
+  await visited.tapControl('Try the lab');
   await arrive(visited, 'Backfill', /lab=backfill/);
   assertNoErrors(visited);
 });

@@ -135,10 +135,10 @@ test('a pin attaches to its GPU and leads back to its line, by mouse, keyboard a
   assert.ok(await isInView(xid));
 
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const control of ['Drain reasons', /^Pin: n12 +NHC/]) await visited.tap(...(await visited.locate(control)));
+  for (const control of ['Drain reasons', /^Pin: n12 +NHC/]) await visited.tapControl(control);
   await visited.locate(/^Clue 2: n12 NHC/);
   assert.ok(!(await isInView(xid)));
-  await visited.tap(...(await visited.locate(/^Clue 1/)));
+  await visited.tapControl(/^Clue 1/);
   await xid.and(page.locator('[data-reveal]')).waitFor();
   assert.ok(await isInView(xid));
   assertNoErrors(visited);

@@ -12,7 +12,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 for (const [device, settings] of /** @type {const} */ ([['desktop', {}], ['phone', { ...PHONE, deviceScaleFactor: 1 }]])) {
-  test(`labs on a ${device}, with the subject of each step in view`, FULL, async (t) => {
+  test(`labs on a ${device}, with the subject of each step in view`, device === 'phone' ? FULL : {}, async (t) => {
     const visited = await visitQuickly(t, { settings });
     const labs = labsFor(device);
     const others = LABS.filter((lab) => !labs.includes(lab)).map(({ name }) => name);
@@ -28,7 +28,7 @@ for (const [device, settings] of /** @type {const} */ ([['desktop', {}], ['phone
   });
 }
 
-test('Learn suggests where to start, remembers finished labs, and has a glossary', FULL, async (t) => {
+test('Learn suggests where to start, remembers finished labs, and has a glossary', async (t) => {
   const visited = await visitReady(t);
   await visited.press('Learn');
   await visited.untilText(/Start here\sBackfill/);
@@ -145,7 +145,7 @@ test('a visitor strays, goes back, acts early, starts again and leaves', FULL, a
   assertNoErrors(visited);
 });
 
-test('a missing lab and a mistake are told; a dropped lab plays until another run begins', FULL, async (t) => {
+test('a missing lab and a mistake are told; a dropped lab plays until another run begins', async (t) => {
   const visited = await visitReady(t);
   await visited.act({ lab: { open: 'nowhere' } });
   await visited.untilText(/nowhere can't be opened: the server responded with status 404/);

@@ -198,7 +198,7 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   assert.equal((await visited.state()).seed, 56);
   const link = 'v=1&t=30&paused=1&tab=raft&sel=node:1&cam=-23,29.5,2.5,0,1,0';
   await openLink(visited, link);
-  for (const name of ['Menu', 'Share or export']) await visited.tap(...(await visited.locate(name)));
+  for (const name of ['Menu', 'Share or export']) await visited.tapControl(name);
   await page.getByRole('button', { name: 'Send…' }).tap();
   await page.getByRole('button', { name: 'Copy link' }).tap();
   await page.getByText('Copy the selected text manually').waitFor();

@@ -38,7 +38,7 @@ const assertHas = (found, expected) => assert.deepEqual(found, { ...found, ...ex
 /** @param {Report[]} heard */
 const eventsOf = (heard) => heard.filter(({ type }) => type === 'event').map(({ payload }) => payload);
 
-test('a conversation with a host', FULL, async (t) => {
+test('a conversation with a host', async (t) => {
   let release = () => {};
   const held = new Promise((resolve) => { release = () => resolve(undefined); });
   const { host, talk } = await framed(t, { prepare: (page) => page.route(/\.wasm/, (route) => held.then(() => route.continue())) });
@@ -269,7 +269,7 @@ async function assertIgnored(page, talk) {
   assert.deepEqual(await talk.window.evaluate('[...new Set(heard.splice(0))]'), ['last']);
 }
 
-test('a host of another origin is neither obeyed nor told anything', FULL, async (t) => {
+test('a host of another origin is neither obeyed nor told anything', async (t) => {
   const { host, talk } = await framed(t, { src: '{{site}}?embed=1&origin=https://example.org' });
   const app = await host.embedded();
   await assertIgnored(host.page, talk);

@@ -172,7 +172,7 @@ test('an answer is preliminary until all runs are in, and Cancel ends all worker
   assertNoErrors(visited);
 });
 
-test('a price can be entered without restarting the run, and goes into its link', FULL, async (t) => {
+test('a price can be entered without restarting the run, and goes into its link', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&nodes=4&t=3600&paused=1&tab=charts' });
   const { digest } = await visited.until('the first hour', (state) => state.now_micros === 3600e6);
   await visited.fill('Price in dollars per GPU-hour', '2.5');

@@ -13,7 +13,7 @@ import { minimalFolder } from '../../xtask/publish/minimal.mjs';
 import { newTab, siteAddress, useBrowser } from './harness/browser.mjs';
 import { runDroppedTrace } from './harness/dump.mjs';
 import { Host } from './harness/host.mjs';
-import { documented, FULL, manifest, npmTarball, ownServer, PUBLISHED, RELEASE, temporaryFolder } from './harness/published.mjs';
+import { documented, manifest, npmTarball, ownServer, PUBLISHED, RELEASE, temporaryFolder } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
 import { preparedTab } from './harness/visit.mjs';
 
@@ -66,7 +66,7 @@ test('the minimal folder is linked from the examples, has the size in the manife
   assert.match(await examples.locator('#failure-advice:not(:empty)').innerText(), /web server/);
 });
 
-test('the npm package installs, type-checks, bundles and runs as its README says', { ...PUBLISHED, ...FULL }, async (t) => {
+test('the npm package installs, type-checks, bundles and runs as its README says', PUBLISHED, async (t) => {
   const cwd = await temporaryFolder(t);
   const tarball = await npmTarball();
   await writeFile(join(cwd, 'package.json'), '{ "type": "module" }');

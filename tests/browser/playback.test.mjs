@@ -82,12 +82,12 @@ test('the end tells what came out, and the same jobs run again without backfill'
   await visited.act({ run_imported: { fleet: 'derived' } });
   await visited.until('the end', (state) => state.done);
   await visited.untilCaption(/^The run finished: 3 jobs in .* Mean wait was 3\d s, and CPU utilization was [\d.]+%\.$/);
-  await visited.tap(...(await visited.locate('Rerun without backfill')));
+  await visited.tapControl('Rerun without backfill');
   await visited.until('the second end', (state) => state.done && !state.backfill);
   await visited.untilCaption(/Mean wait was 1 min 3\d s, .* You turned backfill off\. In the previous run, mean wait was 3\d s/);
   await visited.settle();
   await visited.keepPicture('end-phone');
-  await visited.tap(...(await visited.locate('Rerun with backfill')));
+  await visited.tapControl('Rerun with backfill');
   await visited.until('the run starts again with backfill', (state) => state.backfill);
   assertNoErrors(visited);
 });

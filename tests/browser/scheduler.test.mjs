@@ -171,7 +171,7 @@ test('attempts are plotted, restored without losing the draft, followed, and kep
   assertNoErrors(visited);
 });
 
-test('a student hands in a script, and the gradebook scores it', FULL, async (t) => {
+test('a student hands in a script, and the gradebook scores it', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
   const { page } = visited;
   const click = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true }).click();

@@ -27,7 +27,7 @@ test('a picture has the chosen size, and can be transparent', async (t) => {
   assertNoErrors(visited);
 });
 
-test('a video can be canceled, plays, and leaves the run as it was', FULL, async (t) => {
+test('a video can be canceled, plays, and leaves the run as it was', async (t) => {
   const visited = await visitReady(t, { hash });
   const [{ page }, { digest }] = [visited, await opened(visited)];
   const dialog = await openStudio(visited, 'clip');

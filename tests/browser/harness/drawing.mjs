@@ -51,6 +51,7 @@ export function deferDrawing(quality = 4) {
 
   /** The share of the canvas that the racks and jobs cover. Only they are drawn with instancing. */
   function sceneCoverage() {
+    if (frame.length === 0) return 0;
     const SIZE = 64;
     const [empty, whole] = ['drawArraysInstanced', undefined].map((omitted) => {
       draw(omitted);

@@ -348,7 +348,22 @@ export class Visit {
     const [x, y] = await this.onPage(...(await this.locate(name, region, { hover: true })));
     await this.page.mouse.click(x, y);
     await this.frames(4);
-    assert.ok(await this.frame.evaluate(() => window.locatedControl.wasClicked), `the click at ${x}, ${y} missed the control ${name}`);
+    await this.#assertClicked(name);
+  }
+
+  /**
+   * Does what `press` does, with a finger.
+   * @param {string | RegExp} name
+   */
+  async tapControl(name) {
+    await this.untilLoaded();
+    await this.tap(...(await this.locate(name)));
+    await this.#assertClicked(name);
+  }
+
+  /** @param {string | RegExp} name of the control that was last located */
+  async #assertClicked(name) {
+    assert.ok(await this.frame.evaluate(() => window.locatedControl.wasClicked), `the click missed the control ${name}`);
   }
 
   /**
@@ -396,9 +411,10 @@ export class Visit {
   /**
    * Drops a file of this machine on the page.
    * @param {string} path
+   * @param {Waiting} [waiting]
    */
-  async drop(path) {
-    await this.dropBytes(basename(path), await readFile(path));
+  async drop(path, waiting) {
+    await this.dropBytes(basename(path), await readFile(path), waiting);
   }
 
   /**
