@@ -9,7 +9,7 @@
 export const PUBLISHED_LIMITS = { brotli: 5_000_000, bytes: 21_700_000, minimal: 18_470_000, hero: 2_700_000 };
 
 /**
- * `cargo xtask test --all` enforces these on its quick build, which has no link-time optimization and is compressed less.
+ * The gate enforces these on its quick build, which has no link-time optimization and is compressed less.
  * They are a few percent above that build's sizes, so that growth is noticed before it reaches the published limits.
  * @type {Limits}
  */
