@@ -117,3 +117,14 @@ test('a scheduler sees the IDs of the input table', BUILT, async () => {
   const { jobs } = await replay({ trace: file(join(HERE, 'files/priorities.csv')), policy: 'fcfs', scheduler });
   assert.deepEqual(jobs.map((job) => job.start_s), [0, 17, 8, 21, 26]);
 });
+
+// The test below, and the first four calls in library.json, are from commit b4471711.
+
+test('a scheduler survives its leader', BUILT, async () => {
+  const api = await library();
+  const cluster = await api.cluster({ generate: 'yard:60:1', scheduler: { name: 'widest', priority: (job) => job.gpus } });
+  cluster.advance('10min');
+  cluster.inject({ crash_replica: cluster.state().leader });
+  cluster.advance('20min');
+  assert.equal(cluster.state().digest, '973a6c1a1057e128');
+});

@@ -141,3 +141,15 @@ def test_a_scheduler_sees_the_ids_of_the_input_table() -> None:
         scheduler=lambda job: int(job.input_id == "P3"),
     )
     assert result.jobs["start_s"] == [0, 17, 8, 21, 26]
+
+
+# The test below, and the first four calls in library.json, are from commit b4471711.
+
+
+def test_a_scheduler_survives_its_leader() -> None:
+    scheduler = switchyard.Scheduler(name="widest", priority=lambda job: job.gpus)
+    cluster = switchyard.Cluster(generate="yard:60:1", scheduler=scheduler)
+    cluster.advance("10min")
+    cluster.inject({"crash_replica": cluster.state()["leader"]})
+    cluster.advance("20min")
+    assert cluster.state()["digest"] == "973a6c1a1057e128"
