@@ -16,10 +16,9 @@ pub(super) const EXTENSION: &str = "--features=switchyard-python/extension";
 
 /// The short check's targets: the app's tests, and each integration test with one of these names. It selects targets
 /// rather than packages, because other packages would give dependencies other features, and so compile them again.
-const SHORT_TARGETS: [&str; 3] = [APP, "--test=all", "--test=raft"];
-const APP: &str = "--bin=switchyard-app";
-/// These play whole scenes, which takes minutes, so the short check leaves them to the gate.
-const SLOW_APP_TESTS: &str = "tests::truth::";
+const SHORT_TARGETS: [&str; 3] = ["--bin=switchyard-app", "--test=all", "--test=raft"];
+/// The slowest modules of those targets, which the short check leaves to the gate.
+const SLOW_MODULES: [&str; 2] = ["tests::truth::", "seed_lab_slurm::"];
 
 /// A compiled test executable.
 #[derive(Debug, PartialEq)]
@@ -30,7 +29,7 @@ pub(super) struct Executable {
     /// Its root source file.
     pub(super) source: PathBuf,
     /// The arguments that select which of its tests to run.
-    pub(super) filter: &'static [&'static str],
+    pub(super) filter: Vec<&'static str>,
 }
 
 /// A Cargo command with the settings that all test builds share.
@@ -82,13 +81,14 @@ fn with_test_libraries() -> Outcome<Command> {
     test_cargo(&["build", "--profile=test", "--workspace", "--test=replica"])
 }
 
-/// Which of this target's tests the plan runs, or `None` if it runs none of them.
-fn filter(target: &str, plan: &Plan) -> Option<&'static [&'static str]> {
-    match target {
-        APP if plan.tier == Tier::Short => Some(&["--skip", SLOW_APP_TESTS]),
-        APP if plan.skip_short => Some(&[SLOW_APP_TESTS]),
-        _ if plan.skip_short && SHORT_TARGETS.contains(&target) => None,
-        _ => Some(&[]),
+/// The arguments that select the plan's tests in this target.
+fn filter(target: &str, plan: &Plan) -> Vec<&'static str> {
+    if plan.tier == Tier::Short {
+        SLOW_MODULES.into_iter().flat_map(|module| ["--skip", module]).collect()
+    } else if plan.skip_short && SHORT_TARGETS.contains(&target) {
+        SLOW_MODULES.to_vec()
+    } else {
+        Vec::new()
     }
 }
 
@@ -103,7 +103,7 @@ fn parse(line: &str, plan: &Plan) -> Option<Executable> {
         path: path(&message["executable"])?,
         package: path(&message["manifest_path"])?.parent()?.to_owned(),
         source: path(&target["src_path"])?,
-        filter: filter(&option, plan)?,
+        filter: filter(&option, plan),
     })
 }
 
@@ -121,15 +121,14 @@ mod tests {
         let test = r#"{"profile":{"test":true},"executable":"x","manifest_path":"a/Cargo.toml",
             "target":{"kind":["test"],"name":"raft","src_path":"a/lib.rs"}}"#;
         assert_eq!(
-            parse(test, &plan("")),
+            parse(test, &plan("--gate --skip-short")),
             Some(Executable {
                 path: "x".into(),
                 package: "a".into(),
                 source: "a/lib.rs".into(),
-                filter: &[]
+                filter: SLOW_MODULES.to_vec()
             })
         );
-        assert_eq!(parse(test, &plan("--gate --skip-short")), None);
         assert_eq!(parse(&test.replace("true", "false"), &plan("")), None);
         assert_eq!(parse(r#"{"reason":"build-finished"}"#, &plan("")), None);
     }
@@ -137,9 +136,11 @@ mod tests {
     #[test]
     fn skip_short_runs_what_the_short_check_left_out() {
         let rest = plan("--gate --skip-short");
-        assert_eq!(filter(APP, &plan("")).unwrap(), [&["--skip"], filter(APP, &rest).unwrap()].concat());
-        assert!(filter("--lib=raft", &rest).unwrap().is_empty());
-        assert!(filter(APP, &plan("--all --skip-short")).unwrap().is_empty());
-        assert!(filter(APP, &plan("--gate")).unwrap().is_empty());
+        let mut skipped = filter("--test=raft", &plan(""));
+        skipped.retain(|argument| *argument != "--skip");
+        assert_eq!(filter("--test=raft", &rest), skipped);
+        assert!(filter("--lib=raft", &rest).is_empty());
+        assert!(filter("--test=raft", &plan("--all --skip-short")).is_empty());
+        assert!(filter("--test=raft", &plan("--gate")).is_empty());
     }
 }

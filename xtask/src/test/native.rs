@@ -78,7 +78,7 @@ fn run_once(executable: &Executable, tier: Tier, arguments: &[String], results: 
         test.env(SCALE, "1");
     }
     let output =
-        test.args(*filter).args(arguments).current_dir(package).env("CARGO_MANIFEST_DIR", package).output();
+        test.args(filter).args(arguments).current_dir(package).env("CARGO_MANIFEST_DIR", package).output();
     let output =
         output.map_err(|error| Problem::new(format!("Failed to start {}: {error}.", path.display())))?;
     let printed = String::from_utf8_lossy(&output.stdout);
@@ -121,7 +121,7 @@ mod tests {
                 path: path.into(),
                 package: paths::root(),
                 source: source.into(),
-                filter: &[],
+                filter: Vec::new(),
             });
         let message =
             run_all(&executables, Tier::Gate).verdict().unwrap_or_else(|problem| problem.to_string());
