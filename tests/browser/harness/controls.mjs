@@ -30,10 +30,11 @@ export function findControl({ scope, name, reveal }) {
   const located = { wasClicked: false };
   window.locatedControl = located;
   // Before the click, an update may replace the element, or reuse it for another control.
-  addEventListener(element.matches('.mirror') ? 'paintedclick' : 'click', ({ target }) => {
+  const onClick = (/** @type {Event} */ { target }) => {
     const clicked = target instanceof Element && (target.closest('button, input, a') ?? target.closest('label')?.control);
-    located.wasClicked = clicked instanceof HTMLElement && isWanted(nameOf(clicked)) && (clicked === element || !element.isConnected);
-  }, { once: true, capture: true });
+    located.wasClicked ||= clicked instanceof HTMLElement && isWanted(nameOf(clicked)) && (clicked === element || !element.isConnected);
+  };
+  for (const kind of ['click', 'paintedclick']) addEventListener(kind, onClick, { once: true, capture: true });
 
   const { x, y, width, height } = element.getBoundingClientRect();
   return { names, found: { id, clipped: 'clipped' in element.dataset, x: x + width / 2, y: y + height / 2 } };
