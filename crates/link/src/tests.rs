@@ -87,7 +87,7 @@ fn commands() -> Vec<Intervention> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: switchyard_test_data::scaled(200), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn user_actions_round_trip_with_the_same_digest_and_future(
