@@ -23,6 +23,7 @@ const NEEDS_NO_BUILD: [(&str, &str); 3] =
 /// The header that tells the site's scripts to ask again.
 const BUILDING: &str = "Switchyard-Building";
 const WAITING_PAGE: &str = include_str!("../../../web/building/index.html");
+const ESSAY_NOTICE: &str = include_str!("../../../web/building/notice.html");
 
 /// Each connection gets a thread, so that a slow one doesn't hold up the others.
 pub(super) fn answer_all(server: &TcpListener, site: &Path, status: &Status) {
@@ -59,8 +60,11 @@ fn answer(url: &str, site: &Path, status: &Status) -> Response {
 /// The answer for a file that isn't built yet. Holding the request instead would make Safari give up after a minute.
 fn pending(path: &str) -> Response {
     let source = NEEDS_NO_BUILD.iter().find(|(prefix, _)| path.starts_with(prefix));
-    if let Some(found) = source.and_then(|(_, folder)| file(&paths::root().join(folder), path)) {
-        return file_response(Some(found));
+    if let Some((found, mut bytes)) = source.and_then(|(_, folder)| file(&paths::root().join(folder), path)) {
+        if found.ends_with("index.html") {
+            bytes.extend(ESSAY_NOTICE.bytes());
+        }
+        return file_response(Some((found, bytes)));
     }
     let mut response = Response::ok("text/html; charset=utf-8", WAITING_PAGE);
     response.headers.extend([
@@ -188,6 +192,7 @@ mod tests {
         for url in essays.into_iter().chain(["/essay/essay.css", "/essay/stills/stall.svg", "/poster.svg"]) {
             assert!(get(address, url).starts_with("HTTP/1.0 200"), "{url}");
         }
+        assert!(essays.iter().all(|url| get(address, url).ends_with(ESSAY_NOTICE)));
         // The element would replace the still pictures with figures that can't run yet.
         assert!(get(address, "/embed.js").starts_with("HTTP/1.0 503"));
     }
