@@ -23,7 +23,7 @@ function serviceOf(link) {
   return new URLSearchParams(packed ? inflateSync(Buffer.from(packed, 'base64url')).toString() : '').get('service') ?? '';
 }
 
-test('the example is short in the morning, and scaling up early fixes that at the same moment', async (t) => {
+test('the example is short in the morning, and scaling up early fixes that at the same moment', FULL, async (t) => {
   const visited = await visitReady(t);
   await visited.act({ open_tab: 'charts' });
   await visited.press('Choose a metric');
@@ -51,7 +51,7 @@ test('the example is short in the morning, and scaling up early fixes that at th
   assertNoErrors(visited);
 });
 
-test('both sliders work by keyboard, a changed service keeps a killed node, and a price adds dollars', FULL, async (t) => {
+test('both sliders work by keyboard, a changed service keeps a killed node, and a price adds dollars', async (t) => {
   const visited = await visitReady(t);
   await openLink(visited, `${SMALL}&t=600`);
   await visited.untilText(/24 hours: 768 GPU-hours, 100\.0%/, PANEL);
