@@ -23,7 +23,7 @@ thread_local! {
     static INBOX: RefCell<Vec<Message>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Takes a [`Message`] as JSON; for `web/shell/hero/page.mjs`.
+/// Takes a [`enum@Message`] as JSON; for `web/shell/hero/page.mjs`.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 #[allow(unreachable_pub, reason = "exported to JavaScript")]
 pub fn switchyard_hero(json: &str) {

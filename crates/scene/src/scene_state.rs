@@ -182,7 +182,7 @@ pub struct Node {
     pub id: NodeId,
     /// The node's state as the leader sees it, unless the node is down or has fenced itself.
     pub health: Health,
-    /// Its GPUs, or else its CPUs; at most [`SLOTS_PER_NODE`]. A node with more units shows eight that each stand for a share.
+    /// Its GPUs, or else its CPUs; at most `SLOTS_PER_NODE`. A node with more units shows eight that each stand for a share.
     pub slots: Vec<Slot>,
     /// On a node with GPUs, the jobs that use none of them, each with its percentage of the node's CPUs.
     pub cpu_jobs: Vec<(Run, u8)>,

@@ -17,7 +17,7 @@ pub struct RunSummary {
     pub headline: String,
     /// Mean time from submission to start, over all starts.
     pub mean_wait: String,
-    /// See [`utilization`].
+    /// The share of the capacity that was allocated, such as `75.0%`.
     pub utilisation: String,
     /// When the last job ended.
     pub end: SimTime,

@@ -142,7 +142,7 @@ pub enum Format {
     Batsim,
     /// A table with a header, one job in each row.
     Csv,
-    /// Jobs as [`write`] writes them in JSON.
+    /// Jobs as [`write()`] writes them in JSON.
     Json,
 }
 

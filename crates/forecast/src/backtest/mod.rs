@@ -1,8 +1,8 @@
 //! How good forecasts would have been on a site's own history: at many past moments, rebuild the queue, forecast, and
 //! compare with the real starts.
 //!
-//! [`past`] is the only code that builds a forecast's input, and it uses nothing that happened after its moment.
-//! [`calibration`] turns the errors of past forecasts into ranges, both here and for a snapshot with a history.
+//! `past` is the only code that builds a forecast's input, and it uses nothing that happened after its moment.
+//! `calibration` turns the errors of past forecasts into ranges, both here and for a snapshot with a history.
 
 mod calibration;
 mod job_log;

@@ -33,6 +33,7 @@ pub struct InputArgs {
     /// 45 for k8s-lab-light). For poisson, give a load instead, as in poisson:1000000:1:95% (default: 75%). The poisson
     /// and lublin generators size their jobs for the cluster's CPUs, or for 4096 and 128 CPUs if no cluster is given.
     #[cfg_attr(feature = "clap", arg(long, value_name = "SPEC", help_heading = "Workload"))]
+    #[allow(rustdoc::broken_intra_doc_links, reason = "the comment is also the help text")]
     pub generate: Option<Recipe>,
 
     /// Use the cluster, jobs and policies of a scenario file, without its interventions

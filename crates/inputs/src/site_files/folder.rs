@@ -10,7 +10,7 @@ use super::SiteError;
 pub trait Folder {
     /// Reads a file as text, or returns an error message.
     fn open(&mut self, path: &str) -> Result<String, String>;
-    /// The names of the files in `folder` that [match](matches) `pattern`. `folder` is empty or ends in a slash.
+    /// The names of the files in `folder` that [match](matches()) `pattern`. `folder` is empty or ends in a slash.
     fn list(&mut self, folder: &str, pattern: &str) -> Vec<String>;
     /// The path of the file to use as `gres.conf`, `topology.conf` or `topology.yaml`.
     fn beside(&mut self, name: &str) -> Option<String>;

@@ -6,7 +6,7 @@ use super::arena::{Arena, Span};
 use super::record::{Block, Curtain, Glow, Segment, Triangle};
 use super::uniforms::{Dimming, Materials};
 
-/// All geometry to render. Each system that draws part of the scene owns a [`Zone`] in it.
+/// All geometry to render. Each system that draws part of the scene owns a `Zone` in it.
 #[derive(Resource, Default)]
 pub struct Picture {
     pub(super) blocks: Arena<Block>,

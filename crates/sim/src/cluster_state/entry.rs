@@ -64,7 +64,7 @@ pub enum Reply {
     DuplicateJob,
     /// There is no policy of this name.
     NoSuchPolicy,
-    /// The cluster state rejected the order with an [`OrderError`].
+    /// The cluster state rejected the order with an `OrderError`.
     NotPossible,
     /// The job's script couldn't be saved because of an I/O error, so the job wasn't accepted.
     NotSaved,

@@ -473,7 +473,7 @@ impl Planner {
     }
 }
 
-/// Answers a question one replay after the other. The page uses [`parallel`], which gives the same answer.
+/// Answers a question one replay after the other. The page uses `parallel`, which gives the same answer.
 ///
 /// # Errors
 /// When the question can't be asked of this run.

@@ -1,6 +1,6 @@
 //! Synthetic workload generators.
 //!
-//! Generators that reproduce published results use the same random number generator as the original ([`mersenne`]). The
+//! Generators that reproduce published results use the same random number generator as the original (`mersenne`). The
 //! others use Switchyard's own random streams.
 
 pub(crate) mod draw;

@@ -38,7 +38,7 @@ impl<T: PartialEq> ZoneCache<T> {
     }
 }
 
-/// A system's own [`ZoneCache`], with the picture.
+/// A system's own `ZoneCache`, with the picture.
 #[derive(SystemParam)]
 pub struct CachedZone<'w, 's, T: Send + Sync + 'static> {
     picture: ResMut<'w, Picture>,
