@@ -221,6 +221,7 @@ impl<R: Rng> RawNode<R> {
                     } else {
                         progress.on_accepted(index, first);
                     }
+                    debug_assert!(progress.matched < progress.next);
                     self.advance_commit();
                     self.hand_over();
                 }
@@ -233,6 +234,7 @@ impl<R: Rng> RawNode<R> {
                         progress.matched = progress.matched.min(hint);
                     }
                     progress.on_rejected(prev_index, hint);
+                    debug_assert!(progress.matched < progress.next);
                 }
             }
         }

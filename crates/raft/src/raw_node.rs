@@ -303,13 +303,16 @@ impl<R: Rng> RawNode<R> {
     pub fn ready(&mut self) -> Ready {
         self.send_appends();
         self.confirm_reads();
-        Ready {
+        let ready = Ready {
             messages: std::mem::take(&mut self.send_now),
             persist: self.needs_write().then(|| self.take_write()),
             snapshot: self.log.take_snapshot(),
             committed: self.log.take_committed(),
             reads: self.reads.take_due(self.log.applied()),
-        }
+        };
+        debug_assert!(self.log.applied() <= self.log.commit(), "only committed entries are applied");
+        debug_assert!(self.log.commit() <= self.log.last_index(), "committed entries stay in the log");
+        ready
     }
 
     fn needs_write(&self) -> bool {

@@ -39,8 +39,9 @@ fn next_message(progress: &mut Progress, log: &Log, config: &Config, round: u64)
         (entries.take(count).cloned().collect(), bytes)
     };
     progress.on_sent(entries.last().map(|entry| entry.index), bytes, log.commit());
-    let prev_term = log.term_at(prev_index).unwrap_or(0);
-    Body::Append { prev_index, prev_term, entries, commit: log.commit(), round }
+    let prev_term = log.term_at(prev_index);
+    debug_assert!(prev_term.is_some(), "a follower's next index is at most one past the leader's log");
+    Body::Append { prev_index, prev_term: prev_term.unwrap_or(0), entries, commit: log.commit(), round }
 }
 
 /// The count and total size of the leading entries that fit in `limit` bytes. The first always fits.
