@@ -2,6 +2,7 @@
 
 mod controller;
 mod overwrite;
+mod process;
 mod replica;
 
 pub use controller::LeaderController;
