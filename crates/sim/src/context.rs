@@ -1,6 +1,7 @@
 //! Shared simulation context: clock, event queue, network, invariant checker.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::fmt::Debug;
 use std::sync::Arc;
 
 use switchyard_model::{
@@ -126,6 +127,8 @@ pub(crate) struct SimContext {
     pub(crate) broken: Broken,
     /// The broken rules by log position, for applying entries.
     pub(crate) broken_since: BrokenSince,
+    /// Whether a rule was ever broken or a disk has destroyed data. Components may then contradict each other.
+    pub(crate) is_compromised: bool,
     pub(crate) losses: VecDeque<Loss>,
     /// Messages that were lost so far.
     pub(crate) losses_total: u64,
@@ -188,12 +191,26 @@ impl SimContext {
             checker,
             broken: Broken::default(),
             broken_since: BrokenSince::default(),
+            is_compromised: false,
             losses: VecDeque::new(),
             losses_total: 0,
             traffic,
             replica_traffic: vec![0; replicas as usize],
             passes: 0,
         }
+    }
+
+    /// Returns the value of an operation that can only fail in a compromised run. Debug builds panic on any other failure.
+    #[track_caller]
+    pub(crate) fn assert_ok<T>(&self, result: Result<T, impl Debug>) -> Option<T> {
+        debug_assert!(
+            result.is_ok() || self.is_compromised,
+            "seed {} at {}: {:?}",
+            self.seed,
+            self.now,
+            result.as_ref().err()
+        );
+        result.ok()
     }
 
     /// These queues, with the dump that the run starts from.

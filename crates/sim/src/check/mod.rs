@@ -22,7 +22,7 @@ use switchyard_model::{
     Fleet, GpuSet, JobId, NodeId, NodeShare, ReplicaId, Resources, ServicePlan, SimDuration, SimTime,
 };
 use switchyard_queues::{DumpedCluster, Kind, QueueScheduler};
-use switchyard_raft::{Entry, Index, Message, PeerId, Persist, RawNode, Ready, Restored, Term};
+use switchyard_raft::{Entry, Index, Message, PeerId, Persist, RawNode, Ready, Restored, StepError, Term};
 use switchyard_scheduler::{Cluster, Discipline, Plan};
 
 use self::consensus::Consensus;
@@ -74,6 +74,8 @@ impl Findings {
 pub(crate) struct InvariantChecker {
     asleep: bool,
     findings: Findings,
+    /// The messages that a Raft core rejected as impossible. Only the fault search reports them.
+    rejections: Findings,
     highest_applied: Index,
     consensus: Consensus,
     contact: Contact,
@@ -152,6 +154,28 @@ impl InvariantChecker {
 
     pub(crate) fn violations(&self) -> &[Violation] {
         &self.findings.violations
+    }
+
+    pub(crate) fn rejections(&self) -> &[Violation] {
+        &self.rejections.violations
+    }
+
+    /// Records a message that a replica's Raft core rejected, under the invariant that its sender must have violated. It
+    /// would otherwise look like packet loss.
+    pub(crate) fn rejects(&mut self, replica: ReplicaId, error: &StepError) {
+        let invariant = match error {
+            // Messages to a replaced replica keep arriving at its host.
+            StepError::WrongRecipient { .. } => return,
+            StepError::SecondLeader { .. } | StepError::OwnMessage { .. } => Invariant::ElectionSafety,
+            StepError::CommittedConflict { .. } => Invariant::CommittedStays,
+            StepError::MalformedEntries { .. } | StepError::MalformedSnapshot { .. } => {
+                Invariant::LogMatching
+            }
+            StepError::UnaskedAnswer { .. } => Invariant::MatchSoundness,
+            StepError::NoTerm { .. } => Invariant::StateOrder,
+        };
+        self.rejections.now = self.findings.now;
+        self.rejections.broken(invariant, || format!("{} rejects a message: {error}", replica.letter()));
     }
 
     pub(crate) const fn highest_applied(&self) -> Index {

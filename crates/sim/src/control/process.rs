@@ -33,7 +33,8 @@ impl Process {
     /// Restores the cluster state from a snapshot, either its own after a restart or a leader's.
     pub(super) fn begin_with(&mut self, id: ReplicaId, snapshot: &Snapshot, context: &mut SimContext) {
         context.checker.snapshot(id, snapshot.index, &snapshot.data);
-        if let Some(cluster_state) = ClusterState::decode(&snapshot.data) {
+        let decoded = ClusterState::decode(&snapshot.data).ok_or("a snapshot can't be decoded");
+        if let Some(cluster_state) = context.assert_ok(decoded) {
             self.cluster_state = cluster_state;
             let committed = context.recorder.cluster_state();
             self.cluster_state.share_jobs(committed.jobs().iter().map(|(&job, _)| job), committed);
@@ -45,11 +46,13 @@ impl Process {
     pub(super) fn apply(&mut self, id: ReplicaId, entry: &switchyard_raft::Entry, context: &mut SimContext) {
         self.apply_to_state(id, entry, context);
         if entry.index.is_multiple_of(context.timing.snapshot_entries.into())
-            && let Some(image) = self.cluster_state.encode()
+            && let Some(image) =
+                context.assert_ok(self.cluster_state.encode().ok_or("a snapshot can't be encoded"))
         {
             context.checker.snapshot(id, entry.index, &image);
-            // This can't fail: the entry was just applied, and is newer than any snapshot.
-            drop(self.node.compact(entry.index, context.share_snapshot(image)));
+            // The entry was just applied, so it is newer than any snapshot.
+            let compacted = self.node.compact(entry.index, context.share_snapshot(image));
+            context.assert_ok(compacted);
         }
     }
 
@@ -66,7 +69,12 @@ impl Process {
         }
         // Skip entries without a command, such as a new leader's no-op.
         let command = entry.command();
-        let Some(said) = Entry::decode(command).filter(|_| !command.is_empty()) else { return };
+        if command.is_empty() {
+            return;
+        }
+        let Some(said) = context.assert_ok(Entry::decode(command).ok_or("an entry can't be decoded")) else {
+            return;
+        };
         let broken = context.broken_since.at(entry.index);
         let applied = self.cluster_state.apply(&said, &context.fleet, &context.policies, broken);
         if first {

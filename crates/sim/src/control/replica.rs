@@ -2,7 +2,7 @@
 
 use rand::RngExt as _;
 use switchyard_model::{ReplicaId, SimDuration, Stream, stream};
-use switchyard_raft::{Config, Index, PeerId, RawNode, Role};
+use switchyard_raft::{Config, Index, PeerId, RawNode, ReadError, Role};
 
 use super::Overwrite;
 use super::controller::LeaderController;
@@ -102,7 +102,8 @@ impl Replica {
         self.process.as_ref().map_or(0, |process| process.applied)
     }
 
-    /// The replica's controller, if it is the leader and has caught up with its term.
+    /// The replica's controller, if it is the leader. It exists from the election on, but only
+    /// [acts](LeaderController::acts) once it has applied the entries of earlier terms.
     pub fn controller(&self) -> Option<&LeaderController> {
         self.process.as_ref()?.controller.as_ref()
     }
@@ -147,9 +148,8 @@ impl Replica {
             }
             Err(damage) => return context.tell(Event::DiskDistrusted { replica: self.id, damage }),
         };
-        // The timing and the log were validated, so a failure here is a bug in the core. The replica then
-        // stays visibly down.
-        let Ok(mut node) = RawNode::new(config, restored, timers) else { return };
+        // The timing and the log were validated, so this succeeds. Otherwise, the replica stays visibly down.
+        let Some(mut node) = context.assert_ok(RawNode::new(config, restored, timers)) else { return };
         node.record_decisions();
         let cluster_state = ClusterState::clone(&context.initial_state);
         self.process = Some(Process { node, cluster_state, applied: 0, applied_term: 0, controller: None });
@@ -188,6 +188,7 @@ impl Replica {
 
     pub(crate) fn break_disk(&mut self, fault: DiskFault, context: &mut SimContext) {
         context.checker.disk_fails(self.id);
+        context.is_compromised |= fault.destroys();
         self.disk.suffer(fault);
     }
 
@@ -273,20 +274,25 @@ impl Replica {
         }
         let Some(process) = self.process.as_mut() else { return };
         match wire {
-            // A message that a core refuses (wrong peer, absurd index) is as good as lost.
             Wire::Raft(message) => {
                 if message.to == process.node.id() {
                     context.checker.hears(&message, process.node.term());
                 }
                 let overwrite =
                     Overwrite::by(&message, context.now, |index| process.node.log().term_at(index));
-                drop(process.node.step(message));
+                if let Err(error) = process.node.step(message)
+                    && !context.is_compromised
+                {
+                    context.checker.rejects(self.id, &error);
+                }
                 if overwrite.is_some_and(|old| process.node.log().term_at(old.index) != Some(old.term)) {
                     self.last_overwrite = overwrite;
                 }
             }
-            // Without a leader there is no reply, and the client has to retry.
-            Wire::Ask { question, by } => drop(process.node.read(question, by)),
+            Wire::Ask { question, by } => match process.node.read(question, by) {
+                // Without a leader there is no reply, and the client has to retry.
+                Ok(()) | Err(ReadError::NoLeader) => {}
+            },
             wire => match &mut process.controller {
                 Some(controller) => {
                     controller.receive(from, wire, &mut process.node, &process.cluster_state, context);

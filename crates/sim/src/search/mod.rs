@@ -184,7 +184,8 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
 }
 
 fn breaks(world: &World, wanted: Option<Invariant>) -> Option<&Violation> {
-    world.violations().iter().find(|violation| wanted.is_none_or(|wanted| wanted == violation.invariant))
+    let mut all = world.violations().iter().chain(world.rejected_messages());
+    all.find(|violation| wanted.is_none_or(|wanted| wanted == violation.invariant))
 }
 
 /// The scenario with everything that was done to this world, up to the moment when it failed.

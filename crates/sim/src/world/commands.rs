@@ -88,6 +88,7 @@ impl World {
             Command::BreakRule(rule) | Command::MendRule(rule) => {
                 context.broken = context.broken.set(*rule, matches!(command, Command::BreakRule(_)));
                 context.broken_since.turn(context.checker.highest_applied(), context.broken);
+                context.is_compromised = true;
                 self.replicas.iter_mut().for_each(|replica| replica.set_broken_rules(context.broken));
             }
             Command::Inject(fault) => self.inject(fault)?,

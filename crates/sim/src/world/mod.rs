@@ -172,6 +172,7 @@ impl World {
 
     /// Makes every replica break this disk rule from now on, to show what the rule prevents.
     pub fn break_disk_rule(&mut self, rule: DiskRule) {
+        self.context.is_compromised = true;
         self.replicas.iter_mut().for_each(|replica| replica.break_disk_rule(rule));
     }
 

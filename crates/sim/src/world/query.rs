@@ -276,6 +276,11 @@ impl World {
         self.context.checker.violations()
     }
 
+    /// The messages that a replica rejected as impossible, before any rule was broken or any data was destroyed.
+    pub(crate) fn rejected_messages(&self) -> &[Violation] {
+        self.context.checker.rejections()
+    }
+
     /// The scenario's commands that couldn't be applied, such as killing a dead replica, with their times and errors.
     pub fn left_out(&self) -> &[(SimTime, CommandError)] {
         &self.left_out

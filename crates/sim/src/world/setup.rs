@@ -148,6 +148,7 @@ impl World {
         }
         context.broken = scenario.broken.iter().collect();
         context.broken_since.turn(0, context.broken);
+        context.is_compromised = !scenario.broken.is_empty();
         let hosts = scenario.replicas + scenario.spares;
         let replica = |id| Replica::new(ReplicaId(id), hosts, seed);
         let mut replicas: Vec<Replica> = (0..hosts).map(replica).collect();
