@@ -80,7 +80,7 @@ impl LeaderController {
             Op::Submit(spec) => {
                 if let Some(cluster) = &mut self.planner.cluster {
                     // The cluster state accepted the job, so its ID can't be a duplicate.
-                    drop(cluster.submit(told(spec, context), spec.submit));
+                    context.assert_ok(cluster.submit(told(spec, context), spec.submit));
                 }
                 return self.want_prompt_pass(context);
             }
@@ -106,10 +106,10 @@ impl LeaderController {
     ) {
         if applied != Applied::Done {
             if let Some(cluster) = &mut self.planner.cluster {
-                // The start didn't take effect, so requeue the job if it still exists.
-                drop(cluster.requeue(job));
+                // The scheduler has assumed since the proposal that the job runs.
+                context.assert_ok(cluster.requeue(job));
             }
-            self.catch_up_with_orders(job, cluster_state);
+            self.catch_up_with_orders(job, cluster_state, context);
             self.want_pass(context);
             return;
         }
@@ -147,15 +147,15 @@ impl LeaderController {
         let preempted = cluster_state.requeued(job).filter(|last| last.attempt == record.attempt);
         let is_custom = cluster_state.is_custom_preemption(job, record.attempt);
         if let Some(last) = preempted.filter(|last| is_custom || last.not_before > SimTime::ZERO) {
-            drop(cluster.requeue_anew(job, last.submitted, last.not_before));
+            context.assert_ok(cluster.requeue_anew(job, last.submitted, last.not_before));
         } else if requeued {
-            drop(cluster.requeue(job));
+            context.assert_ok(cluster.requeue(job));
         } else {
             let outcome = match record.state {
                 JobState::Finished(outcome) => outcome,
                 _ => Outcome::Completed,
             };
-            drop(cluster.finish(job, outcome));
+            context.assert_ok(cluster.finish(job, outcome));
             let part = Part::of(record);
             for node in record.placement.nodes() {
                 context.send(self.endpoint(), Endpoint::Node(node), Wire::EndHeard { part });

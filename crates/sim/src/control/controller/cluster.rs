@@ -91,18 +91,18 @@ pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> 
         // These calls can't fail: jobs are unique, allocations don't overlap, and no node is marked down yet.
         let before = record.attempt - u32::from(running);
         let submitted = cluster_state.requeued(*job).map_or(record.spec.submit, |last| last.submitted);
-        drop(cluster.resubmit(told(&record.spec, context), submitted, before));
+        context.assert_ok(cluster.resubmit(told(&record.spec, context), submitted, before));
         if let Some(&time) = attained.get(job) {
             cluster.add_attained(*job, time);
             note_saved(&mut cluster, record, cluster_state, context);
         }
         if running {
-            drop(cluster.start(*job, record.placement.clone(), record.started_at));
-            note_grace(&mut cluster, record, cluster_state);
+            context.assert_ok(cluster.start(*job, record.placement.clone(), record.started_at));
+            note_grace(&mut cluster, record, cluster_state, context);
         } else if record.held {
-            drop(cluster.hold(*job));
+            context.assert_ok(cluster.hold(*job));
         } else {
-            note_requeue_delay(&mut cluster, *job, cluster_state);
+            context.assert_ok(note_requeue_delay(&mut cluster, *job, cluster_state));
         }
     }
     for (index, record) in cluster_state.nodes().iter().enumerate() {

@@ -30,9 +30,12 @@ impl LeaderController {
         let (Some(record), Some(cluster)) = (cluster_state.job(job), &mut self.planner.cluster) else {
             return;
         };
-        // It may have ended since the limit was asked for.
-        drop(cluster.set_limit(job, told(&record.spec, context).limit));
-        note_grace(cluster, record, cluster_state);
+        // The job may have ended since the limit was requested.
+        if cluster_state.has_ended(job) {
+            return;
+        }
+        context.assert_ok(cluster.set_limit(job, told(&record.spec, context).limit));
+        note_grace(cluster, record, cluster_state, context);
         self.relaunch(job, cluster_state, context);
     }
 

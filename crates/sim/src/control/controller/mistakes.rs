@@ -44,7 +44,8 @@ pub(super) fn mislead(
     {
         // Plan without the job that holds the reservation, so that it blocks nothing.
         let mut others = cluster.clone();
-        drop(others.cancel(kept.job));
+        let canceled = others.cancel(kept.job);
+        debug_assert!(canceled.is_ok(), "only a pending job has a reservation");
         let greedy = scheduler.clone().plan(&others, now).starts;
         plan.starts = greedy
             .into_iter()

@@ -1,6 +1,7 @@
 //! The leader acts on operator requests after they are applied to the cluster state.
 
 use switchyard_model::{JobId, NodeId, Outcome};
+use switchyard_scheduler::ClusterError;
 
 use super::preemption::note_requeue_delay;
 use super::{LeaderController, Part};
@@ -25,9 +26,9 @@ impl LeaderController {
             Order::Drain(node) | Order::Resume(node) => self.follow_availability(node, cluster_state),
             Order::Release(job) => {
                 if let Some(cluster) = &mut self.planner.cluster {
-                    // If its start was proposed before it was held, it comes back when that is applied.
-                    drop(cluster.release(job));
-                    note_requeue_delay(cluster, job, cluster_state);
+                    let released =
+                        cluster.release(job).and_then(|()| note_requeue_delay(cluster, job, cluster_state));
+                    context.assert_ok(unless_starting(released));
                 }
             }
             // Membership is reconciled on every tick.
@@ -36,12 +37,12 @@ impl LeaderController {
             Order::SetNice { job, nice } => {
                 if let Some(cluster) = &mut self.planner.cluster {
                     // The cluster state has the job pending, so the scheduler knows it.
-                    drop(cluster.set_nice(job, nice));
+                    context.assert_ok(cluster.set_nice(job, nice));
                 }
             }
-            Order::Hold(job) => self.catch_up_with_orders(job, cluster_state),
+            Order::Hold(job) => self.catch_up_with_orders(job, cluster_state, context),
             Order::Cancel(job) | Order::Requeue(job) => {
-                self.catch_up_with_orders(job, cluster_state);
+                self.catch_up_with_orders(job, cluster_state, context);
                 self.stop_as_ordered(job, cluster_state, context);
             }
         }
@@ -61,17 +62,21 @@ impl LeaderController {
     }
 
     /// Holds a job in the scheduler's queue, or takes it off, if the cluster state says so.
-    pub(super) fn catch_up_with_orders(&mut self, job: JobId, cluster_state: &ClusterState) {
+    pub(super) fn catch_up_with_orders(
+        &mut self,
+        job: JobId,
+        cluster_state: &ClusterState,
+        context: &SimContext,
+    ) {
         let (Some(record), Some(cluster)) = (cluster_state.job(job), &mut self.planner.cluster) else {
             return;
         };
-        // A job that isn't pending in the scheduler was just started. It returns when that start proves
-        // stale.
-        match record.state {
-            JobState::Finished(Outcome::Cancelled) => drop(cluster.cancel(job)),
-            JobState::Pending if record.held => drop(cluster.hold(job)),
-            _ => {}
-        }
+        let result = match record.state {
+            JobState::Finished(Outcome::Cancelled) => cluster.cancel(job).map(drop),
+            JobState::Pending if record.held => cluster.hold(job),
+            _ => Ok(()),
+        };
+        context.assert_ok(unless_starting(result));
     }
 
     pub(super) fn stop_as_ordered(
@@ -83,5 +88,14 @@ impl LeaderController {
         if let Some(record) = cluster_state.job(job).filter(|record| record.stop.is_some()) {
             self.stop(Part::of(record), Cause::Ordered, cluster_state, context);
         }
+    }
+}
+
+/// Ignores the error for a job whose start is proposed but not applied yet. The scheduler already counts it as running,
+/// and catches up with the order if that start turns out to be stale.
+fn unless_starting(result: Result<(), ClusterError>) -> Result<(), ClusterError> {
+    match result {
+        Err(ClusterError::NotPending { .. }) => Ok(()),
+        result => result,
     }
 }

@@ -1,5 +1,6 @@
 //! The leader's scheduling passes: when they run, how plans are proposed, and how the policy changes.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
@@ -9,7 +10,7 @@ use super::cluster::{charge_ended_jobs, cluster_of};
 use super::mistakes::mislead;
 use super::planner::{Planner, scheduler_for};
 use super::{Core, LeaderController};
-use crate::cluster_state::{ClusterState, Entry};
+use crate::cluster_state::{ClusterState, Entry, JobState};
 use crate::context::SimContext;
 use crate::record::OvertakenJob;
 use crate::sabotage::Broken;
@@ -105,12 +106,19 @@ impl LeaderController {
         }
         if self.is_out_of_step || self.has_old_site(context) {
             // A rebuilt cluster would miss proposals that aren't applied yet.
-            let status = core.status();
-            if status.applied < status.last_index {
+            if has_unapplied_entries(core) {
                 return self.want_pass_at(context.now + PASS_RETRY, context);
             }
             self.plan_anew(cluster_state, context);
         }
+        debug_assert!(
+            context.is_compromised
+                || has_unapplied_entries(core)
+                || self.runs_the_same_jobs_as(cluster_state),
+            "seed {} at {}: the scheduler and the log disagree on the running jobs",
+            context.seed,
+            context.now
+        );
         let Some(cluster) = &mut self.planner.cluster else { return };
         context.passes += 1;
         cluster.follow_outages(context.now);
@@ -155,7 +163,7 @@ impl LeaderController {
             context.recorder.starts(start.job, record.attempt + 1, passed);
             if Self::propose(core, &entry) {
                 // The scheduler placed it on this very cluster, so there is room.
-                drop(cluster.start(start.job, start.placement.clone(), context.now));
+                context.assert_ok(cluster.start(start.job, start.placement.clone(), context.now));
             } else {
                 refused = true;
             }
@@ -185,6 +193,17 @@ impl LeaderController {
         }
     }
 
+    /// Whether the scheduler's cluster runs exactly the jobs that the cluster state runs.
+    fn runs_the_same_jobs_as(&self, cluster_state: &ClusterState) -> bool {
+        self.planner.cluster.as_ref().is_none_or(|cluster| {
+            let is_running =
+                |job| cluster_state.job(job).is_some_and(|record| record.state == JobState::Running);
+            let mut logged = self.parts.iter().flat_map(BTreeMap::keys);
+            cluster.running().all(|job| is_running(job.spec.id))
+                && logged.all(|part| cluster.running_job(part.job).is_some())
+        })
+    }
+
     /// Switches to the policy set in the cluster state.
     pub(super) fn follow_setting(&mut self, cluster_state: &ClusterState, context: &SimContext) {
         let policy = context.policies.in_force(cluster_state.setting()).without_foresight();
@@ -196,4 +215,8 @@ impl LeaderController {
             charge_ended_jobs(cluster_state, &mut self.planner.scheduler, context);
         }
     }
+}
+
+fn has_unapplied_entries(core: &Core) -> bool {
+    core.log().applied() < core.log().last_index()
 }

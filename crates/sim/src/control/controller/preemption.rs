@@ -5,7 +5,7 @@
 //! releases its nodes once all its parts are known to have ended.
 
 use switchyard_model::{JobId, Outcome, PerMille, SimTime};
-use switchyard_scheduler::{Cluster, Preemption};
+use switchyard_scheduler::{Cluster, ClusterError, Preemption};
 
 use super::quotas::eviction_of;
 use super::{Core, LeaderController};
@@ -50,7 +50,7 @@ impl LeaderController {
             if !Self::propose(core, &Entry::Preempt { job, attempt, terms }) {
                 return false;
             }
-            drop(cluster.shorten(job, terms.until));
+            context.assert_ok(cluster.shorten(job, terms.until));
             if let Some(eviction) = eviction_of(job, scheduler.decisions()) {
                 context.recorder.queue_log.causes.insert((job, attempt), eviction.cause);
             }
@@ -71,10 +71,15 @@ pub(super) fn preempted_end(record: &JobRecord, cluster_state: &ClusterState, at
 }
 
 /// Tells the scheduler when a job's grace time ends, if it is in one.
-pub(super) fn note_grace(cluster: &mut Cluster, record: &JobRecord, cluster_state: &ClusterState) {
+pub(super) fn note_grace(
+    cluster: &mut Cluster,
+    record: &JobRecord,
+    cluster_state: &ClusterState,
+    context: &SimContext,
+) {
     let terms = cluster_state.preemption(record.spec.id, record.attempt);
     if let Some(terms) = terms.filter(|_| record.state == JobState::Running) {
-        drop(cluster.shorten(record.spec.id, terms.until));
+        context.assert_ok(cluster.shorten(record.spec.id, terms.until));
     }
 }
 
@@ -93,11 +98,16 @@ pub(super) fn note_saved(
 }
 
 /// Tells the scheduler when a waiting job may start again, if its last attempt was preempted.
-pub(super) fn note_requeue_delay(cluster: &mut Cluster, job: JobId, cluster_state: &ClusterState) {
+pub(super) fn note_requeue_delay(
+    cluster: &mut Cluster,
+    job: JobId,
+    cluster_state: &ClusterState,
+) -> Result<(), ClusterError> {
     if let (Some(record), Some(last)) = (cluster_state.job(job), cluster_state.requeued(job))
         && last.attempt == record.attempt
         && last.not_before > SimTime::ZERO
     {
-        drop(cluster.put_off(job, last.not_before));
+        cluster.put_off(job, last.not_before)?;
     }
+    Ok(())
 }
