@@ -51,6 +51,7 @@ impl Pending {
             attempt: self.attempt,
             start: now,
             placement,
+            is_preempted: false,
             was_given: None,
             machines: self.machines,
             rules: self.rules,

@@ -111,6 +111,8 @@ pub struct Running {
     pub expected_end: SimTime,
     /// The resources that the job will release when it ends. GPUs that failed while it was running are left out.
     pub placement: Placement,
+    /// Whether the job was preempted, and so only runs until its grace period ends.
+    pub(crate) is_preempted: bool,
     /// The job's original placement, if some of its GPUs have broken since it started.
     pub(super) was_given: Option<Placement>,
     pub(super) machines: Arc<Machines>,

@@ -260,7 +260,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Moves a running job's expected end to `at`, if that is earlier.
+    /// Marks a running job as preempted, and moves its expected end to `at`, the end of its grace period, if that is earlier.
     ///
     /// # Errors
     /// When the job isn't running.
@@ -270,6 +270,7 @@ impl Cluster {
         };
         let mut running =
             self.running.remove(&(*expected_end, job)).ok_or(ClusterError::NotRunning { job })?;
+        running.is_preempted = true;
         running.expected_end = at.min(*expected_end);
         *expected_end = running.expected_end;
         self.running.insert((running.expected_end, job), running);

@@ -7,6 +7,7 @@ mod control_plane;
 mod crash_points;
 mod daemon_rules;
 mod disk_faults;
+mod failover;
 mod fault_catalog;
 mod fault_search;
 mod forecasts;

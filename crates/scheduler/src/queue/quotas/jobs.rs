@@ -220,11 +220,6 @@ pub(super) fn sizes(job: &Pending, cluster: &Cluster) -> Vec<Resources> {
     dump::sizes(job, cluster).unwrap_or_else(|| pods::sizes(job))
 }
 
-/// Whether a running job has been told to leave its nodes before its time limit.
-pub(super) fn is_leaving(job: &Running) -> bool {
-    job.expected_end < job.start + job.spec.limit
-}
-
 /// Updates the pod count and nodes of a Kueue admission to match the job's currently bound pods.
 pub(super) fn fitted(mut admission: Admission, job: &Job) -> Admission {
     admission.pods = job.bindings().count() as u32;

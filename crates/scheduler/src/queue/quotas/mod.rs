@@ -255,7 +255,7 @@ impl State {
                 job
             };
             note_grace(&mut job, cluster);
-            if jobs::is_leaving(running) {
+            if running.is_preempted {
                 job.pods.iter_mut().for_each(|pod| pod.is_terminating = pod.bound.is_some());
                 self.evicted.insert(id);
             }
@@ -314,7 +314,8 @@ impl State {
         if changes.nodes {
             self.follow_nodes(pass);
         }
-        is_expected && self.evicted.iter().all(|&id| cluster.running_job(id).is_some_and(jobs::is_leaving))
+        is_expected
+            && self.evicted.iter().all(|&id| cluster.running_job(id).is_some_and(|job| job.is_preempted))
     }
 
     fn follow_nodes(&mut self, pass: &Pass<'_>) {
