@@ -64,8 +64,8 @@ pub use custom::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, Node
 pub use limits::{Excess, LimitScope, Limited};
 pub use metrics::{P95_RULE, SlowdownRule, Summary, SummaryOptions, UtilisationOf};
 pub use order::{
-    Charge, FairShare, Multifactor, Order, PriorityBreakdown, PriorityError, PriorityOptions, ShareRow,
-    SizeRule, TresWeights, UsageReset, Weights,
+    Charge, FairShare, Multifactor, Order, PastAttempt, PriorityBreakdown, PriorityError, PriorityOptions,
+    ShareRow, SizeRule, TresWeights, UsageReset, Weights,
 };
 pub use place::PlacementRule;
 pub use plan::{Plan, Preemption, Reservation, Start, Waiting};

@@ -14,7 +14,9 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::QueueTracker;
 use crate::pass::standstill::Standstill;
 use crate::queue::{DisciplineState, Quotas};
-use crate::{BoundPod, Cluster, CustomError, Plan, Policy, PriorityBreakdown, Throttle, Usage, Work};
+use crate::{
+    BoundPod, Cluster, CustomError, PastAttempt, Plan, Policy, PriorityBreakdown, Throttle, Usage, Work,
+};
 
 /// Runs a [`Policy`].
 ///
@@ -198,6 +200,23 @@ impl Scheduler {
     /// knows the amount.
     pub fn charge(&mut self, job: &JobSpec, cpu_seconds: f64, now: SimTime) {
         self.ranker.charge(job, cpu_seconds, now);
+    }
+
+    /// Recomputes the usage from the attempts of all jobs so far, as if this scheduler had been running from the first
+    /// submission on. Call it before the first pass.
+    pub fn replay_usage(&mut self, cluster: &Cluster, attempts: &[PastAttempt<'_>]) {
+        self.ranker.replay(cluster, attempts);
+    }
+
+    /// Takes over the usage of `previous`, which saves a [replay](Self::replay_usage). Returns `false`, and changes
+    /// nothing, if that scheduler orders the queue differently. Call it before the first pass.
+    pub fn take_usage(&mut self, previous: Scheduler) -> bool {
+        let has_same_order = previous.policy.order == self.policy.order;
+        if has_same_order {
+            self.ranker = previous.ranker;
+            self.ranker.set_order(&self.policy);
+        }
+        has_same_order
     }
 
     /// The components of a pending job's priority in the last pass, which ran at `now`. `None` if the job isn't

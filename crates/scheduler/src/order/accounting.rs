@@ -182,8 +182,12 @@ impl Accounting {
             known.seen = true;
             return;
         }
+        self.meter(job, self.options.billing_on(job, cluster.site(), cluster.fleet(), placement), start);
+    }
+
+    /// Charges `rate` for each second that the job runs from `start` on.
+    pub(super) fn meter(&mut self, job: &JobSpec, rate: f64, start: SimTime) {
         let (account, user) = (Arc::clone(&job.account), Arc::clone(&job.user));
-        let rate = self.options.billing_on(job, cluster.site(), cluster.fleet(), placement);
         self.meters
             .insert(job.id, Meter { account, user, slot: None, rate, start, since: start, seen: true });
     }

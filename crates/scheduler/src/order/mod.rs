@@ -7,6 +7,7 @@ mod factors;
 mod fairshare;
 mod multifactor;
 mod options;
+mod past;
 mod ranker;
 mod score;
 mod shares;
@@ -25,6 +26,7 @@ pub use multifactor::{
 };
 pub use options::PriorityOptions;
 pub(crate) use options::{ByResource, Flag};
+pub use past::PastAttempt;
 pub(crate) use ranker::Ranker;
 pub use shares::ShareRow;
 pub(crate) use tres::Amounts;

@@ -7,6 +7,7 @@ use switchyard_model::{JobId, JobSpec, SimDuration, SimTime};
 use super::accounting::Accounting;
 use super::custom::CustomRanks;
 use super::factors::{Scale, Whole};
+use super::past::{self, Event, PastAttempt};
 use super::score::{changes_with_time, score};
 use super::shares::Place;
 use super::{Multifactor, Order, PriorityBreakdown, ShareRow};
@@ -30,6 +31,8 @@ pub(crate) struct Ranker {
     books: Accounting,
     /// The time of the initial priority calculation, for each job that arrived since the last periodic recalculation.
     newcomers: BTreeMap<JobId, SimTime>,
+    /// When the pending jobs of a [replayed past](Self::replay) entered the queue. The next pass empties it.
+    past_arrivals: BTreeMap<JobId, SimTime>,
     /// The static factors of each pending job, indexed by handle.
     statics: Vec<StaticFactors>,
     /// Whether priorities were recalculated since the last pass.
@@ -58,6 +61,7 @@ impl Ranker {
             scale,
             books: Accounting::new(half_life, order.options()),
             newcomers: BTreeMap::new(),
+            past_arrivals: BTreeMap::new(),
             statics: Vec::new(),
             ticked: false,
             has_textbook_keys: has_textbook_keys(policy),
@@ -114,6 +118,32 @@ impl Ranker {
         self.books.charge(self.order.multifactor(), &job.account, &job.user, cpu_seconds, now);
     }
 
+    /// Charges and decays usage as if this ranker had seen these attempts when they happened.
+    pub(crate) fn replay(&mut self, cluster: &Cluster, attempts: &[PastAttempt<'_>]) {
+        self.look_at(cluster);
+        for (at, event, attempt) in past::events(attempts) {
+            self.catch_up_before(at);
+            let (Some(rules), job) = (self.order.multifactor(), attempt.job) else { return };
+            match event {
+                Event::Ended => self.books.ended(rules, job.id, at),
+                Event::Queued => {
+                    self.books.anchor(at);
+                    self.books.know(&job.account, &job.user);
+                    if attempt.start.is_none() && attempt.end.is_none() {
+                        self.past_arrivals.insert(job.id, at);
+                    }
+                }
+                Event::Started => {
+                    self.books.catch_up(rules, at);
+                    self.books.meter(job, attempt.rate, at);
+                }
+            }
+            if rules.calc_period.is_zero() {
+                self.books.tick(rules, at);
+            }
+        }
+    }
+
     pub(crate) fn started(&mut self, cluster: &Cluster, job: &Running) {
         if let Some(rules) = self.order.multifactor() {
             self.books.anchor(job.submitted);
@@ -163,7 +193,8 @@ impl Ranker {
             self.books.anchor(job.submitted);
             self.books.know(&job.spec.account, &job.spec.user);
             if !rules.calc_period.is_zero() {
-                self.newcomers.insert(job.spec.id, now);
+                let arrival = self.past_arrivals.get(&job.spec.id).copied().unwrap_or(now);
+                self.newcomers.insert(job.spec.id, arrival.max(self.books.last_tick().unwrap_or_default()));
             }
         }
         self.note_static_factors(cluster, job);
@@ -188,6 +219,9 @@ impl Ranker {
     /// Prepares for a pass. Returns whether all ranks must be recomputed.
     pub(crate) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         self.look_at(cluster);
+        if !self.past_arrivals.is_empty() {
+            self.past_arrivals.clear();
+        }
         if let Some(custom) = &mut self.custom {
             let stays_sorted = self.has_textbook_keys && custom.error().is_none();
             return !stays_sorted && custom.begin_pass(cluster, now);

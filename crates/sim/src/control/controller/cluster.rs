@@ -3,60 +3,50 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, NodeId, Resources, SharedSort, SimDuration, SimTime, Site};
-use switchyard_scheduler::{Cluster, Policy, Scheduler};
+use switchyard_model::{CollectTree, JobId, NodeId, Resources, SimDuration};
+use switchyard_scheduler::{Cluster, PastAttempt, Policy};
 
 use super::mistakes::{told, told_queues};
 use super::preemption::{note_grace, note_requeue_delay, note_saved};
-use crate::cluster_state::{AccountingRecord, Change, ClusterState, JobState};
+use crate::cluster_state::{AccountingRecord, Change, ClusterState, JobRecord, JobState};
 use crate::context::SimContext;
 
-/// An attempt's end time, its job, and the usage to charge.
-type Charge<'a> = (SimTime, &'a JobSpec, f64);
-
-/// Charges accounts for jobs that have already ended. The scheduler tracks later ones itself.
-pub(super) fn charge_ended_jobs(
-    cluster_state: &ClusterState,
-    scheduler: &mut Scheduler,
+/// Every attempt of every job, with the rate at which `policy` charges it.
+pub(super) fn past_attempts<'a>(
+    cluster_state: &'a ClusterState,
+    policy: &Policy,
     context: &SimContext,
-) {
-    let (policy, site) = (scheduler.policy(), &context.environment.site);
-    let mut charges = Vec::new();
-    for record in cluster_state.jobs().values().filter(|record| matches!(record.state, JobState::Finished(_)))
-    {
-        let rate = policy.billing_on(&record.spec, site, &context.fleet, &record.placement);
-        charges.push((
-            record.ended_at,
-            &*record.spec,
-            rate * record.ended_at.since(record.started_at).as_secs_f64(),
-        ));
-    }
-    // Skip requeued attempts in plain scenarios, whose digests would otherwise change.
-    if !context.environment.is_plain() {
-        charges.extend(requeued_attempts(cluster_state, policy, site));
-    }
-    charges.shared_sort_by_key(|(at, spec, _)| (*at, spec.id));
-    for (at, spec, amount) in charges {
-        scheduler.charge(spec, amount, at);
-    }
-}
-
-/// The charges for requeued attempts. Their placements aren't stored, so they are billed for the CPUs they
-/// held and the other resources they requested.
-fn requeued_attempts<'a>(cluster_state: &'a ClusterState, policy: &Policy, site: &Site) -> Vec<Charge<'a>> {
-    let (mut starts, mut charges) = (BTreeMap::new(), Vec::new());
-    for &AccountingRecord { job, at, cpus, change, .. } in cluster_state.accounting() {
+) -> Vec<PastAttempt<'a>> {
+    let submitted = |record: &'a JobRecord| PastAttempt::pending(&record.spec, record.spec.submit);
+    let mut attempts: Vec<PastAttempt<'a>> = cluster_state.jobs().values().map(submitted).collect();
+    let mut latest: BTreeMap<JobId, usize> =
+        attempts.iter().map(|attempt| attempt.job.id).zip(0..).collect_tree();
+    for &AccountingRecord { job, at, attempt, cpus, change } in cluster_state.accounting() {
+        let (Some(record), Some(index)) = (cluster_state.job(job), latest.get_mut(&job)) else { continue };
+        let past = &mut attempts[*index];
         if change == Change::Started {
-            starts.insert(job, at);
-        } else if let (Some(start), Change::Requeued, Some(record)) =
-            (starts.remove(&job), change, cluster_state.job(job))
-        {
-            let total = Resources { cpus, ..record.spec.shape.total() };
-            let rate = policy.billing(&record.spec, site, total, record.placement.0.len() as u32);
-            charges.push((at, &*record.spec, rate * at.since(start).as_secs_f64()));
+            past.start = Some(at);
+            past.rate = billing_rate(record, attempt, cpus, policy, context);
+        } else {
+            past.end = Some(at);
+        }
+        if change == Change::Requeued {
+            *index = attempts.len();
+            attempts.push(PastAttempt::pending(&record.spec, at));
         }
     }
-    charges
+    attempts
+}
+
+/// Only the placement of a job's last attempt is stored. The others are billed for the CPUs that they held and the other
+/// resources that they requested.
+fn billing_rate(record: &JobRecord, attempt: u32, cpus: u32, policy: &Policy, context: &SimContext) -> f64 {
+    let (spec, site, placement) = (&*record.spec, &context.environment.site, &record.placement);
+    if record.attempt == attempt && !placement.0.is_empty() {
+        policy.billing_on(spec, site, &context.fleet, placement)
+    } else {
+        policy.billing(spec, site, Resources { cpus, ..spec.shape.total() }, placement.0.len() as u32)
+    }
 }
 
 /// How long the requeued attempts of each job have run.

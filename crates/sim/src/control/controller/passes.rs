@@ -1,4 +1,4 @@
-//! The leader's scheduling passes: when they run, how plans are proposed, and how the policy changes.
+//! The leader's scheduling passes: when they run, and how their plans are proposed.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -6,9 +6,8 @@ use std::sync::Arc;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{Cluster, PassingBy, Plan, Reason, StepwiseReplay, Waiting};
 
-use super::cluster::{charge_ended_jobs, cluster_of};
 use super::mistakes::mislead;
-use super::planner::{Planner, scheduler_for};
+use super::planner::Planner;
 use super::{Core, LeaderController};
 use crate::cluster_state::{ClusterState, Entry, JobState};
 use crate::context::SimContext;
@@ -43,16 +42,6 @@ impl LeaderController {
         let (old, new) =
             (self.planner.cluster.as_ref().map(Cluster::site_with_outages), &context.environment.site);
         old.is_some_and(|old| old != new)
-    }
-
-    /// Rebuilds the scheduler and its cluster from the cluster state.
-    pub(super) fn plan_anew(&mut self, cluster_state: &ClusterState, context: &SimContext) {
-        self.planner.scheduler = scheduler_for(context.policies.in_force(cluster_state.setting()));
-        charge_ended_jobs(cluster_state, &mut self.planner.scheduler, context);
-        self.restore_pods(cluster_state);
-        self.restore_admissions(cluster_state);
-        self.is_out_of_step = false;
-        self.planner.cluster = Some(cluster_of(cluster_state, context));
     }
 
     /// Whether nothing has happened since its last pass.
@@ -202,18 +191,6 @@ impl LeaderController {
             cluster.running().all(|job| is_running(job.spec.id))
                 && logged.all(|part| cluster.running_job(part.job).is_some())
         })
-    }
-
-    /// Switches to the policy set in the cluster state.
-    pub(super) fn follow_setting(&mut self, cluster_state: &ClusterState, context: &SimContext) {
-        let policy = context.policies.in_force(cluster_state.setting()).without_foresight();
-        if policy.order == self.planner.scheduler.policy().order {
-            self.planner.scheduler.set_policy(policy);
-        } else {
-            // A different queue order tracks usage differently, so rebuild it as a new leader would.
-            self.planner.scheduler = scheduler_for(policy);
-            charge_ended_jobs(cluster_state, &mut self.planner.scheduler, context);
-        }
     }
 }
 

@@ -1,13 +1,55 @@
-//! The scheduler together with what it plans on.
+//! Builds the leader's scheduler: after an election, a change of policy or a change of the site.
 
+use switchyard_model::CollectTree;
 use switchyard_scheduler::{Cluster, Policy, Scheduler};
+
+use super::LeaderController;
+use super::cluster::{cluster_of, past_attempts};
+use crate::cluster_state::ClusterState;
+use crate::context::SimContext;
+
+impl LeaderController {
+    /// Rebuilds the scheduler's cluster from the cluster state, and then the scheduler. All proposals must be applied.
+    pub(super) fn plan_anew(&mut self, cluster_state: &ClusterState, context: &SimContext) {
+        self.proposed_pods =
+            cluster_state.half_started().map(|(job, pods)| (job, pods.to_vec())).collect_tree();
+        self.proposed_admissions =
+            cluster_state.admissions().map(|(job, admission)| (job, admission.clone())).collect_tree();
+        self.is_out_of_step = false;
+        let has_usage = self.planner.cluster.replace(cluster_of(cluster_state, context)).is_some();
+        self.rebuild_scheduler(has_usage, cluster_state, context);
+    }
+
+    /// Switches to the policy that the cluster state has.
+    pub(super) fn follow_setting(&mut self, cluster_state: &ClusterState, context: &SimContext) {
+        self.rebuild_scheduler(true, cluster_state, context);
+    }
+
+    /// Builds a scheduler from what the log holds, or will hold once all proposals are applied. The usage follows from
+    /// the accounting records, but a previous scheduler that `has_usage` saves replaying them.
+    fn rebuild_scheduler(&mut self, has_usage: bool, cluster_state: &ClusterState, context: &SimContext) {
+        let Planner { scheduler, cluster: Some(cluster) } = &mut self.planner else { return };
+        let previous =
+            std::mem::replace(scheduler, scheduler_for(context.policies.in_force(cluster_state.setting())));
+        let is_taken = has_usage && scheduler.take_usage(previous);
+        if !is_taken && scheduler.policy().charge().is_some() {
+            scheduler.replay_usage(cluster, &past_attempts(cluster_state, scheduler.policy(), context));
+        }
+        for (&job, pods) in &self.proposed_pods {
+            scheduler.restore_pods(job, pods);
+        }
+        for (&job, admission) in &self.proposed_admissions {
+            scheduler.restore_admission(job, admission.clone());
+        }
+    }
+}
 
 /// A scheduler for a leader, which knows no runtimes and can't lower a job's time limit as it starts the job.
 pub(super) fn scheduler_for(policy: Policy) -> Scheduler {
     Scheduler::without_forecasts(policy.without_foresight()).keeping_time_limits()
 }
 
-/// A clone plans exactly like the original, so that a cloned world runs identically.
+/// The scheduler and the cluster that it plans on. A clone plans exactly like the original, so that a cloned world runs identically.
 #[derive(Debug)]
 pub(super) struct Planner {
     pub(super) scheduler: Scheduler,

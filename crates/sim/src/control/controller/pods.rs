@@ -1,19 +1,12 @@
 //! Under Kubernetes the leader writes each binding to the log, so that the next leader finds half-started jobs as they are.
 
-use switchyard_model::{CollectTree, JobId, SimTime};
+use switchyard_model::{JobId, SimTime};
 use switchyard_scheduler::BoundPod;
 
 use super::{Core, LeaderController};
-use crate::cluster_state::{ClusterState, Entry};
+use crate::cluster_state::Entry;
 
 impl LeaderController {
-    /// Restores the bound pods in a newly created scheduler.
-    pub(super) fn restore_pods(&mut self, cluster_state: &ClusterState) {
-        self.proposed_pods =
-            cluster_state.half_started().map(|(job, pods)| (job, pods.to_vec())).collect_tree();
-        self.proposed_pods.iter().for_each(|(job, pods)| self.planner.scheduler.restore_pods(*job, pods));
-    }
-
     /// Proposes the last pass's binding changes. Releases go first, since other pods may reuse their
     /// resources. Returns whether all proposals were accepted.
     pub(super) fn propose_bindings(&mut self, core: &mut Core, at: SimTime) -> bool {

@@ -17,15 +17,6 @@ use crate::context::SimContext;
 use crate::event::Event;
 
 impl LeaderController {
-    /// Gives a new scheduler the admissions that are in the log.
-    pub(super) fn restore_admissions(&mut self, cluster_state: &ClusterState) {
-        self.proposed_admissions =
-            cluster_state.admissions().map(|(job, admission)| (job, admission.clone())).collect_tree();
-        for (job, admission) in &self.proposed_admissions {
-            self.planner.scheduler.restore_admission(*job, admission.clone());
-        }
-    }
-
     pub(super) fn follow_queues(&mut self, cluster_state: &ClusterState, context: &SimContext) {
         if let Some(cluster) = &mut self.planner.cluster {
             cluster.set_queues(told_queues(cluster_state, context));

@@ -1,6 +1,8 @@
 //! Small runs whose schedules can be checked by hand.
 
 use serde_json::{Value, json};
+use switchyard_model::SimDuration;
+use switchyard_scheduler::{Order, Policy};
 use switchyard_sim::{Change, Scenario, World};
 
 use super::{finish, starts, world_of};
@@ -28,6 +30,73 @@ fn at(secs: u64, command: Value) -> Value {
 
 fn run(scenario: &Scenario) -> World {
     finish(world_of(scenario))
+}
+
+fn kill_leader(secs: u64) -> Value {
+    json!({"interventions": [at(secs, json!({"crash_replica": "A"}))]})
+}
+
+/// The jobs in the order in which they start.
+fn order(scenario: &Scenario) -> Vec<u64> {
+    starts(&run(scenario)).into_iter().map(|(job, _)| job).collect()
+}
+
+fn without_last_intervention(scenario: &Scenario) -> Scenario {
+    let mut calm = scenario.clone();
+    calm.interventions.pop();
+    calm
+}
+
+#[test]
+fn a_new_leader_charges_requeued_attempts() {
+    let jobs = [
+        job("a", 10, 4_000, 8_000, 1),
+        job("b", 20, 600, 1_200, 1),
+        job("a", 3_700, 60, 120, 1),
+        job("b", 3_710, 60, 120, 1),
+    ];
+    let interventions = [
+        at(6, json!({"transfer": "A"})),
+        at(3_500, json!({"order": {"requeue": 1}})),
+        at(3_600, json!({"order": {"cancel": 1}})),
+        at(3_800, json!({"crash_replica": "A"})),
+    ];
+    let failover =
+        scenario("multifactor-strict", 1, &jobs, json!({"instant": false, "interventions": interventions}));
+    // Account a has used the node for an hour, and account b for ten minutes.
+    assert_eq!(order(&failover), [1, 2, 4, 3]);
+}
+
+#[test]
+fn a_new_leader_decays_usage_while_the_jobs_ran() {
+    let jobs = [
+        job("a", 10, 3_600, 7_200, 1),
+        job("b", 20, 1_200, 2_400, 1),
+        job("c", 30, 600, 1_200, 1),
+        job("b", 4_900, 60, 120, 1),
+        job("a", 4_910, 60, 120, 1),
+    ];
+    let mut policy = Policy { name: "decay".into(), ..Policy::named("multifactor-strict").unwrap() };
+    let Order::Multifactor(rules) = &mut policy.order else { panic!("it has no priorities") };
+    rules.half_life = SimDuration::from_secs(1_200);
+    let failover = scenario("fcfs", 1, &jobs, kill_leader(5_002));
+    let failover = Scenario { policy: "decay".into(), policies: vec![policy], ..failover };
+    // With a half-life of 20 minutes, the hour that account a used counts for less than the later 20 minutes of b.
+    assert_eq!(order(&failover), [1, 2, 3, 5, 4]);
+}
+
+#[test]
+fn a_new_leader_recalculates_priorities_at_the_same_times() {
+    let jobs = [
+        job("b", 10, 480, 1_440, 2),
+        job("b", 120, 180, 540, 1),
+        job("b", 230, 480, 1_440, 2),
+        job("a", 340, 720, 720, 2),
+        job("b", 450, 660, 660, 1),
+        job("a", 560, 180, 540, 1),
+    ];
+    let failover = scenario("multifactor-strict", 2, &jobs, kill_leader(1_322));
+    assert_eq!(starts(&run(&failover)), starts(&run(&without_last_intervention(&failover))));
 }
 
 #[test]
