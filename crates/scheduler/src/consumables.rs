@@ -1,7 +1,9 @@
 //! Licenses: counted resources that belong to the cluster rather than to a node.
 
+use serde::{Deserialize, Serialize};
+
 /// A request for licenses of one kind. `kind` is an index into the site's list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LicenceNeed {
     pub(crate) kind: usize,
     pub(crate) count: u32,

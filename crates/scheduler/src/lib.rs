@@ -55,6 +55,7 @@ mod scheduler;
 mod settings;
 mod shape_memo;
 mod spares;
+mod state;
 mod timetable;
 mod usage;
 mod work;
@@ -90,6 +91,7 @@ pub use replay::{
 pub use request::Request;
 pub use scheduler::Scheduler;
 pub use settings::{PartError, SettingError, SettingNote, SlurmSettings};
+pub use state::{SchedulerState, StateChange};
 pub use switchyard_queues as queues;
 pub use usage::Usage;
 pub use work::{Throttle, Work};

@@ -15,14 +15,23 @@ use crate::pass::queue_tracker::QueueTracker;
 use crate::pass::standstill::Standstill;
 use crate::queue::{DisciplineState, Quotas};
 use crate::{
-    BoundPod, Cluster, CustomError, PastAttempt, Plan, Policy, PriorityBreakdown, Throttle, Usage, Work,
+    BoundPod, Cluster, CustomError, PastAttempt, Plan, Policy, PriorityBreakdown, SchedulerState, Throttle,
+    Usage, Work,
 };
 
 /// Runs a [`Policy`].
 ///
 /// It is deterministic: the same policy and the same sequence of cluster states and times produce the same plans.
-/// Between passes, it keeps the policy's state (reservations, timers and account usage) and caches that save it from
-/// rescanning the cluster.
+///
+/// To continue where another scheduler left off, a new one needs these:
+///
+/// | what it keeps between passes | a new scheduler gets it from |
+/// |---|---|
+/// | Reservations, turns, starting priorities and shared GPUs | [`restore`](Self::restore) |
+/// | Bound pods, and Kueue's admissions | [`restore_pods`](Self::restore_pods) and [`restore_admission`](Self::restore_admission) |
+/// | Fair-share usage | [`replay_usage`](Self::replay_usage) |
+///
+/// Its timers and retry queues start over. Everything else is a cache that saves it from rescanning the cluster.
 #[derive(Clone, Debug)]
 pub struct Scheduler {
     policy: Policy,
@@ -139,6 +148,29 @@ impl Scheduler {
         self.booked = BookedBackfill::default();
         self.queue_tracker.forget();
         self.policy = policy;
+    }
+
+    /// The decisions that the scheduler remembers. Call it after a pass, with the cluster of that pass. It assumes that the
+    /// plan is carried out.
+    pub fn state(&self, cluster: &Cluster) -> SchedulerState {
+        let (mut notes, capacity) = match &self.discipline_state {
+            DisciplineState::Conservative(conservative)
+                if self.room.bookings.is_some() && !conservative.replans =>
+            {
+                (self.booked.notes(), 0)
+            }
+            discipline => discipline.notes(cluster),
+        };
+        notes.retain(|&(job, _)| cluster.pending_job(job).is_some() || cluster.running_job(job).is_some());
+        let capacity = if notes.is_empty() { 0 } else { capacity };
+        SchedulerState::new(notes, capacity)
+    }
+
+    /// Continues from the [`state`](Self::state) of an earlier scheduler, and ignores what this policy has no use for. Call
+    /// it before the first pass. The cluster may have changed since the state was taken.
+    pub fn restore(&mut self, state: &SchedulerState) {
+        self.booked.restore(state);
+        self.discipline_state.restore(state, &self.policy);
     }
 
     /// The pending jobs that have bound pods after the last pass, sorted by job ID. Only

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use imbl::{OrdMap, Vector};
 use switchyard_model::{Fleet, GpuFaults, JobId, NodeId, Outcome, SimDuration, SimTime, Truth};
 use switchyard_raft::{Membership, PeerId};
+use switchyard_scheduler::StateChange;
 use switchyard_scheduler::metrics::ResourceTime;
 
 use crate::attempts::{Attempts, PendingQueue};
@@ -216,6 +217,10 @@ impl Recorder {
                 Event::Regrouped { voters: named(&group.voters), learners: named(&group.learners) },
             );
         }
+    }
+
+    pub(crate) fn change_scheduler_state(&mut self, change: &StateChange) {
+        self.cluster_state.change_scheduler_state(change);
     }
 
     /// Updates the counts for an entry and returns its event. `gpus` is the node's GPU faults before the

@@ -12,12 +12,13 @@ use switchyard_model::{
 use super::allowance::Allowance;
 use super::decisions::{Holder, Status, cap_of};
 use super::ready_queue::{ReadyQueue, fingerprint};
-use super::{ClusterView, CustomError, CustomOrder, Runner};
+use super::{ClusterView, CustomError, CustomOrder, Runner, Textbook};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::Key;
 use crate::preempt::Rights;
-use crate::{Pending, Preemption, Reason, Running};
+use crate::state::Note;
+use crate::{Pending, Policy, Preemption, Reason, Running, SchedulerState};
 
 /// The state of [`Discipline::Custom`](crate::Discipline::Custom).
 #[derive(Clone, Debug, Default)]
@@ -74,11 +75,58 @@ impl CustomPass {
         self.leaving.get(&job).is_some_and(|leaving| leaving.is_suspended)
     }
 
+    pub(crate) fn notes(&self) -> Vec<(JobId, Note)> {
+        let note = |job, place| (job, Note::Turn { place, renewed: self.resumed.get(&job).copied() });
+        match &self.ready {
+            Some(ready) => ready.turns().map(|(job, place)| note(job, Some(place))).collect(),
+            None => self.resumed.keys().map(|&job| note(job, None)).collect(),
+        }
+    }
+
+    pub(crate) fn restore(&mut self, state: &SchedulerState, policy: &Policy) {
+        for (job, note) in state.notes() {
+            let Note::Turn { place, renewed } = *note else { continue };
+            if let Some(at) = renewed {
+                self.resumed.insert(job, at);
+            }
+            if let (Some(place), Some(Textbook::RoundRobin { .. })) = (place, policy.textbook()) {
+                self.ready.get_or_insert_default().restore_turn(job, place);
+            }
+        }
+    }
+
+    /// Renews the turns that ended while no job was pending. A new scheduler has to catch up on those, because they
+    /// start and stop no job, and so may be missing from the state that it was given.
+    fn renew_missed_turns(&mut self, pass: &Pass<'_>, eligible: &[&Pending]) {
+        let (Some(Textbook::RoundRobin { quantum }), Some(ready), None) =
+            (pass.policy.textbook(), &mut self.ready, self.wake_at)
+        else {
+            return;
+        };
+        let Some(first_eligible) = eligible.iter().map(|job| job.eligible()).min() else { return };
+        // After the first pass, the scheduler sees each job as soon as it becomes eligible.
+        let contended = if pass.changes.anew { first_eligible.min(pass.now) } else { pass.now };
+        let mut renewed = Vec::new();
+        for job in pass.cluster.running().filter(|job| ready.has_turn(job.spec.id)) {
+            let since = turn_start(&self.resumed, job);
+            let missed = contended.since(since).as_micros().saturating_sub(1) / quantum.as_micros().max(1);
+            if missed > 0 {
+                renewed.push((since + quantum.saturating_mul(missed), job.spec.id));
+            }
+        }
+        renewed.shared_sort_by_key(|&(at, job)| (at, ready.turn(job)));
+        for (at, job) in renewed {
+            self.resumed.insert(job, at);
+            ready.send_to_back(job);
+        }
+    }
+
     pub(crate) fn run<'a>(&mut self, pass: &mut Pass<'a>) {
         if self.runner.is_none() {
             self.runner = pass.policy.order.custom().map(CustomOrder::runner);
             if pass.policy.textbook().is_some() {
-                (self.ready, self.allowance) = (Some(ReadyQueue::default()), Allowance::of_textbook());
+                self.ready.get_or_insert_default();
+                self.allowance = Allowance::of_textbook();
             }
         }
         let mut queue = Vec::new();
@@ -97,6 +145,7 @@ impl CustomPass {
             }
             None => queue.iter().copied().filter(|job| pass.out_of_the_plan(job).is_none()).collect(),
         };
+        self.renew_missed_turns(pass, &eligible);
         let head = if self.decide(pass, &eligible).is_some() {
             None
         } else {
@@ -183,8 +232,9 @@ impl CustomPass {
             job.is_some_and(|job| job.attempt == leaving.attempt && job.expected_end <= leaving.until)
         });
         let staying = pass.cluster.running().filter(|job| !self.leaving.contains_key(&job.spec.id));
-        let since = |job: &Running| self.resumed.get(&job.spec.id).map_or(job.start, |&at| at.max(job.start));
-        let holders = staying.map(|job| Holder::new(job.clone(), since(job), Status::Running)).collect();
+        let holders = staying
+            .map(|job| Holder::new(job.clone(), turn_start(&self.resumed, job), Status::Running))
+            .collect();
         let mut view = ClusterView::new(pass, eligible, holders, runner);
         for (&id, leaving) in &self.leaving {
             pass.cluster.running_job(id).into_iter().for_each(|job| view.release(job));
@@ -267,6 +317,11 @@ impl CustomPass {
         }
         is_accepted
     }
+}
+
+/// When the job started, or last ran on into a new turn.
+fn turn_start(resumed: &BTreeMap<JobId, SimTime>, job: &Running) -> SimTime {
+    resumed.get(&job.spec.id).map_or(job.start, |&at| at.max(job.start))
 }
 
 /// Without a working scheduler, jobs start in queue order until one doesn't fit. Returns that job.

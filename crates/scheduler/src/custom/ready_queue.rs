@@ -99,6 +99,20 @@ impl ReadyQueue {
         self.turns.get(&job).copied().unwrap_or(NO_TURN)
     }
 
+    pub(super) fn has_turn(&self, job: JobId) -> bool {
+        self.turns.contains_key(&job)
+    }
+
+    pub(super) fn turns(&self) -> impl Iterator<Item = (JobId, u64)> {
+        self.turns.iter().map(|(&job, &turn)| (job, turn))
+    }
+
+    /// Gives a job the turn that it had under an earlier scheduler. Call it before the first pass.
+    pub(super) fn restore_turn(&mut self, job: JobId, turn: u64) {
+        self.turns.insert(job, turn);
+        self.next_turn = self.next_turn.max(turn + 1);
+    }
+
     /// The eligible jobs that a pass may decide about, by key: the front of the queue, the `deferred` jobs, and those
     /// that round robin has yet to give a turn.
     pub(super) fn front(&self, pass: &Pass<'_>, deferred: impl Iterator<Item = JobId>) -> Vec<Key> {

@@ -12,14 +12,29 @@ use super::explain::PassOutcome;
 use crate::forecast::forecast;
 use crate::queue::reservation;
 use crate::releases::Releases;
+use crate::state::Note;
 use crate::timetable::amounts;
-use crate::{Discipline, Pending, Reservation};
+use crate::{Discipline, Pending, Reservation, SchedulerState};
 
 /// The reservations of the last pass.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct BookedBackfill(BTreeMap<JobId, (SimTime, Placement)>);
 
 impl BookedBackfill {
+    pub(crate) fn notes(&self) -> Vec<(JobId, Note)> {
+        let note =
+            |(at, placement): &(SimTime, Placement)| Note::Reserved { at: *at, placement: placement.clone() };
+        self.0.iter().map(|(job, reserved)| (*job, note(reserved))).collect()
+    }
+
+    pub(crate) fn restore(&mut self, state: &SchedulerState) {
+        for (job, note) in state.notes() {
+            if let Note::Reserved { at, placement } = note {
+                self.0.insert(job, (*at, placement.clone()));
+            }
+        }
+    }
+
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>) {
         let discipline = pass.policy.discipline;
         let is_strict = discipline == Discipline::Strict;

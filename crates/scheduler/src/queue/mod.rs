@@ -40,16 +40,18 @@ use switchyard_kube::Profile;
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::Kind;
 
-use crate::Cluster;
 use crate::custom::CustomPass;
 use crate::pass::Pass;
+use crate::state::Note;
+use crate::{Cluster, Policy, SchedulerState};
 
-use conservative::Conservative;
+use conservative::{Conservative, capacity_hash};
 use easy::EasyBackfill;
 use kubernetes::Kubernetes;
 pub(crate) use quotas::Quotas;
 use slurm::Slurm;
 
+pub(crate) use conservative::SavedSlot;
 pub use kubernetes::BoundPod;
 pub use per_pod::{FirstFit, PodOrder};
 pub use quotas::check_queues;
@@ -239,6 +241,30 @@ impl DisciplineState {
             DisciplineState::Slurm(slurm) => slurm.wake_at(cluster, now),
             DisciplineState::Kubernetes(kubernetes) => kubernetes.wake_at(),
             DisciplineState::Quotas(quotas) => quotas.wake_at(),
+        }
+    }
+
+    /// The parts of a [`SchedulerState`]: what the discipline has decided about jobs, and a hash of the capacity that it
+    /// has planned on.
+    pub(crate) fn notes(&self, cluster: &Cluster) -> (Vec<(JobId, Note)>, u64) {
+        match self {
+            DisciplineState::Easy(_) | DisciplineState::Kubernetes(_) => (Vec::new(), 0),
+            DisciplineState::Conservative(conservative) => {
+                (conservative.notes(cluster), capacity_hash(cluster))
+            }
+            DisciplineState::Slurm(slurm) => (slurm.preemptor.notes(), 0),
+            DisciplineState::Quotas(quotas) => (quotas.notes(), 0),
+            DisciplineState::Custom(custom) => (custom.notes(), 0),
+        }
+    }
+
+    pub(crate) fn restore(&mut self, state: &SchedulerState, policy: &Policy) {
+        match self {
+            DisciplineState::Easy(_) | DisciplineState::Kubernetes(_) => {}
+            DisciplineState::Conservative(conservative) => conservative.restore(state),
+            DisciplineState::Slurm(slurm) => slurm.preemptor.restore(state),
+            DisciplineState::Quotas(quotas) => quotas.restore(state),
+            DisciplineState::Custom(custom) => custom.restore(state, policy),
         }
     }
 

@@ -3,7 +3,7 @@
 use switchyard_model::{JobId, PreemptMode};
 
 use super::StepwiseReplay;
-use crate::{Cluster, Scheduler};
+use crate::{Cluster, Scheduler, SchedulerState};
 
 impl StepwiseReplay<'_> {
     /// Copies of the scheduler and its cluster, with all timers, reservations and usage. The copied scheduler reports
@@ -12,6 +12,11 @@ impl StepwiseReplay<'_> {
         let (mut scheduler, cluster) = self.driver.scheduler.copy_with(&self.driver.cluster);
         scheduler.give_reasons();
         (scheduler, cluster)
+    }
+
+    /// The decisions that the scheduler remembers.
+    pub fn scheduler_state(&self) -> SchedulerState {
+        self.driver.scheduler.state(&self.driver.cluster)
     }
 
     /// The preemption mode of a job that is in its grace time.

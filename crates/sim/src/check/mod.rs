@@ -132,7 +132,7 @@ impl InvariantChecker {
         self.quotas = scheduler.filter(|_| !self.asleep).map(ledger).unwrap_or_default();
     }
 
-    /// The leader's Kueue, Volcano or KAI has made a pass. The log doesn't say which GPUs pods share, so this is checked here.
+    /// The leader's Kueue, Volcano or KAI has made a pass. Entries don't say which GPUs pods share, so this is checked here.
     pub(crate) fn queues_planned(&mut self, scheduler: &QueueScheduler, fleet: &Fleet) {
         if !self.asleep && scheduler.kind() == Kind::Kai {
             check_shared_gpus(&scheduler.jobs().collect::<Vec<_>>(), fleet, &mut self.findings);

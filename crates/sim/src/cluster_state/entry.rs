@@ -8,7 +8,7 @@ use switchyard_model::{
     AdvanceReservation, GpuFault, GpuFaults, JobId, JobSpec, NodeId, Outcome, Placement, SimDuration, SimTime,
 };
 use switchyard_queues::{Admission, Queues};
-use switchyard_scheduler::BoundPod;
+use switchyard_scheduler::{BoundPod, StateChange};
 
 use super::{Eviction, NodeReason, NodeState, Order, Preempted, queues_as_text};
 
@@ -201,11 +201,26 @@ pub enum Entry {
 impl Entry {
     /// Encodes the entry for the Raft log.
     pub fn encode(&self) -> Option<Arc<[u8]>> {
-        postcard::to_stdvec(self).ok().map(Into::into)
+        self.encode_with(None)
+    }
+
+    /// Encodes the entry, followed by what has changed in the scheduler's state since the previous one.
+    pub(crate) fn encode_with(&self, change: Option<&StateChange>) -> Option<Arc<[u8]>> {
+        let mut data = postcard::to_stdvec(self).ok()?;
+        if let Some(change) = change {
+            data.extend(postcard::to_stdvec(change).ok()?);
+        }
+        Some(data.into())
     }
 
     /// Decodes an entry from the Raft log.
     pub fn decode(data: &[u8]) -> Option<Entry> {
         postcard::from_bytes(data).ok()
+    }
+
+    /// Decodes what [`encode_with`](Self::encode_with) writes.
+    pub(crate) fn decode_with_change(data: &[u8]) -> Option<(Entry, Option<StateChange>)> {
+        let (entry, rest) = postcard::take_from_bytes(data).ok()?;
+        Some((entry, if rest.is_empty() { None } else { Some(postcard::from_bytes(rest).ok()?) }))
     }
 }

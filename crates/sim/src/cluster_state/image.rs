@@ -10,7 +10,8 @@ impl ClusterState {
     /// Serializes the state for a snapshot. It includes sessions, so that retries are still deduplicated.
     pub(crate) fn encode(&self) -> Option<Arc<[u8]>> {
         let mut image = postcard::to_stdvec(self).ok()?;
-        let optional = self.optional_parts();
+        let mut optional = Vec::from(self.optional_parts());
+        optional.push((self.scheduler.is_empty(), postcard::to_stdvec(&self.scheduler)));
         // Empty parts at the end are left out, so that runs without them keep their digests.
         let count = optional.iter().rposition(|(is_empty, _)| !is_empty).map_or(0, |last| last + 1);
         for (_, bytes) in optional.into_iter().take(count) {
@@ -35,7 +36,10 @@ impl ClusterState {
             (cluster_state.reservations, rest) = postcard::take_from_bytes(rest).ok()?;
         }
         if !rest.is_empty() {
-            cluster_state.quotas = postcard::from_bytes(rest).ok()?;
+            (cluster_state.quotas, rest) = postcard::take_from_bytes(rest).ok()?;
+        }
+        if !rest.is_empty() {
+            cluster_state.scheduler = postcard::from_bytes(rest).ok()?;
         }
         Some(cluster_state)
     }

@@ -27,7 +27,7 @@ use switchyard_model::{
     Resources, SimTime,
 };
 use switchyard_raft::Membership;
-use switchyard_scheduler::BoundPod;
+use switchyard_scheduler::{BoundPod, SchedulerState, StateChange};
 
 use crate::policies::{Policies, Setting};
 use crate::sabotage::{Broken, Sabotage};
@@ -119,6 +119,9 @@ pub struct ClusterState {
     reservations: Arc<BTreeMap<Arc<str>, Option<AdvanceReservation>>>,
     #[serde(skip)]
     quotas: Quotas,
+    /// Snapshots store it as the last optional section. The digest leaves it out, since it covers what the scheduler does.
+    #[serde(skip)]
+    scheduler: SchedulerState,
 }
 
 /// State that few runs have. It is part of snapshots and digests only if it isn't empty.
@@ -158,6 +161,7 @@ impl ClusterState {
             pods: BTreeMap::new(),
             reservations: Arc::default(),
             quotas: Quotas::default(),
+            scheduler: SchedulerState::default(),
         }
     }
 
@@ -216,6 +220,16 @@ impl ClusterState {
     /// Every start and end of a job so far, in order, for the accounting.
     pub const fn accounting(&self) -> &Vector<AccountingRecord> {
         &self.accounting
+    }
+
+    /// The scheduler's reservations, turns and shared GPUs, as they were when the last entry was proposed.
+    pub(crate) const fn scheduler_state(&self) -> &SchedulerState {
+        &self.scheduler
+    }
+
+    /// Applies the change that came with an entry. It holds even if that entry is stale.
+    pub(crate) fn change_scheduler_state(&mut self, change: &StateChange) {
+        self.scheduler.apply(change);
     }
 
     /// The answer to a request that was applied already.

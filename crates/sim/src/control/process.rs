@@ -72,9 +72,14 @@ impl Process {
         if command.is_empty() {
             return;
         }
-        let Some(said) = context.assert_ok(Entry::decode(command).ok_or("an entry can't be decoded")) else {
-            return;
-        };
+        let decoded = Entry::decode_with_change(command).ok_or("an entry can't be decoded");
+        let Some((said, change)) = context.assert_ok(decoded) else { return };
+        if let Some(change) = change {
+            self.cluster_state.change_scheduler_state(&change);
+            if first {
+                context.recorder.change_scheduler_state(&change);
+            }
+        }
         let broken = context.broken_since.at(entry.index);
         let applied = self.cluster_state.apply(&said, &context.fleet, &context.policies, broken);
         if first {

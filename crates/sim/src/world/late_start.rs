@@ -10,8 +10,8 @@
 //!
 //! - The skipped part has no latencies and no log, so the digest differs from that of a full run.
 //! - The scheduler starts as after a change of leader. Without latencies, `fcfs`, `easy` and `easy-machine`
-//!   continue exactly like the replay. Conservative reservations, Slurm's timers and fair-share usage are rebuilt,
-//!   so later starts may differ, unless the run is `instant`.
+//!   continue exactly like the replay. Conservative reservations, round robin's turns and Slurm's timers start
+//!   over, so later starts may differ, unless the run is `instant`.
 //! - Earlier interventions and expectations are refused, except `set_limits` at 0.
 //! - A time within eight election timeouts (about 30 s) is simulated from 0, and so is a scenario with `hardware`
 //!   or `reliability`.
@@ -19,7 +19,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, InitialState, Job, SimDuration, SimTime};
-use switchyard_scheduler::{ReplayError, StepwiseReplay};
+use switchyard_scheduler::{ReplayError, SchedulerState, StepwiseReplay};
 
 use super::World;
 use super::past::entries_of;
@@ -128,6 +128,12 @@ impl LateStart {
                         return Err(NO_REPLAY);
                     }
                 } else {
+                    // An instant run continues with the replay's scheduler, so the replicas need its state too.
+                    let replay = self.replay.as_ref().filter(|_| world.environment().is_instant());
+                    let state = replay.map(|replay| replay.scheduler_state()).unwrap_or_default();
+                    if let Some(change) = state.change_since(&SchedulerState::default()) {
+                        world.context.recorder.change_scheduler_state(&change);
+                    }
                     world.end_past(handover, self.boot);
                     world.switch_on(self.replay.take().as_deref());
                     self.phase = Phase::Boot;
@@ -176,8 +182,8 @@ impl World {
     /// are finished, running or pending, and a leader is elected. This is cheaper than simulating the whole cluster up
     /// to then.
     ///
-    /// The log begins here. The leader's scheduler is that of any new leader: it makes reservations and sets its timers
-    /// anew, and charges accounts for the jobs that have ended. A moment too early for an election is simulated from 0,
+    /// The log begins here. The leader's scheduler makes its reservations and sets its timers anew, and recomputes the
+    /// accounts' usage from the earlier jobs. A moment too early for an election is simulated from 0,
     /// and so is a scenario with hardware, reliability settings or services.
     ///
     /// If the scenario has an initial state, the replay starts from it, and an earlier `moment` means the time of that

@@ -25,9 +25,10 @@ mod follow;
 mod freed_capacity;
 mod gaps;
 mod outcome;
+mod rebuild;
 mod replan;
 mod reservation_list;
-mod restore;
+mod saved;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -39,11 +40,12 @@ use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::Key;
 use crate::timetable::{Claim, Slot, SlotRequest, Timetable, amounts, planned_length};
-use crate::{Cluster, Pending, PlacementRule};
+use crate::{Cluster, Pending, PlacementRule, SchedulerState};
 
 use freed_capacity::FreedCapacity;
 use gaps::Gaps;
 use reservation_list::{Booking, Keys, ReservationList, Waiter};
+pub(crate) use saved::{SavedSlot, capacity_hash};
 
 /// The resources and licenses that a running job holds, and when it is expected to release them.
 #[derive(Clone, Debug)]
@@ -66,7 +68,7 @@ impl Held {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Conservative {
     /// Whether to replan all reservations at every event, instead of compressing them.
-    replans: bool,
+    pub(crate) replans: bool,
     /// Whether to reserve specific nodes even when totals would be enough.
     by_node: bool,
     table: Timetable,
@@ -82,6 +84,8 @@ pub(crate) struct Conservative {
     refused: Vec<JobId>,
     /// Whether a job started on different nodes than the rest of the plan assumed.
     moved: bool,
+    /// The timetable of an earlier scheduler, until the first pass continues from it.
+    saved: Option<SchedulerState>,
 }
 
 impl Conservative {
@@ -95,15 +99,19 @@ impl Conservative {
             self.reserved.reorder(&keys);
             self.aside.iter_mut().for_each(|waiter| keys.renew(&mut waiter.key));
         }
-        let freed = match self.follow(pass, planned) {
-            Some(freed) => {
-                self.welcome(pass);
-                freed
+        let freed = if let Some(saved) = self.saved.take() {
+            self.resume(&saved, pass);
+            true
+        } else if let Some(freed) = self.follow(pass, planned) {
+            self.welcome(pass);
+            freed
+        } else {
+            if pass.changes.anew {
+                // This may be another cluster, whose jobs only have the same IDs.
+                (self.reserved, self.begun) = Default::default();
             }
-            None => {
-                self.restore(pass);
-                true
-            }
+            self.rebuild(pass);
+            true
         };
         self.plan_and_start(pass, freed);
         match pass.explains {

@@ -9,7 +9,7 @@ use switchyard_model::{
 };
 use switchyard_queues::kai::{Portion, SharedGpus};
 use switchyard_queues::kueue::TopologyRequest;
-use switchyard_queues::{Admission, Binding, Job, Kind, Pod, QueueScheduler, Queues};
+use switchyard_queues::{Admission, Binding, Job, Kind, Pod, Queues};
 
 use super::{dump, nodes};
 use crate::cluster::{NamedNeeds, Rules};
@@ -167,42 +167,6 @@ impl Translator {
 
     pub(super) fn has_same_pods(&self, known: &Job, job: &Pending, pass: &Pass<'_>) -> bool {
         known.pods.iter().map(|pod| &pod.spec).eq(self.pending(job, pass).pods.iter().map(|pod| &pod.spec))
-    }
-}
-
-/// How much of each shared GPU is in use, in thousandths of a GPU, by node and GPU index.
-#[derive(Default)]
-pub(super) struct SharedGpuUse(BTreeMap<u32, BTreeMap<u32, u32>>);
-
-impl SharedGpuUse {
-    /// Adds the GPU fractions of a job whose pod bindings already name their shared GPUs.
-    pub(super) fn count(&mut self, job: &Job) {
-        for binding in job.bindings() {
-            for gpu in &binding.shared_gpus {
-                let used = self.0.entry(binding.node).or_default().entry(*gpu).or_default();
-                *used = used.saturating_add(binding.shared_gpu_milli / binding.shared_gpus.len() as u32);
-            }
-        }
-    }
-
-    /// Puts the pods of a running job with a GPU fraction on shared GPUs. The cluster only counts shards per node, so each pod
-    /// goes to the first GPU with room.
-    pub(super) fn assign(&mut self, job: &mut Job, scheduler: &QueueScheduler) {
-        let Some(Portion::Fraction(fraction)) = job.kai.shared_gpus.as_ref().map(|shared| shared.portion)
-        else {
-            return;
-        };
-        let milli = (fraction * 1000.0) as u32;
-        for binding in job.pods.iter_mut().filter_map(|pod| pod.bound.as_mut()) {
-            let Some(node) = scheduler.node(binding.node) else { continue };
-            let gpus = self.0.entry(binding.node).or_default();
-            let with_room =
-                gpus.iter().find(|(_, used)| used.saturating_add(milli) <= 1000).map(|(gpu, _)| *gpu);
-            let unused = || gpus.last_key_value().map_or(0, |(last, _)| last.saturating_add(1));
-            let gpu = with_room.unwrap_or_else(unused);
-            *gpus.entry(gpu).or_default() += milli;
-            *binding = job.kai.binding(binding.node, node, binding.since, vec![gpu]);
-        }
     }
 }
 

@@ -24,6 +24,7 @@ mod explain;
 mod jobs;
 mod loops;
 mod nodes;
+mod shared_gpus;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -31,13 +32,16 @@ use std::sync::Arc;
 use switchyard_model::{
     CollectTree, Fleet, GpuSet, JobId, NodeId, SharedSort, SimDuration, SimTime, Stream, stream,
 };
-use switchyard_queues::{Admission, Decision, Job, Kind, PodKey, QueueError, QueueScheduler, Queues};
+use switchyard_queues::{
+    Admission, Binding, Decision, Job, Kind, PodKey, QueueError, QueueScheduler, Queues,
+};
 
 use super::BoundPod;
 use super::kubernetes::pods;
 use crate::pass::Pass;
-use crate::{Cluster, Pending, Reason};
-use jobs::{SharedGpuUse, Translator, gate};
+use crate::state::Note;
+use crate::{Cluster, Pending, Reason, Running, SchedulerState};
+use jobs::{Translator, gate};
 use loops::LoopDetector;
 
 /// The delay before the next scheduling cycle when a pass leaves work undone. It is Volcano's and KAI's default period.
@@ -73,11 +77,13 @@ pub(crate) struct Quotas {
     restored: Holdings,
 }
 
-/// The jobs' quota admissions and bound pods, which the [`Cluster`](crate::Cluster) doesn't track.
+/// The jobs' quota admissions, bound pods and shared GPUs, which the [`Cluster`](crate::Cluster) doesn't track.
 #[derive(Clone, Debug, Default)]
 struct Holdings {
     admissions: BTreeMap<JobId, Admission>,
     pods: BTreeMap<JobId, Vec<BoundPod>>,
+    /// Sorted by job.
+    shared_gpus: Vec<(JobId, Vec<Binding>)>,
 }
 
 #[derive(Clone, Debug)]
@@ -142,6 +148,19 @@ impl Quotas {
         own.chain(self.restored.admissions.iter().map(|(job, admission)| (*job, admission)))
     }
 
+    pub(crate) fn notes(&self) -> Vec<(JobId, Note)> {
+        let bindings = self.scheduler().into_iter().flat_map(shared_gpus::bindings);
+        bindings.map(|(job, bindings)| (job, Note::SharedGpus(bindings))).collect()
+    }
+
+    pub(crate) fn restore(&mut self, state: &SchedulerState) {
+        for (job, note) in state.notes() {
+            if let (Note::SharedGpus(bindings), Kind::Kai) = (note, self.kind) {
+                self.restored.shared_gpus.push((job, bindings.clone()));
+            }
+        }
+    }
+
     pub(crate) fn restore_pods(&mut self, job: JobId, pods: &[BoundPod]) {
         self.dismantle();
         self.restored.pods.insert(job, pods.to_vec());
@@ -154,11 +173,12 @@ impl Quotas {
         }
     }
 
-    /// Discards the scheduler but saves its admissions and bound pods, from which the next pass builds a new one.
+    /// Discards the scheduler but saves what its jobs hold, from which the next pass builds a new one.
     fn dismantle(&mut self) {
         if let Some(Ok(state)) = self.state.take() {
             let admitted = state.scheduler.jobs().filter_map(|job| Some((job.id, job.admission.clone()?)));
-            self.restored = Holdings { admissions: admitted.collect_tree(), pods: state.bound };
+            let shared_gpus = shared_gpus::bindings(&state.scheduler).collect();
+            self.restored = Holdings { admissions: admitted.collect_tree(), pods: state.bound, shared_gpus };
         }
     }
 
@@ -238,22 +258,21 @@ impl State {
     ) -> Result<(), QueueError> {
         let mut all: Vec<_> =
             cluster.running().filter(|job| !self.lone_pods.contains_key(&job.spec.id)).collect();
-        // A dump says which GPUs its jobs share, so the other jobs have to fit around those.
         all.shared_sort_by_key(|running| !dump::is_first_run(running, cluster));
-        let mut shared_gpus = SharedGpuUse::default();
-        for running in all {
+        let translate = |running: &&Running| {
             let id = running.spec.id;
             let dumped = dump::is_first_run(running, cluster)
                 .then(|| dump::as_dumped(self.scheduler.kind(), cluster, id));
-            let mut job = if let Some(job) = dumped.flatten() {
-                shared_gpus.count(&job);
-                job
-            } else {
+            dumped.flatten().unwrap_or_else(|| {
                 let mut job = self.translator.running(running, cluster);
-                shared_gpus.assign(&mut job, &self.scheduler);
                 job.admission = held.admissions.remove(&id).map(|admission| jobs::fitted(admission, &job));
                 job
-            };
+            })
+        };
+        let mut translated: Vec<Job> = all.iter().map(translate).collect();
+        shared_gpus::assign(&mut translated, &held.shared_gpus, &self.scheduler, cluster.fleet());
+        for (running, mut job) in all.into_iter().zip(translated) {
+            let id = running.spec.id;
             note_grace(&mut job, cluster);
             if running.is_preempted {
                 job.pods.iter_mut().for_each(|pod| pod.is_terminating = pod.bound.is_some());

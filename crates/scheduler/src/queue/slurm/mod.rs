@@ -129,7 +129,7 @@ pub(crate) struct Slurm {
     /// The main and backfill timers are suspended until this time, or until an event triggers a pass.
     sleeps_until: SimTime,
     memo: Memo,
-    preemptor: Preemptor,
+    pub(super) preemptor: Preemptor,
     completing: Completing,
     indexed_timeline: IndexedTimeline,
     will_run: WillRun,
@@ -243,7 +243,8 @@ impl Slurm {
         let changes = pass.changes;
         if changes.anew {
             let completing = std::mem::take(&mut self.completing);
-            *self = Slurm { timers: self.timers, completing, ..self.fresh() };
+            let preemptor = std::mem::take(&mut self.preemptor).without_timers();
+            *self = Slurm { timers: self.timers, completing, preemptor, ..self.fresh() };
         }
         for &job in changes.started.iter().chain(&changes.withdrawn) {
             self.forget(job);

@@ -4,19 +4,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, SharedSort, SimTime};
 
+use crate::SchedulerState;
 use crate::cluster::Pending;
 use crate::pass::Pass;
 use crate::pass::queue_tracker::Changes;
 use crate::pass::ranking::Key;
 use crate::plan::Preemption;
 use crate::preempt::{Candidate, Claim, Need, Rights, select};
+use crate::state::Note;
 
 /// From this attempt on, a job is no longer preempted. Otherwise jobs could preempt each other forever.
 const LAST_ATTEMPT: u32 = 1000;
 
 /// The preemption state that is kept between scheduling passes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Preemptor {
+pub(crate) struct Preemptor {
     /// The queue rank that each running job had when it started. Lower values mean higher priority.
     values: BTreeMap<JobId, u64>,
     /// For each pending job that has preempted others: when it last did so, and its victims' nodes.
@@ -35,6 +37,23 @@ struct Live<'a> {
 }
 
 impl Preemptor {
+    pub(crate) fn notes(&self) -> Vec<(JobId, Note)> {
+        self.values.iter().map(|(&job, &rank)| (job, Note::StartRank(rank))).collect()
+    }
+
+    pub(crate) fn restore(&mut self, state: &SchedulerState) {
+        for (job, note) in state.notes() {
+            if let Note::StartRank(rank) = *note {
+                self.values.insert(job, rank);
+            }
+        }
+    }
+
+    /// Forgets the preemptions in progress, but keeps the ranks of the running jobs.
+    pub(super) fn without_timers(self) -> Preemptor {
+        Preemptor { values: self.values, ..Preemptor::default() }
+    }
+
     pub(super) fn note_changes(&mut self, changes: &Changes) {
         for job in &changes.ended {
             self.values.remove(job);
@@ -165,7 +184,7 @@ impl Preemptor {
         });
         let by = Claim { spec: &job.spec, value: key.value() };
         let may_go = |live: &Live<'_>| {
-            // A job that predates this scheduler has no recorded rank. Within a QOS, assume an equal one.
+            // A job that started under another policy, or before the run, has no rank. Within a QOS, assume an equal one.
             let unknown = if live.spec.terms.qos == job.spec.terms.qos { by.value } else { u64::MAX };
             let value = self.values.get(&live.spec.id).copied().unwrap_or(unknown);
             live.attempt < LAST_ATTEMPT

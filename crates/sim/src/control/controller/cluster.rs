@@ -74,6 +74,7 @@ pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> 
     let attained = attained(cluster_state);
     for (job, record) in cluster_state.jobs().iter() {
         if let JobState::Finished(outcome) = record.state {
+            cluster.remember_request(&record.spec);
             cluster.remember(*job, outcome);
             continue;
         }

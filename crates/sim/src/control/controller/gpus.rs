@@ -26,7 +26,7 @@ impl LeaderController {
         if liveness.gpus.unwrap_or_else(|| cluster_state.gpu_faults(node)) == faults {
             return;
         }
-        if Self::propose(core, &Entry::Gpus { node, incarnation, faults, at: context.now }) {
+        if self.proposer.propose(core, &Entry::Gpus { node, incarnation, faults, at: context.now }) {
             liveness.gpus = Some(faults);
             if let Some(cluster) = &mut self.planner.cluster {
                 cluster.set_broken(node, faults.all());

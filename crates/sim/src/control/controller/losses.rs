@@ -123,7 +123,7 @@ impl LeaderController {
             } else {
                 Entry::Requeue { job, attempt, cause: stopping.cause, at }
             };
-            stopping.proposed = Self::propose(core, &end);
+            stopping.proposed = self.proposer.propose(core, &end);
         }
     }
 }

@@ -28,6 +28,7 @@ mod passes;
 mod planner;
 mod pods;
 mod preemption;
+mod proposer;
 mod quotas;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,6 +42,7 @@ use switchyard_scheduler::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, S
 pub(crate) use self::launch::launch_order;
 use self::pass_timer::PassTimer;
 use self::planner::{Planner, scheduler_for};
+use self::proposer::Proposer;
 use crate::cluster_state::{
     Cause, ClusterState, Entry, Evidence, JobRecord, JobState, NodeState, Op, Reply, Request,
 };
@@ -104,6 +106,7 @@ pub struct LeaderController {
     broken: Broken,
     pass_timer: PassTimer,
     planner: Planner,
+    proposer: Proposer,
     plan: Arc<Plan>,
     planned_at: SimTime,
     /// Whether nothing has happened since the last pass.
@@ -154,6 +157,7 @@ impl LeaderController {
                 scheduler: scheduler_for(policies.in_force(cluster_state.setting())),
                 cluster: None,
             },
+            proposer: Proposer::default(),
             acts: false,
             broken: Broken::default(),
             pass_timer: PassTimer::default(),
@@ -257,6 +261,7 @@ impl LeaderController {
     pub(crate) fn begin(&mut self, cluster_state: &ClusterState, context: &mut SimContext) {
         self.acts = true;
         self.broken = context.broken;
+        self.proposer = Proposer::new(cluster_state.scheduler_state());
         // Rebuild now, since more entries may have been applied since the election.
         self.plan_anew(cluster_state, context);
         self.liveness_of = vec![NodeLiveness::new(self.clock(context), context); cluster_state.nodes().len()];
@@ -315,10 +320,6 @@ impl LeaderController {
         holds
     }
 
-    fn propose(core: &mut Core, entry: &Entry) -> bool {
-        entry.encode().is_some_and(|data| core.propose(data).is_ok())
-    }
-
     pub(crate) fn receive(
         &mut self,
         from: Endpoint,
@@ -370,7 +371,7 @@ impl LeaderController {
         }
         let in_work = self.asked.get(&session).is_some_and(|asked| seq <= *asked);
         if !(known && (in_work || cluster_state.is_past(session, seq)))
-            && Self::propose(core, &Entry::Request(request))
+            && self.proposer.propose(core, &Entry::Request(request))
         {
             self.asked.insert(session, seq);
             if context.broken.has(Sabotage::AnswersWaitForCommit) {

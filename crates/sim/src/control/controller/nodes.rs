@@ -137,7 +137,7 @@ impl LeaderController {
             let Some((outcome, at)) = last.filter(|_| all) else { continue };
             let finish = Entry::Finish { job: part.job, attempt: part.attempt, outcome, at };
             let end = preempted_end(record, cluster_state, at).or((!self.passes_again).then_some(finish));
-            if end.is_some_and(|end| Self::propose(core, &end)) {
+            if end.is_some_and(|end| self.proposer.propose(core, &end)) {
                 self.finishing.insert(*part);
             }
         }
@@ -236,7 +236,7 @@ impl LeaderController {
         let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
         if !liveness.proposed {
             let entry = Entry::Node { node, incarnation, state, evidence, at: context.now };
-            liveness.proposed = Self::propose(core, &entry);
+            liveness.proposed = self.proposer.propose(core, &entry);
         }
     }
 }

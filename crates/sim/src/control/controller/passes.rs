@@ -112,6 +112,7 @@ impl LeaderController {
         context.passes += 1;
         cluster.follow_outages(context.now);
         let mut plan = self.planner.scheduler.plan(cluster, context.now);
+        self.proposer.decided = self.planner.scheduler.state(cluster);
         if let Some(error) = self.planner.scheduler.custom_error() {
             context.script_error = Some((self.planner.scheduler.policy().order.clone(), error.clone()));
         }
@@ -150,7 +151,7 @@ impl LeaderController {
             let head = self.plan.head_reservation().filter(|_| start.backfilled);
             let passed = head.map(|kept| OvertakenJob { job: kept.job, due: kept.at });
             context.recorder.starts(start.job, record.attempt + 1, passed);
-            if Self::propose(core, &entry) {
+            if self.proposer.propose(core, &entry) {
                 // The scheduler placed it on this very cluster, so there is room.
                 context.assert_ok(cluster.start(start.job, start.placement.clone(), context.now));
             } else {

@@ -35,6 +35,7 @@ impl LeaderController {
         if !is_taken && scheduler.policy().charge().is_some() {
             scheduler.replay_usage(cluster, &past_attempts(cluster_state, scheduler.policy(), context));
         }
+        scheduler.restore(&self.proposer.decided);
         for (&job, pods) in &self.proposed_pods {
             scheduler.restore_pods(job, pods);
         }

@@ -22,7 +22,7 @@ impl LeaderController {
             if self.proposed_pods.get(&job).is_some_and(|before| before == pods) {
                 continue;
             }
-            if !Self::propose(core, &Entry::Bind { job, pods: pods.to_vec(), at }) {
+            if !self.proposer.propose(core, &Entry::Bind { job, pods: pods.to_vec(), at }) {
                 return false;
             }
             match pods {

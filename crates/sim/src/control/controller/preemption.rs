@@ -47,7 +47,7 @@ impl LeaderController {
             if terms.preemptor(job) == Preemptor::Scheduler {
                 terms = terms.by_custom_scheduler(job, scheduler.suspends(job));
             }
-            if !Self::propose(core, &Entry::Preempt { job, attempt, terms }) {
+            if !self.proposer.propose(core, &Entry::Preempt { job, attempt, terms }) {
                 return false;
             }
             context.assert_ok(cluster.shorten(job, terms.until));

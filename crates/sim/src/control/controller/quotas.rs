@@ -38,7 +38,7 @@ impl LeaderController {
             self.proposed_admissions.iter().filter(is_revoked).map(|(job, _)| *job).collect();
         for job in revoked {
             let eviction = eviction_of(job, scheduler.decisions());
-            if !Self::propose(core, &Entry::Revoke { job, eviction }) {
+            if !self.proposer.propose(core, &Entry::Revoke { job, eviction }) {
                 return false;
             }
             self.proposed_admissions.remove(&job);
@@ -48,7 +48,8 @@ impl LeaderController {
                 continue;
             }
             let Some(attempt) = cluster_state.current_attempt(job) else { continue };
-            if !Self::propose(core, &Entry::Admit { job, attempt, admission: admission.clone(), at }) {
+            if !self.proposer.propose(core, &Entry::Admit { job, attempt, admission: admission.clone(), at })
+            {
                 return false;
             }
             self.proposed_admissions.insert(job, admission.clone());

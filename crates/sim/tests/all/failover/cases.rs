@@ -123,3 +123,72 @@ fn a_victim_that_reaches_its_limit_within_the_grace_period_is_the_only_one() {
         world.cluster_state().accounting().iter().filter(|record| record.change == Change::Requeued);
     assert_eq!(requeued.map(|record| record.job.0).collect::<Vec<_>>(), [2]);
 }
+
+#[test]
+fn a_new_leader_keeps_conservative_reservations() {
+    let jobs = [
+        job("a", 10, 100, 1_000, 1),
+        job("a", 10, 300, 300, 2),
+        job("a", 20, 600, 600, 3),
+        job("a", 30, 600, 600, 2),
+    ];
+    let next_month = json!({"name": "later", "nodes": ["n1"], "start": "720 h", "end": "721 h"});
+    let changes =
+        [kill_leader(202), json!({"interventions": [at(202, json!({"create_reservation": next_month}))]})];
+    for (policy, change) in ["conservative", "conservative-machine"]
+        .into_iter()
+        .flat_map(|policy| changes.iter().map(move |change| (policy, change)))
+    {
+        // Job 4 got the gap at 310 s while job 1 was expected to run longer. Planning from scratch would put job 3 there.
+        let world = run(&scenario(policy, 3, &jobs, change.clone()));
+        assert_eq!(starts(&world), [(1, 10), (2, 10), (4, 310), (3, 910)], "{policy}, {change}");
+    }
+}
+
+#[test]
+fn a_new_leader_keeps_the_order_of_turns() {
+    let jobs = [
+        job("a", 10, 120, 360, 2),
+        job("a", 20, 1_500, 1_500, 1),
+        job("a", 30, 720, 720, 1),
+        job("a", 60, 720, 2_160, 1),
+    ];
+    let failover = scenario("rr", 2, &jobs, kill_leader(542));
+    // Both turns end at 730 s. Job 2 is ahead of job 3, so it keeps running beside job 4.
+    assert_eq!(starts(&run(&failover))[..4], [(1, 10), (2, 130), (3, 130), (4, 730)]);
+    assert_eq!(starts(&run(&failover)), starts(&run(&without_last_intervention(&failover))));
+}
+
+#[test]
+fn a_new_leader_knows_of_turns_that_were_renewed_without_an_entry() {
+    let jobs = [job("a", 0, 2_000, 2_000, 1), job("a", 1_300, 100, 100, 1)];
+    // The turns of job 1 end at 600, 1,200 and 1,800 s.
+    assert_eq!(starts(&run(&scenario("rr", 1, &jobs, kill_leader(700)))), [(1, 0), (2, 1_800), (1, 1_900)]);
+}
+
+/// Jobs that take these tenths of a GPU, on one node with two GPUs. The shortest time limits are first and third.
+fn fractions(policy: &str, tenths: &[u64], mut rest: Value) -> Scenario {
+    let jobs = tenths.iter().zip([300, 500, 400, 600, 100]).zip(10..).map(|((tenths, runs), at)| {
+        let mut job = job("a", at, runs, 2 * runs, 1);
+        (job["gpus"], job["cpus"], job["resources"]) = (0.into(), 1.into(), json!({"shard": tenths}));
+        job
+    });
+    let class = json!({"name": "n", "count": 1, "nodes_per_rack": 1, "node": {"cpus": 8, "gpus": 2}, "resources": {"shard": 20}});
+    rest["fleet"] = json!({"name": "small", "classes": [class]});
+    scenario(policy, 1, &jobs.collect::<Vec<_>>(), rest)
+}
+
+#[test]
+fn a_new_leader_knows_which_gpus_are_shared() {
+    // Each GPU has 0.4 and 0.6. When job 1 leaves, the 0.4 that it frees is enough for job 5.
+    let world = run(&fractions("kai", &[4, 6, 4, 6, 4], kill_leader(60)));
+    assert_eq!(starts(&world), [(1, 10), (2, 11), (3, 12), (4, 13), (5, 310)]);
+}
+
+#[test]
+fn kai_takes_over_fractions_that_fill_a_node_but_fit_on_no_single_gpu() {
+    let switch = json!({"interventions": [at(60, json!({"set_policy": "kai"}))]});
+    // kube-scheduler pools the shards of a node.
+    let world = run(&fractions("kubernetes", &[7, 7, 6, 3], switch));
+    assert_eq!(starts(&world), [(1, 10), (2, 11), (3, 12), (4, 310)]);
+}

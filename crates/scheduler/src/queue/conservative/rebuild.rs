@@ -13,10 +13,10 @@ impl Conservative {
     ///
     /// Reservations that still fit stay. The others get the earliest remaining slots in queue order, and then
     /// all move up. Pending jobs without a reservation are put aside.
-    pub(super) fn restore(&mut self, pass: &mut Pass<'_>) {
+    pub(super) fn rebuild(&mut self, pass: &mut Pass<'_>) {
         let reserved = self.reserved.take_all().into_iter().chain(std::mem::take(&mut self.begun));
         let mut promised: BTreeMap<JobId, Booking> = BTreeMap::new();
-        if !pass.changes.anew && !self.replans {
+        if !self.replans {
             promised.extend(reserved.map(|booking| (booking.who.key.job, booking)));
         }
         self.aside.clear();
