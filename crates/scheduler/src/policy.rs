@@ -102,6 +102,13 @@ impl Policy {
         }
     }
 
+    /// Whether the two policies differ in nothing but their names.
+    pub fn decides_like(&self, other: &Policy) -> bool {
+        let Policy { name: _, order, discipline, placement, preempt } = self;
+        (order, discipline, placement, preempt)
+            == (&other.order, &other.discipline, &other.placement, &other.preempt)
+    }
+
     /// Whether a job can start before one that is ahead of it in the queue.
     pub const fn has_backfill(&self) -> bool {
         match self.discipline {

@@ -106,7 +106,7 @@ impl Scheduler {
         (copy.explains, copy.forecasts) = (true, false);
         // A discipline that ran with reasons disabled has none cached, so reset it.
         if self.discipline_state.quotas().is_none() {
-            copy.set_policy(self.policy.clone());
+            copy.reset(self.policy.clone());
         }
         copy.plan(&cluster, now)
     }
@@ -137,8 +137,17 @@ impl Scheduler {
         self.explains
     }
 
-    /// Switches to another policy. Account usage is kept if the new order uses it.
+    /// Switches to another policy. Account usage is kept if the new order uses it. If the policy
+    /// [decides like](Policy::decides_like) the current one, only the name changes.
     pub fn set_policy(&mut self, policy: Policy) {
+        if policy.decides_like(&self.policy) {
+            self.policy = policy;
+        } else {
+            self.reset(policy);
+        }
+    }
+
+    fn reset(&mut self, policy: Policy) {
         self.ranker.set_order(&policy);
         let before = std::mem::replace(&mut self.discipline_state, DisciplineState::new(&policy.discipline));
         before.bound_pods().for_each(|(job, pods)| self.restore_pods(job, pods));

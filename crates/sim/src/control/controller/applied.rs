@@ -76,6 +76,7 @@ impl LeaderController {
         if applied != Applied::Done {
             return;
         }
+        let mut has_changed = true;
         match &request.op {
             Op::Submit(spec) => {
                 if let Some(cluster) = &mut self.planner.cluster {
@@ -84,17 +85,25 @@ impl LeaderController {
                 }
                 return self.want_prompt_pass(context);
             }
-            Op::SetBackfill(_) | Op::SetPolicy(_) => self.follow_setting(cluster_state, context),
-            Op::SetQueues(_) | Op::SetReclaim(_) => self.follow_queues(cluster_state, context),
+            Op::SetBackfill(_) | Op::SetPolicy(_) => {
+                has_changed = self.follow_setting(cluster_state, context)
+            }
+            Op::SetQueues(_) | Op::SetReclaim(_) => has_changed = self.follow_queues(cluster_state, context),
             Op::Order { order, .. } => self.follow_order(*order, cluster_state, context),
             Op::Drain { node, .. } => self.follow_drain(*node, cluster_state, context),
-            // The next pass sees that the site has changed.
-            Op::Unsaved(_) | Op::CreateReservation(_) | Op::DeleteReservation(_) => {}
+            // The next pass rebuilds the scheduler if the site has changed.
+            Op::Unsaved(_) | Op::CreateReservation(_) | Op::DeleteReservation(_) => {
+                has_changed = self.has_old_site(context)
+            }
             Op::SetLimits(limits) => {
                 limits.iter().for_each(|(job, _)| self.follow_limit(*job, cluster_state, context));
             }
         }
-        self.want_pass(context);
+        if has_changed {
+            self.want_pass(context);
+        } else {
+            self.want_idle_pass(context);
+        }
     }
 
     fn start_applied(

@@ -111,6 +111,8 @@ pub struct LeaderController {
     planned_at: SimTime,
     /// Whether nothing has happened since the last pass.
     plan_is_current: bool,
+    /// If the next wake-up is for a request that changed nothing, when a pass was due before that.
+    idle_until: Option<SimTime>,
     /// Whether the last pass freed nodes immediately. As in a replay, the next pass runs before zero-length jobs end.
     passes_again: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
@@ -164,6 +166,7 @@ impl LeaderController {
             plan: Arc::default(),
             planned_at: SimTime::ZERO,
             plan_is_current: false,
+            idle_until: None,
             passes_again: false,
             forecast: OnceLock::new(),
             played: forecast::ForecastCache::default(),

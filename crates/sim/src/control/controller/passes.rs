@@ -21,8 +21,14 @@ impl LeaderController {
     /// Requests a pass after a short delay, so that nearby events are handled together.
     pub(super) fn want_pass(&mut self, context: &mut SimContext) {
         self.plan_is_current = false;
-        let delay = SimDuration::from_micros(context.timing.pass_delay_micros);
-        self.want_pass_at(context.now + delay, context);
+        self.want_pass_at(context.now + pass_delay(context), context);
+    }
+
+    /// Wakes up after a request that changed nothing, as after any other. Unless something else happens by then, the
+    /// scheduler doesn't run, because one more pass can move jobs whose priorities change with time.
+    pub(super) fn want_idle_pass(&mut self, context: &mut SimContext) {
+        self.idle_until.get_or_insert(self.pass_timer.due().unwrap_or(SimTime::MAX));
+        self.want_pass_at(context.now + pass_delay(context), context);
     }
 
     /// Requests a pass for an event that a replay would follow with a pass in the same instant.
@@ -38,7 +44,7 @@ impl LeaderController {
         self.want_pass(context);
     }
 
-    fn has_old_site(&self, context: &SimContext) -> bool {
+    pub(super) fn has_old_site(&self, context: &SimContext) -> bool {
         let (old, new) =
             (self.planner.cluster.as_ref().map(Cluster::site_with_outages), &context.environment.site);
         old.is_some_and(|old| old != new)
@@ -91,6 +97,12 @@ impl LeaderController {
         }
         if !Self::holds_quorum(core, context) {
             self.want_pass_at(context.now + PASS_RETRY, context);
+            return;
+        }
+        if let Some(due) = self.idle_until.take().filter(|due| self.plan_is_current && context.now < *due) {
+            if due < SimTime::MAX {
+                self.want_pass_at(due, context);
+            }
             return;
         }
         if self.is_out_of_step || self.has_old_site(context) {
@@ -197,4 +209,8 @@ impl LeaderController {
 
 fn has_unapplied_entries(core: &Core) -> bool {
     core.log().applied() < core.log().last_index()
+}
+
+fn pass_delay(context: &SimContext) -> SimDuration {
+    SimDuration::from_micros(context.timing.pass_delay_micros)
 }

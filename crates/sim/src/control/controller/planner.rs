@@ -20,9 +20,16 @@ impl LeaderController {
         self.rebuild_scheduler(has_usage, cluster_state, context);
     }
 
-    /// Switches to the policy that the cluster state has.
-    pub(super) fn follow_setting(&mut self, cluster_state: &ClusterState, context: &SimContext) {
-        self.rebuild_scheduler(true, cluster_state, context);
+    /// Switches to the policy that the cluster state has. Returns whether it decides differently.
+    pub(super) fn follow_setting(&mut self, cluster_state: &ClusterState, context: &SimContext) -> bool {
+        let policy = context.policies.in_force(cluster_state.setting()).without_foresight();
+        let is_different = !policy.decides_like(self.policy());
+        if is_different {
+            self.rebuild_scheduler(true, cluster_state, context);
+        } else {
+            self.planner.scheduler.set_policy(policy);
+        }
+        is_different
     }
 
     /// Builds a scheduler from what the log holds, or will hold once all proposals are applied. The usage follows from

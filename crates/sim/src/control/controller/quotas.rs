@@ -17,10 +17,13 @@ use crate::context::SimContext;
 use crate::event::Event;
 
 impl LeaderController {
-    pub(super) fn follow_queues(&mut self, cluster_state: &ClusterState, context: &SimContext) {
-        if let Some(cluster) = &mut self.planner.cluster {
-            cluster.set_queues(told_queues(cluster_state, context));
-        }
+    /// Gives the scheduler the queues that the cluster state has. Returns whether they have changed.
+    pub(super) fn follow_queues(&mut self, cluster_state: &ClusterState, context: &SimContext) -> bool {
+        let Some(cluster) = &mut self.planner.cluster else { return false };
+        let queues = told_queues(cluster_state, context);
+        let has_changed = queues != *cluster.queues();
+        cluster.set_queues(queues);
+        has_changed
     }
 
     /// Proposes what the last pass has changed, and returns whether all of it was accepted. Quota is released first, because

@@ -192,3 +192,21 @@ fn kai_takes_over_fractions_that_fill_a_node_but_fit_on_no_single_gpu() {
     let world = run(&fractions("kubernetes", &[7, 7, 6, 3], switch));
     assert_eq!(starts(&world), [(1, 10), (2, 11), (3, 12), (4, 310)]);
 }
+
+#[test]
+fn choosing_the_current_policy_keeps_the_deadlines_of_gangs() {
+    let jobs = [
+        job("a", 10, 280, 840, 1),
+        job("a", 20, 20, 60, 2),
+        job("a", 30, 160, 480, 1),
+        job("a", 40, 160, 480, 2),
+    ];
+    let again = scenario(
+        "kubernetes",
+        2,
+        &jobs,
+        json!({"interventions": [at(142, json!({"set_policy": "kubernetes"}))]}),
+    );
+    assert!(starts(&run(&again)).contains(&(2, 450)));
+    assert_eq!(starts(&run(&again)), starts(&run(&without_last_intervention(&again))));
+}
