@@ -6,12 +6,15 @@
 //!
 //! # What the seeds cover
 //!
-//! One seed in five has silent faults and daemons. One in four has inference services, about one in seven has
-//! hardware, and one in 13 uses Kueue, Volcano or KAI, with teams that borrow and reclaim.
+//! One seed in three switches between any policies that can run live. Half of those have teams with limits, and the
+//! others have shared GPUs and a named device. Of the remaining seeds, one in four
+//! has inference services, about one in seven has hardware, and one in 13 uses Kueue, Volcano or KAI, with teams that
+//! borrow and reclaim. One in five of all seeds has silent faults and daemons.
 //!
 //! Some failures need several faults in order, such as isolating the leader and then reading from it after a new
 //! one is elected, so seeds also include such sequences.
 
+mod catalog;
 mod draw;
 mod fault_patterns;
 mod hardware;
@@ -45,6 +48,8 @@ const SILENT_FAULTS_EVERY: u64 = 5;
 const HARDWARE_EVERY: u64 = 7;
 /// One in this many seeds runs under Kueue, Volcano or KAI.
 const QUEUES_EVERY: u64 = 13;
+/// One in this many seeds switches between any policies of the catalog.
+const CATALOG_EVERY: u64 = 3;
 /// One in this many seeds has an inference service.
 const SERVICES_EVERY: u64 = 4;
 
@@ -97,7 +102,10 @@ pub fn explore(seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
 pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
     let mut chance = stream(seed, "search");
     let mut plan = draw::Plan::new(seed, &mut chance);
+    let mut switches = (broken.is_none() && seed % CATALOG_EVERY == 2)
+        .then(|| catalog::Switches::new(policy, stream(seed, "catalog")));
     let has_queues = match (policy, broken) {
+        _ if switches.is_some() => false,
         (Some(name), _) => Policy::QUEUE_NAMES.contains(&name),
         (None, Some(rule)) => rule.caught_by() == Invariant::QuotaLimits,
         (None, None) => seed % QUEUES_EVERY == 5,
@@ -110,14 +118,19 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
     if let Some(name) = policy {
         plan.scenario.policy = name.into();
     }
+    if let Some(switches) = &switches {
+        let chance = &mut stream(seed, "catalog jobs");
+        let with_more = if seed.is_multiple_of(2) { queues::scenario } else { catalog::with_devices };
+        plan.scenario = Scenario { policy: switches.first(), ..with_more(&plan.scenario, chance) };
+    }
+    let is_plain = broken.is_none() && switches.is_none();
     // Skip hardware when testing a broken rule, which aborted jobs would hide, and with quotas, which assume plain nodes.
-    let mut parts =
-        (broken.is_none() && !has_queues && seed % HARDWARE_EVERY == 3).then(|| stream(seed, "hardware"));
+    let mut parts = (is_plain && !has_queues && seed % HARDWARE_EVERY == 3).then(|| stream(seed, "hardware"));
     if let Some(scenario) = parts.as_mut().and_then(|chance| hardware::scenario(&plan.scenario, chance)) {
         plan.scenario = scenario;
     }
     // A model replica may run twice, which would hide a broken rule.
-    if broken.is_none() && seed % SERVICES_EVERY == 2 {
+    if is_plain && seed % SERVICES_EVERY == 2 {
         plan.scenario = services::scenario(&plan.scenario, &mut stream(seed, "services"));
     }
     plan.scenario.broken.extend(broken.into_iter().chain(broken.and_then(Sabotage::backed_by)));
@@ -143,6 +156,9 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         if let Some(mut intervention) = plan.intervention(&world, &mut chance) {
             if let Some(chance) = &mut teams {
                 intervention = queues::adapt(intervention, chance);
+            }
+            if let Some(switches) = &mut switches {
+                intervention = switches.adapt(intervention);
             }
             // Skip commands that aren't possible now.
             drop(world.apply(intervention));

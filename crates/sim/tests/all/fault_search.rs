@@ -44,6 +44,17 @@ fn under_kueue_volcano_and_kai() {
     }
 }
 
+/// These are the seeds that switch between any policies. They begin with one that suspends jobs or shares GPUs.
+#[test]
+fn when_switching_policies() {
+    for seed in seeds(400).map(|seed| 3 * seed + 2) {
+        let policy = if seed % 2 == 0 { "srtf" } else { "kai" };
+        let explored = explore_under(Some(policy), seed, None, STEPS);
+        assert!(explored.steps > 0, "seed {seed} draws an invalid scenario");
+        assert_eq!(explored.failure.map(|(failure, _)| failure.line()), None, "{policy}, seed {seed}");
+    }
+}
+
 fn first_to_notice(rule: Sabotage) -> Scenario {
     let found = (0..1_000).find_map(|seed| explore(seed, Some(rule), STEPS).failure);
     found.unwrap_or_else(|| panic!("{} went unnoticed", rule.word())).1
