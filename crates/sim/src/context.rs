@@ -136,6 +136,8 @@ pub(crate) struct SimContext {
     pub(crate) traffic: Vec<u64>,
     /// Messages carried between each replica and the others, in both directions.
     pub(crate) replica_traffic: Vec<u64>,
+    /// Whether the leader builds a new scheduler for every pass, to test that its caches decide nothing.
+    pub(crate) discards_caches: bool,
     /// Scheduling passes that were run.
     pub(crate) passes: u64,
 }
@@ -196,6 +198,7 @@ impl SimContext {
             losses_total: 0,
             traffic,
             replica_traffic: vec![0; replicas as usize],
+            discards_caches: false,
             passes: 0,
         }
     }

@@ -111,6 +111,12 @@ impl World {
         self.context.checker.disable_checks();
     }
 
+    /// Makes the leader build a new scheduler for every pass from now on. It is slow, and meant for tests.
+    #[doc(hidden)]
+    pub const fn discard_scheduler_caches(&mut self) {
+        self.context.discards_caches = true;
+    }
+
     /// Advances to the next event and processes it.
     pub fn step(&mut self) {
         let event = self.context.queue.next_at();

@@ -105,7 +105,9 @@ impl LeaderController {
             }
             return;
         }
-        if self.is_out_of_step || self.has_old_site(context) {
+        // The starts that wait for a custom scheduler's victims aren't a cache, although a new scheduler loses them.
+        let discards = context.discards_caches && self.plan.preemptions.is_empty();
+        if self.is_out_of_step || self.has_old_site(context) || discards {
             // A rebuilt cluster would miss proposals that aren't applied yet.
             if has_unapplied_entries(core) {
                 return self.want_pass_at(context.now + PASS_RETRY, context);

@@ -17,7 +17,7 @@ impl LeaderController {
             cluster_state.admissions().map(|(job, admission)| (job, admission.clone())).collect_tree();
         self.is_out_of_step = false;
         let has_usage = self.planner.cluster.replace(cluster_of(cluster_state, context)).is_some();
-        self.rebuild_scheduler(has_usage, cluster_state, context);
+        self.rebuild_scheduler(has_usage && !context.discards_caches, cluster_state, context);
     }
 
     /// Switches to the policy that the cluster state has. Returns whether it decides differently.

@@ -2,6 +2,7 @@
 //! one had decided.
 
 mod cases;
+mod laws;
 
 use switchyard_model::SimTime;
 use switchyard_sim::{Change, Scenario, World};
@@ -15,7 +16,13 @@ fn world_of(scenario: &Scenario) -> World {
 /// Runs the world until all of its jobs have ended, and checks the invariants.
 fn finish(mut world: World) -> World {
     while !has_finished(&world) {
-        assert!(world.now() < SimTime::from_secs(86_400), "seed {} doesn't finish", world.seed());
+        assert!(
+            world.now() < SimTime::from_secs(86_400),
+            "{}, seed {}: {:?}",
+            world.policy().name,
+            world.seed(),
+            world.plan()
+        );
         pass(&mut world, 60);
     }
     assert_sound(&world);

@@ -1,0 +1,184 @@
+//! Laws of the scheduler's state, on random workloads under every policy that can run live.
+//!
+//! Jobs arrive and end on whole minutes, and the tests interfere in between. The runs are instant, so two schedules can
+//! be compared exactly. Slurm's timers start over after a failover, but fall on the same seconds here.
+
+use rand::RngExt as _;
+use serde_json::{Value, json};
+use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
+use switchyard_scheduler::{NamedPolicy, Policy};
+use switchyard_sim::{Command, Scenario, World};
+use switchyard_test_data::seeds;
+
+use super::{finish, has_finished, world_of};
+use crate::harness::pass;
+
+/// Variants that remember more than the catalog's policies do on such a short run.
+fn own_policies() -> Value {
+    let priorities = Policy::named("multifactor-strict").unwrap().order;
+    json!([
+        {"name": "short-turns", "order": {"script": {"built_in": "rr+quantum=2min"}}, "discipline": "custom"},
+        {"name": "fair-conservative", "order": priorities, "discipline": "conservative"},
+    ])
+}
+
+fn live_policies() -> Vec<&'static str> {
+    let is_live = |named: &&NamedPolicy| !named.policy().discipline.with_whole_jobs().is_per_pod();
+    NamedPolicy::all()
+        .filter(is_live)
+        .map(|named| named.name)
+        .chain(["short-turns", "fair-conservative"])
+        .collect()
+}
+
+/// Whether the policy has retry queues and breaks ties at random. A new scheduler loses both, as the real ones do.
+fn has_retry_queues(policy: &str) -> bool {
+    Policy::named(policy).is_ok_and(|policy| policy.discipline.binds_pods())
+}
+
+/// Ten jobs of three teams on three nodes. A third of the seeds has jobs that share nodes, and a third has single GPUs.
+fn scenario(policy: &str, seed: u64) -> Scenario {
+    let mut chance = stream(seed, "jobs");
+    let mut job = |_| {
+        let runs = chance.random_range(1..8);
+        let minutes = [chance.random_range(0..12), runs, runs + chance.random_range(0..10)];
+        let [at, runs, limit] = minutes.map(|minutes: u32| format!("{minutes} min"));
+        let account = ["a", "b", "c"][chance.random_range(0..3)];
+        let mut job = json!({"at": at, "runs": runs, "limit": limit, "account": account, "user": account});
+        match seed % 3 {
+            0 => job["nodes"] = chance.random_range(1..=3).into(),
+            1 => {
+                (job["nodes"], job["gpus"]) =
+                    (chance.random_range(1..=3).into(), chance.random_range(2..=8).into())
+            }
+            _ => {
+                (job["tasks"], job["gpus"], job["cpus"]) =
+                    (chance.random_range(4..=24).into(), 0.into(), 1.into())
+            }
+        }
+        job
+    };
+    let class = json!({"name": "n", "count": 3, "nodes_per_rack": 3, "node": {"cpus": 8, "gpus": 8}});
+    let teams = ["a", "b", "c"].map(|name| json!({"name": name, "quota": 8}));
+    let file = json!({
+        "version": 1, "name": "laws", "seed": seed, "policy": policy, "policies": own_policies(), "instant": true,
+        "replicas": 3, "timing": {"snapshot_entries": 5}, "fleet": {"name": "small", "classes": [class]},
+        "queues": {"teams": teams}, "workload": {"jobs": (0..10).map(&mut job).collect::<Vec<_>>()},
+    });
+    Scenario::from_json(&file.to_string()).unwrap()
+}
+
+/// Every start and end, in order of time and job.
+fn schedule(world: World) -> Vec<String> {
+    let mut records: Vec<_> = finish(world).cluster_state().accounting().iter().copied().collect();
+    records.sort_by_key(|record| (record.at, record.job, record.attempt));
+    records
+        .iter()
+        .map(|record| format!("{} {} {:?}", record.at.as_secs_f64(), record.job, record.change))
+        .collect()
+}
+
+/// Calls `interfere` two seconds after every minute until all jobs have ended.
+fn every_minute(scenario: &Scenario, mut interfere: impl FnMut(&mut World)) -> World {
+    let mut world = world_of(scenario);
+    for minute in 0..1_000 {
+        world.run_until(SimTime::from_secs(2) + SimDuration::from_secs(60 * minute), u64::MAX);
+        if has_finished(&world) {
+            assert!(minute > 5, "there was hardly anything to interfere with");
+            break;
+        }
+        interfere(&mut world);
+    }
+    world
+}
+
+/// Restarts all replicas, so that the next leader has nothing but the snapshot and the log on its disk.
+fn fail_over(world: &mut World) {
+    for command in [Command::CrashReplica, Command::RestartReplica] {
+        (0..3).for_each(|replica| world.apply(command(ReplicaId(replica))).unwrap());
+    }
+    pass(world, 20);
+    // The login host asks replica A first, and a redirect would delay the next submission.
+    let leader = |world: &World| world.leader().map(|(leader, _)| leader.id());
+    if leader(world) != Some(ReplicaId(0)) {
+        world.apply(Command::Transfer(ReplicaId(0))).unwrap();
+    }
+    pass(world, 5);
+    assert_eq!(leader(world), Some(ReplicaId(0)), "seed {} at {}", world.seed(), world.now());
+}
+
+#[test]
+fn a_failover_at_a_quiet_moment_changes_no_decision() {
+    // A new leader repeats the last pass with the current priorities, which matters if they decide lasting reservations.
+    let is_exact = |policy: &&str| !has_retry_queues(policy) && *policy != "fair-conservative";
+    for policy in live_policies().into_iter().filter(is_exact) {
+        for seed in seeds(20) {
+            let scenario = scenario(policy, seed);
+            let disturbed = every_minute(&scenario, fail_over);
+            assert_eq!(schedule(disturbed), schedule(world_of(&scenario)), "{policy}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_failover_keeps_bound_pods_and_admissions() {
+    let held = |world: &World| {
+        let scheduler = world.leader().unwrap().0.controller().unwrap().scheduler();
+        let pods = scheduler.bound_pods().map(|(job, pods)| (job, pods.to_vec()));
+        (pods.collect::<Vec<_>>(), scheduler.admissions().map(|(job, _)| job).collect::<Vec<_>>())
+    };
+    for policy in live_policies().into_iter().filter(|policy| has_retry_queues(policy)) {
+        for seed in seeds(20) {
+            let mut world = world_of(&scenario(policy, seed));
+            world.run_until(SimTime::from_secs(60 * (5 + seed % 8) + 12), u64::MAX);
+            let (pods, admitted) = held(&world);
+            fail_over(&mut world);
+            let (new_pods, newly_admitted) = held(&world);
+            assert!(pods.iter().all(|job| new_pods.contains(job)), "{policy}, seed {seed}");
+            assert!(admitted.iter().all(|job| newly_admitted.contains(job)), "{policy}, seed {seed}");
+            finish(world);
+        }
+    }
+}
+
+#[test]
+fn discarding_the_caches_before_every_pass_changes_nothing() {
+    for policy in live_policies().into_iter().filter(|policy| !has_retry_queues(policy)) {
+        for seed in seeds(20) {
+            let [mut forgetful, world] = [(); 2].map(|()| world_of(&scenario(policy, seed)));
+            forgetful.discard_scheduler_caches();
+            assert_eq!(schedule(forgetful), schedule(world), "{policy}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_request_that_changes_nothing_moves_no_job() {
+    for policy in live_policies() {
+        for seed in seeds(20) {
+            let scenario = scenario(policy, seed);
+            let disturbed = every_minute(&scenario, |world| {
+                let backfill = world.cluster_state().setting().backfill;
+                world.apply(Command::SetPolicy(policy.into())).unwrap();
+                world.apply(Command::SetBackfill(backfill)).unwrap();
+            });
+            assert_eq!(schedule(disturbed), schedule(world_of(&scenario)), "{policy}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn switching_between_any_two_policies_keeps_the_invariants() {
+    let policies = live_policies();
+    let pairs = policies.iter().flat_map(|first| policies.iter().map(move |second| (*first, *second)));
+    // The full check tries every pair.
+    let step = 100_usize.div_ceil(seeds(100).count());
+    for (seed, (first, second)) in (0..).zip(pairs).step_by(step) {
+        let mut turns = [first, second].into_iter().cycle().skip(1);
+        finish(every_minute(&scenario(first, seed), |world| {
+            if world.now().as_micros() / 60_000_000 % 3 == 2 {
+                world.apply(Command::SetPolicy(turns.next().unwrap().into())).unwrap();
+            }
+        }));
+    }
+}
