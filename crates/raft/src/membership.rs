@@ -176,6 +176,14 @@ mod tests {
     fn each_member_is_listed_once() {
         assert_eq!(joint().everyone(), [1, 2, 3, 4, 5, 7]);
         assert!(joint().is_voter(1) && joint().is_voter(5) && !joint().is_voter(7));
-        assert!(Membership::of_voters(vec![2]).is_alone(2) && !joint().is_alone(3));
+    }
+
+    #[test]
+    fn a_voter_is_only_alone_if_neither_half_has_another() {
+        let is_alone = |voters: &[PeerId], outgoing: &[PeerId]| {
+            Membership { voters: voters.to_vec(), outgoing: outgoing.to_vec(), learners: vec![7] }.is_alone(2)
+        };
+        assert!(is_alone(&[2], &[]) && is_alone(&[2], &[2]));
+        assert!(!is_alone(&[2], &[1, 2]) && !is_alone(&[1, 2], &[2]) && !is_alone(&[1], &[]));
     }
 }

@@ -84,3 +84,29 @@ impl<R: Rng> RawNode<R> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::{HardState, Membership, Restored, Snapshot, restore};
+
+    #[test]
+    fn a_new_commit_index_alone_sends_no_snapshot_while_the_window_is_full() {
+        let membership = Membership::of_voters(vec![1, 2]);
+        let snapshot = Snapshot { index: 10, term: 1, membership: membership.clone(), data: Arc::default() };
+        let hard_state = HardState { term: 1, vote: None, commit: 10 };
+        let log =
+            restore::log(Restored { hard_state, snapshot: Some(snapshot), entries: Vec::new() }, membership)
+                .unwrap();
+        let config = Config { max_inflight: 1, ..Config::new(1, vec![1, 2]) };
+        let mut progress = Progress::new(3);
+        progress.on_accepted(3, 1);
+        progress.on_sent(Some(4), 1, 3);
+        assert!(!owes(&progress, &log, &config));
+        progress.on_accepted(4, log.first_index());
+        assert!(owes(&progress, &log, &config));
+    }
+}

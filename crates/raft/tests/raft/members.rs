@@ -217,3 +217,14 @@ fn a_leader_gives_new_voters_time() {
     cluster.pass(5);
     assert_eq!((cluster.role(1), voters(&cluster, 1)), (Role::Leader, &[1, 2, 3][..]));
 }
+
+/// The leader stops replicating to a removed member, so that heartbeat is its only chance to hear the news.
+#[test]
+fn a_removed_member_gets_a_last_heartbeat() {
+    let mut cluster = group(3, 3);
+    let is_heartbeat = |message: &Message| matches!(message.body, Body::Heartbeat { .. });
+    cluster.change(1, &[Remove(3)]).unwrap();
+    cluster.deliver_where(|message| !is_heartbeat(message));
+    assert_eq!(voters(&cluster, 1), [1, 2]);
+    assert_eq!(cluster.take_where(|message| is_heartbeat(message) && message.to == 3).len(), 1);
+}

@@ -153,3 +153,17 @@ fn no_replica_is_replaced_unless_the_others_have_a_quorum() {
     assert_eq!(world.replicas()[others[1].index()].raft().unwrap().id() >> 32, 1);
     finish(&mut world);
 }
+
+#[test]
+fn a_learner_that_never_answers_delays_a_removal_only_until_the_timeout() {
+    let mut world = world(5);
+    let follower = [A, B, C].into_iter().find(|id| *id != world.leader().unwrap().0.id()).unwrap();
+    let on = Link { from: End::Everyone, ..Link::one_way(Endpoint::Login, Endpoint::Replica(D)) };
+    world.apply(Command::Hold(MessageFilter { on, only: None })).unwrap();
+    order(&mut world, Order::AddReplica(D)).unwrap();
+    order(&mut world, Order::RemoveReplica(follower)).unwrap();
+    pass(&mut world, 10);
+    assert_eq!(voters(&world), "ABC");
+    pass(&mut world, 20);
+    assert_eq!(voters(&world), "ABC".replace(follower.letter(), ""));
+}

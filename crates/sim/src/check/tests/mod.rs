@@ -2,6 +2,10 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod jobs;
+mod leaders;
+mod log;
+
 use std::sync::Arc;
 
 use switchyard_model::{FleetSpec, GpuFault, GpuFaults, GpuSet, Placement, Stream, stream};
