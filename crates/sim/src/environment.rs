@@ -7,9 +7,7 @@
 //!   free once the job has stopped on all of them, so an unresponsive node can delay this until its lease expires.
 //! - **An initial state** is taken as is. The first scheduling pass comes a second later, when overdue jobs end.
 //!   Nodes that are down stay off until they are resumed or restarted.
-//! - **A new leader** resets its timers and recomputes fair share from ended attempts. It does not know the
-//!   priorities that jobs started with, so `PreemptMode=WITHIN` spares running jobs, as it does those of a
-//!   snapshot.
+//! - **`PreemptMode=WITHIN`** spares the running jobs of a snapshot, because their priorities are unknown.
 //! - **The run ends** when all remaining jobs need an operator: they are held, exceed a limit, or wait for a job or
 //!   node that will never be available.
 

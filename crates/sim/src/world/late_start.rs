@@ -9,7 +9,7 @@
 //! # Differences from a full run
 //!
 //! - The skipped part has no latencies and no log, so the digest differs from that of a full run.
-//! - The scheduler starts as after a change of leader. Without latencies, `fcfs`, `easy` and `easy-machine`
+//! - The scheduler is a new one. Without latencies, `fcfs`, `easy` and `easy-machine`
 //!   continue exactly like the replay. Conservative reservations, round robin's turns and Slurm's timers start
 //!   over, so later starts may differ, unless the run is `instant`.
 //! - Earlier interventions and expectations are refused, except `set_limits` at 0.

@@ -1,9 +1,4 @@
 //! Under Kueue, Volcano and KAI, the leader writes admissions to the log, so that the next leader knows who holds quota.
-//!
-//! # After a change of leader
-//!
-//! Kueue's admissions and all evictions are log entries, so a new leader knows which jobs hold quota. However,
-//! backoffs and the count of evictions in a loop start over.
 
 use std::collections::BTreeMap;
 
