@@ -20,7 +20,7 @@ struct Replica {
 
 impl Replica {
     /// Does the driver's work: sends messages, persists state, applies entries and serves reads.
-    fn carry_out(&mut self, wire: &mut VecDeque<Message>) {
+    fn handle_ready(&mut self, wire: &mut VecDeque<Message>) {
         while self.node.has_ready() {
             let ready = self.node.ready();
             wire.extend(ready.messages);
@@ -65,12 +65,12 @@ impl Group {
             let mut wire = VecDeque::new();
             for replica in self.replicas.values_mut() {
                 replica.node.tick();
-                replica.carry_out(&mut wire);
+                replica.handle_ready(&mut wire);
             }
             while let Some(message) = wire.pop_front() {
                 if let Some(replica) = self.replicas.get_mut(&message.to) {
                     replica.node.step(message)?;
-                    replica.carry_out(&mut wire);
+                    replica.handle_ready(&mut wire);
                 }
             }
         }

@@ -25,7 +25,8 @@ impl<R: Rng> RawNode<R> {
     pub(crate) fn append_to_all(&mut self) {
         if let RoleState::Leader(leader_state) = &mut self.role {
             for progress in leader_state.progress.values_mut() {
-                (progress.pace, progress.waiting, progress.nudge) = (ProgressState::Probe, false, true);
+                (progress.state, progress.waiting, progress.needs_probe) =
+                    (ProgressState::Probe, false, true);
             }
         }
     }

@@ -14,17 +14,17 @@ use crate::unstable::TermAndVote;
 /// The votes received in one campaign. Only each voter's first reply counts.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Tally {
-    answers: BTreeMap<PeerId, bool>,
+    votes: BTreeMap<PeerId, bool>,
 }
 
 impl Tally {
-    pub(crate) fn count(&mut self, voter: PeerId, granted: bool) {
-        self.answers.entry(voter).or_insert(granted);
+    pub(crate) fn record_vote(&mut self, voter: PeerId, granted: bool) {
+        self.votes.entry(voter).or_insert(granted);
     }
 
     /// The voters that granted (or refused) their vote, in ascending order.
-    pub(crate) fn who(&self, granted: bool) -> Vec<PeerId> {
-        self.answers.iter().filter(|(_, answer)| **answer == granted).map(|(&voter, _)| voter).collect()
+    pub(crate) fn voters_with(&self, granted: bool) -> Vec<PeerId> {
+        self.votes.iter().filter(|(_, vote)| **vote == granted).map(|(&voter, _)| voter).collect()
     }
 }
 
@@ -52,10 +52,10 @@ impl<R: Rng> RawNode<R> {
         self.restart_timer();
         let mut tally = Tally::default();
         // If the campaign was forced early, leader stickiness also forbids it to vote for itself.
-        tally.count(self.config.id, !self.is_sticky_against(self.config.id));
+        tally.record_vote(self.config.id, !self.is_sticky_against(self.config.id));
         self.role = RoleState::PreCandidate(tally);
         let (last_index, last_term) = (self.log.last_index(), self.log.last_term());
-        for to in self.electorate() {
+        for to in self.other_voters() {
             self.send(to, Body::PreVote { last_index, last_term });
         }
         self.conclude_pre_vote();
@@ -70,7 +70,7 @@ impl<R: Rng> RawNode<R> {
         self.leader = None;
         self.role = RoleState::Candidate(Tally::default());
         let (last_index, last_term) = (self.log.last_index(), self.log.last_term());
-        for to in self.electorate() {
+        for to in self.other_voters() {
             self.send(to, Body::Vote { last_index, last_term, transfer });
         }
     }
@@ -79,7 +79,7 @@ impl<R: Rng> RawNode<R> {
         if let RoleState::PreCandidate(tally) = &mut self.role
             && self.term_and_vote.term.checked_add(1) == Some(campaign_term)
         {
-            tally.count(from, granted);
+            tally.record_vote(from, granted);
             self.conclude_pre_vote();
         }
     }
@@ -89,7 +89,7 @@ impl<R: Rng> RawNode<R> {
         if let RoleState::Candidate(tally) = &mut self.role
             && is_current
         {
-            tally.count(from, granted);
+            tally.record_vote(from, granted);
             self.conclude_vote();
         }
     }
@@ -101,16 +101,16 @@ impl<R: Rng> RawNode<R> {
         if let RoleState::Candidate(tally) = &mut self.role
             && is_durable
         {
-            tally.count(self.config.id, true);
+            tally.record_vote(self.config.id, true);
             self.conclude_vote();
         }
     }
 
     fn outcome(&self, tally: &Tally) -> Outcome {
-        if !self.enforces(Rule::ElectionMajority) && !tally.who(true).is_empty() {
+        if !self.enforces(Rule::ElectionMajority) && !tally.voters_with(true).is_empty() {
             return Outcome::Won;
         }
-        self.membership().term_and_vote(&tally.answers)
+        self.membership().vote_result(&tally.votes)
     }
 
     fn conclude_pre_vote(&mut self) {

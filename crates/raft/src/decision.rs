@@ -73,7 +73,7 @@ impl<R: Rng> RawNode<R> {
         self.decisions.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
-    pub(crate) fn decide(&mut self, kind: DecisionKind, reason: DecisionReason) {
+    pub(crate) fn record_decision(&mut self, kind: DecisionKind, reason: DecisionReason) {
         if let Some(decisions) = &mut self.decisions {
             decisions.push(Decision { by: self.config.id, kind, reason });
         }
@@ -82,7 +82,7 @@ impl<R: Rng> RawNode<R> {
     /// Becomes a follower. A pre-candidate has claimed nothing, so only leaders and candidates record this.
     pub(crate) fn step_down(&mut self, reason: DecisionReason) {
         if let role @ (Role::Leader | Role::Candidate) = self.role() {
-            self.decide(DecisionKind::SteppedDown { role, term: self.term() }, reason);
+            self.record_decision(DecisionKind::SteppedDown { role, term: self.term() }, reason);
         }
         self.become_follower();
     }

@@ -16,7 +16,7 @@ impl<R: Rng> RawNode<R> {
     /// sender's term is stale.
     pub(crate) fn accept_leader(&mut self, from: PeerId, term: Term) -> Result<bool, StepError> {
         if let Some(reason) = self.stale_term(term) {
-            self.decide(DecisionKind::RejectedAppend { leader: from }, reason);
+            self.record_decision(DecisionKind::RejectedAppend { leader: from }, reason);
             return Ok(false);
         }
         self.advance_term(term);
@@ -47,17 +47,17 @@ impl<R: Rng> RawNode<R> {
                 Some(ours) => DecisionReason::ConflictingEntry { index: prev_index, ours, theirs: prev_term },
                 None => DecisionReason::MissingEntry(prev_index),
             };
-            self.decide(DecisionKind::RejectedAppend { leader: from }, reason);
+            self.record_decision(DecisionKind::RejectedAppend { leader: from }, reason);
             let at_most = prev_index.min(self.log.last_index());
-            let hint_index = self.log.agreement_hint(at_most, prev_term);
+            let hint_index = self.log.conflict_hint(at_most, prev_term);
             let hint_term = self.log.term_at(hint_index).unwrap_or(0);
             let outcome = AppendOutcome::Rejected { prev_index, hint_index, hint_term };
             self.send(from, Body::AppendReply { outcome, round });
             return Ok(());
         }
-        let agreed = entries.last().map_or(prev_index, |entry| entry.index);
+        let last_new_index = entries.last().map_or(prev_index, |entry| entry.index);
         if !self.enforces(Rule::CutOnlyConflicts) {
-            self.log.cut_after(prev_index);
+            self.log.truncate_after(prev_index);
         }
         self.log.merge(entries).map_err(|conflict| StepError::CommittedConflict {
             from,
@@ -65,10 +65,10 @@ impl<R: Rng> RawNode<R> {
             index: conflict.index,
         })?;
         if let RoleState::Follower { verified } = &mut self.role {
-            *verified = if self.is_basic { agreed } else { agreed.max(*verified) };
+            *verified = if self.is_basic { last_new_index } else { last_new_index.max(*verified) };
         }
         self.commit_verified(commit);
-        let index = if self.enforces(Rule::ExactAcks) { agreed } else { self.log.last_index() };
+        let index = if self.enforces(Rule::ExactAcks) { last_new_index } else { self.log.last_index() };
         let outcome = AppendOutcome::Accepted { index };
         self.send(from, Body::AppendReply { outcome, round });
         Ok(())
@@ -116,7 +116,8 @@ impl<R: Rng> RawNode<R> {
 
     /// The reason to refuse a candidate whose log ends with this entry, unless that is up to date.
     fn newer_log(&self, last_term: Term, last_index: Index) -> Option<DecisionReason> {
-        let is_newer = !self.log.is_covered_by(last_term, last_index) && self.enforces(Rule::UpToDateVotes);
+        let is_newer =
+            !self.log.candidate_is_up_to_date(last_term, last_index) && self.enforces(Rule::UpToDateVotes);
         let ours = (self.log.last_term(), self.log.last_index());
         is_newer.then_some(DecisionReason::LogIsNewer { ours, theirs: (last_term, last_index) })
     }
@@ -129,7 +130,7 @@ impl<R: Rng> RawNode<R> {
         let refusal =
             self.stale_term(term).or(self.recent_leader(from)).or(self.newer_log(last_term, last_index));
         if let Some(reason) = refusal {
-            self.decide(
+            self.record_decision(
                 DecisionKind::RefusedVote { candidate: from, term: campaign_term, is_pre_vote: true },
                 reason,
             );
@@ -158,7 +159,10 @@ impl<R: Rng> RawNode<R> {
         let refusal =
             self.stale_term(term).or(recent_leader).or(taken).or(self.newer_log(last_term, last_index));
         if let Some(reason) = refusal {
-            self.decide(DecisionKind::RefusedVote { candidate: from, term, is_pre_vote: false }, reason);
+            self.record_decision(
+                DecisionKind::RefusedVote { candidate: from, term, is_pre_vote: false },
+                reason,
+            );
         } else {
             self.term_and_vote.vote = Some(from);
             self.timer.elapsed = 0;

@@ -21,13 +21,13 @@ pub(crate) struct LeaderState {
     pub(crate) since: u64,
     pub(crate) heartbeat_elapsed: u32,
     /// The tick of its last membership change. New members' time to reply starts here.
-    pub(crate) regrouped: u64,
+    pub(crate) config_changed_at: u64,
     /// Whether the current configuration is committed and removed members have been dropped.
     pub(crate) is_settled: bool,
     /// The replication progress of each other member.
     pub(crate) progress: BTreeMap<PeerId, Progress>,
     /// The first entry of its term.
-    pub(crate) opening: Index,
+    pub(crate) term_start_index: Index,
     pub(crate) read_index: ReadIndexRounds,
     pub(crate) transfer: Transfer,
     /// The oldest pending write, and the tick at which the leader first saw it.
@@ -41,10 +41,10 @@ impl<R: Rng> RawNode<R> {
         self.role = RoleState::Leader(LeaderState {
             since: self.clock,
             heartbeat_elapsed: 0,
-            regrouped: self.clock,
+            config_changed_at: self.clock,
             is_settled: false,
             progress,
-            opening: last + 1,
+            term_start_index: last + 1,
             read_index: ReadIndexRounds::default(),
             transfer: Transfer::default(),
             oldest_write: None,
@@ -165,12 +165,12 @@ impl<R: Rng> RawNode<R> {
 
     /// Ticks since the last contact with a quorum.
     pub(crate) fn quorum_silence(&self, leader_state: &LeaderState) -> u64 {
-        self.clock - self.quorum_round(leader_state).unwrap_or(leader_state.regrouped)
+        self.clock - self.quorum_round(leader_state).unwrap_or(leader_state.config_changed_at)
     }
 
     /// Records that `from` replied to `round`. Returns `None` if this replica isn't the leader, if it doesn't
     /// track `from`, or if the reply rejects a message from one of its earlier terms.
-    fn note_answer(
+    fn record_reply(
         &mut self,
         from: PeerId,
         round: u64,
@@ -195,9 +195,9 @@ impl<R: Rng> RawNode<R> {
     }
 
     pub(crate) fn on_heartbeat_reply(&mut self, from: PeerId, round: u64) -> Result<(), StepError> {
-        let (last, now, patience) = (self.log.last_index(), self.clock, self.config.election_ticks);
-        if let Some(progress) = self.note_answer(from, round, "heartbeat reply")? {
-            progress.on_heartbeat_reply(last, now, patience);
+        let (last, now, timeout_ticks) = (self.log.last_index(), self.clock, self.config.election_ticks);
+        if let Some(progress) = self.record_reply(from, round, "heartbeat reply")? {
+            progress.on_heartbeat_reply(last, now, timeout_ticks);
         }
         Ok(())
     }
@@ -215,7 +215,7 @@ impl<R: Rng> RawNode<R> {
                     return Err(StepError::UnaskedAnswer { from, kind });
                 }
                 let first = self.log.first_index();
-                if let Some(progress) = self.note_answer(from, round, kind)? {
+                if let Some(progress) = self.record_reply(from, round, kind)? {
                     if is_basic {
                         progress.on_basic_accepted(index);
                     } else {
@@ -227,9 +227,9 @@ impl<R: Rng> RawNode<R> {
                 }
             }
             AppendOutcome::Rejected { prev_index, hint_index, hint_term } => {
-                let hint = if is_basic { prev_index } else { self.log.agreement_hint(hint_index, hint_term) };
+                let hint = if is_basic { prev_index } else { self.log.conflict_hint(hint_index, hint_term) };
                 let believes_all = !self.enforces(Rule::IgnoreOldRejections);
-                if let Some(progress) = self.note_answer(from, round, kind)? {
+                if let Some(progress) = self.record_reply(from, round, kind)? {
                     if believes_all {
                         progress.matched = progress.matched.min(hint);
                     }

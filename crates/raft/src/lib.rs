@@ -126,10 +126,10 @@ mod rule;
 mod snapshot;
 mod transfer;
 
-mod history;
 mod inflight;
 mod log;
 mod membership;
+mod membership_log;
 mod progress;
 mod quorum;
 mod unstable;

@@ -2,7 +2,7 @@
 //! of the log.
 
 use crate::entries::Entries;
-use crate::history::History;
+use crate::membership_log::MembershipLog;
 use crate::message::{Entry, Index, Term};
 use crate::snapshot::Snapshot;
 use crate::unstable::Unstable;
@@ -28,7 +28,7 @@ pub struct Log {
     pub(crate) applied: Index,
     /// The newest snapshot, with `start.index <= snapshot.index <= commit`.
     pub(crate) snapshot: Option<Snapshot>,
-    pub(crate) members: History,
+    pub(crate) members: MembershipLog,
     pub(crate) unstable: Unstable,
 }
 
@@ -122,13 +122,13 @@ impl Log {
 
     /// Whether a log that ends with (`last_term`, `last_index`) is at least as up to date as this one (Raft
     /// paper, section 5.4.1).
-    pub(crate) fn is_covered_by(&self, last_term: Term, last_index: Index) -> bool {
+    pub(crate) fn candidate_is_up_to_date(&self, last_term: Term, last_index: Index) -> bool {
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }
 
     /// The greatest index up to `index` whose term is at most `term`. A log that has `term` at `index` can't
     /// match this one beyond that. Compacted entries always qualify.
-    pub(crate) fn agreement_hint(&self, index: Index, term: Term) -> Index {
+    pub(crate) fn conflict_hint(&self, index: Index, term: Term) -> Index {
         let small = self.entries.partition_point(self.position(index), |entry| entry.term <= term);
         let hint = self.start.index + small as Index;
         hint.min(index)
@@ -154,7 +154,7 @@ impl Log {
             return Err(CommittedConflict { index: first });
         }
         debug_assert!(first <= self.last_index() + 1);
-        self.cut_after(first - 1);
+        self.truncate_after(first - 1);
         for entry in fresh {
             self.push(entry);
         }
@@ -162,7 +162,7 @@ impl Log {
     }
 
     /// Removes everything after `index` that isn't committed.
-    pub(crate) fn cut_after(&mut self, index: Index) {
+    pub(crate) fn truncate_after(&mut self, index: Index) {
         let kept = index.max(self.commit);
         if kept < self.last_index() {
             self.unstable.overwrite(kept + 1);
@@ -276,11 +276,11 @@ mod tests {
     #[test]
     fn hints_skip_whole_terms() {
         let log = log(&[1, 1, 4, 4, 5]);
-        assert_eq!(log.agreement_hint(5, 5), 5);
-        assert_eq!(log.agreement_hint(5, 3), 2);
-        assert_eq!(log.agreement_hint(9, 4), 4);
-        assert_eq!(log.agreement_hint(2, 4), 2);
-        assert_eq!(log.agreement_hint(2, 0), 0);
+        assert_eq!(log.conflict_hint(5, 5), 5);
+        assert_eq!(log.conflict_hint(5, 3), 2);
+        assert_eq!(log.conflict_hint(9, 4), 4);
+        assert_eq!(log.conflict_hint(2, 4), 2);
+        assert_eq!(log.conflict_hint(2, 0), 0);
     }
 
     #[test]
@@ -294,7 +294,7 @@ mod tests {
         assert_eq!(log.entries(1, Index::MAX).len(), 2);
         assert_eq!(log.entries(1, 2).len(), 0);
         assert!(log.agrees_at(1, 9) && log.agrees_at(3, 2) && !log.agrees_at(3, 1));
-        assert_eq!([1, 3, 5].map(|index| log.agreement_hint(index, 1)), [1, 3, 3]);
+        assert_eq!([1, 3, 5].map(|index| log.conflict_hint(index, 1)), [1, 3, 3]);
         // A delayed append that spans the compaction point changes nothing.
         log.merge(entries(2, &[1, 2, 2])).unwrap();
         assert_eq!((log.last_index(), log.entries(1, Index::MAX).len()), (5, 2));

@@ -113,12 +113,12 @@ impl Membership {
     }
 
     /// The outcome of an election, given the replies so far. Replies from non-voters are ignored.
-    pub(crate) fn term_and_vote(&self, answers: &BTreeMap<PeerId, bool>) -> Outcome {
-        let outcome = quorum::term_and_vote(&self.voters, answers);
+    pub(crate) fn vote_result(&self, votes: &BTreeMap<PeerId, bool>) -> Outcome {
+        let outcome = quorum::vote_result(&self.voters, votes);
         if self.outgoing.is_empty() {
             return outcome;
         }
-        match (outcome, quorum::term_and_vote(&self.outgoing, answers)) {
+        match (outcome, quorum::vote_result(&self.outgoing, votes)) {
             (Outcome::Won, Outcome::Won) => Outcome::Won,
             (Outcome::Lost, _) | (_, Outcome::Lost) => Outcome::Lost,
             _ => Outcome::Pending,
@@ -149,14 +149,14 @@ mod tests {
 
     #[test]
     fn a_joint_election_needs_both_majorities() {
-        let term_and_vote = |yes: &[PeerId], no: &[PeerId]| {
-            let answers = yes.iter().map(|&id| (id, true)).chain(no.iter().map(|&id| (id, false)));
-            joint().term_and_vote(&answers.collect())
+        let vote_result = |yes: &[PeerId], no: &[PeerId]| {
+            let votes = yes.iter().map(|&id| (id, true)).chain(no.iter().map(|&id| (id, false)));
+            joint().vote_result(&votes.collect())
         };
-        assert_eq!(term_and_vote(&[1, 2, 3], &[]), Outcome::Pending);
-        assert_eq!(term_and_vote(&[1, 2, 3], &[4, 5]), Outcome::Lost);
-        assert_eq!(term_and_vote(&[1, 3, 4], &[2, 5]), Outcome::Won);
-        assert_eq!(term_and_vote(&[3, 4, 5, 7], &[1, 2]), Outcome::Lost);
+        assert_eq!(vote_result(&[1, 2, 3], &[]), Outcome::Pending);
+        assert_eq!(vote_result(&[1, 2, 3], &[4, 5]), Outcome::Lost);
+        assert_eq!(vote_result(&[1, 3, 4], &[2, 5]), Outcome::Won);
+        assert_eq!(vote_result(&[3, 4, 5, 7], &[1, 2]), Outcome::Lost);
     }
 
     #[test]

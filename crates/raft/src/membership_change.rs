@@ -57,7 +57,7 @@ impl<R: Rng> RawNode<R> {
             for peer in others {
                 leader_state.progress.entry(peer).or_insert_with(|| Progress::new(last));
             }
-            leader_state.regrouped = self.clock;
+            leader_state.config_changed_at = self.clock;
             leader_state.is_settled = false;
         }
         index
@@ -116,9 +116,9 @@ impl<R: Rng> RawNode<R> {
     }
 
     /// The other voters, in ascending order.
-    pub(crate) fn electorate(&self) -> Vec<PeerId> {
-        let mut electorate = self.others();
-        electorate.retain(|&member| self.membership().is_voter(member));
-        electorate
+    pub(crate) fn other_voters(&self) -> Vec<PeerId> {
+        let mut voters = self.others();
+        voters.retain(|&member| self.membership().is_voter(member));
+        voters
     }
 }

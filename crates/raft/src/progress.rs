@@ -23,7 +23,7 @@ pub(crate) struct Progress {
     pub(crate) matched: Index,
     /// The next entry to send; `matched < next`. In `Replicate` it runs ahead of the answers.
     pub(crate) next: Index,
-    pub(crate) pace: ProgressState,
+    pub(crate) state: ProgressState,
     /// In the `Snapshot` state, the tick at which the snapshot was sent.
     pub(crate) snapshot_sent: u64,
     /// In `Probe`, whether an append is in flight. A heartbeat reply clears it, in case the append was lost.
@@ -32,7 +32,7 @@ pub(crate) struct Progress {
     pub(crate) last_probed: Index,
     pub(crate) inflight: Inflight,
     /// Whether to send an append even without entries, to learn the follower's position.
-    pub(crate) nudge: bool,
+    pub(crate) needs_probe: bool,
     /// The highest commit index that an append told the follower.
     pub(crate) commit_sent: Index,
     /// The newest round that the follower answered.
@@ -45,12 +45,12 @@ impl Progress {
         Self {
             matched: 0,
             next: last + 1,
-            pace: ProgressState::Probe,
+            state: ProgressState::Probe,
             snapshot_sent: 0,
             waiting: false,
             last_probed: 0,
             inflight: Inflight::default(),
-            nudge: true,
+            needs_probe: true,
             commit_sent: 0,
             answered: None,
         }
@@ -58,7 +58,7 @@ impl Progress {
 
     /// Whether entries must wait for an answer to earlier ones.
     pub(crate) fn is_paused(&self, config: &Config) -> bool {
-        match self.pace {
+        match self.state {
             ProgressState::Probe => self.waiting,
             ProgressState::Replicate => {
                 self.inflight.len() >= config.max_inflight
@@ -70,9 +70,9 @@ impl Progress {
 
     /// Records a sent append. `last` is the index of its last entry, if it has any.
     pub(crate) fn on_sent(&mut self, last: Option<Index>, bytes: usize, commit: Index) {
-        self.nudge = false;
+        self.needs_probe = false;
         self.commit_sent = self.commit_sent.max(commit);
-        match self.pace {
+        match self.state {
             ProgressState::Probe => (self.waiting, self.last_probed) = (true, last.unwrap_or(0)),
             ProgressState::Replicate => {
                 if let Some(last) = last {
@@ -86,10 +86,10 @@ impl Progress {
 
     /// Records that a snapshot up to `index` was sent at tick `now`.
     pub(crate) fn on_snapshot_sent(&mut self, index: Index, now: u64) {
-        self.pace = ProgressState::Snapshot;
+        self.state = ProgressState::Snapshot;
         self.snapshot_sent = now;
         self.next = index + 1;
-        self.nudge = false;
+        self.needs_probe = false;
         self.inflight.clear();
         self.commit_sent = self.commit_sent.max(index);
     }
@@ -103,8 +103,9 @@ impl Progress {
         self.matched = index;
         self.next = self.next.max(index + 1);
         self.inflight.free_to(index);
-        if self.pace == ProgressState::Probe || (self.pace == ProgressState::Snapshot && index + 1 >= first) {
-            self.pace = ProgressState::Replicate;
+        if self.state == ProgressState::Probe || (self.state == ProgressState::Snapshot && index + 1 >= first)
+        {
+            self.state = ProgressState::Replicate;
             self.waiting = false;
             self.next = index + 1;
             self.inflight.clear();
@@ -117,10 +118,10 @@ impl Progress {
         if prev_index <= self.matched {
             return false;
         }
-        match self.pace {
+        match self.state {
             ProgressState::Snapshot => return false,
             ProgressState::Replicate => {
-                self.pace = ProgressState::Probe;
+                self.state = ProgressState::Probe;
                 self.next = self.matched + 1;
                 self.inflight.clear();
             }
@@ -132,22 +133,22 @@ impl Progress {
             }
         }
         self.waiting = false;
-        self.nudge = true;
+        self.needs_probe = true;
         true
     }
 
     /// Probes again if the follower may lack entries, since an append may have been lost. Snapshots are large
-    /// and slow, so after sending one it first waits `patience` ticks.
-    pub(crate) fn on_heartbeat_reply(&mut self, last: Index, now: u64, patience: u32) {
-        if self.pace == ProgressState::Snapshot {
-            if now - self.snapshot_sent < u64::from(patience) {
+    /// and slow, so after sending one it first waits `timeout_ticks` ticks.
+    pub(crate) fn on_heartbeat_reply(&mut self, last: Index, now: u64, timeout_ticks: u32) {
+        if self.state == ProgressState::Snapshot {
+            if now - self.snapshot_sent < u64::from(timeout_ticks) {
                 return;
             }
-            self.pace = ProgressState::Probe;
+            self.state = ProgressState::Probe;
         }
-        if self.matched < last || self.pace == ProgressState::Probe {
+        if self.matched < last || self.state == ProgressState::Probe {
             self.waiting = false;
-            self.nudge = true;
+            self.needs_probe = true;
         }
     }
 }
@@ -170,9 +171,9 @@ mod tests {
         replicating.on_accepted(8, 1);
         replicating.on_sent(Some(9), 1, 0);
         assert!(!replicating.on_rejected(8, 0));
-        assert_eq!((replicating.pace, replicating.next), (ProgressState::Replicate, 10));
+        assert_eq!((replicating.state, replicating.next), (ProgressState::Replicate, 10));
         assert!(replicating.on_rejected(9, 0));
-        assert_eq!((replicating.pace, replicating.next), (ProgressState::Probe, 9));
+        assert_eq!((replicating.state, replicating.next), (ProgressState::Probe, 9));
     }
 
     #[test]
@@ -212,14 +213,14 @@ mod tests {
         progress.on_snapshot_sent(20, 100);
         assert!(progress.is_paused(&Config::new(1, vec![1, 2])) && !progress.on_rejected(20, 3));
         progress.on_accepted(5, 12);
-        assert_eq!((progress.pace, progress.matched, progress.next), (ProgressState::Snapshot, 5, 21));
+        assert_eq!((progress.state, progress.matched, progress.next), (ProgressState::Snapshot, 5, 21));
         progress.on_accepted(11, 12);
-        assert_eq!((progress.pace, progress.next), (ProgressState::Replicate, 12));
+        assert_eq!((progress.state, progress.next), (ProgressState::Replicate, 12));
 
         progress.on_snapshot_sent(20, 100);
         progress.on_heartbeat_reply(30, 109, 10);
-        assert_eq!(progress.pace, ProgressState::Snapshot);
+        assert_eq!(progress.state, ProgressState::Snapshot);
         progress.on_heartbeat_reply(30, 110, 10);
-        assert_eq!((progress.pace, progress.next, progress.nudge), (ProgressState::Probe, 21, true));
+        assert_eq!((progress.state, progress.next, progress.needs_probe), (ProgressState::Probe, 21, true));
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::message::PeerId;
 
 /// Groups up to this size are counted without allocating, because this is a hot path for leaders.
-const FEW: usize = 9;
+const INLINE_VOTERS: usize = 9;
 
 /// How many of `voters` make a majority.
 pub(crate) fn majority(voters: usize) -> usize {
@@ -21,7 +21,7 @@ pub(crate) fn reached_by_majority<T: Ord + Copy>(
     value: impl Fn(PeerId) -> T,
 ) -> Option<T> {
     let (first, others) = voters.split_first()?;
-    let mut few = [value(*first); FEW];
+    let mut few = [value(*first); INLINE_VOTERS];
     let mut many = Vec::new();
     let values = match few.get_mut(..voters.len()) {
         Some(values) => values,
@@ -49,8 +49,8 @@ pub(crate) enum Outcome {
 }
 
 /// The outcome of an election among `voters`, given the replies so far. Other replies are ignored.
-pub(crate) fn term_and_vote(voters: &[PeerId], answers: &BTreeMap<PeerId, bool>) -> Outcome {
-    let count = |answer: bool| voters.iter().filter(|voter| answers.get(voter) == Some(&answer)).count();
+pub(crate) fn vote_result(voters: &[PeerId], votes: &BTreeMap<PeerId, bool>) -> Outcome {
+    let count = |vote: bool| voters.iter().filter(|voter| votes.get(voter) == Some(&vote)).count();
     let needed = majority(voters.len());
     if count(true) >= needed {
         Outcome::Won
@@ -97,28 +97,28 @@ mod tests {
         }
 
         #[test]
-        fn the_election_outcome_agrees_with_all_possible_remaining_votes(answers in prop::collection::vec(prop::option::of(any::<bool>()), 1..8)) {
-            let voters: Vec<PeerId> = (0..answers.len() as u64).collect();
+        fn the_election_outcome_agrees_with_all_possible_remaining_votes(votes in prop::collection::vec(prop::option::of(any::<bool>()), 1..8)) {
+            let voters: Vec<PeerId> = (0..votes.len() as u64).collect();
             let given: BTreeMap<PeerId, bool> = voters
                 .iter()
-                .zip(&answers)
-                .filter_map(|(&voter, answer)| answer.map(|answer| (voter, answer)))
+                .zip(&votes)
+                .filter_map(|(&voter, vote)| vote.map(|vote| (voter, vote)))
                 .collect();
-            let yes = answers.iter().filter(|answer| **answer == Some(true)).count();
-            let open = answers.iter().filter(|answer| answer.is_none()).count();
-            let expected = if yes * 2 > answers.len() {
+            let yes = votes.iter().filter(|vote| **vote == Some(true)).count();
+            let open = votes.iter().filter(|vote| vote.is_none()).count();
+            let expected = if yes * 2 > votes.len() {
                 Outcome::Won
-            } else if (yes + open) * 2 > answers.len() {
+            } else if (yes + open) * 2 > votes.len() {
                 Outcome::Pending
             } else {
                 Outcome::Lost
             };
-            prop_assert_eq!(term_and_vote(&voters, &given), expected);
+            prop_assert_eq!(vote_result(&voters, &given), expected);
         }
 
         #[test]
-        fn votes_of_non_members_do_not_count(answers in prop::collection::btree_map(10u64..20, any::<bool>(), 0..9)) {
-            prop_assert_eq!(term_and_vote(&[1, 2, 3], &answers), Outcome::Pending);
+        fn votes_of_non_members_do_not_count(votes in prop::collection::btree_map(10u64..20, any::<bool>(), 0..9)) {
+            prop_assert_eq!(vote_result(&[1, 2, 3], &votes), Outcome::Pending);
         }
     }
 }

@@ -294,8 +294,8 @@ impl<R: Rng> RawNode<R> {
         !self.send_now.is_empty()
             || self.needs_write()
             || self.log.has_committed()
-            || self.owes_append()
-            || self.owes_confirm()
+            || self.should_send_append()
+            || self.should_send_confirm()
             || self.reads.is_due(self.log.applied())
     }
 

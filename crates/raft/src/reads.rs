@@ -133,7 +133,7 @@ impl<R: Rng> RawNode<R> {
         // A new leader doesn't know the true commit index until an entry of its own term is committed, so the
         // reader waits for that entry.
         let commit = self.log.commit();
-        let index = if awaits_term { commit.max(leader_state.opening) } else { commit };
+        let index = if awaits_term { commit.max(leader_state.term_start_index) } else { commit };
         if answers_at_once {
             self.answer_read(reader, attempt, index);
             return;
@@ -152,7 +152,7 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    pub(crate) fn owes_confirm(&self) -> bool {
+    pub(crate) fn should_send_confirm(&self) -> bool {
         matches!(&self.role, RoleState::Leader(leader_state) if leader_state.read_index.is_due())
     }
 

@@ -12,13 +12,13 @@ use crate::progress::{Progress, ProgressState};
 use crate::raw_node::{RawNode, RoleState};
 
 /// Whether there is a message to send to this follower.
-fn owes(progress: &Progress, log: &Log, config: &Config) -> bool {
+fn should_send(progress: &Progress, log: &Log, config: &Config) -> bool {
     let paused = progress.is_paused(config);
     let entries = progress.next <= log.last_index() && !paused;
-    match progress.pace {
-        ProgressState::Probe => !paused && (entries || progress.nudge),
-        ProgressState::Replicate if progress.next < log.first_index() => entries || progress.nudge,
-        ProgressState::Replicate => entries || progress.nudge || progress.commit_sent < log.commit(),
+    match progress.state {
+        ProgressState::Probe => !paused && (entries || progress.needs_probe),
+        ProgressState::Replicate if progress.next < log.first_index() => entries || progress.needs_probe,
+        ProgressState::Replicate => entries || progress.needs_probe || progress.commit_sent < log.commit(),
         ProgressState::Snapshot => false,
     }
 }
@@ -59,10 +59,10 @@ fn fitting<'a>(entries: impl ExactSizeIterator<Item = &'a Entry>, limit: usize) 
 
 impl<R: Rng> RawNode<R> {
     /// Whether an append is due to anyone.
-    pub(crate) fn owes_append(&self) -> bool {
+    pub(crate) fn should_send_append(&self) -> bool {
         match &self.role {
             RoleState::Leader(leader_state) => {
-                leader_state.progress.values().any(|progress| owes(progress, &self.log, &self.config))
+                leader_state.progress.values().any(|progress| should_send(progress, &self.log, &self.config))
             }
             _ => false,
         }
@@ -75,7 +75,7 @@ impl<R: Rng> RawNode<R> {
         };
         let mut appends: Vec<(PeerId, Body)> = Vec::new();
         for (&peer, progress) in &mut leader_state.progress {
-            while owes(progress, &self.log, &self.config) {
+            while should_send(progress, &self.log, &self.config) {
                 appends.push((peer, next_message(progress, &self.log, &self.config, self.clock)));
             }
         }
@@ -105,8 +105,8 @@ mod tests {
         let mut progress = Progress::new(3);
         progress.on_accepted(3, 1);
         progress.on_sent(Some(4), 1, 3);
-        assert!(!owes(&progress, &log, &config));
+        assert!(!should_send(&progress, &log, &config));
         progress.on_accepted(4, log.first_index());
-        assert!(owes(&progress, &log, &config));
+        assert!(should_send(&progress, &log, &config));
     }
 }

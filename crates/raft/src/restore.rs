@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use crate::error::NewError;
-use crate::history::History;
 use crate::log::{Log, Place};
 use crate::membership::Membership;
+use crate::membership_log::MembershipLog;
 use crate::message::{Entry, Term};
 use crate::ready::Restored;
 use crate::unstable::{TermAndVote, Unstable};
@@ -33,7 +33,7 @@ pub(crate) fn log(restored: Restored, initial: Membership) -> Result<Log, NewErr
         return Err(NewError::CommitBeyondLog { commit: hard_state.commit, last_index: last.index });
     }
     let membership = snapshot.as_ref().map_or(initial, |snapshot| snapshot.membership.clone());
-    let mut members = History::new(origin.index, Arc::new(membership));
+    let mut members = MembershipLog::new(origin.index, Arc::new(membership));
     for entry in entries.iter().filter(|entry| entry.index > origin.index) {
         members.note(entry);
     }

@@ -7,9 +7,9 @@ use rand::Rng;
 
 use crate::entries::Entries;
 use crate::error::{CompactError, StepError};
-use crate::history::History;
 use crate::log::{Log, Place};
 use crate::membership::Membership;
+use crate::membership_log::MembershipLog;
 use crate::message::{AppendOutcome, Body, Index, PeerId, Term};
 use crate::raw_node::{RawNode, RoleState};
 
@@ -56,7 +56,7 @@ impl Log {
         self.entries = Entries::default();
         self.start = Place { index: snapshot.index, term: snapshot.term };
         self.commit = snapshot.index;
-        self.members = History::new(snapshot.index, Arc::new(snapshot.membership.clone()));
+        self.members = MembershipLog::new(snapshot.index, Arc::new(snapshot.membership.clone()));
         self.snapshot = Some(snapshot);
     }
 

@@ -94,7 +94,7 @@ impl<R: Rng> RawNode<R> {
     pub fn status(&self) -> Status {
         let (granted, rejected) = match &self.role {
             RoleState::PreCandidate(tally) | RoleState::Candidate(tally) => {
-                (tally.who(true), tally.who(false))
+                (tally.voters_with(true), tally.voters_with(false))
             }
             RoleState::Follower { .. } | RoleState::Leader(_) => (Vec::new(), Vec::new()),
         };
@@ -133,7 +133,7 @@ impl<R: Rng> RawNode<R> {
             id,
             match_index: progress.matched,
             next_index: progress.next,
-            pace: progress.pace,
+            pace: progress.state,
             inflight: u32::try_from(progress.inflight.len()).unwrap_or(u32::MAX),
             contact: progress.answered.map(|round| u32::try_from(self.clock - round).unwrap_or(u32::MAX)),
         }

@@ -3,12 +3,12 @@
 use switchyard_raft::{Body, Message, Role};
 
 use crate::harness::solo::append;
-use crate::harness::{Cluster, Solo, entries, guarded, log_terms, on_disk, plain, start};
+use crate::harness::{Cluster, Solo, all_rules, entries, log_terms, on_disk, plain, start};
 
 /// NATS #7564, etcd #12589, dragonboat #201: acknowledged entries survive a crash of all replicas.
 #[test]
 fn acknowledged_entries_survive_a_crash_of_all() {
-    let mut cluster = Cluster::new(3, guarded);
+    let mut cluster = Cluster::new(3, all_rules);
     cluster.elect(1);
     for at in 0..10 {
         cluster.propose(1, &format!("command {at}"));
@@ -23,7 +23,7 @@ fn acknowledged_entries_survive_a_crash_of_all() {
     for id in 1..=3 {
         cluster.restart(id);
     }
-    cluster.pass(60);
+    cluster.run_ticks(60);
     let leader = cluster.leader().unwrap();
     let applied = &cluster.members[&leader].applied;
     assert_eq!(applied[..11], chosen);
@@ -61,7 +61,7 @@ fn a_leader_counts_itself_after_its_write() {
     assert_eq!(cluster.commit(1), 2);
 
     cluster.heal();
-    cluster.pass(4);
+    cluster.run_ticks(4);
     cluster.propose(1, "y");
     cluster.deliver_all();
     assert_eq!((cluster.node(1).log().durable(), cluster.commit(1)), (2, 3));
@@ -73,7 +73,7 @@ fn a_leader_counts_itself_after_its_write() {
 /// etcd #14370: the only voter commits when its disk has the entry, not before.
 #[test]
 fn a_single_voter_commits_after_its_write() {
-    let mut cluster = Cluster::new(1, guarded);
+    let mut cluster = Cluster::new(1, all_rules);
     cluster.member(1).fast_disk = false;
     cluster.time_out(1);
     assert_eq!(cluster.role(1), Role::Candidate, "its vote isn't durable");
@@ -113,13 +113,13 @@ fn a_candidate_requests_votes_after_its_write() {
 #[test]
 fn a_rewritten_entry_is_durable_only_after_its_last_write() {
     let mut node = start(plain(1, 5), on_disk(1, None, 0, &[1]), 1);
-    let tell = |node: &mut crate::harness::Node, from, term, body| {
+    let step = |node: &mut crate::harness::Node, from, term, body| {
         node.step(Message { from, to: 1, term, body }).unwrap();
         node.ready().persist.unwrap()
     };
-    let first = tell(&mut node, 2, 1, append((1, 1), entries(2, &[1]), 0));
-    let second = tell(&mut node, 3, 2, append((1, 1), entries(2, &[2]), 0));
-    let third = tell(&mut node, 4, 3, append((1, 1), entries(2, &[1]), 0));
+    let first = step(&mut node, 2, 1, append((1, 1), entries(2, &[1]), 0));
+    let second = step(&mut node, 3, 2, append((1, 1), entries(2, &[2]), 0));
+    let third = step(&mut node, 4, 3, append((1, 1), entries(2, &[1]), 0));
     assert_eq!(log_terms(&node), [1, 1]);
     assert!(first.mark < second.mark && second.mark < third.mark);
     node.on_persisted(first.mark);
@@ -197,6 +197,6 @@ fn unacknowledged_writes_may_survive() {
     let kept = cluster.log(2).len();
     assert!((1..4).contains(&kept), "{kept}");
     cluster.member(2).fast_disk = true;
-    cluster.pass(10);
+    cluster.run_ticks(10);
     assert_eq!(cluster.log(2), cluster.log(1));
 }

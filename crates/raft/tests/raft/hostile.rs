@@ -6,7 +6,7 @@ use switchyard_raft::{
 };
 
 use crate::harness::solo::{accepted, append, heartbeat, vote};
-use crate::harness::{Solo, entries, guarded, on_disk, plain};
+use crate::harness::{Solo, all_rules, entries, on_disk, plain};
 
 /// Mostly small numbers, so that messages are often nearly valid, plus some extreme ones.
 fn number() -> impl Strategy<Value = u64> {
@@ -98,7 +98,7 @@ proptest! {
         leads in any::<bool>(),
         messages in prop::collection::vec((0u64..5, 0u64..5, number(), body(), 0u32..30), 1..60),
     ) {
-        let config = if guards { guarded(1, 3) } else { plain(1, 3) };
+        let config = if guards { all_rules(1, 3) } else { plain(1, 3) };
         let mut solo = Solo::new(config, on_disk(2, None, 1, &[1, 1, 2]));
         if leads && !guards {
             solo.win();
@@ -137,7 +137,7 @@ fn refusals_say_what_is_wrong() {
     assert_eq!(place(step(2, 1, 3, append((1, 1), entries(2, &[3, 4]), 0))), 1);
     assert_eq!(place(step(2, 1, 3, append((1, u64::MAX), entries(0, &[3]), 0))), 0);
 
-    solo.tell(2, 3, heartbeat(0));
+    solo.step(2, 3, heartbeat(0));
     let error = solo.node.step(Message { from: 3, to: 1, term: 3, body: heartbeat(0) });
     assert_eq!(error, Err(StepError::SecondLeader { from: 3, leader: 2, term: 3 }));
     solo.win();

@@ -4,7 +4,7 @@ use switchyard_raft::MemberChange::{Learner, Remove, Voter};
 use switchyard_raft::{Body, ChangeError, Entry, Membership, Message, Payload, PeerId, Role, Snapshot, Term};
 
 use crate::harness::solo::{append, grants, vote};
-use crate::harness::{Cluster, Solo, guarded, on_disk, plain};
+use crate::harness::{Cluster, Solo, all_rules, on_disk, plain};
 
 fn voters(cluster: &Cluster, id: PeerId) -> &[PeerId] {
     &cluster.node(id).membership().voters
@@ -12,7 +12,7 @@ fn voters(cluster: &Cluster, id: PeerId) -> &[PeerId] {
 
 /// `initial` replicas of a group that 1 leads, and others that wait to join.
 fn group(initial: PeerId, all: PeerId) -> Cluster {
-    let mut cluster = Cluster::with_spares(initial, all, guarded, 7);
+    let mut cluster = Cluster::with_spares(initial, all, all_rules, 7);
     cluster.elect(1);
     cluster
 }
@@ -28,15 +28,15 @@ fn a_group_of_one_grows_to_three_and_moves_on() {
     let mut cluster = group(1, 4);
     cluster.propose(1, "x");
     cluster.change(1, &[Learner(2), Learner(3)]).unwrap();
-    cluster.pass(5);
+    cluster.run_ticks(5);
     assert_eq!((cluster.commit(2), voters(&cluster, 2)), (3, &[1][..]));
     cluster.change(1, &[Voter(2), Voter(3)]).unwrap();
-    cluster.pass(5);
+    cluster.run_ticks(5);
     assert_eq!(voters(&cluster, 3), [1, 2, 3]);
     assert!(!cluster.node(3).membership().is_joint());
     // All three voters are replaced but one.
     cluster.change(1, &[Voter(4), Remove(1), Remove(2)]).unwrap();
-    cluster.pass(60);
+    cluster.run_ticks(60);
     let leader = cluster.leader().unwrap();
     assert!([3, 4].contains(&leader));
     assert_eq!(voters(&cluster, leader), [3, 4]);
@@ -69,13 +69,13 @@ fn a_joint_group_needs_both_majorities() {
     for missing in [[4, 5], [2, 3]] {
         let mut cluster = group(3, 5);
         cluster.change(1, &[Learner(4), Learner(5)]).unwrap();
-        cluster.pass(3);
+        cluster.run_ticks(3);
         cluster.partition(&missing, &[1, 2, 3, 4, 5]);
         let index = cluster.change(1, &[Voter(4), Voter(5), Remove(2), Remove(3)]).unwrap();
-        cluster.pass(3);
+        cluster.run_ticks(3);
         assert_eq!(cluster.commit(1), index - 1, "committed without {missing:?}");
         cluster.heal();
-        cluster.pass(4);
+        cluster.run_ticks(4);
         assert_eq!(cluster.commit(1), index + 1);
         assert_eq!(voters(&cluster, 5), [1, 4, 5]);
     }
@@ -84,7 +84,7 @@ fn a_joint_group_needs_both_majorities() {
 /// etcd #10563: the leader of two is removed, and the other one goes on alone.
 #[test]
 fn the_leader_of_two_can_be_removed() {
-    for config in [plain, guarded] {
+    for config in [plain, all_rules] {
         let mut cluster = Cluster::new(2, config);
         cluster.elect(1);
         cluster.change(1, &[Remove(1)]).unwrap();
@@ -92,7 +92,7 @@ fn the_leader_of_two_can_be_removed() {
         assert_eq!(cluster.role(1), Role::Follower, "it stays until the change is committed, and no longer");
         assert_eq!(cluster.commit(2), 3, "the change is known to be committed");
         cluster.crash(1, 0);
-        cluster.pass_for(&[2], 40);
+        cluster.run_ticks_on(&[2], 40);
         assert_eq!(cluster.role(2), Role::Leader);
         cluster.propose(2, "alone");
         assert_eq!(cluster.commit(2), 5);
@@ -116,7 +116,7 @@ fn a_leader_being_removed_can_be_reelected() {
     cluster.time_out(2);
     cluster.deliver_all();
     assert_ne!(cluster.role(2), Role::Leader, "it lacks an entry that its only other voter has");
-    cluster.pass(80);
+    cluster.run_ticks(80);
     assert_eq!((cluster.role(2), voters(&cluster, 2)), (Role::Leader, &[2][..]));
     assert_eq!(cluster.role(1), Role::Follower);
 }
@@ -141,10 +141,10 @@ fn a_removed_leader_does_not_count_itself() {
     let commit = cluster.commit(1);
     cluster.partition(&[3], &[1, 2]);
     cluster.propose(1, "x");
-    cluster.pass_for(&[1, 2], 4);
+    cluster.run_ticks_on(&[1, 2], 4);
     assert_eq!(cluster.commit(1), commit, "1 and 2 are no majority of 2 and 3");
     cluster.heal();
-    cluster.pass(4);
+    cluster.run_ticks(4);
     assert_eq!(cluster.role(1), Role::Follower);
     assert!(cluster.commit(2) > commit);
 }
@@ -164,7 +164,7 @@ fn a_learner_votes_when_asked() {
     let mut solo = Solo::new(plain(1, 3), restored);
     assert!(solo.tick(100).is_empty(), "a learner doesn't stand for election");
     assert_eq!(solo.node.role(), Role::Follower);
-    assert!(grants(&solo.tell(9, 5, vote(1, 2))));
+    assert!(grants(&solo.step(9, 5, vote(1, 2))));
 }
 
 /// camunda #57389: an appended configuration counts at once, also after a restart, and ends when it is cut.
@@ -174,9 +174,9 @@ fn the_newest_configuration_in_the_log_counts() {
     restored.entries.push(configuration(2, 3, &[1, 2, 4], &[1, 2, 3]));
     let mut solo = Solo::new(plain(1, 3), restored);
     assert_eq!(solo.node.membership().outgoing, [1, 2, 3]);
-    solo.tell(3, 3, append((1, 2), vec![configuration(3, 3, &[1, 2], &[1, 2, 3])], 0));
+    solo.step(3, 3, append((1, 2), vec![configuration(3, 3, &[1, 2], &[1, 2, 3])], 0));
     assert_eq!(solo.node.membership().voters, [1, 2]);
-    solo.tell(2, 4, append((1, 2), vec![Entry { term: 4, index: 3, payload: Payload::Nothing }], 0));
+    solo.step(2, 4, append((1, 2), vec![Entry { term: 4, index: 3, payload: Payload::Nothing }], 0));
     assert_eq!(solo.node.membership(), &Membership { voters: vec![1, 2, 3], ..Membership::default() });
 }
 
@@ -188,7 +188,7 @@ fn an_installed_snapshot_sets_the_membership() {
     let mut solo = Solo::new(plain(1, 3), restored);
     let membership = Membership { voters: vec![1, 3, 4], ..Membership::default() };
     let snapshot = Snapshot { index: 5, term: 3, membership: membership.clone(), data: [].into() };
-    solo.tell(3, 3, Body::Snapshot { snapshot, round: 0 });
+    solo.step(3, 3, Body::Snapshot { snapshot, round: 0 });
     assert_eq!(solo.node.membership(), &membership);
 }
 
@@ -198,11 +198,11 @@ fn a_removed_replica_is_not_disruptive() {
     let mut cluster = group(3, 3);
     cluster.isolate(3);
     cluster.change(1, &[Remove(3)]).unwrap();
-    cluster.pass(5);
+    cluster.run_ticks(5);
     assert_eq!(voters(&cluster, 2), [1, 2]);
     let term = cluster.term(1);
     cluster.heal();
-    cluster.pass(200);
+    cluster.run_ticks(200);
     assert_eq!((cluster.term(1), cluster.role(1)), (term, Role::Leader));
 }
 
@@ -210,11 +210,11 @@ fn a_removed_replica_is_not_disruptive() {
 #[test]
 fn a_leader_gives_new_voters_time() {
     let mut cluster = group(1, 3);
-    cluster.pass(50);
+    cluster.run_ticks(50);
     cluster.change(1, &[Voter(2), Voter(3)]).unwrap();
     cluster.tick(1);
     assert_eq!(cluster.role(1), Role::Leader);
-    cluster.pass(5);
+    cluster.run_ticks(5);
     assert_eq!((cluster.role(1), voters(&cluster, 1)), (Role::Leader, &[1, 2, 3][..]));
 }
 

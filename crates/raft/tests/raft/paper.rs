@@ -32,7 +32,7 @@ fn a_higher_term_makes_a_follower() {
                 _ => {}
             }
             assert_eq!(solo.node.role(), role);
-            solo.tell(2, 9, body.clone());
+            solo.step(2, 9, body.clone());
             assert_eq!((solo.node.role(), solo.node.term()), (Role::Follower, 9), "{body:?}");
         }
     }
@@ -42,13 +42,13 @@ fn a_higher_term_makes_a_follower() {
 #[test]
 fn an_old_term_is_refused() {
     let mut solo = solo(3, 5, &[1]);
-    let answer = solo.tell(2, 4, append((1, 1), entries(2, &[4]), 2));
+    let answer = solo.step(2, 4, append((1, 1), entries(2, &[4]), 2));
     assert!(matches!(outcome(&answer), AppendOutcome::Rejected { .. }));
     assert_eq!(answer[0].term, 5);
     assert_eq!(log_terms(&solo.node), [1]);
-    let answer = solo.tell(2, 4, heartbeat(1));
+    let answer = solo.step(2, 4, heartbeat(1));
     assert_eq!(answer[0].term, 5);
-    assert!(!grants(&solo.tell(2, 4, vote(9, 9))));
+    assert!(!grants(&solo.step(2, 4, vote(9, 9))));
     assert_eq!(solo.node.leader(), None);
 }
 
@@ -93,7 +93,7 @@ fn an_election_is_decided_by_a_majority() {
         let mut solo = solo(replicas, 0, &[]);
         solo.time_out();
         for &(voter, granted) in answers {
-            solo.tell(voter, 1, vote_reply(1, granted));
+            solo.step(voter, 1, vote_reply(1, granted));
         }
         assert_eq!(solo.node.role(), role, "{replicas} replicas, {answers:?}");
         assert_eq!(solo.node.term(), 1);
@@ -104,10 +104,10 @@ fn an_election_is_decided_by_a_majority() {
 #[test]
 fn a_vote_is_given_once_per_term() {
     let mut solo = solo(3, 0, &[]);
-    assert!(grants(&solo.tell(2, 1, vote(0, 0))));
-    assert!(!grants(&solo.tell(3, 1, vote(0, 0))));
-    assert!(grants(&solo.tell(2, 1, vote(0, 0))));
-    assert!(grants(&solo.tell(3, 2, vote(0, 0))));
+    assert!(grants(&solo.step(2, 1, vote(0, 0))));
+    assert!(!grants(&solo.step(3, 1, vote(0, 0))));
+    assert!(grants(&solo.step(2, 1, vote(0, 0))));
+    assert!(grants(&solo.step(3, 2, vote(0, 0))));
     assert_eq!(solo.node.status().vote, Some(3));
 }
 
@@ -116,10 +116,10 @@ fn a_vote_is_given_once_per_term() {
 fn a_grant_restarts_the_timer() {
     let mut solo = solo(3, 1, &[]);
     solo.tick(ELECTION_TICKS - 1);
-    assert!(grants(&solo.tell(2, 1, vote(0, 0))));
+    assert!(grants(&solo.step(2, 1, vote(0, 0))));
     assert_eq!(solo.node.status().election_elapsed, 0);
     solo.tick(3);
-    assert!(!grants(&solo.tell(3, 1, vote(0, 0))));
+    assert!(!grants(&solo.step(3, 1, vote(0, 0))));
     assert_eq!(solo.node.status().election_elapsed, 3);
 }
 
@@ -129,7 +129,7 @@ fn a_candidate_recognizes_the_leader() {
     for term in [1, 2] {
         let mut solo = solo(3, 0, &[]);
         solo.time_out();
-        solo.tell(2, term, append((0, 0), vec![], 0));
+        solo.step(2, term, append((0, 0), vec![], 0));
         assert_eq!((solo.node.role(), solo.node.term()), (Role::Follower, term));
         assert_eq!(solo.node.leader(), Some(2));
     }
@@ -147,7 +147,7 @@ fn heartbeats_keep_the_leader() {
     let mut follower = solo(3, 1, &[]);
     for _ in 0..20 {
         follower.tick(ELECTION_TICKS - 1);
-        follower.tell(2, 1, heartbeat(0));
+        follower.step(2, 1, heartbeat(0));
     }
     assert_eq!((follower.node.role(), follower.node.term()), (Role::Follower, 1));
 }
@@ -179,7 +179,7 @@ fn a_command_is_replicated_and_committed() {
     let mut solo = solo(3, 0, &[]);
     let first = solo.win();
     assert_eq!(first.len(), 2);
-    solo.tell(2, 1, accepted(1, solo.now));
+    solo.step(2, 1, accepted(1, solo.now));
     assert_eq!(solo.node.log().commit(), 1);
     assert_eq!(solo.node.propose(b"x".as_slice().into()), Ok((1, 2)));
     let appends = solo.take();
@@ -188,7 +188,7 @@ fn a_command_is_replicated_and_committed() {
     };
     assert_eq!((*prev_index, *prev_term, *commit, entries.len()), (1, 1, 1, 1));
     assert_eq!(solo.node.log().commit(), 1);
-    let news = solo.tell(3, 1, accepted(2, solo.now));
+    let news = solo.step(3, 1, accepted(2, solo.now));
     assert_eq!(solo.node.log().commit(), 2);
     let told = |message: &Message| matches!(message.body, Body::Append { commit: 2, .. });
     assert!(news.iter().any(told), "{news:?}");
@@ -202,7 +202,7 @@ fn a_follower_adopts_the_leaders_commit_index() {
     let cases: [(&[Term], Index, Index); 4] = [(&[1], 1, 1), (&[1, 1], 2, 2), (&[1, 1], 1, 1), (&[1], 9, 1)];
     for (terms, told, expected) in cases {
         let mut solo = solo(3, 1, &[]);
-        solo.tell(2, 1, append((0, 0), entries(1, terms), told));
+        solo.step(2, 1, append((0, 0), entries(1, terms), told));
         assert_eq!(solo.node.log().commit(), expected);
         assert_eq!(solo.applied, entries(1, terms)[..usize::try_from(expected).unwrap()]);
     }
@@ -224,7 +224,7 @@ fn an_append_must_match_the_previous_entry() {
     ];
     for (prev, expected) in cases {
         let mut solo = solo(3, 2, &[1, 2]);
-        let answer = solo.tell(2, 3, append(prev, vec![], 0));
+        let answer = solo.step(2, 3, append(prev, vec![], 0));
         assert_eq!(outcome(&answer), expected, "{prev:?}");
     }
 }
@@ -243,7 +243,7 @@ fn conflicting_entries_are_replaced() {
     ];
     for (prev, terms, expected) in cases {
         let mut solo = solo(3, 2, &[1, 2]);
-        solo.tell(2, 4, append(prev, entries(prev.1 + 1, terms), 0));
+        solo.step(2, 4, append(prev, entries(prev.1 + 1, terms), 0));
         assert_eq!(log_terms(&solo.node), expected);
     }
 }
@@ -266,7 +266,7 @@ fn the_logs_of_figure_7_are_repaired() {
             vec![on_disk(7, None, 0, leader), on_disk(7, None, 0, follower), on_disk(7, None, 0, &[])];
         let mut cluster = Cluster::restored(disks, plain, 7);
         cluster.elect(1);
-        cluster.pass(3 * HEARTBEAT_TICKS);
+        cluster.run_ticks(3 * HEARTBEAT_TICKS);
         let expected: Vec<Term> = leader.iter().copied().chain([8]).collect();
         for id in 1..=3 {
             assert_eq!(cluster.log(id), expected, "replica {id}, {follower:?}");
@@ -291,7 +291,7 @@ fn a_vote_needs_an_up_to_date_log() {
     ];
     for (terms, (last_term, last_index), expected) in cases {
         let mut solo = solo(3, 2, terms);
-        assert_eq!(grants(&solo.tell(2, 3, vote(last_term, last_index))), expected);
+        assert_eq!(grants(&solo.step(2, 3, vote(last_term, last_index))), expected);
     }
 }
 
@@ -303,9 +303,9 @@ fn only_current_term_entries_commit_by_counting() {
     solo.win();
     assert_eq!(solo.node.term(), 3);
     for index in [1, 2] {
-        solo.tell(2, 3, accepted(index, solo.now));
+        solo.step(2, 3, accepted(index, solo.now));
         assert_eq!(solo.node.log().commit(), 0, "after {index}");
     }
-    solo.tell(2, 3, accepted(3, solo.now));
+    solo.step(2, 3, accepted(3, solo.now));
     assert_eq!(solo.node.log().commit(), 3);
 }

@@ -3,12 +3,12 @@
 use switchyard_raft::{Body, Config, Message, Read, ReadError, ReadMode, Role};
 
 use crate::harness::solo::accepted;
-use crate::harness::{Cluster, ELECTION_TICKS, HEARTBEAT_TICKS, Solo, guarded, on_disk, plain};
+use crate::harness::{Cluster, ELECTION_TICKS, HEARTBEAT_TICKS, Solo, all_rules, on_disk, plain};
 
 /// Leader and followers alike answer after one round, with everything applied that was committed.
 #[test]
 fn every_replica_can_read() {
-    let mut cluster = Cluster::new(3, guarded);
+    let mut cluster = Cluster::new(3, all_rules);
     cluster.elect(1);
     cluster.propose(1, "x");
     cluster.deliver_all();
@@ -22,7 +22,7 @@ fn every_replica_can_read() {
 /// A follower that is behind waits until it has applied what the leader had committed.
 #[test]
 fn a_read_waits_for_the_state_machine() {
-    let mut cluster = Cluster::new(3, guarded);
+    let mut cluster = Cluster::new(3, all_rules);
     cluster.elect(1);
     let is_append = |message: &Message| matches!(message.body, Body::Append { .. }) && message.to == 3;
     cluster.propose(1, "x");
@@ -40,7 +40,7 @@ fn each_read_has_a_round_that_began_after_it() {
     let mut solo = Solo::new(plain(1, 3), on_disk(0, None, 0, &[]));
     solo.win();
     let now = solo.now;
-    solo.tell(2, 1, accepted(1, now));
+    solo.step(2, 1, accepted(1, now));
     let rounds = |messages: &[Message]| -> Vec<u64> {
         let round = |message: &Message| match message.body {
             Body::Confirm { round } if message.to == 2 => Some(round),
@@ -68,9 +68,9 @@ fn each_read_has_a_round_that_began_after_it() {
 #[test]
 fn a_lease_read_skips_the_quorum_round() {
     let answered_at_once = |max_drift| {
-        let mut cluster = Cluster::new(3, |id, replicas| Config { max_drift, ..guarded(id, replicas) });
+        let mut cluster = Cluster::new(3, |id, replicas| Config { max_drift, ..all_rules(id, replicas) });
         cluster.elect(1);
-        cluster.pass(HEARTBEAT_TICKS);
+        cluster.run_ticks(HEARTBEAT_TICKS);
         cluster.read(1, ReadMode::Lease);
         let at_once = cluster.checker.seen.reads == 1;
         assert_eq!(cluster.node(1).holds_lease(), at_once);
@@ -86,18 +86,18 @@ fn a_lease_read_skips_the_quorum_round() {
 /// Lost rounds are repeated. A lost read request expires, and a late reply to it is ignored.
 #[test]
 fn lost_rounds_are_repeated_and_lost_requests_expire() {
-    let mut cluster = Cluster::new(3, guarded);
+    let mut cluster = Cluster::new(3, all_rules);
     cluster.elect(1);
     cluster.read(1, ReadMode::Quorum);
     cluster.wire.clear();
-    cluster.pass(HEARTBEAT_TICKS);
+    cluster.run_ticks(HEARTBEAT_TICKS);
     assert_eq!(cluster.checker.seen.reads, 1);
 
     cluster.read(3, ReadMode::Quorum);
     cluster.deliver_where(|message| message.to != 3);
     let late = cluster.take_where(|message| matches!(message.body, Body::ReadReply { .. }));
     assert_eq!(late.len(), 1);
-    cluster.pass(2 * ELECTION_TICKS + 1);
+    cluster.run_ticks(2 * ELECTION_TICKS + 1);
     late.into_iter().for_each(|message| cluster.deliver(message));
     assert_eq!((cluster.role(1), cluster.checker.seen.reads), (Role::Leader, 1));
 }
@@ -105,7 +105,7 @@ fn lost_rounds_are_repeated_and_lost_requests_expire() {
 /// A sole voter reads without messages, and a read fails when there is no leader.
 #[test]
 fn a_sole_voter_can_read_once_it_is_elected() {
-    let mut alone = Cluster::new(1, guarded);
+    let mut alone = Cluster::new(1, all_rules);
     assert_eq!(alone.member(1).node.as_mut().unwrap().read(1, ReadMode::Quorum), Err(ReadError::NoLeader));
     alone.campaign(1);
     alone.read(1, ReadMode::Quorum);

@@ -3,7 +3,9 @@
 use switchyard_raft::{AppendOutcome, Body, Message, ProgressState, Role, StepError};
 
 use crate::harness::solo::{accepted, append, outcome, rejected};
-use crate::harness::{Cluster, HEARTBEAT_TICKS, Solo, entries, guarded, is_vote, log_terms, on_disk, plain};
+use crate::harness::{
+    Cluster, HEARTBEAT_TICKS, Solo, all_rules, entries, is_vote, log_terms, on_disk, plain,
+};
 
 /// Raft paper, figure 8; logcabin #44: an old term's entry on a majority isn't committed, and may be overwritten.
 #[test]
@@ -51,7 +53,7 @@ fn figure_8() {
     if cluster.role(5) != Role::Leader {
         cluster.elect(5);
     }
-    cluster.pass_for(&[2, 3, 4, 5], 3 * HEARTBEAT_TICKS);
+    cluster.run_ticks_on(&[2, 3, 4, 5], 3 * HEARTBEAT_TICKS);
     assert_eq!(cluster.log(3)[..2], [1, 3]);
 
     // (e): an entry of term 4 reaches the majority, and commits the 2 with it. Replica 5 can't win any more.
@@ -72,7 +74,7 @@ fn figure_8() {
 #[test]
 fn a_follower_does_not_commit_an_unverified_tail() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1; 10]));
-    let answer = solo.tell(2, 2, append((1, 9), vec![], 11));
+    let answer = solo.step(2, 2, append((1, 9), vec![], 11));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 9 });
     assert_eq!(solo.node.log().commit(), 9);
 }
@@ -81,7 +83,7 @@ fn a_follower_does_not_commit_an_unverified_tail() {
 #[test]
 fn duplicate_entries_do_not_verify_the_rest_of_the_log() {
     let mut solo = Solo::new(plain(1, 3), on_disk(3, None, 0, &[1, 1, 1, 1, 1, 1, 3, 3]));
-    solo.tell(2, 4, append((1, 4), entries(5, &[1, 1]), 8));
+    solo.step(2, 4, append((1, 4), entries(5, &[1, 1]), 8));
     assert_eq!(solo.node.log().commit(), 6);
     assert_eq!(log_terms(&solo.node), [1, 1, 1, 1, 1, 1, 3, 3]);
 }
@@ -90,10 +92,10 @@ fn duplicate_entries_do_not_verify_the_rest_of_the_log() {
 #[test]
 fn the_log_is_verified_again_under_a_new_leader() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[]));
-    solo.tell(2, 1, append((0, 0), entries(1, &[1, 1, 1]), 0));
-    solo.tell(3, 2, append((0, 0), vec![], 3));
+    solo.step(2, 1, append((0, 0), entries(1, &[1, 1, 1]), 0));
+    solo.step(3, 2, append((0, 0), vec![], 3));
     assert_eq!(solo.node.log().commit(), 0);
-    solo.tell(3, 2, append((1, 1), vec![], 3));
+    solo.step(3, 2, append((1, 1), vec![], 3));
     assert_eq!(solo.node.log().commit(), 1);
 }
 
@@ -101,8 +103,8 @@ fn the_log_is_verified_again_under_a_new_leader() {
 #[test]
 fn a_late_append_truncates_nothing() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[]));
-    solo.tell(2, 1, append((0, 0), entries(1, &[1, 1]), 0));
-    let answer = solo.tell(2, 1, append((0, 0), entries(1, &[1]), 0));
+    solo.step(2, 1, append((0, 0), entries(1, &[1, 1]), 0));
+    let answer = solo.step(2, 1, append((0, 0), entries(1, &[1]), 0));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 1 });
     assert_eq!(log_terms(&solo.node), [1, 1]);
 }
@@ -111,9 +113,9 @@ fn a_late_append_truncates_nothing() {
 #[test]
 fn an_acknowledgement_is_exact() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1, 1, 1, 1]));
-    let answer = solo.tell(2, 2, append((1, 1), entries(2, &[1]), 0));
+    let answer = solo.step(2, 2, append((1, 1), entries(2, &[1]), 0));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 2 });
-    let answer = solo.tell(2, 2, append((1, 1), vec![], 0));
+    let answer = solo.step(2, 2, append((1, 1), vec![], 0));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 1 });
 }
 
@@ -122,14 +124,14 @@ fn an_acknowledgement_is_exact() {
 fn late_rejections_are_ignored() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1; 5]));
     solo.win();
-    solo.tell(2, 2, accepted(6, solo.now));
+    solo.step(2, 2, accepted(6, solo.now));
     let before = solo.node.status().peers[0].clone();
     assert_eq!((before.match_index, before.pace), (6, ProgressState::Replicate));
-    let answers = solo.tell(2, 2, rejected(5, (0, 0), solo.now));
+    let answers = solo.step(2, 2, rejected(5, (0, 0), solo.now));
     assert_eq!(solo.node.status().peers[0].next_index, 7);
     assert!(answers.is_empty(), "{answers:?}");
     // A rejection from an earlier term doesn't even count as contact.
-    solo.tell(3, 1, rejected(5, (0, 0), solo.now));
+    solo.step(3, 1, rejected(5, (0, 0), solo.now));
     assert_eq!(solo.node.status().peers[1].contact, None);
 }
 
@@ -153,12 +155,12 @@ fn two_of_five_do_not_commit() {
     }
     solo.take();
     for index in [1, 2, 4, 6] {
-        solo.tell(2, 1, accepted(index, solo.now));
+        solo.step(2, 1, accepted(index, solo.now));
         assert_eq!(solo.node.log().commit(), 0);
     }
-    solo.tell(3, 1, accepted(3, solo.now));
+    solo.step(3, 1, accepted(3, solo.now));
     assert_eq!(solo.node.log().commit(), 3);
-    solo.tell(2, 1, accepted(6, solo.now));
+    solo.step(2, 1, accepted(6, solo.now));
     assert_eq!(solo.node.log().commit(), 3);
 }
 
@@ -180,7 +182,7 @@ fn a_long_divergence_is_skipped_by_terms() {
 fn appends_respect_the_window() {
     let mut solo = Solo::new(plain(1, 3), on_disk(0, None, 0, &[]));
     solo.win();
-    solo.tell(2, 1, accepted(1, solo.now));
+    solo.step(2, 1, accepted(1, solo.now));
     for at in 0..30_u8 {
         solo.node.propose([at].as_slice().into()).unwrap();
     }
@@ -197,12 +199,12 @@ fn appends_respect_the_window() {
     assert_eq!(sizes(&messages, 2), [4, 4, 4]);
     assert!(sizes(&messages, 3).is_empty(), "the probe isn't answered");
     assert_eq!(solo.node.status().peers[0].inflight, 3);
-    let messages = solo.tell(2, 1, accepted(5, solo.now));
+    let messages = solo.step(2, 1, accepted(5, solo.now));
     assert_eq!(sizes(&messages, 2), [4]);
     // A full window still lets an empty append through after a heartbeat, in case all were lost (etcd #14633).
-    let messages = solo.tell(2, 1, Body::HeartbeatReply { round: solo.now });
+    let messages = solo.step(2, 1, Body::HeartbeatReply { round: solo.now });
     assert_eq!(sizes(&messages, 2), [0]);
-    let messages = solo.tell(2, 1, rejected(17, (1, 5), solo.now));
+    let messages = solo.step(2, 1, rejected(17, (1, 5), solo.now));
     assert_eq!(solo.node.status().peers[0].pace, ProgressState::Probe);
     assert_eq!(sizes(&messages, 2), [4]);
 }
@@ -210,7 +212,7 @@ fn appends_respect_the_window() {
 /// etcd `heartbeat_resp_recovers_from_probing`, `lagging_commit`: whatever is lost, heartbeats repair it.
 #[test]
 fn heartbeats_repair_losses() {
-    let mut cluster = Cluster::new(3, guarded);
+    let mut cluster = Cluster::new(3, all_rules);
     cluster.elect(1);
     for at in 0..20 {
         cluster.propose(1, &format!("command {at}"));
@@ -218,7 +220,7 @@ fn heartbeats_repair_losses() {
     cluster.take_where(|message| message.to == 3);
     cluster.deliver_all();
     cluster.take_where(|_| true);
-    cluster.pass(6 * HEARTBEAT_TICKS);
+    cluster.run_ticks(6 * HEARTBEAT_TICKS);
     for id in 1..=3 {
         assert_eq!((cluster.commit(id), cluster.log(id).len()), (21, 21));
     }
@@ -230,12 +232,12 @@ fn heartbeats_repair_losses() {
 /// appended again.
 #[test]
 fn a_restarted_follower_catches_up_in_a_quiet_group() {
-    let mut cluster = Cluster::new(3, guarded);
+    let mut cluster = Cluster::new(3, all_rules);
     cluster.elect(1);
     cluster.crash(2, 0);
     cluster.restart(2);
     assert_eq!((cluster.log(2).len(), cluster.commit(2)), (1, 0));
-    cluster.pass(2 * HEARTBEAT_TICKS);
+    cluster.run_ticks(2 * HEARTBEAT_TICKS);
     assert_eq!(cluster.commit(2), 1);
 }
 
@@ -244,7 +246,7 @@ fn a_restarted_follower_catches_up_in_a_quiet_group() {
 fn heartbeats_never_commit_beyond_the_match_index() {
     let mut solo = Solo::new(plain(1, 3), on_disk(1, None, 0, &[1, 1]));
     solo.win();
-    solo.tell(2, 2, accepted(3, solo.now));
+    solo.step(2, 2, accepted(3, solo.now));
     assert_eq!(solo.node.log().commit(), 3);
     let told: Vec<(u64, u64)> = solo
         .tick(HEARTBEAT_TICKS)
@@ -260,10 +262,10 @@ fn heartbeats_never_commit_beyond_the_match_index() {
 /// Once everything is replicated, only heartbeats are sent.
 #[test]
 fn a_settled_cluster_is_quiet() {
-    let mut cluster = Cluster::new(3, guarded);
+    let mut cluster = Cluster::new(3, all_rules);
     cluster.elect(1);
     cluster.propose(1, "x");
-    cluster.pass(4 * HEARTBEAT_TICKS);
+    cluster.run_ticks(4 * HEARTBEAT_TICKS);
     assert!(cluster.live().all(|node| !node.has_ready()));
     for _ in 0..HEARTBEAT_TICKS {
         cluster.tick(1);

@@ -7,14 +7,14 @@ use switchyard_raft::{Body, Config, Message, PeerId, ReadMode, Role, Rule};
 
 use crate::harness::solo::{accepted, rejected};
 use crate::harness::{
-    Cluster, ELECTION_TICKS, HEARTBEAT_TICKS, Solo, breaking, entries, guarded, is_vote, on_disk, plain,
+    Cluster, ELECTION_TICKS, HEARTBEAT_TICKS, Solo, all_rules, breaking, entries, is_vote, on_disk, plain,
 };
 
 /// The leader of term 1 doesn't know yet that 2 has taken over and committed something.
 fn cut_off_leader(config: &dyn Fn(PeerId, PeerId) -> Config) -> Cluster {
     let mut cluster = Cluster::new(3, config);
     cluster.elect(1);
-    cluster.pass(HEARTBEAT_TICKS);
+    cluster.run_ticks(HEARTBEAT_TICKS);
     cluster.read(1, ReadMode::Quorum);
     cluster.deliver_all();
     cluster.isolate(1);
@@ -82,7 +82,7 @@ fn up_to_date_votes() {
 
 #[test]
 fn election_majority() {
-    is_needed(Rule::ElectionMajority, guarded, "leads 1 without a quorum", |config| {
+    is_needed(Rule::ElectionMajority, all_rules, "leads 1 without a quorum", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.isolate(1);
         cluster.campaign(1);
@@ -109,7 +109,7 @@ fn current_votes() {
 
 #[test]
 fn commit_majority() {
-    is_needed(Rule::CommitMajority, guarded, "without a quorum of disks", |config| {
+    is_needed(Rule::CommitMajority, all_rules, "without a quorum of disks", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(1);
         cluster.isolate(1);
@@ -154,7 +154,7 @@ fn exact_acks() {
 
 #[test]
 fn durable_acks() {
-    is_needed(Rule::DurableAcks, guarded, "acknowledged before durable", |config| {
+    is_needed(Rule::DurableAcks, all_rules, "acknowledged before durable", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(1);
         cluster.member(2).fast_disk = false;
@@ -190,8 +190,8 @@ fn ignore_old_rejections() {
         let mut solo = Solo::new(config(1, 3), on_disk(1, None, 0, &[1, 1, 1]));
         solo.win();
         let now = solo.now;
-        solo.tell(2, 2, accepted(4, now));
-        solo.tell(2, 2, rejected(3, (0, 0), now));
+        solo.step(2, 2, accepted(4, now));
+        solo.step(2, 2, rejected(3, (0, 0), now));
         let matched = solo.node.status().peers[0].match_index;
         assert!(matched == 4, "the leader forgot what 2 holds: {matched}");
     });
@@ -200,13 +200,13 @@ fn ignore_old_rejections() {
 /// Replica 3 comes back after a while without a leader.
 #[test]
 fn pre_vote() {
-    is_needed(Rule::PreVote, guarded, "a healthy leader was deposed", |config| {
+    is_needed(Rule::PreVote, all_rules, "a healthy leader was deposed", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(1);
         cluster.isolate(3);
-        cluster.pass(4 * ELECTION_TICKS);
+        cluster.run_ticks(4 * ELECTION_TICKS);
         cluster.heal();
-        cluster.pass(HEARTBEAT_TICKS);
+        cluster.run_ticks(HEARTBEAT_TICKS);
         let leader = cluster.leader();
         assert!(leader == Some(1), "a healthy leader was deposed: {leader:?}");
     });
@@ -215,11 +215,11 @@ fn pre_vote() {
 /// Replicas 1 and 3 don't hear each other, replica 2 hears both.
 #[test]
 fn leader_stickiness() {
-    is_needed(Rule::LeaderStickiness, guarded, "a healthy leader was replaced", |config| {
+    is_needed(Rule::LeaderStickiness, all_rules, "a healthy leader was replaced", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(1);
         cluster.partition(&[1], &[3]);
-        cluster.pass(4 * ELECTION_TICKS);
+        cluster.run_ticks(4 * ELECTION_TICKS);
         let term = cluster.term(2);
         assert!(term == 1, "a healthy leader was replaced: term {term}");
     });
@@ -227,11 +227,11 @@ fn leader_stickiness() {
 
 #[test]
 fn check_quorum() {
-    is_needed(Rule::CheckQuorum, guarded, "leads although nobody hears it", |config| {
+    is_needed(Rule::CheckQuorum, all_rules, "leads although nobody hears it", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(1);
         cluster.isolate(1);
-        cluster.pass(2 * ELECTION_TICKS);
+        cluster.run_ticks(2 * ELECTION_TICKS);
         let role = cluster.role(1);
         assert!(role != Role::Leader, "{role:?} leads although nobody hears it");
     });
@@ -240,10 +240,10 @@ fn check_quorum() {
 /// The heartbeat replies arrive so late that the followers' stickiness has almost expired.
 #[test]
 fn lease_from_sending() {
-    is_needed(Rule::LeaseFromSending, guarded, "two leases", |config| {
+    is_needed(Rule::LeaseFromSending, all_rules, "two leases", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(1);
-        cluster.pass(HEARTBEAT_TICKS);
+        cluster.run_ticks(HEARTBEAT_TICKS);
         cluster.deliver_where(|message| message.from == 1);
         let beat = |cluster: &mut Cluster| cluster.ids().into_iter().for_each(|id| cluster.tick(id));
         (0..HEARTBEAT_TICKS).for_each(|_| beat(&mut cluster));
@@ -259,7 +259,7 @@ fn lease_from_sending() {
         (almost..ELECTION_TICKS).for_each(|_| beat(&mut cluster));
         cluster.campaign(2);
         cluster.deliver_all();
-        cluster.pass(HEARTBEAT_TICKS);
+        cluster.run_ticks(HEARTBEAT_TICKS);
         assert_eq!(cluster.role(2), Role::Leader);
         cluster.checker.observe_leases(cluster.members.values().filter_map(|member| member.node.as_ref()));
     });
@@ -267,13 +267,13 @@ fn lease_from_sending() {
 
 #[test]
 fn watch_disk() {
-    is_needed(Rule::WatchDisk, guarded, "leads without a disk", |config| {
+    is_needed(Rule::WatchDisk, all_rules, "leads without a disk", |config| {
         let impatient = |id, replicas| Config { max_write_ticks: 20, ..config(id, replicas) };
         let mut cluster = Cluster::new(3, impatient);
         cluster.elect(1);
         cluster.member(1).fast_disk = false;
         cluster.propose(1, "x");
-        cluster.pass(25);
+        cluster.run_ticks(25);
         let role = cluster.role(1);
         assert!(role != Role::Leader, "{role:?} leads without a disk");
     });
@@ -320,10 +320,10 @@ fn fresh_read_rounds() {
 /// Leadership is transferred to replica 2 before the old leader's lease would have expired.
 #[test]
 fn transfer_ends_lease() {
-    is_needed(Rule::TransferEndsLease, guarded, "answers a stale read", |config| {
+    is_needed(Rule::TransferEndsLease, all_rules, "answers a stale read", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(1);
-        cluster.pass(HEARTBEAT_TICKS);
+        cluster.run_ticks(HEARTBEAT_TICKS);
         cluster.transfer(1, 2);
         cluster.deliver_where(|message| message.to == 2);
         cluster.isolate(1);
@@ -338,10 +338,10 @@ fn transfer_ends_lease() {
 /// The transfer request arrives long after the leader aborted the transfer.
 #[test]
 fn timely_transfers() {
-    is_needed(Rule::TimelyTransfers, guarded, "a healthy leader was deposed", |config| {
+    is_needed(Rule::TimelyTransfers, all_rules, "a healthy leader was deposed", |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(1);
-        cluster.pass(HEARTBEAT_TICKS);
+        cluster.run_ticks(HEARTBEAT_TICKS);
         cluster.transfer(1, 2);
         let is_request = |message: &Message| matches!(message.body, Body::TimeoutNow { .. });
         let late = cluster.take_where(is_request);
@@ -363,7 +363,7 @@ fn replace_partitioned_replicas(config: &dyn Fn(PeerId, PeerId) -> Config) -> Cl
     let mut cluster = Cluster::with_spares(3, 5, config, 7);
     cluster.elect(1);
     cluster.change(1, &[Learner(4), Learner(5)]).unwrap();
-    cluster.pass(HEARTBEAT_TICKS);
+    cluster.run_ticks(HEARTBEAT_TICKS);
     cluster.partition(&[1, 4, 5], &[2, 3]);
     cluster.change(1, &[Voter(4), Voter(5), Remove(2), Remove(3)]).unwrap();
     cluster.deliver_all();

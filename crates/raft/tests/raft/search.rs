@@ -7,7 +7,7 @@ use rand_chacha::ChaCha8Rng;
 use switchyard_raft::{Config, MemberChange, PeerId, ReadMode, Restored, Role};
 use switchyard_test_data::{is_short, scaled, seeds};
 
-use crate::harness::{Cluster, ELECTION_TICKS, guarded, plain};
+use crate::harness::{Cluster, ELECTION_TICKS, all_rules, plain};
 
 /// The parameters of a run. Probabilities are in thousandths.
 #[derive(Debug)]
@@ -15,7 +15,7 @@ struct Rates {
     replicas: PeerId,
     /// Additional replicas that start outside the group.
     spares: PeerId,
-    guarded: bool,
+    all_rules: bool,
     deliver: u32,
     lose: u32,
     duplicate: u32,
@@ -36,7 +36,7 @@ impl Rates {
         Self {
             replicas: PeerId::from(1 + upto(5)),
             spares: PeerId::from(upto(2)),
-            guarded: upto(2) > 0,
+            all_rules: upto(2) > 0,
             deliver: 300 + upto(700),
             lose: upto(200),
             duplicate: upto(200),
@@ -64,7 +64,7 @@ impl Search {
     fn new(seed: u64) -> Self {
         let mut rng = ChaCha8Rng::seed_from_u64(seed);
         let rates = Rates::draw(&mut rng);
-        let config: fn(PeerId, PeerId) -> Config = if rates.guarded { guarded } else { plain };
+        let config: fn(PeerId, PeerId) -> Config = if rates.all_rules { all_rules } else { plain };
         let all = rates.replicas + rates.spares;
         let mut cluster = Cluster::with_spares(rates.replicas, all, config, seed);
         for id in cluster.ids() {
@@ -90,7 +90,7 @@ impl Search {
                 self.cluster.propose(id, &format!("command {}", self.proposed));
             }
             if self.happens(300) {
-                let mode = if self.rates.guarded { ReadMode::Lease } else { ReadMode::Quorum };
+                let mode = if self.rates.all_rules { ReadMode::Lease } else { ReadMode::Quorum };
                 self.cluster.read(id, mode);
                 self.cluster.read(id, ReadMode::Quorum);
             }
@@ -105,7 +105,7 @@ impl Search {
                 let change = draw_change(&mut self.rng, &self.cluster);
                 let _refusal = self.cluster.change(id, &change);
             }
-            if self.rates.guarded {
+            if self.rates.all_rules {
                 let nodes = self.cluster.members.values().filter_map(|member| member.node.as_ref());
                 self.cluster.checker.observe_leases(nodes);
             }
@@ -185,7 +185,7 @@ impl Search {
         }
         let before = self.cluster.checker.chosen().len();
         for _ in 0..20 {
-            self.cluster.pass(2 * ELECTION_TICKS);
+            self.cluster.run_ticks(2 * ELECTION_TICKS);
             if let Some(group) = self.settle() {
                 let chosen = self.cluster.checker.chosen();
                 assert!(chosen.len() > before);
@@ -201,7 +201,7 @@ impl Search {
     fn settle(&mut self) -> Option<Vec<PeerId>> {
         let leader = self.cluster.leader()?;
         let (_, index) = self.cluster.propose(leader, "the last")?;
-        self.cluster.pass(ELECTION_TICKS - 1);
+        self.cluster.run_ticks(ELECTION_TICKS - 1);
         let membership = self.cluster.node(leader).membership();
         let group = membership.everyone();
         if membership.is_joint() || self.cluster.commit(leader) < index {
@@ -276,7 +276,7 @@ fn changing_links_never_give_two_leases() {
     let mut sum = crate::harness::Sightings::default();
     for seed in seeds(400) {
         let mut rng = ChaCha8Rng::seed_from_u64(seed);
-        let mut cluster = Cluster::restored(vec![Restored::default(); 3], guarded, seed);
+        let mut cluster = Cluster::restored(vec![Restored::default(); 3], all_rules, seed);
         for round in 0..200 {
             if round % 3 == 0 {
                 change_links(&mut cluster, &mut rng);
@@ -416,7 +416,7 @@ proptest! {
         guards in any::<bool>(),
         operations in prop::collection::vec(operation(), 1..200),
     ) {
-        let config: fn(PeerId, PeerId) -> Config = if guards { guarded } else { plain };
+        let config: fn(PeerId, PeerId) -> Config = if guards { all_rules } else { plain };
         let mut cluster = Cluster::with_spares(replicas, ALL, config, 7);
         for id in cluster.ids() {
             cluster.member(id).fast_disk = false;

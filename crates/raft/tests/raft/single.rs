@@ -5,7 +5,7 @@ use switchyard_raft::{
 };
 
 use crate::harness::solo::heartbeat;
-use crate::harness::{Solo, entries, guarded, on_disk, plain};
+use crate::harness::{Solo, all_rules, entries, on_disk, plain};
 
 pub(crate) fn error(config: Config, restored: Restored) -> NewError {
     use rand::SeedableRng;
@@ -16,11 +16,11 @@ pub(crate) fn error(config: Config, restored: Restored) -> NewError {
 #[test]
 fn invalid_options_are_rejected() {
     let change = |change: fn(&mut Config)| {
-        let mut config = guarded(1, 3);
+        let mut config = all_rules(1, 3);
         change(&mut config);
         config.validate().unwrap_err()
     };
-    assert_eq!(guarded(1, 3).validate(), Ok(()));
+    assert_eq!(all_rules(1, 3).validate(), Ok(()));
     assert_eq!(change(|c| c.id = 9), ConfigError::NotAVoter { id: 9 });
     assert_eq!(change(|c| c.voters = vec![2, 3]), ConfigError::NotAVoter { id: 1 });
     assert_eq!(change(|c| c.voters.push(2)), ConfigError::DuplicateVoter { id: 2 });
@@ -60,7 +60,7 @@ fn only_a_leader_takes_proposals() {
     let refused = |leader| Err(ProposeError::NotLeader { leader });
     let propose = |solo: &mut Solo| solo.node.propose(b"x".as_slice().into());
     assert_eq!(propose(&mut solo), refused(None));
-    solo.tell(2, 1, heartbeat(0));
+    solo.step(2, 1, heartbeat(0));
     assert_eq!(propose(&mut solo), refused(Some(2)));
     let text = propose(&mut solo).unwrap_err().to_string();
     assert!(text.contains("try replica 2"), "{text}");
@@ -83,7 +83,7 @@ fn committed_entries_are_applied_again_after_a_restart() {
 /// A clone goes on exactly as the original: same messages, same random timeouts.
 #[test]
 fn a_clone_is_the_same_replica() {
-    let mut original = Solo::new(guarded(1, 1), Restored::default());
+    let mut original = Solo::new(all_rules(1, 1), Restored::default());
     original.tick(3);
     let mut copy = original.clone();
     for _ in 0..50 {
@@ -95,13 +95,13 @@ fn a_clone_is_the_same_replica() {
 
 #[test]
 fn status_follows_an_election() {
-    let mut solo = Solo::new(guarded(1, 5), Restored::default());
+    let mut solo = Solo::new(all_rules(1, 5), Restored::default());
     solo.time_out();
     let status = solo.node.status();
     assert_eq!((status.role, status.leader), (Role::PreCandidate, None));
     assert_eq!((status.granted, status.rejected), (vec![1], vec![]));
     let refuse = switchyard_raft::Body::PreVoteReply { granted: false, campaign_term: 1 };
-    solo.tell(4, 0, refuse);
+    solo.step(4, 0, refuse);
     let status = solo.node.status();
     assert_eq!((status.granted, status.rejected), (vec![1], vec![4]));
     assert!(status.election_elapsed < status.election_timeout);

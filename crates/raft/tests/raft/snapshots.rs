@@ -6,7 +6,7 @@ use switchyard_raft::{
 };
 
 use crate::harness::solo::{append, outcome};
-use crate::harness::{Cluster, Solo, entries, guarded, log_terms, on_disk, plain, start};
+use crate::harness::{Cluster, Solo, all_rules, entries, log_terms, on_disk, plain, start};
 
 fn snapshot(term: Term, index: u64) -> Snapshot {
     let membership = Membership { voters: vec![1, 2, 3], ..Membership::default() };
@@ -31,7 +31,7 @@ fn left_behind(config: impl Fn(PeerId, PeerId) -> Config) -> Cluster {
         cluster.propose(1, &format!("command {at}"));
         cluster.deliver_all();
     }
-    cluster.pass_for(&[1, 2], 2);
+    cluster.run_ticks_on(&[1, 2], 2);
     assert!(cluster.compact(1) && cluster.compact(2));
     cluster
 }
@@ -62,7 +62,7 @@ fn a_log_forgets_what_its_snapshot_covers() {
 #[test]
 fn a_replica_restarts_from_its_snapshot() {
     for keep_entries in [0, 3, 99] {
-        let mut cluster = Cluster::new(3, |id, replicas| Config { keep_entries, ..guarded(id, replicas) });
+        let mut cluster = Cluster::new(3, |id, replicas| Config { keep_entries, ..all_rules(id, replicas) });
         cluster.elect(1);
         for _ in 0..9 {
             cluster.propose(1, "command");
@@ -76,7 +76,7 @@ fn a_replica_restarts_from_its_snapshot() {
         cluster.restart(1);
         assert_eq!(cluster.node(1).log().last_index(), 11);
         assert_eq!(cluster.members[&1].applied.len(), 10, "the checker compares it with what was chosen");
-        cluster.pass(60);
+        cluster.run_ticks(60);
         assert_eq!(cluster.members[&1].applied, cluster.checker.chosen());
     }
 }
@@ -84,9 +84,9 @@ fn a_replica_restarts_from_its_snapshot() {
 /// etcd raft #31: a follower that lags behind the log's beginning falls back to a snapshot.
 #[test]
 fn a_follower_that_was_left_behind_gets_the_snapshot() {
-    let mut cluster = left_behind(guarded);
+    let mut cluster = left_behind(all_rules);
     cluster.heal();
-    cluster.pass(4);
+    cluster.run_ticks(4);
     assert_eq!(cluster.members[&3].applied, cluster.checker.chosen());
     assert_eq!(cluster.checker.seen.installs, 1);
     assert_eq!(pace(&cluster, 1, 3), ProgressState::Replicate);
@@ -98,9 +98,9 @@ fn a_follower_that_was_left_behind_gets_the_snapshot() {
 /// With enough retained entries, the follower catches up from the log.
 #[test]
 fn retained_entries_avoid_sending_a_snapshot() {
-    let mut cluster = left_behind(|id, replicas| Config { keep_entries: 10, ..guarded(id, replicas) });
+    let mut cluster = left_behind(|id, replicas| Config { keep_entries: 10, ..all_rules(id, replicas) });
     cluster.heal();
-    cluster.pass(4);
+    cluster.run_ticks(4);
     assert_eq!(cluster.members[&3].applied, cluster.checker.chosen());
     assert_eq!(cluster.checker.seen.installs, 0);
 }
@@ -108,7 +108,7 @@ fn retained_entries_avoid_sending_a_snapshot() {
 /// A lost snapshot is sent again, but not with every heartbeat.
 #[test]
 fn a_lost_snapshot_is_sent_again() {
-    let mut cluster = left_behind(guarded);
+    let mut cluster = left_behind(all_rules);
     cluster.heal();
     let is_snapshot = |message: &Message| matches!(message.body, Body::Snapshot { .. });
     let mut sent = 0;
@@ -120,16 +120,16 @@ fn a_lost_snapshot_is_sent_again() {
         sent += cluster.take_where(is_snapshot).len();
     }
     assert!((2..=3).contains(&sent), "{sent}");
-    cluster.pass(15);
+    cluster.run_ticks(15);
     assert_eq!(cluster.members[&3].applied, cluster.checker.chosen());
 }
 
 /// A snapshot whose acceptance is lost isn't sent twice: the follower is asked first.
 #[test]
 fn a_lost_acceptance_causes_a_probe_instead_of_a_second_snapshot() {
-    let mut cluster = left_behind(guarded);
+    let mut cluster = left_behind(all_rules);
     cluster.heal();
-    cluster.pass_for(&[1], 1);
+    cluster.run_ticks_on(&[1], 1);
     let mut passed = 0;
     while cluster.checker.seen.installs == 0 {
         passed += 1;
@@ -139,7 +139,7 @@ fn a_lost_acceptance_causes_a_probe_instead_of_a_second_snapshot() {
     }
     assert!(!cluster.take_where(is_acceptance).is_empty());
     assert_eq!(pace(&cluster, 1, 3), ProgressState::Snapshot);
-    cluster.pass(15);
+    cluster.run_ticks(15);
     assert_eq!(pace(&cluster, 1, 3), ProgressState::Replicate);
     assert_eq!(cluster.checker.seen.installs, 1);
 }
@@ -152,13 +152,13 @@ fn is_acceptance(message: &Message) -> bool {
 #[test]
 fn an_old_snapshot_changes_nothing() {
     let mut solo = Solo::new(plain(1, 3), on_disk(2, None, 0, &[1, 1, 2, 2]));
-    solo.tell(2, 2, append((2, 4), vec![], 3));
+    solo.step(2, 2, append((2, 4), vec![], 3));
     assert_eq!(solo.applied.len(), 3);
-    let answer = solo.tell(2, 2, install(1, 2));
+    let answer = solo.step(2, 2, install(1, 2));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 3 });
     assert_eq!((log_terms(&solo.node).len(), solo.installed.len()), (4, 0));
     // A snapshot that the log already covers only advances the commit index.
-    assert_eq!(outcome(&solo.tell(2, 2, install(2, 4))), AppendOutcome::Accepted { index: 4 });
+    assert_eq!(outcome(&solo.step(2, 2, install(2, 4))), AppendOutcome::Accepted { index: 4 });
     assert_eq!((solo.applied.len(), solo.installed.len()), (4, 0));
 }
 
@@ -185,11 +185,11 @@ fn an_old_append_at_the_snapshot_boundary_truncates_nothing() {
         Restored { snapshot: Some(snapshot(2, 4)), entries: entries(5, &[2, 2]), ..on_disk(2, None, 0, &[]) };
     let mut solo = Solo::new(plain(1, 3), restored);
     assert_eq!(solo.node.log().commit(), 4);
-    let answer = solo.tell(2, 2, append((1, 2), entries(3, &[1]), 3));
+    let answer = solo.step(2, 2, append((1, 2), entries(3, &[1]), 3));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 3 });
-    let answer = solo.tell(2, 2, append((1, 3), entries(4, &[2, 2]), 3));
+    let answer = solo.step(2, 2, append((1, 3), entries(4, &[2, 2]), 3));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 5 });
-    let answer = solo.tell(2, 2, append((2, 4), vec![], 3));
+    let answer = solo.step(2, 2, append((2, 4), vec![], 3));
     assert_eq!(outcome(&answer), AppendOutcome::Accepted { index: 4 });
     assert_eq!((solo.node.log().first_index(), log_terms(&solo.node)), (5, vec![2, 2]));
     let conflict = append((1, 3), entries(4, &[1]), 3);

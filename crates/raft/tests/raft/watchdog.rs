@@ -2,23 +2,24 @@
 
 use switchyard_raft::{Body, Config, Role};
 
-use crate::harness::{Cluster, ELECTION_TICKS, guarded};
+use crate::harness::{Cluster, ELECTION_TICKS, all_rules};
 
 /// A leader doesn't step down while its disk is slow but making progress.
 #[test]
 fn a_slow_disk_is_not_a_dead_one() {
-    let mut cluster = Cluster::new(3, |id, replicas| Config { max_write_ticks: 5, ..guarded(id, replicas) });
+    let mut cluster =
+        Cluster::new(3, |id, replicas| Config { max_write_ticks: 5, ..all_rules(id, replicas) });
     cluster.elect(1);
     cluster.member(1).fast_disk = false;
     for _ in 0..3 * ELECTION_TICKS {
         cluster.propose(1, "x");
-        cluster.pass(1);
+        cluster.run_ticks(1);
         if cluster.members[&1].disk.pending() > 3 {
             cluster.complete_write(1);
         }
     }
     assert_eq!((cluster.role(1), cluster.term(1)), (Role::Leader, 1));
-    cluster.pass(6);
+    cluster.run_ticks(6);
     assert_eq!(cluster.role(1), Role::Follower);
 }
 
@@ -30,7 +31,7 @@ fn messages_are_limited_by_bytes() {
         max_bytes_per_message: 10,
         max_inflight: 10,
         max_inflight_bytes: 30,
-        ..guarded(id, replicas)
+        ..all_rules(id, replicas)
     };
     let mut cluster = Cluster::new(2, config);
     cluster.elect(1);

@@ -131,7 +131,7 @@ impl Cluster {
         let seed = seed.wrapping_mul(1000).wrapping_add(member.starts * 10 + id);
         member.node = Some(start(member.config.clone(), member.disk.durable().clone(), seed));
         member.applied.clear();
-        self.carry_out(id);
+        self.handle_ready(id);
     }
 
     /// Crashes a replica. Only the first `reached` of its pending writes survive.
@@ -146,21 +146,21 @@ impl Cluster {
     pub(crate) fn tick(&mut self, id: PeerId) {
         if let Some(node) = &mut self.member(id).node {
             node.tick();
-            self.carry_out(id);
+            self.handle_ready(id);
         }
     }
 
     pub(crate) fn campaign(&mut self, id: PeerId) {
         if let Some(node) = &mut self.member(id).node {
             node.campaign();
-            self.carry_out(id);
+            self.handle_ready(id);
         }
     }
 
     pub(crate) fn propose(&mut self, id: PeerId, data: &str) -> Option<(Term, Index)> {
         let node = self.member(id).node.as_mut()?;
         let place = node.propose(data.as_bytes().into()).ok();
-        self.carry_out(id);
+        self.handle_ready(id);
         place
     }
 
@@ -168,14 +168,14 @@ impl Cluster {
     pub(crate) fn read(&mut self, id: PeerId, mode: ReadMode) -> bool {
         let context = self.checker.on_read_begun();
         let asked = self.member(id).node.as_mut().is_some_and(|node| node.read(context, mode).is_ok());
-        self.carry_out(id);
+        self.handle_ready(id);
         asked
     }
 
     pub(crate) fn transfer(&mut self, from: PeerId, to: PeerId) -> bool {
         let node = self.member(from).node.as_mut();
         let begun = node.is_some_and(|node| node.transfer(to).is_ok());
-        self.carry_out(from);
+        self.handle_ready(from);
         begun
     }
 
@@ -186,13 +186,13 @@ impl Cluster {
             return false;
         };
         let taken = node.compact(member.applied.len() as Index, image(&member.applied)).is_ok();
-        self.carry_out(id);
+        self.handle_ready(id);
         taken
     }
 
     pub(crate) fn change(&mut self, id: PeerId, changes: &[MemberChange]) -> Result<Index, ChangeError> {
         let begun = self.member(id).node.as_mut().unwrap().change_members(changes);
-        self.carry_out(id);
+        self.handle_ready(id);
         begun.map(|(_, index)| index)
     }
 
@@ -208,7 +208,7 @@ impl Cluster {
         for message in persist.messages {
             self.send(message);
         }
-        self.carry_out(id);
+        self.handle_ready(id);
         true
     }
 
@@ -223,7 +223,7 @@ impl Cluster {
     }
 
     /// Acts as the replica's driver until it has no work left.
-    fn carry_out(&mut self, id: PeerId) {
+    fn handle_ready(&mut self, id: PeerId) {
         loop {
             self.observe(id);
             let member = self.member(id);
@@ -272,7 +272,7 @@ impl Cluster {
         }
         if let Some(node) = &mut self.member(to).node {
             node.step(message).unwrap();
-            self.carry_out(to);
+            self.handle_ready(to);
         }
     }
 
@@ -330,7 +330,7 @@ impl Cluster {
     // Helpers that span several steps.
 
     /// Lets time pass for these replicas; everything is delivered between ticks.
-    pub(crate) fn pass_for(&mut self, ids: &[PeerId], ticks: u32) {
+    pub(crate) fn run_ticks_on(&mut self, ids: &[PeerId], ticks: u32) {
         for _ in 0..ticks {
             for &id in ids {
                 self.tick(id);
@@ -339,9 +339,9 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn pass(&mut self, ticks: u32) {
+    pub(crate) fn run_ticks(&mut self, ticks: u32) {
         let ids = self.ids();
-        self.pass_for(&ids, ticks);
+        self.run_ticks_on(&ids, ticks);
     }
 
     /// Lets one replica's election timer fire; nothing is delivered.

@@ -21,11 +21,11 @@ pub(crate) const HEARTBEAT_TICKS: u32 = 2;
 /// Plain Raft as in the paper, without the rules that only keep a group available.
 pub(crate) fn plain(id: PeerId, replicas: PeerId) -> Config {
     let broken = [Rule::PreVote, Rule::LeaderStickiness, Rule::CheckQuorum].into_iter().collect();
-    Config { broken, ..guarded(id, replicas) }
+    Config { broken, ..all_rules(id, replicas) }
 }
 
 /// A configuration with all rules enabled.
-pub(crate) fn guarded(id: PeerId, replicas: PeerId) -> Config {
+pub(crate) fn all_rules(id: PeerId, replicas: PeerId) -> Config {
     Config {
         election_ticks: ELECTION_TICKS,
         heartbeat_ticks: HEARTBEAT_TICKS,

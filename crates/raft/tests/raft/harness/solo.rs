@@ -37,7 +37,7 @@ impl Solo {
     }
 
     /// Delivers a message and returns the replies.
-    pub(crate) fn tell(&mut self, from: PeerId, term: Term, body: Body) -> Vec<Message> {
+    pub(crate) fn step(&mut self, from: PeerId, term: Term, body: Body) -> Vec<Message> {
         let to = self.node.id();
         self.node.step(Message { from, to, term, body }).unwrap();
         self.take()
@@ -67,7 +67,7 @@ impl Solo {
         let mut messages = Vec::new();
         for from in others {
             if self.node.role() == Role::Candidate {
-                messages = self.tell(from, term, vote_reply(term, true));
+                messages = self.step(from, term, vote_reply(term, true));
             }
         }
         assert_eq!(self.node.role(), Role::Leader);

@@ -14,13 +14,13 @@ struct Placed {
 
 /// The configurations in log order. The oldest is committed and stays until a later one is.
 #[derive(Debug, Clone)]
-pub(crate) struct History {
+pub(crate) struct MembershipLog {
     oldest: Placed,
     /// The configurations after the oldest one, in order of index.
     later: Vec<Placed>,
 }
 
-impl History {
+impl MembershipLog {
     pub(crate) fn new(index: Index, membership: Arc<Membership>) -> Self {
         Self { oldest: Placed { index, membership }, later: Vec::new() }
     }
