@@ -1,4 +1,15 @@
-//! Elections: pre-vote, then candidacy.
+//! Elections (Raft paper, section 5.2), with a pre-vote (Raft thesis, section 9.6).
+//!
+//! 1. When its election timer fires, a replica asks the voters whether they *would* vote for it. This pre-vote changes no
+//!    term, so a replica that can't win doesn't depose a healthy leader.
+//! 2. If a majority would, it becomes a candidate. It increments its term, votes for itself and requests votes.
+//! 3. With the votes of a majority, it becomes the leader. If the votes are split, its timer fires again after a random
+//!    timeout.
+//!
+//! `follower.rs` has the voter's side: one vote per term, and only for a candidate whose log is at least as up to date.
+//!
+//! `enforces(rule)` is always true, except in experiments that [break a rule](crate::Rule) on purpose. `is_basic` is only
+//! true in [Figure 2's protocol](RawNode::use_basic_protocol), which leaves out the optimizations.
 
 use std::collections::BTreeMap;
 

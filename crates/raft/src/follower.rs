@@ -1,4 +1,7 @@
 //! Follower behavior: accepting a leader, appending its entries, and granting or refusing votes.
+//!
+//! `enforces(rule)` is always true, except in experiments that [break a rule](crate::Rule) on purpose. `is_basic` is only
+//! true in [Figure 2's protocol](RawNode::use_basic_protocol), which leaves out the optimizations.
 
 use rand::Rng;
 

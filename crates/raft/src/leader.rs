@@ -1,4 +1,10 @@
 //! Leader behavior: starting a term, sending heartbeats, detecting the loss of a quorum, and committing.
+//!
+//! `enforces(rule)` is always true, except in experiments that [break a rule](crate::Rule) on purpose. `is_basic` is only
+//! true in [Figure 2's protocol](RawNode::use_basic_protocol), which leaves out the optimizations.
+//!
+//! A message's `round` is the leader's tick count when it was sent. A reply echoes it, which tells the leader how recently
+//! that follower has heard from it.
 
 use std::collections::BTreeMap;
 
