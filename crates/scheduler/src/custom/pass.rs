@@ -143,7 +143,7 @@ impl CustomPass {
                     front.filter_map(|key| Some((key, pass.cluster.pending_job(key.job)?))).collect(),
                 )
             }
-            None => queue.iter().copied().filter(|job| pass.out_of_the_plan(job).is_none()).collect(),
+            None => queue.iter().copied().filter(|job| pass.ineligibility(job).is_none()).collect(),
         };
         self.renew_missed_turns(pass, &eligible);
         let head = if self.decide(pass, &eligible).is_some() {
@@ -300,7 +300,7 @@ impl CustomPass {
             // The scheduler doesn't see a site's limits and licenses, so they can still hold the job back.
             if let Some(position) = position
                 && let Ok(placement) = pass.attempt(eligible[position], cap.as_deref())
-                && pass.out_of_the_plan(eligible[position]).is_none()
+                && pass.ineligibility(eligible[position]).is_none()
             {
                 pass.start(eligible[position], placement, position > first_pending);
             } else if self.leaving.contains_key(id) || placement.nodes().any(|node| clearing.contains(&node))
@@ -327,7 +327,7 @@ fn turn_start(resumed: &BTreeMap<JobId, SimTime>, job: &Running) -> SimTime {
 /// Without a working scheduler, jobs start in queue order until one doesn't fit. Returns that job.
 fn start_in_order<'a>(pass: &mut Pass<'a>, eligible: &[&'a Pending]) -> Option<&'a Pending> {
     for &job in eligible {
-        match pass.attempt(job, None).ok().filter(|_| pass.out_of_the_plan(job).is_none()) {
+        match pass.attempt(job, None).ok().filter(|_| pass.ineligibility(job).is_none()) {
             Some(placement) => pass.start(job, placement, false),
             None => return Some(job),
         }
@@ -341,7 +341,7 @@ fn explain<'a>(pass: &mut Pass<'a>, queue: &[&'a Pending], head: Option<&Pending
         if pass.starts.iter().any(|(_, start)| start.job == job.spec.id) {
             continue;
         }
-        match (pass.out_of_the_plan(job).or_else(|| pass.attempt(job, None).err()), head) {
+        match (pass.ineligibility(job).or_else(|| pass.attempt(job, None).err()), head) {
             (Some(outcome), _) => pass.note(job, outcome),
             (None, Some(head)) => pass.note(job, PassOutcome::FitsBehindHead { head: head.spec.id }),
             (None, None) => pass.note_reason(job, Reason::NotChosen),

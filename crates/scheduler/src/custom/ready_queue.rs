@@ -65,7 +65,7 @@ impl ReadyQueue {
         let mut unsettled = std::mem::take(&mut self.unsettled);
         unsettled.retain(|&id| {
             let Some(job) = pass.cluster.pending_job(id) else { return false };
-            self.set_eligible(id, !blocked.contains(&id) && pass.out_of_the_plan(job).is_none());
+            self.set_eligible(id, !blocked.contains(&id) && pass.ineligibility(job).is_none());
             pass.eligibility_varies(job)
         });
         (self.unsettled, self.blocked) = (unsettled, blocked);

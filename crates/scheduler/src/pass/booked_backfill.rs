@@ -55,7 +55,7 @@ impl BookedBackfill {
             };
             let head = heads.iter().find(competes).map(|head| head.spec.id);
             let has_licenses = pass.room.bookings.as_ref().is_some_and(|all| all.has_licenses(job, pass.now));
-            let outcome = match (pass.out_of_the_plan(job), head) {
+            let outcome = match (pass.ineligibility(job), head) {
                 (Some(outcome), _) => outcome,
                 (None, Some(head)) if is_strict => PassOutcome::BehindHead { head },
                 (None, _) if !has_licenses => PassOutcome::NoRoom,
@@ -94,7 +94,7 @@ impl BookedBackfill {
                     free.covers(&share.resources()) && share.gpus.minus(gpus).is_empty()
                 })
             });
-            if has_room && pass.out_of_the_plan(job).is_none() {
+            if has_room && pass.ineligibility(job).is_none() {
                 self.reserve(job, at, placement, pass);
             }
         }

@@ -56,7 +56,7 @@ pub(crate) enum Ineligible {
 }
 
 impl Pass<'_> {
-    /// Whether [`Pass::out_of_the_plan`] may change its answer although neither the job nor the nodes in service do.
+    /// Whether [`Pass::ineligibility`] may change its answer although neither the job nor the nodes in service do.
     pub(crate) fn eligibility_varies(&self, job: &Pending) -> bool {
         let varies = |rules: &Rules| {
             rules.after || rules.array.is_some() || rules.reservation.is_some() || !rules.caps.is_empty()
@@ -64,17 +64,17 @@ impl Pass<'_> {
         job.not_before > self.now || job.rules.as_deref().is_some_and(varies)
     }
 
-    /// Why a job couldn't start now even if other jobs ended. Like [`Pass::out_of_the_plan`], but also
+    /// Why a job couldn't start now even if other jobs ended. Like [`Pass::ineligibility`], but also
     /// considers advance reservations on the nodes it needs.
     pub(crate) fn ineligible_now(&mut self, job: &Pending) -> Option<PassOutcome> {
-        self.out_of_the_plan(job).or_else(|| {
+        self.ineligibility(job).or_else(|| {
             let reservation = kept_from(self.cluster, self.room, job, &mut self.unreserved)?;
             Some(PassOutcome::Held(Ineligible::Reserved { reservation }))
         })
     }
 
     /// Why a job gets no planned start, such as a dependency, a limit or unavailable nodes. Such a job blocks no other job.
-    pub(crate) fn out_of_the_plan(&mut self, job: &Pending) -> Option<PassOutcome> {
+    pub(crate) fn ineligibility(&mut self, job: &Pending) -> Option<PassOutcome> {
         if !job.request.fits_fleet() {
             return Some(PassOutcome::NeverFits);
         }

@@ -58,7 +58,7 @@ impl Pass<'_> {
         let queue =
             ranking.entries().filter_map(|entry| Some((entry.key, cluster.pending_by(entry.handle)?)));
         let queue = queue.flat_map(|(key, job)| job.alternatives().iter().map(move |job| (key, job)));
-        let eligible: Vec<_> = queue.filter(|(_, job)| self.out_of_the_plan(job).is_none()).collect();
+        let eligible: Vec<_> = queue.filter(|(_, job)| self.ineligibility(job).is_none()).collect();
         if !eligible.iter().any(|(_, job)| self.could_act(job)) {
             self.standstill = Standstill::NobodyFits;
         } else if let Order::Multifactor(rules) = &self.policy.order

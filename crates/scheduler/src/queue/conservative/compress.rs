@@ -1,4 +1,4 @@
-//! Compression (rule 6 of the reference rules): when capacity is freed, each job in queue order is put at its earliest slot, once.
+//! Compression: when capacity is freed, each job in queue order is put at its earliest slot, once.
 
 use switchyard_model::{NodeId, SimTime};
 

@@ -1,7 +1,7 @@
 //! Conservative backfill: every job gets a reservation when it arrives.
 //!
 //! A job may pass others if it delays none of them (Mu'alem and Feitelson 2001). There are two ways to use what becomes free
-//! when a job ends before its limit, and schedules differ by which is meant (rules 6 and 7 of the reference rules):
+//! when a job ends before its limit, and schedules differ by which is meant:
 //!
 //! - **Compress**: a new job gets the earliest remaining slot, and moves no other. When a job ends, each
 //!   pending job is moved to its earliest slot, once and in queue order. That slot is never later than its
@@ -148,7 +148,7 @@ impl Conservative {
         }
         let is_out = |booking: &Booking| {
             booking.who.is_limited()
-                && pass.job(booking.who.key).is_some_and(|job| pass.out_of_the_plan(job).is_some())
+                && pass.job(booking.who.key).is_some_and(|job| pass.ineligibility(job).is_some())
         };
         let out = self.reserved.take_those(is_out);
         let any = !out.is_empty();
@@ -291,7 +291,7 @@ impl Conservative {
             self.moved |= placement.is_ok();
         }
         let placement = placement.ok();
-        let Some(placement) = placement.filter(|_| pass.out_of_the_plan(job).is_none()) else {
+        let Some(placement) = placement.filter(|_| pass.ineligibility(job).is_none()) else {
             self.refused.push(booking.who.key.job);
             self.freed_capacity.add_all(from, until, &booking.slot.on);
             return self.put_aside(booking.who);
@@ -321,7 +321,7 @@ impl Conservative {
 
 /// Whether a job may start now, if there is room: jobs that are not eligible have no reservation.
 fn is_eligible(job: &Pending, pass: &mut Pass<'_>) -> bool {
-    job.not_before <= pass.now && pass.out_of_the_plan(job).is_none()
+    job.not_before <= pass.now && pass.ineligibility(job).is_none()
 }
 
 /// A slot that starts now, chosen by the placement rule. It can find GPUs in one domain that the timetable would miss,

@@ -38,7 +38,7 @@ impl Conservative {
                 let promise = self.promise(booking, &on_node, pass);
                 pass.reservations.push(promise);
             } else if !begun.contains(&key.job) {
-                let outcome = pass.out_of_the_plan(job).unwrap_or_else(|| match pass.attempt(job, None) {
+                let outcome = pass.ineligibility(job).unwrap_or_else(|| match pass.attempt(job, None) {
                     Err(outcome) => outcome,
                     Ok(placement) => self.before_it(key, job, &placement, pass),
                 });

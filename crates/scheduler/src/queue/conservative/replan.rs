@@ -1,4 +1,4 @@
-//! Replanning (rule 7 of the reference rules): at every event all reservations are forgotten and made again in queue order.
+//! Replanning: at every event all reservations are forgotten and made again in queue order.
 
 use switchyard_model::{SharedSort, SimTime};
 

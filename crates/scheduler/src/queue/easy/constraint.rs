@@ -5,7 +5,7 @@ use switchyard_model::{NodeId, Placement, Resources, SimTime};
 use super::aggregate::{EasyAggregate, without_memory};
 use super::count::EasyCount;
 use super::earliest_start::{EarliestStart, ReservedLicences};
-use super::machine::EasyMachine;
+use super::machine::NodeReservation;
 use crate::Pending;
 use crate::consumables::{Consumables, LicenceNeed};
 use crate::pass::Pass;
@@ -27,14 +27,14 @@ pub(crate) struct BackfillConstraint {
 #[derive(Clone, Debug)]
 enum Variant {
     Count(EasyCount),
-    Machine(EasyMachine),
+    Machine(NodeReservation),
     Aggregate(EasyAggregate),
 }
 
 impl BackfillConstraint {
     /// Creates the constraint that protects the blocked job `head`. `None` if backfill is off, or if the job won't fit
     /// even after the running jobs end. `licence_reservations` belong to blocked jobs earlier in the queue.
-    pub(crate) fn open(
+    pub(crate) fn for_head(
         pass: &Pass<'_>,
         head: &Pending,
         licence_reservations: &[ReservedLicences],
@@ -43,43 +43,43 @@ impl BackfillConstraint {
         let variant = match pass.policy.discipline {
             Discipline::Strict => return None,
             Discipline::EasyCount if head.is_plain() => {
-                EasyCount::open(request, room, &Releases::of(pass), now).map(Variant::Count)
+                EasyCount::for_head(request, room, &Releases::of(pass), now).map(Variant::Count)
             }
             Discipline::EasyAggregate if head.is_plain() => {
-                EasyAggregate::open(request, room, &Releases::of(pass), now).map(Variant::Aggregate)
+                EasyAggregate::for_head(request, room, &Releases::of(pass), now).map(Variant::Aggregate)
             }
-            _ => return BackfillConstraint::open_on_own_nodes(pass, head, licence_reservations),
+            _ => return BackfillConstraint::on_own_nodes(pass, head, licence_reservations),
         };
         // Sums over all nodes are enough unless the head could run into an advance reservation.
         let by_sums = variant.map(|variant| BackfillConstraint::new(variant, head, Consumables::default()));
         if room.has_reservation_before(by_sums.as_ref().map_or(SimTime::MAX, |constraint| constraint.until)) {
-            return BackfillConstraint::open_on_own_nodes(pass, head, licence_reservations);
+            return BackfillConstraint::on_own_nodes(pass, head, licence_reservations);
         }
         by_sums
     }
 
     /// Creates the constraint for a blocked job that is limited to some nodes, needs licenses, or reserves specific nodes.
-    fn open_on_own_nodes(
+    fn on_own_nodes(
         pass: &Pass<'_>,
         head: &Pending,
         licence_reservations: &[ReservedLicences],
     ) -> Option<BackfillConstraint> {
         let request = &head.request;
-        let few = head.max_nodes().is_some();
-        let on_nodes = head.is_exclusive() || head.wants_one_domain() || few;
+        let has_node_limit = head.max_nodes().is_some();
+        let on_nodes = head.is_exclusive() || head.wants_one_domain() || has_node_limit;
         let earliest = |by_sum| EarliestStart::find(pass, head, by_sum, licence_reservations);
         let (variant, earliest_start) = match pass.policy.discipline {
             Discipline::EasyCount if !on_nodes => {
                 let earliest_start = earliest(Some(request.total))?;
-                (Variant::Count(EasyCount::open_at(request, &earliest_start)), earliest_start)
+                (Variant::Count(EasyCount::for_head_at(request, &earliest_start)), earliest_start)
             }
             Discipline::EasyAggregate if !on_nodes => {
                 let earliest_start = earliest(Some(without_memory(request.total)))?;
-                (Variant::Aggregate(EasyAggregate::open_at(head, &earliest_start)), earliest_start)
+                (Variant::Aggregate(EasyAggregate::for_head_at(head, &earliest_start)), earliest_start)
             }
             _ => {
                 let earliest_start = earliest(None)?;
-                (Variant::Machine(EasyMachine::open(&earliest_start)?), earliest_start)
+                (Variant::Machine(NodeReservation::for_head(&earliest_start)?), earliest_start)
             }
         };
         let mut extra = earliest_start.licences;
@@ -143,11 +143,11 @@ impl BackfillConstraint {
     }
 
     /// Whether a job that runs past the shadow time may have this placement.
-    pub(crate) fn lets(&self, job: &Pending, placement: &Placement, room: &FreeCapacity) -> bool {
+    pub(crate) fn allows(&self, job: &Pending, placement: &Placement, room: &FreeCapacity) -> bool {
         let room_left = match &self.variant {
-            Variant::Count(constraint) => constraint.lets(placement),
-            Variant::Machine(constraint) => constraint.lets(placement),
-            Variant::Aggregate(constraint) => constraint.lets(placement, room),
+            Variant::Count(constraint) => constraint.allows(placement),
+            Variant::Machine(constraint) => constraint.allows(placement),
+            Variant::Aggregate(constraint) => constraint.allows(placement, room),
         };
         room_left && self.licences_of(job).all(|need| need.count <= self.extra.of(need.kind))
     }

@@ -1,4 +1,5 @@
-//! EASY backfill by resource totals (rule 4 of the reference rules), as in the simulators behind published results.
+//! EASY backfill by resource totals. A job may run past the shadow time if it needs no more than the head leaves
+//! free then. The simulators behind published results use this rule.
 
 use switchyard_model::{NodeShare, Placement, Resources, SimTime};
 
@@ -14,29 +15,33 @@ pub(crate) struct EasyCount {
     /// The capacity left at the shadow time after the blocked job starts.
     pub(super) extra: Resources,
     /// The nodes that the blocked job could use at the shadow time, by index; `None` means all.
-    among: Option<Vec<bool>>,
+    eligible_nodes: Option<Vec<bool>>,
 }
 
 impl EasyCount {
-    pub(crate) fn open(
+    pub(crate) fn for_head(
         head: &Request,
         room: &FreeCapacity,
         releases: &Releases<'_>,
         now: SimTime,
     ) -> Option<Self> {
         let (shadow, free) = shadow(&head.total, room, releases, now)?;
-        Some(EasyCount { shadow, extra: free.minus(&head.total), among: None })
+        Some(EasyCount { shadow, extra: free.minus(&head.total), eligible_nodes: None })
     }
 
     /// Creates the constraint for the blocked job `head`, counting only the nodes that it may use.
-    pub(crate) fn open_at(head: &Request, earliest_start: &EarliestStart<'_>) -> Self {
+    pub(crate) fn for_head_at(head: &Request, earliest_start: &EarliestStart<'_>) -> Self {
         let free = earliest_start.sum();
-        let among = earliest_start.all_usable().map(|free| free != Resources::default()).collect();
-        EasyCount { shadow: earliest_start.at, extra: free.minus(&head.total), among: Some(among) }
+        let eligible_nodes = earliest_start.all_usable().map(|free| free != Resources::default()).collect();
+        EasyCount {
+            shadow: earliest_start.at,
+            extra: free.minus(&head.total),
+            eligible_nodes: Some(eligible_nodes),
+        }
     }
 
     /// Whether a job that runs beyond the shadow time may have this placement.
-    pub(super) fn lets(&self, placement: &Placement) -> bool {
+    pub(super) fn allows(&self, placement: &Placement) -> bool {
         self.extra.covers(&self.counted(placement))
     }
 
@@ -46,8 +51,8 @@ impl EasyCount {
 
     /// The resources that `placement` takes on nodes that the blocked job could use.
     fn counted(&self, placement: &Placement) -> Resources {
-        let Some(among) = &self.among else { return placement.total() };
-        let usable = |share: &&NodeShare| among.get(share.node.index()).copied().unwrap_or(false);
+        let Some(eligible_nodes) = &self.eligible_nodes else { return placement.total() };
+        let usable = |share: &&NodeShare| eligible_nodes.get(share.node.index()).copied().unwrap_or(false);
         placement
             .0
             .iter()
@@ -57,7 +62,7 @@ impl EasyCount {
 
     /// The resources that a job running past the shadow time may use. `None` if the blocked job is limited to some nodes.
     pub(super) fn spare(&self) -> Option<Resources> {
-        self.among.is_none().then_some(self.extra)
+        self.eligible_nodes.is_none().then_some(self.extra)
     }
 }
 

@@ -44,12 +44,12 @@ pub(crate) struct EarliestStart<'a> {
     free: Vec<FreeNode>,
     pub(crate) licences: Consumables,
     /// The advance reservations, with their indexes, whose nodes the job can't use if it starts at `at`.
-    shut: Vec<(usize, &'a ReservedWindow)>,
+    blocking_windows: Vec<(usize, &'a ReservedWindow)>,
     /// The nodes reserved for other pending jobs.
     promises: &'a [ReservedNodes],
     promised: Vec<bool>,
     /// For each node, how many of the other pending jobs' reservations overlap the job.
-    kept_by: Vec<u32>,
+    reservation_counts: Vec<u32>,
     /// The licenses reserved for other pending jobs.
     licence_reservations: &'a [ReservedLicences],
     /// How many of the job's requested nodes or tasks fit at time `at`, outside the reserved nodes.
@@ -83,7 +83,7 @@ impl<'a> EarliestStart<'a> {
         let earliest_start = EarliestStart {
             promises,
             promised: vec![false; promises.len()],
-            kept_by: vec![0; room.nodes().len()],
+            reservation_counts: vec![0; room.nodes().len()],
             ..EarliestStart::new(job, room, Consumables::enough_for(job.licences()), now)
         };
         earliest_start.until_it_fits(releases)
@@ -91,13 +91,13 @@ impl<'a> EarliestStart<'a> {
 
     fn until_it_fits(mut self, releases: &Releases<'_>) -> Option<EarliestStart<'a>> {
         let kept = self.promises.iter().map(|promise| promise.to);
-        let paid = self.licence_reservations.iter().map(|reserved_licences| reserved_licences.until);
-        let mut returns: Vec<SimTime> = self.room.returns().chain(kept).chain(paid).collect();
+        let license_ends = self.licence_reservations.iter().map(|reserved_licences| reserved_licences.until);
+        let mut returns: Vec<SimTime> = self.room.returns().chain(kept).chain(license_ends).collect();
         returns.sort_unstable_by_key(|&at| std::cmp::Reverse(at));
         let mut ends = releases.iter().peekable();
         loop {
             while let Some(end) = ends.next_if(|end| end.at <= self.at) {
-                end.placement.0.iter().for_each(|share| self.give(share));
+                end.placement.0.iter().for_each(|share| self.release(share));
                 self.licences.give(end.licences);
             }
             self.look_at_reservations();
@@ -121,7 +121,7 @@ impl<'a> EarliestStart<'a> {
     ) -> EarliestStart<'a> {
         let mut earliest_start = EarliestStart::new(job, room, Consumables::default(), at);
         for end in releases.iter().take_while(|end| end.at <= at) {
-            end.placement.0.iter().for_each(|share| earliest_start.give(share));
+            end.placement.0.iter().for_each(|share| earliest_start.release(share));
         }
         earliest_start
     }
@@ -139,7 +139,7 @@ impl<'a> EarliestStart<'a> {
             }
         });
         let free = free.collect();
-        let shut = room.shutting(at, job).collect();
+        let blocking_windows = room.shutting(at, job).collect();
         let (parts, sum) = (0, Resources::default());
         let (promises, promised) = (&[][..], Vec::new());
         let (licence_reservations, by_sum) = (&[][..], None);
@@ -149,10 +149,10 @@ impl<'a> EarliestStart<'a> {
             at,
             free,
             licences,
-            shut,
+            blocking_windows,
             promises,
             promised,
-            kept_by: Vec::new(),
+            reservation_counts: Vec::new(),
             licence_reservations,
             parts,
             sum,
@@ -163,7 +163,7 @@ impl<'a> EarliestStart<'a> {
     }
 
     /// Adds the share that an ending job releases.
-    fn give(&mut self, share: &NodeShare) {
+    fn release(&mut self, share: &NodeShare) {
         let usable = self.room.nodes().get(share.node.index()).is_some_and(|state| state.available)
             && self.job.machines.contains(share.node);
         if !usable {
@@ -198,15 +198,19 @@ impl<'a> EarliestStart<'a> {
             }
             for &node in &promise.nodes {
                 self.change(node, |this| {
-                    if let Some(kept_by) = this.kept_by.get_mut(node.index()) {
-                        *kept_by = if counts { *kept_by + 1 } else { *kept_by - 1 };
+                    if let Some(reservation_counts) = this.reservation_counts.get_mut(node.index()) {
+                        *reservation_counts =
+                            if counts { *reservation_counts + 1 } else { *reservation_counts - 1 };
                     }
                 });
             }
         }
-        let shut = || self.room.shutting(self.at, self.job);
-        if !shut().map(|(place, _)| place).eq(self.shut.iter().map(|(place, _)| *place)) {
-            self.shut = shut().collect();
+        let blocking_windows = || self.room.shutting(self.at, self.job);
+        if !blocking_windows()
+            .map(|(place, _)| place)
+            .eq(self.blocking_windows.iter().map(|(place, _)| *place))
+        {
+            self.blocking_windows = blocking_windows().collect();
             self.count();
         }
     }
@@ -265,13 +269,13 @@ impl<'a> EarliestStart<'a> {
     fn usable(&self, node: NodeId) -> Resources {
         let Some(free) = self.free.get(node.index()) else { return Resources::default() };
         let closed = (self.job.is_exclusive() && free.amount != self.room.capacity(node))
-            || self.shut.iter().any(|(_, kept)| kept.nodes.contains(node))
+            || self.blocking_windows.iter().any(|(_, kept)| kept.nodes.contains(node))
             || self.is_promised(node);
         if closed { Resources::default() } else { free.amount }
     }
 
     fn is_promised(&self, node: NodeId) -> bool {
-        self.kept_by.get(node.index()).is_some_and(|promises| *promises > 0)
+        self.reservation_counts.get(node.index()).is_some_and(|promises| *promises > 0)
     }
 
     /// The total resources that the job may use across all nodes.

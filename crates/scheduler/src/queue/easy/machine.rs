@@ -1,4 +1,5 @@
-//! EASY backfill that reserves specific nodes (rule 5 of the reference rules). It follows Batsim, extended to shared nodes.
+//! EASY backfill that reserves specific nodes. A job may run past the shadow time if it leaves the head its share of
+//! each reserved node. This follows Batsim, extended to shared nodes.
 
 use switchyard_model::{NodeId, Placement, Resources, SimTime};
 
@@ -11,7 +12,7 @@ const ANY_AMOUNT: Resources = Resources { cpus: u32::MAX, gpus: u32::MAX, memory
 
 /// The per-node capacity available to backfilled jobs that run past the shadow time.
 #[derive(Clone, Debug)]
-pub(crate) struct EasyMachine {
+pub(crate) struct NodeReservation {
     pub(crate) shadow: SimTime,
     /// Each node's free resources at the shadow time, minus the blocked job's reservation. Unlimited on nodes that it can't use.
     pub(super) spare: Vec<Resources>,
@@ -19,15 +20,15 @@ pub(crate) struct EasyMachine {
     pub(super) reserved: Vec<(NodeId, Resources)>,
 }
 
-impl EasyMachine {
-    pub(crate) fn open(earliest_start: &EarliestStart<'_>) -> Option<Self> {
+impl NodeReservation {
+    pub(crate) fn for_head(earliest_start: &EarliestStart<'_>) -> Option<Self> {
         let reserved = earliest_start.choose()?;
         let mut spare: Vec<Resources> = earliest_start.all_usable().collect();
         let closed = |free: &&mut Resources| **free == Resources::default();
         spare.iter_mut().filter(closed).for_each(|free| *free = ANY_AMOUNT);
-        let mut constraint = EasyMachine { shadow: earliest_start.at, spare, reserved: Vec::new() };
+        let mut constraint = NodeReservation { shadow: earliest_start.at, spare, reserved: Vec::new() };
         reserved.iter().for_each(|(node, amount)| constraint.set_aside(*node, amount));
-        Some(EasyMachine { reserved, ..constraint })
+        Some(NodeReservation { reserved, ..constraint })
     }
 
     fn set_aside(&mut self, node: NodeId, amount: &Resources) {
@@ -36,7 +37,7 @@ impl EasyMachine {
         }
     }
 
-    pub(super) fn lets(&self, placement: &Placement) -> bool {
+    pub(super) fn allows(&self, placement: &Placement) -> bool {
         let spare = |node: NodeId| self.spare.get(node.index());
         placement
             .0

@@ -22,7 +22,7 @@ use crate::releases::Releases;
 use crate::{Machines, Pending, PlacementRule, Reservation};
 
 /// The most rejected backfill requests that a pass remembers. Searching a longer list would cost as much as it saves.
-const DELAYS_MAX: usize = 64;
+const REJECTIONS_MAX: usize = 64;
 
 /// A job that has to wait.
 #[derive(Clone, Debug)]
@@ -39,7 +39,7 @@ impl Waiter {
     }
 
     /// Whether `job` competes for this job's nodes. Jobs in different advance reservations never do.
-    fn is_in_the_way_of(&self, job: &Pending) -> bool {
+    fn competes_with(&self, job: &Pending) -> bool {
         self.reservation == job.reservation() && self.machines.meets(&job.machines)
     }
 
@@ -67,20 +67,23 @@ pub(crate) struct EasyBackfill {
     /// Whether a limit refused the nodes chosen for a job. Different nodes may satisfy it later.
     unsettled: bool,
     /// Requests rejected in this pass because they would delay a reservation.
-    delays: Vec<((Shape, u32), PassOutcome)>,
+    rejections: Vec<((Shape, u32), PassOutcome)>,
 }
 
 impl EasyBackfill {
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
-        self.delays.clear();
-        if !pass.explains && !self.unsettled && pass.changes.only_arrivals(planned) && self.still_stands(pass)
+        self.rejections.clear();
+        if !pass.explains
+            && !self.unsettled
+            && pass.changes.only_arrivals(planned)
+            && self.is_cache_valid(pass)
         {
             self.consider_arrivals(pass);
         } else {
             self.start_over(pass);
         }
         // A backfilled job may have pushed a head over a limit, so that the head no longer blocks others.
-        while self.heads.iter().any(|head| is_out(head.waiter.key, pass)) {
+        while self.heads.iter().any(|head| is_ineligible(head.waiter.key, pass)) {
             pass.clear_pending_outcomes();
             self.start_over(pass);
         }
@@ -92,14 +95,14 @@ impl EasyBackfill {
     fn start_over(&mut self, pass: &mut Pass<'_>) {
         self.heads.clear();
         self.others.clear();
-        self.delays.clear();
+        self.rejections.clear();
         self.unsettled = false;
         self.consider_all(pass);
     }
 
     /// Whether the previous pass's blocked jobs (`heads`) and their reservations are still valid, with all new jobs
     /// queued behind them.
-    fn still_stands(&self, pass: &mut Pass<'_>) -> bool {
+    fn is_cache_valid(&self, pass: &mut Pass<'_>) -> bool {
         match self.heads.last() {
             Some(last) => {
                 let last = self.others.last().map_or(last.waiter.key, |other| last.waiter.key.max(other.key));
@@ -124,7 +127,7 @@ impl EasyBackfill {
         for &key in &pass.changes.arrived {
             self.consider(key, pass);
         }
-        self.promise(pass);
+        self.add_reservations(pass);
     }
 
     fn consider_all(&mut self, pass: &mut Pass<'_>) {
@@ -136,11 +139,11 @@ impl EasyBackfill {
                 }
                 self.consider_job(entry.key, pass.job_of(entry), pass);
             }
-            return self.promise(pass);
+            return self.add_reservations(pass);
         }
         let mut keys = ranking.keys();
         let head = loop {
-            let Some(key) = keys.next() else { return self.promise(pass) };
+            let Some(key) = keys.next() else { return self.add_reservations(pass) };
             self.consider(key, pass);
             // A job that is blocked by an endless advance reservation has no shadow time, so any later job may start before it.
             let is_strict = pass.policy.discipline == Discipline::Strict;
@@ -148,7 +151,7 @@ impl EasyBackfill {
                 break key;
             }
         };
-        self.promise(pass);
+        self.add_reservations(pass);
         let Some(start_filter) = self.start_filter(pass) else { return };
         ranking.sift(Some(head), start_filter, |key| {
             self.consider(key, pass);
@@ -177,24 +180,25 @@ impl EasyBackfill {
 
     fn consider_job<'p>(&mut self, key: Key, job: Option<&'p Pending>, pass: &mut Pass<'p>) {
         let Some(job) = job.filter(|_| !pass.has_started(key.job)) else { return };
-        if let Some(outcome) = pass.out_of_the_plan(job) {
+        if let Some(outcome) = pass.ineligibility(job) {
             return pass.note(job, outcome);
         }
         let before = self.heads.iter().map(|head| &head.waiter).chain(&self.others);
-        let in_the_way = before.filter(|waiter| waiter.is_in_the_way_of(job)).map(|waiter| waiter.key).min();
-        let passes = in_the_way.is_some();
-        if let Some(head) = in_the_way
+        let first_competitor =
+            before.filter(|waiter| waiter.competes_with(job)).map(|waiter| waiter.key).min();
+        let is_backfill = first_competitor.is_some();
+        if let Some(head) = first_competitor
             && pass.policy.discipline == Discipline::Strict
         {
             self.wait_behind(key, job);
             return pass.note(job, PassOutcome::BehindHead { head: head.job });
         }
-        match self.way_past(job, pass) {
+        match self.find_placement_cached(job, pass) {
             Ok(placement) => {
                 self.update_constraints(job, &placement, pass);
-                pass.start(job, placement, passes);
+                pass.start(job, placement, is_backfill);
             }
-            Err(PassOutcome::NoRoom) if !passes => {
+            Err(PassOutcome::NoRoom) if !is_backfill => {
                 pass.note(job, PassOutcome::NoRoom);
                 self.become_head(key, job, pass);
             }
@@ -219,30 +223,30 @@ impl EasyBackfill {
     }
 
     /// Where a job can start now without delaying a reservation.
-    fn way_past(&mut self, job: &Pending, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
+    fn find_placement_cached(&mut self, job: &Pending, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let end = pass.now + job.spec.limit;
         // Spare capacity only shrinks during a pass. So a job that runs past every shadow time is refused if
         // the same request was refused earlier.
-        let slot_request = (job.request.shape, job.machines.number);
+        let request = (job.request.shape, job.machines.number);
         let is_plain =
             job.rules.is_none() && self.constraints().all(|(_, constraint)| end > constraint.shadow());
         if let Some((_, outcome)) =
-            self.delays.iter().find(|(refused, _)| is_plain && *refused == slot_request)
+            self.rejections.iter().find(|(refused, _)| is_plain && *refused == request)
         {
             return Err(*outcome);
         }
-        let variant = self.way_beside(job, end, pass);
-        if let Err(outcome @ PassOutcome::WouldDelay { .. }) = variant
+        let placement = self.find_placement(job, end, pass);
+        if let Err(outcome @ PassOutcome::WouldDelay { .. }) = placement
             && is_plain
-            && self.delays.len() < DELAYS_MAX
+            && self.rejections.len() < REJECTIONS_MAX
         {
-            self.delays.push((slot_request, outcome));
+            self.rejections.push((request, outcome));
         }
-        variant
+        placement
     }
 
-    /// Finds a placement on which the job can run until `end` without delaying a reservation. `way_past` caches its refusals.
-    fn way_beside(&self, job: &Pending, end: SimTime, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
+    /// Finds a placement on which the job can run until `end` without delaying a reservation. `find_placement_cached` caches its refusals.
+    fn find_placement(&self, job: &Pending, end: SimTime, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let mut placement = pass.attempt(job, None)?;
         let late = || self.constraints().filter(|(_, constraint)| end > constraint.shadow());
         let refusal = |(head, constraint): (JobId, &BackfillConstraint)| PassOutcome::WouldDelay {
@@ -256,7 +260,7 @@ impl EasyBackfill {
             }
             placement = pass.attempt(job, Some(&cap)).map_err(|_| refusal(first))?;
         }
-        match late().find(|(_, constraint)| !constraint.lets(job, &placement, pass.room)) {
+        match late().find(|(_, constraint)| !constraint.allows(job, &placement, pass.room)) {
             Some(passed) => Err(refusal(passed)),
             None => Ok(placement),
         }
@@ -277,7 +281,7 @@ impl EasyBackfill {
     fn become_head(&mut self, key: Key, job: &Pending, pass: &mut Pass<'_>) {
         let licence_reservations: Vec<ReservedLicences> =
             self.constraints().map(|(_, constraint)| constraint.reserved_licences()).collect();
-        let constraint = BackfillConstraint::open(pass, job, &licence_reservations);
+        let constraint = BackfillConstraint::for_head(pass, job, &licence_reservations);
         // Without a predictable start, nothing can be reserved for the job, so it needn't block other jobs.
         if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
             self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
@@ -285,11 +289,11 @@ impl EasyBackfill {
     }
 
     /// Adds the blocked jobs' reservations to the plan. They list their nodes only if pending reasons were requested.
-    fn promise(&self, pass: &mut Pass<'_>) {
+    fn add_reservations(&self, pass: &mut Pass<'_>) {
         if pass.explains {
-            let promises: Vec<_> =
-                self.heads.iter().filter_map(|head| in_nodes_and_jobs(head, pass)).collect();
-            pass.reservations.extend(promises);
+            let reservations: Vec<_> =
+                self.heads.iter().filter_map(|head| detailed_reservation(head, pass)).collect();
+            pass.reservations.extend(reservations);
         } else {
             let bare =
                 |(job, constraint): (_, &BackfillConstraint)| Reservation::bare(job, constraint.shadow());
@@ -298,12 +302,12 @@ impl EasyBackfill {
     }
 }
 
-fn in_nodes_and_jobs(head: &Head, pass: &Pass<'_>) -> Option<Reservation> {
+fn detailed_reservation(head: &Head, pass: &Pass<'_>) -> Option<Reservation> {
     let (constraint, job) = (head.constraint.as_ref()?, pass.job(head.waiter.key)?);
     let releases = Releases::of(pass);
-    let mut promise = reservation(job, constraint.shadow(), pass.room, &releases, constraint.reserved());
-    add_holders_of_licences(&mut promise, job, &pass.licences(), &releases);
-    Some(promise)
+    let mut reserved = reservation(job, constraint.shadow(), pass.room, &releases, constraint.reserved());
+    add_holders_of_licences(&mut reserved, job, &pass.licences(), &releases);
+    Some(reserved)
 }
 
 /// Whether a blocked job's backfill constraint can be reused. It can't if the job hit a limit, or if its nodes may
@@ -314,14 +318,14 @@ fn is_still_head(key: Key, pass: &mut Pass<'_>) -> bool {
         _ if pass.room.returns().next().is_some() => false,
         None => true,
         Some(rules) if rules.max_nodes.is_some() => false,
-        _ => pass.out_of_the_plan(job).is_none(),
+        _ => pass.ineligibility(job).is_none(),
     }
 }
 
 /// Whether the job with this queue key has become ineligible, for example by reaching a QOS limit.
-fn is_out(key: Key, pass: &mut Pass<'_>) -> bool {
+fn is_ineligible(key: Key, pass: &mut Pass<'_>) -> bool {
     let limited = |job: &&Pending| job.rules.is_some();
-    pass.job(key).filter(limited).is_some_and(|job| pass.out_of_the_plan(job).is_some())
+    pass.job(key).filter(limited).is_some_and(|job| pass.ineligibility(job).is_some())
 }
 
 /// Whether no CPU or GPU is free.

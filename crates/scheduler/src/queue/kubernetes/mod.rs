@@ -288,5 +288,5 @@ impl Admitted {
 /// The reason, other than a lack of free resources, that the job can't be scheduled.
 pub(super) fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
     let lacks_licences = !job.licences().is_empty() && !pass.licences().covers(job.licences());
-    pass.out_of_the_plan(job).or(lacks_licences.then_some(PassOutcome::NoRoom))
+    pass.ineligibility(job).or(lacks_licences.then_some(PassOutcome::NoRoom))
 }

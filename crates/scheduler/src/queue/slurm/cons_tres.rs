@@ -10,7 +10,7 @@ use switchyard_model::{NodeId, Placement, Resources, SimDuration, SimTime};
 use super::bits;
 use super::completing::Held;
 use super::ends::{End, Ends};
-use super::gains::Gains;
+use super::fit_cache::Gains;
 use crate::cluster::Pending;
 use crate::pass::Pass;
 use crate::pass::queue_tracker::Changes;

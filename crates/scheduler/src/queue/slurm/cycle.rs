@@ -11,12 +11,12 @@ use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, Shape, SimD
 use super::SlurmParams;
 use super::arrays::Arrays;
 use super::caps::Caps;
+use super::heterogeneous::{Components, Ready, siblings};
 use super::licences::Licences;
 use super::memo::{Found, Memo};
 use super::partitions::Partitions;
 use super::preemptive_plan::PreemptivePlan;
 use super::timeline::{Slot, Timeline, stay};
-use super::together::{Components, Ready, siblings};
 use crate::cluster::Pending;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
@@ -84,12 +84,12 @@ pub(super) fn cycle<'a>(
             continue;
         }
         let Some(queued) = pass.job_of(entry).filter(|job| job.not_before <= pass.now) else { continue };
-        if siblings(pass, queued).iter().any(|other| pass.out_of_the_plan(other).is_some()) {
+        if siblings(pass, queued).iter().any(|other| pass.ineligibility(other).is_some()) {
             continue;
         }
         for job in queued.alternatives() {
             let shortest = if pass.lowers_limits { job.shortest() } else { job };
-            if pass.out_of_the_plan(shortest).is_some() || !caps.admit(&job.spec) {
+            if pass.ineligibility(shortest).is_some() || !caps.admit(&job.spec) {
                 continue;
             }
             tested += 1;

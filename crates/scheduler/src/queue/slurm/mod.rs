@@ -41,8 +41,6 @@
 //! 2. If the job could then start now, it picks victims on nodes that no earlier job has reserved.
 //! 3. It reserves the first busy nodes that would hold the job, and moves on.
 
-#[cfg(test)]
-mod against_plain;
 mod arrays;
 mod availability;
 mod bits;
@@ -50,24 +48,27 @@ mod caps;
 mod completing;
 mod cons_tres;
 mod cycle;
+#[cfg(test)]
+mod differential_tests;
 mod ends;
-mod gains;
+mod fit_cache;
 mod held;
+mod heterogeneous;
 mod holdings;
 mod indexed_timeline;
 mod licences;
-mod line;
 mod main_pass;
 mod memo;
 mod outcomes;
 mod params;
 mod partitions;
 #[cfg(test)]
-mod plain;
-#[cfg(test)]
 mod plain_cons_tres;
 mod preemptive_plan;
 mod preemptor;
+mod queue_order;
+#[cfg(test)]
+mod reference;
 mod segments;
 mod settings;
 mod sliding_union;
@@ -75,7 +76,6 @@ mod sliding_union;
 mod tests;
 mod timeline;
 mod timer;
-mod together;
 mod will_run;
 #[cfg(test)]
 mod will_run_cases;
@@ -180,7 +180,8 @@ impl Slurm {
             && (full || eventful && !ticks)
             && self.main_settled.max(pass.throttle.passes_resume) <= now;
         let may_cycle = is_due(&timers.cycle) && now >= pass.throttle.timers_resume;
-        let line = if runs_main_pass || may_cycle || pass.explains { line::line_up(pass) } else { None };
+        let line =
+            if runs_main_pass || may_cycle || pass.explains { queue_order::line_up(pass) } else { None };
         if runs_main_pass {
             self.main_pass(pass, line.as_deref(), full);
             if full && self.may_settle(pass) && !self.preemptor.waits_for_time(pass) {
@@ -321,7 +322,8 @@ impl Slurm {
 
     fn main_pass(&mut self, pass: &mut Pass<'_>, line: Option<&[Entry]>, full: bool) {
         let (skip, unused) = (&Skip::default(), &Skip::default());
-        let queue = line::entries(pass.ranking, line, if self.is_plain_cycle() { unused } else { skip });
+        let queue =
+            queue_order::entries(pass.ranking, line, if self.is_plain_cycle() { unused } else { skip });
         let preemptor = &mut self.preemptor;
         let preempts = pass.policy.preempt.is_some();
         main_pass::main_pass(pass, queue, skip, &self.params, full, |pass, turn| match turn {
@@ -391,7 +393,7 @@ impl Slurm {
         }
         #[cfg(test)]
         if self.plain {
-            let mut plain = plain::Plain::expecting(self.completing.held());
+            let mut plain = reference::Plain::expecting(self.completing.held());
             return cycle::cycle(pass, &queue, &self.params, &mut plain, &mut self.memo, preemption);
         }
         cycle::cycle(pass, &queue, &self.params, &mut self.indexed_timeline, &mut self.memo, preemption)
@@ -401,7 +403,7 @@ impl Slurm {
     fn within_reach(&self, pass: &mut Pass<'_>, line: Option<&[Entry]>) -> Vec<Entry> {
         let ranking = pass.ranking;
         let (skip, unused) = (&Skip::default(), &Skip::default());
-        let queue = line::entries(ranking, line, if self.is_plain_cycle() { unused } else { skip })
+        let queue = queue_order::entries(ranking, line, if self.is_plain_cycle() { unused } else { skip })
             .inspect(arrays::limit_tasks(pass, &self.params, skip));
         let most = self.params.bf_max_job_test as usize + pass.starts.len();
         let mut entries = Vec::with_capacity(most.min(ranking.len()));
@@ -419,7 +421,7 @@ impl Slurm {
             let mut tried = 0;
             entries.extend(queue.take_while(|entry| {
                 let job = pass.job_of(entry).filter(|job| entry.array.is_none() && is_unlimited(job));
-                tried += usize::from(job.is_some_and(|job| pass.out_of_the_plan(job).is_none()));
+                tried += usize::from(job.is_some_and(|job| pass.ineligibility(job).is_none()));
                 tried <= most
             }));
         }

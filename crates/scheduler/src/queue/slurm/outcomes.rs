@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{JobId, NodeId, Resources, SimTime};
 
+use super::heterogeneous::siblings;
 use super::partitions::Partitions;
 use super::timeline::Slot;
-use super::together::siblings;
 use crate::Reservation;
 use crate::cluster::Pending;
 use crate::forecast::forecast;
