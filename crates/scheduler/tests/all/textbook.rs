@@ -41,6 +41,15 @@ fn chart(name: &str, nodes: u32, rows: &[(u64, u64, u32, u16)]) -> String {
 }
 
 #[test]
+fn easy_backfills_only_the_job_that_ends_by_the_shadow_time() {
+    let row = |arrival, runtime, nodes| (arrival, runtime, nodes, 0);
+    // Job 2 needs all four nodes, so its shadow time is 10. Job 3 would run past that, but job 4 wouldn't.
+    let rows = [row(0, 10, 3), row(1, 5, 4), row(2, 9, 1), row(3, 7, 1)];
+    assert_eq!(chart("fcfs", 4, &rows), "1:0-10 2:10-15 3:15-24 4:15-22");
+    assert_eq!(chart("easy", 4, &rows), "1:0-10 4:3-10 2:10-15 3:15-24");
+}
+
+#[test]
 fn shortest_remaining_time_matches_section_5_3_2_of_the_book() {
     let rows = [(0, 8, 1, 0), (1, 4, 1, 0), (2, 9, 1, 0), (3, 5, 1, 0)];
     assert_eq!(chart("srtf", 1, &rows), "1:0-1 2:1-5 4:5-10 1:10-17 3:17-26");

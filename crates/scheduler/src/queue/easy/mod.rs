@@ -1,28 +1,37 @@
-//! FCFS and EASY backfill: start what fits, in order; the first job that doesn't constrains those behind it.
+//! FCFS and EASY backfill (Lifka 1995).
+//!
+//! 1. Start jobs in queue order until one doesn't fit. That job is the *head*. FCFS stops here.
+//! 2. Give the head a reservation at its *shadow time*, which is when it fits if all running jobs use their whole time limits.
+//! 3. Go through the rest of the queue, and *backfill* each job that fits now and can't delay that reservation. Such a job
+//!    either ends by the shadow time, or only uses what the head leaves free then.
+//!
+//! For example, a job holds three of four nodes until 10:00, and the head needs all four, so its shadow time is 10:00. At 9:00,
+//! a one-node job is backfilled if its time limit is at most an hour. If the head needed only three nodes, that job could run
+//! for any time.
+//!
+//! Jobs that can't compete for the same nodes have separate heads. The [parent module](super) says which jobs block others.
+//! `constraint.rs` has the variants of the reservation, and `shortcuts.rs` walks the queue, skipping what can't start.
 
 mod aggregate;
 mod constraint;
 mod count;
 pub(super) mod earliest_start;
 mod machine;
+mod shortcuts;
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Placement, Resources, Shape, SimTime};
+use switchyard_model::{JobId, Placement, Shape, SimTime};
 
 use self::constraint::BackfillConstraint;
 use self::earliest_start::ReservedLicences;
 use super::reserve::add_holders_of_licences;
 use super::{Discipline, reservation};
-use crate::forecast::forecast;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
-use crate::pass::ranking::{Key, StartFilter};
+use crate::pass::ranking::Key;
 use crate::releases::Releases;
-use crate::{Machines, Pending, PlacementRule, Reservation};
-
-/// The most rejected backfill requests that a pass remembers. Searching a longer list would cost as much as it saves.
-const REJECTIONS_MAX: usize = 64;
+use crate::{Machines, Pending, Reservation};
 
 /// A job that has to wait.
 #[derive(Clone, Debug)]
@@ -56,8 +65,7 @@ struct Head {
     constraint: Option<BackfillConstraint>,
 }
 
-/// FCFS and EASY state. It is reused while jobs only arrive, since a refused job won't fit until another
-/// ends.
+/// The heads of the current pass, with their reservations. All of it is a cache that any pass can recompute.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EasyBackfill {
     /// The first blocked job for each set of nodes, in queue order. There is at most one if all jobs may use the same nodes.
@@ -71,113 +79,7 @@ pub(crate) struct EasyBackfill {
 }
 
 impl EasyBackfill {
-    pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
-        self.rejections.clear();
-        if !pass.explains
-            && !self.unsettled
-            && pass.changes.only_arrivals(planned)
-            && self.is_cache_valid(pass)
-        {
-            self.consider_arrivals(pass);
-        } else {
-            self.start_over(pass);
-        }
-        // A backfilled job may have pushed a head over a limit, so that the head no longer blocks others.
-        while self.heads.iter().any(|head| is_ineligible(head.waiter.key, pass)) {
-            pass.clear_pending_outcomes();
-            self.start_over(pass);
-        }
-        if pass.explains {
-            forecast(pass);
-        }
-    }
-
-    fn start_over(&mut self, pass: &mut Pass<'_>) {
-        self.heads.clear();
-        self.others.clear();
-        self.rejections.clear();
-        self.unsettled = false;
-        self.consider_all(pass);
-    }
-
-    /// Whether the previous pass's blocked jobs (`heads`) and their reservations are still valid, with all new jobs
-    /// queued behind them.
-    fn is_cache_valid(&self, pass: &mut Pass<'_>) -> bool {
-        match self.heads.last() {
-            Some(last) => {
-                let last = self.others.last().map_or(last.waiter.key, |other| last.waiter.key.max(other.key));
-                let behind = pass.changes.arrived.first().is_none_or(|first| *first > last);
-                let first_fit = pass.policy.rule() == PlacementRule::FirstFit;
-                let on_nodes =
-                    |head: &Head| head.constraint.as_ref().is_some_and(BackfillConstraint::is_on_nodes);
-                // Slowed jobs run past their limits, which moves the shadow time.
-                let is_overdue =
-                    |head: &Head| head.constraint.as_ref().is_some_and(|own| own.shadow() < pass.now);
-                behind
-                    && !self.heads.iter().any(is_overdue)
-                    // Rules other than first fit may reserve different nodes for the head once other jobs have started.
-                    && (first_fit || !self.heads.iter().any(on_nodes))
-                    && self.heads.iter().all(|head| is_still_head(head.waiter.key, pass))
-            }
-            None => pass.ranking.len() == pass.changes.arrived.len(),
-        }
-    }
-
-    fn consider_arrivals(&mut self, pass: &mut Pass<'_>) {
-        for &key in &pass.changes.arrived {
-            self.consider(key, pass);
-        }
-        self.add_reservations(pass);
-    }
-
-    fn consider_all(&mut self, pass: &mut Pass<'_>) {
-        let ranking = pass.ranking;
-        if pass.explains || !pass.cluster.is_uniform() {
-            for entry in ranking.entries() {
-                if !pass.explains && !self.heads.is_empty() && is_full(&pass.room.free()) {
-                    break;
-                }
-                self.consider_job(entry.key, pass.job_of(entry), pass);
-            }
-            return self.add_reservations(pass);
-        }
-        let mut keys = ranking.keys();
-        let head = loop {
-            let Some(key) = keys.next() else { return self.add_reservations(pass) };
-            self.consider(key, pass);
-            // A job that is blocked by an endless advance reservation has no shadow time, so any later job may start before it.
-            let is_strict = pass.policy.discipline == Discipline::Strict;
-            if self.heads.first().is_some_and(|head| is_strict || head.constraint.is_some()) {
-                break key;
-            }
-        };
-        self.add_reservations(pass);
-        let Some(start_filter) = self.start_filter(pass) else { return };
-        ranking.sift(Some(head), start_filter, |key| {
-            self.consider(key, pass);
-            self.start_filter(pass)
-        });
-    }
-
-    /// A filter for the jobs behind the head that could still start, if all jobs may use the same nodes.
-    fn start_filter(&self, pass: &Pass<'_>) -> Option<StartFilter> {
-        let constraint = self.heads.first()?.constraint.as_ref()?;
-        let fleet = pass.cluster.capacity();
-        let free = pass.room.free();
-        let spare = constraint.spare(&free).unwrap_or(free);
-        (!is_full(&free)).then(|| StartFilter {
-            free,
-            left: constraint.shadow().since(pass.now),
-            spare,
-            fleet,
-        })
-    }
-
-    /// Starts the job with this queue key if possible, and otherwise records why it stays pending.
-    fn consider(&mut self, key: Key, pass: &mut Pass<'_>) {
-        self.consider_job(key, pass.job(key), pass);
-    }
-
+    /// Starts the job if that delays no head. Otherwise, it stays pending, and becomes a head if none is ahead of it.
     fn consider_job<'p>(&mut self, key: Key, job: Option<&'p Pending>, pass: &mut Pass<'p>) {
         let Some(job) = job.filter(|_| !pass.has_started(key.job)) else { return };
         if let Some(outcome) = pass.ineligibility(job) {
@@ -212,42 +114,21 @@ impl EasyBackfill {
         }
     }
 
-    /// Records a job that is waiting behind a blocked job, so that later jobs for the same nodes don't get a
-    /// reservation ahead of it.
-    fn wait_behind(&mut self, key: Key, job: &Pending) {
-        let waiter = Waiter::new(key, job);
-        let mut before = self.heads.iter().map(|head| &head.waiter).chain(&self.others);
-        if !before.any(|other| other.waits_for_the_same_as(&waiter)) {
-            self.others.push(waiter);
+    /// Reserves the earliest start for a job that doesn't fit now.
+    fn become_head(&mut self, key: Key, job: &Pending, pass: &mut Pass<'_>) {
+        let licence_reservations: Vec<ReservedLicences> =
+            self.constraints().map(|(_, constraint)| constraint.reserved_licences()).collect();
+        let constraint = BackfillConstraint::for_head(pass, job, &licence_reservations);
+        // Without a predictable start, nothing can be reserved for the job, so it needn't block other jobs.
+        if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
+            self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
         }
     }
 
-    /// Where a job can start now without delaying a reservation.
-    fn find_placement_cached(&mut self, job: &Pending, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
-        let end = pass.now + job.spec.limit;
-        // Spare capacity only shrinks during a pass. So a job that runs past every shadow time is refused if
-        // the same request was refused earlier.
-        let request = (job.request.shape, job.machines.number);
-        let is_plain =
-            job.rules.is_none() && self.constraints().all(|(_, constraint)| end > constraint.shadow());
-        if let Some((_, outcome)) =
-            self.rejections.iter().find(|(refused, _)| is_plain && *refused == request)
-        {
-            return Err(*outcome);
-        }
-        let placement = self.find_placement(job, end, pass);
-        if let Err(outcome @ PassOutcome::WouldDelay { .. }) = placement
-            && is_plain
-            && self.rejections.len() < REJECTIONS_MAX
-        {
-            self.rejections.push((request, outcome));
-        }
-        placement
-    }
-
-    /// Finds a placement on which the job can run until `end` without delaying a reservation. `find_placement_cached` caches its refusals.
+    /// Finds a placement on which the job can run until `end` without delaying a reservation.
     fn find_placement(&self, job: &Pending, end: SimTime, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let mut placement = pass.attempt(job, None)?;
+        // A job that ends by a head's shadow time can't delay that head, so only the others constrain it.
         let late = || self.constraints().filter(|(_, constraint)| end > constraint.shadow());
         let refusal = |(head, constraint): (JobId, &BackfillConstraint)| PassOutcome::WouldDelay {
             head,
@@ -270,6 +151,7 @@ impl EasyBackfill {
         self.heads.iter().filter_map(|head| Some((head.waiter.key.job, head.constraint.as_ref()?)))
     }
 
+    /// A job that runs past a shadow time uses up part of what that head leaves free.
     fn update_constraints(&mut self, job: &Pending, placement: &Placement, pass: &Pass<'_>) {
         let end = pass.now + job.spec.limit;
         let constraints = self.heads.iter_mut().filter_map(|head| head.constraint.as_mut());
@@ -278,13 +160,13 @@ impl EasyBackfill {
             .for_each(|constraint| constraint.take(job, placement));
     }
 
-    fn become_head(&mut self, key: Key, job: &Pending, pass: &mut Pass<'_>) {
-        let licence_reservations: Vec<ReservedLicences> =
-            self.constraints().map(|(_, constraint)| constraint.reserved_licences()).collect();
-        let constraint = BackfillConstraint::for_head(pass, job, &licence_reservations);
-        // Without a predictable start, nothing can be reserved for the job, so it needn't block other jobs.
-        if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
-            self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
+    /// Records a job that is waiting behind a blocked job, so that later jobs for the same nodes don't get a
+    /// reservation ahead of it.
+    fn wait_behind(&mut self, key: Key, job: &Pending) {
+        let waiter = Waiter::new(key, job);
+        let mut before = self.heads.iter().map(|head| &head.waiter).chain(&self.others);
+        if !before.any(|other| other.waits_for_the_same_as(&waiter)) {
+            self.others.push(waiter);
         }
     }
 
@@ -308,27 +190,4 @@ fn detailed_reservation(head: &Head, pass: &Pass<'_>) -> Option<Reservation> {
     let mut reserved = reservation(job, constraint.shadow(), pass.room, &releases, constraint.reserved());
     add_holders_of_licences(&mut reserved, job, &pass.licences(), &releases);
     Some(reserved)
-}
-
-/// Whether a blocked job's backfill constraint can be reused. It can't if the job hit a limit, or if its nodes may
-/// change because of an advance reservation or a maximum node count.
-fn is_still_head(key: Key, pass: &mut Pass<'_>) -> bool {
-    let Some(job) = pass.job(key) else { return false };
-    match &job.rules {
-        _ if pass.room.returns().next().is_some() => false,
-        None => true,
-        Some(rules) if rules.max_nodes.is_some() => false,
-        _ => pass.ineligibility(job).is_none(),
-    }
-}
-
-/// Whether the job with this queue key has become ineligible, for example by reaching a QOS limit.
-fn is_ineligible(key: Key, pass: &mut Pass<'_>) -> bool {
-    let limited = |job: &&Pending| job.rules.is_some();
-    pass.job(key).filter(limited).is_some_and(|job| pass.ineligibility(job).is_some())
-}
-
-/// Whether no CPU or GPU is free.
-const fn is_full(free: &Resources) -> bool {
-    free.cpus == 0 && free.gpus == 0
 }

@@ -1,0 +1,177 @@
+//! Walks the queue for EASY backfill, and skips the work whose result is already known.
+//!
+//! - While jobs only arrive, the heads and their reservations stay valid, so a pass considers just the new jobs.
+//! - Behind the head, an index of the queue finds the jobs that are small or short enough.
+//! - A request that would delay a head isn't placed again in the same pass.
+
+use switchyard_model::{JobId, Placement, Resources};
+
+use super::constraint::BackfillConstraint;
+use super::{EasyBackfill, Head};
+use crate::forecast::forecast;
+use crate::pass::Pass;
+use crate::pass::explain::PassOutcome;
+use crate::pass::ranking::{Key, StartFilter};
+use crate::{Discipline, Pending, PlacementRule};
+
+/// The most rejected backfill requests that a pass remembers. Searching a longer list would cost as much as it saves.
+const REJECTIONS_MAX: usize = 64;
+
+impl EasyBackfill {
+    pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
+        self.rejections.clear();
+        if !pass.explains
+            && !self.unsettled
+            && pass.changes.only_arrivals(planned)
+            && self.is_cache_valid(pass)
+        {
+            self.consider_arrivals(pass);
+        } else {
+            self.start_over(pass);
+        }
+        // A backfilled job may have pushed a head over a limit, so that the head no longer blocks others.
+        while self.heads.iter().any(|head| is_ineligible(head.waiter.key, pass)) {
+            pass.clear_pending_outcomes();
+            self.start_over(pass);
+        }
+        if pass.explains {
+            forecast(pass);
+        }
+    }
+
+    fn start_over(&mut self, pass: &mut Pass<'_>) {
+        self.heads.clear();
+        self.others.clear();
+        self.rejections.clear();
+        self.unsettled = false;
+        self.consider_all(pass);
+    }
+
+    /// Whether the previous pass's blocked jobs (`heads`) and their reservations are still valid, with all new jobs
+    /// queued behind them.
+    fn is_cache_valid(&self, pass: &mut Pass<'_>) -> bool {
+        match self.heads.last() {
+            Some(last) => {
+                let last = self.others.last().map_or(last.waiter.key, |other| last.waiter.key.max(other.key));
+                let behind = pass.changes.arrived.first().is_none_or(|first| *first > last);
+                let first_fit = pass.policy.rule() == PlacementRule::FirstFit;
+                let on_nodes =
+                    |head: &Head| head.constraint.as_ref().is_some_and(BackfillConstraint::is_on_nodes);
+                // Slowed jobs run past their limits, which moves the shadow time.
+                let is_overdue =
+                    |head: &Head| head.constraint.as_ref().is_some_and(|own| own.shadow() < pass.now);
+                behind
+                    && !self.heads.iter().any(is_overdue)
+                    // Rules other than first fit may reserve different nodes for the head once other jobs have started.
+                    && (first_fit || !self.heads.iter().any(on_nodes))
+                    && self.heads.iter().all(|head| is_still_head(head.waiter.key, pass))
+            }
+            None => pass.ranking.len() == pass.changes.arrived.len(),
+        }
+    }
+
+    fn consider_arrivals(&mut self, pass: &mut Pass<'_>) {
+        for &key in &pass.changes.arrived {
+            self.consider(key, pass);
+        }
+        self.add_reservations(pass);
+    }
+
+    fn consider_all(&mut self, pass: &mut Pass<'_>) {
+        let ranking = pass.ranking;
+        if pass.explains || !pass.cluster.is_uniform() {
+            for entry in ranking.entries() {
+                if !pass.explains && !self.heads.is_empty() && is_full(&pass.room.free()) {
+                    break;
+                }
+                self.consider_job(entry.key, pass.job_of(entry), pass);
+            }
+            return self.add_reservations(pass);
+        }
+        let mut keys = ranking.keys();
+        let head = loop {
+            let Some(key) = keys.next() else { return self.add_reservations(pass) };
+            self.consider(key, pass);
+            // A job that is blocked by an endless advance reservation has no shadow time, so any later job may start before it.
+            let is_strict = pass.policy.discipline == Discipline::Strict;
+            if self.heads.first().is_some_and(|head| is_strict || head.constraint.is_some()) {
+                break key;
+            }
+        };
+        self.add_reservations(pass);
+        let Some(start_filter) = self.start_filter(pass) else { return };
+        ranking.sift(Some(head), start_filter, |key| {
+            self.consider(key, pass);
+            self.start_filter(pass)
+        });
+    }
+
+    /// A filter for the jobs behind the head that could still start, if all jobs may use the same nodes.
+    fn start_filter(&self, pass: &Pass<'_>) -> Option<StartFilter> {
+        let constraint = self.heads.first()?.constraint.as_ref()?;
+        let fleet = pass.cluster.capacity();
+        let free = pass.room.free();
+        let spare = constraint.spare(&free).unwrap_or(free);
+        (!is_full(&free)).then(|| StartFilter {
+            free,
+            left: constraint.shadow().since(pass.now),
+            spare,
+            fleet,
+        })
+    }
+
+    /// Starts the job with this queue key if possible, and otherwise records why it stays pending.
+    fn consider(&mut self, key: Key, pass: &mut Pass<'_>) {
+        self.consider_job(key, pass.job(key), pass);
+    }
+
+    /// Like [`find_placement`](Self::find_placement), but remembers its refusals.
+    pub(super) fn find_placement_cached(
+        &mut self,
+        job: &Pending,
+        pass: &Pass<'_>,
+    ) -> Result<Placement, PassOutcome> {
+        let end = pass.now + job.spec.limit;
+        // Spare capacity only shrinks during a pass. So a job that runs past every shadow time is refused if
+        // the same request was refused earlier.
+        let request = (job.request.shape, job.machines.number);
+        let is_plain =
+            job.rules.is_none() && self.constraints().all(|(_, constraint)| end > constraint.shadow());
+        if let Some((_, outcome)) =
+            self.rejections.iter().find(|(refused, _)| is_plain && *refused == request)
+        {
+            return Err(*outcome);
+        }
+        let placement = self.find_placement(job, end, pass);
+        if let Err(outcome @ PassOutcome::WouldDelay { .. }) = placement
+            && is_plain
+            && self.rejections.len() < REJECTIONS_MAX
+        {
+            self.rejections.push((request, outcome));
+        }
+        placement
+    }
+}
+
+/// Whether a blocked job's backfill constraint can be reused. It can't if the job hit a limit, or if its nodes may
+/// change because of an advance reservation or a maximum node count.
+fn is_still_head(key: Key, pass: &mut Pass<'_>) -> bool {
+    let Some(job) = pass.job(key) else { return false };
+    match &job.rules {
+        _ if pass.room.returns().next().is_some() => false,
+        None => true,
+        Some(rules) if rules.max_nodes.is_some() => false,
+        _ => pass.ineligibility(job).is_none(),
+    }
+}
+
+/// Whether the job with this queue key has become ineligible, for example by reaching a QOS limit.
+fn is_ineligible(key: Key, pass: &mut Pass<'_>) -> bool {
+    let limited = |job: &&Pending| job.rules.is_some();
+    pass.job(key).filter(limited).is_some_and(|job| pass.ineligibility(job).is_some())
+}
+
+/// Whether no CPU or GPU is free.
+const fn is_full(free: &Resources) -> bool {
+    free.cpus == 0 && free.gpus == 0
+}
