@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_model::{JobSpec, Progress, SimDuration, SimTime, StretchKind};
 
 use crate::context::SimContext;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 impl SimContext {
     /// The job as the scheduler sees it: with a time limit that allows for its checkpoint writes.
@@ -17,7 +17,7 @@ impl SimContext {
     }
 
     /// When an attempt that starts at `start` restarts and writes checkpoints. That doesn't depend on its speed or its length.
-    pub(crate) fn rhythm(&self, part: Part, start: SimTime) -> Progress {
+    pub(crate) fn rhythm(&self, part: AttemptId, start: SimTime) -> Progress {
         let needs_restart = self.recorder.cluster_state().needs_restart(part.job, part.attempt);
         match self.progress.settings(part.job) {
             Some(settings) => self.progress.continued(
@@ -29,7 +29,7 @@ impl SimContext {
     }
 
     /// The moment up to which the work of an attempt that was cut short at `end` is saved. It is `start` if none is.
-    pub(crate) fn kept_until(&self, part: Part, start: SimTime, end: SimTime) -> SimTime {
+    pub(crate) fn kept_until(&self, part: AttemptId, start: SimTime, end: SimTime) -> SimTime {
         let rhythm = self.rhythm(part, start);
         let last_checkpoint = |at: SimTime| {
             let latest = rhythm.stretches(at).rev().find(|stretch| stretch.kind == StretchKind::Saved)?;

@@ -162,7 +162,7 @@ impl Login {
                     (refusal, op) => {
                         self.refused += 1;
                         if let (Reply::NotSaved, Op::Submit(spec)) = (refusal, op) {
-                            context.tell(Event::SubmissionRefused(spec.id));
+                            context.emit(Event::SubmissionRefused(spec.id));
                         }
                     }
                 }
@@ -171,7 +171,7 @@ impl Login {
             (Wire::Answer { question, accepted, newest }, Endpoint::Replica(replica)) => {
                 let Some(promises) = self.curious.remove(&question) else { return };
                 context.checker.shows(replica, accepted as usize, promises);
-                context.tell(Event::Answered { replica, accepted, newest });
+                context.emit(Event::Answered { replica, accepted, newest });
             }
             (Wire::NotLeader { leader: Some(leader) }, Endpoint::Replica(asked))
                 if asked == self.leader && leader != asked =>

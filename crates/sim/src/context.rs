@@ -28,7 +28,7 @@ use crate::record::Recorder;
 use crate::sabotage::{Broken, BrokenSince};
 use crate::services::Services;
 use crate::timing::Timing;
-use crate::wire::{Part, Wire};
+use crate::wire::{AttemptId, Wire};
 
 /// An entry of the event queue.
 #[derive(Clone, Copy, Debug)]
@@ -46,7 +46,7 @@ pub(crate) enum ScheduledEvent {
     /// A node's lease may end now.
     LeaseEnds { node: NodeId, boot: u32 },
     /// A part has done its work, or is at its limit.
-    PartEnds { node: NodeId, incarnation: u32, part: Part },
+    PartEnds { node: NodeId, incarnation: u32, part: AttemptId },
     /// A node's GPU broke or came back.
     GpusChanged { node: NodeId, boot: u32 },
     /// The next job of the workload is submitted.
@@ -253,8 +253,8 @@ impl SimContext {
         self.recorder.cluster_state().roster().next_voter(after)
     }
 
-    pub(crate) fn tell(&mut self, event: Event) {
-        self.recorder.tell(self.now.max(self.began), event);
+    pub(crate) fn emit(&mut self, event: Event) {
+        self.recorder.emit(self.now.max(self.began), event);
     }
 
     /// Notifies the recorder and the checker when an entry is first applied.
@@ -393,13 +393,13 @@ impl SimContext {
     }
 
     /// Records that a node has started its part of a job.
-    pub(crate) fn part_starts(&mut self, part: Part, share: NodeShare, capacity: Resources) {
+    pub(crate) fn part_starts(&mut self, part: AttemptId, share: NodeShare, capacity: Resources) {
         self.recorder.sampled_usage = None;
         self.checker.part_starts(part, share, capacity);
     }
 
     /// Records that a part has stopped running, for whatever reason.
-    pub(crate) fn part_ends(&mut self, part: Part, node: NodeId) {
+    pub(crate) fn part_ends(&mut self, part: AttemptId, node: NodeId) {
         self.recorder.sampled_usage = None;
         self.checker.part_ends(part, node);
     }

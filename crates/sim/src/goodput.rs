@@ -6,15 +6,15 @@ use switchyard_scheduler::metrics::{AttemptUsage, GoodputTally, Resource, Resour
 use crate::cluster_state::{Cause, Entry, Evidence, JobRecord, JobState};
 use crate::context::SimContext;
 use crate::hardware::LiveHardware;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 impl SimContext {
     /// Counts the attempt that this entry has just ended, if any.
     pub(crate) fn count_attempt(&mut self, entry: &Entry) {
         let (part, outcome, at, cause) = match *entry {
-            Entry::Finish { job, attempt, outcome, at } => (Part { job, attempt }, outcome, at, None),
+            Entry::Finish { job, attempt, outcome, at } => (AttemptId { job, attempt }, outcome, at, None),
             Entry::Requeue { job, attempt, cause, at } => {
-                let part = Part { job, attempt };
+                let part = AttemptId { job, attempt };
                 self.progress.stop(part, at);
                 let is_failure = matches!(cause, Cause::Lost { .. });
                 (part, if is_failure { Outcome::NodeFail } else { Outcome::Preempted }, at, Some(cause))
@@ -56,7 +56,7 @@ impl SimContext {
 
     /// How the job's latest attempt has spent its time until `end`. `None` if the job has no checkpoint settings, or is a model replica.
     fn usage(&self, record: &JobRecord, end: SimTime, outcome: Option<Outcome>) -> Option<AttemptUsage> {
-        let (part, state) = (Part::of(record), self.recorder.cluster_state());
+        let (part, state) = (AttemptId::of(record), self.recorder.cluster_state());
         let progress = self.progress.with_losses(part).filter(|_| !self.is_model_replica(part.job))?;
         let units = Resource::main(&self.fleet.capacity()).amount(&record.placement.total());
         let stop = self.progress.stopped_at(part).filter(|stop| *stop <= end);

@@ -142,7 +142,7 @@ impl Recorder {
         self.decisions.push(at, self.dropped + self.events.len() as u64, decision);
     }
 
-    pub(crate) fn tell(&mut self, at: SimTime, event: Event) {
+    pub(crate) fn emit(&mut self, at: SimTime, event: Event) {
         if let Event::Intervened(_) = event {
             self.decisions.since_intervention = 0;
         }
@@ -189,7 +189,7 @@ impl Recorder {
         if applied == Applied::Done
             && let Some(event) = self.account_for(entry, gpus)
         {
-            self.tell(at, event);
+            self.emit(at, event);
         }
         applied
     }
@@ -212,7 +212,7 @@ impl Recorder {
         self.cluster_state.regroup(group);
         if !group.is_joint() {
             let named = |peers: &[PeerId]| peers.iter().copied().map(replica_of).collect();
-            self.tell(
+            self.emit(
                 at,
                 Event::Regrouped { voters: named(&group.voters), learners: named(&group.learners) },
             );

@@ -7,7 +7,7 @@ use switchyard_model::{Autoscaler, JobId, Names, ServicePlan, SimTime};
 use switchyard_scheduler::metrics::{AttemptUsage, GpuHold, ServiceEviction, Window};
 
 use crate::context::SimContext;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 /// The services of a world.
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ impl SimContext {
     }
 
     /// Records an attempt of a training job that has ended at `end`, if it was evicted for a model replica.
-    pub(crate) fn note_service_eviction(&mut self, part: Part, usage: &AttemptUsage, end: SimTime) {
+    pub(crate) fn note_service_eviction(&mut self, part: AttemptId, usage: &AttemptUsage, end: SimTime) {
         let terms = self.recorder.cluster_state().preemption(part.job, part.attempt).copied();
         let terms = terms.filter(|terms| terms.by.is_some_and(|by| self.is_model_replica(by)));
         if let (Some(terms), Some(services)) = (terms, &mut self.services) {

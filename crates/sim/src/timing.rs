@@ -9,7 +9,7 @@ use crate::net::LinkConditions;
 const DAY_MICROS: u64 = 86_400_000_000;
 /// The upper bound on the election timeout, in ticks.
 const TICKS_MAX: u32 = 10_000;
-/// The maximum clock drift for which [`Timing::lease_outlasted`] is safe.
+/// The maximum clock drift for which [`Timing::lease_with_margin`] is safe.
 const DRIFT_PPM_MAX: u32 = 333_333;
 
 /// The simulation's latencies, timeouts and related limits. Durations are in microseconds unless they are in ticks.
@@ -160,7 +160,7 @@ impl Timing {
     /// up to `1 + d`. The ratio `(1 + d) / (1 - d)` is at most `1 + 3 d` for `d` up to a third. The margin
     /// also covers an election timeout, since a deposed leader's clock may be slow while its followers' are
     /// fast.
-    pub(crate) const fn lease_outlasted(&self) -> SimDuration {
+    pub(crate) const fn lease_with_margin(&self) -> SimDuration {
         let counted = self.lease_micros + self.tick_micros * self.election_ticks as u64;
         SimDuration::from_micros(
             self.lease_micros + (counted * 3 * self.drift_ppm as u64).div_ceil(1_000_000),

@@ -31,23 +31,23 @@ pub(crate) enum Wire {
     /// From a node: a heartbeat with its current state.
     Report(Report),
     /// To a node: its report was heard.
-    ReportHeard(ReportHeard),
+    ReportAck(ReportAck),
     /// To a node: run your part of this job.
     Launch(LaunchOrder),
     /// To a node: stop your part of this job, and never start it.
-    Kill { part: Part },
+    Kill { part: AttemptId },
     /// From a node: that part does not run here and never will again. It may have died with a GPU.
-    Stopped { node: NodeId, part: Part, with: Option<DeadGpu> },
+    Stopped { node: NodeId, part: AttemptId, with: Option<DeadGpu> },
     /// From a node: that part has ended.
-    Ended { node: NodeId, part: Part, outcome: Outcome, at: SimTime },
+    Ended { node: NodeId, part: AttemptId, outcome: Outcome, at: SimTime },
     /// To a node: the end of that part is in the cluster state; forget it.
-    EndHeard { part: Part },
+    EndHeard { part: AttemptId },
 }
 
 /// The order to run a part of a job. It is given again when the time limit changes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct LaunchOrder {
-    pub part: Part,
+    pub part: AttemptId,
     /// The node incarnation that the order is for. An agent in another incarnation ignores it.
     pub incarnation: u32,
     pub share: NodeShare,
@@ -86,20 +86,20 @@ pub(crate) struct DeadGpu {
 
 /// One attempt of a job, as a node knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Part {
+pub(crate) struct AttemptId {
     pub job: JobId,
     pub attempt: u32,
 }
 
 /// What a leader answers to a report.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct ReportHeard {
+pub(crate) struct ReportAck {
     pub incarnation: u32,
     /// When the report was sent, which is when a granted lease starts.
     pub sent_at: SimTime,
     pub verdict: LeaseDecision,
     /// Ended parts that the node may forget.
-    pub acknowledged: Vec<Part>,
+    pub acknowledged: Vec<AttemptId>,
 }
 
 /// The leader's decision on a node's lease.
@@ -122,9 +122,9 @@ pub(crate) struct Report {
     /// Orders reports that were sent in the same microsecond. It is 0 without modeled hardware, which keeps released digests.
     pub number: u64,
     /// The running parts, with the time limits that the node knows.
-    pub running: Arc<[(Part, SimDuration)]>,
+    pub running: Arc<[(AttemptId, SimDuration)]>,
     /// Ended parts whose end the leader has not confirmed yet.
-    pub ended: Arc<[(Part, Outcome, SimTime)]>,
+    pub ended: Arc<[(AttemptId, Outcome, SimTime)]>,
     /// What is wrong with its GPUs.
     pub gpus: GpuFaults,
 }
@@ -198,7 +198,7 @@ impl Wire {
                 MessageKind::Notice
             }
             Wire::Report(_) => MessageKind::Report,
-            Wire::ReportHeard(_) => MessageKind::Lease,
+            Wire::ReportAck(_) => MessageKind::Lease,
             Wire::Launch(_) => MessageKind::Launch,
             Wire::Kill { .. } | Wire::Stopped { .. } => MessageKind::Stop,
             Wire::Ended { .. } => MessageKind::Ended,
@@ -208,7 +208,7 @@ impl Wire {
     /// The message's contribution to the run's digest, apart from its endpoints. It is enough to tell where two runs
     /// diverge.
     pub(crate) fn fingerprint(&self) -> [u64; 2] {
-        let of = |part: &Part| part.job.0 ^ u64::from(part.attempt) << 48;
+        let of = |part: &AttemptId| part.job.0 ^ u64::from(part.attempt) << 48;
         match self {
             Wire::Raft(message) => raft_fingerprint(message),
             Wire::Request(request) => [request.seq, 1],
@@ -216,7 +216,7 @@ impl Wire {
             Wire::NotLeader { leader } => [leader.map_or(u64::MAX, |leader| leader.0.into()), 3],
             Wire::Greeting { term } => [*term, 4],
             Wire::Report(report) => [report.sent_at.as_micros(), 5 + (report.running.len() as u64) * 16],
-            Wire::ReportHeard(heard) => [heard.sent_at.as_micros(), 6 + heard.verdict as u64 * 16],
+            Wire::ReportAck(heard) => [heard.sent_at.as_micros(), 6 + heard.verdict as u64 * 16],
             Wire::Launch(order) => [of(&order.part), 7],
             Wire::Kill { part } => [of(part), 8],
             Wire::Stopped { part, .. } => [of(part), 9],

@@ -12,7 +12,7 @@ use switchyard_model::{
 };
 
 use crate::cluster_state::{ClusterState, Entry, JobRecord};
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 #[derive(Clone, Copy, Debug)]
 struct Attempt {
@@ -48,7 +48,7 @@ impl Attempt {
     }
 
     /// The checkpoint that the attempt wrote on preemption, if it was preempted.
-    fn saved(&self, part: Part, state: &ClusterState) -> Option<SimDuration> {
+    fn saved(&self, part: AttemptId, state: &ClusterState) -> Option<SimDuration> {
         let terms = state.preemption(part.job, part.attempt)?;
         self.saved.or_else(|| Some(self.progress.checkpoint_at(terms.at, terms.checkpoint)))
     }
@@ -57,15 +57,15 @@ impl Attempt {
 /// The latest attempts of the jobs that have checkpoint settings, whose rate was set, or that a silent fault has slowed down.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AttemptProgress {
-    attempts: BTreeMap<Part, Attempt>,
+    attempts: BTreeMap<AttemptId, Attempt>,
     /// The checkpoint settings of all jobs, if the run has hardware or reliability settings.
     settings: Option<Arc<Reliability>>,
     /// The checkpoint settings of jobs that have their own interval.
     own_settings: OrdMap<JobId, Arc<Reliability>>,
     /// When attempts lost their first process. The control plane learns of that later, but no more work is saved.
-    stops: OrdMap<Part, SimTime>,
+    stops: OrdMap<AttemptId, SimTime>,
     /// Where the attempts that follow a suspension took up their job's checkpoint cycle.
-    timers: OrdMap<Part, CheckpointTimer>,
+    timers: OrdMap<AttemptId, CheckpointTimer>,
 }
 
 impl AttemptProgress {
@@ -89,7 +89,13 @@ impl AttemptProgress {
     }
 
     /// The progress on a node that launched the attempt at `since`. It lags behind the job's by the time that the launch took.
-    pub(crate) fn on_node(&self, part: Part, since: SimTime, truth: &Truth, kept: SimDuration) -> Progress {
+    pub(crate) fn on_node(
+        &self,
+        part: AttemptId,
+        since: SimTime,
+        truth: &Truth,
+        kept: SimDuration,
+    ) -> Progress {
         let Some(&Attempt { start, mut progress, .. }) = self.attempts.get(&part) else {
             return Attempt::nominal(since, truth, kept).progress;
         };
@@ -102,12 +108,12 @@ impl AttemptProgress {
     }
 
     /// Makes the new `progress` of an attempt continue its job's checkpoint cycle, if it follows a suspension.
-    pub(crate) fn continued(&self, part: Part, progress: Progress) -> Progress {
+    pub(crate) fn continued(&self, part: AttemptId, progress: Progress) -> Progress {
         self.timers.get(&part).map_or(progress, |timer| progress.with_timer(*timer))
     }
 
     /// The work that silent faults have cost an attempt.
-    pub(crate) fn lost(&self, part: Part) -> SimDuration {
+    pub(crate) fn lost(&self, part: AttemptId) -> SimDuration {
         self.attempts.get(&part).map_or(SimDuration::ZERO, |attempt| attempt.lost)
     }
 
@@ -127,7 +133,7 @@ impl AttemptProgress {
         rate: Rate,
     ) {
         let attempt = self.entry(job, truth, state);
-        attempt.saved = attempt.saved(Part::of(job), state);
+        attempt.saved = attempt.saved(AttemptId::of(job), state);
         if attempt.saved_at_stop.is_none() {
             attempt.progress.set_rate(now, rate);
         }
@@ -135,18 +141,18 @@ impl AttemptProgress {
 
     fn entry(&mut self, job: &JobRecord, truth: &Truth, state: &ClusterState) -> &mut Attempt {
         let nominal = || Attempt::nominal(job.started_at, truth, state.checkpointed(job.spec.id));
-        self.attempts.entry(Part::of(job)).or_insert_with(nominal)
+        self.attempts.entry(AttemptId::of(job)).or_insert_with(nominal)
     }
 
     /// One more node has launched the attempt.
-    pub(super) fn launched(&mut self, part: Part) {
+    pub(super) fn launched(&mut self, part: AttemptId) {
         if let Some(attempt) = self.attempts.get_mut(&part) {
             attempt.unlaunched = attempt.unlaunched.saturating_sub(1);
         }
     }
 
     /// A process of the attempt has stopped before its end, so the attempt saves nothing more.
-    pub(crate) fn stop(&mut self, part: Part, now: SimTime) {
+    pub(crate) fn stop(&mut self, part: AttemptId, now: SimTime) {
         let has_settings = self.settings(part.job).is_some();
         if let Some(attempt) = self.attempts.get_mut(&part).filter(|_| has_settings)
             && attempt.saved_at_stop.is_none()
@@ -162,14 +168,14 @@ impl AttemptProgress {
     }
 
     /// Notes why an attempt is about to stop, unless it has stopped already.
-    pub(crate) fn blame(&mut self, part: Part, cause: FailureCause) {
+    pub(crate) fn blame(&mut self, part: AttemptId, cause: FailureCause) {
         if let Some(attempt) = self.attempts.get_mut(&part).filter(|attempt| attempt.saved_at_stop.is_none())
         {
             attempt.cause = Some(cause);
         }
     }
 
-    pub(crate) fn cause(&self, part: Part) -> Option<FailureCause> {
+    pub(crate) fn cause(&self, part: AttemptId) -> Option<FailureCause> {
         self.attempts.get(&part)?.cause
     }
 
@@ -179,7 +185,7 @@ impl AttemptProgress {
     }
 
     /// The progress of an attempt with checkpoint settings, less what silent faults have cost it.
-    pub(crate) fn with_losses(&self, part: Part) -> Option<Progress> {
+    pub(crate) fn with_losses(&self, part: AttemptId) -> Option<Progress> {
         let attempt = self.attempts.get(&part).filter(|_| self.settings(part.job).is_some())?;
         let mut progress = attempt.progress;
         progress.lose(attempt.lost);
@@ -192,12 +198,12 @@ impl AttemptProgress {
     }
 
     /// When the attempt stopped working, if it has checkpoint settings and was stopped before its end.
-    pub(crate) fn stopped_at(&self, part: Part) -> Option<SimTime> {
+    pub(crate) fn stopped_at(&self, part: AttemptId) -> Option<SimTime> {
         self.stops.get(&part).copied()
     }
 
     /// The work that the job has saved once this attempt is over.
-    pub(crate) fn saved_by(&self, part: Part, state: &ClusterState) -> Option<SimDuration> {
+    pub(crate) fn saved_by(&self, part: AttemptId, state: &ClusterState) -> Option<SimDuration> {
         let attempt = self.attempts.get(&part)?;
         let is_saved = state.requeued(part.job).is_some_and(|requeued| requeued.attempt == part.attempt);
         let on_preemption = attempt.saved(part, state).filter(|_| is_saved);
@@ -208,7 +214,7 @@ impl AttemptProgress {
     pub(crate) fn follow(&mut self, entry: &Entry, state: &ClusterState, truths: &BTreeMap<JobId, Truth>) {
         match *entry {
             Entry::Start { job, attempt, at, ref placement, .. } => {
-                let previous = Part { job, attempt: attempt.saturating_sub(1) };
+                let previous = AttemptId { job, attempt: attempt.saturating_sub(1) };
                 let (saved, Some(truth)) = (self.saved_by(previous, state), truths.get(&job)) else { return };
                 let next = match (self.settings(job), saved) {
                     (Some(settings), saved) => {
@@ -225,18 +231,18 @@ impl AttemptProgress {
                             && let timer = earlier.progress.timer_at(terms.at)
                             && timer != CheckpointTimer::default()
                         {
-                            self.timers.insert(Part { job, attempt }, timer);
+                            self.timers.insert(AttemptId { job, attempt }, timer);
                         }
-                        let progress = self.continued(Part { job, attempt }, progress);
+                        let progress = self.continued(AttemptId { job, attempt }, progress);
                         Attempt { unlaunched: placement.0.len(), ..Attempt::new(at, progress) }
                     }
                     (None, Some(saved)) => Attempt::nominal(at, truth, saved),
                     (None, None) => return,
                 };
-                self.attempts.insert(Part { job, attempt }, next);
+                self.attempts.insert(AttemptId { job, attempt }, next);
             }
             Entry::Finish { job, attempt, .. } => {
-                let all = Part { job, attempt: 0 }..=Part { job, attempt };
+                let all = AttemptId { job, attempt: 0 }..=AttemptId { job, attempt };
                 self.attempts.extract_if(all, |_, _| true).for_each(drop);
             }
             _ => {}
@@ -244,9 +250,9 @@ impl AttemptProgress {
     }
 }
 
-impl Part {
+impl AttemptId {
     /// The job's latest attempt.
-    pub(crate) fn of(job: &JobRecord) -> Part {
-        Part { job: job.spec.id, attempt: job.attempt }
+    pub(crate) fn of(job: &JobRecord) -> AttemptId {
+        AttemptId { job: job.spec.id, attempt: job.attempt }
     }
 }

@@ -7,20 +7,20 @@ use switchyard_model::{JobId, Oracle, Outcome, Progress, SimDuration, SimTime};
 use super::{Agent, PartState};
 use crate::context::{ScheduledEvent, SimContext};
 use crate::endpoint::Endpoint;
-use crate::wire::{Part, Wire};
+use crate::wire::{AttemptId, Wire};
 
 /// The minimum interval between checks of a part that has stalled just before finishing.
 const LEAST_WAIT: SimDuration = SimDuration::from_secs(1);
 
 impl PartState {
     /// When a running part is done or reaches its limit, if no silent fault slows it down.
-    pub(super) fn expected_end(&self, part: Part, context: &SimContext) -> Option<SimTime> {
+    pub(super) fn expected_end(&self, part: AttemptId, context: &SimContext) -> Option<SimTime> {
         let (progress, deadline) = self.course(part, context)?;
         Some(progress.ends_at().min(deadline))
     }
 
     /// The progress of a running part without silent faults, and when it reaches its limit.
-    fn course(&self, part: Part, context: &SimContext) -> Option<(Progress, SimTime)> {
+    fn course(&self, part: AttemptId, context: &SimContext) -> Option<(Progress, SimTime)> {
         let PartState::Running { since, limit, kept, allowance, .. } = *self else { return None };
         let progress = context.progress.on_node(part, since, context.truths.get(&part.job)?, kept);
         let deadline = match context.progress.settings(part.job) {
@@ -33,7 +33,7 @@ impl PartState {
 
 impl Agent {
     /// Sets a new timer for a part whose limit or rate has changed, if it runs here.
-    pub(crate) fn reschedule(&mut self, part: Part, context: &mut SimContext) {
+    pub(crate) fn reschedule(&mut self, part: AttemptId, context: &mut SimContext) {
         let Some(end) = self.parts.get(&part).and_then(|state| state.expected_end(part, context)) else {
             return;
         };
@@ -44,7 +44,7 @@ impl Agent {
         context.queue.push(end, ScheduledEvent::PartEnds { node, incarnation, part });
     }
 
-    pub(crate) fn part_ends(&mut self, incarnation: u32, part: Part, context: &mut SimContext) {
+    pub(crate) fn part_ends(&mut self, incarnation: u32, part: AttemptId, context: &mut SimContext) {
         let Some(running @ PartState::Running { since, rescheduled, .. }) = self.state_of(part) else {
             return;
         };
@@ -83,11 +83,11 @@ impl Agent {
     pub(crate) fn end_job(&mut self, job: JobId, outcome: Outcome, context: &mut SimContext) {
         let attempt = self.running().find(|part| part.job == job).map(|part| part.attempt);
         if let Some(attempt) = attempt {
-            self.end(Part { job, attempt }, outcome, context);
+            self.end(AttemptId { job, attempt }, outcome, context);
         }
     }
 
-    fn end(&mut self, part: Part, outcome: Outcome, context: &mut SimContext) {
+    fn end(&mut self, part: AttemptId, outcome: Outcome, context: &mut SimContext) {
         let ended = Box::new(PartState::Ended { outcome, at: context.now });
         if let Some(PartState::Running { share, .. }) =
             Arc::make_mut(&mut self.parts).insert(part, ended).as_deref()

@@ -7,7 +7,7 @@ use switchyard_model::{GpuFault, GpuFaults, GpuSet, SimDuration};
 use super::{Agent, PartState};
 use crate::context::{ScheduledEvent, SimContext};
 use crate::endpoint::Endpoint;
-use crate::wire::{DeadGpu, Part, Wire};
+use crate::wire::{AttemptId, DeadGpu, Wire};
 
 impl Agent {
     /// The current faults of the node's GPUs.
@@ -23,7 +23,7 @@ impl Agent {
     }
 
     /// Aborts the job's processes on this node if they use an unavailable GPU. Returns whether it did.
-    pub(crate) fn abort(&mut self, part: Part, context: &mut SimContext) -> bool {
+    pub(crate) fn abort(&mut self, part: AttemptId, context: &mut SimContext) -> bool {
         let Some(PartState::Running { share, .. }) = self.state_of(part) else { return false };
         let Some(slot) = share.gpus.intersection(self.unavailable).slots().next() else { return false };
         self.kill(part, context);
@@ -34,7 +34,8 @@ impl Agent {
 
     pub(crate) fn break_gpu(&mut self, slot: u32, fault: GpuFault, context: &mut SimContext) {
         let there = self.running().filter(|part| part.share.gpus.contains(slot));
-        let there: Vec<Part> = there.map(|part| Part { job: part.job, attempt: part.attempt }).collect();
+        let there: Vec<AttemptId> =
+            there.map(|part| AttemptId { job: part.job, attempt: part.attempt }).collect();
         for part in there {
             self.kill(part, context);
             self.died.push((part, DeadGpu { slot, fault }));

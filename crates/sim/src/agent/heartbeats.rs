@@ -4,7 +4,7 @@ use switchyard_model::{NodeId, ReplicaId, SimDuration, SimTime};
 
 use super::{Agent, PartState};
 use crate::context::{ScheduledEvent, SimContext};
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 impl Agent {
     /// The replica that answered its last heartbeat, if it holds a lease and has nothing new to report.
@@ -24,7 +24,7 @@ impl Agent {
     }
 
     /// The running parts with their time limits, as a heartbeat lists them.
-    pub(crate) fn limits(&self) -> impl Iterator<Item = (Part, SimDuration)> {
+    pub(crate) fn limits(&self) -> impl Iterator<Item = (AttemptId, SimDuration)> {
         self.parts.iter().filter_map(|(part, state)| match **state {
             PartState::Running { limit, .. } => Some((*part, limit)),
             PartState::Ended { .. } => None,

@@ -22,7 +22,7 @@ use crate::context::{ScheduledEvent, SimContext};
 use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::sabotage::Sabotage;
-use crate::wire::{Allowance, DeadGpu, LaunchOrder, LeaseDecision, Part, Report, ReportHeard, Wire};
+use crate::wire::{Allowance, AttemptId, DeadGpu, LaunchOrder, LeaseDecision, Report, ReportAck, Wire};
 
 /// What an agent knows of a part of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,14 +61,14 @@ pub struct Agent {
     reports: u64,
     /// The job parts on this node. Clones of the world share this and `barred` until a part starts or ends on this node.
     /// The states are boxed because a `BTreeMap` allocates eleven entries at a time, and most nodes have one.
-    parts: Arc<BTreeMap<Part, Box<PartState>>>,
+    parts: Arc<BTreeMap<AttemptId, Box<PartState>>>,
     /// For each job, attempts up to this one never start here.
     barred: Arc<BTreeMap<JobId, u32>>,
     gpus: GpuFaults,
     /// The GPUs that failed parts have taken out of service.
     unavailable: GpuSet,
     /// Parts killed by a GPU fault that haven't been reported yet.
-    died: Vec<(Part, DeadGpu)>,
+    died: Vec<(AttemptId, DeadGpu)>,
 }
 
 /// The part of a job that is running on one node.
@@ -137,15 +137,15 @@ impl Agent {
     }
 
     /// Whether the part is running here, or has ended and is still to be reported.
-    pub(crate) fn has(&self, part: Part) -> bool {
+    pub(crate) fn has(&self, part: AttemptId) -> bool {
         self.parts.contains_key(&part)
     }
 
-    fn state_of(&self, part: Part) -> Option<PartState> {
+    fn state_of(&self, part: AttemptId) -> Option<PartState> {
         self.parts.get(&part).map(|state| **state)
     }
 
-    fn state_mut(&mut self, part: Part) -> Option<&mut PartState> {
+    fn state_mut(&mut self, part: AttemptId) -> Option<&mut PartState> {
         Arc::make_mut(&mut self.parts).get_mut(&part).map(Box::as_mut)
     }
 
@@ -236,7 +236,7 @@ impl Agent {
                     self.report(context);
                 }
             }
-            (Wire::ReportHeard(heard), _) => self.report_heard(&heard, context),
+            (Wire::ReportAck(heard), _) => self.report_heard(&heard, context),
             (Wire::Launch(order), _) => self.launch(order, from, context),
             (Wire::Kill { part }, _) => {
                 let answer = match self.state_of(part) {
@@ -256,7 +256,7 @@ impl Agent {
         }
     }
 
-    fn report_heard(&mut self, heard: &ReportHeard, context: &mut SimContext) {
+    fn report_heard(&mut self, heard: &ReportAck, context: &mut SimContext) {
         if heard.incarnation != self.incarnation {
             return;
         }
@@ -271,7 +271,7 @@ impl Agent {
             // This incarnation never had a lease that could expire, but it still has to be replaced.
             LeaseDecision::Over if self.lease_until.is_none() => {
                 // The leader has requeued the model replicas that kept running without a lease.
-                let parts: Vec<Part> = self.limits().map(|(part, _)| part).collect();
+                let parts: Vec<AttemptId> = self.limits().map(|(part, _)| part).collect();
                 for part in parts {
                     if context.is_model_replica(part.job) {
                         self.kill(part, context);
@@ -325,9 +325,11 @@ impl Agent {
         } else {
             // Two copies of a model replica do no harm, so it keeps serving. The node stays in its incarnation, and tells the
             // next leader which jobs it has stopped.
-            others.iter().for_each(|part| self.kill(Part { job: part.job, attempt: part.attempt }, context));
+            others
+                .iter()
+                .for_each(|part| self.kill(AttemptId { job: part.job, attempt: part.attempt }, context));
         }
-        context.tell(Event::NodeFencedItself { node: self.node, stopped: others.len() as u32 });
+        context.emit(Event::NodeFencedItself { node: self.node, stopped: others.len() as u32 });
     }
 
     fn launch(&mut self, order: LaunchOrder, from: Endpoint, context: &mut SimContext) {
@@ -383,12 +385,12 @@ impl Agent {
     }
 
     /// Prevents this attempt from starting here again, even if a delayed launch order arrives.
-    fn bar(&mut self, part: Part) {
+    fn bar(&mut self, part: AttemptId) {
         let upto = Arc::make_mut(&mut self.barred).entry(part.job).or_insert(part.attempt);
         *upto = (*upto).max(part.attempt);
     }
 
-    fn kill(&mut self, part: Part, context: &mut SimContext) {
+    fn kill(&mut self, part: AttemptId, context: &mut SimContext) {
         self.bar(part);
         if let Some(PartState::Running { share, .. }) =
             Arc::make_mut(&mut self.parts).remove(&part).as_deref()
@@ -399,7 +401,7 @@ impl Agent {
         }
     }
 
-    fn forget(&mut self, part: Part) {
+    fn forget(&mut self, part: AttemptId) {
         if let Some(PartState::Ended { .. }) = self.state_of(part) {
             Arc::make_mut(&mut self.parts).remove(&part);
             self.bar(part);

@@ -20,19 +20,19 @@ fn leased() -> (Agent, SimContext) {
     let (roster, queues) = (Roster::new(3, 0), Arc::default());
     let mut context = SimContext::new(1, roster, Timing::default(), fleet, policies, queues, truths);
     let mut agent = Agent::new(NodeId(0), 3);
-    let granted = ReportHeard {
+    let granted = ReportAck {
         incarnation: 1,
         sent_at: SimTime::ZERO,
         verdict: LeaseDecision::Granted,
         acknowledged: vec![],
     };
-    agent.receive(LEADER, Wire::ReportHeard(granted), &mut context);
+    agent.receive(LEADER, Wire::ReportAck(granted), &mut context);
     (agent, context)
 }
 
 fn order(incarnation: u32) -> Wire {
     let share = NodeShare { node: NodeId(0), cpus: 8, memory_mib: 0, gpus: GpuSet(1) };
-    let part = Part { job: JobId(1), attempt: 1 };
+    let part = AttemptId { job: JobId(1), attempt: 1 };
     Wire::Launch(LaunchOrder {
         part,
         incarnation,
@@ -46,7 +46,7 @@ fn order(incarnation: u32) -> Wire {
 
 #[test]
 fn an_order_that_arrives_twice_is_carried_out_once() {
-    let part = Part { job: JobId(1), attempt: 1 };
+    let part = AttemptId { job: JobId(1), attempt: 1 };
     let (mut agent, mut context) = leased();
     agent.receive(LEADER, order(1), &mut context);
     assert_eq!(agent.running().count(), 1);
@@ -83,7 +83,7 @@ fn a_part_needs_a_lease_the_right_incarnation_and_no_stop_order_to_start() {
     agent.receive(LEADER, order(1), &mut context);
     assert_eq!(agent.running().count(), 0, "the lease has ended");
     let (mut agent, mut context) = leased();
-    agent.receive(LEADER, Wire::Kill { part: Part { job: JobId(1), attempt: 1 } }, &mut context);
+    agent.receive(LEADER, Wire::Kill { part: AttemptId { job: JobId(1), attempt: 1 } }, &mut context);
     agent.receive(LEADER, order(1), &mut context);
     assert_eq!(agent.running().count(), 0, "it was stopped before it came");
 }

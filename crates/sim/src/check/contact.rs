@@ -146,7 +146,7 @@ impl Contact {
     }
 
     /// Checks that a replica's move to a new term doesn't disrupt a healthy leader.
-    pub(super) fn stands(
+    pub(super) fn check_state(
         &mut self,
         replica: ReplicaId,
         term: Term,

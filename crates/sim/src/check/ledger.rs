@@ -16,7 +16,7 @@ use super::machines::Machines;
 use super::site::SiteLedger;
 use crate::cluster_state::{Applied, ClusterState, Entry, JobState, NodeRecord, NodeState, Op, Order, Reply};
 use crate::environment::Environment;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
@@ -147,7 +147,7 @@ impl Ledger {
                 let ends = matches!(entry, Entry::Finish { .. });
                 let next = if ends { Stage::Ended } else { Stage::Waits };
                 self.moves(*job, Some((Stage::Runs, *attempt)), (next, *attempt), findings);
-                if ends && let Some(node) = machines.runs_on(Part { job: *job, attempt: *attempt }) {
+                if ends && let Some(node) = machines.runs_on(AttemptId { job: *job, attempt: *attempt }) {
                     findings.broken(Invariant::EndsOnce, || {
                         format!("job {job} is recorded as ended but is still running on node {}", node.0)
                     });

@@ -8,14 +8,14 @@ use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources, ServicePlan}
 
 use super::Findings;
 use super::invariant::Invariant;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Machines {
-    running: BTreeMap<NodeId, Vec<(Part, NodeShare)>>,
+    running: BTreeMap<NodeId, Vec<(AttemptId, NodeShare)>>,
     attempts: BTreeMap<JobId, Vec<(u32, NodeId)>>,
     /// The attempts of each job that ever started on a node.
-    started: OrdSet<(Part, NodeId)>,
+    started: OrdSet<(AttemptId, NodeId)>,
     /// GPUs that don't work; nodes without any are left out.
     broken: BTreeMap<NodeId, GpuSet>,
     /// The inference services. Their model replicas are left out of `attempts`.
@@ -24,7 +24,7 @@ pub(super) struct Machines {
 
 impl Machines {
     /// A node on which this attempt runs now.
-    pub(super) fn runs_on(&self, part: Part) -> Option<NodeId> {
+    pub(super) fn runs_on(&self, part: AttemptId) -> Option<NodeId> {
         let here = self.attempts.get(&part.job)?.iter().find(|(attempt, _)| *attempt == part.attempt);
         here.map(|(_, node)| *node)
     }
@@ -39,12 +39,12 @@ impl Machines {
 
     pub(super) fn part_starts(
         &mut self,
-        part: Part,
+        part: AttemptId,
         share: NodeShare,
         capacity: Resources,
         findings: &mut Findings,
     ) {
-        let Part { job, attempt } = part;
+        let AttemptId { job, attempt } = part;
         if self.started.insert((part, share.node)).is_some() {
             findings.broken(Invariant::RunsOnce, || {
                 format!("attempt {attempt} of job {job} starts twice on node {}", share.node.0)
@@ -83,7 +83,7 @@ impl Machines {
         }
     }
 
-    pub(super) fn part_ends(&mut self, part: Part, node: NodeId) {
+    pub(super) fn part_ends(&mut self, part: AttemptId, node: NodeId) {
         if let Some(here) = self.running.get_mut(&node) {
             here.retain(|(other, _)| *other != part);
         }

@@ -37,7 +37,7 @@ use crate::disk::{Damage, Mark};
 use crate::endpoint::Endpoint;
 use crate::environment::Environment;
 use crate::timing::Timing;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 /// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -258,10 +258,10 @@ impl InvariantChecker {
     }
 
     /// Checks a replica's state after it has processed an input.
-    pub(crate) fn stands<R: Rng>(&mut self, replica: ReplicaId, node: &RawNode<R>) {
+    pub(crate) fn check_state<R: Rng>(&mut self, replica: ReplicaId, node: &RawNode<R>) {
         if !self.asleep {
-            self.consensus.stands(replica, node, &mut self.findings);
-            self.contact.stands(replica, node.term(), &self.consensus, &mut self.findings);
+            self.consensus.check_state(replica, node, &mut self.findings);
+            self.contact.check_state(replica, node.term(), &self.consensus, &mut self.findings);
         }
     }
 
@@ -410,13 +410,13 @@ impl InvariantChecker {
         }
     }
 
-    pub(crate) fn part_starts(&mut self, part: Part, share: NodeShare, capacity: Resources) {
+    pub(crate) fn part_starts(&mut self, part: AttemptId, share: NodeShare, capacity: Resources) {
         if !self.asleep {
             self.machines.part_starts(part, share, capacity, &mut self.findings);
         }
     }
 
-    pub(crate) fn part_ends(&mut self, part: Part, node: NodeId) {
+    pub(crate) fn part_ends(&mut self, part: AttemptId, node: NodeId) {
         if !self.asleep {
             self.machines.part_ends(part, node);
         }

@@ -44,7 +44,7 @@ impl RaftChecker {
             consensus.synced(replica);
             persist.messages.iter().for_each(|message| consensus.sends(message, findings));
         }
-        consensus.stands(replica, node, findings);
+        consensus.check_state(replica, node, findings);
         ready.committed.iter().for_each(|entry| consensus.applies(replica, entry, findings));
     }
 

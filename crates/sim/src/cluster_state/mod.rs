@@ -4,9 +4,9 @@
 //! because it may be stale by the time it commits: its leader may have been deposed, its job requeued or its node lost.
 
 mod accounting;
+mod encoding;
 mod entry;
 mod gpus;
-mod image;
 mod jobs;
 mod nodes;
 mod orders;

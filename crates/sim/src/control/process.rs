@@ -31,10 +31,10 @@ impl Process {
     }
 
     /// Restores the cluster state from a snapshot, either its own after a restart or a leader's.
-    pub(super) fn begin_with(&mut self, id: ReplicaId, snapshot: &Snapshot, context: &mut SimContext) {
+    pub(super) fn restore_snapshot(&mut self, id: ReplicaId, snapshot: &Snapshot, context: &mut SimContext) {
         context.checker.snapshot(id, snapshot.index, &snapshot.data);
-        let decoded = ClusterState::decode(&snapshot.data).ok_or("a snapshot can't be decoded");
-        if let Some(cluster_state) = context.assert_ok(decoded) {
+        let result = ClusterState::decode(&snapshot.data).ok_or("a snapshot can't be decoded");
+        if let Some(cluster_state) = context.assert_ok(result) {
             self.cluster_state = cluster_state;
             let committed = context.recorder.cluster_state();
             self.cluster_state.share_jobs(committed.jobs().iter().map(|(&job, _)| job), committed);
@@ -72,8 +72,8 @@ impl Process {
         if command.is_empty() {
             return;
         }
-        let decoded = Entry::decode_with_change(command).ok_or("an entry can't be decoded");
-        let Some((said, change)) = context.assert_ok(decoded) else { return };
+        let result = Entry::decode_with_change(command).ok_or("an entry can't be decoded");
+        let Some((decoded, change)) = context.assert_ok(result) else { return };
         if let Some(change) = change {
             self.cluster_state.change_scheduler_state(&change);
             if first {
@@ -81,15 +81,15 @@ impl Process {
             }
         }
         let broken = context.broken_since.at(entry.index);
-        let applied = self.cluster_state.apply(&said, &context.fleet, &context.policies, broken);
+        let applied = self.cluster_state.apply(&decoded, &context.fleet, &context.policies, broken);
         if first {
-            context.committed(&said, broken);
+            context.committed(&decoded, broken);
         }
-        if let Entry::Finish { job, .. } = said {
+        if let Entry::Finish { job, .. } = decoded {
             self.cluster_state.share_jobs([job], context.recorder.cluster_state());
         }
         if let Some(controller) = &mut self.controller {
-            controller.applied(&said, applied, &self.cluster_state, context);
+            controller.applied(&decoded, applied, &self.cluster_state, context);
         }
     }
 }

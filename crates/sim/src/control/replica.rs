@@ -28,13 +28,13 @@ pub struct Replica {
     replicas: u32,
     seed: u64,
     /// Counts the Raft members that this host has been. Each one started with an empty disk.
-    life: u32,
+    generation: u32,
     /// Counts process starts, so that timers from an earlier process can be ignored.
     epoch: u32,
     /// The running process; `None` while it is down.
     process: Option<Process>,
     disk: Disk,
-    disk_chance: Stream,
+    disk_rng: Stream,
     last_overwrite: Option<Overwrite>,
 }
 
@@ -44,12 +44,12 @@ impl Replica {
             id,
             replicas,
             seed,
-            life: 0,
+            generation: 0,
             epoch: 0,
             process: None,
             last_overwrite: None,
             disk: Disk::new(id, seed),
-            disk_chance: stream(seed, &format!("disk {}", id.letter())),
+            disk_rng: stream(seed, &format!("disk {}", id.letter())),
         }
     }
 
@@ -74,7 +74,7 @@ impl Replica {
 
     /// The replica's Raft ID.
     pub const fn peer(&self) -> PeerId {
-        peer_id(self.id, self.life)
+        peer_id(self.id, self.generation)
     }
 
     /// Its Raft core, while the process runs.
@@ -125,7 +125,7 @@ impl Replica {
     pub(crate) fn start(&mut self, context: &mut SimContext) {
         self.epoch += 1;
         // A replica that joins later learns the membership from the leader.
-        let founders = if self.life == 0 { context.roster.founders() } else { 0 };
+        let founders = if self.generation == 0 { context.roster.founders() } else { 0 };
         let config = Config {
             election_ticks: context.timing.election_ticks,
             heartbeat_ticks: context.timing.heartbeat_ticks,
@@ -143,10 +143,10 @@ impl Replica {
         let restored = match recovered {
             Ok((restored, 0)) => restored,
             Ok((restored, bytes)) => {
-                context.tell(Event::TornTailCut { replica: self.id, bytes: bytes as u64 });
+                context.emit(Event::TornTailCut { replica: self.id, bytes: bytes as u64 });
                 restored
             }
-            Err(damage) => return context.tell(Event::DiskDistrusted { replica: self.id, damage }),
+            Err(damage) => return context.emit(Event::DiskDistrusted { replica: self.id, damage }),
         };
         // The timing and the log were validated, so this succeeds. Otherwise, the replica stays visibly down.
         let Some(mut node) = context.assert_ok(RawNode::new(config, restored, timers)) else { return };
@@ -157,16 +157,16 @@ impl Replica {
         let phase = context.timing.tick_micros * (u64::from(self.id.0) + 1) / (u64::from(self.replicas) + 1);
         let tick = ScheduledEvent::Tick { replica: self.id, epoch: self.epoch };
         context.after(SimDuration::from_micros(phase.max(1)), tick);
-        self.carry_out(context);
+        self.handle_ready(context);
     }
 
     /// Formats the disk and starts as a new member, unless the host has no power or has already done so.
-    fn join(&mut self, life: u32, context: &mut SimContext) {
+    fn join(&mut self, generation: u32, context: &mut SimContext) {
         let feed = context.net.hosts().feed(self.endpoint());
-        if life <= self.life || feed.is_some_and(|feed| context.dark_feeds.contains(&feed)) {
+        if generation <= self.generation || feed.is_some_and(|feed| context.dark_feeds.contains(&feed)) {
             return;
         }
-        self.life = life;
+        self.generation = generation;
         self.process = None;
         self.disk.format();
         context.checker.formatted(self.id);
@@ -183,7 +183,7 @@ impl Replica {
     /// Stops the process after a write error, because it could no longer persist what it acknowledges.
     fn give_up(&mut self, error: WriteError, context: &mut SimContext) {
         self.crash(context);
-        context.tell(Event::DiskFailed { replica: self.id, error });
+        context.emit(Event::DiskFailed { replica: self.id, error });
     }
 
     pub(crate) fn break_disk(&mut self, fault: DiskFault, context: &mut SimContext) {
@@ -225,12 +225,12 @@ impl Replica {
             controller.reconcile_members(&mut process.node, &process.cluster_state, context);
             controller.keep_accounts(&process.cluster_state, context);
         }
-        self.carry_out(context);
+        self.handle_ready(context);
     }
 
     /// Catches up on the ticks that a paused process missed before it does anything else. Otherwise, it would trust
     /// expired leases.
-    pub(crate) fn make_up_for(&mut self, late: SimDuration, context: &mut SimContext) {
+    pub(crate) fn catch_up_ticks(&mut self, late: SimDuration, context: &mut SimContext) {
         let Some(process) = self.process.as_mut() else { return };
         // Every timer has expired after two maximum election timeouts, so more ticks aren't needed.
         let most = u64::from(context.timing.election_ticks) * 4;
@@ -241,7 +241,7 @@ impl Replica {
             }
             context.watch_tick(self.id);
         }
-        self.carry_out(context);
+        self.handle_ready(context);
     }
 
     pub(crate) fn synced(&mut self, epoch: u32, context: &mut SimContext) {
@@ -256,7 +256,7 @@ impl Replica {
             Ok(None) => return,
             Err(error) => return self.give_up(error, context),
         }
-        self.carry_out(context);
+        self.handle_ready(context);
     }
 
     pub(crate) fn pass(&mut self, epoch: u32, context: &mut SimContext) {
@@ -264,13 +264,13 @@ impl Replica {
         if let Some(controller) = &mut process.controller {
             controller.pass(&mut process.node, &process.cluster_state, context);
         }
-        self.carry_out(context);
+        self.handle_ready(context);
     }
 
     pub(crate) fn receive(&mut self, from: Endpoint, wire: Wire, context: &mut SimContext) {
         let me = self.endpoint();
-        if let Wire::Join { life } = wire {
-            return self.join(life, context);
+        if let Wire::Join { life: generation } = wire {
+            return self.join(generation, context);
         }
         let Some(process) = self.process.as_mut() else { return };
         match wire {
@@ -304,7 +304,7 @@ impl Replica {
                 None => {}
             },
         }
-        self.carry_out(context);
+        self.handle_ready(context);
     }
 
     /// Fires the election timer now. This has no effect on a leader.
@@ -312,18 +312,18 @@ impl Replica {
         if let Some(process) = &mut self.process {
             process.node.campaign();
         }
-        self.carry_out(context);
+        self.handle_ready(context);
     }
 
     /// Starts a leadership transfer. Returns false if that isn't possible.
     pub(crate) fn hand_over(&mut self, to: PeerId, context: &mut SimContext) -> bool {
         let begun = self.process.as_mut().is_some_and(|process| process.node.transfer(to).is_ok());
-        self.carry_out(context);
+        self.handle_ready(context);
         begun
     }
 
     /// Empties the core's outbox: messages that may leave at once, writes, entries to apply.
-    fn carry_out(&mut self, context: &mut SimContext) {
+    fn handle_ready(&mut self, context: &mut SimContext) {
         loop {
             let Some(process) = self.process.as_mut() else { return };
             for decision in process.node.take_decisions() {
@@ -340,9 +340,9 @@ impl Replica {
             if let Some(persist) = &ready.persist {
                 context.checker.writes(self.id, persist);
             }
-            context.checker.stands(self.id, &process.node);
+            context.checker.check_state(self.id, &process.node);
             if let Some(persist) = ready.persist {
-                let jitter = self.disk_chance.random_range(0..=context.timing.fsync_jitter_micros);
+                let jitter = self.disk_rng.random_range(0..=context.timing.fsync_jitter_micros);
                 let at_once = context.is_instant() && self.disk.faults().is_empty();
                 let latency =
                     SimDuration::from_micros(if at_once { 0 } else { context.timing.fsync_micros + jitter });
@@ -363,7 +363,7 @@ impl Replica {
                 send_raft(self.id, message, context);
             }
             if let Some(snapshot) = ready.snapshot {
-                process.begin_with(self.id, &snapshot, context);
+                process.restore_snapshot(self.id, &snapshot, context);
             }
             for entry in ready.committed {
                 process.apply(self.id, &entry, context);
@@ -384,11 +384,11 @@ impl Replica {
         if let Some(controller) = process.controller.take_if(|controller| !leads || controller.term() != term)
         {
             context.checker.leader_stood_down(id);
-            context.tell(Event::LeaderStoodDown { replica: id, term: controller.term() });
+            context.emit(Event::LeaderStoodDown { replica: id, term: controller.term() });
         }
         if leads && process.controller.is_none() {
             context.checker.leader_elected(process.node.id(), term);
-            context.tell(Event::LeaderElected { replica: id, term });
+            context.emit(Event::LeaderElected { replica: id, term });
             process.controller =
                 Some(LeaderController::new(id, term, epoch, &process.cluster_state, &context.policies));
         }

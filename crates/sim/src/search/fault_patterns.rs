@@ -16,9 +16,9 @@ use crate::cluster_state::Order;
 use crate::command::{Command, Intervention};
 use crate::control::Replica;
 use crate::disk::DiskFault;
-use crate::draws::swizzle;
 use crate::endpoint::Endpoint;
 use crate::net::{MessageClass, MessageFilter};
+use crate::random_partitions::swizzle;
 use crate::scenario_syntax::{End, Link};
 use crate::world::World;
 

@@ -25,7 +25,7 @@ impl World {
     /// Stretches or compresses the time until each arrival. The jobs stay the same, so a baseline can still be compared.
     pub(super) fn set_arrival_rate(&mut self, percent: u32) {
         let (now, before) = (self.now(), std::mem::replace(&mut self.arrival_rate, percent));
-        for jobs in [&mut self.jobs, &mut self.given] {
+        for jobs in [&mut self.jobs, &mut self.original_jobs] {
             for job in Arc::make_mut(jobs).iter_mut().skip(self.submitted as usize) {
                 let micros = job
                     .spec

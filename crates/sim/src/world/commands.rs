@@ -11,7 +11,7 @@ use crate::net::MessageFilter;
 
 impl World {
     /// Carries out a command that breaks or repairs something.
-    pub(super) fn disturb(&mut self, command: &Command) -> Result<(), CommandError> {
+    pub(super) fn apply_fault(&mut self, command: &Command) -> Result<(), CommandError> {
         let context = &mut self.context;
         let now = context.now;
         match command {

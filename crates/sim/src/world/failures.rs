@@ -150,7 +150,7 @@ impl World {
         }
         // It may have been killed already.
         drop(self.crash(Endpoint::Node(node)));
-        self.context.tell(Event::NodeFailed { node, cause: failure.cause });
+        self.context.emit(Event::NodeFailed { node, cause: failure.cause });
         self.update_spares(node, false);
     }
 
@@ -160,7 +160,7 @@ impl World {
         if failures.down.remove(&node).is_none() {
             return;
         }
-        self.context.tell(Event::NodeRepaired(node));
+        self.context.emit(Event::NodeRepaired(node));
         let feed = self.context.net.hosts().feed(Endpoint::Node(node));
         self.update_spares(node, feed.is_none_or(|feed| !self.context.dark_feeds.contains(&feed)));
     }

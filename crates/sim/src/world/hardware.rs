@@ -120,7 +120,7 @@ impl World {
     /// The job's processes on failed hardware die. The leader then stops the others, and requeues the job.
     fn abort(&mut self, job: JobId, cause: FailureCause) {
         let Some(record) = self.cluster_state().job(job) else { return };
-        let (part, now) = (wire::Part::of(record), self.now());
+        let (part, now) = (wire::AttemptId::of(record), self.now());
         let nodes: Vec<NodeId> = record.placement.nodes().collect();
         self.context.progress.blame(part, cause);
         for node in nodes {

@@ -31,7 +31,7 @@ impl World {
         !self.hidden.is_empty()
     }
 
-    pub(super) fn carry_out_hidden(&mut self, place: u32) {
+    pub(super) fn execute_hidden(&mut self, place: u32) {
         let Some(command) = self.hidden.get(place as usize).cloned() else { return };
         drop(self.execute(&command));
     }
@@ -290,7 +290,7 @@ impl World {
             waited.iter().find_map(|(at, what)| matches!(what, ScheduledEvent::Tick { .. }).then_some(*at));
         if let (Endpoint::Replica(id), Some(since)) = (host, missed) {
             let late: SimDuration = self.context.now.since(since);
-            find_replica(&mut self.replicas, id)?.make_up_for(late, &mut self.context);
+            find_replica(&mut self.replicas, id)?.catch_up_ticks(late, &mut self.context);
         }
         self.context.wake(host);
         Ok(())

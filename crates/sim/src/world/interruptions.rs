@@ -7,7 +7,7 @@ use switchyard_scheduler::metrics::{Resource, ResourceTime};
 
 use super::{StallCause, World};
 use crate::attempts::LostAttempt;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 /// An attempt that lost one of its processes to a dead node, a broken part or an expired lease.
 #[derive(Clone, Debug, PartialEq)]
@@ -50,7 +50,7 @@ impl World {
             ended: attempt.until,
             lost: self.lost_in_attempt(job, attempt.number),
             restart: next.map(|next| {
-                let end = self.restart_end(Part { job, attempt: next.number }, next.from);
+                let end = self.restart_end(AttemptId { job, attempt: next.number }, next.from);
                 next.from..end.min(next.until.unwrap_or(end))
             }),
         })
@@ -59,7 +59,7 @@ impl World {
     fn ongoing_interruption(&self, job: JobId, node: NodeId) -> Option<Interruption<'_>> {
         // A job that the operator is stopping has no processes either.
         let record = self.cluster_state().job(job).filter(|record| record.stop.is_none())?;
-        let (part, start, now) = (Part::of(record), record.started_at, self.now());
+        let (part, start, now) = (AttemptId::of(record), record.started_at, self.now());
         let unsaved_since = self.context.kept_until(part, start, now).max(self.restart_end(part, start));
         let units = Resource::main(&self.fleet().capacity()).amount(&record.placement.total());
         Some(Interruption {
@@ -74,7 +74,7 @@ impl World {
     }
 
     /// When an attempt has loaded its checkpoint, or was stopped while loading it.
-    fn restart_end(&self, part: Part, start: SimTime) -> SimTime {
+    fn restart_end(&self, part: AttemptId, start: SimTime) -> SimTime {
         let resumes = self.context.rhythm(part, start).resumes_at();
         resumes.min(self.context.progress.stopped_at(part).unwrap_or(resumes))
     }

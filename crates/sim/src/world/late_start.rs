@@ -31,7 +31,7 @@ use crate::event_queue::EventQueue;
 use crate::record::Usage;
 use crate::sabotage::Broken;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 /// The control plane boots this many election timeouts early, which allows for several split votes.
 const BOOT_TIMEOUTS: u64 = 8;
@@ -211,7 +211,7 @@ impl World {
         // These commands only rewrite the jobs, so the replay sees their whole effect.
         while let Some(Intervention { at: SimTime::ZERO, command }) = self.planned.front() {
             match command.decode() {
-                DecodedCommand::TimeLimits(_) | DecodedCommand::ArrivalRate(_) => self.carry_out_planned(),
+                DecodedCommand::TimeLimits(_) | DecodedCommand::ArrivalRate(_) => self.execute_planned(),
                 DecodedCommand::Plain(_) => break,
             }
         }
@@ -291,7 +291,7 @@ impl World {
     fn resume_running_jobs(&mut self) {
         let state = Arc::clone(&self.context.initial_state);
         for record in state.jobs().values().filter(|record| record.state == JobState::Running) {
-            let part = Part::of(record);
+            let part = AttemptId::of(record);
             for order in record.placement.nodes().filter_map(|node| launch_order(part, node, &state)) {
                 self.with_agent(order.share.node, |agent, context| {
                     agent.run(order, record.started_at, context);

@@ -13,6 +13,7 @@ mod heartbeats;
 mod injection;
 mod interruptions;
 mod late_start;
+mod memory_size;
 mod monitor;
 mod never_starting;
 mod past;
@@ -25,7 +26,6 @@ mod sensors;
 mod services;
 mod setup;
 mod stalls;
-mod weight;
 mod workload;
 
 use std::collections::VecDeque;
@@ -73,7 +73,7 @@ pub struct World {
     failures: Option<Box<Failures>>,
     jobs: Arc<Vec<Job>>,
     /// The workload's jobs with their original time limits.
-    given: Arc<Vec<Job>>,
+    original_jobs: Arc<Vec<Job>>,
     limits: LimitModel,
     arrival_rate: u32,
     your_job: Option<switchyard_model::JobId>,
@@ -88,7 +88,7 @@ pub struct World {
     /// Commands that were carried out.
     interventions: Vec<Intervention>,
     /// What was planned and couldn't be done, and why.
-    left_out: Vec<(SimTime, CommandError)>,
+    rejected_commands: Vec<(SimTime, CommandError)>,
     /// The expectations that haven't been checked yet, earliest first.
     expected: VecDeque<Expectation>,
     unmet: Vec<Unmet>,
@@ -121,8 +121,8 @@ impl World {
     pub fn step(&mut self) {
         let event = self.context.queue.next_at();
         match (event, self.planned.front().map(|planned| planned.at)) {
-            (Some(event), Some(planned)) if planned < event => self.carry_out_planned(),
-            (None, Some(_)) => self.carry_out_planned(),
+            (Some(event), Some(planned)) if planned < event => self.execute_planned(),
+            (None, Some(_)) => self.execute_planned(),
             (Some(_), _) => self.process_next(),
             (None, None) => {}
         }
@@ -173,7 +173,7 @@ impl World {
         while self.next_at().is_some_and(|at| at <= now) {
             self.step();
         }
-        self.carry_out(command)
+        self.execute_and_record(command)
     }
 
     /// Makes every replica break this disk rule from now on, to show what the rule prevents.
@@ -191,12 +191,12 @@ impl World {
         }
     }
 
-    fn carry_out_planned(&mut self) {
+    fn execute_planned(&mut self) {
         if let Some(planned) = self.planned.pop_front() {
             self.move_to(planned.at);
             // A scenario may kill something that is already down. As with a manual command, nothing changes.
-            if let Err(refusal) = self.carry_out(planned.command) {
-                self.left_out.push((planned.at, refusal));
+            if let Err(refusal) = self.execute_and_record(planned.command) {
+                self.rejected_commands.push((planned.at, refusal));
             }
         }
     }
@@ -356,18 +356,18 @@ impl World {
             }
             Command::SetQueues(queues) => self.login.ask(Op::SetQueues(Arc::clone(queues)), context),
             Command::SetReclaim(on) => self.login.ask(Op::SetReclaim(*on), context),
-            command => self.disturb(command)?,
+            command => self.apply_fault(command)?,
         }
         Ok(())
     }
 
-    fn carry_out(&mut self, command: Command) -> Result<(), CommandError> {
+    fn execute_and_record(&mut self, command: Command) -> Result<(), CommandError> {
         self.execute(&command)?;
         let intervention = Intervention { at: self.context.now, command };
         if let Ok(bytes) = serde_json::to_vec(&intervention) {
             self.digest.absorb(&bytes);
         }
-        self.context.tell(Event::Intervened(intervention.command.clone()));
+        self.context.emit(Event::Intervened(intervention.command.clone()));
         self.interventions.push(intervention);
         Ok(())
     }
@@ -427,13 +427,13 @@ impl World {
             ScheduledEvent::Retry { seq, tries } => self.login.retry(seq, tries, context),
             ScheduledEvent::Accounted { write } => {
                 if let Some(records) = context.accounting.written(write) {
-                    context.tell(Event::AccountingCaughtUp { records: records as u32 });
+                    context.emit(Event::AccountingCaughtUp { records: records as u32 });
                 }
             }
             ScheduledEvent::Scale => self.scale(),
             ScheduledEvent::Monitor => self.monitor(),
             ScheduledEvent::NodeFailures => self.fail_and_repair_nodes(),
-            ScheduledEvent::Hidden { place } => self.carry_out_hidden(place),
+            ScheduledEvent::Hidden { place } => self.execute_hidden(place),
         }
         if !self.context.operations.epilogs.is_empty() {
             self.run_epilogs();

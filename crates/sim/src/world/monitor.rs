@@ -13,7 +13,7 @@ use crate::operations::attribution::{ALERT_PER_SECOND, ALERT_WINDOW_SECS, Attrib
 use crate::operations::reaper::{self, Allocation, Reason, Sample, Verdict};
 use crate::operations::validator::{Probe, Severity, validate};
 use crate::operations::{Daemon, FaultKind, Finding, Mode, PortWatch};
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 /// How often ib-slurm-exporter samples.
 const ROUND_SECS: u64 = 15;
@@ -100,7 +100,7 @@ impl World {
     /// Counts all of a job's work so far as wasted.
     pub(super) fn count_as_wasted(&mut self, job: JobId) {
         let Some(record) = self.cluster_state().job(job) else { return };
-        let worked = self.now().since(record.started_at + self.context.progress.lost(Part::of(record)));
+        let worked = self.now().since(record.started_at + self.context.progress.lost(AttemptId::of(record)));
         self.context.operations.tally.wasted += gpus_of(record) * (worked.as_micros() / 1_000_000);
     }
 
@@ -127,7 +127,7 @@ impl World {
         let is_up = |node: &NodeId| self.agents.get(node.index()).is_some_and(Agent::is_up);
         for node in hung.filter_map(|outage| outage.fault.node).filter(is_up).collect::<Vec<_>>() {
             if !self.cluster_state().is_drained(node) {
-                self.context.tell(Event::Found(Finding::HealthCheckFailed { node }));
+                self.context.emit(Event::Found(Finding::HealthCheckFailed { node }));
             }
             self.drain_for_daemon(node, "NHC: health check timed out");
         }
@@ -166,7 +166,7 @@ impl World {
         let (breach, enforced) =
             (judged.ok().filter(|breach| breach.is_new)?, operations.mode(Daemon::Reaper) == Mode::Enforce);
         let (signature, verdict) = (breach.signature, breach.verdict);
-        self.context.tell(Event::Found(Finding::Waste { job, signature, verdict, enforced }));
+        self.context.emit(Event::Found(Finding::Waste { job, signature, verdict, enforced }));
         if enforced && verdict >= Verdict::Drain {
             self.note_if_healthy(job);
             for node in nodes {
@@ -200,7 +200,7 @@ impl World {
                 if enforced {
                     self.drain_for_daemon(node, &format!("gpu-validator: {reason}"));
                 }
-                self.context.tell(Event::Found(Finding::UnfitGpu { node, job, reason, enforced }));
+                self.context.emit(Event::Found(Finding::UnfitGpu { node, job, reason, enforced }));
             }
         }
     }
@@ -228,7 +228,7 @@ impl World {
         let user = job.map(|job| port.user.filter(|user| user.0 == job).unwrap_or((job, errors)));
         let before = std::mem::replace(port, PortWatch { user, is_alerting: per_second > ALERT_PER_SECOND });
         if port.is_alerting && !before.is_alerting {
-            self.context.tell(Event::Found(Finding::PortErrors {
+            self.context.emit(Event::Found(Finding::PortErrors {
                 node,
                 job,
                 per_second: per_second as u32,

@@ -6,7 +6,7 @@ use switchyard_scheduler::metrics::{Resource, ResourceTime};
 use super::World;
 use crate::attempts::Attempt;
 use crate::cluster_state::{JobRecord, JobState};
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 /// The maximum number of stretches per attempt. Earlier checkpoints are merged into one, since they are too small to see.
 const MOST_STRETCHES_PER_ATTEMPT: usize = 400;
@@ -102,7 +102,8 @@ impl World {
         }
         strip.ettr = (!allocated.is_zero()).then(|| productive.as_secs_f64() / allocated.as_secs_f64());
         let truth = self.context.truths.get(&job)?;
-        let (runtime, part, state) = (Oracle::new().runtime(truth), Part::of(record), self.cluster_state());
+        let (runtime, part, state) =
+            (Oracle::new().runtime(truth), AttemptId::of(record), self.cluster_state());
         let done = match record.state {
             JobState::Finished(outcome) => {
                 strip.extend(StretchKind::Pending, record.spec.submit, record.ended_at);
@@ -140,7 +141,7 @@ impl World {
         record: &JobRecord,
         attempt: &Attempt,
     ) -> (SimDuration, SimDuration) {
-        let (part, from) = (Part { job: attempt.job, attempt: attempt.number }, attempt.from);
+        let (part, from) = (AttemptId { job: attempt.job, attempt: attempt.number }, attempt.from);
         let until = attempt.until.unwrap_or(self.now());
         let stop = self.context.progress.stopped_at(part);
         let stopped = stop.unwrap_or(until).min(until);

@@ -283,7 +283,7 @@ impl World {
 
     /// The scenario's commands that couldn't be applied, such as killing a dead replica, with their times and errors.
     pub fn left_out(&self) -> &[(SimTime, CommandError)] {
-        &self.left_out
+        &self.rejected_commands
     }
 
     /// The expectations that are unmet if the run ends now.

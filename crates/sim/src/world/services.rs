@@ -15,7 +15,7 @@ use super::World;
 use crate::attempts::Attempt;
 use crate::cluster_state::{JobState, Op, Order};
 use crate::context::ScheduledEvent;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 impl World {
     /// The services and their model replicas, if the scenario has any. [`jobs`](Self::jobs) doesn't list the replicas.
@@ -61,7 +61,7 @@ impl World {
     }
 
     fn stopped_at(&self, job: JobId, attempt: u32) -> Option<SimTime> {
-        self.context.progress.stopped_at(Part { job, attempt })
+        self.context.progress.stopped_at(AttemptId { job, attempt })
     }
 
     /// When the autoscaler next acts.

@@ -4,7 +4,7 @@ use switchyard_model::{JobId, NodeId, NodeShare, Rate, SimDuration, SimTime};
 
 use super::World;
 use crate::cluster_state::JobRecord;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 /// On a healthy network, all nodes launch a job well within this time.
 const LAUNCH: SimDuration = SimDuration::from_secs(1);
@@ -63,7 +63,7 @@ impl World {
     }
 
     fn stall_of(&self, record: &JobRecord) -> Option<Stall> {
-        let (cause, part) = (self.stall_cause(record)?, Part::of(record));
+        let (cause, part) = (self.stall_cause(record)?, AttemptId::of(record));
         let mut units = StuckUnits::default();
         let has_gpus = self.fleet().has_gpus();
         for share in record.placement.0.iter() {
@@ -78,7 +78,7 @@ impl World {
     }
 
     fn stall_cause(&self, record: &JobRecord) -> Option<StallCause> {
-        let (part, now) = (Part::of(record), self.now());
+        let (part, now) = (AttemptId::of(record), self.now());
         let is_launched = now.since(record.started_at) >= LAUNCH;
         let is_missing = |share: &&NodeShare| {
             self.agents

@@ -11,7 +11,7 @@ use crate::cluster_state::{JobState, Op, check_limit};
 use crate::command::CommandError;
 use crate::context::ScheduledEvent;
 use crate::scenario::{DetailedJob, HandJob};
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 /// The user of jobs that a command submits.
 const VISITOR: &str = "visitor";
@@ -32,7 +32,7 @@ impl World {
         let record = state.job(job).filter(|record| record.state == JobState::Running);
         let (Some(record), Some(truth)) = (record, context.truths.get(&job)) else { return false };
         context.progress.set_rate(record, truth, state, context.now, rate);
-        let part = Part::of(record);
+        let part = AttemptId::of(record);
         for node in record.placement.nodes().collect::<Vec<_>>() {
             self.with_agent(node, |agent, context| agent.reschedule(part, context));
         }
@@ -110,7 +110,7 @@ impl World {
     pub(super) fn add_job(&mut self, job: Job) {
         let id = job.spec.id;
         Arc::make_mut(&mut self.context.truths).insert(id, job.truth);
-        for jobs in [&mut self.jobs, &mut self.given] {
+        for jobs in [&mut self.jobs, &mut self.original_jobs] {
             Arc::make_mut(jobs).insert(self.submitted as usize, job.clone());
         }
         self.submitted += 1;
@@ -119,10 +119,10 @@ impl World {
 
     /// Applies a time limit model to future jobs, and updates the pending jobs with one log entry.
     pub(super) fn set_limits(&mut self, model: LimitModel) {
-        let mut workload = Workload::new("", self.given.to_vec());
+        let mut workload = Workload::new("", self.original_jobs.to_vec());
         model.apply(&mut workload);
         self.context.environment.fill_limits(&mut workload.jobs);
-        let originals: Vec<_> = self.given.iter().map(|job| job.spec.limit).collect();
+        let originals: Vec<_> = self.original_jobs.iter().map(|job| job.spec.limit).collect();
         switchyard_scheduler::cap_limits(&mut workload.jobs, &originals, self.fleet(), self.site());
         (self.limits, self.jobs) = (model, Arc::new(workload.jobs));
         let mut places = BTreeMap::new();

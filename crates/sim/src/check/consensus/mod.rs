@@ -276,7 +276,12 @@ impl Consensus {
     }
 
     /// Checks a replica's term, commit index and applied index after a step.
-    pub(super) fn stands<R: Rng>(&mut self, replica: ReplicaId, node: &RawNode<R>, findings: &mut Findings) {
+    pub(super) fn check_state<R: Rng>(
+        &mut self,
+        replica: ReplicaId,
+        node: &RawNode<R>,
+        findings: &mut Findings,
+    ) {
         let Some(seen) = self.replicas.get_mut(replica.index()) else { return };
         let (term, log) = (node.term(), node.log());
         let (commit, applied) = (log.commit(), log.applied());

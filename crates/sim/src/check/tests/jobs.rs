@@ -119,7 +119,7 @@ fn a_job_that_ends_twice_or_while_it_still_runs_is_detected() {
 
     let mut run = Run::new(&[(1, 60)]);
     run.commit(&start(1, 0));
-    run.checker.part_starts(Part { job: JobId(1), attempt: 1 }, whole(0), NODE);
+    run.checker.part_starts(AttemptId { job: JobId(1), attempt: 1 }, whole(0), NODE);
     assert_eq!(run.commit(&FINISH), [Invariant::EndsOnce]);
 }
 

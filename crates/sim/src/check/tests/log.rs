@@ -76,7 +76,7 @@ fn a_leader_only_commits_an_entry_of_its_term_that_a_quorum_has() {
         let log = [first, second, entry(3, 1, b"c")];
         writers.iter().for_each(|&replica| write(&mut checker, replica, 1, Some(0), log[2..].to_vec()));
         checker.consensus.leader_elected(A.0.into(), term, &mut Findings::default());
-        checker.stands(A, &node(A, term, 3, &log));
+        checker.check_state(A, &node(A, term, 3, &log));
         broken(&checker)
     };
     assert_eq!(commit(1, &[A, B]), []);
@@ -92,7 +92,7 @@ fn a_leader_without_the_committed_entries_is_detected_and_so_is_its_commit() {
     checker.leader_elected(C.0.into(), 2);
     assert_eq!(broken(&checker), [Invariant::QuorumElects, Invariant::LeaderCompleteness]);
     write(&mut checker, C, 2, Some(2), other.to_vec());
-    checker.stands(C, &node(C, 2, 1, &other));
+    checker.check_state(C, &node(C, 2, 1, &other));
     assert_eq!(broken(&checker)[2..], [Invariant::CommitRule, Invariant::CommittedStays]);
 }
 
@@ -103,7 +103,7 @@ fn a_deposed_leader_that_commits_what_its_successor_lacks_is_detected() {
     write(&mut checker, C, 1, None, log[..2].to_vec());
     checker.consensus.leader_elected(C.0.into(), 2, &mut Findings::default());
     [A, B].into_iter().for_each(|replica| write(&mut checker, replica, 1, Some(0), log[2..].to_vec()));
-    checker.stands(A, &node(A, 1, 3, &log));
+    checker.check_state(A, &node(A, 1, 3, &log));
     assert_eq!(broken(&checker), [Invariant::LeaderCompleteness]);
 }
 

@@ -31,7 +31,7 @@ fn checker() -> InvariantChecker {
 
 #[test]
 fn two_attempts_at_once_are_detected_and_one_after_the_other_is_fine() {
-    let part = |attempt| Part { job: JobId(1), attempt };
+    let part = |attempt| AttemptId { job: JobId(1), attempt };
     let mut checker = checker();
     checker.part_starts(part(1), share(0, 1), NODE);
     checker.part_starts(part(1), share(1, 1), NODE);
@@ -45,7 +45,7 @@ fn two_attempts_at_once_are_detected_and_one_after_the_other_is_fine() {
 
 #[test]
 fn an_attempt_that_starts_again_where_it_ran_is_detected() {
-    let part = Part { job: JobId(1), attempt: 1 };
+    let part = AttemptId { job: JobId(1), attempt: 1 };
     let mut checker = checker();
     checker.part_starts(part, share(0, 1), NODE);
     checker.part_ends(part, NodeId(0));
@@ -56,7 +56,7 @@ fn an_attempt_that_starts_again_where_it_ran_is_detected() {
 
 #[test]
 fn a_gpu_in_two_jobs_and_too_many_cpus_are_detected() {
-    let part = |job| Part { job: JobId(job), attempt: 1 };
+    let part = |job| AttemptId { job: JobId(job), attempt: 1 };
     let mut checker = checker();
     checker.part_starts(part(1), share(0, 0b011), NODE);
     checker.part_starts(part(2), share(0, 0b100), NODE);
@@ -70,7 +70,7 @@ fn a_gpu_in_two_jobs_and_too_many_cpus_are_detected() {
 
 #[test]
 fn a_broken_gpu_that_is_used_or_given_away_is_detected() {
-    let part = |job| Part { job: JobId(job), attempt: 1 };
+    let part = |job| AttemptId { job: JobId(job), attempt: 1 };
     let mut checker = checker();
     checker.gpus_are(NodeId(0), GpuSet(0b10));
     checker.part_starts(part(1), share(0, 0b101), NODE);
@@ -222,12 +222,12 @@ fn taken_over(last_index: Index) -> Vec<Invariant> {
             checker.hears(&message(other, 0, 1, Body::HeartbeatReply { round }), 1);
         }
     }
-    let stands = |checker: &mut InvariantChecker, term| {
-        checker.contact.stands(B, term, &checker.consensus, &mut checker.findings);
+    let check_state = |checker: &mut InvariantChecker, term| {
+        checker.contact.check_state(B, term, &checker.consensus, &mut checker.findings);
     };
-    stands(&mut checker, 1);
+    check_state(&mut checker, 1);
     checker.hears(&message(0, 1, 1, Body::TimeoutNow { last_index }), 1);
-    stands(&mut checker, 2);
+    check_state(&mut checker, 2);
     broken(&checker)
 }
 
@@ -254,7 +254,7 @@ fn two_committed() -> (InvariantChecker, [Entry; 2]) {
     write(&mut checker, A, 1, Some(0), log.to_vec());
     write(&mut checker, B, 1, Some(0), log.to_vec());
     checker.consensus.leader_elected(A.0.into(), 1, &mut Findings::default());
-    checker.stands(A, &node(A, 1, 2, &log));
+    checker.check_state(A, &node(A, 1, 2, &log));
     assert_eq!(broken(&checker), []);
     (checker, log)
 }
@@ -280,13 +280,13 @@ fn a_conflicting_entry_a_gap_and_a_diverged_state_are_detected() {
 #[test]
 fn a_follower_that_commits_what_no_leader_has_is_detected() {
     let (mut checker, mut log) = two_committed();
-    checker.stands(B, &node(B, 1, 2, &log));
+    checker.check_state(B, &node(B, 1, 2, &log));
     assert_eq!(broken(&checker), []);
     log[1] = entry(2, 1, b"c");
     write(&mut checker, C, 1, None, vec![log[0].clone()]);
-    checker.stands(C, &node(C, 1, 1, &log));
+    checker.check_state(C, &node(C, 1, 1, &log));
     assert_eq!(broken(&checker), []);
-    checker.stands(C, &node(C, 1, 2, &log));
+    checker.check_state(C, &node(C, 1, 2, &log));
     assert_eq!(broken(&checker), [Invariant::CommitKnown]);
 }
 
@@ -294,9 +294,9 @@ fn a_follower_that_commits_what_no_leader_has_is_detected() {
 fn a_term_or_a_commit_index_that_falls_is_detected() {
     for (term, commit) in [(1, 2), (2, 1)] {
         let (mut checker, log) = two_committed();
-        checker.stands(B, &node(B, 2, 2, &log));
+        checker.check_state(B, &node(B, 2, 2, &log));
         assert_eq!(broken(&checker), []);
-        checker.stands(B, &node(B, term, commit, &log));
+        checker.check_state(B, &node(B, term, commit, &log));
         assert_eq!(broken(&checker), [Invariant::StateOrder]);
     }
 }
@@ -332,7 +332,7 @@ fn a_group_that_changes_too_early_or_too_far_is_detected() {
         for group in groups {
             log.push(group.clone());
             write(&mut checker, A, 1, Some(0), vec![group.clone()]);
-            checker.stands(A, &node(A, 1, 2, &log));
+            checker.check_state(A, &node(A, 1, 2, &log));
         }
         broken(&checker)
     };

@@ -28,7 +28,7 @@ impl LeaderController {
                 self.next_try =
                     context.now + SimDuration::from_micros(context.timing.accounting_retry_micros);
                 if news {
-                    context.tell(Event::AccountingSilent);
+                    context.emit(Event::AccountingSilent);
                 }
             }
         }

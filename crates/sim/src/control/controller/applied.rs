@@ -2,13 +2,13 @@
 
 use switchyard_model::{JobId, NodeId, Outcome, SimTime};
 
-use super::mistakes::told;
 use super::preemption::note_saved;
+use super::sabotage::told;
 use super::{LeaderController, NodeLiveness};
 use crate::cluster_state::{Applied, ClusterState, Entry, Evidence, JobState, NodeState, Op, Request};
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
-use crate::wire::{Part, Wire};
+use crate::wire::{AttemptId, Wire};
 
 impl LeaderController {
     /// Reacts to an entry that was applied to the cluster state.
@@ -32,7 +32,7 @@ impl LeaderController {
             Entry::Preempt { job, .. } if applied == Applied::Done => {
                 self.relaunch(*job, cluster_state, context);
             }
-            &Entry::Requeue { job, attempt, .. } => self.requeue_refused(Part { job, attempt }),
+            &Entry::Requeue { job, attempt, .. } => self.requeue_refused(AttemptId { job, attempt }),
             Entry::Finish { .. } | Entry::Preempt { .. } | Entry::Bind { .. } | Entry::Revoke { .. } => {}
             Entry::Admit { job, .. } => {
                 if applied != Applied::Done {
@@ -44,7 +44,7 @@ impl LeaderController {
                 let now = self.clock(context);
                 let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
                 liveness.proposed = false;
-                self.calm_until = SimTime::ZERO;
+                self.next_deadline = SimTime::ZERO;
                 if applied != Applied::Done {
                     return;
                 }
@@ -124,7 +124,7 @@ impl LeaderController {
         }
         let Some(record) = cluster_state.job(job) else { return };
         self.note_parts(record, cluster_state, context.now);
-        let part = Part::of(record);
+        let part = AttemptId::of(record);
         let lost = |node: NodeId| Some((node, self.liveness_of.get(node.index())?.lost?));
         if let Some((node, evidence)) = record.placement.nodes().find_map(lost) {
             // The node was lost after the start was proposed.
@@ -135,7 +135,7 @@ impl LeaderController {
     }
 
     /// A cancellation got ahead of the requeue, so the next tick has to propose the job's end again.
-    fn requeue_refused(&mut self, part: Part) {
+    fn requeue_refused(&mut self, part: AttemptId) {
         self.finishing.remove(&part);
         if let Some(stopping) = self.stopping.get_mut(&part) {
             stopping.proposed = false;
@@ -165,7 +165,7 @@ impl LeaderController {
                 _ => Outcome::Completed,
             };
             context.assert_ok(cluster.finish(job, outcome));
-            let part = Part::of(record);
+            let part = AttemptId::of(record);
             for node in record.placement.nodes() {
                 context.send(self.endpoint(), Endpoint::Node(node), Wire::EndHeard { part });
             }

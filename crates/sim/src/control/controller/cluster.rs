@@ -6,8 +6,8 @@ use std::sync::Arc;
 use switchyard_model::{CollectTree, JobId, NodeId, Resources, SimDuration};
 use switchyard_scheduler::{Cluster, PastAttempt, Policy};
 
-use super::mistakes::{told, told_queues};
 use super::preemption::{note_grace, note_requeue_delay, note_saved};
+use super::sabotage::{told, told_queues};
 use crate::cluster_state::{AccountingRecord, Change, ClusterState, JobRecord, JobState};
 use crate::context::SimContext;
 

@@ -29,7 +29,7 @@ impl LeaderController {
     pub(crate) fn heard_from(&mut self, node: NodeId, at: SimTime, timing: &Timing) {
         let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
         liveness.last_heard = liveness.last_heard.max(at);
-        liveness.lease_bound = liveness.lease_bound.max(at + timing.lease_outlasted());
-        self.calm_until = self.calm_until.min(at + SimDuration::from_micros(timing.suspect_micros));
+        liveness.lease_bound = liveness.lease_bound.max(at + timing.lease_with_margin());
+        self.next_deadline = self.next_deadline.min(at + SimDuration::from_micros(timing.suspect_micros));
     }
 }

@@ -3,16 +3,16 @@
 use switchyard_model::{JobId, NodeId};
 
 use super::LeaderController;
-use super::mistakes::told;
 use super::preemption::note_grace;
+use super::sabotage::told;
 use crate::cluster_state::{ClusterState, JobRecord, JobState};
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
-use crate::wire::{LaunchOrder, Part, Wire};
+use crate::wire::{AttemptId, LaunchOrder, Wire};
 
 impl LeaderController {
     pub(super) fn launch(&self, record: &JobRecord, cluster_state: &ClusterState, context: &mut SimContext) {
-        let part = Part::of(record);
+        let part = AttemptId::of(record);
         for node in record.placement.nodes() {
             if let Some(order) = launch_order(part, node, cluster_state) {
                 context.send(self.endpoint(), Endpoint::Node(node), Wire::Launch(order));
@@ -42,7 +42,7 @@ impl LeaderController {
     /// Sends a running job's current time limit to its nodes.
     pub(super) fn relaunch(&mut self, job: JobId, cluster_state: &ClusterState, context: &mut SimContext) {
         let Some(record) = cluster_state.job(job) else { return };
-        let part = Part::of(record);
+        let part = AttemptId::of(record);
         if record.state == JobState::Running && !self.stopping.contains_key(&part) {
             self.note_parts(record, cluster_state, context.now);
             self.launch(record, cluster_state, context);
@@ -50,7 +50,11 @@ impl LeaderController {
     }
 }
 
-pub(crate) fn launch_order(part: Part, node: NodeId, cluster_state: &ClusterState) -> Option<LaunchOrder> {
+pub(crate) fn launch_order(
+    part: AttemptId,
+    node: NodeId,
+    cluster_state: &ClusterState,
+) -> Option<LaunchOrder> {
     let record = cluster_state.job(part.job)?;
     let place = record.placement.0.iter().position(|share| share.node == node)?;
     Some(LaunchOrder {

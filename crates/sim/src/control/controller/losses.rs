@@ -10,7 +10,7 @@ use super::{Core, LeaderController, Stopping, running};
 use crate::cluster_state::{Cause, ClusterState, Entry, Evidence, Stop};
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
-use crate::wire::{Part, Wire};
+use crate::wire::{AttemptId, Wire};
 
 impl LeaderController {
     /// Marks a node as lost, along with the parts running on it.
@@ -23,7 +23,7 @@ impl LeaderController {
     ) {
         if let Some(liveness) = self.liveness_of.get_mut(node.index()) {
             liveness.lost = Some(evidence);
-            self.calm_until = SimTime::ZERO;
+            self.next_deadline = SimTime::ZERO;
         }
         if let Some(cluster) = &mut self.planner.cluster {
             cluster.set_available(node, false);
@@ -36,7 +36,7 @@ impl LeaderController {
     /// Stops the rest of a job whose part on this node was lost, unless that part had already ended.
     pub(super) fn lose_part(
         &mut self,
-        part: Part,
+        part: AttemptId,
         node: NodeId,
         evidence: Evidence,
         cluster_state: &ClusterState,
@@ -50,7 +50,7 @@ impl LeaderController {
     /// Stops a job everywhere.
     pub(super) fn stop(
         &mut self,
-        part: Part,
+        part: AttemptId,
         cause: Cause,
         cluster_state: &ClusterState,
         context: &mut SimContext,
@@ -108,7 +108,7 @@ impl LeaderController {
             {
                 continue;
             }
-            let Part { job, attempt } = *part;
+            let AttemptId { job, attempt } = *part;
             let at = context.now;
             let end = if let Some(end) = preempted_end(record, cluster_state, at) {
                 end

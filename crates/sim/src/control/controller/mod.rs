@@ -16,11 +16,10 @@ mod applied;
 mod cluster;
 mod forecast;
 mod gpus;
-mod group;
 mod heartbeats;
 mod launch;
 mod losses;
-mod mistakes;
+mod membership;
 mod nodes;
 mod orders;
 mod pass_timer;
@@ -30,6 +29,7 @@ mod pods;
 mod preemption;
 mod proposer;
 mod quotas;
+mod sabotage;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -50,10 +50,10 @@ use crate::context::SimContext;
 use crate::endpoint::Endpoint;
 use crate::policies::Policies;
 use crate::sabotage::{Broken, Sabotage};
-use crate::wire::{Part, Wire};
+use crate::wire::{AttemptId, Wire};
 
 /// A launch order is resent if the node hasn't reported the part after this long.
-const LAUNCH_PATIENCE: SimDuration = SimDuration::from_secs(1);
+const LAUNCH_RETRY: SimDuration = SimDuration::from_secs(1);
 
 /// The leader's volatile state for one node.
 #[derive(Clone, Debug)]
@@ -78,7 +78,7 @@ impl NodeLiveness {
             last_heard: now,
             lease_bound: match context.broken.has(Sabotage::NewLeadersWait) {
                 true => now,
-                false => now + context.timing.lease_outlasted(),
+                false => now + context.timing.lease_with_margin(),
             },
             lost: None,
             proposed: false,
@@ -125,14 +125,14 @@ pub struct LeaderController {
     is_out_of_step: bool,
     liveness_of: Vec<NodeLiveness>,
     /// No node can time out before this. It is reset when a node is lost or changes state.
-    calm_until: SimTime,
+    next_deadline: SimTime,
     /// The highest request proposed for each session.
     asked: BTreeMap<u64, u64>,
     /// Parts that the cluster state has running, per node, with when their start order last went out, and their time limit.
-    parts: Vec<BTreeMap<Part, (SimTime, SimDuration)>>,
-    ended: BTreeMap<Part, BTreeMap<NodeId, (Outcome, SimTime)>>,
-    finishing: BTreeSet<Part>,
-    stopping: BTreeMap<Part, Stopping>,
+    parts: Vec<BTreeMap<AttemptId, (SimTime, SimDuration)>>,
+    ended: BTreeMap<AttemptId, BTreeMap<NodeId, (Outcome, SimTime)>>,
+    finishing: BTreeSet<AttemptId>,
+    stopping: BTreeMap<AttemptId, Stopping>,
     /// The earliest time for the next membership step.
     next_step: SimTime,
     /// When this leader began to bring in each new replica.
@@ -174,7 +174,7 @@ impl LeaderController {
             proposed_admissions: BTreeMap::new(),
             is_out_of_step: false,
             liveness_of: Vec::new(),
-            calm_until: SimTime::ZERO,
+            next_deadline: SimTime::ZERO,
             asked: BTreeMap::new(),
             parts: Vec::new(),
             ended: BTreeMap::new(),
@@ -288,13 +288,13 @@ impl LeaderController {
         self.want_pass(context);
     }
 
-    fn parts_on(&self, node: NodeId) -> Vec<Part> {
+    fn parts_on(&self, node: NodeId) -> Vec<AttemptId> {
         self.parts.get(node.index()).into_iter().flat_map(BTreeMap::keys).copied().collect()
     }
 
     fn note_parts(&mut self, record: &JobRecord, cluster_state: &ClusterState, now: SimTime) {
         let limit = cluster_state.limit_on_nodes(record);
-        let part = Part::of(record);
+        let part = AttemptId::of(record);
         for node in record.placement.nodes() {
             if let Some(parts) = self.parts.get_mut(node.index()) {
                 parts.insert(part, (now, limit));
@@ -303,7 +303,7 @@ impl LeaderController {
     }
 
     fn forget_parts(&mut self, record: &JobRecord) {
-        let part = Part::of(record);
+        let part = AttemptId::of(record);
         for node in record.placement.nodes() {
             if let Some(parts) = self.parts.get_mut(node.index()) {
                 parts.remove(&part);
@@ -315,7 +315,7 @@ impl LeaderController {
     }
 
     /// Whether it holds the leader lease, which rules out another leader within the allowed clock drift.
-    fn holds_quorum(core: &Core, context: &mut SimContext) -> bool {
+    fn holds_leader_lease(core: &Core, context: &mut SimContext) -> bool {
         let holds = core.holds_lease() || context.broken.has(Sabotage::LeadersNeedALease);
         if holds {
             context.checker.claims_lease(core.term());
@@ -336,7 +336,7 @@ impl LeaderController {
         }
         match wire {
             Wire::Request(request) => self.request(from, request, core, cluster_state, context),
-            Wire::Report(report) if Self::holds_quorum(core, context) => {
+            Wire::Report(report) if Self::holds_leader_lease(core, context) => {
                 self.report(&report, core, cluster_state, context);
             }
             Wire::Ended { node, part, outcome, at }
@@ -360,8 +360,8 @@ impl LeaderController {
         context: &mut SimContext,
     ) {
         let Request { session, seq, .. } = request;
-        let known = !context.broken.has(Sabotage::RequestsCountOnce);
-        if let Some(reply) = cluster_state.answer(session, seq).filter(|_| known) {
+        let deduplicates = !context.broken.has(Sabotage::RequestsCountOnce);
+        if let Some(reply) = cluster_state.answer(session, seq).filter(|_| deduplicates) {
             context.send(self.endpoint(), from, Wire::Reply { seq, reply });
             return;
         }
@@ -372,8 +372,8 @@ impl LeaderController {
         {
             request.op = Op::Unsaved(spec.id);
         }
-        let in_work = self.asked.get(&session).is_some_and(|asked| seq <= *asked);
-        if !(known && (in_work || cluster_state.is_past(session, seq)))
+        let is_proposed = self.asked.get(&session).is_some_and(|asked| seq <= *asked);
+        if !(deduplicates && (is_proposed || cluster_state.is_past(session, seq)))
             && self.proposer.propose(core, &Entry::Request(request))
         {
             self.asked.insert(session, seq);
@@ -385,7 +385,7 @@ impl LeaderController {
 }
 
 /// The job's record, if this is the attempt that is currently running.
-fn running(cluster_state: &ClusterState, part: Part) -> Option<&JobRecord> {
+fn running(cluster_state: &ClusterState, part: AttemptId) -> Option<&JobRecord> {
     cluster_state
         .job(part.job)
         .filter(|record| record.state == JobState::Running && record.attempt == part.attempt)

@@ -4,12 +4,12 @@ use switchyard_model::{NodeId, Outcome, SimDuration, SimTime};
 
 use super::launch::launch_order;
 use super::preemption::preempted_end;
-use super::{Core, LAUNCH_PATIENCE, LeaderController, running};
+use super::{Core, LAUNCH_RETRY, LeaderController, running};
 use crate::cluster_state::{ClusterState, Entry, Evidence, NodeState};
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
 use crate::sabotage::{Broken, Sabotage};
-use crate::wire::{DeadGpu, LeaseDecision, Part, Report, ReportHeard, Wire};
+use crate::wire::{AttemptId, DeadGpu, LeaseDecision, Report, ReportAck, Wire};
 
 impl LeaderController {
     pub(super) fn report(
@@ -30,10 +30,10 @@ impl LeaderController {
         }
         liveness.last_heard = now;
         let lost = liveness.lost.is_some() || record.state == NodeState::Down;
-        let known = report.incarnation == record.incarnation;
-        let granted = known && !lost;
+        let same_incarnation = report.incarnation == record.incarnation;
+        let granted = same_incarnation && !lost;
         if granted {
-            liveness.lease_bound = liveness.lease_bound.max(now + context.timing.lease_outlasted());
+            liveness.lease_bound = liveness.lease_bound.max(now + context.timing.lease_with_margin());
         }
         let mut acknowledged = Vec::new();
         for (part, outcome, at) in report.ended.iter() {
@@ -41,26 +41,26 @@ impl LeaderController {
                 acknowledged.push(*part);
             }
         }
-        if !known {
+        if !same_incarnation {
             let evidence = Evidence::NewIncarnation { incarnation: report.incarnation };
             self.mark_node_lost(node, evidence, cluster_state, context);
             self.conclude_stopped(core, cluster_state, context);
         }
         // The node is back, after being suspect or in a new incarnation.
-        if !known || (granted && record.state != NodeState::Up) {
-            let evidence = if known {
+        if !same_incarnation || (granted && record.state != NodeState::Up) {
+            let evidence = if same_incarnation {
                 Evidence::Report
             } else {
                 Evidence::NewIncarnation { incarnation: report.incarnation }
             };
             self.propose_node(node, report.incarnation, NodeState::Up, evidence, core, context);
         }
-        let verdict = match (granted, known) {
+        let verdict = match (granted, same_incarnation) {
             (true, _) => LeaseDecision::Granted,
             (false, true) => LeaseDecision::Over,
             (false, false) => LeaseDecision::Wait,
         };
-        let heard = Wire::ReportHeard(ReportHeard {
+        let heard = Wire::ReportAck(ReportAck {
             incarnation: report.incarnation,
             sent_at: report.sent_at,
             verdict,
@@ -91,10 +91,10 @@ impl LeaderController {
                 context.send(me, to, Wire::Kill { part: *part });
                 continue;
             }
-            let there = report.running.contains(&(*part, *limit))
+            let is_reported = report.running.contains(&(*part, *limit))
                 || report.ended.iter().any(|(ended, ..)| ended == part);
             // Use the time of receipt, because the node's clock may be wrong.
-            if !there && *ordered + LAUNCH_PATIENCE < context.now {
+            if !is_reported && *ordered + LAUNCH_RETRY < context.now {
                 *ordered = context.now;
                 if let Some(order) = launch_order(*part, report.node, cluster_state) {
                     context.send(me, to, Wire::Launch(order));
@@ -107,7 +107,7 @@ impl LeaderController {
     pub(super) fn part_ended(
         &mut self,
         node: NodeId,
-        part: Part,
+        part: AttemptId,
         outcome: Outcome,
         at: SimTime,
         core: &mut Core,
@@ -146,7 +146,7 @@ impl LeaderController {
     pub(super) fn part_stopped(
         &mut self,
         node: NodeId,
-        part: Part,
+        part: AttemptId,
         with: Option<DeadGpu>,
         core: &mut Core,
         cluster_state: &ClusterState,
@@ -170,11 +170,11 @@ impl LeaderController {
         cluster_state: &ClusterState,
         context: &mut SimContext,
     ) {
-        if !self.acts || !Self::holds_quorum(core, context) {
+        if !self.acts || !Self::holds_leader_lease(core, context) {
             return;
         }
         let now = self.clock(context);
-        if now > self.calm_until || context.broken != Broken::default() {
+        if now > self.next_deadline || context.broken != Broken::default() {
             self.check_silent_nodes(now, core, cluster_state, context);
         }
         self.conclude_ended(core, cluster_state);
@@ -188,8 +188,8 @@ impl LeaderController {
         cluster_state: &ClusterState,
         context: &mut SimContext,
     ) {
-        let patience = SimDuration::from_micros(context.timing.suspect_micros);
-        let mut calm_until = SimTime::MAX;
+        let suspect_timeout = SimDuration::from_micros(context.timing.suspect_micros);
+        let mut next_deadline = SimTime::MAX;
         for (index, record) in cluster_state.nodes().iter().enumerate() {
             let node = NodeId(index as u32);
             if context.idle_nodes.get(node).is_some() {
@@ -211,17 +211,17 @@ impl LeaderController {
             } else {
                 if live {
                     // Reports can only move these deadlines later.
-                    calm_until = calm_until.min(liveness.lease_bound);
+                    next_deadline = next_deadline.min(liveness.lease_bound);
                 }
                 if record.state == NodeState::Up {
-                    calm_until = calm_until.min(liveness.last_heard + patience);
+                    next_deadline = next_deadline.min(liveness.last_heard + suspect_timeout);
                 }
                 continue;
             };
-            calm_until = SimTime::ZERO;
+            next_deadline = SimTime::ZERO;
             self.propose_node(node, record.incarnation, state, evidence, core, context);
         }
-        self.calm_until = calm_until;
+        self.next_deadline = next_deadline;
     }
 
     pub(super) fn propose_node(

@@ -4,7 +4,7 @@ use switchyard_model::{JobId, NodeId, Outcome};
 use switchyard_scheduler::ClusterError;
 
 use super::preemption::note_requeue_delay;
-use super::{LeaderController, Part};
+use super::{AttemptId, LeaderController};
 use crate::cluster_state::{Cause, ClusterState, JobState, NodeRecord, Order};
 use crate::context::SimContext;
 
@@ -86,7 +86,7 @@ impl LeaderController {
         context: &mut SimContext,
     ) {
         if let Some(record) = cluster_state.job(job).filter(|record| record.stop.is_some()) {
-            self.stop(Part::of(record), Cause::Ordered, cluster_state, context);
+            self.stop(AttemptId::of(record), Cause::Ordered, cluster_state, context);
         }
     }
 }

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{Cluster, PassingBy, Plan, Reason, StepwiseReplay, Waiting};
 
-use super::mistakes::mislead;
 use super::planner::Planner;
+use super::sabotage::mislead;
 use super::{Core, LeaderController};
 use crate::cluster_state::{ClusterState, Entry, JobState};
 use crate::context::SimContext;
@@ -95,7 +95,7 @@ impl LeaderController {
         if !self.pass_timer.fire(context.now) || !self.acts {
             return;
         }
-        if !Self::holds_quorum(core, context) {
+        if !Self::holds_leader_lease(core, context) {
             self.want_pass_at(context.now + PASS_RETRY, context);
             return;
         }

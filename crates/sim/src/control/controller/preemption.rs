@@ -12,7 +12,7 @@ use super::{Core, LeaderController};
 use crate::cluster_state::{Cause, ClusterState, Entry, JobRecord, JobState, Preempted, Preemptor, Stop};
 use crate::context::SimContext;
 use crate::policies::preemption_rules;
-use crate::wire::Part;
+use crate::wire::AttemptId;
 
 impl LeaderController {
     /// Proposes the preemptions of the last plan; false if one was refused.
@@ -92,7 +92,7 @@ pub(super) fn note_saved(
 ) {
     let job = record.spec.id;
     if cluster_state.requeued(job).is_some_and(|last| cluster_state.is_custom_preemption(job, last.attempt)) {
-        let saved = context.progress.saved_by(Part::of(record), cluster_state);
+        let saved = context.progress.saved_by(AttemptId::of(record), cluster_state);
         cluster.set_saved(job, saved.unwrap_or_else(|| cluster_state.checkpointed(job)));
     }
 }

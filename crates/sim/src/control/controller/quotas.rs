@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use switchyard_model::{CollectTree, JobId, SimTime};
 use switchyard_queues::{Action, Admission, Decision};
 
-use super::mistakes::told_queues;
+use super::sabotage::told_queues;
 use super::{Core, LeaderController};
 use crate::cluster_state::{ClusterState, Entry, Eviction};
 use crate::context::SimContext;
@@ -62,7 +62,7 @@ impl LeaderController {
         if let Some(jobs) = scheduler.eviction_loop()
             && context.recorder.queue_log.is_new_loop(jobs)
         {
-            context.tell(Event::EvictionLoop(jobs.to_vec()));
+            context.emit(Event::EvictionLoop(jobs.to_vec()));
         }
     }
 }

@@ -71,7 +71,7 @@ impl LeaderController {
         }
         let status = core.status();
         // A joint configuration ends by itself.
-        if !Self::holds_quorum(core, context) || status.membership.is_joint() {
+        if !Self::holds_leader_lease(core, context) || status.membership.is_joint() {
             return;
         }
         self.next_step = context.now + PAUSE;
