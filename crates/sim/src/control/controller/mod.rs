@@ -1,15 +1,31 @@
 //! The leader's duties: answer clients, run the scheduler, watch nodes, start and stop jobs, requeue what was lost.
 //!
-//! Everything here is volatile. A decision takes effect when its entry is committed and applied; orders to nodes go out
-//! only then. A new leader begins from its cluster state and from what nodes report.
+//! Everything here is volatile. A decision takes effect when its entry is committed and applied, and only then do orders
+//! go out to nodes. A new leader begins from its own replica and from what nodes report. A job's *part* is what runs on
+//! one of its nodes.
 //!
-//! **Why no job runs twice.** An agent may run jobs until its lease expires, counted from when it *sent* a report that
-//! was granted. The leader counts from when it *received* the report, which is later, and adds a margin for clock drift
-//! (`Timing::drift_ppm`). It grants leases only while a quorum has answered it within an election timeout; with leader
-//! stickiness no other leader can have been elected by then, so a new leader that waits a whole lease from its election
-//! outlasts every lease its predecessors granted. A job is requeued when each of its parts is known to have stopped: by
-//! a confirmed stop, by the end of the lease, or by a new incarnation. Model replicas are the exception: they keep serving
-//! without a lease, so one that is cut off from the leader runs twice until its node hears that it was given up.
+//! # Why no job runs twice
+//!
+//! The leader can't tell a dead node from an unreachable one, so a node may only run jobs while it holds a *lease*.
+//!
+//! 1. A node reports to the leader regularly, and each reply renews its lease. If the lease expires, the node stops its jobs.
+//! 2. The node counts the lease from when it *sent* the report. The leader counts from when it *received* the report, which
+//!    is later, and adds a margin for clock drift. So the lease ends on the node first.
+//! 3. The leader requeues a job only once every part is known to have stopped: its node has confirmed that, has come back in
+//!    a new incarnation, or has a lease that has ended by the leader's count.
+//! 4. The leader only grants leases while a quorum has answered it within an election timeout. Those replicas refuse to
+//!    vote during that time, so no other leader can have been elected yet.
+//! 5. A new leader assumes that every node got a lease at the moment when it took over. By step 4, no earlier leader can
+//!    have granted a later one.
+//!
+//! ```text
+//! node    sends a report ---------- lease ----------> stops its jobs
+//!                  \
+//! leader            receives it ---------- lease ----------> margin --> may requeue them
+//! ```
+//!
+//! Model replicas are the exception. They keep serving without a lease, so one that is cut off from the leader runs twice
+//! until its node hears that it was requeued.
 
 mod accounts;
 mod applied;
