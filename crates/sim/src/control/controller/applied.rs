@@ -86,14 +86,14 @@ impl LeaderController {
                 return self.want_prompt_pass(context);
             }
             Op::SetBackfill(_) | Op::SetPolicy(_) => {
-                has_changed = self.follow_setting(cluster_state, context)
+                has_changed = self.follow_setting(cluster_state, context);
             }
             Op::SetQueues(_) | Op::SetReclaim(_) => has_changed = self.follow_queues(cluster_state, context),
             Op::Order { order, .. } => self.follow_order(*order, cluster_state, context),
             Op::Drain { node, .. } => self.follow_drain(*node, cluster_state, context),
             // The next pass rebuilds the scheduler if the site has changed.
             Op::Unsaved(_) | Op::CreateReservation(_) | Op::DeleteReservation(_) => {
-                has_changed = self.has_old_site(context)
+                has_changed = self.has_old_site(context);
             }
             Op::SetLimits(limits) => {
                 limits.iter().for_each(|(job, _)| self.follow_limit(*job, cluster_state, context));

@@ -49,11 +49,11 @@ fn scenario(policy: &str, seed: u64) -> Scenario {
             0 => job["nodes"] = chance.random_range(1..=3).into(),
             1 => {
                 (job["nodes"], job["gpus"]) =
-                    (chance.random_range(1..=3).into(), chance.random_range(2..=8).into())
+                    (chance.random_range(1..=3).into(), chance.random_range(2..=8).into());
             }
             _ => {
                 (job["tasks"], job["gpus"], job["cpus"]) =
-                    (chance.random_range(4..=24).into(), 0.into(), 1.into())
+                    (chance.random_range(4..=24).into(), 0.into(), 1.into());
             }
         }
         job
