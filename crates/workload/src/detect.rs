@@ -1,11 +1,11 @@
 //! Detects a file's format from its first lines.
 
 use crate::error::{ReadError, shown};
-use crate::foreign::{self, refusal};
 use crate::sheet::{Layout, Split, duration, heading, number};
+use crate::unsupported::{self, refusal};
 use crate::{Format, ReadOptions, kind, plain_json, sacct, swf, table};
 
-const NO_HEADER: foreign::Foreign = (
+const NO_HEADER: unsupported::Foreign = (
     "a table without a header",
     "add a first line that names its columns in order, with the same separator, such as submit,runtime,procs or \
      pid,arrival,burst",
@@ -35,7 +35,7 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     if let Some(format) = by_header(head, None) {
         return Ok(format);
     }
-    if let Some(kind) = foreign::text(head).or_else(|| kind::misplaced(head)) {
+    if let Some(kind) = unsupported::text(head).or_else(|| kind::misplaced(head)) {
         return Err(refusal(file, kind));
     }
     // No format matches fully. Pick the closest, so that its reader can report what is missing.
@@ -58,7 +58,7 @@ pub(crate) fn json_of(head: &str) -> Option<String> {
     (is_list || json.starts_with('{')).then(|| json.to_owned())
 }
 
-fn of_json(json: &str) -> Result<Format, foreign::Foreign> {
+fn of_json(json: &str) -> Result<Format, unsupported::Foreign> {
     let has = |member: &str| json.starts_with('{') && json.contains(&format!("\"{member}\""));
     if has("switchyard-jobs") || json.trim_start_matches(['{', ' ', '\n']).starts_with("\"format\"") {
         return Ok(Format::Json);
@@ -68,7 +68,7 @@ fn of_json(json: &str) -> Result<Format, foreign::Foreign> {
     }
     let is_own = has("submit_s") && has("each");
     kind::misplaced(json)
-        .or_else(|| foreign::json(json))
+        .or_else(|| unsupported::json(json))
         .map_or(Ok(if is_own { Format::Json } else { Format::Batsim }), Err)
 }
 

@@ -239,7 +239,7 @@ impl Downtime {
     /// # Errors
     /// When the file is neither table, or a row is invalid.
     pub fn read(name: &str, bytes: &[u8]) -> Result<Downtime, ReadError> {
-        let refusal = |kind, remedy| crate::foreign::refusal(name, (kind, remedy));
+        let refusal = |kind, remedy| crate::unsupported::refusal(name, (kind, remedy));
         let mut source = Source::open(name, Box::new(bytes))?;
         let found = layout(source.head()).and_then(|layout| Some((Table::of_names(&layout.names)?, layout)));
         let (table, layout) = found.ok_or_else(|| {

@@ -7,7 +7,7 @@ use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTi
 
 use crate::batsim::{SECONDS, parse_json};
 use crate::error::{ReadError, shown};
-use crate::keep::Keeper;
+use crate::input_rows::Keeper;
 use crate::limits::LEAST_LIMIT;
 use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason};

@@ -5,9 +5,9 @@ use switchyard_site::snapshot::{Part, part_of};
 use switchyard_site::{is_slurm_conf, is_topology_yaml};
 
 use crate::error::ReadError;
-use crate::foreign::Foreign;
 use crate::sheet::Layout;
 use crate::source::Source;
+use crate::unsupported::Foreign;
 use crate::{Format, detect, table};
 
 /// A kind of file that this crate recognizes.

@@ -7,7 +7,7 @@ use memchr::{memchr, memchr_iter};
 use crate::Keep;
 use crate::error::ReadError;
 use crate::text::{decoded, with_line_feeds};
-use crate::{foreign, unpack, utf16};
+use crate::{unpack, unsupported, utf16};
 
 /// How many bytes are used to detect the format.
 const HEAD_BYTES: u64 = 1 << 18;
@@ -46,8 +46,8 @@ impl<'a> Source<'a> {
             }
             Some(tool) => return Err(ReadError::Compressed { file: file.to_owned(), tool }),
         };
-        if let Some(kind) = foreign::binary(&head) {
-            return Err(foreign::refusal(file, kind));
+        if let Some(kind) = unsupported::binary(&head) {
+            return Err(unsupported::refusal(file, kind));
         }
         // Windows' shells write what a command prints as UTF-16.
         let (head, complete, input) = if let Some(order) = utf16::byte_order(&head) {

@@ -8,7 +8,7 @@ use switchyard_model::{
 };
 
 use crate::fleet::{RecordedUse, recorded_use};
-use crate::keep::Keeper;
+use crate::input_rows::Keeper;
 use crate::report::{ChangeKind, Place, Report};
 
 /// A list of jobs, and what their source says about the cluster that they ran on.

@@ -1,6 +1,6 @@
 //! The allocate action, which is the only one that starts pods.
 
-use super::line::Line;
+use super::job_order::Line;
 use super::placement::{Purpose, Refusal};
 use super::request::Request;
 use super::roster::{Ticket, Waiting, active_pods, minimum};

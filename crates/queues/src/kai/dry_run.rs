@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 
 use super::amount::{Amount, ONE_GPU};
 use super::config::{Eviction, Packing};
-use super::line::Line;
+use super::job_order::Line;
 use super::roster::{Ticket, is_preemptible, minimum};
 use super::search::Search;
 use super::session::{Session, first_excess};

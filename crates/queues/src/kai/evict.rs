@@ -6,7 +6,7 @@ use switchyard_model::JobId;
 
 use super::amount::Amount;
 use super::config::Eviction;
-use super::line::Line;
+use super::job_order::Line;
 use super::roster::{Ticket, Waiting, minimum};
 use super::search::{Failure, Solution};
 use super::session::Session;

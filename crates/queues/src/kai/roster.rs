@@ -41,7 +41,7 @@ pub(super) struct Rank {
     job: JobId,
 }
 
-/// A job in a [`Line`](super::line::Line).
+/// A job in a [`Line`](super::job_order::Line).
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Ticket {
     pub(super) rank: Rank,

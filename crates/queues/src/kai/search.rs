@@ -6,13 +6,13 @@ use switchyard_model::JobId;
 
 use super::amount::Amount;
 use super::config::Eviction;
-use super::pile::{Batch, Pile};
+use super::fit_bound::{Demand, Room};
 use super::request::{Request, Smallest};
-use super::room::{Demand, Room};
 use super::roster::{Ticket, Waiting};
 use super::session::{Checkpoint, Exceeded, Session};
 use super::topology::Levels;
 use super::trial::{Fate, Rejection, Victim};
+use super::victim_candidates::{Batch, Pile};
 use crate::Subject;
 
 /// Why an action found no victims for a job.

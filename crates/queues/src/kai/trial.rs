@@ -4,7 +4,7 @@ use switchyard_model::JobId;
 
 use super::amount::Amount;
 use super::config::Eviction;
-use super::line::Line;
+use super::job_order::Line;
 use super::nodes::free_gpus;
 use super::placement::Purpose;
 use super::request::Request;

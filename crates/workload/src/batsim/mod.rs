@@ -18,7 +18,7 @@ use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::source::Source;
 use crate::workload::{Row, Status, Workload, assemble, number_above_all};
-use crate::{foreign, memory, plain_json};
+use crate::{memory, plain_json, unsupported};
 
 /// The members of a job that the reader uses.
 const MEMBERS: [&str; 5] = ["id", "subtime", "walltime", "res", "profile"];
@@ -32,7 +32,7 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
     memory::admit_document(file, &text, "\"subtime\"", PARSED_JOB_BYTES)?;
     let document: Value = parse_json(file, &text)?;
     if ["profiles", "nb_res"].iter().all(|member| document.get(member).is_none()) {
-        return Err(foreign::refusal(file, foreign::OTHER_JSON));
+        return Err(unsupported::refusal(file, unsupported::OTHER_JSON));
     }
     let jobs = document.get("jobs").and_then(Value::as_array);
     let jobs = jobs.ok_or_else(|| wrong(file, "jobs", "a Batsim job list", document.get("jobs")))?;

@@ -37,7 +37,7 @@ use switchyard_site::parse::constraints;
 
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};
-use crate::keep::{Keep, Keeper};
+use crate::input_rows::{Keep, Keeper};
 use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::sheet::Notes;

@@ -68,7 +68,7 @@ use std::collections::BTreeMap;
 use switchyard_model::{Profile, ProfileError};
 
 use crate::error::{ReadError, shown};
-use crate::keep::Keeper;
+use crate::input_rows::Keeper;
 use crate::memory;
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
 use crate::sheet::{Cells, Layout, Sheet, Split};

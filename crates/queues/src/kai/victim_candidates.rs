@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_model::JobId;
 
 use super::amount::Amount;
-use super::line::Line;
+use super::fit_bound::Room;
+use super::job_order::Line;
 use super::request::Request;
-use super::room::Room;
 use super::roster::{Ticket, minimum, running_cost};
 use super::session::Session;
 use super::trial::Victim;
