@@ -4,7 +4,7 @@
 //!
 //! Add a variant to both enums in this file, its name to `crates/sim/src/compat/command.rs`, and the name to the aliases in
 //! `crates/sim/src/command.rs`. The compiler then lists the matches that must handle it, such as those in
-//! `crates/sim/src/world/mod.rs` and `crates/actions/src/commands.rs`. Then regenerate the manual's tables and schemas.
+//! `crates/sim/src/world/execute.rs` and `crates/actions/src/commands.rs`. Then regenerate the manual's tables and schemas.
 
 use serde::{Deserialize, Serialize};
 

@@ -5,6 +5,7 @@
 
 mod arrival_rate;
 mod commands;
+mod execute;
 mod failures;
 mod fingerprint;
 mod forecast;
@@ -31,7 +32,7 @@ mod workload;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, GpuFault, Job, Names, NodeId, Price, ReplicaId, RunDigest, SimTime};
+use switchyard_model::{Fleet, Job, Names, NodeId, Price, ReplicaId, RunDigest, SimTime};
 use switchyard_workload::LimitModel;
 
 use self::failures::Failures;
@@ -42,11 +43,8 @@ pub use self::interruptions::Interruption;
 pub use self::late_start::LateStart;
 pub use self::progress_strip::{ProgressStrip, Stretch, StretchKind};
 pub use self::stalls::{Stall, StallCause, StuckUnits};
-use self::workload::limit_model;
-use crate::DecodedCommand;
 use crate::agent::Agent;
 use crate::client::Login;
-use crate::cluster_state::{NodeReason, Op, Order, OrderError, check_limit};
 use crate::command::{Command, CommandError, Intervention};
 use crate::context::{ScheduledEvent, SimContext};
 use crate::control::Replica;
@@ -54,14 +52,7 @@ use crate::disk::DiskRule;
 use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::expect::{Expectation, Unmet};
-use crate::faults::Fault;
-use crate::net::{InFlightMessage, LinkConditions};
-use crate::scenario::HandJob;
-
-/// The maximum clock drift, in microseconds gained or lost per second.
-const DRIFT_MAX: i32 = 500_000;
-/// The maximum length of a node's reason, in characters.
-const REASON_MAX: usize = 1_000;
+use crate::net::InFlightMessage;
 
 /// The simulated world.
 #[derive(Clone, Debug)]
@@ -213,163 +204,6 @@ impl World {
             self.context.now = at;
             self.context.checker.at(at);
         }
-    }
-
-    /// Checks that the command's targets exist.
-    fn check_targets(&self, command: DecodedCommand<'_>) -> Result<(), CommandError> {
-        let command = match command {
-            DecodedCommand::TimeLimits(model) => return limit_model(model).map(drop),
-            DecodedCommand::ArrivalRate(percent) => return arrival_rate::check(percent),
-            DecodedCommand::Plain(command) => command,
-        };
-        let hosts = self.context.net.hosts();
-        let (racks, feeds) = (hosts.racks(), hosts.feeds());
-        match command {
-            Command::FailLeaf(rack) | Command::RestoreLeaf(rack) if rack.0 >= racks => {
-                return Err(CommandError::NoSuchRack { rack: *rack, racks });
-            }
-            Command::FailFeed(feed) | Command::RestoreFeed(feed) if *feed >= feeds => {
-                return Err(CommandError::NoSuchFeed { feed: *feed, feeds });
-            }
-            Command::Weather { set, .. } => {
-                LinkConditions::new([0; 11])
-                    .with(set)
-                    .problem()
-                    .map_or(Ok(()), |why| Err(CommandError::Weather(why)))?;
-            }
-            Command::SetClock { drift_ppm, .. } if drift_ppm.saturating_abs() > DRIFT_MAX => {
-                return Err(CommandError::Clock);
-            }
-            Command::Order(
-                Order::Hold(job)
-                | Order::Release(job)
-                | Order::Requeue(job)
-                | Order::Cancel(job)
-                | Order::SetLimit { job, .. }
-                | Order::SetNice { job, .. },
-            ) if !self.context.truths.contains_key(job) => {
-                return Err(OrderError::NoSuchJob(*job).into());
-            }
-            Command::Order(Order::SetLimit { limit, .. }) => check_limit(*limit)?,
-            Command::Drain { reason, .. }
-                if reason.chars().nth(REASON_MAX).is_some() || reason.contains(char::is_control) =>
-            {
-                return Err(CommandError::Reason);
-            }
-            Command::BreakGpu { fault: GpuFault::Unavailable, .. } => {
-                let problem = "break_gpu takes memory_error or off_bus; to fail a part, use inject";
-                return Err(CommandError::Workload(problem.to_owned()));
-            }
-            Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
-            Command::SetPolicy(_) | Command::SetQueues(_) => self.check_queue_change(command)?,
-            Command::SetScript(text) => self.policy_for_script(text).map(drop)?,
-            Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
-            Command::SubmitJob(job) => self.job_for(job).map(drop)?,
-            Command::CreateReservation(reservation) => requests::check_reservation(reservation)?,
-            _ => {}
-        }
-        let (replicas, nodes) = (self.replicas.len(), self.agents.len());
-        for endpoint in command.named() {
-            match endpoint {
-                Endpoint::Replica(replica) if replica.index() >= replicas => {
-                    return Err(CommandError::NoSuchReplica { replica, replicas });
-                }
-                Endpoint::Node(node) if node.index() >= nodes => {
-                    return Err(CommandError::NoSuchNode { node, nodes });
-                }
-                _ => {}
-            }
-        }
-        if let Command::BreakGpu { node, gpu, .. }
-        | Command::ResetGpu { node, gpu }
-        | Command::Inject(Fault { node: Some(node), gpu: Some(gpu), .. }) = command
-        {
-            let machine = self.context.fleet.node(*node);
-            let gpus = machine.map_or(0, |node| node.capacity.gpus);
-            if *gpu >= gpus {
-                let node = node_name(&self.context.fleet, *node);
-                return Err(CommandError::NoSuchGpu { node, gpu: *gpu, gpus });
-            }
-        }
-        Ok(())
-    }
-
-    /// Carries out a command without a record of it.
-    fn execute(&mut self, command: &Command) -> Result<(), CommandError> {
-        let command = command.decode();
-        self.check_targets(command)?;
-        match command {
-            DecodedCommand::TimeLimits(model) => self.set_limits(limit_model(model)?),
-            DecodedCommand::ArrivalRate(percent) => self.set_arrival_rate(percent),
-            DecodedCommand::Plain(command) => self.execute_plain(command)?,
-        }
-        // This comes last because a refused command must leave no trace.
-        self.resume_all_heartbeats();
-        self.update_all_spares();
-        self.context.checker.disturbed();
-        Ok(())
-    }
-
-    fn execute_plain(&mut self, command: &Command) -> Result<(), CommandError> {
-        self.check_request(command)?;
-        let context = &mut self.context;
-        match command {
-            Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
-            Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), context),
-            Command::SetScript(text) => self.set_script(text)?,
-            Command::Ask { at, by } => self.login.inquire(*at, *by, context),
-            Command::Order(order) => {
-                if let Some(order_error) = context.recorder.cluster_state().order_error(*order) {
-                    return Err(order_error.into());
-                }
-                self.login.ask(Op::Order { order: *order, at: context.now }, context);
-                if let Order::Resume(node) = *order
-                    && self.cluster_state().node_reason(node).is_some_and(|reason| reason.down)
-                {
-                    // The node may already be up.
-                    drop(self.boot(Endpoint::Node(node)));
-                }
-            }
-            Command::Drain { node, reason, down } => {
-                let reason = NodeReason { text: Arc::clone(reason), since: context.now, down: *down };
-                self.login.ask(Op::Drain { node: *node, reason }, context);
-            }
-            &Command::Submit { nodes, runs, limit } => {
-                let job = HandJob { at: self.now(), nodes, runs, limit };
-                self.add_job(self.queued_job_for(&job.into())?);
-            }
-            Command::SubmitJob(request) => {
-                let job = self.queued_job_for(request)?;
-                if let Some(interval) = request.checkpoint {
-                    self.context.progress.set_interval(job.spec.id, interval);
-                }
-                if request.yours {
-                    self.set_your_job(job.spec.id);
-                }
-                self.add_job(job);
-            }
-            Command::CreateReservation(reservation) => {
-                self.login.ask(Op::CreateReservation(reservation.clone()), context);
-            }
-            Command::DeleteReservation(name) => {
-                self.login.ask(Op::DeleteReservation(Arc::clone(name)), context);
-            }
-            Command::SetQueues(queues) => self.login.ask(Op::SetQueues(Arc::clone(queues)), context),
-            Command::SetReclaim(on) => self.login.ask(Op::SetReclaim(*on), context),
-            command => self.apply_fault(command)?,
-        }
-        Ok(())
-    }
-
-    fn execute_and_record(&mut self, command: Command) -> Result<(), CommandError> {
-        self.execute(&command)?;
-        let intervention = Intervention { at: self.context.now, command };
-        if let Ok(bytes) = serde_json::to_vec(&intervention) {
-            self.digest.absorb(&bytes);
-        }
-        self.context.emit(Event::Intervened(intervention.command.clone()));
-        self.interventions.push(intervention);
-        Ok(())
     }
 
     fn process_next(&mut self) {
