@@ -178,7 +178,9 @@ impl Scheduler {
     /// Continues from the [`state`](Self::state) of an earlier scheduler, and ignores what this policy has no use for. Call
     /// it before the first pass. The cluster may have changed since the state was taken.
     pub fn restore(&mut self, state: &SchedulerState) {
-        self.booked.restore(state);
+        if matches!(self.discipline_state, DisciplineState::Conservative(_)) {
+            self.booked.restore(state);
+        }
         self.discipline_state.restore(state, &self.policy);
     }
 

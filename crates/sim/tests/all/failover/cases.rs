@@ -6,6 +6,7 @@ use switchyard_scheduler::{Order, Policy};
 use switchyard_sim::{Change, Scenario, World};
 
 use super::{finish, starts, world_of};
+use crate::harness::pass;
 
 /// An instant run on nodes with 8 CPUs and 8 GPUs. Replica A leads. The keys of `rest` replace the others.
 fn scenario(policy: &str, nodes: u32, jobs: &[Value], rest: Value) -> Scenario {
@@ -209,4 +210,14 @@ fn choosing_the_current_policy_keeps_the_deadlines_of_gangs() {
     );
     assert!(starts(&run(&again)).contains(&(2, 450)));
     assert_eq!(starts(&run(&again)), starts(&run(&without_last_intervention(&again))));
+}
+
+#[test]
+fn conservative_reservations_wake_no_other_policy() {
+    // Shards make the reservations name their GPUs. Job 3 has one at 610 s, when job 1 reaches its limit.
+    let switch = json!({"interventions": [at(60, json!({"set_policy": "kubernetes"}))]});
+    let mut world = world_of(&fractions("conservative", &[10, 10, 10], switch));
+    pass(&mut world, 70);
+    let controller = world.leader().unwrap().0.controller().unwrap();
+    assert_eq!(controller.scheduler().wake_at(controller.cluster().unwrap(), world.now()), None);
 }
