@@ -37,8 +37,8 @@ impl LeaderController {
         self.proposed_admissions =
             cluster_state.admissions().map(|(job, admission)| (job, admission.clone())).collect_tree();
         self.is_out_of_step = false;
-        let has_usage = self.planner.cluster.replace(cluster_of(cluster_state, context)).is_some();
-        self.rebuild_scheduler(has_usage && !context.discards_caches, cluster_state, context);
+        self.planner.cluster = Some(cluster_of(cluster_state, context));
+        self.rebuild_scheduler(false, cluster_state, context);
     }
 
     /// Switches to the policy that the cluster state has. Returns whether it decides differently.
@@ -53,13 +53,18 @@ impl LeaderController {
         is_different
     }
 
-    /// Builds a scheduler from what the log holds, or will hold once all proposals are applied. The usage follows from
-    /// the accounting records, but a previous scheduler that `has_usage` saves replaying them.
-    fn rebuild_scheduler(&mut self, has_usage: bool, cluster_state: &ClusterState, context: &SimContext) {
+    /// Builds a scheduler from what the log holds, or will hold once all proposals are applied. It replays the accounting
+    /// records for its usage, unless it `may_keep_usage` and the queue order stays the same, as when backfill is toggled.
+    fn rebuild_scheduler(
+        &mut self,
+        may_keep_usage: bool,
+        cluster_state: &ClusterState,
+        context: &SimContext,
+    ) {
         let Planner { scheduler, cluster: Some(cluster) } = &mut self.planner else { return };
         let previous =
             std::mem::replace(scheduler, scheduler_for(context.policies.in_force(cluster_state.setting())));
-        let is_taken = has_usage && scheduler.take_usage(previous);
+        let is_taken = may_keep_usage && scheduler.take_usage(previous);
         if !is_taken && scheduler.policy().charge().is_some() {
             scheduler.replay_usage(cluster, &past_attempts(cluster_state, scheduler.policy(), context));
         }
