@@ -7,6 +7,7 @@
 //!    timeout.
 //!
 //! `follower.rs` has the voter's side: one vote per term, and only for a candidate whose log is at least as up to date.
+//! A voter that has heard from a leader within the election timeout refuses all others, which is *leader stickiness*.
 //!
 //! `enforces(rule)` is always true, except in experiments that [break a rule](crate::Rule) on purpose. `is_basic` is only
 //! true in [Figure 2's protocol](RawNode::use_basic_protocol), which leaves out the optimizations.

@@ -251,7 +251,7 @@ impl Scheduler {
         self.ranker.replay(cluster, attempts);
     }
 
-    /// Takes over the usage of `previous`, which saves a [replay](Self::replay_usage). Returns `false`, and changes
+    /// Takes over the usage and priority function of `previous`, which saves a [replay](Self::replay_usage). Returns `false`, and changes
     /// nothing, if that scheduler orders the queue differently. Call it before the first pass.
     pub fn take_usage(&mut self, previous: Scheduler) -> bool {
         let has_same_order = previous.policy.order == self.policy.order;

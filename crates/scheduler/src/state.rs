@@ -15,7 +15,7 @@ pub(crate) enum Note {
     Slot(SavedSlot),
     /// The job's conservative reservation, on a cluster where a reservation names its GPUs.
     Reserved { at: SimTime, placement: Placement },
-    /// The job's place in round robin's order, and when a custom scheduler last let it run on into a new turn.
+    /// The job's place in round robin's order, and when it last began a new turn without being preempted.
     Turn { place: Option<u64>, renewed: Option<SimTime> },
     /// The rank with which the job started, which decides whether Slurm may preempt it.
     StartRank(u64),

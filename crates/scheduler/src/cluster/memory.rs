@@ -17,8 +17,8 @@ impl Cluster {
         self.past.ended(job, outcome);
     }
 
-    /// Records the request of a job that ended before the simulation began. Once any job has needed a named resource or
-    /// an option, the scheduler plans in more detail.
+    /// Records the request of a job that ended before this cluster was built. Once any job has needed a named resource, a
+    /// GPU model or an option, the scheduler plans in more detail.
     pub fn remember_request(&mut self, spec: &Arc<JobSpec>) {
         let is_special = spec.terms.has_extras() || !spec.terms.gpu_models.is_empty();
         if is_special && self.submit(Arc::clone(spec), spec.submit).is_ok() {

@@ -319,7 +319,7 @@ impl CustomPass {
     }
 }
 
-/// When the job started, or last ran on into a new turn.
+/// When the job started, or last began a new turn without being preempted.
 fn turn_start(resumed: &BTreeMap<JobId, SimTime>, job: &Running) -> SimTime {
     resumed.get(&job.spec.id).map_or(job.start, |&at| at.max(job.start))
 }

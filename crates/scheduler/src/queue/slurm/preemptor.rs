@@ -184,7 +184,7 @@ impl Preemptor {
         });
         let by = Claim { spec: &job.spec, value: key.value() };
         let may_go = |live: &Live<'_>| {
-            // A job that started under another policy, or before the run, has no rank. Within a QOS, assume an equal one.
+            // A job that started before the run, or under a policy without preemption, has no rank. Within a QOS, assume an equal one.
             let unknown = if live.spec.terms.qos == job.spec.terms.qos { by.value } else { u64::MAX };
             let value = self.values.get(&live.spec.id).copied().unwrap_or(unknown);
             live.attempt < LAST_ATTEMPT

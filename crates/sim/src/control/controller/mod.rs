@@ -11,8 +11,8 @@
 //! 1. A node reports to the leader regularly, and each reply renews its lease. If the lease expires, the node stops its jobs.
 //! 2. The node counts the lease from when it *sent* the report. The leader counts from when it *received* the report, which
 //!    is later, and adds a margin for clock drift. So the lease ends on the node first.
-//! 3. The leader requeues a job only once every part is known to have stopped: its node has confirmed that, has come back in
-//!    a new incarnation, or has a lease that has ended by the leader's count.
+//! 3. The leader requeues a job only once every part is known to have stopped: its node has confirmed that, has restarted as
+//!    a new *incarnation* without jobs, or has a lease that has ended by the leader's count.
 //! 4. The leader only grants leases while a quorum has answered it within an election timeout. Those replicas refuse to
 //!    vote during that time, so no other leader can have been elected yet.
 //! 5. A new leader assumes that every node got a lease at the moment when it took over. By step 4, no earlier leader can
@@ -24,8 +24,8 @@
 //! leader            receives it ---------- lease ----------> margin --> may requeue them
 //! ```
 //!
-//! Model replicas are the exception. They keep serving without a lease, so one that is cut off from the leader runs twice
-//! until its node hears that it was requeued.
+//! The jobs of an inference service are the exception. They keep serving without a lease, so one that is cut off from the
+//! leader runs twice until its node hears that it was requeued.
 
 mod accounts;
 mod applied;
@@ -127,7 +127,7 @@ pub struct LeaderController {
     planned_at: SimTime,
     /// Whether nothing has happened since the last pass.
     plan_is_current: bool,
-    /// If the next wake-up is for a request that changed nothing, when a pass was due before that.
+    /// When the next real pass is due, while an [idle wake-up](Self::want_idle_pass) is pending.
     idle_until: Option<SimTime>,
     /// Whether the last pass freed nodes immediately. As in a replay, the next pass runs before zero-length jobs end.
     passes_again: bool,

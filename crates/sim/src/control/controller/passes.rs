@@ -24,8 +24,8 @@ impl LeaderController {
         self.want_pass_at(context.now + pass_delay(context), context);
     }
 
-    /// Wakes up after a request that changed nothing, as after any other. Unless something else happens by then, the
-    /// scheduler doesn't run, because one more pass can move jobs whose priorities change with time.
+    /// Wakes up after a request that changed nothing, because that event is part of the run's digest. Unless something
+    /// else happens by then, the scheduler doesn't run, since an extra pass can move jobs whose priorities change with time.
     pub(super) fn want_idle_pass(&mut self, context: &mut SimContext) {
         self.idle_until.get_or_insert(self.pass_timer.due().unwrap_or(SimTime::MAX));
         self.want_pass_at(context.now + pass_delay(context), context);
@@ -105,7 +105,7 @@ impl LeaderController {
             }
             return;
         }
-        // The starts that wait for a custom scheduler's victims aren't a cache, although a new scheduler loses them.
+        // Keep the scheduler while starts wait for its victims, because a new one would decide those again.
         let discards = context.discards_caches && self.plan.preemptions.is_empty();
         if self.is_out_of_step || self.has_old_site(context) || discards {
             // A rebuilt cluster would miss proposals that aren't applied yet.

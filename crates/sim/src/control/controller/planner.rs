@@ -16,7 +16,7 @@
 //!
 //! A new scheduler also runs a pass at once, with the current priorities. That can start a job earlier under a script, or
 //! under an order that changes with time, such as `wfp3`. Reservations only reach the log with the next entry, so
-//! conservative backfill under such an order can also give other slots to the jobs that the last event concerned.
+//! conservative backfill under such an order can also give other slots to the jobs that arrived or moved in the last pass.
 //!
 //! A new leader charges each attempt until its logged end, whereas the old one charged it until its next pass. Outside
 //! `instant` runs, that is a few milliseconds later.
