@@ -79,7 +79,7 @@ async function compile(site, contents, bindings, replace) {
   return { code: outputFiles[0].text, inputs: metafile.inputs };
 }
 
-/** Every page with an embed downloads embed.js, so it is published without comments, except those for bundlers. @param {string} source */
+/** Removes a script's comments, except those for bundlers, so that pages with an embed download less. @param {string} source */
 export function withoutComments(source) {
   return transformSync(source.replace(/\/\*\*.*?\*\/|^ *\/\/ [^\n]*/gms, ''), { target: 'es2022', charset: 'utf8' }).code;
 }

@@ -20,6 +20,8 @@ const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url URL] [--qualit
 const COMPRESSED = /\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
 /** A compressed copy would hide an owner's change to a lab or removal of offline.json, and copies of the fallback scripts would be a fifth of the folder. */
 const LEFT_PLAIN = /^(labs|incidents|hugo)\/|^offline\.json$|\.data\.js$/;
+/** The scripts that pages with an embed download as they are, without bundling. */
+const EMBED_SCRIPTS = /^(embed|(embed|figure)\/[\w-]+)\.js$/;
 
 async function main() {
   const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' }, quick: { type: 'boolean' }, minimal: { type: 'string' } } });
@@ -33,7 +35,7 @@ async function main() {
   const { files, problems, firstVisit, version } = await publishedPage(site, compressor, address);
   for (const [name, bytes] of files) if (/^engine\/.*\.wasm$/.test(name)) files.set(name, withoutNames(bytes));
   for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
-  files.set('embed.js', Buffer.from(withoutComments(String(files.get('embed.js')))));
+  for (const [name, bytes] of files) if (EMBED_SCRIPTS.test(name)) files.set(name, Buffer.from(withoutComments(String(bytes))));
   files.set('opengraph.png', readFileSync(join(CHECKOUT, 'assets/poster/opengraph.png')));
   for (const [name, bytes] of await bundleLibraries()) files.set(name, bytes);
   const notices = [licenses('switchyard-app', 'wasm32-unknown-unknown'), ...libraryLicenses(), files.get('manual/notices.txt')];
