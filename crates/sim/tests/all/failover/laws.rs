@@ -2,16 +2,23 @@
 //!
 //! Jobs arrive and end on whole minutes, and the tests interfere in between. The runs are instant, so two schedules can
 //! be compared exactly. Slurm's timers start over after a failover, but fall on the same seconds here.
+//!
+//! Schedulers that bind pods also lose their retry queues and their random tie-breaking. They get a workload on which those
+//! can only move a start by a few seconds.
 
 use rand::RngExt as _;
+use rand::seq::SliceRandom as _;
 use serde_json::{Value, json};
-use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
+use switchyard_model::{JobId, ReplicaId, SimDuration, SimTime, stream};
 use switchyard_scheduler::{NamedPolicy, Policy};
-use switchyard_sim::{Command, Scenario, World};
+use switchyard_sim::{AccountingRecord, Command, Scenario, World};
 use switchyard_test_data::seeds;
 
 use super::{finish, has_finished, world_of};
 use crate::harness::pass;
+
+const EXACT: SimDuration = SimDuration::from_micros(1);
+const MINUTE: SimDuration = SimDuration::from_secs(60);
 
 /// Variants that remember more than the catalog's policies do on such a short run.
 fn own_policies() -> Value {
@@ -31,8 +38,7 @@ fn live_policies() -> Vec<&'static str> {
         .collect()
 }
 
-/// Whether the policy has retry queues and breaks ties at random. A new scheduler loses both, as the real ones do.
-fn has_retry_queues(policy: &str) -> bool {
+fn binds_pods(policy: &str) -> bool {
     Policy::named(policy).is_ok_and(|policy| policy.discipline.binds_pods())
 }
 
@@ -58,31 +64,65 @@ fn scenario(policy: &str, seed: u64) -> Scenario {
         }
         job
     };
+    scenario_with(policy, seed, (0..10).map(&mut job).collect())
+}
+
+/// Eight jobs on whole nodes, so that the choice of a node doesn't matter. Each has its own priority, which fixes the
+/// queue order, and none arrives in the minute in which another ends.
+fn scenario_without_ties(policy: &str, seed: u64) -> Scenario {
+    let mut chance = stream(seed, "jobs");
+    let mut priorities: Vec<u32> = (0..8).collect();
+    priorities.shuffle(&mut chance);
+    let job = |(index, priority): (u32, u32)| {
+        let minutes = [index + 8 * chance.random_range(0..3), 8 * chance.random_range(1..3)];
+        let [at, runs] = minutes.map(|minutes: u32| format!("{minutes} min"));
+        let (account, nodes) = (["a", "b", "c"][chance.random_range(0..3)], chance.random_range(1..=2));
+        json!({"at": at, "runs": runs, "limit": runs, "account": account, "nodes": nodes, "priority": priority})
+    };
+    scenario_with(policy, seed, (0..).zip(priorities).map(job).collect())
+}
+
+fn scenario_with(policy: &str, seed: u64, jobs: Vec<Value>) -> Scenario {
     let class = json!({"name": "n", "count": 3, "nodes_per_rack": 3, "node": {"cpus": 8, "gpus": 8}});
     let teams = ["a", "b", "c"].map(|name| json!({"name": name, "quota": 8}));
     let file = json!({
         "version": 1, "name": "laws", "seed": seed, "policy": policy, "policies": own_policies(), "instant": true,
         "replicas": 3, "timing": {"snapshot_entries": 5}, "fleet": {"name": "small", "classes": [class]},
-        "queues": {"teams": teams}, "workload": {"jobs": (0..10).map(&mut job).collect::<Vec<_>>()},
+        "queues": {"teams": teams}, "workload": {"jobs": jobs},
     });
     Scenario::from_json(&file.to_string()).unwrap()
 }
 
-/// Every start and end, in order of time and job.
-fn schedule(world: World) -> Vec<String> {
-    let mut records: Vec<_> = finish(world).cluster_state().accounting().iter().copied().collect();
-    records.sort_by_key(|record| (record.at, record.job, record.attempt));
-    records
-        .iter()
-        .map(|record| format!("{} {} {:?}", record.at.as_secs_f64(), record.job, record.change))
-        .collect()
+/// Every start and end, in order of time and job. Times are in microseconds, rounded down to a multiple of `resolution`.
+fn schedule(world: World, resolution: SimDuration) -> Vec<(u64, JobId, u32, String)> {
+    let world = finish(world);
+    let row = |record: &AccountingRecord| {
+        let at = record.at.as_micros();
+        (at - at % resolution.as_micros(), record.job, record.attempt, format!("{:?}", record.change))
+    };
+    let mut rows: Vec<_> = world.cluster_state().accounting().iter().map(row).collect();
+    rows.sort();
+    rows
 }
 
-/// Calls `interfere` two seconds after every minute until all jobs have ended.
-fn every_minute(scenario: &Scenario, mut interfere: impl FnMut(&mut World)) -> World {
+/// Asserts that `disturb`, which replaces the policy's scheduler again and again, changes no start or end.
+fn assert_same_schedules(policy: &str, disturb: impl Fn(&Scenario) -> World) {
+    for seed in seeds(20) {
+        let (scenario, resolution) = match binds_pods(policy) {
+            true => (scenario_without_ties(policy, seed), MINUTE),
+            false => (scenario(policy, seed), EXACT),
+        };
+        let [disturbed, calm] =
+            [disturb(&scenario), world_of(&scenario)].map(|world| schedule(world, resolution));
+        assert_eq!(disturbed, calm, "{policy}, seed {seed}");
+    }
+}
+
+/// Calls `interfere` at `second` of every minute until all jobs have ended.
+fn every_minute(scenario: &Scenario, second: u64, mut interfere: impl FnMut(&mut World)) -> World {
     let mut world = world_of(scenario);
     for minute in 0..1_000 {
-        world.run_until(SimTime::from_secs(2) + SimDuration::from_secs(60 * minute), u64::MAX);
+        world.run_until(SimTime::from_secs(60 * minute + second), u64::MAX);
         if has_finished(&world) {
             assert!(minute > 5, "there was hardly anything to interfere with");
             break;
@@ -110,13 +150,10 @@ fn fail_over(world: &mut World) {
 #[test]
 fn a_failover_at_a_quiet_moment_changes_no_decision() {
     // A new leader repeats the last pass with the current priorities, which matters if they decide lasting reservations.
-    let is_exact = |policy: &&str| !has_retry_queues(policy) && *policy != "fair-conservative";
-    for policy in live_policies().into_iter().filter(is_exact) {
-        for seed in seeds(20) {
-            let scenario = scenario(policy, seed);
-            let disturbed = every_minute(&scenario, fail_over);
-            assert_eq!(schedule(disturbed), schedule(world_of(&scenario)), "{policy}, seed {seed}");
-        }
+    for policy in live_policies().into_iter().filter(|policy| *policy != "fair-conservative") {
+        // Each start under Kueue can be a second later than the end before it, and those seconds add up.
+        let second = if binds_pods(policy) { 20 } else { 2 };
+        assert_same_schedules(policy, |scenario| every_minute(scenario, second, fail_over));
     }
 }
 
@@ -127,7 +164,7 @@ fn a_failover_keeps_bound_pods_and_admissions() {
         let pods = scheduler.bound_pods().map(|(job, pods)| (job, pods.to_vec()));
         (pods.collect::<Vec<_>>(), scheduler.admissions().map(|(job, _)| job).collect::<Vec<_>>())
     };
-    for policy in live_policies().into_iter().filter(|policy| has_retry_queues(policy)) {
+    for policy in live_policies().into_iter().filter(|policy| binds_pods(policy)) {
         for seed in seeds(20) {
             let mut world = world_of(&scenario(policy, seed));
             world.run_until(SimTime::from_secs(60 * (5 + seed % 8) + 12), u64::MAX);
@@ -143,12 +180,12 @@ fn a_failover_keeps_bound_pods_and_admissions() {
 
 #[test]
 fn discarding_the_caches_before_every_pass_changes_nothing() {
-    for policy in live_policies().into_iter().filter(|policy| !has_retry_queues(policy)) {
-        for seed in seeds(20) {
-            let [mut forgetful, world] = [(); 2].map(|()| world_of(&scenario(policy, seed)));
-            forgetful.discard_scheduler_caches();
-            assert_eq!(schedule(forgetful), schedule(world), "{policy}, seed {seed}");
-        }
+    for policy in live_policies() {
+        assert_same_schedules(policy, |scenario| {
+            let mut world = world_of(scenario);
+            world.discard_scheduler_caches();
+            world
+        });
     }
 }
 
@@ -157,12 +194,13 @@ fn a_request_that_changes_nothing_moves_no_job() {
     for policy in live_policies() {
         for seed in seeds(20) {
             let scenario = scenario(policy, seed);
-            let disturbed = every_minute(&scenario, |world| {
+            let disturbed = every_minute(&scenario, 2, |world| {
                 let backfill = world.cluster_state().setting().backfill;
                 world.apply(Command::SetPolicy(policy.into())).unwrap();
                 world.apply(Command::SetBackfill(backfill)).unwrap();
             });
-            assert_eq!(schedule(disturbed), schedule(world_of(&scenario)), "{policy}, seed {seed}");
+            let [disturbed, calm] = [disturbed, world_of(&scenario)].map(|world| schedule(world, EXACT));
+            assert_eq!(disturbed, calm, "{policy}, seed {seed}");
         }
     }
 }
@@ -175,7 +213,7 @@ fn switching_between_any_two_policies_keeps_the_invariants() {
     let step = 100_usize.div_ceil(seeds(100).count());
     for (seed, (first, second)) in (0..).zip(pairs).step_by(step) {
         let mut turns = [first, second].into_iter().cycle().skip(1);
-        finish(every_minute(&scenario(first, seed), |world| {
+        finish(every_minute(&scenario(first, seed), 2, |world| {
             if world.now().as_micros() / 60_000_000 % 3 == 2 {
                 world.apply(Command::SetPolicy(turns.next().unwrap().into())).unwrap();
             }
