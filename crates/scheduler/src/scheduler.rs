@@ -27,7 +27,7 @@ use crate::{
 ///
 /// | what it keeps between passes | a new scheduler gets it from |
 /// |---|---|
-/// | Reservations, turns, starting priorities and shared GPUs | [`restore`](Self::restore) |
+/// | Reservations, turns, starting priorities, shared GPUs and Kueue's backoffs | [`restore`](Self::restore) |
 /// | Bound pods, and Kueue's admissions | [`restore_pods`](Self::restore_pods) and [`restore_admission`](Self::restore_admission) |
 /// | Fair-share usage | [`replay_usage`](Self::replay_usage) |
 ///

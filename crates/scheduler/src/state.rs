@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, Placement, SharedSort, SimTime};
-use switchyard_queues::Binding;
+use switchyard_queues::{Binding, kueue};
 
 use crate::queue::SavedSlot;
 
@@ -21,10 +21,12 @@ pub(crate) enum Note {
     StartRank(u64),
     /// The GPUs on which KAI has put the job's fractions.
     SharedGpus(Vec<Binding>),
+    /// What Kueue stores in the job's Workload, such as its backoff.
+    Workload(kueue::Status),
 }
 
 /// The decisions that a [`Scheduler`](crate::Scheduler) remembers between passes: conservative reservations, round
-/// robin's turns, the priorities that jobs started with, and the GPUs that fractions share.
+/// robin's turns, the priorities that jobs started with, the GPUs that fractions share, and Kueue's backoffs.
 ///
 /// It is empty under most policies. Clones are cheap.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -109,7 +109,7 @@ mod victims;
 mod wording;
 
 pub use demand::PodSet;
-pub use options::{JobOptions, TopologyRequest};
+pub use options::{JobOptions, Status, TopologyRequest};
 
 use self::config::Rules;
 use self::engine::Kueue;

@@ -59,7 +59,34 @@ pub struct JobOptions {
     pub(super) admission_number: u64,
 }
 
+/// The part of a job's [options](JobOptions) that Kueue itself changes: its timeouts, its backoff and the order of its
+/// admission. The real Kueue stores these in the Workload, so they survive a restart.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Status {
+    is_deactivated: bool,
+    timeouts: u32,
+    requeue_at: Option<SimTime>,
+    timed_out_at: Option<SimTime>,
+    admission_number: u64,
+}
+
 impl JobOptions {
+    /// The job's status, or `None` if Kueue has never admitted or deactivated it.
+    pub fn status(&self) -> Option<Status> {
+        let JobOptions { is_deactivated, timeouts, requeue_at, timed_out_at, admission_number, .. } = *self;
+        let status = Status { is_deactivated, timeouts, requeue_at, timed_out_at, admission_number };
+        (status != Status::default()).then_some(status)
+    }
+
+    /// Restores the [status](Self::status) that the job had in another scheduler.
+    pub const fn set_status(&mut self, status: Status) {
+        self.is_deactivated = status.is_deactivated;
+        self.timeouts = status.timeouts;
+        self.requeue_at = status.requeue_at;
+        self.timed_out_at = status.timed_out_at;
+        self.admission_number = status.admission_number;
+    }
+
     /// Reads a Workload, and one of its pods or its pod template. Either may be null. The two times are left to the caller.
     ///
     /// # Errors

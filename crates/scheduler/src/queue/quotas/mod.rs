@@ -21,6 +21,7 @@
 mod cycle;
 mod dump;
 mod explain;
+mod holdings;
 mod jobs;
 mod loops;
 mod nodes;
@@ -32,15 +33,14 @@ use std::sync::Arc;
 use switchyard_model::{
     CollectTree, Fleet, GpuSet, JobId, NodeId, SharedSort, SimDuration, SimTime, Stream, stream,
 };
-use switchyard_queues::{
-    Admission, Binding, Decision, Job, Kind, PodKey, QueueError, QueueScheduler, Queues,
-};
+use switchyard_queues::{Admission, Decision, Job, Kind, PodKey, QueueError, QueueScheduler, Queues, kueue};
 
 use super::BoundPod;
 use super::kubernetes::pods;
 use crate::pass::Pass;
 use crate::state::Note;
 use crate::{Cluster, Pending, Reason, Running, SchedulerState};
+use holdings::{Holdings, statuses};
 use jobs::{Translator, gate};
 use loops::LoopDetector;
 
@@ -75,15 +75,6 @@ pub(crate) struct Quotas {
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
     /// The admissions and bound pods to restore when the next pass rebuilds the scheduler.
     restored: Holdings,
-}
-
-/// The jobs' quota admissions, bound pods and shared GPUs, which the [`Cluster`](crate::Cluster) doesn't track.
-#[derive(Clone, Debug, Default)]
-struct Holdings {
-    admissions: BTreeMap<JobId, Admission>,
-    pods: BTreeMap<JobId, Vec<BoundPod>>,
-    /// Sorted by job.
-    shared_gpus: Vec<(JobId, Vec<Binding>)>,
 }
 
 #[derive(Clone, Debug)]
@@ -149,14 +140,18 @@ impl Quotas {
     }
 
     pub(crate) fn notes(&self) -> Vec<(JobId, Note)> {
-        let bindings = self.scheduler().into_iter().flat_map(shared_gpus::bindings);
-        bindings.map(|(job, bindings)| (job, Note::SharedGpus(bindings))).collect()
+        let Some(scheduler) = self.scheduler() else { return Vec::new() };
+        let shared_gpus = shared_gpus::bindings(scheduler).map(|(job, gpus)| (job, Note::SharedGpus(gpus)));
+        let statuses = statuses(scheduler).into_iter().map(|(job, status)| (job, Note::Workload(status)));
+        shared_gpus.chain(statuses).collect()
     }
 
     pub(crate) fn restore(&mut self, state: &SchedulerState) {
         for (job, note) in state.notes() {
-            if let (Note::SharedGpus(bindings), Kind::Kai) = (note, self.kind) {
-                self.restored.shared_gpus.push((job, bindings.clone()));
+            match (note, self.kind) {
+                (Note::SharedGpus(gpus), Kind::Kai) => self.restored.shared_gpus.push((job, gpus.clone())),
+                (Note::Workload(status), Kind::Kueue) => self.restored.statuses.push((job, *status)),
+                _ => {}
             }
         }
     }
@@ -177,8 +172,12 @@ impl Quotas {
     fn dismantle(&mut self) {
         if let Some(Ok(state)) = self.state.take() {
             let admitted = state.scheduler.jobs().filter_map(|job| Some((job.id, job.admission.clone()?)));
-            let shared_gpus = shared_gpus::bindings(&state.scheduler).collect();
-            self.restored = Holdings { admissions: admitted.collect_tree(), pods: state.bound, shared_gpus };
+            self.restored = Holdings {
+                admissions: admitted.collect_tree(),
+                pods: state.bound,
+                shared_gpus: shared_gpus::bindings(&state.scheduler).collect(),
+                statuses: statuses(&state.scheduler),
+            };
         }
     }
 
@@ -239,12 +238,13 @@ impl State {
         for pending in cluster.pending().filter(|job| dump::lone_pod(cluster, job.spec.id).is_none()) {
             let id = pending.spec.id;
             let (admission, pods) = (held.admissions.remove(&id), held.pods.remove(&id));
+            let status = held.status(id);
             let dumped = (is_first_pass && pending.attempt == 1).then(|| dump::as_dumped(kind, cluster, id));
             match dumped.flatten() {
-                None if admission.is_none() && pods.is_none() => {}
+                None if admission.is_none() && pods.is_none() && status.is_none() => {}
                 _ if gate(pending, pass).is_some() => {}
                 Some(job) => state.add_as_dumped(job, pass),
-                None => state.add(pending, admission, pods.unwrap_or_default(), pass),
+                None => state.add(pending, admission, status, pods.unwrap_or_default(), pass),
             }
         }
         Ok(state)
@@ -273,6 +273,9 @@ impl State {
         shared_gpus::assign(&mut translated, &held.shared_gpus, &self.scheduler, cluster.fleet());
         for (running, mut job) in all.into_iter().zip(translated) {
             let id = running.spec.id;
+            if let Some(status) = held.status(id) {
+                job.kueue.set_status(status);
+            }
             note_grace(&mut job, cluster);
             if running.is_preempted {
                 job.pods.iter_mut().for_each(|pod| pod.is_terminating = pod.bound.is_some());
@@ -355,7 +358,7 @@ impl State {
             let Some(job) = self.scheduler.job(id) else { continue };
             if job.nodes().any(is_lost) {
                 let (admission, pods) = (job.admission.clone(), self.bound.remove(&id));
-                self.add(pending, admission, pods.unwrap_or_default(), pass);
+                self.add(pending, admission, None, pods.unwrap_or_default(), pass);
             }
         }
         self.has_news = true;
@@ -392,9 +395,9 @@ impl State {
             let is_held = gate(job, pass).is_some() || !self.scheduler.has_queue(&job.spec.account);
             match self.scheduler.job(id) {
                 Some(_) if is_held => self.remove(id, pass),
-                None if !is_held => self.add(job, None, Vec::new(), pass),
+                None if !is_held => self.add(job, None, None, Vec::new(), pass),
                 Some(known) if !self.bound.contains_key(&id) && jobs::has_other_nodes(known, job, pass) => {
-                    self.add(job, known.admission.clone(), Vec::new(), pass);
+                    self.add(job, known.admission.clone(), None, Vec::new(), pass);
                 }
                 _ => {}
             }
@@ -405,12 +408,21 @@ impl State {
     }
 
     /// Adds or replaces a pending job in the scheduler. The job keeps its admission and bound pods if their nodes are
-    /// still usable.
-    fn add(&mut self, pending: &Pending, admission: Option<Admission>, held: Vec<BoundPod>, pass: &Pass<'_>) {
+    /// still usable. `status` is the one that it had in an earlier scheduler.
+    fn add(
+        &mut self,
+        pending: &Pending,
+        admission: Option<Admission>,
+        status: Option<kueue::Status>,
+        held: Vec<BoundPod>,
+        pass: &Pass<'_>,
+    ) {
         let (cluster, id) = (pass.cluster, pending.spec.id);
         let mut job = self.translator.pending(pending, pass);
         if let Some(known) = self.scheduler.job(id) {
             job.kueue = known.kueue.clone();
+        } else if let Some(status) = status {
+            job.kueue.set_status(status);
         }
         note_grace(&mut job, cluster);
         let is_usable = |admission: &Admission| {

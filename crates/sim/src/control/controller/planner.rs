@@ -5,13 +5,13 @@
 //! A new leader builds its scheduler from its own replica. The same happens after a change of policy, and when the
 //! site's reservations or limits change.
 //!
-//! | It keeps | It loses, as the real schedulers do when they restart |
+//! | It keeps | It loses |
 //! |---|---|
 //! | Conservative reservations | The phase of Slurm's main and backfill timers, and the delay before a job may preempt again |
 //! | Fair-share usage, and the times at which priorities are recalculated | A priority that was refreshed since the last recalculation, such as by releasing the job |
 //! | Round robin's order and current turns | A script's timer and budget, and the starts that wait for the victims of a script, `srtf` or `rr` |
-//! | The priorities that jobs started with | kube-scheduler's retry queues, and the deadlines and suspensions of gangs |
-//! | Bound pods, Kueue's admissions, and evictions in progress | Kueue's backoffs, KAI's timers for stale gangs, and the count of evictions in a loop |
+//! | The priorities that jobs started with | The retry queues of kube-scheduler and Kueue, and the restart counts and suspensions of gangs |
+//! | Bound pods, Kueue's admissions and backoffs, and evictions in progress | KAI's timers for the stale gangs of a cluster dump, and the count of evictions in a loop |
 //! | The GPUs that KAI's fractions share | The position of the random numbers that break ties under Kubernetes |
 //!
 //! A new scheduler also runs a pass at once, with the current priorities. That can start a job earlier under a script, or

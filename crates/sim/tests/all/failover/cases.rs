@@ -221,3 +221,15 @@ fn conservative_reservations_wake_no_other_policy() {
     let controller = world.leader().unwrap().0.controller().unwrap();
     assert_eq!(controller.scheduler().wake_at(controller.cluster().unwrap(), world.now()), None);
 }
+
+#[test]
+fn a_new_leader_keeps_kueues_backoff() {
+    // The quota admits job 2 although the only node is busy, so it times out at 1,820 s and at 3,680 s. The first backoff
+    // takes 60 s, and the second 120 s.
+    let jobs = [job("a", 10, 3_690, 7_200, 1), job("a", 20, 60, 120, 1)];
+    for killed_at in [2_500, 3_690] {
+        let mut rest = kill_leader(killed_at);
+        rest["queues"] = json!({"teams": [{"name": "a", "quota": 16}]});
+        assert_eq!(starts(&run(&scenario("kueue", 1, &jobs, rest))), [(1, 10), (2, 3_800)], "{killed_at}");
+    }
+}
