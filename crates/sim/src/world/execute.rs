@@ -132,8 +132,7 @@ impl World {
                 if let Order::Resume(node) = *order
                     && self.cluster_state().node_reason(node).is_some_and(|reason| reason.down)
                 {
-                    // The node may already be up.
-                    drop(self.boot(Endpoint::Node(node)));
+                    self.boot_if_able(Endpoint::Node(node));
                 }
             }
             Command::Drain { node, reason, down } => {

@@ -132,7 +132,7 @@ impl World {
                 NodeEvent::Repaired { node } if self.node_failure(node).is_some() => {
                     self.end_failure(node);
                     // If its power feed is out, it boots with the feed.
-                    drop(self.boot(Endpoint::Node(node)));
+                    self.boot_if_able(Endpoint::Node(node));
                 }
                 _ => {}
             }
@@ -148,8 +148,7 @@ impl World {
         for (part, _) in self.agents.get(node.index()).into_iter().flat_map(Agent::limits) {
             self.context.progress.blame(part, failure.cause);
         }
-        // It may have been killed already.
-        drop(self.crash(Endpoint::Node(node)));
+        self.crash_if_up(Endpoint::Node(node));
         self.context.emit(Event::NodeFailed { node, cause: failure.cause });
         self.update_spares(node, false);
     }

@@ -33,6 +33,7 @@ impl World {
 
     pub(super) fn execute_hidden(&mut self, place: u32) {
         let Some(command) = self.hidden.get(place as usize).cloned() else { return };
+        // As with a scenario's interventions, the run goes on if the command no longer applies.
         drop(self.execute(&command));
     }
 
@@ -196,6 +197,22 @@ impl World {
         Ok(())
     }
 
+    pub(super) fn crash_if_up(&mut self, host: Endpoint) {
+        match self.crash(host) {
+            Ok(()) | Err(CommandError::ReplicaIsDown(_) | CommandError::NodeIsDown(_)) => {}
+            Err(error) => debug_assert!(false, "{host:?} didn't crash: {error}"),
+        }
+    }
+
+    /// Boots a host, unless it is already up, is a spare or has no power.
+    pub(super) fn boot_if_able(&mut self, host: Endpoint) {
+        use CommandError::{IsSpare, NoPower, NodeIsUp, ReplicaIsUp};
+        match self.boot(host) {
+            Ok(()) | Err(ReplicaIsUp(_) | NodeIsUp(_) | IsSpare(_) | NoPower { .. }) => {}
+            Err(error) => debug_assert!(false, "{host:?} didn't boot: {error}"),
+        }
+    }
+
     pub(crate) fn gpu_state(&self, fault: &Fault) -> Option<GpuFault> {
         self.agents.get(fault.node?.index())?.gpus().of(fault.gpu?)
     }
@@ -240,8 +257,8 @@ impl World {
         for host in replicas.chain(nodes) {
             let awaits_repair = matches!(host, Endpoint::Node(node) if self.node_failure(node).is_some());
             if self.context.net.hosts().feed(host) == Some(feed) && !awaits_repair {
-                // A host may have been down already. It boots with the rest.
-                drop(if phase == Phase::Begin { self.crash(host) } else { self.boot(host) });
+                // A host that was already down boots with the rest.
+                if phase == Phase::Begin { self.crash_if_up(host) } else { self.boot_if_able(host) }
             }
         }
         Ok(())

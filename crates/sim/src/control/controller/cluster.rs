@@ -22,7 +22,10 @@ pub(super) fn past_attempts<'a>(
     let mut latest: BTreeMap<JobId, usize> =
         attempts.iter().map(|attempt| attempt.job.id).zip(0..).collect_tree();
     for &AccountingRecord { job, at, attempt, cpus, change } in cluster_state.accounting() {
-        let (Some(record), Some(index)) = (cluster_state.job(job), latest.get_mut(&job)) else { continue };
+        let (Some(record), Some(index)) = (cluster_state.job(job), latest.get_mut(&job)) else {
+            debug_assert!(false, "job {job} has an accounting record, but no job record");
+            continue;
+        };
         let past = &mut attempts[*index];
         if change == Change::Started {
             past.start = Some(at);

@@ -11,7 +11,7 @@
 //! 10 s plus twice `election_ticks` under one leader.
 
 use switchyard_model::{ReplicaId, SimDuration};
-use switchyard_raft::{MemberChange, PeerId, Status};
+use switchyard_raft::{ChangeError, MemberChange, PeerId, Status};
 
 use super::{Core, LeaderController};
 use crate::cluster_state::{ClusterState, HostAssignment, Roster, peer_id, replica_of};
@@ -115,11 +115,10 @@ impl LeaderController {
         context: &mut SimContext,
     ) {
         let peer = peer_id(replica, life);
-        // A refusal means that the last change isn't committed yet.
         if !health.status.membership.learners.contains(&peer) {
-            drop(core.change_members(&[MemberChange::Learner(peer)]));
+            try_change(&[MemberChange::Learner(peer)], core, context);
         } else if health.has_caught_up(peer) {
-            drop(core.change_members(&[MemberChange::Voter(peer)]));
+            try_change(&[MemberChange::Voter(peer)], core, context);
         } else {
             context.send(self.endpoint(), Endpoint::Replica(replica), Wire::Join { life });
         }
@@ -142,7 +141,7 @@ impl LeaderController {
         let mut voters = health.status.membership.voters.clone();
         voters.retain(|peer| !peers.contains(peer));
         let changes: Vec<_> = peers.iter().copied().map(MemberChange::Remove).collect();
-        health.can_decide(&voters) && core.change_members(&changes).is_ok()
+        health.can_decide(&voters) && try_change(&changes, core, context)
     }
 
     /// Transfers leadership from a leader being removed to the most up-to-date voter that stays. If no voter
@@ -154,5 +153,15 @@ impl LeaderController {
         let Some(next) = others.max_by_key(|peer| peer.match_index) else { return false };
         self.next_step = context.now + context.timing.election_timeout_max();
         core.transfer(next.id).is_ok()
+    }
+}
+
+/// Starts a membership change. Returns `false` if Raft isn't ready for one, in which case the next step tries again.
+fn try_change(changes: &[MemberChange], core: &mut Core, context: &SimContext) -> bool {
+    match core.change_members(changes) {
+        Err(ChangeError::UnderWay { .. } | ChangeError::TooEarly { .. } | ChangeError::NotLeader { .. }) => {
+            false
+        }
+        result => context.assert_ok(result).is_some(),
     }
 }
