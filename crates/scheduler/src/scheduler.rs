@@ -96,7 +96,7 @@ impl Scheduler {
     #[must_use]
     pub fn copy_with(&self, cluster: &Cluster) -> (Scheduler, Cluster) {
         let mut copy = self.clone();
-        let cluster = copy.queue_tracker.follow(cluster);
+        let cluster = copy.queue_tracker.move_to_clone(cluster);
         (copy, cluster)
     }
 

@@ -268,9 +268,9 @@ impl SimContext {
                 }
             }
             self.count_attempt(entry);
-            self.progress.follow(entry, self.recorder.cluster_state(), &self.truths);
+            self.progress.entry_applied(entry, self.recorder.cluster_state(), &self.truths);
             if let Some(hardware) = &mut self.hardware {
-                hardware.follow(entry, self.recorder.cluster_state(), &self.truths);
+                hardware.entry_applied(entry, self.recorder.cluster_state(), &self.truths);
             }
         }
         let (ended, tally) = (self.recorder.usage_totals.ended(), &mut self.operations.tally);

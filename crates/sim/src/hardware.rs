@@ -19,7 +19,12 @@ pub(crate) struct LiveHardware {
 
 impl LiveHardware {
     /// Follows an entry that `state` has just applied. A job loads the fabric for as long as it holds its GPUs.
-    pub(crate) fn follow(&mut self, entry: &Entry, state: &ClusterState, truths: &BTreeMap<JobId, Truth>) {
+    pub(crate) fn entry_applied(
+        &mut self,
+        entry: &Entry,
+        state: &ClusterState,
+        truths: &BTreeMap<JobId, Truth>,
+    ) {
         match entry {
             Entry::Start { job, placement, .. } => {
                 if let (Some(record), Some(truth)) = (state.job(*job), truths.get(job)) {

@@ -65,7 +65,7 @@ impl Session<'_> {
             };
             match result {
                 Ok(solution) => {
-                    self.carry_out(action, &asker, &solution);
+                    self.commit_solution(action, &asker, &solution);
                     line.refresh(self);
                 }
                 Err(failure) => {
@@ -147,7 +147,7 @@ impl Session<'_> {
     }
 
     /// Keeps a successful trial, and evicts the victims that it didn't spare.
-    fn carry_out(&mut self, action: Eviction, asker: &Waiting, solution: &Solution) {
+    fn commit_solution(&mut self, action: Eviction, asker: &Waiting, solution: &Solution) {
         let job = asker.ticket.job();
         self.explain_eviction(action, asker, solution);
         let mut evicted: Vec<PodKey> = Vec::new();

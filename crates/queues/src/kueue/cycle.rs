@@ -51,7 +51,7 @@ impl Kueue {
             heads.iter().filter_map(|(_, rank)| self.plan(rank.id, None, cluster, log.explains)).collect();
         let mut cycle = Cycle::default();
         while let Some(position) = self.next_plan(&plans) {
-            self.carry_out(plans.remove(position), &mut cycle, cluster, now, log);
+            self.admit_or_preempt(plans.remove(position), &mut cycle, cluster, now, log);
         }
         for plan in cycle.held {
             self.hold(&plan, -1);
@@ -113,7 +113,7 @@ impl Kueue {
         best.map(|(_, position)| position)
     }
 
-    fn carry_out(
+    fn admit_or_preempt(
         &mut self,
         mut plan: Plan,
         cycle: &mut Cycle,

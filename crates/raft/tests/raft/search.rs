@@ -360,7 +360,7 @@ fn operation() -> impl Strategy<Value = Operation> {
     ]
 }
 
-fn carry_out(cluster: &mut Cluster, operation: &Operation) {
+fn execute(cluster: &mut Cluster, operation: &Operation) {
     let ids = cluster.ids();
     let id = |at: u8| ids[usize::from(at) % ids.len()];
     let place = |cluster: &Cluster, at: u8| match cluster.wire.len() {
@@ -422,7 +422,7 @@ proptest! {
             cluster.member(id).fast_disk = false;
         }
         for operation in &operations {
-            carry_out(&mut cluster, operation);
+            execute(&mut cluster, operation);
         }
     }
 }

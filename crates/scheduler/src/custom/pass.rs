@@ -136,7 +136,7 @@ impl CustomPass {
         }
         let eligible = match &mut self.ready {
             Some(ready) => {
-                ready.follow(pass);
+                ready.apply_changes(pass);
                 let front = ready.front(pass, self.deferred.iter().map(|(job, _)| *job)).into_iter();
                 self.in_order(
                     pass,

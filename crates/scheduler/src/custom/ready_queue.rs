@@ -43,7 +43,7 @@ pub(super) fn fingerprint(jobs: impl IntoIterator<Item = JobId>) -> u64 {
 
 impl ReadyQueue {
     /// Applies the changes since the last pass.
-    pub(super) fn follow(&mut self, pass: &mut Pass<'_>) {
+    pub(super) fn apply_changes(&mut self, pass: &mut Pass<'_>) {
         let changes = pass.changes;
         self.unsettled.extend(&self.blocked);
         let mut blocked = std::mem::take(&mut self.blocked);

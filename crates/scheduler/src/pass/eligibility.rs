@@ -66,7 +66,7 @@ impl Pass<'_> {
 
     /// Why a job couldn't start now even if other jobs ended. Like [`Pass::ineligibility`], but also
     /// considers advance reservations on the nodes it needs.
-    pub(crate) fn ineligible_now(&mut self, job: &Pending) -> Option<PassOutcome> {
+    pub(crate) fn ineligibility_with_reservations(&mut self, job: &Pending) -> Option<PassOutcome> {
         self.ineligibility(job).or_else(|| {
             let reservation = kept_from(self.cluster, self.room, job, &mut self.unreserved)?;
             Some(PassOutcome::Held(Ineligible::Reserved { reservation }))

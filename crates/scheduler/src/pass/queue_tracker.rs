@@ -110,7 +110,7 @@ impl QueueTracker {
 
     /// Clones the cluster and moves this tracker's position in the change log to the clone. A plain clone would force a
     /// rescan, which loses when pending jobs arrived and which jobs ended since the last pass.
-    pub(crate) fn follow(&mut self, cluster: &Cluster) -> Cluster {
+    pub(crate) fn move_to_clone(&mut self, cluster: &Cluster) -> Cluster {
         match self.bookmark.as_ref().and_then(|bookmark| cluster.copy_for(bookmark)) {
             Some((copy, bookmark)) => {
                 self.bookmark = Some(bookmark);

@@ -211,7 +211,12 @@ impl AttemptProgress {
     }
 
     /// Follows an entry that `state` has just applied: passes a job's checkpoint on to its next attempt, and forgets jobs that end.
-    pub(crate) fn follow(&mut self, entry: &Entry, state: &ClusterState, truths: &BTreeMap<JobId, Truth>) {
+    pub(crate) fn entry_applied(
+        &mut self,
+        entry: &Entry,
+        state: &ClusterState,
+        truths: &BTreeMap<JobId, Truth>,
+    ) {
         match *entry {
             Entry::Start { job, attempt, at, ref placement, .. } => {
                 let previous = AttemptId { job, attempt: attempt.saturating_sub(1) };

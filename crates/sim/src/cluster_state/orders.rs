@@ -159,7 +159,7 @@ impl ClusterState {
                 }
             }
             Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => {
-                self.roster.follow(order);
+                self.roster.apply_order(order);
             }
             Order::SetLimit { job, limit } => self.set_limit(job, limit),
             Order::SetNice { job, nice } => {

@@ -118,7 +118,7 @@ impl Roster {
         }
     }
 
-    pub(super) fn follow(&mut self, order: Order) {
+    pub(super) fn apply_order(&mut self, order: Order) {
         let (Order::AddReplica(id) | Order::RemoveReplica(id) | Order::ReplaceReplica(id)) = order else {
             return;
         };
@@ -146,7 +146,7 @@ mod tests {
         let mut roster = Roster::new(3, 1);
         let (b, d) = (ReplicaId(1), ReplicaId(3));
         assert!(roster.is_settled() && roster.has_initial_members());
-        roster.follow(Order::ReplaceReplica(b));
+        roster.apply_order(Order::ReplaceReplica(b));
         assert!(!roster.is_settled());
         roster.regroup(&Membership { voters: vec![0, 2], ..Membership::default() });
         assert!(!roster.is_settled(), "B's next life is missing");
@@ -155,7 +155,7 @@ mod tests {
         assert_eq!(roster.order_error(Order::AddReplica(d)), Ok(()));
         assert_eq!(roster.order_error(Order::RemoveReplica(d)), Err(OrderError::IsSo));
         assert_eq!(roster.order_error(Order::ReplaceReplica(d)), Err(OrderError::TakesNoPart(d)));
-        roster.follow(Order::RemoveReplica(b));
+        roster.apply_order(Order::RemoveReplica(b));
         assert_eq!(
             roster.order_error(Order::ReplaceReplica(ReplicaId(0))),
             Err(OrderError::TooFewOthers(ReplicaId(0)))

@@ -210,7 +210,7 @@ impl History {
     /// then.
     pub fn again(&self, time: SimTime) -> World {
         let mut past = self.at(time);
-        past.follow(self.world().interventions(), self.world().now());
+        past.replay_commands(self.world().interventions(), self.world().now());
         past
     }
 

@@ -149,7 +149,7 @@ impl World {
     }
 
     /// Schedules this run's commands to repeat until `known`. `done` lists all of them.
-    pub(crate) fn follow(&mut self, done: &[Intervention], known: SimTime) {
+    pub(crate) fn replay_commands(&mut self, done: &[Intervention], known: SimTime) {
         self.planned.retain(|one| one.at > known);
         let again = done.iter().skip(self.interventions.len()).cloned();
         self.planned = again.chain(std::mem::take(&mut self.planned)).collect();

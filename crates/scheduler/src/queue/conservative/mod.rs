@@ -20,8 +20,8 @@
 //! (see [`crate::timetable`]). When nodes go out of service or a job overruns its limit, the jobs that no
 //! longer fit get the earliest remaining slots.
 
+mod changes;
 mod compress;
-mod follow;
 mod freed_capacity;
 mod gaps;
 mod outcome;
@@ -102,7 +102,7 @@ impl Conservative {
         let freed = if let Some(saved) = self.saved.take() {
             self.resume(&saved, pass);
             true
-        } else if let Some(freed) = self.follow(pass, planned) {
+        } else if let Some(freed) = self.apply_changes(pass, planned) {
             self.welcome(pass);
             freed
         } else {

@@ -86,7 +86,7 @@ impl Kubernetes {
             Some(mut gangs) => {
                 self.advance(&mut gangs, pass.now);
                 self.choose_gpus(cluster);
-                self.follow(gangs, pass)
+                self.apply_changes(gangs, pass)
             }
             None => self.rebuild(cluster, pass.now),
         };
@@ -124,7 +124,7 @@ impl Kubernetes {
     }
 
     /// Tells the scheduler what has happened since the last pass.
-    fn follow(&mut self, mut gangs: Gangs, pass: &Pass<'_>) -> Gangs {
+    fn apply_changes(&mut self, mut gangs: Gangs, pass: &Pass<'_>) -> Gangs {
         let (cluster, changes, now) = (pass.cluster, pass.changes, pass.now);
         let mut is_surprised = changes.anew || self.broken != *cluster.all_broken();
         for job in &changes.started {

@@ -21,7 +21,7 @@ impl State {
         for _ in 0..SPARE_CYCLES + 8 * pass.cluster.waiting() {
             self.has_news = false;
             let decisions = self.scheduler.cycle(now, &mut self.draws);
-            let is_looping = self.carry_out(decisions, pass);
+            let is_looping = self.apply_decisions(decisions, pass);
             if is_looping {
                 // The jobs would evict each other forever, so stop running cycles until the cluster or the queue changes.
                 (self.has_news, self.next_cycle) = (false, None);
@@ -36,7 +36,7 @@ impl State {
     }
 
     /// Applies the scheduler's bindings and evictions. Returns whether an eviction was refused because it would continue a loop.
-    fn carry_out(&mut self, decisions: Vec<Decision>, pass: &mut Pass<'_>) -> bool {
+    fn apply_decisions(&mut self, decisions: Vec<Decision>, pass: &mut Pass<'_>) -> bool {
         // Each victim with the job that it makes room for, and whether its eviction goes ahead.
         let mut victims: Vec<(JobId, JobId, bool)> = Vec::new();
         for mut decision in decisions {

@@ -187,7 +187,7 @@ impl Quotas {
             && (Arc::ptr_eq(&self.queues, cluster.queues()) || self.queues == *cluster.queues())
             && self.broken == *cluster.all_broken();
         let is_current = match &mut self.state {
-            Some(Ok(state)) => is_same && state.follow(pass),
+            Some(Ok(state)) => is_same && state.apply_changes(pass),
             Some(Err(_)) => is_same,
             None => false,
         };
@@ -301,7 +301,7 @@ impl State {
     }
 
     /// Tells the scheduler what has happened since the last pass. Returns `false` if it has to be rebuilt instead.
-    fn follow(&mut self, pass: &Pass<'_>) -> bool {
+    fn apply_changes(&mut self, pass: &Pass<'_>) -> bool {
         let (cluster, changes, now) = (pass.cluster, pass.changes, pass.now);
         let mut is_expected = true;
         for job in &changes.started {

@@ -69,7 +69,10 @@ pub(super) fn main_pass<'a>(
             let is_queued = std::ptr::eq(job, queued);
             let partition = if is_queued { entry.partition() } else { progress.partitions.of(&job.spec) };
             let is_blocked = progress.is_blocked(partition);
-            if full && is_blocked || pass.ineligible_now(job).is_some() || !progress.look(partition, params) {
+            if full && is_blocked
+                || pass.ineligibility_with_reservations(job).is_some()
+                || !progress.look(partition, params)
+            {
                 continue;
             }
             if !full && depth > params.default_queue_depth {

@@ -36,10 +36,10 @@ pub(super) fn explain(pass: &mut Pass<'_>, line: Option<&[Entry]>, planned: &BTr
             several => {
                 // A magnetic reservation is only a preference, so the reason is about the job's partitions.
                 let mut ordinary = several.iter().filter(|other| other.reservation() == job.reservation());
-                ordinary.find(|other| pass.ineligible_now(other).is_none()).unwrap_or(job)
+                ordinary.find(|other| pass.ineligibility_with_reservations(other).is_none()).unwrap_or(job)
             }
         };
-        if let Some(outcome) = pass.ineligible_now(job) {
+        if let Some(outcome) = pass.ineligibility_with_reservations(job) {
             pass.note(job, outcome);
             continue;
         }

@@ -9,7 +9,7 @@ use crate::timetable::planned_length;
 impl Conservative {
     /// Updates the timetable incrementally and moves jobs up. Returns whether capacity was freed early, or
     /// `None` if the timetable must be rebuilt.
-    pub(super) fn follow(&mut self, pass: &Pass<'_>, planned: &[JobId]) -> Option<bool> {
+    pub(super) fn apply_changes(&mut self, pass: &Pass<'_>, planned: &[JobId]) -> Option<bool> {
         let changes = pass.changes;
         let late = pass.cluster.running().next().is_some_and(|job| job.expected_end <= pass.now);
         // A job with a new time limit has left the queue and come back.
