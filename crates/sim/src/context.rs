@@ -25,7 +25,7 @@ use crate::net::{Flight, InFlightMessage, Landed, Network};
 use crate::operations::{FaultKind, Operations};
 use crate::policies::Policies;
 use crate::record::Recorder;
-use crate::sabotage::{Broken, BrokenSince};
+use crate::sabotage::{Broken, BrokenSince, Sabotage};
 use crate::services::Services;
 use crate::timing::Timing;
 use crate::wire::{AttemptId, Wire};
@@ -214,6 +214,11 @@ impl SimContext {
             result.as_ref().err()
         );
         result.ok()
+    }
+
+    /// Whether a safety rule is in force. It always is, unless a lesson or a test has broken it on purpose.
+    pub(crate) const fn enforces(&self, rule: Sabotage) -> bool {
+        !self.broken.has(rule)
     }
 
     /// These queues, with the dump that the run starts from.

@@ -264,8 +264,8 @@ impl Agent {
         heard.acknowledged.iter().for_each(|part| self.forget(*part));
         match heard.verdict {
             LeaseDecision::Granted => {
-                let from_now = context.broken.has(Sabotage::LeasesCountFromSending);
-                let since = if from_now { self.clock(context) } else { heard.sent_at };
+                let counts_from_sending = context.enforces(Sabotage::LeasesCountFromSending);
+                let since = if counts_from_sending { heard.sent_at } else { self.clock(context) };
                 self.lease_granted(since + context.timing.lease(), context);
             }
             // This incarnation never had a lease that could expire, but it still has to be replaced.
@@ -311,7 +311,7 @@ impl Agent {
             self.look_at_lease(context);
             return;
         }
-        if context.broken.has(Sabotage::AgentsFenceThemselves) {
+        if !context.enforces(Sabotage::AgentsFenceThemselves) {
             self.lease_until = None;
             return;
         }
@@ -336,7 +336,7 @@ impl Agent {
         let LaunchOrder { part, incarnation, share, .. } = order;
         let leased = self.lease_until.is_some_and(|until| self.clock(context) < until);
         let barred = self.barred.get(&part.job).is_some_and(|upto| part.attempt <= *upto)
-            && !context.broken.has(Sabotage::StoppedStaysStopped);
+            && context.enforces(Sabotage::StoppedStaysStopped);
         if !leased || incarnation != self.incarnation {
             return;
         }

@@ -393,7 +393,7 @@ impl Replica {
                 Some(LeaderController::new(id, term, epoch, &process.cluster_state, &context.policies));
         }
         // Entries of earlier terms may still be on their way; acting on an old cluster state could start a job twice.
-        let caught_up = process.applied_term == term || context.broken.has(Sabotage::LeadersCatchUp);
+        let caught_up = process.applied_term == term || !context.enforces(Sabotage::LeadersCatchUp);
         if let Some(controller) =
             process.controller.as_mut().filter(|controller| caught_up && !controller.acts())
         {

@@ -92,9 +92,9 @@ impl NodeLiveness {
     fn new(now: SimTime, context: &SimContext) -> Self {
         NodeLiveness {
             last_heard: now,
-            lease_bound: match context.broken.has(Sabotage::NewLeadersWait) {
-                true => now,
-                false => now + context.timing.lease_with_margin(),
+            lease_bound: match context.enforces(Sabotage::NewLeadersWait) {
+                true => now + context.timing.lease_with_margin(),
+                false => now,
             },
             lost: None,
             proposed: false,
@@ -332,7 +332,7 @@ impl LeaderController {
 
     /// Whether it holds the leader lease, which rules out another leader within the allowed clock drift.
     fn holds_leader_lease(core: &Core, context: &mut SimContext) -> bool {
-        let holds = core.holds_lease() || context.broken.has(Sabotage::LeadersNeedALease);
+        let holds = core.holds_lease() || !context.enforces(Sabotage::LeadersNeedALease);
         if holds {
             context.checker.claims_lease(core.term());
         }
@@ -376,7 +376,7 @@ impl LeaderController {
         context: &mut SimContext,
     ) {
         let Request { session, seq, .. } = request;
-        let deduplicates = !context.broken.has(Sabotage::RequestsCountOnce);
+        let deduplicates = context.enforces(Sabotage::RequestsCountOnce);
         if let Some(reply) = cluster_state.answer(session, seq).filter(|_| deduplicates) {
             context.send(self.endpoint(), from, Wire::Reply { seq, reply });
             return;
@@ -389,11 +389,10 @@ impl LeaderController {
             request.op = Op::Unsaved(spec.id);
         }
         let is_proposed = self.asked.get(&session).is_some_and(|asked| seq <= *asked);
-        if !(deduplicates && (is_proposed || cluster_state.is_past(session, seq)))
-            && self.proposer.propose(core, &Entry::Request(request))
-        {
+        let is_duplicate = is_proposed || cluster_state.is_past(session, seq);
+        if !(deduplicates && is_duplicate) && self.proposer.propose(core, &Entry::Request(request)) {
             self.asked.insert(session, seq);
-            if context.broken.has(Sabotage::AnswersWaitForCommit) {
+            if !context.enforces(Sabotage::AnswersWaitForCommit) {
                 context.send(self.endpoint(), from, Wire::Reply { seq, reply: Reply::Accepted });
             }
         }

@@ -198,7 +198,7 @@ impl LeaderController {
             let Some(liveness) = self.liveness_of.get(index) else { continue };
             let live = matches!(record.state, NodeState::Up | NodeState::Suspect);
             let silent = now.since(liveness.last_heard).as_micros() > context.timing.suspect_micros;
-            let hasty = silent && context.broken.has(Sabotage::RequeueWaitsForTheLease);
+            let hasty = silent && !context.enforces(Sabotage::RequeueWaitsForTheLease);
             if live && liveness.lost.is_none() && (now > liveness.lease_bound || hasty) {
                 let evidence = Evidence::LeaseEnded { at: liveness.lease_bound };
                 self.mark_node_lost(node, evidence, cluster_state, context);

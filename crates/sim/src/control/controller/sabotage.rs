@@ -12,7 +12,7 @@ use crate::sabotage::{Broken, Sabotage};
 
 /// What the scheduler is told of a job: what its user asked for, with time for its checkpoint writes.
 pub(super) fn told(spec: &Arc<JobSpec>, context: &SimContext) -> Arc<JobSpec> {
-    let truth = context.truths.get(&spec.id).filter(|_| context.broken.has(Sabotage::LimitsNotRuntimes));
+    let truth = context.truths.get(&spec.id).filter(|_| !context.enforces(Sabotage::LimitsNotRuntimes));
     match truth {
         Some(truth) => {
             let limit = Oracle::new().runtime(truth).min(spec.limit);
@@ -25,7 +25,7 @@ pub(super) fn told(spec: &Arc<JobSpec>, context: &SimContext) -> Arc<JobSpec> {
 /// The queues that the scheduler is given.
 pub(super) fn told_queues(cluster_state: &ClusterState, context: &SimContext) -> Arc<Queues> {
     let mut queues = context.with_dump(cluster_state.queues());
-    if context.broken.has(Sabotage::BorrowingLimitsHold) {
+    if !context.enforces(Sabotage::BorrowingLimitsHold) {
         Arc::make_mut(&mut queues).teams.iter_mut().for_each(|team| team.borrow = None);
     }
     queues
