@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// A request for licenses of one kind. `kind` is an index into the site's list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct LicenceNeed {
+pub(crate) struct LicenseNeed {
     pub(crate) kind: usize,
     pub(crate) count: u32,
 }
@@ -19,7 +19,7 @@ impl Consumables {
     }
 
     /// Exactly enough licenses to cover `needs`.
-    pub(crate) fn enough_for(needs: &[LicenceNeed]) -> Consumables {
+    pub(crate) fn enough_for(needs: &[LicenseNeed]) -> Consumables {
         let kinds = needs.iter().map(|need| need.kind + 1).max().unwrap_or(0);
         let mut all = Consumables(vec![0; kinds]);
         all.give(needs);
@@ -31,24 +31,24 @@ impl Consumables {
     }
 
     /// Whether there are enough licenses for every request in `needs`.
-    pub(crate) fn covers(&self, needs: &[LicenceNeed]) -> bool {
+    pub(crate) fn covers(&self, needs: &[LicenseNeed]) -> bool {
         self.short(needs).is_none()
     }
 
     /// The first request that can't be met.
-    pub(crate) fn short(&self, needs: &[LicenceNeed]) -> Option<LicenceNeed> {
+    pub(crate) fn short(&self, needs: &[LicenseNeed]) -> Option<LicenseNeed> {
         needs.iter().copied().find(|need| self.of(need.kind) < need.count)
     }
 
-    pub(crate) fn take(&mut self, needs: &[LicenceNeed]) {
+    pub(crate) fn take(&mut self, needs: &[LicenseNeed]) {
         self.change(needs, u32::saturating_sub);
     }
 
-    pub(crate) fn give(&mut self, needs: &[LicenceNeed]) {
+    pub(crate) fn give(&mut self, needs: &[LicenseNeed]) {
         self.change(needs, u32::saturating_add);
     }
 
-    fn change(&mut self, needs: &[LicenceNeed], how: impl Fn(u32, u32) -> u32) {
+    fn change(&mut self, needs: &[LicenseNeed], how: impl Fn(u32, u32) -> u32) {
         for need in needs {
             if let Some(count) = self.0.get_mut(need.kind) {
                 *count = how(*count, need.count);

@@ -82,7 +82,7 @@ fn after_starts(pass: &Pass<'_>, by_node: bool) -> Timetable {
     let mut table = Timetable::of_running(pass.cluster, by_node, pass.now);
     for (job, start) in &pass.starts {
         let (total, on) = (start.placement.total(), amounts(&start.placement));
-        let claim = Claim { total: &total, on: &on, licences: job.licences() };
+        let claim = Claim { total: &total, on: &on, licenses: job.licenses() };
         table.take(pass.now, end_of(job, pass.now), &claim);
     }
     table
@@ -156,7 +156,7 @@ fn released<'a>(pass: &Pass<'a>) -> Vec<(SimTime, &'a Pending)> {
 }
 
 fn book(table: &mut Timetable, job: &Pending, at: SimTime, slot: &Slot) {
-    let claim = Claim { total: &job.request.total, on: &slot.on, licences: job.licences() };
+    let claim = Claim { total: &job.request.total, on: &slot.on, licenses: job.licenses() };
     table.take(at, end_of(job, at), &claim);
 }
 

@@ -2,7 +2,7 @@
 
 use switchyard_model::{JobId, Placement, Resources, SimTime};
 
-use crate::consumables::LicenceNeed;
+use crate::consumables::LicenseNeed;
 use crate::pass::Pass;
 use crate::timetable::in_service;
 use crate::{Cluster, Pending, Running, Start};
@@ -18,7 +18,7 @@ pub(crate) struct Release<'a> {
     /// The sum of what becomes free on nodes in service.
     pub(crate) total: Resources,
     /// The licenses that become free.
-    pub(crate) licences: &'a [LicenceNeed],
+    pub(crate) licenses: &'a [LicenseNeed],
 }
 
 /// Upcoming job ends in time order, including jobs that this pass has started.
@@ -37,7 +37,7 @@ impl<'a> Releases<'a> {
             job: job.spec.id,
             placement,
             total: if job.is_exclusive() { placement.total() } else { job.request.total },
-            licences: job.licences(),
+            licenses: job.licenses(),
         };
         let mut started: Vec<_> = pass.starts.iter().map(release).collect();
         started.sort_unstable_by_key(|release| (release.at, release.job));
@@ -61,7 +61,7 @@ impl<'a> Releases<'a> {
             job: running.spec.id,
             placement: &running.placement,
             total: in_service(self.cluster, running),
-            licences: running.licences(),
+            licenses: running.licenses(),
         }
     }
 }

@@ -20,7 +20,7 @@ pub(crate) struct Holdings {
     /// at most once per scheduling pass.
     time_left: OnceLock<BTreeMap<u32, u64>>,
     /// The licenses in use, by kind.
-    licences: BTreeMap<usize, u32>,
+    licenses: BTreeMap<usize, u32>,
     /// Running tasks, by array.
     tasks: BTreeMap<JobId, u32>,
     named: BTreeMap<NodeId, NamedResources>,
@@ -42,8 +42,8 @@ impl Holdings {
                 }
             }
         }
-        for need in &rules.licences {
-            *self.licences.entry(need.kind).or_default() += need.count;
+        for need in &rules.licenses {
+            *self.licenses.entry(need.kind).or_default() += need.count;
         }
         if let Some(array) = rules.array {
             *self.tasks.entry(array.array).or_default() += 1;
@@ -68,8 +68,8 @@ impl Holdings {
                 }
             }
         }
-        for need in &rules.licences {
-            let held = self.licences.entry(need.kind).or_default();
+        for need in &rules.licenses {
+            let held = self.licenses.entry(need.kind).or_default();
             *held = held.saturating_sub(need.count);
         }
         if let Some(array) = rules.array {
@@ -134,8 +134,8 @@ impl Holdings {
         cap.exceeded(running.saturating_add(self.sum(sum)), charge)
     }
 
-    pub(crate) fn licences(&self, kind: usize) -> u32 {
-        self.licences.get(&kind).copied().unwrap_or(0)
+    pub(crate) fn licenses(&self, kind: usize) -> u32 {
+        self.licenses.get(&kind).copied().unwrap_or(0)
     }
 
     pub(crate) fn tasks(&self, array: JobId) -> u32 {

@@ -6,7 +6,7 @@ use switchyard_model::{JobExtras, JobSpec, Placement, Resources, SimTime};
 
 use super::{History, Machines, NamedNeeds, Options, Rules};
 use crate::Request;
-use crate::consumables::LicenceNeed;
+use crate::consumables::LicenseNeed;
 
 /// An index that finds a pending job without a search. It is reused after the job leaves the queue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -76,8 +76,8 @@ impl Pending {
     }
 
     /// The licenses that the job holds while it runs.
-    pub(crate) fn licences(&self) -> &[LicenceNeed] {
-        self.rules.as_ref().map_or(&[], |rules| &rules.licences)
+    pub(crate) fn licenses(&self) -> &[LicenseNeed] {
+        self.rules.as_ref().map_or(&[], |rules| &rules.licenses)
     }
 
     /// The job's maximum node count under its partition, QOS and association limits.
@@ -129,8 +129,8 @@ impl Running {
     }
 
     /// The licenses that the job holds.
-    pub(crate) fn licences(&self) -> &[LicenceNeed] {
-        self.rules.as_ref().map_or(&[], |rules| &rules.licences)
+    pub(crate) fn licenses(&self) -> &[LicenseNeed] {
+        self.rules.as_ref().map_or(&[], |rules| &rules.licenses)
     }
 
     /// The total resources allocated to the job, excluding GPUs that have failed.

@@ -426,8 +426,8 @@ impl Cluster {
 
     pub(crate) fn check(&self, job: JobId, placement: &Placement) -> Result<(), ClusterError> {
         let pending = self.pending_job(job);
-        let licences = pending.map(Pending::licences).unwrap_or_default();
-        if !licences.is_empty() && !self.licences().covers(licences) {
+        let licenses = pending.map(Pending::licenses).unwrap_or_default();
+        if !licenses.is_empty() && !self.licenses().covers(licenses) {
             return Err(ClusterError::NoLicences { job });
         }
         let named = pending.filter(|_| self.has_named());

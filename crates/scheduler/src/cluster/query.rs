@@ -105,13 +105,13 @@ impl Cluster {
     }
 
     /// The number of free licenses of each kind, in the order of the site's license list.
-    pub(crate) fn licences(&self) -> Consumables {
-        self.licences_beside(&Holdings::default())
+    pub(crate) fn licenses(&self) -> Consumables {
+        self.licenses_beside(&Holdings::default())
     }
 
     /// The free licenses, minus those of the jobs that are about to start.
-    pub(crate) fn licences_beside(&self, taken: &Holdings) -> Consumables {
-        let held = |kind| self.held.licences(kind).saturating_add(taken.licences(kind));
+    pub(crate) fn licenses_beside(&self, taken: &Holdings) -> Consumables {
+        let held = |kind| self.held.licenses(kind).saturating_add(taken.licenses(kind));
         let counts = (0..).zip(self.site.licences.values());
         Consumables::new(counts.map(|(kind, count)| count.saturating_sub(held(kind))))
     }

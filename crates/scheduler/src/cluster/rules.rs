@@ -6,7 +6,7 @@ use switchyard_model::{ArrayTask, Destination, JobSpec, Partition, Site};
 
 use super::{Machines, NamedNeeds};
 use crate::Request;
-use crate::consumables::LicenceNeed;
+use crate::consumables::LicenseNeed;
 use crate::limits::{Cap, LimitScope, Limited, Used};
 use crate::pass::eligibility::Ineligible;
 
@@ -32,7 +32,7 @@ pub(crate) struct Rules {
     /// The QOS and association limits that apply to the job.
     pub(crate) caps: Vec<Cap>,
     /// The licenses that the job needs, with one item per kind.
-    pub(crate) licences: Vec<LicenceNeed>,
+    pub(crate) licenses: Vec<LicenseNeed>,
     /// The generic resources (GRES) and GPU models that the job requests.
     pub(crate) named: Option<Arc<NamedNeeds>>,
     /// The job's maximum node count under its partition, QOS and association limits.
@@ -77,7 +77,7 @@ impl Rules {
             after: !spec.terms.after.is_empty(),
             array: spec.terms.array.filter(|task| task.throttle > 0),
             caps: Vec::new(),
-            licences: licences(site, spec),
+            licenses: licenses(site, spec),
             named: machines.named.clone(),
             max_nodes: partition.and_then(|partition| partition.max_nodes),
             down: partition.is_some_and(|partition| partition.down),
@@ -131,7 +131,7 @@ impl Rules {
             asks.iter().filter(|ask| ask.name == *name).map(|ask| u64::from(ask.count)).sum()
         };
         let beyond = asks.iter().position(|ask| in_all(&ask.name) > u64::from(known(&ask.name)));
-        exceeded.or(beyond.map(|ask| Ineligible::TooManyLicences { ask }))
+        exceeded.or(beyond.map(|ask| Ineligible::TooManyLicenses { ask }))
     }
 }
 
@@ -158,13 +158,13 @@ pub(super) fn wants_one_domain(spec: &JobSpec) -> bool {
 }
 
 /// The job's requests for licenses that the site has, summed by kind.
-fn licences(site: &Site, spec: &JobSpec) -> Vec<LicenceNeed> {
-    let mut needs: Vec<LicenceNeed> = Vec::new();
+fn licenses(site: &Site, spec: &JobSpec) -> Vec<LicenseNeed> {
+    let mut needs: Vec<LicenseNeed> = Vec::new();
     for ask in spec.terms.licences.iter().filter(|ask| ask.count > 0) {
         let Some(kind) = site.licences.keys().position(|name| *name == ask.name) else { continue };
         match needs.iter_mut().find(|need| need.kind == kind) {
             Some(need) => need.count = need.count.saturating_add(ask.count),
-            None => needs.push(LicenceNeed { kind, count: ask.count }),
+            None => needs.push(LicenseNeed { kind, count: ask.count }),
         }
     }
     needs

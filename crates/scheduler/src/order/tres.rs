@@ -14,14 +14,14 @@ pub(crate) struct Amounts {
     pub(super) total: Resources,
     nodes: u32,
     gpus_by_model: BTreeMap<Arc<str>, u32>,
-    licences: Vec<LicenceAsk>,
+    licenses: Vec<LicenceAsk>,
 }
 
 impl Amounts {
     /// The amounts of a job whose nodes are unknown. Its GPUs only have a model if it requests exactly one.
     pub(super) fn of_job(job: &JobSpec, total: Resources, nodes: u32) -> Amounts {
         let mut amounts =
-            Amounts { total, nodes, licences: job.terms.licences.clone(), ..Amounts::default() };
+            Amounts { total, nodes, licenses: job.terms.licences.clone(), ..Amounts::default() };
         if let [model] = job.terms.gpu_models.as_slice() {
             amounts.gpus_by_model.insert(Arc::clone(model), total.gpus);
         }
@@ -30,9 +30,9 @@ impl Amounts {
 
     /// The site's licenses without any nodes, as the starting point for a partition's totals.
     pub(super) fn of_site(site: &Site) -> Amounts {
-        let licences =
+        let licenses =
             site.licences.iter().map(|(name, &count)| LicenceAsk { name: Arc::clone(name), count });
-        Amounts { licences: licences.collect(), ..Amounts::default() }
+        Amounts { licenses: licenses.collect(), ..Amounts::default() }
     }
 
     /// Adds `amount` of one node.
@@ -51,7 +51,7 @@ impl Amounts {
             return Some(same.map(|(_, gpus)| u64::from(*gpus)).sum());
         }
         if let Some(licence) = name.strip_prefix("license/") {
-            let same = self.licences.iter().filter(|own| own.name.eq_ignore_ascii_case(licence));
+            let same = self.licenses.iter().filter(|own| own.name.eq_ignore_ascii_case(licence));
             return Some(same.map(|own| u64::from(own.count)).sum());
         }
         match name {

@@ -84,7 +84,7 @@ impl Bookings {
             let (rules, owner) = (rules.clone(), owner.clone());
             Booking { job: spec.id, from, until, share, rules, owner, is_reservation }
         };
-        if rules.as_ref().is_some_and(|rules| !rules.licences.is_empty()) {
+        if rules.as_ref().is_some_and(|rules| !rules.licenses.is_empty()) {
             self.licensed.extend(placement.0.first().map(booking));
         }
         for share in &placement.0 {
@@ -108,10 +108,10 @@ impl Bookings {
         let has_enough = |moment| {
             let mut free = self.licenses.clone();
             let holders = self.licensed.iter().filter(|booking| booking.holds_at(moment));
-            holders.flat_map(|booking| &booking.rules).for_each(|rules| free.take(&rules.licences));
-            free.covers(job.licences())
+            holders.flat_map(|booking| &booking.rules).for_each(|rules| free.take(&rules.licenses));
+            free.covers(job.licenses())
         };
-        job.licences().is_empty() || peaks(self.licensed.iter(), job, at).all(has_enough)
+        job.licenses().is_empty() || peaks(self.licensed.iter(), job, at).all(has_enough)
     }
 
     /// What a job that starts `at` can use of a node until it ends, given its `needs`, if the `evicted` jobs were gone.

@@ -27,7 +27,7 @@ pub(crate) enum Ineligible {
         excess: Excess,
     },
     /// The license request at index `ask` exceeds what the site has.
-    TooManyLicences {
+    TooManyLicenses {
         ask: usize,
     },
     /// A dependency isn't satisfied yet, or never can be.

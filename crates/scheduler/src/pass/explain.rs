@@ -208,13 +208,13 @@ impl<'a> Explainer<'a> {
     }
 
     fn no_room(&mut self, job: &Pending) -> Reason {
-        if let Some(short) = self.cluster.licences_beside(&self.taken).short(job.licences()) {
-            let licences = &self.cluster.site().licences;
-            let (name, total) = licences
+        if let Some(short) = self.cluster.licenses_beside(&self.taken).short(job.licenses()) {
+            let licenses = &self.cluster.site().licences;
+            let (name, total) = licenses
                 .iter()
                 .nth(short.kind)
                 .map_or_else(|| (Arc::from(""), 0), |(name, total)| (Arc::clone(name), *total));
-            let free = self.cluster.licences_beside(&self.taken).of(short.kind);
+            let free = self.cluster.licenses_beside(&self.taken).of(short.kind);
             return Reason::Licences { name, asked: short.count, free, total };
         }
         let ask = job.request;
@@ -355,7 +355,7 @@ impl<'a> Explainer<'a> {
             Ineligible::Limit { holder, scope, excess } => {
                 Reason::Limit { of: self.limit_of(holder), scope, excess }
             }
-            Ineligible::TooManyLicences { ask } => self.too_many_licences(job, ask),
+            Ineligible::TooManyLicenses { ask } => self.too_many_licenses(job, ask),
             Ineligible::Dependency { job: on, kind, never: true } => {
                 Reason::DependencyNeverSatisfied { on, kind, outcome: self.cluster.outcome(on) }
             }
@@ -422,15 +422,15 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    fn too_many_licences(&self, job: &Pending, ask: usize) -> Reason {
+    fn too_many_licenses(&self, job: &Pending, ask: usize) -> Reason {
         let asks = &job.spec.terms.licences;
         let name = asks.get(ask).map(|ask| Arc::clone(&ask.name)).unwrap_or_default();
         let same = asks.iter().filter(|ask| ask.name == name);
         let asked = same.fold(0u32, |sum, ask| sum.saturating_add(ask.count));
-        let licences = &self.cluster.site().licences;
-        let total = licences.get(&name).copied().unwrap_or(0);
-        let kind = licences.keys().position(|other| *other == name);
-        let free = kind.map_or(0, |kind| self.cluster.licences_beside(&self.taken).of(kind));
+        let licenses = &self.cluster.site().licences;
+        let total = licenses.get(&name).copied().unwrap_or(0);
+        let kind = licenses.keys().position(|other| *other == name);
+        let free = kind.map_or(0, |kind| self.cluster.licenses_beside(&self.taken).of(kind));
         Reason::Licences { name, asked, free, total }
     }
 

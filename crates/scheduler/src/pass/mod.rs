@@ -145,7 +145,7 @@ impl<'a> Pass<'a> {
             placement
         };
         let Some(rules) = &job.rules else { return place().ok_or(PassOutcome::NoRoom) };
-        if !self.licences().covers(&rules.licences) {
+        if !self.licenses().covers(&rules.licenses) {
             return Err(PassOutcome::NoRoom);
         }
         let mut placement = place().ok_or(PassOutcome::NoRoom)?;
@@ -191,8 +191,8 @@ impl<'a> Pass<'a> {
     }
 
     /// The licenses that are free now.
-    pub(crate) fn licences(&self) -> Consumables {
-        self.cluster.licences_beside(&self.taken)
+    pub(crate) fn licenses(&self) -> Consumables {
+        self.cluster.licenses_beside(&self.taken)
     }
 
     /// Decides that `job` starts now.

@@ -47,15 +47,15 @@ pub(crate) fn reservation(
 
 /// Adds to `waits_for` the jobs that end by the reservation's start and hold a license that `head` lacks. `free` is the
 /// licenses free now.
-pub(super) fn add_holders_of_licences(
+pub(super) fn add_holders_of_licenses(
     reservation: &mut Reservation,
     head: &Pending,
     free: &Consumables,
     releases: &Releases<'_>,
 ) {
-    let is_short = |kind| head.licences().iter().any(|need| need.kind == kind && free.of(kind) < need.count);
+    let is_short = |kind| head.licenses().iter().any(|need| need.kind == kind && free.of(kind) < need.count);
     let ending = releases.iter().take_while(|release| release.at <= reservation.at);
-    let holds = |release: &Release<'_>| release.licences.iter().any(|held| is_short(held.kind));
+    let holds = |release: &Release<'_>| release.licenses.iter().any(|held| is_short(held.kind));
     let waits_for = ending.filter(|release| holds(release) || reservation.waits_for.contains(&release.job));
     reservation.waits_for = waits_for.map(|release| release.job).collect();
 }

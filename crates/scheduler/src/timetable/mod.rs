@@ -13,7 +13,7 @@ use std::ops::Range;
 
 use switchyard_model::{NodeId, Placement, Resources, Shape, SimDuration, SimTime};
 
-use crate::consumables::LicenceNeed;
+use crate::consumables::LicenseNeed;
 use crate::profile::Profile;
 use crate::{Cluster, Pending, Running};
 
@@ -48,7 +48,7 @@ pub(crate) struct Claim<'a> {
     pub(crate) total: &'a Resources,
     /// The resources that the job holds on each node.
     pub(crate) on: &'a [(NodeId, Resources)],
-    pub(crate) licences: &'a [LicenceNeed],
+    pub(crate) licenses: &'a [LicenseNeed],
 }
 
 /// A job's planned duration: its time limit, but at least one microsecond so that it occupies its slot.
@@ -95,7 +95,7 @@ pub(crate) struct Timetable {
     /// Per-node capacity, if reservations are for specific nodes.
     nodes: Option<ByNode>,
     /// The licenses of each kind, indexed like the site's list.
-    licences: Vec<Profile<u32>>,
+    licenses: Vec<Profile<u32>>,
     /// A reused buffer.
     scratch: Profile,
 }
@@ -103,19 +103,19 @@ pub(crate) struct Timetable {
 impl Timetable {
     /// Builds a timetable with only the running jobs, assuming that each runs until its time limit.
     pub(crate) fn of_running(cluster: &Cluster, by_node: bool, now: SimTime) -> Timetable {
-        let licences = cluster.licences();
+        let licenses = cluster.licenses();
         let kinds = 0..cluster.site().licences.len();
         let mut table = Timetable {
             sums: Profile::new(now, cluster.free()),
             scratch: Profile::default(),
             nodes: by_node.then(|| ByNode::new(cluster, now)),
-            licences: kinds.map(|kind| Profile::new(now, licences.of(kind))).collect(),
+            licenses: kinds.map(|kind| Profile::new(now, licenses.of(kind))).collect(),
         };
         for job in cluster.running() {
             let until = planned_end(job.expected_end, now);
             table.sums.release(until, SimTime::MAX, &in_service(cluster, job));
-            for need in job.licences() {
-                if let Some(kind) = table.licences.get_mut(need.kind) {
+            for need in job.licenses() {
+                if let Some(kind) = table.licenses.get_mut(need.kind) {
                     kind.release(until, SimTime::MAX, &need.count);
                 }
             }
@@ -145,11 +145,11 @@ impl Timetable {
         let length = planned_length(job.spec.limit);
         let mut from = slot_request.from;
         loop {
-            let claim = Claim { total: &job.request.total, on: &[], licences: job.licences() };
+            let claim = Claim { total: &job.request.total, on: &[], licenses: job.licenses() };
             let at = self.earliest_in_sum(&claim, length, from, slot_request.before, SimTime::MAX)?;
             let Some(nodes) = &self.nodes else { return Some(Slot { at, on: Vec::new() }) };
             let slot = nodes.earliest(&self.sums, &SlotRequest { from: at, ..*slot_request })?;
-            from = self.earliest_licences(job.licences(), length, slot.at, SimTime::MAX)?;
+            from = self.earliest_licenses(job.licenses(), length, slot.at, SimTime::MAX)?;
             if from == slot.at {
                 return Some(slot);
             }
@@ -176,16 +176,16 @@ impl Timetable {
     ) -> Option<SimTime> {
         loop {
             let at = self.sums.earliest(claim.total, length, from, before, own)?;
-            from = self.earliest_licences(claim.licences, length, at, own)?;
+            from = self.earliest_licenses(claim.licenses, length, at, own)?;
             if from == at {
                 return Some(at);
             }
         }
     }
 
-    fn earliest_licences(
+    fn earliest_licenses(
         &self,
-        needs: &[LicenceNeed],
+        needs: &[LicenseNeed],
         length: SimDuration,
         from: SimTime,
         own: SimTime,
@@ -194,7 +194,7 @@ impl Timetable {
         loop {
             let before = at;
             for need in needs {
-                let kind = self.licences.get(need.kind)?;
+                let kind = self.licenses.get(need.kind)?;
                 at = kind.earliest(&need.count, length, at, SimTime::MAX, own)?;
             }
             if at == before {
@@ -212,8 +212,8 @@ impl Timetable {
             }
             None => self.sums.reserve(from, until, claim.total),
         }
-        for need in claim.licences {
-            if let Some(kind) = self.licences.get_mut(need.kind) {
+        for need in claim.licenses {
+            if let Some(kind) = self.licenses.get_mut(need.kind) {
                 kind.reserve(from, until, &need.count);
             }
         }
@@ -228,8 +228,8 @@ impl Timetable {
             }
             None => self.sums.release(from, until, claim.total),
         }
-        for need in claim.licences {
-            if let Some(kind) = self.licences.get_mut(need.kind) {
+        for need in claim.licenses {
+            if let Some(kind) = self.licenses.get_mut(need.kind) {
                 kind.release(from, until, &need.count);
             }
         }
@@ -244,7 +244,7 @@ impl Timetable {
         length: SimDuration,
         claim: &Claim<'_>,
     ) -> Range<usize> {
-        if self.nodes.is_none() && claim.licences.is_empty() {
+        if self.nodes.is_none() && claim.licenses.is_empty() {
             return self.sums.move_up((old, new), near, length, claim.total, &mut self.scratch);
         }
         self.give(old, old + length, claim);
@@ -256,7 +256,7 @@ impl Timetable {
     pub(crate) fn forget_before(&mut self, now: SimTime) {
         self.sums.forget_before(now);
         self.nodes.iter_mut().for_each(|nodes| nodes.forget_before(now));
-        self.licences.iter_mut().for_each(|kind| kind.forget_before(now));
+        self.licenses.iter_mut().for_each(|kind| kind.forget_before(now));
     }
 }
 

@@ -16,7 +16,7 @@ pub(super) struct SiteLedger {
     /// The ends of requeue delays.
     delayed: BTreeMap<JobId, SimTime>,
     /// The licenses held by running jobs.
-    licences: BTreeMap<Arc<str>, u64>,
+    licenses: BTreeMap<Arc<str>, u64>,
 }
 
 impl SiteLedger {
@@ -45,7 +45,7 @@ impl SiteLedger {
                     "starts within its requeue delay",
                 );
                 for ask in spec(job).iter().flat_map(|spec| &spec.terms.licences) {
-                    let held = self.licences.entry(Arc::clone(&ask.name)).or_default();
+                    let held = self.licenses.entry(Arc::clone(&ask.name)).or_default();
                     *held += u64::from(ask.count);
                     if site.licences.get(&ask.name).is_some_and(|all| *held > u64::from(*all)) {
                         findings.broken(Invariant::Conserved, || {
@@ -80,7 +80,7 @@ impl SiteLedger {
 
     fn leaves(&mut self, spec: Option<&JobSpec>) -> Option<Preempted> {
         for ask in &spec?.terms.licences {
-            if let Some(held) = self.licences.get_mut(&ask.name) {
+            if let Some(held) = self.licenses.get_mut(&ask.name) {
                 *held = held.saturating_sub(ask.count.into());
             }
         }

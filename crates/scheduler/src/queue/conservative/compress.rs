@@ -56,7 +56,7 @@ impl Conservative {
             let (old, length, claim) =
                 (booking.slot.at, booking.who.length(), booking.who.claim(&booking.slot));
             let search_all = || table.earliest_in_sum(&claim, length, now, old, old).unwrap_or(old);
-            let at = match is_long && booking.seen.is_some() && claim.licences.is_empty() {
+            let at = match is_long && booking.seen.is_some() && claim.licenses.is_empty() {
                 true => gaps.earliest(table.sums(), booking, now),
                 false => search_all(),
             };
@@ -113,7 +113,7 @@ fn better_on_nodes(
 /// Whether freed node capacity is enough to tell if a job can move. It isn't for jobs that need licenses or
 /// one NVSwitch domain.
 fn can_be_seen(job: &Pending) -> bool {
-    job.licences().is_empty() && !job.wants_one_domain()
+    job.licenses().is_empty() && !job.wants_one_domain()
 }
 
 /// Checks whether freed capacity helps one job.

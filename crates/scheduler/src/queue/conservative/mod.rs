@@ -59,8 +59,8 @@ struct Held {
 
 impl Held {
     fn claim(&self) -> Claim<'_> {
-        let licences = self.rules.as_ref().map_or(&[][..], |rules| &rules.licences);
-        Claim { total: &self.total, on: &self.on, licences }
+        let licenses = self.rules.as_ref().map_or(&[][..], |rules| &rules.licenses);
+        Claim { total: &self.total, on: &self.on, licenses }
     }
 }
 

@@ -74,7 +74,7 @@ impl Conservative {
     /// Whether the job fits now beside the existing reservations.
     fn could_start_now(&self, who: &Waiter, pass: &Pass<'_>) -> bool {
         let just_now = SimTime::from_micros(pass.now.as_micros().saturating_add(1));
-        let claim = Claim { total: &who.request.total, on: &[], licences: who.licences() };
+        let claim = Claim { total: &who.request.total, on: &[], licenses: who.licenses() };
         let in_sum =
             self.table.earliest_in_sum(&claim, who.length(), pass.now, just_now, SimTime::MAX).is_some();
         let on_nodes = || {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{JobId, SimDuration, SimTime};
 
 use crate::cluster::Rules;
-use crate::consumables::LicenceNeed;
+use crate::consumables::LicenseNeed;
 use crate::pass::ranking::{Key, Ranking};
 use crate::request::Request;
 use crate::timetable::{Claim, Slot, needs_only_total_capacity, planned_length};
@@ -37,13 +37,13 @@ impl Waiter {
         }
     }
 
-    pub(super) fn licences(&self) -> &[LicenceNeed] {
-        self.rules.as_ref().map_or(&[], |rules| &rules.licences)
+    pub(super) fn licenses(&self) -> &[LicenseNeed] {
+        self.rules.as_ref().map_or(&[], |rules| &rules.licenses)
     }
 
     /// The resources and licenses that the job would hold in `slot`.
     pub(super) fn claim<'a>(&'a self, slot: &'a Slot) -> Claim<'a> {
-        Claim { total: &self.request.total, on: &slot.on, licences: self.licences() }
+        Claim { total: &self.request.total, on: &slot.on, licenses: self.licenses() }
     }
 
     pub(super) fn length(&self) -> SimDuration {

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, NodeId, Resources, RunDigest, SharedSort, SimTime};
 
 use super::{Booking, Conservative, Waiter, is_eligible};
-use crate::consumables::LicenceNeed;
+use crate::consumables::LicenseNeed;
 use crate::pass::Pass;
 use crate::state::Note;
 use crate::timetable::{Claim, Slot, planned_length};
@@ -23,7 +23,7 @@ pub(crate) struct SavedSlot {
     /// Runs of consecutive nodes with the same share, which keep a large job small in the log. It is empty if the
     /// timetable only has totals.
     nodes: Vec<NodeRun>,
-    licenses: Vec<LicenceNeed>,
+    licenses: Vec<LicenseNeed>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -92,7 +92,7 @@ impl Conservative {
                 until,
                 total: *claim.total,
                 nodes: if self.table.is_by_node() { NodeRun::all_of(claim.on) } else { Vec::new() },
-                licenses: claim.licences.to_vec(),
+                licenses: claim.licenses.to_vec(),
             };
             Some((job, Note::Slot(slot)))
         };
@@ -152,10 +152,10 @@ impl Conservative {
         let mut vacant: Vec<_> = slots.map(|slot| (slot, slot.from.max(pass.now), slot.shares())).collect();
         vacant.shared_sort_by_key(|(_, from, _)| *from > pass.now);
         for (slot, from, on) in &vacant {
-            self.table.take(*from, slot.until, &Claim { total: &slot.total, on, licences: &slot.licenses });
+            self.table.take(*from, slot.until, &Claim { total: &slot.total, on, licenses: &slot.licenses });
         }
         for (slot, from, on) in &vacant {
-            self.table.give(*from, slot.until, &Claim { total: &slot.total, on, licences: &slot.licenses });
+            self.table.give(*from, slot.until, &Claim { total: &slot.total, on, licenses: &slot.licenses });
             self.freed_capacity.add_all(*from, slot.until, on);
             self.move_up_all(pass);
         }

@@ -4,10 +4,10 @@ use switchyard_model::{NodeId, Placement, Resources, SimTime};
 
 use super::aggregate::{EasyAggregate, without_memory};
 use super::count::EasyCount;
-use super::earliest_start::{EarliestStart, ReservedLicences};
+use super::earliest_start::{EarliestStart, ReservedLicenses};
 use super::machine::NodeReservation;
 use crate::Pending;
-use crate::consumables::{Consumables, LicenceNeed};
+use crate::consumables::{Consumables, LicenseNeed};
 use crate::pass::Pass;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::queue::Discipline;
@@ -18,7 +18,7 @@ use crate::releases::Releases;
 pub(crate) struct BackfillConstraint {
     variant: Variant,
     /// The licenses that the blocked job needs.
-    needs: Vec<LicenceNeed>,
+    needs: Vec<LicenseNeed>,
     extra: Consumables,
     /// When the blocked job ends if it starts at its shadow time.
     until: SimTime,
@@ -33,11 +33,11 @@ enum Variant {
 
 impl BackfillConstraint {
     /// Creates the constraint that protects the blocked job `head`. `None` if backfill is off, or if the job won't fit
-    /// even after the running jobs end. `licence_reservations` belong to blocked jobs earlier in the queue.
+    /// even after the running jobs end. `license_reservations` belong to blocked jobs earlier in the queue.
     pub(crate) fn for_head(
         pass: &Pass<'_>,
         head: &Pending,
-        licence_reservations: &[ReservedLicences],
+        license_reservations: &[ReservedLicenses],
     ) -> Option<BackfillConstraint> {
         let (request, room, now) = (&head.request, &*pass.room, pass.now);
         let variant = match pass.policy.discipline {
@@ -48,12 +48,12 @@ impl BackfillConstraint {
             Discipline::EasyAggregate if head.is_plain() => {
                 EasyAggregate::for_head(request, room, &Releases::of(pass), now).map(Variant::Aggregate)
             }
-            _ => return BackfillConstraint::on_own_nodes(pass, head, licence_reservations),
+            _ => return BackfillConstraint::on_own_nodes(pass, head, license_reservations),
         };
         // Sums over all nodes are enough unless the head could run into an advance reservation.
         let by_sums = variant.map(|variant| BackfillConstraint::new(variant, head, Consumables::default()));
         if room.has_reservation_before(by_sums.as_ref().map_or(SimTime::MAX, |constraint| constraint.until)) {
-            return BackfillConstraint::on_own_nodes(pass, head, licence_reservations);
+            return BackfillConstraint::on_own_nodes(pass, head, license_reservations);
         }
         by_sums
     }
@@ -62,12 +62,12 @@ impl BackfillConstraint {
     fn on_own_nodes(
         pass: &Pass<'_>,
         head: &Pending,
-        licence_reservations: &[ReservedLicences],
+        license_reservations: &[ReservedLicenses],
     ) -> Option<BackfillConstraint> {
         let request = &head.request;
         let has_node_limit = head.max_nodes().is_some();
         let on_nodes = head.is_exclusive() || head.wants_one_domain() || has_node_limit;
-        let earliest = |by_sum| EarliestStart::find(pass, head, by_sum, licence_reservations);
+        let earliest = |by_sum| EarliestStart::find(pass, head, by_sum, license_reservations);
         let (variant, earliest_start) = match pass.policy.discipline {
             Discipline::EasyCount if !on_nodes => {
                 let earliest_start = earliest(Some(request.total))?;
@@ -82,24 +82,24 @@ impl BackfillConstraint {
                 (Variant::Machine(NodeReservation::for_head(&earliest_start)?), earliest_start)
             }
         };
-        let mut extra = earliest_start.licences;
-        extra.take(head.licences());
-        licence_reservations
+        let mut extra = earliest_start.licenses;
+        extra.take(head.licenses());
+        license_reservations
             .iter()
-            .filter(|reserved_licences| reserved_licences.until > earliest_start.at)
-            .for_each(|reserved_licences| extra.take(&reserved_licences.needs));
+            .filter(|reserved_licenses| reserved_licenses.until > earliest_start.at)
+            .for_each(|reserved_licenses| extra.take(&reserved_licenses.needs));
         Some(BackfillConstraint::new(variant, head, extra))
     }
 
     fn new(variant: Variant, head: &Pending, extra: Consumables) -> BackfillConstraint {
         let constraint =
-            BackfillConstraint { variant, needs: head.licences().to_vec(), extra, until: SimTime::ZERO };
+            BackfillConstraint { variant, needs: head.licenses().to_vec(), extra, until: SimTime::ZERO };
         BackfillConstraint { until: constraint.shadow() + head.spec.limit, ..constraint }
     }
 
     /// The licenses reserved for the blocked job.
-    pub(crate) fn reserved_licences(&self) -> ReservedLicences {
-        ReservedLicences { needs: self.needs.clone(), until: self.until }
+    pub(crate) fn reserved_licenses(&self) -> ReservedLicenses {
+        ReservedLicenses { needs: self.needs.clone(), until: self.until }
     }
 
     /// Whether specific nodes are reserved for the blocked job.
@@ -149,7 +149,7 @@ impl BackfillConstraint {
             Variant::Machine(constraint) => constraint.allows(placement),
             Variant::Aggregate(constraint) => constraint.allows(placement, room),
         };
-        room_left && self.licences_of(job).all(|need| need.count <= self.extra.of(need.kind))
+        room_left && self.licenses_of(job).all(|need| need.count <= self.extra.of(need.kind))
     }
 
     /// Records the start of a job that runs past the shadow time.
@@ -159,13 +159,13 @@ impl BackfillConstraint {
             Variant::Machine(constraint) => constraint.take(placement),
             Variant::Aggregate(_) => {}
         }
-        let taken: Vec<LicenceNeed> = self.licences_of(job).collect();
+        let taken: Vec<LicenseNeed> = self.licenses_of(job).collect();
         self.extra.take(&taken);
     }
 
     /// The job's requests for licenses that the blocked first job also needs.
-    fn licences_of(&self, job: &Pending) -> impl Iterator<Item = LicenceNeed> {
-        let of_head = |need: &LicenceNeed| self.needs.iter().any(|other| other.kind == need.kind);
-        job.licences().iter().copied().filter(of_head)
+    fn licenses_of(&self, job: &Pending) -> impl Iterator<Item = LicenseNeed> {
+        let of_head = |need: &LicenseNeed| self.needs.iter().any(|other| other.kind == need.kind);
+        job.licenses().iter().copied().filter(of_head)
     }
 }

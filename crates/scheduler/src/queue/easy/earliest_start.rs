@@ -4,7 +4,7 @@
 use switchyard_model::{GpuSet, NodeId, NodeShare, Resources, SimTime};
 
 use crate::cluster::ReservedWindow;
-use crate::consumables::{Consumables, LicenceNeed};
+use crate::consumables::{Consumables, LicenseNeed};
 use crate::pass::Pass;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::place::densest;
@@ -29,8 +29,8 @@ pub(crate) struct ReservedNodes {
 
 /// Licenses that are reserved for another pending job until it ends.
 #[derive(Clone, Debug)]
-pub(crate) struct ReservedLicences {
-    pub(crate) needs: Vec<LicenceNeed>,
+pub(crate) struct ReservedLicenses {
+    pub(crate) needs: Vec<LicenseNeed>,
     pub(crate) until: SimTime,
 }
 
@@ -42,7 +42,7 @@ pub(crate) struct EarliestStart<'a> {
     pub(crate) at: SimTime,
     /// The free resources of each node. Zero for nodes that the job may not use.
     free: Vec<FreeNode>,
-    pub(crate) licences: Consumables,
+    pub(crate) licenses: Consumables,
     /// The advance reservations, with their indexes, whose nodes the job can't use if it starts at `at`.
     blocking_windows: Vec<(usize, &'a ReservedWindow)>,
     /// The nodes reserved for other pending jobs.
@@ -51,7 +51,7 @@ pub(crate) struct EarliestStart<'a> {
     /// For each node, how many of the other pending jobs' reservations overlap the job.
     reservation_counts: Vec<u32>,
     /// The licenses reserved for other pending jobs.
-    licence_reservations: &'a [ReservedLicences],
+    license_reservations: &'a [ReservedLicenses],
     /// How many of the job's requested nodes or tasks fit at time `at`, outside the reserved nodes.
     parts: u64,
     sum: Resources,
@@ -66,10 +66,10 @@ impl<'a> EarliestStart<'a> {
         pass: &'a Pass<'_>,
         job: &'a Pending,
         by_sum: Option<Resources>,
-        licence_reservations: &'a [ReservedLicences],
+        license_reservations: &'a [ReservedLicenses],
     ) -> Option<EarliestStart<'a>> {
-        let now = EarliestStart::new(job, pass.room, pass.licences(), pass.now);
-        EarliestStart { by_sum, licence_reservations, ..now }.until_it_fits(&Releases::of(pass))
+        let now = EarliestStart::new(job, pass.room, pass.licenses(), pass.now);
+        EarliestStart { by_sum, license_reservations, ..now }.until_it_fits(&Releases::of(pass))
     }
 
     /// The earliest time at which the job fits node by node, given the reservations of other pending jobs.
@@ -84,21 +84,21 @@ impl<'a> EarliestStart<'a> {
             promises,
             promised: vec![false; promises.len()],
             reservation_counts: vec![0; room.nodes().len()],
-            ..EarliestStart::new(job, room, Consumables::enough_for(job.licences()), now)
+            ..EarliestStart::new(job, room, Consumables::enough_for(job.licenses()), now)
         };
         earliest_start.until_it_fits(releases)
     }
 
     fn until_it_fits(mut self, releases: &Releases<'_>) -> Option<EarliestStart<'a>> {
         let kept = self.promises.iter().map(|promise| promise.to);
-        let license_ends = self.licence_reservations.iter().map(|reserved_licences| reserved_licences.until);
+        let license_ends = self.license_reservations.iter().map(|reserved_licenses| reserved_licenses.until);
         let mut returns: Vec<SimTime> = self.room.returns().chain(kept).chain(license_ends).collect();
         returns.sort_unstable_by_key(|&at| std::cmp::Reverse(at));
         let mut ends = releases.iter().peekable();
         loop {
             while let Some(end) = ends.next_if(|end| end.at <= self.at) {
                 end.placement.0.iter().for_each(|share| self.release(share));
-                self.licences.give(end.licences);
+                self.licenses.give(end.licenses);
             }
             self.look_at_reservations();
             if self.fits() {
@@ -129,7 +129,7 @@ impl<'a> EarliestStart<'a> {
     fn new(
         job: &'a Pending,
         room: &'a FreeCapacity,
-        licences: Consumables,
+        licenses: Consumables,
         at: SimTime,
     ) -> EarliestStart<'a> {
         let free = (0..).map(NodeId).zip(room.nodes()).map(|(node, state)| {
@@ -142,18 +142,18 @@ impl<'a> EarliestStart<'a> {
         let blocking_windows = room.shutting(at, job).collect();
         let (parts, sum) = (0, Resources::default());
         let (promises, promised) = (&[][..], Vec::new());
-        let (licence_reservations, by_sum) = (&[][..], None);
+        let (license_reservations, by_sum) = (&[][..], None);
         let mut earliest_start = EarliestStart {
             job,
             room,
             at,
             free,
-            licences,
+            licenses,
             blocking_windows,
             promises,
             promised,
             reservation_counts: Vec::new(),
-            licence_reservations,
+            license_reservations,
             parts,
             sum,
             by_sum,
@@ -226,20 +226,20 @@ impl<'a> EarliestStart<'a> {
             Some(need) => self.sum.covers(need),
             None => self.fits_on_nodes(),
         };
-        room && self.has_licences() && self.room.in_its_reservation(self.at, self.job)
+        room && self.has_licenses() && self.room.in_its_reservation(self.at, self.job)
     }
 
-    fn has_licences(&self) -> bool {
+    fn has_licenses(&self) -> bool {
         let owed = |kind| -> u32 {
             let due = self
-                .licence_reservations
+                .license_reservations
                 .iter()
-                .filter(|reserved_licences| reserved_licences.until > self.at)
-                .flat_map(|reserved_licences| &reserved_licences.needs);
+                .filter(|reserved_licenses| reserved_licenses.until > self.at)
+                .flat_map(|reserved_licenses| &reserved_licenses.needs);
             due.filter(|need| need.kind == kind).fold(0, |sum, need| sum.saturating_add(need.count))
         };
-        let mut needs = self.job.licences().iter();
-        needs.all(|need| self.licences.of(need.kind) >= need.count.saturating_add(owed(need.kind)))
+        let mut needs = self.job.licenses().iter();
+        needs.all(|need| self.licenses.of(need.kind) >= need.count.saturating_add(owed(need.kind)))
     }
 
     fn fits_on_nodes(&self) -> bool {

@@ -24,8 +24,8 @@ use std::sync::Arc;
 use switchyard_model::{JobId, Placement, Shape, SimTime};
 
 use self::constraint::BackfillConstraint;
-use self::earliest_start::ReservedLicences;
-use super::reserve::add_holders_of_licences;
+use self::earliest_start::ReservedLicenses;
+use super::reserve::add_holders_of_licenses;
 use super::{Discipline, reservation};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
@@ -116,9 +116,9 @@ impl EasyBackfill {
 
     /// Reserves the earliest start for a job that doesn't fit now.
     fn become_head(&mut self, key: Key, job: &Pending, pass: &mut Pass<'_>) {
-        let licence_reservations: Vec<ReservedLicences> =
-            self.constraints().map(|(_, constraint)| constraint.reserved_licences()).collect();
-        let constraint = BackfillConstraint::for_head(pass, job, &licence_reservations);
+        let license_reservations: Vec<ReservedLicenses> =
+            self.constraints().map(|(_, constraint)| constraint.reserved_licenses()).collect();
+        let constraint = BackfillConstraint::for_head(pass, job, &license_reservations);
         // Without a predictable start, nothing can be reserved for the job, so it needn't block other jobs.
         if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
             self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
@@ -188,6 +188,6 @@ fn detailed_reservation(head: &Head, pass: &Pass<'_>) -> Option<Reservation> {
     let (constraint, job) = (head.constraint.as_ref()?, pass.job(head.waiter.key)?);
     let releases = Releases::of(pass);
     let mut reserved = reservation(job, constraint.shadow(), pass.room, &releases, constraint.reserved());
-    add_holders_of_licences(&mut reserved, job, &pass.licences(), &releases);
+    add_holders_of_licenses(&mut reserved, job, &pass.licenses(), &releases);
     Some(reserved)
 }

@@ -287,6 +287,6 @@ impl Admitted {
 
 /// The reason, other than a lack of free resources, that the job can't be scheduled.
 pub(super) fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
-    let lacks_licences = !job.licences().is_empty() && !pass.licences().covers(job.licences());
-    pass.ineligibility(job).or(lacks_licences.then_some(PassOutcome::NoRoom))
+    let lacks_licenses = !job.licenses().is_empty() && !pass.licenses().covers(job.licenses());
+    pass.ineligibility(job).or(lacks_licenses.then_some(PassOutcome::NoRoom))
 }

@@ -12,7 +12,7 @@ use super::SlurmParams;
 use super::arrays::Arrays;
 use super::caps::Caps;
 use super::heterogeneous::{Components, Ready, siblings};
-use super::licences::Licences;
+use super::licenses::Licenses;
 use super::memo::{Found, Memo};
 use super::partitions::Partitions;
 use super::preemptive_plan::PreemptivePlan;
@@ -39,7 +39,7 @@ pub(super) struct Outcome {
     pub(super) planned: BTreeMap<JobId, Slot>,
     /// The nodes reserved for pending jobs.
     promises: Vec<ReservedNodes>,
-    licences: Licences,
+    licenses: Licenses,
 }
 
 /// The jobs that a cycle considers.
@@ -202,7 +202,7 @@ fn test(
     memo: &mut Memo,
     outcome: &Outcome,
 ) -> Verdict {
-    if !job.licences().is_empty() && !params.bf_licenses && !pass.licences().covers(job.licences()) {
+    if !job.licenses().is_empty() && !params.bf_licenses && !pass.licenses().covers(job.licenses()) {
         return Verdict::PassedOver;
     }
     let search = || {
@@ -272,7 +272,7 @@ fn reserve(
     pass.room.reserve_nodes(job, &slot.nodes, (from, to));
     outcome.promises.push(ReservedNodes { nodes: slot.nodes, from, to });
     if params.bf_licenses {
-        outcome.licences.keep(job.licences(), from, to);
+        outcome.licenses.keep(job.licenses(), from, to);
     }
 }
 
@@ -308,11 +308,11 @@ fn earliest(
             *stands = (pass.now + slot.at.since(until)).min(*stands);
             return None;
         }
-        if !params.bf_licenses || job.licences().is_empty() {
+        if !params.bf_licenses || job.licenses().is_empty() {
             return Some(slot);
         }
         *stands = slot.at.min(*stands);
-        from = outcome.licences.earliest(pass, job, slot.at)?;
+        from = outcome.licenses.earliest(pass, job, slot.at)?;
         if from <= slot.at {
             return Some(slot);
         }

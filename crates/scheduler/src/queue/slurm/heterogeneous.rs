@@ -41,10 +41,10 @@ impl<'a> Components<'a> {
         self.0.retain(|other| other.job.spec.id != ready.job.spec.id);
         self.0.push(ready);
         let is_ours = |ready: &Ready<'_>| ready.job.options().heterogeneous.as_ref() == Some(&name);
-        let mut licenses = pass.licences();
+        let mut licenses = pass.licenses();
         let with_licenses = self.0.iter().filter(|ready| is_ours(ready)).take_while(|ready| {
-            let is_covered = licenses.covers(ready.job.licences());
-            licenses.take(ready.job.licences());
+            let is_covered = licenses.covers(ready.job.licenses());
+            licenses.take(ready.job.licenses());
             is_covered
         });
         if with_licenses.count() <= siblings.len() {

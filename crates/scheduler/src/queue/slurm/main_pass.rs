@@ -7,7 +7,7 @@ use super::arrays::Arrays;
 use super::partitions::Partitions;
 use crate::Work;
 use crate::cluster::Pending;
-use crate::consumables::{Consumables, LicenceNeed};
+use crate::consumables::{Consumables, LicenseNeed};
 use crate::pass::Pass;
 use crate::pass::batch::Skip;
 use crate::pass::explain::PassOutcome;
@@ -34,7 +34,7 @@ struct Progress<'a> {
     /// is blocked.
     cap: Option<Vec<Resources>>,
     /// The licenses that pending jobs are waiting for.
-    short: Vec<LicenceNeed>,
+    short: Vec<LicenseNeed>,
     all_blocked: bool,
 }
 
@@ -90,8 +90,8 @@ pub(super) fn main_pass<'a>(
                 continue;
             }
             // A job blocked by licenses or limits doesn't block later jobs.
-            if !progress.licences(pass, params).covers(job.licences()) {
-                progress.short.extend(job.licences());
+            if !progress.licenses(pass, params).covers(job.licenses()) {
+                progress.short.extend(job.licenses());
                 arrays.close(&entry);
                 break;
             }
@@ -145,12 +145,12 @@ impl<'a> Progress<'a> {
     }
 
     /// The available licenses. With `bf_licenses`, those that earlier jobs are waiting for are excluded.
-    fn licences(&self, pass: &Pass<'_>, params: &SlurmParams) -> Consumables {
-        let mut licences = pass.licences();
+    fn licenses(&self, pass: &Pass<'_>, params: &SlurmParams) -> Consumables {
+        let mut licenses = pass.licenses();
         if params.bf_licenses {
-            licences.take(&self.short);
+            licenses.take(&self.short);
         }
-        licences
+        licenses
     }
 
     /// Blocks further starts in this partition and on its nodes, because its first job is waiting for them.

@@ -56,7 +56,7 @@ mod held;
 mod heterogeneous;
 mod holdings;
 mod indexed_timeline;
-mod licences;
+mod licenses;
 mod main_pass;
 mod memo;
 mod outcomes;

@@ -61,7 +61,7 @@ fn outcome(
     heads: &mut Heads<'_>,
     planned: &BTreeMap<JobId, Slot>,
 ) -> PassOutcome {
-    if job.not_before > pass.now || !pass.licences().covers(job.licences()) {
+    if job.not_before > pass.now || !pass.licenses().covers(job.licenses()) {
         return PassOutcome::NoRoom;
     }
     let has_room = match pass.attempt(job, None) {

@@ -99,7 +99,7 @@ impl<'p> PreemptivePlan<'p> {
             cap.clone()
         };
         let (open_now, never_reserved) = (close(pass.now + stay(job)), close(SimTime::MAX));
-        if !pass.licences().covers(job.licences())
+        if !pass.licenses().covers(job.licenses())
             || matches!(pass.attempt(job, Some(&open_now)), Ok(_) | Err(PassOutcome::Held(_)))
         {
             return None;
