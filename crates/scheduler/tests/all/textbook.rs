@@ -19,9 +19,32 @@ pub(crate) fn policy(text: &str) -> Result<Policy, SettingError> {
     Ok(policy)
 }
 
-/// Each turn as `job:start-end`. A row has a job's arrival, runtime, nodes and priority.
-fn chart(name: &str, nodes: u32, rows: &[(u64, u64, u32, u16)]) -> String {
-    let one = |(id, &(arrival, runtime, nodes, priority))| {
+/// A job, as a row of the book's tables.
+#[derive(Clone, Copy)]
+struct Row {
+    arrival: u64,
+    runtime: u64,
+    nodes: u32,
+    priority: u16,
+}
+
+const fn row(arrival: u64, runtime: u64) -> Row {
+    Row { arrival, runtime, nodes: 1, priority: 0 }
+}
+
+impl Row {
+    const fn nodes(self, nodes: u32) -> Row {
+        Row { nodes, ..self }
+    }
+
+    const fn priority(self, priority: u16) -> Row {
+        Row { priority, ..self }
+    }
+}
+
+/// Each turn as `job:start-end`.
+fn chart(name: &str, nodes: u32, rows: &[Row]) -> String {
+    let one = |(id, &Row { arrival, runtime, nodes, priority })| {
         let mut job = job(id, arrival, runtime, runtime, gpu_nodes(nodes, 1));
         Arc::make_mut(&mut job.spec).qos = PerMille(priority);
         job
@@ -42,35 +65,40 @@ fn chart(name: &str, nodes: u32, rows: &[(u64, u64, u32, u16)]) -> String {
 
 #[test]
 fn easy_backfills_only_the_job_that_ends_by_the_shadow_time() {
-    let row = |arrival, runtime, nodes| (arrival, runtime, nodes, 0);
     // Job 2 needs all four nodes, so its shadow time is 10. Job 3 would run past that, but job 4 wouldn't.
-    let rows = [row(0, 10, 3), row(1, 5, 4), row(2, 9, 1), row(3, 7, 1)];
+    let rows = [row(0, 10).nodes(3), row(1, 5).nodes(4), row(2, 9), row(3, 7)];
     assert_eq!(chart("fcfs", 4, &rows), "1:0-10 2:10-15 3:15-24 4:15-22");
     assert_eq!(chart("easy", 4, &rows), "1:0-10 4:3-10 2:10-15 3:15-24");
 }
 
 #[test]
 fn shortest_remaining_time_matches_section_5_3_2_of_the_book() {
-    let rows = [(0, 8, 1, 0), (1, 4, 1, 0), (2, 9, 1, 0), (3, 5, 1, 0)];
+    let rows = [row(0, 8), row(1, 4), row(2, 9), row(3, 5)];
     assert_eq!(chart("srtf", 1, &rows), "1:0-1 2:1-5 4:5-10 1:10-17 3:17-26");
 }
 
 #[test]
 fn round_robin_matches_section_5_3_3_of_the_book() {
-    let rows = [(0, 24, 1, 0), (0, 3, 1, 0), (0, 3, 1, 0)];
+    let rows = [row(0, 24), row(0, 3), row(0, 3)];
     assert_eq!(chart("rr+quantum=4s", 1, &rows), "1:0-4 2:4-7 3:7-10 1:10-30");
 }
 
 #[test]
 fn priority_matches_section_5_3_4_of_the_book() {
-    let rows = [(0, 10, 1, 3), (0, 1, 1, 1), (0, 2, 1, 4), (0, 1, 1, 5), (0, 5, 1, 2)];
+    let rows = [
+        row(0, 10).priority(3),
+        row(0, 1).priority(1),
+        row(0, 2).priority(4),
+        row(0, 1).priority(5),
+        row(0, 5).priority(2),
+    ];
     assert_eq!(chart("priority", 1, &rows), "2:0-1 5:1-6 1:6-16 3:16-18 4:18-19");
     assert_eq!(chart("priority+first=highest", 1, &rows), "4:0-1 3:1-3 1:3-13 5:13-18 2:18-19");
 }
 
 #[test]
 fn priority_only_preempts_on_request() {
-    let rows = [(0, 5, 1, 2), (1, 2, 1, 2), (2, 1, 1, 1)];
+    let rows = [row(0, 5).priority(2), row(1, 2).priority(2), row(2, 1).priority(1)];
     assert_eq!(chart("priority", 1, &rows), "1:0-5 3:5-6 2:6-8");
     // Job 1 wins both of its ties with job 2: while it runs, and after it is suspended.
     assert_eq!(chart("priority+preemptive=yes", 1, &rows), "1:0-2 3:2-3 1:3-6 2:6-8");
@@ -78,17 +106,17 @@ fn priority_only_preempts_on_request() {
 
 #[test]
 fn round_robin_queues_arrivals_first_and_keeps_the_order_of_turns() {
-    let rows = [(0, 5, 1, 0), (1, 3, 1, 0), (2, 1, 1, 0)];
+    let rows = [row(0, 5), row(1, 3), row(2, 1)];
     assert_eq!(chart("rr+quantum=2", 1, &rows), "1:0-2 2:2-4 3:4-5 1:5-7 2:7-8 1:8-9");
     // If turns that end together were queued by ID, job 1 would never have to wait.
-    let three = chart("rr+quantum=1", 2, &[(0, 4, 1, 0); 3]);
+    let three = chart("rr+quantum=1", 2, &[row(0, 4); 3]);
     assert!(three.contains("3:1-") && three.contains("2:2-") && three.contains("1:3-"), "{three}");
     assert!(three.ends_with("-6"), "{three}");
 }
 
 #[test]
 fn a_job_is_only_suspended_if_that_makes_enough_room() {
-    let rows = [(0, 3, 1, 0), (0, 20, 1, 0), (1, 5, 2, 0)];
+    let rows = [row(0, 3), row(0, 20), row(1, 5).nodes(2)];
     assert_eq!(chart("srtf", 2, &rows), "1:0-3 2:0-3 3:3-8 2:8-25");
 }
 
