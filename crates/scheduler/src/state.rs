@@ -22,7 +22,7 @@ pub(crate) enum Note {
     /// The GPUs on which KAI has put the job's fractions.
     SharedGpus(Vec<Binding>),
     /// What Kueue stores in the job's Workload, such as its backoff.
-    Workload(kueue::Status),
+    KueueStatus(kueue::Status),
 }
 
 /// The decisions that a [`Scheduler`](crate::Scheduler) remembers between passes: conservative reservations, round

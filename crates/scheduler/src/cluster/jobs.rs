@@ -91,7 +91,7 @@ impl Pending {
     }
 
     /// Whether the job only needs free resources, on any nodes, which it can share with other jobs.
-    pub(crate) fn is_plain(&self) -> bool {
+    pub(crate) fn is_unrestricted(&self) -> bool {
         self.rules.is_none() && self.machines.only.is_none()
     }
 }

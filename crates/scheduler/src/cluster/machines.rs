@@ -95,7 +95,7 @@ pub struct Machines {
     /// Each kind of NVSwitch domain: its per-node capacity (counting only that domain's GPUs) and node count.
     domains: Vec<(Resources, u32)>,
     /// An ID that is unique among this cluster's node sets. 0 is the set of all nodes.
-    pub(crate) number: u32,
+    pub(crate) id: u32,
     /// The named resources that this set's jobs need. The capacities in the other fields are what is left after taking them.
     pub(crate) named: Option<Arc<NamedNeeds>>,
 }
@@ -117,7 +117,7 @@ impl Machines {
             }
         }
         let domains = domains(fleet, idle);
-        Machines { only, kinds, total, domains, number: 0, named }
+        Machines { only, kinds, total, domains, id: 0, named }
     }
 
     /// How many of the nodes or tasks in `shape` a single NVSwitch domain could hold.
@@ -284,7 +284,7 @@ impl MachineSetCache {
     fn numbered(&self, machines: Machines) -> Arc<Machines> {
         let same =
             self.some.values().find(|other| other.only == machines.only && other.named == machines.named);
-        let next = || self.some.values().map(|other| other.number).max().unwrap_or(0) + 1;
-        same.map_or_else(|| Arc::new(Machines { number: next(), ..machines }), Arc::clone)
+        let next = || self.some.values().map(|other| other.id).max().unwrap_or(0) + 1;
+        same.map_or_else(|| Arc::new(Machines { id: next(), ..machines }), Arc::clone)
     }
 }

@@ -75,7 +75,7 @@ impl BookedBackfill {
                 let Some((at, placement)) = pass.room.earliest_booking(job, pass.now) else { continue };
                 self.reserve(job, at, placement, pass);
             }
-            if heads.iter().all(|head| head.machines.number != job.machines.number) {
+            if heads.iter().all(|head| head.machines.id != job.machines.id) {
                 heads.push(job);
             }
         }

@@ -172,7 +172,7 @@ impl Pass<'_> {
         if cluster.is_whole() {
             return None;
         }
-        let key = (job.request.shape, job.machines.number, job.wants_one_domain());
+        let key = (job.request.shape, job.machines.id, job.wants_one_domain());
         let parts = self.in_service.get(&key, || parts_if_empty(cluster, job, |_| true));
         (parts < u64::from(job.request.parts())).then_some(PassOutcome::NodesUnavailable)
     }

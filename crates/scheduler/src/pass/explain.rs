@@ -326,7 +326,7 @@ impl<'a> Explainer<'a> {
     fn usable_by(&mut self, job: &Pending) -> &mut Usable {
         let room = self.room;
         let shut = room.shutting(self.now, job).map(|(place, _)| place);
-        let access = (job.machines.number, job.is_exclusive(), shut.collect(), self.owner(job));
+        let access = (job.machines.id, job.is_exclusive(), shut.collect(), self.owner(job));
         self.usable.entry(access).or_insert_with(|| {
             let nodes = (0..).map(NodeId).take(room.nodes().len());
             Usable { left: alike(nodes.map(|node| room.free_for(job, node))), counts: ShapeMemo::new() }

@@ -57,7 +57,7 @@ impl FreeCapacity {
     pub(crate) fn demand(&self, job: &Pending) -> Demand {
         Demand {
             shape: job.request.shape,
-            machines: job.machines.number,
+            machines: job.machines.id,
             exclusive: job.is_exclusive(),
             one_domain: job.wants_one_domain(),
             topology: self
@@ -296,7 +296,7 @@ impl FreeCapacity {
     /// GPUs usable there.
     #[inline]
     pub(crate) fn next_for(&self, job: &Pending, from: NodeId) -> Option<(NodeId, Resources, GpuSet)> {
-        if !job.is_plain() || !self.kept.is_empty() || self.bookings.is_some() {
+        if !job.is_unrestricted() || !self.kept.is_empty() || self.bookings.is_some() {
             return self.next_under_rules(job, from);
         }
         let (_, need) = job.request.shape.parts();

@@ -103,8 +103,7 @@ impl TopologyState {
         let is_tasks = matches!(job.request.shape, Shape::Tasks { .. });
         let each = (each.cpus, each.gpus, each.memory_mib);
         let segments = job.options().segments;
-        let kind =
-            (is_tasks, parts, each, job.machines.number, segments, job.max_nodes(), self.index_of(job));
+        let kind = (is_tasks, parts, each, job.machines.id, segments, job.max_nodes(), self.index_of(job));
         let Some(layout) = self.layout.as_ref().map(|layout| layout.of(job)) else { return true };
         *self.fits_when_idle.entry(kind).or_insert_with(|| {
             layout.refusal(cluster, job).is_none()

@@ -42,10 +42,10 @@ impl BackfillConstraint {
         let (request, room, now) = (&head.request, &*pass.room, pass.now);
         let variant = match pass.policy.discipline {
             Discipline::Strict => return None,
-            Discipline::EasyCount if head.is_plain() => {
+            Discipline::EasyCount if head.is_unrestricted() => {
                 EasyCount::for_head(request, room, &Releases::of(pass), now).map(Variant::Count)
             }
-            Discipline::EasyAggregate if head.is_plain() => {
+            Discipline::EasyAggregate if head.is_unrestricted() => {
                 EasyAggregate::for_head(request, room, &Releases::of(pass), now).map(Variant::Aggregate)
             }
             _ => return BackfillConstraint::on_own_nodes(pass, head, license_reservations),

@@ -39,21 +39,21 @@ struct Waiter {
     key: Key,
     machines: Arc<Machines>,
     /// The index of the advance reservation that the job requests.
-    reservation: Option<usize>,
+    advance_reservation: Option<usize>,
 }
 
 impl Waiter {
     fn new(key: Key, job: &Pending) -> Waiter {
-        Waiter { key, machines: Arc::clone(&job.machines), reservation: job.reservation() }
+        Waiter { key, machines: Arc::clone(&job.machines), advance_reservation: job.reservation() }
     }
 
     /// Whether `job` competes for this job's nodes. Jobs in different advance reservations never do.
     fn competes_with(&self, job: &Pending) -> bool {
-        self.reservation == job.reservation() && self.machines.meets(&job.machines)
+        self.advance_reservation == job.reservation() && self.machines.meets(&job.machines)
     }
 
     fn waits_for_the_same_as(&self, other: &Waiter) -> bool {
-        self.reservation == other.reservation && self.machines.number == other.machines.number
+        self.advance_reservation == other.advance_reservation && self.machines.id == other.machines.id
     }
 }
 
@@ -120,7 +120,7 @@ impl EasyBackfill {
             self.constraints().map(|(_, constraint)| constraint.reserved_licenses()).collect();
         let constraint = BackfillConstraint::for_head(pass, job, &license_reservations);
         // Without a predictable start, nothing can be reserved for the job, so it needn't block other jobs.
-        if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
+        if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_unrestricted() {
             self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
         }
     }
@@ -129,20 +129,22 @@ impl EasyBackfill {
     fn find_placement(&self, job: &Pending, end: SimTime, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
         let mut placement = pass.attempt(job, None)?;
         // A job that ends by a head's shadow time can't delay that head, so only the others constrain it.
-        let late = || self.constraints().filter(|(_, constraint)| end > constraint.shadow());
-        let refusal = |(head, constraint): (JobId, &BackfillConstraint)| PassOutcome::WouldDelay {
+        let overlapped_heads = || self.constraints().filter(|(_, constraint)| end > constraint.shadow());
+        let would_delay = |head, constraint: &BackfillConstraint| PassOutcome::WouldDelay {
             head,
             until: constraint.shadow(),
         };
-        let mut caps = late().filter_map(|passed| Some((passed, passed.1.cap(job, pass.room)?)));
-        if let Some((first, mut cap)) = caps.next() {
-            for (_, other) in caps {
-                cap.iter_mut().zip(&other).for_each(|(cap, other)| *cap = cap.min(other));
+        // If any of their reservations names nodes, place the job again on what all of those leave free on each node.
+        let mut spares = overlapped_heads()
+            .filter_map(|(head, constraint)| Some((head, constraint, constraint.cap(job, pass.room)?)));
+        if let Some((head, constraint, mut spare)) = spares.next() {
+            for (_, _, other) in spares {
+                spare.iter_mut().zip(&other).for_each(|(free, other)| *free = free.min(other));
             }
-            placement = pass.attempt(job, Some(&cap)).map_err(|_| refusal(first))?;
+            placement = pass.attempt(job, Some(&spare)).map_err(|_| would_delay(head, constraint))?;
         }
-        match late().find(|(_, constraint)| !constraint.allows(job, &placement, pass.room)) {
-            Some(passed) => Err(refusal(passed)),
+        match overlapped_heads().find(|(_, constraint)| !constraint.allows(job, &placement, pass.room)) {
+            Some((head, constraint)) => Err(would_delay(head, constraint)),
             None => Ok(placement),
         }
     }

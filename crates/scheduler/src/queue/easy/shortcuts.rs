@@ -134,17 +134,17 @@ impl EasyBackfill {
         let end = pass.now + job.spec.limit;
         // Spare capacity only shrinks during a pass. So a job that runs past every shadow time is refused if
         // the same request was refused earlier.
-        let request = (job.request.shape, job.machines.number);
-        let is_plain =
+        let request = (job.request.shape, job.machines.id);
+        let is_cacheable =
             job.rules.is_none() && self.constraints().all(|(_, constraint)| end > constraint.shadow());
         if let Some((_, outcome)) =
-            self.rejections.iter().find(|(refused, _)| is_plain && *refused == request)
+            self.rejections.iter().find(|(refused, _)| is_cacheable && *refused == request)
         {
             return Err(*outcome);
         }
         let placement = self.find_placement(job, end, pass);
         if let Err(outcome @ PassOutcome::WouldDelay { .. }) = placement
-            && is_plain
+            && is_cacheable
             && self.rejections.len() < REJECTIONS_MAX
         {
             self.rejections.push((request, outcome));

@@ -248,11 +248,10 @@ impl Kubernetes {
                 continue;
             };
             let Some(&size) = admitted.sizes.first().filter(|_| !admitted.starts) else { continue };
-            let known =
-                messages.iter().find(|(other, nodes, _)| (*other, *nodes) == (size, job.machines.number));
+            let known = messages.iter().find(|(other, nodes, _)| (*other, *nodes) == (size, job.machines.id));
             let message = known.map(|(.., message)| message.clone()).unwrap_or_else(|| {
                 let message = gangs.scheduler().why_not(&pods::spec(job, size, cluster)).map(Arc::from);
-                messages.push((size, job.machines.number, message.clone()));
+                messages.push((size, job.machines.id, message.clone()));
                 message
             });
             let message = if gangs.is_suspended(job.spec.id) { Some(SUSPENDED.into()) } else { message };

@@ -142,7 +142,7 @@ impl Quotas {
     pub(crate) fn notes(&self) -> Vec<(JobId, Note)> {
         let Some(scheduler) = self.scheduler() else { return Vec::new() };
         let shared_gpus = shared_gpus::bindings(scheduler).map(|(job, gpus)| (job, Note::SharedGpus(gpus)));
-        let statuses = statuses(scheduler).into_iter().map(|(job, status)| (job, Note::Workload(status)));
+        let statuses = statuses(scheduler).into_iter().map(|(job, status)| (job, Note::KueueStatus(status)));
         shared_gpus.chain(statuses).collect()
     }
 
@@ -150,7 +150,7 @@ impl Quotas {
         for (job, note) in state.notes() {
             match (note, self.kind) {
                 (Note::SharedGpus(gpus), Kind::Kai) => self.restored.shared_gpus.push((job, gpus.clone())),
-                (Note::Workload(status), Kind::Kueue) => self.restored.statuses.push((job, *status)),
+                (Note::KueueStatus(status), Kind::Kueue) => self.restored.statuses.push((job, *status)),
                 _ => {}
             }
         }

@@ -114,7 +114,7 @@ impl WillRun {
     /// The bit set of in-service nodes that the job is eligible for, whether or not they are free.
     fn usable(&mut self, job: &Pending) -> Arc<[u64]> {
         let cons_tres = &self.cons_tres;
-        Arc::clone(self.usable.entry(job.machines.number).or_insert_with(|| {
+        Arc::clone(self.usable.entry(job.machines.id).or_insert_with(|| {
             let mut usable = vec![0; cons_tres.nodes().div_ceil(64)];
             let nodes = (0..).map(NodeId).take(cons_tres.nodes());
             for node in nodes.filter(|&node| cons_tres.free(node).is_some() && job.machines.contains(node)) {
