@@ -7,7 +7,8 @@
 //!    timeout.
 //!
 //! `follower.rs` has the voter's side: one vote per term, and only for a candidate whose log is at least as up to date.
-//! A voter that has heard from a leader within the election timeout refuses all others, which is *leader stickiness*.
+//! A voter that has heard from a leader within the election timeout refuses all others, which is *leader stickiness*. The
+//! exception is a candidate to which the leader has transferred its leadership.
 //!
 //! `enforces(rule)` is always true, except in experiments that [break a rule](crate::Rule) on purpose. `is_basic` is only
 //! true in [Figure 2's protocol](RawNode::use_basic_protocol), which leaves out the optimizations.
@@ -63,7 +64,7 @@ impl<R: Rng> RawNode<R> {
         self.leader = None;
         self.restart_timer();
         let mut tally = Tally::default();
-        // If the campaign was forced early, leader stickiness also forbids it to vote for itself.
+        // If `campaign` is called while this replica still hears from a leader, it refuses its own pre-vote, as any voter would.
         tally.record_vote(self.config.id, !self.is_sticky_against(self.config.id));
         self.role = RoleState::PreCandidate(tally);
         let (last_index, last_term) = (self.log.last_index(), self.log.last_term());

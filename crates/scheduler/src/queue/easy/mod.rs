@@ -79,7 +79,8 @@ pub(crate) struct EasyBackfill {
 }
 
 impl EasyBackfill {
-    /// Starts the job if that delays no head. Otherwise, it stays pending, and becomes a head if none is ahead of it.
+    /// Starts the job if that delays no head. Otherwise, it stays pending, and becomes a head if no earlier pending
+    /// job competes for its nodes.
     fn consider_job<'p>(&mut self, key: Key, job: Option<&'p Pending>, pass: &mut Pass<'p>) {
         let Some(job) = job.filter(|_| !pass.has_started(key.job)) else { return };
         if let Some(outcome) = pass.ineligibility(job) {
@@ -106,6 +107,7 @@ impl EasyBackfill {
             }
             Err(outcome) => {
                 match outcome {
+                    // A limit refused the nodes that were chosen.
                     PassOutcome::Held(_) => self.unsettled = true,
                     _ => self.wait_behind(key, job),
                 }
@@ -119,7 +121,8 @@ impl EasyBackfill {
         let license_reservations: Vec<ReservedLicenses> =
             self.constraints().map(|(_, constraint)| constraint.reserved_licenses()).collect();
         let constraint = BackfillConstraint::for_head(pass, job, &license_reservations);
-        // Without a predictable start, nothing can be reserved for the job, so it needn't block other jobs.
+        // Without a predictable start, nothing can be reserved, so EASY lets any later job start. A restricted job then
+        // leaves the reservation to the next one. An unrestricted job is still the head, and later jobs count as backfilled.
         if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_unrestricted() {
             self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
         }

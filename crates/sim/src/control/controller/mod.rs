@@ -8,13 +8,14 @@
 //!
 //! The leader can't tell a dead node from an unreachable one, so a node may only run jobs while it holds a *lease*.
 //!
-//! 1. A node reports to the leader regularly, and each reply renews its lease. If the lease expires, the node stops its jobs.
+//! 1. A node reports to the leader regularly, and the reply renews its lease, unless the leader has already declared
+//!    the node lost. If the lease expires, the node stops its jobs.
 //! 2. The node counts the lease from when it *sent* the report. The leader counts from when it *received* the report, which
 //!    is later, and adds a margin for clock drift. So the lease ends on the node first.
 //! 3. The leader requeues a job only once every part is known to have stopped: its node has confirmed that, has restarted as
 //!    a new *incarnation* without jobs, or has a lease that has ended by the leader's count.
-//! 4. The leader only grants leases while a quorum has answered it within an election timeout. Those replicas refuse to
-//!    vote during that time, so no other leader can have been elected yet.
+//! 4. The leader only grants leases while a quorum has answered it within an election timeout, which is the *leader lease*.
+//!    Those replicas refuse to vote during that time, so no other leader can have been elected yet.
 //! 5. A new leader assumes that every node got a lease at the moment when it took over. By step 4, no earlier leader can
 //!    have granted a later one.
 //!
@@ -26,6 +27,8 @@
 //!
 //! The jobs of an inference service are the exception. They keep serving without a lease, so one that is cut off from the
 //! leader runs twice until its node hears that it was requeued.
+//!
+//! `nodes.rs` grants and expires leases, `losses.rs` requeues jobs, and `agent/mod.rs` is the node's side.
 
 mod accounts;
 mod applied;
