@@ -213,10 +213,14 @@ impl Kueue {
             return;
         };
         let status = &mut job.kueue;
-        status.timeouts = status.timeouts.saturating_add(1);
-        status.is_deactivated = status.timeouts > ready.max_requeues;
+        // An earlier scheduler may have counted this timeout without getting to evict the job.
+        if status.timed_out_at.is_none() {
+            status.timeouts = status.timeouts.saturating_add(1);
+            status.is_deactivated = status.timeouts > ready.max_requeues;
+            (status.timed_out_at, status.requeue_at) =
+                (Some(now), Some(now + ready.backoff(status.timeouts)));
+        }
         let backoff = ready.backoff(status.timeouts);
-        (status.timed_out_at, status.requeue_at) = (Some(now), Some(now + backoff));
         log.truncate(id, 0);
         note(log, StepKind::Check, id, &|| {
             let detail = format!(

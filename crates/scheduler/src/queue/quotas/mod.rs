@@ -73,7 +73,7 @@ pub(crate) struct Quotas {
     /// The queues and broken GPUs that `state` was built for.
     queues: Arc<Queues>,
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
-    /// The admissions and bound pods to restore when the next pass rebuilds the scheduler.
+    /// What to restore when the next pass rebuilds the scheduler.
     restored: Holdings,
 }
 
@@ -205,7 +205,7 @@ impl Quotas {
 }
 
 impl State {
-    /// Builds a freshly restarted scheduler. It gets the admissions and bound pods in `held`, but no history of earlier attempts.
+    /// Builds a freshly restarted scheduler. It gets what `held` has, but no retry queues.
     fn build(kind: Kind, mut held: Holdings, pass: &mut Pass<'_>) -> Result<State, QueueError> {
         let (cluster, now) = (pass.cluster, pass.now);
         let mut nodes = nodes::labeled(cluster.fleet(), cluster.queues());

@@ -223,13 +223,20 @@ fn conservative_reservations_wake_no_other_policy() {
 }
 
 #[test]
-fn a_new_leader_keeps_kueues_backoff() {
+fn a_new_scheduler_keeps_kueues_backoff() {
     // The quota admits job 2 although the only node is busy, so it times out at 1,820 s and at 3,680 s. The first backoff
     // takes 60 s, and the second 120 s.
     let jobs = [job("a", 10, 3_690, 7_200, 1), job("a", 20, 60, 120, 1)];
-    for killed_at in [2_500, 3_690] {
-        let mut rest = kill_leader(killed_at);
-        rest["queues"] = json!({"teams": [{"name": "a", "quota": 16}]});
-        assert_eq!(starts(&run(&scenario("kueue", 1, &jobs, rest))), [(1, 10), (2, 3_800)], "{killed_at}");
+    let queues = |quota: u32| json!({"teams": [{"name": "a", "quota": quota}]});
+    for interventions in [
+        vec![at(2_500, json!({"crash_replica": "A"}))],
+        vec![at(3_690, json!({"crash_replica": "A"}))],
+        vec![at(3_690, json!({"set_queues": queues(24)}))],
+        // The transfer can't succeed, but Raft refuses the eviction while it is in progress.
+        vec![at(1_800, json!({"partition": ["B"]})), at(3_679, json!({"transfer": "B"}))],
+    ] {
+        let rest = json!({"queues": queues(16), "interventions": interventions});
+        let scenario = scenario("kueue", 1, &jobs, rest);
+        assert_eq!(starts(&run(&scenario)), [(1, 10), (2, 3_800)], "{interventions:?}");
     }
 }

@@ -4,7 +4,7 @@
 //! be compared exactly. Slurm's timers start over after a failover, but fall on the same seconds here.
 //!
 //! Schedulers that bind pods also lose their retry queues and their random tie-breaking. They get a workload on which those
-//! can only move a start by a few seconds.
+//! can't change the order of jobs, and their schedules are compared to the minute.
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
@@ -67,14 +67,15 @@ fn scenario(policy: &str, seed: u64) -> Scenario {
     scenario_with(policy, seed, (0..10).map(&mut job).collect())
 }
 
-/// Eight jobs on whole nodes, so that the choice of a node doesn't matter. Each has its own priority, which fixes the
-/// queue order, and none arrives in the minute in which another ends.
+/// Jobs on whole nodes, so that the choice of a node doesn't matter. Each has its own priority, which fixes the
+/// queue order. Each arrives in its own minute of a cycle and runs for whole cycles, so none arrives as another ends.
 fn scenario_without_ties(policy: &str, seed: u64) -> Scenario {
+    const JOBS: u32 = 8;
     let mut chance = stream(seed, "jobs");
-    let mut priorities: Vec<u32> = (0..8).collect();
+    let mut priorities: Vec<u32> = (0..JOBS).collect();
     priorities.shuffle(&mut chance);
     let job = |(index, priority): (u32, u32)| {
-        let minutes = [index + 8 * chance.random_range(0..3), 8 * chance.random_range(1..3)];
+        let minutes = [index + JOBS * chance.random_range(0..3), JOBS * chance.random_range(1..3)];
         let [at, runs] = minutes.map(|minutes: u32| format!("{minutes} min"));
         let (account, nodes) = (["a", "b", "c"][chance.random_range(0..3)], chance.random_range(1..=2));
         json!({"at": at, "runs": runs, "limit": runs, "account": account, "nodes": nodes, "priority": priority})
@@ -105,7 +106,7 @@ fn schedule(world: World, resolution: SimDuration) -> Vec<(u64, JobId, u32, Stri
     rows
 }
 
-/// Asserts that `disturb`, which replaces the policy's scheduler again and again, changes no start or end.
+/// Asserts that `disturb`, which replaces the policy's scheduler again and again, leaves the schedule as it is.
 fn assert_same_schedules(policy: &str, disturb: impl Fn(&Scenario) -> World) {
     for seed in seeds(20) {
         let (scenario, resolution) = match binds_pods(policy) {
@@ -151,7 +152,7 @@ fn fail_over(world: &mut World) {
 fn a_failover_at_a_quiet_moment_changes_no_decision() {
     // A new leader repeats the last pass with the current priorities, which matters if they decide lasting reservations.
     for policy in live_policies().into_iter().filter(|policy| *policy != "fair-conservative") {
-        // Each start under Kueue can be a second later than the end before it, and those seconds add up.
+        // Under Kueue, starts drift a few seconds past the minute, so fail over after they have happened.
         let second = if binds_pods(policy) { 20 } else { 2 };
         assert_same_schedules(policy, |scenario| every_minute(scenario, second, fail_over));
     }
