@@ -12,12 +12,19 @@ pub(super) struct Response {
     /// The code and its reason, such as `200 OK`.
     pub(super) status: &'static str,
     pub(super) headers: Vec<(&'static str, &'static str)>,
+    /// Where a redirect leads.
+    pub(super) location: Option<String>,
     pub(super) body: Vec<u8>,
 }
 
 impl Response {
     pub(super) fn ok(content_type: &'static str, body: impl Into<Vec<u8>>) -> Response {
-        Response { status: "200 OK", headers: vec![("Content-Type", content_type)], body: body.into() }
+        let headers = vec![("Content-Type", content_type)];
+        Response { status: "200 OK", headers, location: None, body: body.into() }
+    }
+
+    pub(super) const fn redirect(location: String) -> Response {
+        Response { status: "302 Found", headers: Vec::new(), location: Some(location), body: Vec::new() }
     }
 }
 
@@ -30,8 +37,9 @@ pub(super) fn respond(mut stream: TcpStream, answer: impl FnOnce(&str) -> Respon
     // Closing a connection with unread headers would reset it.
     lines.find(|line| line.trim_ascii().is_empty()).ok_or(io::ErrorKind::UnexpectedEof)?;
 
-    let Response { status, headers, body } = answer(url);
-    let headers: String = headers.into_iter().flat_map(|(name, value)| [name, ": ", value, "\r\n"]).collect();
+    let Response { status, headers, location, body } = answer(url);
+    let headers = headers.into_iter().chain(location.as_deref().map(|location| ("Location", location)));
+    let headers: String = headers.flat_map(|(name, value)| [name, ": ", value, "\r\n"]).collect();
     let head = format!("HTTP/1.0 {status}\r\n{headers}Content-Length: {}\r\n\r\n", body.len());
     stream.write_all(head.as_bytes())?;
     if method == "HEAD" { Ok(()) } else { stream.write_all(&body) }

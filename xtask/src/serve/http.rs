@@ -45,9 +45,7 @@ fn answer(url: &str, site: &Path, status: &Status) -> Response {
                 .iter()
                 .find_map(|(prefix, folder)| file(&paths::root().join(folder), path.strip_prefix(prefix)?)),
         ),
-        None => status
-            .if_built(stage_of(path), || file_response(file(site, path)))
-            .unwrap_or_else(|| pending(path)),
+        None => status.if_built(stage_of(path), || built(site, url)).unwrap_or_else(|| pending(path)),
     };
     response.headers.push(("Cache-Control", "no-cache"));
     // A sandboxed frame loads the site from another origin. Other origins have no need for the compiler's output.
@@ -55,6 +53,17 @@ fn answer(url: &str, site: &Path, status: &Status) -> Response {
         response.headers.push(("Access-Control-Allow-Origin", "*"));
     }
     response
+}
+
+/// The answer from the built site. As on a static host, a folder's address gets a slash, which its relative links need.
+fn built(site: &Path, url: &str) -> Response {
+    let path = path_of(url);
+    let found = file(site, path);
+    if found.is_none() && file(site, &format!("{path}/")).is_some() {
+        let query = url.find('?').map_or("", |start| &url[start..]);
+        return Response::redirect(format!("/{path}/{query}"));
+    }
+    file_response(found)
 }
 
 /// The answer for a file that isn't built yet. Holding the request instead would make Safari give up after a minute.
@@ -229,6 +238,16 @@ mod tests {
         {
             assert_eq!(found(refused), None, "{refused}");
         }
+    }
+
+    #[test]
+    fn a_folder_without_its_slash_is_redirected() {
+        let address = start(paths::root().join("web"), Stage::Worker);
+        let response = get(address, "/essay/beliefs?a=1");
+        assert!(
+            response.starts_with("HTTP/1.0 302") && response.contains("Location: /essay/beliefs/?a=1\r\n")
+        );
+        assert!(get(address, "/shell").starts_with("HTTP/1.0 404"), "it has no index.html");
     }
 
     #[test]
