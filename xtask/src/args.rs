@@ -14,12 +14,12 @@ Tasks:
   build [--release]             Build the site into dist/
   engine [--release]            Build the JavaScript library into dist/engine/
   dist [--url URL]              Build the site for publishing, and the npm package (needs Node.js)
-  dist --quick [--url URL]      Package the build of `serve` instead, as the minimal folder and the npm package
+  dist --quick [--url URL]      Package the build of `serve` instead, as the minimal folder and the npm package (needs Node.js)
   docs                          Build the manual into dist/manual/ and check its links
   test                          Test the simulation and the app (needs only rustup and a C compiler)
   test --gate                   Run what every change must pass (also needs Node.js, Python and Chromium)
   test --all                    Run the full check, with all browser tests and longer random searches
-  test --release                Run the full check on the fully optimized site, plus installs, site builders and real hosts
+  test --release                Run the full check on the fully optimized site, plus installs, site builders and real processes
   test <PART>...                Run only these parts: lint, rust, package, python, browser or hosts [default: with --all]
   check-package                 Package the crates, then install and run the command-line tool
   check-python                  Lint the Python package, then build, install and test its wheel

@@ -53,7 +53,7 @@ impl Part {
         PARTS.into_iter().find(|&(known, _)| known == name).map(|(_, part)| part).ok_or_else(|| {
             let valid = PARTS.map(|(name, _)| name).join(", ");
             Problem::new(format!(
-                "Unexpected argument {name:?} for `cargo xtask test`. Valid parts: {valid}."
+                "Unexpected argument {name:?} for `cargo xtask test`. Options: --gate, --all, --release. Parts: {valid}."
             ))
         })
     }
