@@ -3,6 +3,7 @@
 
 mod harness;
 
+mod basic;
 mod durability;
 mod elections;
 mod hostile;
