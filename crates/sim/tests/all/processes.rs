@@ -43,6 +43,7 @@ fn a_short_pause_has_no_effect() {
     world.apply(Command::Pause(Endpoint::Replica(old))).unwrap();
     world.run_until(world.now() + SimDuration::from_millis(900), u64::MAX);
     world.apply(Command::Resume(Endpoint::Replica(old))).unwrap();
+    assert!(role_is_leader(&world, old), "it catches up on no more ticks than it missed");
     pass(&mut world, 20);
     assert_eq!(leader(&world), Some(old));
 }

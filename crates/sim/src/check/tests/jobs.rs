@@ -93,6 +93,16 @@ fn a_retried_request_that_gets_another_reply_or_takes_effect_again_is_detected()
 }
 
 #[test]
+fn a_late_reply_to_an_earlier_request_hides_no_conflicting_reply() {
+    let mut checker = checker();
+    checker.answered(2, Reply::Accepted);
+    checker.answered(1, Reply::NotPossible);
+    assert_eq!(broken(&checker), []);
+    checker.answered(2, Reply::NotPossible);
+    assert_eq!(broken(&checker), [Invariant::ExactlyOnce]);
+}
+
+#[test]
 fn a_leader_that_lacks_an_accepted_job_is_detected() {
     let Run { mut checker, state, .. } = Run::new(&[(1, 60)]);
     checker.promised(JobId(1));

@@ -408,3 +408,30 @@ fn running(cluster_state: &ClusterState, part: AttemptId) -> Option<&JobRecord> 
         .job(part.job)
         .filter(|record| record.state == JobState::Running && record.attempt == part.attempt)
 }
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+    use crate::{Scenario, World};
+
+    #[test]
+    fn only_the_current_attempt_of_a_running_job_counts_as_running() {
+        let scenario = Scenario::from_json(
+            r#"{
+                "version": 1, "name": "requeue", "policy": "fcfs", "instant": true,
+                "workload": {"jobs": [{"at": "10s", "runs": "10 min", "limit": "20 min", "nodes": 1}]},
+                "interventions": [{"at": "60s", "do": {"order": {"requeue": 1}}}]
+            }"#,
+        );
+        let (mut world, _) = World::from_scenario(&scenario.unwrap(), None).unwrap();
+        let mut running_attempts_at = |secs| {
+            world.run_until(SimTime::from_secs(secs), u64::MAX);
+            [1, 2]
+                .map(|attempt| running(world.cluster_state(), AttemptId { job: JobId(1), attempt }).is_some())
+        };
+        assert_eq!(running_attempts_at(30), [true, false]);
+        assert_eq!(running_attempts_at(300), [false, true]);
+        assert_eq!(running_attempts_at(3_000), [false, false]);
+    }
+}
