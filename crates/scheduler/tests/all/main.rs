@@ -4,6 +4,7 @@
 mod advance_reservations;
 mod advice;
 mod conditions;
+mod easy_variants;
 mod eviction_loops;
 mod forecasts;
 mod futile_preemption;
