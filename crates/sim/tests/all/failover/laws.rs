@@ -64,7 +64,7 @@ fn scenario(policy: &str, seed: u64) -> Scenario {
         }
         job
     };
-    scenario_with(policy, seed, (0..10).map(&mut job).collect())
+    scenario_with(policy, seed, &(0..10).map(&mut job).collect::<Vec<_>>())
 }
 
 /// Jobs on whole nodes, so that the choice of a node doesn't matter. Each has its own priority, which fixes the
@@ -80,10 +80,10 @@ fn scenario_without_ties(policy: &str, seed: u64) -> Scenario {
         let (account, nodes) = (["a", "b", "c"][chance.random_range(0..3)], chance.random_range(1..=2));
         json!({"at": at, "runs": runs, "limit": runs, "account": account, "nodes": nodes, "priority": priority})
     };
-    scenario_with(policy, seed, (0..).zip(priorities).map(job).collect())
+    scenario_with(policy, seed, &(0..).zip(priorities).map(job).collect::<Vec<_>>())
 }
 
-fn scenario_with(policy: &str, seed: u64, jobs: Vec<Value>) -> Scenario {
+fn scenario_with(policy: &str, seed: u64, jobs: &[Value]) -> Scenario {
     let class = json!({"name": "n", "count": 3, "nodes_per_rack": 3, "node": {"cpus": 8, "gpus": 8}});
     let teams = ["a", "b", "c"].map(|name| json!({"name": name, "quota": 8}));
     let file = json!({
