@@ -1,6 +1,6 @@
 //! Laws of the scheduler's state, on random workloads under every policy that can run live.
 //!
-//! Jobs arrive and end on whole minutes, and the tests interfere in between. The runs are instant, so two schedules can
+//! Jobs arrive and end at the same second of a minute, and the tests interfere in between. The runs are instant, so two schedules can
 //! be compared exactly. Slurm's timers start over after a failover, but fall on the same seconds here.
 //!
 //! Schedulers that bind pods also lose their retry queues and their random tie-breaking. They get a workload on which those
@@ -75,10 +75,12 @@ fn scenario_without_ties(policy: &str, seed: u64) -> Scenario {
     let mut priorities: Vec<u32> = (0..JOBS).collect();
     priorities.shuffle(&mut chance);
     let job = |(index, priority): (u32, u32)| {
-        let minutes = [index + JOBS * chance.random_range(0..3), JOBS * chance.random_range(1..3)];
-        let [at, runs] = minutes.map(|minutes: u32| format!("{minutes} min"));
+        // kube-scheduler retries unschedulable pods every 30 s, and one that is then backing off loses its turn.
+        let at = format!("{}s", 15 + 60 * (index + JOBS * chance.random_range(0..3)));
+        let runs = format!("{} min", JOBS * chance.random_range(1..3));
         let (account, nodes) = (["a", "b", "c"][chance.random_range(0..3)], chance.random_range(1..=2));
-        json!({"at": at, "runs": runs, "limit": runs, "account": account, "nodes": nodes, "priority": priority})
+        // A gang that stays incomplete for three time limits is suspended, and a new scheduler loses that count.
+        json!({"at": at, "runs": runs, "limit": "1 h", "account": account, "nodes": nodes, "priority": priority})
     };
     scenario_with(policy, seed, &(0..).zip(priorities).map(job).collect::<Vec<_>>())
 }
@@ -152,8 +154,8 @@ fn fail_over(world: &mut World) {
 fn a_failover_at_a_quiet_moment_changes_no_decision() {
     // A new leader repeats the last pass with the current priorities, which matters if they decide lasting reservations.
     for policy in live_policies().into_iter().filter(|policy| *policy != "fair-conservative") {
-        // Under Kueue, starts drift a few seconds past the minute, so fail over after they have happened.
-        let second = if binds_pods(policy) { 20 } else { 2 };
+        // Under Kueue, starts drift by a few seconds, so fail over after they have happened.
+        let second = if binds_pods(policy) { 30 } else { 2 };
         assert_same_schedules(policy, |scenario| every_minute(scenario, second, fail_over));
     }
 }
