@@ -340,6 +340,7 @@ impl Replayed {
             let original = replay.cluster().queues().scheduler();
             QueueNotes {
                 unmodeled: scheduler.unmodeled().to_vec(),
+                dropped_limits: scheduler.dropped_limits().to_vec(),
                 translated_from: original.filter(|original| *original != scheduler.kind()),
                 eviction_loops: replay.eviction_loops().to_vec(),
             }

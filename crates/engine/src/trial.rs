@@ -93,6 +93,8 @@ pub struct Shares {
 pub struct QueueNotes {
     /// Settings that could change decisions but aren't modeled, as noun phrases.
     pub unmodeled: Vec<String>,
+    /// The limits that were lost in translating another scheduler's queues. `unmodeled` names them too.
+    pub dropped_limits: Vec<switchyard_queues::Limit>,
     /// The scheduler that the queues were written for, if it is another one.
     pub translated_from: Option<Kind>,
     pub eviction_loops: Vec<EvictionLoop>,

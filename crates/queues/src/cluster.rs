@@ -162,6 +162,16 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
+    /// The total capacity of all nodes.
+    pub(crate) fn capacity(&self) -> Usage {
+        self.nodes.iter().map(|node| node.capacity).sum()
+    }
+
+    /// How much of an extended resource all nodes have together.
+    pub(crate) fn extended_capacity(&self, name: &str) -> f64 {
+        self.nodes.iter().map(|state| state.node.extended_resources().get(name) as f64).sum()
+    }
+
     pub(crate) fn new(tree: Arc<QueueTree>) -> Cluster {
         let queues = vec![QueueLoad::default(); tree.len()];
         Cluster { tree, nodes: Vec::new(), queues, jobs: JobTable::default(), waiting: BTreeSet::new() }

@@ -10,7 +10,7 @@ use switchyard_model::{JobId, SimTime};
 use crate::cluster::{Cluster, JobEntry};
 use crate::decision::Log;
 use crate::tree::{QueueId, QueueTree};
-use crate::{Draws, PodKey, QueueError, Team, Usage, kai, kueue, volcano};
+use crate::{Draws, LimitKind, PodKey, QueueError, Team, Usage, kai, kueue, volcano};
 
 /// A scheduler with queues.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -122,6 +122,9 @@ pub(crate) trait Engine: Any + Debug + Send + Sync {
 
     /// One entry per queue of the tree.
     fn quotas(&self, cluster: &Cluster) -> Vec<Quota>;
+
+    /// What restricts a queue on these nodes, besides the GPU limit in its [`Quota`].
+    fn other_limits(&self, queue: QueueId, cluster: &Cluster) -> Vec<LimitKind>;
 
     /// Copies the state that isn't stored in the jobs from the previous engine, which this one replaces when the queues change.
     fn inherit(&mut self, _previous: &dyn Engine, _now: SimTime) {}

@@ -11,8 +11,8 @@ use crate::decision::Log;
 use crate::engine::{Built, Engine, Event, Setup};
 use crate::tree::QueueId;
 use crate::{
-    Action, Decision, Draws, Job, JobState, JobStatus, Kind, Pod, PodKey, QueueError, QueueStatus, Queues,
-    SearchBudget, Step, StepKind, Team, Usage,
+    Action, Decision, Draws, Job, JobState, JobStatus, Kind, Limit, Pod, PodKey, QueueError, QueueStatus,
+    Queues, SearchBudget, Step, StepKind, Usage, translation,
 };
 
 /// Kueue, Volcano or KAI at work on a cluster.
@@ -24,7 +24,8 @@ pub struct QueueScheduler {
     kind: Kind,
     pub(crate) cluster: Cluster,
     pub(crate) engine: Box<dyn Engine>,
-    default_queue: Option<QueueId>,
+    pub(crate) default_queue: Option<QueueId>,
+    dropped_limits: Arc<[Limit]>,
     unmodeled: Arc<[String]>,
     explains: bool,
     budget: SearchBudget,
@@ -40,19 +41,25 @@ impl QueueScheduler {
         let mut setup =
             Setup { objects: &queues.objects, teams: &queues.teams, reclaim: queues.reclaim, capacity };
         let translated;
+        let (mut dropped_limits, mut left_out) = (Vec::new(), Vec::new());
         if let Some(original) = queues.scheduler().filter(|original| original.project() != kind.project()) {
-            translated = QueueScheduler::new(original, queues, nodes.clone(), now)?.as_teams();
+            let original = QueueScheduler::new(original, queues, nodes.clone(), now)?;
+            translated = original.as_teams();
+            dropped_limits = original.limits_beyond_teams();
+            left_out = translation::describe(&dropped_limits, kind);
+            left_out.extend_from_slice(original.unmodeled());
             setup = Setup { objects: &[], teams: &translated.teams, reclaim: translated.reclaim, capacity };
         }
         let Built { engine, tree, default_queue, unmodeled } = kind.build(&setup)?;
         let cluster = Cluster::new(Arc::new(tree));
-        let unmodeled = unmodeled.into();
+        left_out.extend(unmodeled);
         let mut scheduler = QueueScheduler {
             kind,
             cluster,
             engine,
             default_queue,
-            unmodeled,
+            dropped_limits: dropped_limits.into(),
+            unmodeled: left_out.into(),
             explains: false,
             budget: SearchBudget::default(),
         };
@@ -91,7 +98,12 @@ impl QueueScheduler {
         self.kind
     }
 
-    /// Settings that could change decisions but aren't modeled.
+    /// The limits that aren't enforced, because the queues were written for another scheduler.
+    pub fn dropped_limits(&self) -> &[Limit] {
+        &self.dropped_limits
+    }
+
+    /// Settings that could change decisions but aren't modeled, including the [dropped limits](Self::dropped_limits).
     pub fn unmodeled(&self) -> &[String] {
         &self.unmodeled
     }
@@ -274,21 +286,6 @@ impl QueueScheduler {
             queues[entry.queue].jobs.push(job_status(&entry.job));
         }
         queues
-    }
-
-    /// The queues that take jobs, as teams with the same GPU quotas and limits.
-    pub fn as_teams(&self) -> Queues {
-        let status = self.status();
-        let total: f64 = self.cluster.nodes.iter().map(|node| node.capacity.gpus()).sum();
-        let leaves = status.iter().filter(|queue| queue.is_leaf && self.default_queue.is_none());
-        let team = |queue: &QueueStatus| {
-            let quota = queue.quota.unwrap_or(total).round();
-            let borrow =
-                queue.limit.filter(|&limit| limit < total).map(|limit| (limit - quota).round() as u32);
-            Team { borrow, ..Team::new(&queue.name, quota as u32) }
-        };
-        let reclaim = Some(status.iter().any(|queue| queue.reclaims));
-        Queues { teams: leaves.map(team).collect(), reclaim, ..Queues::default() }
     }
 }
 

@@ -17,7 +17,8 @@ use crate::cluster::Cluster;
 use crate::decision::Log;
 use crate::engine::{Engine, Event, Quota};
 use crate::transaction::Transaction;
-use crate::{Action, Decision, Draws, Pod, QueueScheduler};
+use crate::tree::QueueId;
+use crate::{Action, Decision, Draws, LimitKind, Pod, QueueScheduler};
 
 /// The time between two cycles of the real scheduler.
 const PERIOD: SimDuration = SimDuration::from_secs(1);
@@ -207,6 +208,15 @@ impl Engine for Kai {
                 used: load.held.gpus(),
                 reclaims,
             })
+            .collect()
+    }
+
+    fn other_limits(&self, queue: QueueId, cluster: &Cluster) -> Vec<LimitKind> {
+        let (limit, total) = (self.rules.queues[queue].limit, cluster.capacity());
+        [("cpu", Resource::Cpu, total.cpu_milli), ("memory", Resource::Memory, total.memory_bytes)]
+            .into_iter()
+            .filter(|&(_, resource, total)| limit[resource] < total)
+            .map(|(name, ..)| LimitKind::Resource(name.into()))
             .collect()
     }
 

@@ -14,11 +14,11 @@ use super::plan::Plan;
 use super::quota::Ledger;
 use super::timers::Timers;
 use super::topology::Topologies;
-use crate::Draws;
 use crate::cluster::Cluster;
 use crate::decision::Log;
 use crate::engine::{Engine, Event, Quota};
 use crate::tree::QueueId;
+use crate::{Draws, LimitKind};
 
 /// Kueue collects events for this long before it wakes parked jobs. It can't be configured.
 const WAKE_UP_DELAY: SimDuration = SimDuration::from_secs(1);
@@ -246,6 +246,10 @@ impl Engine for Kueue {
 
     fn quotas(&self, _: &Cluster) -> Vec<Quota> {
         (0..self.rules.queues.len()).map(|id| self.gpu_quota(id)).collect()
+    }
+
+    fn other_limits(&self, queue: QueueId, cluster: &Cluster) -> Vec<LimitKind> {
+        if self.rules.has_objects { self.limits_beyond_gpus(queue, cluster) } else { Vec::new() }
     }
 
     fn inherit(&mut self, previous: &dyn Engine, now: SimTime) {

@@ -98,6 +98,7 @@ mod demand;
 mod engine;
 mod explain;
 mod flavor_choice;
+mod limits;
 mod notes;
 mod options;
 mod pending;

@@ -38,8 +38,7 @@ impl Volcano {
         }
         names.retain(|name| !name.starts_with(HOST_PORT_PREFIX) && !name.starts_with(CLAIM_PREFIX));
         let divide = |name: &Arc<str>| {
-            let total: f64 =
-                cluster.nodes.iter().map(|state| state.node.extended_resources().get(name) as f64).sum();
+            let total: f64 = cluster.extended_capacity(name);
             let spec = |spec: &QueueSpec| {
                 let [capability, guarantee] = spec.extended_bounds(name).map(in_place_of_gpus);
                 QueueSpec { capability, guarantee, deserved: Resources::ZERO, extended: Vec::new(), ..*spec }

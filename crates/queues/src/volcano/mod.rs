@@ -73,6 +73,7 @@
 //! arguments of overcommit and network-topology-aware weren't recorded. Their rules are assumed.
 
 mod allocate;
+mod causes;
 mod config;
 mod enqueue;
 mod evict;
@@ -102,7 +103,7 @@ use self::hypernodes::HyperNodes;
 use self::nodes::are_alike;
 pub use self::options::{JobOptions, NetworkTopology, Phase};
 use self::queue_specs::QueueSpec;
-use self::resources::Resources;
+use self::resources::{CPU, MEMORY, Resources};
 use self::session::{Outcome, Session, is_best_effort};
 use self::shares::Entitlement;
 use crate::cluster::{Cluster, QueueLoad};
@@ -110,7 +111,7 @@ use crate::decision::Log;
 use crate::engine::{Built, Engine, Event, Quota, Setup};
 use crate::manifest::Field;
 use crate::tree::QueueId;
-use crate::{Draws, Job, Pod, PodKey, QueueError, Usage};
+use crate::{Draws, Job, LimitKind, Pod, PodKey, QueueError, Usage};
 
 pub(crate) const API_GROUP: &str = "volcano.sh";
 
@@ -158,8 +159,7 @@ struct Volcano {
 
 impl Volcano {
     fn total(&self, cluster: &Cluster) -> Resources {
-        let sum = || cluster.nodes.iter().map(|node| node.capacity).sum::<Usage>().into();
-        self.total.unwrap_or_else(sum)
+        self.total.unwrap_or_else(|| cluster.capacity().into())
     }
 
     fn queues_with_jobs(&self) -> Vec<QueueId> {
@@ -340,6 +340,24 @@ impl Engine for Volcano {
             reclaims: self.config.has(Pass::Reclaim),
         };
         entitlements.into_iter().zip(&cluster.queues).map(quota).collect()
+    }
+
+    fn other_limits(&self, queue: QueueId, cluster: &Cluster) -> Vec<LimitKind> {
+        let (spec, total) = (&self.specs[queue], self.total(cluster));
+        let basic = [("cpu", CPU), ("memory", MEMORY)]
+            .map(|(name, index)| (name, [spec.capability[index], spec.guarantee[index]], total[index]));
+        let extended =
+            spec.extended.iter().map(|(name, bounds)| (&**name, *bounds, cluster.extended_capacity(name)));
+        let mut limits = Vec::from_iter((!spec.is_open).then_some(LimitKind::Closed));
+        for (name, [capability, guarantee], total) in basic.into_iter().chain(extended) {
+            if capability < total {
+                limits.push(LimitKind::Resource(name.into()));
+            }
+            if guarantee > 0.0 && self.specs.len() > 1 {
+                limits.push(LimitKind::Guarantee(name.into()));
+            }
+        }
+        limits
     }
 
     fn clone_box(&self) -> Box<dyn Engine> {

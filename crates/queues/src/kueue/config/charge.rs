@@ -34,6 +34,10 @@ impl Names {
         })
     }
 
+    pub(in crate::kueue) fn all(&self) -> impl Iterator<Item = Resource> {
+        Resource::BASIC.into_iter().chain((0..self.named.len() as u32).map(Resource::Named))
+    }
+
     /// The number of resources, including the basic ones.
     pub(in crate::kueue) const fn len(&self) -> usize {
         BASIC_NAMES.len() + self.named.len()

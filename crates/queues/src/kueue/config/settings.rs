@@ -68,9 +68,9 @@ pub(in crate::kueue) struct Settings {
     pub(in crate::kueue) strategies: Vec<Strategy>,
     pub(in crate::kueue) pods_ready: Option<PodsReady>,
     /// Resources whose names start like this need no quota.
-    pub(super) excluded: Vec<String>,
+    pub(in crate::kueue) excluded: Vec<String>,
     /// Whether a resource that a queue doesn't cover needs no quota there.
-    pub(super) ignores_undeclared: bool,
+    pub(in crate::kueue) ignores_undeclared: bool,
     transformations: Vec<Transformation>,
 }
 
