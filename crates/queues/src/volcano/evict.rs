@@ -251,7 +251,7 @@ impl Session<'_> {
         }
     }
 
-    fn is_in_scope(&self, victim: &JobEntry, evictor: &JobEntry, scope: Scope) -> bool {
+    pub(super) fn is_in_scope(&self, victim: &JobEntry, evictor: &JobEntry, scope: Scope) -> bool {
         let is_included = match scope {
             Scope::OtherQueues => {
                 victim.queue != evictor.queue && self.engine.specs[victim.queue].is_reclaimable

@@ -3,6 +3,7 @@
 use switchyard_kube::DecodedPod;
 use switchyard_model::JobId;
 
+use super::causes::Causes;
 use super::config::{Pass, Plugin};
 use super::evict::{Failure, Scope};
 use super::nodes::Choice;
@@ -177,9 +178,14 @@ impl<'s> Session<'s> {
                 return (format!("There is room for only {}.", count(room as usize, "pod")), detail);
             }
             let detail = if short.is_some() {
-                let total = free.iter().map(|&free| Resources::from(free)[resource].max(0.0)).sum();
-                let (most, total) = (quantity(resource, most[resource]), quantity(resource, total));
-                format!("A pod needs {size}. The cluster has {total} free, but the emptiest node has {most}.")
+                let total: f64 = free.iter().map(|&free| Resources::from(free)[resource].max(0.0)).sum();
+let is_scattered = total > most[resource];
+let (most, total) = (quantity(resource, most[resource]), quantity(resource, total));
+if is_scattered {
+format!("A pod needs {size}. The nodes that it can use have {total} free, but the emptiest has {most}.")
+} else {
+format!("A pod needs {size}, but the nodes that it can use have {total} free.")
+}
             } else if let Some(shortage) = session.cluster.extended_shortage(spec) {
                 shortage
             } else if free.iter().any(|free| fits(&request, free)) {
@@ -231,12 +237,18 @@ impl<'s> Session<'s> {
         });
         let mut jobs = self.cluster.waiting.clone();
         jobs.extend(holding.map(|change| change.pod.job));
+        let mut causes = Causes::default();
         for job in jobs {
-            let step = self.log.verdicts.remove(&job).unwrap_or_else(|| {
+            let mut step = self.log.verdicts.remove(&job).unwrap_or_else(|| {
                 self.step(StepKind::Wait, job, &|session, _| {
                     (about(session.title(job), "isn't scheduled yet."), self.why_skipped(job))
                 })
             });
+            if matches!(step.kind, StepKind::NoRoom | StepKind::NoQuota)
+                && let Some(cause) = causes.of(self, job)
+            {
+                step.detail = format!("{} {cause}", step.detail);
+            }
             self.log.note(job, || step);
         }
     }
@@ -380,7 +392,7 @@ impl<'s> Session<'s> {
                 Failure::Nominated => {
                     "A pod that has a nominated node waits for that node instead.".to_owned()
                 }
-                Failure::NoVictims => "The pods that it may evict wouldn't make enough room.".to_owned(),
+                Failure::NoVictims => "The plugins don't let it evict enough pods to make room.".to_owned(),
             };
             (
                 about(
