@@ -4,6 +4,7 @@
 //!
 //! - Extended resources are labels of the form `gres/NAME: COUNT`.
 //! - Spread policies are requirements in the constraint's selector that every pod meets.
+//! - The node affinity of a pod's volumes is appended to each term of `required_nodes`, after a marker that every node meets.
 //!
 //! This is the only module that knows how. The schedulers convert what they receive into a [`DecodedPod`] or [`DecodedNode`].
 
@@ -15,13 +16,15 @@ use switchyard_model::NamedResources;
 use crate::decoded::PodExtras;
 use crate::spread::SpreadRule;
 use crate::{
-    DecodedNode, DecodedPod, Labels, Node, Operator, PodSpec, Requirement, SpreadConstraint, SpreadPolicies,
+    DecodedNode, DecodedPod, Labels, Node, Operator, PodSpec, Requirement, Selector, SpreadConstraint,
+    SpreadPolicies,
 };
 
 // No real label has one of these keys, because they contain a space.
 const HONORS_TAINTS: &str = "spread nodeTaintsPolicy";
 const IGNORES_AFFINITY: &str = "spread nodeAffinityPolicy";
 const MIN_DOMAINS: &str = "spread minDomains";
+const VOLUME_AFFINITY: &str = "volume nodeAffinity";
 
 fn load_extended(labels: &Labels) -> NamedResources {
     let stored = labels.0.iter().filter_map(|(key, value)| {
@@ -63,6 +66,38 @@ impl PodSpec {
     /// Requests more extended resources. They are stored in `labels`, so assign that field first.
     pub fn add_extended(&mut self, resources: &NamedResources) {
         store_extended(&mut self.labels, resources);
+    }
+
+    /// Limits the pod to the nodes that match one of the terms of a bound volume's node affinity.
+    #[doc(hidden)]
+    pub fn add_volume_affinity(&mut self, terms: &[Selector]) {
+        if terms.is_empty() {
+            return;
+        }
+        if self.required_nodes.is_empty() {
+            self.required_nodes.push(Selector::default());
+        }
+        let marker = [Requirement {
+            key: VOLUME_AFFINITY.into(),
+            operator: Operator::DoesNotExist,
+            values: Vec::new(),
+        }];
+        for own in std::mem::take(&mut self.required_nodes) {
+            self.required_nodes
+                .extend(terms.iter().map(|term| Selector([&own.0[..], &marker, &term.0].concat())));
+        }
+    }
+
+    /// The pod with only its own node affinity, or `None` if no volume adds to that.
+    #[doc(hidden)]
+    pub fn without_volume_affinity(&self) -> Option<PodSpec> {
+        let marker = |term: &Selector| term.0.iter().position(|rule| *rule.key == *VOLUME_AFFINITY);
+        marker(self.required_nodes.first()?)?;
+        let mut pod = self.clone();
+        for term in &mut pod.required_nodes {
+            term.0.truncate(marker(term)?);
+        }
+        Some(pod)
     }
 }
 

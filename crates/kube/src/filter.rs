@@ -27,8 +27,10 @@ impl Rejections {
     pub(crate) const OTHERS_ANTI_AFFINITY: Self = Self(1 << 11);
     /// The pod requests more than the empty node has.
     const TOO_SMALL: Self = Self(1 << 12);
+    /// Only used in messages. The filter itself counts a volume's node affinity as the pod's.
+    pub(crate) const VOLUME: Self = Self(1 << 13);
     /// One bit for each of the pod's extended resources.
-    const EXTENDED: Self = Self(u32::MAX << 13);
+    const EXTENDED: Self = Self(u32::MAX << 14);
 
     /// The rejections from `NodeResourcesFit`.
     pub(crate) const FIT: Self =
@@ -47,9 +49,9 @@ impl Rejections {
         .with(Self::AFFINITY)
         .with(Self::TOO_SMALL);
 
-    /// The rejection for a shortage of the pod's extended resource at this index. Resources beyond the 19th share a bit.
+    /// The rejection for a shortage of the pod's extended resource at this index. Resources beyond the 18th share a bit.
     pub(crate) fn extended(index: usize) -> Self {
-        Self(1 << (13 + index).min(31))
+        Self(1 << (14 + index).min(31))
     }
 
     pub(crate) const fn with(self, other: Self) -> Self {

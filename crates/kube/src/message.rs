@@ -5,12 +5,13 @@ use switchyard_model::NamedResources;
 use crate::cluster::Cluster;
 use crate::filter::{Filter, Rejections};
 use crate::preempt::{NoRoom, Preemptor};
-use crate::{CLAIM_PREFIX, HOST_PORT_PREFIX};
+use crate::{CLAIM_PREFIX, DecodedPod, HOST_PORT_PREFIX};
 
-const WORDS: [(Rejections, &str); 12] = [
+const WORDS: [(Rejections, &str); 13] = [
     (Rejections::CORDONED, "node(s) were unschedulable"),
     (Rejections::TAINT, "node(s) had untolerated taint(s)"),
     (Rejections::NODE_AFFINITY, "node(s) didn't match Pod's node affinity/selector"),
+    (Rejections::VOLUME, "node(s) didn't match PersistentVolume's node affinity"),
     (Rejections::PODS, "Too many pods"),
     (Rejections::CPU, "Insufficient cpu"),
     (Rejections::MEMORY, "Insufficient memory"),
@@ -28,8 +29,21 @@ const WORDS: [(Rejections, &str); 12] = [
 /// The scheduler's message for an unschedulable pod, or `None` if it fits somewhere.
 pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: bool) -> Option<String> {
     let filter = Filter::new(cluster, preemptor.id, preemptor.pod);
-    let rejected =
-        |(place, info)| Some(filter.reject(place, info)).filter(|by| !by.is_empty()).map(NoRoom::Still);
+    let without_volumes = preemptor.pod.without_volume_affinity().map(|pod| DecodedPod::copy_of(&pod));
+    let without_volumes = without_volumes.as_ref().map(|pod| Filter::new(cluster, preemptor.id, pod));
+    let rejected = |(place, info)| {
+        let mut by = filter.reject(place, info);
+        if let Some(filter) = without_volumes.as_ref().filter(|_| by == Rejections::NODE_AFFINITY) {
+            // The scheduler checks volumes after the pod's own node affinity and its requests.
+            let own = filter.reject(place, info);
+            by = if own.meets(Rejections::NODE_AFFINITY.with(Rejections::FIT)) {
+                own
+            } else {
+                Rejections::VOLUME
+            };
+        }
+        (!by.is_empty()).then_some(NoRoom::Still(by))
+    };
     let extended = preemptor.pod.extended_resources();
     let mut text = summary(&cluster.all().map(rejected).collect::<Option<Vec<_>>>()?, extended);
     if !preemption {

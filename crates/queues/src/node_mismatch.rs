@@ -27,11 +27,19 @@ impl Cluster {
             let rules: Vec<String> = pod.node_selector.0.iter().map(describe).collect();
             return Some(format!("No node has the labels in its nodeSelector ({}).", rules.join(", ")));
         }
-        probe.required_nodes.clone_from(&pod.required_nodes);
+        probe.required_nodes = pod
+            .without_volume_affinity()
+            .map_or_else(|| pod.required_nodes.clone(), |own| own.required_nodes);
         if rules_out_the_rest(&|state| probe.accepts(0, &state.node)).is_some() {
             let rules: Vec<String> =
-                pod.required_nodes.iter().take(1).flat_map(|term| &term.0).map(describe).collect();
+                probe.required_nodes.iter().take(1).flat_map(|term| &term.0).map(describe).collect();
             return Some(format!("No node matches its required nodeAffinity ({}).", rules.join(", ")));
+        }
+        probe.required_nodes.clone_from(&pod.required_nodes);
+        if rules_out_the_rest(&|state| probe.accepts(0, &state.node)).is_some() {
+            return Some(
+                "No node that it may use matches the node affinity of its PersistentVolumes.".to_owned(),
+            );
         }
         let (wanted, is_short) = (pod.requests, |what: String| {
             Some(format!("A pod has {what} in its resources.requests, and no matching node has that much."))

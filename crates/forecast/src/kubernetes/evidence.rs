@@ -9,7 +9,7 @@ use switchyard_workload::kubernetes::{Catalog, Caveat, PodState, SUSPENDED, dump
 
 use super::Pods;
 use super::diagnosis::Diagnosis;
-use super::messages::quoted;
+use super::messages::{is_about_volume, quoted};
 use super::play::removal;
 use crate::evidence::EXAMINED;
 use crate::play::Played;
@@ -183,8 +183,11 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
         // A few nodes may have changed since the scheduler's last attempt.
         let is_outdated =
             |kind: &str, nodes: usize| modeled.is_some() && is_modeled(kind) && 4 * nodes < state.nodes.len();
+        // A node that a simulated volume rules out is listed under its resources instead, once it is full.
+        let has_volume = pods.spec(pod).without_volume_affinity().is_some() && modeled.is_some();
         let mut unexplained: Vec<_> = (reported.obstacles.iter())
             .filter(|(kind, (nodes, _))| !own.obstacles.contains_key(*kind) && !is_outdated(kind, *nodes))
+            .filter(|(kind, (_, words))| !(has_volume && is_modeled(kind) && is_about_volume(words)))
             .collect();
         // A volume rules out nodes, which makes the other obstacles look unexplained too.
         unexplained.shared_sort_by_key(|(_, (_, words))| !words.to_ascii_lowercase().contains("volume"));

@@ -173,23 +173,16 @@ impl Inventory {
             let follows_pod = self.storage.follows_pod(pod, &claim.name);
             let terms = volume.and_then(|volume| self.volumes.get(volume));
             pod.volume_affinity.extend(terms.map(|terms| (claim.name.clone(), terms.clone())));
-            let own = &mut pod.spec.required_nodes;
             match terms {
                 _ if volume == Some("") && (follows_pod || pod.diagnosis.blocker.is_some()) => {}
                 _ if volume == Some("") => {
                     pod.caveats.push(Caveat::unmodeled("volume claims that aren't bound yet"));
                 }
                 None => pod.volumes.push(claim),
-                Some(terms) if terms.is_empty() => {}
-                Some(terms) if own.is_empty() => own.clone_from(terms),
-                Some(terms) if own.len() * terms.len() > TERMS_MAX => {
+                Some(terms) if pod.spec.required_nodes.len() * terms.len() > TERMS_MAX => {
                     pod.caveats.push(Caveat::unmodeled("volumes with very long node affinities"));
                 }
-                Some(terms) => {
-                    let both = |one: &Selector, other: &Selector| Selector([&one.0[..], &other.0].concat());
-                    *own =
-                        own.iter().flat_map(|one| terms.iter().map(move |other| both(one, other))).collect();
-                }
+                Some(terms) => pod.spec.add_volume_affinity(terms),
             }
         }
         pod.caveats.dedup();
