@@ -64,10 +64,23 @@ pub(super) fn scheduler_of(object: &Value) -> Option<Kind> {
     Kind::of_api_group(object["apiVersion"].as_str()?.split_once('/')?.0)
 }
 
+/// What the files suggest about whether the cluster is running with one of their objects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Provenance {
+    /// It was dumped from the cluster.
+    Cluster,
+    /// It has no creation time, and the files have no other version of it. It may or may not have been applied.
+    Manifest,
+    /// It replaces a different version.
+    Edit,
+}
+
 /// Collects the objects. One that is given twice counts as it was given last, as with `kubectl apply`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct QueueObjects {
     objects: Vec<Value>,
+    /// Where each of the objects comes from.
+    provenances: Vec<Provenance>,
     /// The index of each object, by its project, kind, namespace and name.
     indexes: BTreeMap<[String; 4], usize>,
     /// The flags in KAI's SchedulingShard.
@@ -92,9 +105,13 @@ impl QueueObjects {
 
     /// Keeps an object if it defines queues or is a configuration, and returns whether it did.
     pub(crate) fn add(&mut self, object: &Value) -> Result<bool, KubernetesError> {
+        self.add_from(object, at(object, "metadata.creationTimestamp").is_string())
+    }
+
+    fn add_from(&mut self, object: &Value, is_dumped: bool) -> Result<bool, KubernetesError> {
         let is_kai_operator = text(object, "apiVersion").starts_with("kai.scheduler/");
         let kept = match (object["kind"].as_str().unwrap_or_default(), scheduler_of(object)) {
-            ("ConfigMap", _) => return self.add_config_map(object),
+            ("ConfigMap", _) => return self.add_config_map(object, is_dumped),
             ("Configuration" | CONFIGURATION, Some(_)) | ("KubeSchedulerConfiguration", _) => object.clone(),
             ("", _) if object["tiers"].is_array() => with_kind(object, ""),
             ("SchedulingShard", _) if is_kai_operator => {
@@ -126,14 +143,22 @@ impl QueueObjects {
         let key =
             [project, text(&kept, "kind"), text(&kept, "metadata.namespace"), text(&kept, "metadata.name")];
         let index = *self.indexes.entry(key).or_insert(self.objects.len());
-        match self.objects.get_mut(index) {
-            Some(earlier) => *earlier = kept,
-            None => self.objects.push(kept),
+        if let Some((earlier, provenance)) = self.objects.get_mut(index).zip(self.provenances.get_mut(index))
+        {
+            if is_dumped && *provenance == Provenance::Manifest {
+                *provenance = Provenance::Cluster;
+            } else if earlier.get("spec").unwrap_or(earlier) != kept.get("spec").unwrap_or(&kept) {
+                *provenance = Provenance::Edit;
+            }
+            *earlier = kept;
+        } else {
+            self.objects.push(kept);
+            self.provenances.push(if is_dumped { Provenance::Cluster } else { Provenance::Manifest });
         }
         Ok(true)
     }
 
-    fn add_config_map(&mut self, map: &Value) -> Result<bool, KubernetesError> {
+    fn add_config_map(&mut self, map: &Value, is_dumped: bool) -> Result<bool, KubernetesError> {
         let mut found: Vec<Value> = find_configuration(map)?.into_iter().collect();
         for (key, value) in map["data"].as_object().into_iter().flatten() {
             let content = value.as_str().unwrap_or_default();
@@ -152,9 +177,19 @@ impl QueueObjects {
             })?;
         }
         for configuration in &found {
-            self.add(configuration)?;
+            self.add_from(configuration, is_dumped)?;
         }
         Ok(!found.is_empty())
+    }
+
+    /// Whether a setting that all of a scheduler's queues share has this provenance.
+    pub(super) fn has_setting(&self, kind: Kind, provenance: Provenance) -> bool {
+        let shared = ["Configuration", CONFIGURATION, "ResourceFlavor", "Topology", "HyperNode"];
+        self.objects.iter().zip(&self.provenances).any(|(object, own)| {
+            *own == provenance
+                && scheduler_of(object) == Some(kind)
+                && shared.iter().any(|name| object["kind"] == *name)
+        })
     }
 
     /// The scheduler with the most queues, or else the one whose configuration is here.

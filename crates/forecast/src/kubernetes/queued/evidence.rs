@@ -134,7 +134,13 @@ impl<'a> QueuedCluster<'a> {
                 found.add(UnknownKind::Unmodeled, sentence, "", [id]);
             }
             let diagnosis = Diagnosis::of(self.pods, id);
-            let is_current = !edited.iter().any(|queue| may_affect(queue, &queued.job.queue));
+            // A manifest alone may be what the cluster already runs, so it only counts as new if it lets the job preempt.
+            let has_new_settings = self.state.has_edited_settings
+                || self.state.has_settings_from_manifests && at_once.preemptors.contains(&id);
+            let is_unaffected = diagnosis.is_about_volume()
+                || diagnosis.messages.iter().any(|message| names_only_other_filters(message.text));
+            let is_current = (!has_new_settings || is_unaffected)
+                && !edited.iter().any(|queue| may_affect(queue, &queued.job.queue));
             let warning = diagnosis
                 .unsimulated_warning()
                 .filter(|_| diagnosis.messages.iter().all(Message::is_general) && !queued.lacks_pods);

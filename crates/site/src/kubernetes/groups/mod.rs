@@ -26,7 +26,7 @@ use serde_json::{Value, json};
 use switchyard_model::{CollectTree, JobId, SharedSort, SimTime};
 use switchyard_queues::{Job, Kind, QueueError, Queues};
 
-use super::queue_objects::{QueueObjects, SCHEDULERS, scheduler_of};
+use super::queue_objects::{Provenance, QueueObjects, SCHEDULERS, scheduler_of};
 use super::quotas::QuotaRule;
 use super::spec::namespace;
 use super::{Caveat, KubernetesError, ListedPod};
@@ -102,6 +102,8 @@ pub(crate) enum Jobs {
 pub(crate) struct Assembly {
     kind: Kind,
     pub(super) queues: Queues,
+    has_edited_settings: bool,
+    has_settings_from_manifests: bool,
     /// The jobs, oldest first.
     pub(crate) groups: Vec<Group>,
 }
@@ -222,7 +224,9 @@ impl Groups {
                 .objects
                 .push(json!({"apiVersion": api_version, "kind": "Queue", "metadata": {"name": "default"}}));
         }
-        Ok(Some(Assembly { kind, queues, groups }))
+        let has_edited_settings = self.queues.has_setting(kind, Provenance::Edit);
+        let has_settings_from_manifests = self.queues.has_setting(kind, Provenance::Manifest);
+        Ok(Some(Assembly { kind, queues, has_edited_settings, has_settings_from_manifests, groups }))
     }
 
     /// Of the schedulers that have queues or a configuration here, the one with the most jobs. If none has any, it is the one

@@ -26,6 +26,12 @@ pub struct QueueState {
     pub queues: Queues,
     /// The jobs, oldest first, with IDs from 1.
     pub jobs: Vec<QueuedJob>,
+    /// Whether a later file changes the configuration, a flavor or the topology.
+    #[serde(default)]
+    pub has_edited_settings: bool,
+    /// Whether one of those is only known from a manifest, which may not have been applied.
+    #[serde(default)]
+    pub has_settings_from_manifests: bool,
 }
 
 /// A Workload or a PodGroup.
@@ -218,7 +224,13 @@ impl Assembly {
         }
         let nodes = state.nodes.iter().map(|one| one.node.clone()).collect();
         QueueScheduler::new(self.kind, &self.queues, nodes, SimTime::ZERO)?;
-        Ok(QueueState { kind: self.kind, queues: self.queues.clone(), jobs })
+        Ok(QueueState {
+            kind: self.kind,
+            queues: self.queues.clone(),
+            jobs,
+            has_edited_settings: self.has_edited_settings,
+            has_settings_from_manifests: self.has_settings_from_manifests,
+        })
     }
 
     /// Adds a pod to its job. `shared_gpus` numbers the GPU groups that have been seen so far.
