@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
-use switchyard_model::SimTime;
+use switchyard_model::{SimDuration, SimTime};
 
 use super::conditions::has_failed;
 use super::spec::namespace;
@@ -12,6 +12,8 @@ use crate::parse::{shown, stamp};
 
 /// A quoted message is cut to this length.
 const QUOTED_CHARS: usize = 300;
+/// HAMi emits an event with this reason for each cause that rules out some nodes, and then one that only counts the nodes.
+const HAMI_REJECTION: &str = "FilteringFailed";
 
 /// What reported an [`Event`]. Later ones tend to say more about the present.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,12 +80,21 @@ impl Event {
         matches!(&*self.reason, "TriggeredScaleUp" | "Nominated")
     }
 
-    /// Whether this is a generic follow-up, which the kubelet emits after the event with the cause, often under the same reason.
+    /// Whether this is a generic follow-up, which the kubelet or HAMi emits after the event with the cause, often under the same reason.
     fn is_echo(&self) -> bool {
         self.reason == "BackOff"
             || self.message.is_empty()
+            || self.reason == HAMI_REJECTION && self.message.starts_with("no available node")
             || self.message.starts_with("Unable to attach or mount")
             || self.message.strip_prefix("Error: ").is_some_and(|rest| !rest.contains(' '))
+    }
+
+    /// Whether the two events give different causes for one failed attempt.
+    pub(super) fn complements(&self, other: &Event) -> bool {
+        [self, other].iter().all(|event| event.reason == HAMI_REJECTION && !event.is_echo())
+&& self.message != other.message
+// An attempt's events can fall on both sides of a full second.
+&& self.time.zip(other.time).is_none_or(|(one, two)| one.max(two).since(one.min(two)) <= SimDuration::from_secs(1))
     }
 
     /// The event with the highest value is the one to quote.
@@ -97,7 +108,8 @@ impl Event {
     }
 }
 
-/// The latest event of each reason for each object. An echo doesn't replace its cause.
+/// The latest event of each reason for each object. An echo doesn't replace its cause, and neither does another cause of
+/// the same failure.
 #[derive(Debug, Default)]
 pub(super) struct EventLog(BTreeMap<(String, String), Vec<Event>>);
 
@@ -146,14 +158,16 @@ impl EventLog {
             event.subject.0.clear();
         }
         let known = self.0.entry(event.subject.clone()).or_default();
-        match known.iter_mut().find(|one| {
+        let is_rival = |one: &Event| {
             one.kind == event.kind
                 && one.reason == event.reason
                 && (one.origin, one.is_echo()) == (event.origin, event.is_echo())
-        }) {
-            Some(one) if one.time <= event.time => *one = event,
-            Some(_) => {}
-            None => known.push(event),
+                && !one.complements(&event)
+        };
+        if !known.iter().any(|one| is_rival(one) && one.time > event.time) {
+            let place = known.iter().position(is_rival).unwrap_or(known.len());
+            known.retain(|one| !is_rival(one));
+            known.insert(place, event);
         }
     }
 

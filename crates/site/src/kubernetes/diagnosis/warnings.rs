@@ -2,8 +2,11 @@
 
 use super::autoscaling;
 use crate::kubernetes::ListedPod;
-use crate::kubernetes::events::{Event, EventLog, Origin};
+use crate::kubernetes::events::{Event, EventLog, Origin, quotation};
 use crate::parse::shown;
+
+/// How many other causes of the same failure are quoted after the first.
+const MORE_CAUSES: usize = 4;
 
 /// The best warning to quote. The scheduler's messages are left out, because the forecast compares those with its model.
 fn most_informative<'a>(events: impl Iterator<Item = &'a Event>) -> Option<&'a Event> {
@@ -23,16 +26,25 @@ pub(super) fn of_pod(pod: &ListedPod, events: &EventLog) -> Option<String> {
         Origin::Autoscaler => false,
         _ => !pod.is_ready || pod.is_terminating,
     };
-    let own = events.about("Pod", (&pod.namespace, &pod.name), pod.created).filter(is_current);
+    let all = || events.about("Pod", (&pod.namespace, &pod.name), pod.created).filter(is_current);
     let of_claims = pod
         .claims
         .iter()
         .flat_map(|claim| events.about("ResourceClaim", (&pod.namespace, &claim.name), pod.created));
-    let own = most_informative(own).map(|event| match pod.queue_manager {
+    let own = most_informative(all()).map(|event| match pod.queue_manager {
         Some(scheduler @ ("KAI" | "Volcano")) if event.is_binding_failure && pod.node.is_empty() => {
             format!("{scheduler} failed to bind the pod to its node, and reports {}.", event.quoted())
         }
-        _ => format!("Kubernetes reports {}.", event.quoted()),
+        _ => {
+            let mut quotes = vec![event.quoted()];
+            quotes.extend(
+                all()
+                    .filter(|other| other.complements(event))
+                    .take(MORE_CAUSES)
+                    .map(|other| quotation(&other.message)),
+            );
+            format!("Kubernetes reports {}.", quotes.join(" and "))
+        }
     });
     own.or_else(|| most_informative(of_claims.filter(is_current)).map(about_other))
 }
