@@ -8,12 +8,12 @@ use crate::Start;
 /// Adds evidence with this text to a job, or to the dump's other objects.
 type Evidence = fn(&mut Job, &mut Vec<Value>, &str);
 
-fn event(reason: &str, message: &str) -> Value {
+pub(super) fn event(reason: &str, message: &str) -> Value {
     let subject = json!({"kind": "Pod", "name": "train-0", "namespace": "ml"});
     json!({"kind": "Event", "type": "Warning", "involvedObject": subject, "reason": reason, "message": message})
 }
 
-fn refuse(job: &mut Job, message: &str) {
+pub(super) fn refuse(job: &mut Job, message: &str) {
     job.pod["status"]["conditions"] = conditions("PodScheduled", "False", "Unschedulable", message);
 }
 

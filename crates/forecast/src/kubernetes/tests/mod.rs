@@ -1,6 +1,7 @@
 //! Laws that hold for a dump under every scheduler. It is 12:00, and the node `g1` has 4 GPUs.
 #![allow(clippy::unwrap_used)]
 
+mod causes;
 mod diagnoses;
 mod what_ifs;
 
