@@ -149,9 +149,9 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
     } else {
         diagnosis::held_predecessor(findings.live, spec)
     };
-    if let Some(id) = held.map(|job| findings.live.label(job)) {
-        let how = format!("The user or operator who held the job can run: scontrol release {id}");
-        return vec![candidate(ChangeKind::Release, id, &how)];
+    if let Some(job) = held {
+        let how = diagnosis::how_to_release(findings.live, job);
+        return vec![candidate(ChangeKind::Release, findings.live.label(job), &how)];
     }
     let asked = minutes(spec.limit);
     let mut limits = match reason {

@@ -45,6 +45,11 @@ pub(crate) fn has_hold(live: &LiveCluster, job: JobId) -> bool {
     }
 }
 
+/// A sentence that says who can release a held job, and how.
+pub(crate) fn how_to_release(live: &LiveCluster, job: JobId) -> String {
+    ReasonHelp::release(live.reported_reason(job), &live.label(job))
+}
+
 /// Whether the job's own record shows that it stays blocked until somebody acts.
 pub(crate) fn needs_action(live: &LiveCluster, job: JobId) -> bool {
     live.slurm.is_some() && has_hold(live, job) || failed_dependency(live, job).is_some()
@@ -143,16 +148,18 @@ impl LiveCluster {
                 Obstacle::None
                     | Obstacle::Priority
                     | Obstacle::Resources
+                    | Obstacle::Topology
                     | Obstacle::Licenses
                     | Obstacle::OwnCondition
             );
-        let hold = if ReasonKind::of(reason) == ReasonKind::Hold { reason } else { "JobHeldUser" };
         match (failed_dependency(self, job), has_hold(self, job)) {
             (Some(_), true) => Some(format!(
-                "Releasing it isn't enough. Run `scontrol update job={id} Dependency=` before `scontrol release {id}`."
+                "Releasing it isn't enough. First run `scontrol update job={id} Dependency=`. {}",
+                how_to_release(self, job)
             )),
             (Some(_), false) => step("DependencyNeverSatisfied"),
-            (None, true) => step(hold),
+            (None, true) if ReasonKind::of(reason) == ReasonKind::Hold => step(reason),
+            (None, true) => Some(how_to_release(self, job)),
             _ if reason.is_empty() || is_temporary && start == Start::Never => None,
             _ => step(reason).or_else(|| {
                 Some(

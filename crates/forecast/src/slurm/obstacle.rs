@@ -45,7 +45,9 @@ impl Obstacle {
             () if starts(&["Dependency", "BeginTime", "JobArrayTask"]) => Obstacle::OwnCondition,
             () if starts(&["ReqNodeNot", "Nodes", "NodeDown"]) => Obstacle::Nodes,
             () if starts(&["Reservation"]) => Obstacle::Reservation,
-            () if reason.to_ascii_lowercase().contains("topo") => Obstacle::Topology,
+            () if ReasonKind::spelling(reason).unwrap_or(reason).to_ascii_lowercase().contains("topo") => {
+                Obstacle::Topology
+            }
             () => Obstacle::Other,
         }
     }

@@ -6,7 +6,17 @@
 use super::reason_codes::ReasonKind::{self, Access, Hold, Invalid, Other, Partition};
 
 /// A reason's spellings, its kind, its meaning as a clause, and the next step, in which `JOB` stands for the job's ID.
+/// The step of a hold leaves out how to release it, which follows from [`RELEASED_BY_OWNER`].
 pub(super) type Entry = (&'static [&'static str], ReasonKind, &'static str, &'static str);
+
+/// The holds that Slurm lets a job's owner release, by their first spelling. All others need an operator.
+pub(super) const RELEASED_BY_OWNER: [&str; 5] = [
+    "JobHeldUser",
+    "launch failed requeued held",
+    "user env retrieval failed",
+    "job requeued in held state",
+    "ReservationDeleted",
+];
 
 pub(super) const REASONS: &[Entry] = &[
     (
@@ -20,6 +30,24 @@ pub(super) const REASONS: &[Entry] = &[
         Partition,
         "it is waiting for nodes to become free",
         "`squeue --start -j JOB` shows when Slurm expects it to start.",
+    ),
+    (
+        &[
+            "No suitable topology unit found",
+            "Insufficient resources in topology unit",
+            "Weight-based selection could not satisfy request within topology unit",
+            "Exceeded maximum node limit during topology allocation",
+            "No available nodes in topology",
+        ],
+        Partition,
+        "it is waiting for enough free nodes that are close together in the network",
+        "Wait for other jobs to end, or resubmit with fewer nodes or a smaller --segment.",
+    ),
+    (
+        &["Required nodes do not fit topology", "Required nodes lack available resources"],
+        Partition,
+        "the nodes that it requested by name are busy or don't fit the network's topology",
+        "Wait for those nodes, or resubmit without --nodelist.",
     ),
     (
         &["Dependency"],
@@ -45,43 +73,37 @@ pub(super) const REASONS: &[Entry] = &[
         "its array is already running as many tasks as its % limit allows",
         "Wait for a task to end, or raise the array's ArrayTaskThrottle with `scontrol update`.",
     ),
+    (&["JobHeldUser"], Hold, "its user or an account coordinator has put it on hold", ""),
+    (&["JobHeldAdmin"], Hold, "an operator or Slurm itself has put it on hold", "Ask an operator why."),
     (
-        &["JobHeldUser"],
-        Hold,
-        "its user or an account coordinator has put it on hold",
-        "To lift the hold, run `scontrol release JOB`.",
-    ),
-    (
-        &["JobHeldAdmin"],
-        Hold,
-        "an operator or Slurm itself has put it on hold",
-        "Ask an operator why. Only an operator can lift the hold, with `scontrol release JOB`.",
-    ),
-    (
-        &["JobHoldMaxRequeue"],
+        &["JobHoldMaxRequeue", "launch failure limit exceeded requeued held"],
         Hold,
         "it was requeued too many times and is now held",
-        "Ask an operator to check the slurmd log for why it keeps failing. Then `scontrol release JOB` lifts the \
-         hold.",
+        "Ask an operator to check the slurmd log for why it keeps failing.",
     ),
     (
         &["launch failed requeued held"],
         Hold,
         "it failed to launch on a node, and was requeued and held",
-        "Ask an operator to check that node's prolog and slurmd log. Then `scontrol release JOB` lifts the hold.",
+        "Ask an operator to check that node's prolog and slurmd log.",
     ),
     (
         &["user env retrieval failed"],
         Hold,
         "the user's login environment couldn't be loaded on the node, and the job was requeued and held",
-        "Check for slow or failing shell startup files, or resubmit without --export and --get-user-env. \
-         `scontrol release JOB` lifts the hold.",
+        "Check for slow or failing shell startup files, or resubmit without --export and --get-user-env.",
     ),
     (
         &["job requeued in held state", "job requeued in special exit state"],
         Hold,
         "it was requeued and held, by `scontrol requeuehold` or because of its exit code",
-        "Check the output of its last run. Then `scontrol release JOB` lifts the hold.",
+        "Check the output of its last run.",
+    ),
+    (
+        &["License request"],
+        Hold,
+        "it is held because the licenses that it requested are no longer valid",
+        "Check `scontrol show licenses`, and correct the request with `scontrol update job=JOB Licenses=NAME`.",
     ),
     (
         &["ReservationDeleted"],
@@ -91,9 +113,9 @@ pub(super) const REASONS: &[Entry] = &[
     ),
     (
         &["ReservationInvalid"],
-        Other,
+        Invalid,
         "it can't use the reservation that it requested",
-        "Check the reservation's users, accounts and end time, or resubmit without --reservation.",
+        "Choose another with `scontrol update job=JOB Reservation=NAME`, or resubmit without --reservation.",
     ),
     (
         &["Reservation"],
@@ -167,6 +189,12 @@ pub(super) const REASONS: &[Entry] = &[
         Access,
         "its partition or association doesn't allow its QOS",
         "Choose another QOS or partition with `scontrol update job=JOB QOS=NAME` or `Partition=NAME`.",
+    ),
+    (
+        &["uid not in group permitted"],
+        Access,
+        "its user isn't in any of its partition's AllowGroups",
+        "Choose another partition with `scontrol update job=JOB Partition=NAME`, or ask an operator for access.",
     ),
     (
         &["InvalidAccount"],

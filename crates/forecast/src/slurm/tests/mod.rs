@@ -4,6 +4,7 @@
 mod explanations;
 mod laws;
 mod random;
+mod reasons;
 mod what_ifs;
 
 use std::sync::Arc;
