@@ -15,6 +15,7 @@ impl Cluster {
     /// Records the outcome of a job that ended before the simulation began, because other jobs may depend on it.
     pub fn remember(&mut self, job: JobId, outcome: Outcome) {
         self.past.ended(job, outcome);
+        self.journal.note(super::Change::Job(job));
     }
 
     /// Records the request of a job that ended before this cluster was built. Once any job has needed a named resource, a

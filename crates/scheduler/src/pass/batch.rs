@@ -1,11 +1,13 @@
 //! Groups the identical tasks of a job array, so that a pass can skip thousands of them after looking at one.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::num::NonZeroU32;
 
 use switchyard_model::{ArrayTask, JobSpec};
 
 use crate::Pending;
+use crate::pass::gates::Gate;
+use crate::pass::ranking::Entry;
 
 /// Tasks of one array that arrived together, and differ only in their IDs and nice values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,17 +41,48 @@ fn are_alike(job: &Pending, other: &Pending) -> bool {
         && spec == *other.spec
 }
 
-/// The batch of identical array tasks that a walk through the queue is skipping. The loop over the entries sets it, and
-/// the iterator reads it.
+/// The jobs that a walk through the queue is skipping: a batch of identical array tasks, and the jobs behind closed gates.
+/// The loop over the entries sets them, and the iterator reads them.
 #[derive(Debug, Default)]
-pub(crate) struct Skip(Cell<Option<Batch>>);
+pub(crate) struct Skip {
+    batch: Cell<Option<Batch>>,
+    skips_dependents: bool,
+    /// Whether each gate is closed, by its index.
+    closed: RefCell<Vec<bool>>,
+}
 
 impl Skip {
-    pub(crate) fn set(&self, batch: Option<Batch>) {
-        self.0.set(batch);
+    /// Skips the jobs with unmet dependencies from the start.
+    pub(crate) fn dependents() -> Skip {
+        Skip { skips_dependents: true, ..Skip::default() }
     }
 
-    pub(crate) fn covers(&self, batch: Option<Batch>) -> bool {
-        batch.is_some() && batch == self.0.get()
+    pub(crate) fn set(&self, batch: Option<Batch>) {
+        self.batch.set(batch);
+    }
+
+    pub(crate) fn close(&self, gate: Gate) {
+        let mut closed = self.closed.borrow_mut();
+        let len = closed.len().max(gate.index() + 1);
+        closed.resize(len, false);
+        closed[gate.index()] = true;
+    }
+
+    #[inline]
+    pub(super) fn is_closed(&self, gate: Gate) -> bool {
+        if gate == Gate::DEPENDENCY {
+            self.skips_dependents
+        } else {
+            self.closed.borrow().get(gate.index()) == Some(&true)
+        }
+    }
+
+    pub(super) fn covers_batch(&self, batch: Option<Batch>) -> bool {
+        batch.is_some() && batch == self.batch.get()
+    }
+
+    #[inline]
+    pub(crate) fn covers(&self, entry: &Entry) -> bool {
+        self.covers_batch(entry.batch) || entry.gate.is_some_and(|gate| self.is_closed(gate))
     }
 }

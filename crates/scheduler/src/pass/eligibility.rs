@@ -8,6 +8,7 @@ use crate::limits::{Excess, Holder, LimitScope, Measure, Used};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::free_capacity::{Demand, FreeCapacity, parts_if_empty};
+use crate::pass::gates::least_usage;
 use crate::shape_memo::ShapeMemo;
 
 /// Why a job is ineligible to start, regardless of free capacity.
@@ -111,8 +112,7 @@ impl Pass<'_> {
         if let Some(hold) = self.outside_its_reservation(job, rules) {
             return Some(hold);
         }
-        let asked = Used { amount: job.request.total, nodes: self.least_nodes(job, rules), placement: None };
-        self.exceeds(rules, &asked)
+        self.exceeds(rules, &least_usage(job))
     }
 
     /// The first unmet dependency, preferring one that can never be met.
@@ -134,10 +134,6 @@ impl Pass<'_> {
         } else {
             (self.now + job.time_left() > reservation.deadline).then_some(Ineligible::ReservationClosing)
         }
-    }
-
-    fn least_nodes(&self, job: &Pending, rules: &Rules) -> u32 {
-        if rules.caps.is_empty() { 1 } else { job.machines.least_nodes(&job.request) }
     }
 
     /// The limit that the request would exceed, alone or together with running jobs.

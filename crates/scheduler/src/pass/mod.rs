@@ -6,6 +6,7 @@ mod bookings;
 pub(crate) mod eligibility;
 pub(crate) mod explain;
 pub(crate) mod free_capacity;
+pub(crate) mod gates;
 pub(crate) mod queue_tracker;
 pub(crate) mod ranking;
 pub(crate) mod standstill;

@@ -8,6 +8,7 @@ use crate::cluster::{Bookmark, Change, Handle};
 use crate::order::Ranker;
 use crate::pass::batch::Batches;
 use crate::pass::free_capacity::FreeCapacity;
+use crate::pass::gates::Gates;
 use crate::pass::ranking::{Entry, Key, Ranking};
 use crate::{Cluster, Work};
 
@@ -86,6 +87,7 @@ pub(crate) struct QueueTracker {
     known: BTreeMap<JobId, Known>,
     ranking: Ranking,
     batches: Batches,
+    gates: Gates,
     /// Each pending job's key in the ranking, indexed by handle.
     keys: Vec<Key>,
     /// The moment of the last pass.
@@ -180,7 +182,7 @@ impl QueueTracker {
     }
 
     fn jobs_changed(&mut self, cluster: &Cluster, ranker: &mut Ranker, now: SimTime) {
-        let QueueTracker { known, ranking, keys, batches, changes, touched, .. } = self;
+        let QueueTracker { known, ranking, keys, batches, gates, changes, touched, .. } = self;
         // Keep only the first change of each job.
         touched.sort_unstable();
         touched.dedup_by_key(|(job, _)| *job);
@@ -222,10 +224,15 @@ impl QueueTracker {
             keys.resize(keys.len().max(pending.handle.index() + 1), key);
             keys[pending.handle.index()] = key;
             let batch = batches.assign(pending, previous.replace(pending));
-            ranking.insert(Entry::new(key, pending, batch, cluster));
+            ranking.insert(Entry::new(key, pending, batch, gates.assign(pending, cluster), cluster));
             changes.arrived.push(key);
         }
         changes.arrived.shared_sort();
+        for &(job, _) in touched.iter() {
+            for pending in gates.take_dependents(job).into_iter().filter_map(|job| cluster.pending_job(job)) {
+                ranking.set_gate(keys[pending.handle.index()], gates.assign(pending, cluster));
+            }
+        }
     }
 
     /// Recomputes all ranks, and returns whether the order changed.

@@ -9,6 +9,7 @@ use switchyard_model::{JobId, Resources, SimDuration, SimTime};
 
 use crate::cluster::Handle;
 use crate::pass::batch::{Batch, Skip};
+use crate::pass::gates::{Gate, GateCounts};
 use crate::queue::Partitions;
 use crate::{Cluster, Pending};
 
@@ -116,6 +117,7 @@ pub(crate) struct Entry {
     /// The ID of the job's array, if the job is an array task.
     pub(crate) array: Option<JobId>,
     pub(crate) batch: Option<Batch>,
+    pub(crate) gate: Option<Gate>,
     pub(crate) nice: i32,
     pub(crate) limit: SimDuration,
     /// The job's handle in the cluster's queue.
@@ -123,9 +125,16 @@ pub(crate) struct Entry {
 }
 
 impl Entry {
-    pub(crate) fn new(key: Key, job: &Pending, batch: Option<Batch>, cluster: &Cluster) -> Entry {
+    pub(crate) fn new(
+        key: Key,
+        job: &Pending,
+        batch: Option<Batch>,
+        gate: Option<Gate>,
+        cluster: &Cluster,
+    ) -> Entry {
         Entry {
             batch,
+            gate,
             nice: job.spec.terms.nice,
             partition: Partitions::of_site(cluster.site()).of(&job.spec) as u32,
             array: job.spec.terms.array.map(|task| task.array),
@@ -146,6 +155,7 @@ impl Entry {
             partition: 0,
             array: None,
             batch: None,
+            gate: None,
             nice: 0,
             limit,
             handle,
@@ -182,13 +192,16 @@ struct Block {
     shortest: [[SimDuration; CLASSES]; 2],
     /// The batch of identical array tasks that all of the block's entries belong to, if there is one.
     batch: Option<Batch>,
+    gates: GateCounts,
 }
 
 impl Block {
     fn of(entries: Vec<Entry>) -> Block {
         let first = entries.first().and_then(|entry| entry.batch);
         let batch = first.filter(|_| entries.iter().all(|entry| entry.batch == first));
-        let mut block = Block { entries, batch, shortest: [[NO_JOB; CLASSES]; 2] };
+        let mut gates = GateCounts::default();
+        entries.iter().for_each(|entry| *gates.count_mut(entry.gate) += 1);
+        let mut block = Block { entries, batch, gates, shortest: [[NO_JOB; CLASSES]; 2] };
         block.survey();
         block
     }
@@ -251,12 +264,13 @@ impl Ranking {
         };
         let at = block.entries.partition_point(|other| other.key < entry.key);
         block.entries.insert(at, entry);
+        *block.gates.count_mut(entry.gate) += 1;
         block.batch.take_if(|batch| entry.batch != Some(*batch));
         if block.entries.len() > BLOCK_MAX {
             // Queues mostly grow at the end: a full last block is left as it is.
             let at_end = at == BLOCK_MAX;
             let tail = block.entries.split_off(if at_end { BLOCK_MAX } else { BLOCK_MAX / 2 });
-            block.survey();
+            *block = Block::of(std::mem::take(&mut block.entries));
             self.blocks.insert(place + 1, Block::of(tail));
         } else {
             block.include(&entry);
@@ -268,6 +282,7 @@ impl Ranking {
         let Some(block) = self.blocks.get_mut(place) else { return };
         let Ok(at) = block.entries.binary_search_by_key(&key, |entry| entry.key) else { return };
         let entry = block.entries.remove(at);
+        *block.gates.count_mut(entry.gate) -= 1;
         self.len -= 1;
         if block.entries.is_empty() {
             self.blocks.remove(place);
@@ -278,15 +293,28 @@ impl Ranking {
         }
     }
 
+    pub(crate) fn set_gate(&mut self, key: Key, gate: Option<Gate>) {
+        let place = self.blocks.partition_point(|block| block.last() < Some(key));
+        if let Some(block) = self.blocks.get_mut(place)
+            && let Ok(at) = block.entries.binary_search_by_key(&key, |entry| entry.key)
+        {
+            *block.gates.count_mut(std::mem::replace(&mut block.entries[at].gate, gate)) -= 1;
+            *block.gates.count_mut(gate) += 1;
+        } else {
+            debug_assert!(false, "job {} isn't in the queue", key.job);
+        }
+    }
+
     /// All jobs in order.
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.blocks.iter().flat_map(|block| &block.entries)
     }
 
-    /// All jobs in queue order, except the array tasks that `skip` covers. `skip` may change during the iteration.
+    /// All jobs in queue order, except those that `skip` covers. `skip` may change during the iteration.
     pub(crate) fn entries_except<'a>(&'a self, skip: &'a Skip) -> impl Iterator<Item = &'a Entry> {
-        let entries = |block: &'a Block| block.entries.iter().take_while(|_| !skip.covers(block.batch));
-        self.blocks.iter().flat_map(entries).filter(|entry| !skip.covers(entry.batch))
+        let entries = |block: &'a Block| block.entries.iter().take_while(|_| !skip.covers_batch(block.batch));
+        let open = self.blocks.iter().filter(|block| !block.gates.are_all_closed(skip));
+        open.flat_map(entries).filter(|entry| !skip.covers(entry))
     }
 
     /// Replaces each job's key, in queue order. Returns whether that changed the order.

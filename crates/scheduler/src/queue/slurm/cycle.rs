@@ -6,7 +6,9 @@ use std::mem::discriminant;
 use std::ops::Range;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{
+    JobId, JobSpec, NodeId, Placement, Resources, Shape, SharedSort, SimDuration, SimTime,
+};
 
 use super::SlurmParams;
 use super::arrays::Arrays;
@@ -62,7 +64,8 @@ pub(super) fn cycle<'a>(
     timeline.begin(pass);
     let mut outcome = Outcome::default();
     let mut caps = Caps::new(params, Partitions::of_site(pass.cluster.site()));
-    let mut begun = pass.starts.iter().map(|(_, start)| start.job).collect::<Vec<_>>().into_iter().peekable();
+    let mut begun: Vec<JobId> = pass.starts.iter().map(|(_, start)| start.job).collect();
+    begun.shared_sort();
     let mut arrays = Arrays::default();
     let mut components = Components::default();
     let mut too_large = Vec::new();
@@ -80,7 +83,7 @@ pub(super) fn cycle<'a>(
             pass.work.has_cut_a_cycle = true;
             break;
         }
-        if begun.next_if_eq(&entry.key.job).is_some() || arrays.is_closed(entry) {
+        if begun.binary_search(&entry.key.job).is_ok() || arrays.is_closed(entry) {
             continue;
         }
         let Some(queued) = pass.job_of(entry).filter(|job| job.not_before <= pass.now) else { continue };

@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use switchyard_model::{
-    AdvanceReservation, ArrayTask, Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NodeClass, NodeId,
-    Partition, PerMille, PreemptMode, Qos, Resources, Shape, SimDuration, SimTime, Site, Truth,
+    AdvanceReservation, ArrayTask, Dependency, DependencyKind, Fleet, FleetSpec, Job, JobConstraints, JobId,
+    JobSpec, NodeClass, NodeId, Partition, PerMille, PreemptMode, Qos, ResourceCap, Resources, Shape,
+    SimDuration, SimTime, Site, Truth,
 };
 
 use super::{PlanOn, SlurmParams};
 use crate::replay::replay_plainly;
-use crate::{Discipline, Multifactor, Order, Policy, Preempt, ReplayOptions, replay};
+use crate::{Discipline, Multifactor, Order, Policy, Preempt, ReplayOptions, StepwiseReplay, replay};
 
 const QOS: [&str; 3] = ["low", "middle", "high"];
 
@@ -81,6 +82,63 @@ fn arrays() -> impl Strategy<Value = Vec<Job>> {
         }
         all
     })
+}
+
+/// Up to 300 jobs, which span several blocks of the sorted queue. Many depend on an earlier or a later job.
+fn chains() -> impl Strategy<Value = Vec<Job>> {
+    let kinds = [
+        DependencyKind::After,
+        DependencyKind::AfterAny,
+        DependencyKind::AfterOk,
+        DependencyKind::AfterNotOk,
+    ];
+    let links = prop::collection::vec((-20i64..3, prop::sample::select(kinds.to_vec())), 0..3);
+    (jobs(), prop::collection::vec(prop_oneof![Just(vec![]), links], 1..300)).prop_map(|(jobs, links)| {
+        let mut all = Vec::new();
+        for ((id, job), links) in (0u64..).zip(jobs.iter().cycle()).zip(links) {
+            let mut spec = JobSpec { id: JobId(id), ..JobSpec::clone(&job.spec) };
+            let dependency =
+                |(offset, kind)| Dependency { job: JobId(id.saturating_add_signed(offset)), kind };
+            spec.terms.after = links.into_iter().map(dependency).collect();
+            all.push(Job { spec: Arc::new(spec), ..job.clone() });
+        }
+        all
+    })
+}
+
+/// A site that limits each user's jobs in the lowest QOS, and the CPUs of all jobs in the middle one.
+fn limited_site(jobs: u32, cpus: u32) -> Arc<Site> {
+    let mut site = Site::clone(&site(&[]));
+    site.qos[0].limits.jobs_per_user = Some(jobs);
+    site.qos[1].limits.running = Some(ResourceCap { cpus: Some(cpus), ..ResourceCap::default() });
+    Arc::new(site)
+}
+
+#[test]
+fn ten_times_the_blocked_jobs_take_at_most_twelve_times_the_work() {
+    let work = |count: u64, is_chain: bool| {
+        let job = |id: u64| {
+            let shape = Shape::Nodes { nodes: 1, per_node: Resources::cpus(1) };
+            let mut spec = JobSpec::new(JobId(id), SimTime::ZERO, SimDuration::from_secs(600), shape);
+            if !is_chain {
+                spec.terms.qos = Some(QOS[0].into());
+            } else if id > 0 {
+                spec.terms.after = vec![Dependency { job: JobId(id - 1), kind: DependencyKind::AfterAny }];
+            }
+            Job { truth: Truth::new(spec.limit), spec: Arc::new(spec) }
+        };
+        let jobs: Vec<Job> = (0..count).map(job).collect();
+        let fleet = Arc::new(FleetSpec::uniform("case", 4, Resources::cpus(1)).build().unwrap());
+        let options = ReplayOptions { site: limited_site(1, 1), ..ReplayOptions::default() };
+        let mut replay =
+            StepwiseReplay::new(fleet, &jobs, &Policy::named("slurm").unwrap(), options).unwrap();
+        while replay.advance(SimTime::MAX).unwrap() {}
+        assert_eq!(replay.spans().last().unwrap().end, SimTime::from_secs(600 * count));
+        replay.work().passes + replay.work().timers
+    };
+    for is_chain in [false, true] {
+        assert!(work(3_000, is_chain) <= 12 * work(300, is_chain));
+    }
 }
 
 fn params() -> impl Strategy<Value = SlurmParams> {
@@ -163,6 +221,17 @@ fn preempt() -> impl Strategy<Value = Option<Preempt>> {
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
+    #[test]
+    fn skipping_blocked_jobs_changes_no_start(
+        fleet in fleets(), jobs in chains(), params in params(), order in orders(), preempt in preempt(),
+        most_jobs in 1u32..4, most_cpus in 2u32..9,
+    ) {
+        let policy = Policy { order, discipline: Discipline::Slurm(params), preempt, ..Policy::named("slurm").unwrap() };
+        let options = || ReplayOptions { site: limited_site(most_jobs, most_cpus), ..ReplayOptions::default() };
+        let fast = replay(Arc::clone(&fleet), &jobs, &policy, options()).unwrap();
+        prop_assert_eq!(fast, replay_plainly(fleet, &jobs, &policy, options()).unwrap());
+    }
+
     #[test]
     fn skipping_identical_tasks_changes_no_start(
         fleet in fleets(), jobs in arrays(), params in params(), order in orders(), preempt in preempt(),

@@ -39,7 +39,7 @@ struct Progress<'a> {
 }
 
 /// Runs a main pass, over the whole queue if `full` and otherwise to the default depth. Calls `told` for each job that
-/// it tries. `queue` may leave out the array tasks that `skip` covers.
+/// it tries. `queue` may leave out the jobs that `skip` covers.
 pub(super) fn main_pass<'a>(
     pass: &mut Pass<'a>,
     queue: impl Iterator<Item = Entry>,
@@ -69,10 +69,16 @@ pub(super) fn main_pass<'a>(
             let is_queued = std::ptr::eq(job, queued);
             let partition = if is_queued { entry.partition() } else { progress.partitions.of(&job.spec) };
             let is_blocked = progress.is_blocked(partition);
-            if full && is_blocked
-                || pass.ineligibility_with_reservations(job).is_some()
-                || !progress.look(partition, params)
-            {
+            if full && is_blocked {
+                continue;
+            }
+            if pass.ineligibility_with_reservations(job).is_some() {
+                if let Some(gate) = entry.gate.filter(|_| pass.is_at_limit(job)) {
+                    skip.close(gate);
+                }
+                continue;
+            }
+            if !progress.look(partition, params) {
                 continue;
             }
             if !full && depth > params.default_queue_depth {

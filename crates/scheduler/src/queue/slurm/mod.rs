@@ -321,7 +321,7 @@ impl Slurm {
     }
 
     fn main_pass(&mut self, pass: &mut Pass<'_>, line: Option<&[Entry]>, full: bool) {
-        let (skip, unused) = (&Skip::default(), &Skip::default());
+        let (skip, unused) = (&Skip::dependents(), &Skip::default());
         let queue =
             queue_order::entries(pass.ranking, line, if self.is_plain_cycle() { unused } else { skip });
         let preemptor = &mut self.preemptor;
@@ -402,14 +402,16 @@ impl Slurm {
     /// The queue entries that a backfill cycle could reach within `bf_max_job_test`, in queue order.
     fn within_reach(&self, pass: &mut Pass<'_>, line: Option<&[Entry]>) -> Vec<Entry> {
         let ranking = pass.ranking;
-        let (skip, unused) = (&Skip::default(), &Skip::default());
+        let (skip, unused) = (&Skip::dependents(), &Skip::default());
         let queue = queue_order::entries(ranking, line, if self.is_plain_cycle() { unused } else { skip })
             .inspect(arrays::limit_tasks(pass, &self.params, skip));
         let most = self.params.bf_max_job_test as usize + pass.starts.len();
+        let has_caps = Caps::exist(&self.params);
         let mut entries = Vec::with_capacity(most.min(ranking.len()));
-        if ranking.len() <= most || Caps::exist(&self.params) || self.is_plain_cycle() {
+        if ranking.len() <= most || self.is_plain_cycle() {
             entries.extend(queue);
-        } else if self.odd.is_empty()
+        } else if !has_caps
+            && self.odd.is_empty()
             && pass.cluster.is_whole()
             && is_plain(pass.cluster)
             && pass.room.topology.layout().is_none()
@@ -419,11 +421,28 @@ impl Slurm {
             // Only count jobs that will be tested regardless of which others start first.
             let is_unlimited = |job: &Pending| job.rules.as_ref().is_none_or(|rules| rules.caps.is_empty());
             let mut tried = 0;
-            entries.extend(queue.take_while(|entry| {
-                let job = pass.job_of(entry).filter(|job| entry.array.is_none() && is_unlimited(job));
-                tried += usize::from(job.is_some_and(|job| pass.ineligibility(job).is_none()));
-                tried <= most
-            }));
+            let mut tried_by_gate: Vec<usize> = Vec::new();
+            for entry in queue {
+                let Some(job) = pass.job_of(&entry) else { continue };
+                let may_count =
+                    !has_caps && entry.array.is_none() && (entry.gate.is_some() || is_unlimited(job));
+                let counts = may_count && pass.ineligibility(job).is_none();
+                if let Some(gate) = entry.gate {
+                    // The cycle either tests all of these jobs, or reaches their limit, which blocks the later ones too.
+                    tried_by_gate.resize(tried_by_gate.len().max(gate.index() + 1), 0);
+                    tried_by_gate[gate.index()] += usize::from(counts);
+                    if tried_by_gate[gate.index()] > most || !counts && pass.is_at_limit(job) {
+                        skip.close(gate);
+                        continue;
+                    }
+                } else {
+                    tried += usize::from(counts);
+                }
+                if tried > most {
+                    break;
+                }
+                entries.push(entry);
+            }
         }
         entries
     }

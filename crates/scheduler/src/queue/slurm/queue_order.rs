@@ -13,13 +13,13 @@ use crate::{Preempt, PreemptBy, Work};
 /// The jobs of one QOS, identified by its index in the site if it is known.
 type Group = Option<usize>;
 
-/// Iterates over the queue in the order of `line` if given, or else of `ranking`, omitting the array tasks that `skip` covers.
+/// Iterates over the queue in the order of `line` if given, or else of `ranking`, omitting the jobs that `skip` covers.
 pub(super) fn entries<'a>(
     ranking: &'a Ranking,
     line: Option<&'a [Entry]>,
     skip: &'a Skip,
 ) -> impl Iterator<Item = Entry> {
-    let lined = line.unwrap_or_default().iter().filter(|entry| !skip.covers(entry.batch));
+    let lined = line.unwrap_or_default().iter().filter(|entry| !skip.covers(entry));
     lined.chain(ranking.entries_except(skip).take_while(move |_| line.is_none())).copied()
 }
 
