@@ -55,7 +55,7 @@ async function save(visited, item) {
 test('a comparison can be canceled, equals its command line, and leads to its first decision', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=compare&paused=1&strip=levers' });
   const { page } = visited;
-  await visited.untilText(/Backfill matters most/);
+  await visited.untilText(/backfill had the largest effect/);
   await visited.press(/^Make limits exact: \+19%/);
   await visited.untilText(/waits are longer with exact limits/);
   await visited.press('What matters most?');

@@ -8,7 +8,7 @@ use switchyard_model::{Fleet, JobId, Outcome, SharedSort, SimTime};
 use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime};
 use switchyard_scheduler::{Run, Span, StepwiseReplay};
 
-const fn is_interruption(outcome: Outcome) -> bool {
+pub(crate) const fn is_interruption(outcome: Outcome) -> bool {
     matches!(outcome, Outcome::NodeFail | Outcome::Preempted | Outcome::Cancelled)
 }
 

@@ -4,21 +4,20 @@ use std::sync::Arc;
 
 use switchyard_format::counted;
 use switchyard_model::{Fleet, Price, SharedSort};
-use switchyard_scheduler::metrics::{Better, Interval, Paired, Sample, Verdict};
+use switchyard_scheduler::metrics::{Interval, Paired, Sample};
 use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
 use crate::metric::{Metric, MetricUnit, ReleasedKey};
-use crate::quantity::{self, Quantity};
+use crate::quantity::{self, Quantity, Value};
 use crate::recorded::Check;
 use crate::replay::caveat;
 use crate::replicate::Replicate;
 use crate::trial::Trial;
+use crate::verdict::{Mismatch, Side, Verdict, judge};
 
 /// The placeholder for a missing value in a table.
 pub const NOTHING: &str = "-";
-/// The minimum number of workloads for a conclusive result.
-pub const ENOUGH: usize = 5;
 
 /// The policies, cluster and workloads of a comparison.
 pub struct Design {
@@ -81,29 +80,25 @@ pub struct Row {
     pub sample: Sample,
     /// The paired difference from the baseline policy, or `None` for the baseline itself.
     pub paired: Option<Paired>,
-    /// Whether the policy is better or worse than the baseline. `None` for the first policy, with fewer than
-    /// [`ENOUGH`] runs, and where neither direction is better. [`Verdict::Equal`] means that there is no clear
-    /// difference.
+    /// The verdict against the baseline policy, or `None` for the baseline itself.
     pub verdict: Option<Verdict>,
-    /// Whether the policy started the same jobs as the first. Otherwise, it has no verdict.
-    pub is_comparable: bool,
 }
 
 impl Compared {
-    /// `values` has each policy's runs, paired by position.
-    pub fn new(quantity: Quantity, values: &[Vec<Option<f64>>]) -> Compared {
-        let mut rows: Vec<Row> = Vec::new();
-        for (index, own) in values.iter().enumerate() {
-            let pairs = values[0].iter().zip(own).filter_map(|(base, own)| base.zip(*own));
-            let (base, paired): (Vec<f64>, Vec<f64>) = pairs.unzip();
-            // Where neither direction is better, the signs are never shown.
-            let better = quantity.better.unwrap_or(Better::Higher);
-            let paired = (index > 0).then(|| Paired::of(&base, &paired, better, ""));
-            let sample = Sample::of(&own.iter().copied().flatten().collect::<Vec<_>>());
-            let mut row = Row { sample, paired, verdict: None, is_comparable: true };
-            row.verdict = rows.first().and_then(|first| row.judged(first, &quantity));
-            rows.push(row);
-        }
+    /// Compares a number of `policies` with the first. `side` gives the results of one policy, as compared with another.
+    pub fn new<'a>(
+        quantity: Quantity,
+        policies: usize,
+        side: &dyn Fn(&Quantity, [usize; 2]) -> Side<'a>,
+    ) -> Compared {
+        let row = |policy: usize| {
+            let own = side(&quantity, [policy, usize::from(policy == 0 && policies > 1)]);
+            let judged = (policy > 0)
+                .then(|| judge(&side(&quantity, [0, policy]), &own, quantity.better, quantity.floor));
+            let (paired, verdict) = judged.unzip();
+            Row { sample: Sample::of(&own.values.into_iter().flatten().collect::<Vec<_>>()), paired, verdict }
+        };
+        let rows: Vec<Row> = (0..policies).map(row).collect();
         let largest = rows.iter().map(|row| row.sample.mean).fold(0.0, f64::max);
         Compared { unit: quantity.unit.for_people(largest), quantity, rows }
     }
@@ -116,14 +111,6 @@ impl Compared {
 }
 
 impl Row {
-    /// The rule for all verdicts: enough runs, an interval that excludes 0, and a difference that is large enough to matter.
-    fn judged(&self, first: &Row, quantity: &Quantity) -> Option<Verdict> {
-        let (better, difference) = (quantity.better?, self.paired?.difference);
-        let matters = quantity.floor <= 0.0 || (self.sample.mean - first.sample.mean).abs() > quantity.floor;
-        let verdict = if self.is_clear() && matters { better.judge(difference.mean) } else { Verdict::Equal };
-        (difference.n >= ENOUGH as u64).then_some(verdict)
-    }
-
     /// The row's cells for [`Comparison::columns`]. Set `several` if there is more than one workload.
     pub fn cells(&self, unit: MetricUnit, several: bool) -> Vec<String> {
         let mut cells = vec![unit.shown(self.sample.mean)];
@@ -135,35 +122,31 @@ impl Row {
             if several {
                 let tests = [signs(paired), probability(paired.sign_p)];
                 cells.push(interval(unit, paired.interval));
-                cells.extend(tests.map(|test| if self.is_comparable { test } else { NOTHING.to_owned() }));
+                cells.extend(
+                    tests.map(|test| if self.mismatch().is_none() { test } else { NOTHING.to_owned() }),
+                );
             }
         }
         cells
     }
 
-    /// Whether the interval of its difference excludes 0.
+    /// Whether its difference from the baseline stands out from the noise.
     pub fn is_clear(&self) -> bool {
-        let interval = self.paired.as_ref().and_then(|paired| paired.interval);
-        self.is_comparable && interval.is_some_and(|interval| interval.excludes(0.0))
+        self.verdict.is_some_and(Verdict::is_clear)
+    }
+
+    /// Why it can't be compared with the baseline, if it can't.
+    pub const fn mismatch(&self) -> Option<Mismatch> {
+        if let Some(Verdict::NotComparable(mismatch)) = self.verdict { Some(mismatch) } else { None }
     }
 }
 
-/// The quantity under all policies; none where it has no value in any run.
+/// The quantity under all policies, or `None` if it has no value in any run.
 fn compared(quantity: Quantity, trials: &[Vec<Trial>]) -> Option<Compared> {
-    let values: Vec<Vec<Option<f64>>> =
-        trials.iter().map(|of_policy| of_policy.iter().map(|trial| quantity.of(trial)).collect()).collect();
-    let mut compared =
-        values.iter().flatten().any(Option::is_some).then(|| Compared::new(quantity, &values))?;
-    for (row, own) in compared.rows.iter_mut().zip(trials) {
-        row.is_comparable = own.iter().zip(&trials[0]).all(|(own, first)| own.unstarted == first.unstarted);
-        row.verdict.take_if(|_| !row.is_comparable);
-    }
-    Some(compared)
-}
-
-/// The first row of a [`Comparison`] of these trials, which is the mean wait.
-pub fn mean_wait(trials: &[Vec<Trial>]) -> Option<Compared> {
-    compared(Quantity::of_metric(ReleasedKey::MEAN_WAIT.metric_of_all(trials.iter().flatten())), trials)
+    let compared = Compared::new(quantity, trials.len(), &|quantity, [own, other]| {
+        quantity.side(&trials[own], &trials[other])
+    });
+    compared.rows.iter().any(|row| row.sample.n > 0).then_some(compared)
 }
 
 impl<'a> Comparison<'a> {
@@ -172,7 +155,7 @@ impl<'a> Comparison<'a> {
             figures.into_iter().filter_map(|quantity| compared(quantity, trials)).collect()
         };
         let runs: Vec<&Trial> = trials.iter().flatten().collect();
-        let released = quantity::released(&runs, design.slowdown);
+        let released = quantity::released(trials, design.slowdown);
         let mut additional = quantity::additional(&released);
         if let Some(price) = runs.iter().find_map(|trial| trial.price) {
             let costs =
@@ -197,6 +180,7 @@ impl<'a> Comparison<'a> {
     /// The rows for the page and the HTML report, in the order of the registry.
     pub fn shown(&self) -> Vec<&Compared> {
         let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
+        rows.retain(|compared| !matches!(compared.quantity.value, Value::ByPair(_)));
         rows.shared_sort_by_key(|compared| compared.quantity.place());
         rows
     }
@@ -236,11 +220,11 @@ impl<'a> Comparison<'a> {
     pub fn reading(&self, first: &str) -> String {
         let n = self.design.replicates.len();
         if n < 2 {
-            return format!("The change is the difference from {first} on the same jobs.");
+            return format!("The change is the difference from {first}.");
         }
         format!(
-            "sd is the standard deviation across the {n} workloads. The change is the mean of the {n} differences from {first} on the \
-             same jobs. If its 95% confidence interval contains 0, there is no clear difference. b/w/e counts the workloads in which the \
+            "sd is the standard deviation across the {n} workloads. The change is the mean of the {n} differences from {first}. If \
+             its approximate 95% confidence interval contains 0, there is no clear difference. b/w/e counts the workloads in which the \
              policy did better, worse, or equally well, and p is the p-value of the sign test."
         )
     }
@@ -317,10 +301,19 @@ impl<'a> Comparison<'a> {
         self.names().map(str::to_owned).collect()
     }
 
+    /// Says so if the policies' waits have different definitions.
+    pub(crate) fn mixed_waits(&self) -> Option<String> {
+        matches!(self.figures.first()?.quantity.value, Value::ByPair(_)).then(|| "These policies interrupt jobs in different ways. To rank all of them, use the time pending or the completion time.".to_owned())
+    }
+
     /// What is not modeled, the [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.
     pub fn cautions(&self) -> Vec<String> {
         let not_modeled = self.design.not_modeled.iter().cloned().chain(self.queue_cautions(&self.titles()));
-        not_modeled.chain(self.caution()).chain(self.design.policies.iter().find_map(caveat)).collect()
+        not_modeled
+            .chain(self.mixed_waits())
+            .chain(self.caution())
+            .chain(self.design.policies.iter().find_map(caveat))
+            .collect()
     }
 
     /// A description of the workloads.

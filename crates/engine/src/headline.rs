@@ -3,11 +3,11 @@
 //! They avoid the labels of the text tables, such as "mean wait", because scripts search the output for those.
 
 use switchyard_format::{count, counted, listed};
-use switchyard_scheduler::metrics::Verdict;
 
-use crate::comparison::{Compared, Comparison};
-use crate::metric::Metric;
+use crate::comparison::Comparison;
+use crate::metric::{Metric, ReleasedKey};
 use crate::trial::Trial;
+use crate::verdict::{Mismatch, Pair};
 use crate::waits::{SIZE_BANDS, Tally};
 
 /// A wait as a headline gives it. One of under a minute keeps two decimals, because a textbook's answers have them.
@@ -20,10 +20,13 @@ pub fn rounded(secs: f64) -> String {
     }
 }
 
-/// The mean wait in seconds of the jobs in one of the [`SIZE_BANDS`], if any started.
-pub fn band_wait(trials: &[Trial], band: usize) -> Option<f64> {
+/// The mean wait in seconds of the jobs in one of the [`SIZE_BANDS`], if any started. `wait` is its definition.
+pub fn band_wait(trials: &[Trial], band: usize, wait: Metric) -> Option<f64> {
     let mut total = Tally::default();
-    trials.iter().for_each(|trial| total.add(&trial.size_bands[band]));
+    for trial in trials {
+        let bands = if wait == Metric::MeanPending { &trial.pending_size_bands } else { &trial.size_bands };
+        total.add(&bands[band]);
+    }
     total.mean_wait_secs()
 }
 
@@ -34,13 +37,17 @@ pub fn mean(trials: &[Trial], value: &dyn Fn(&Trial) -> Option<f64>) -> Option<f
 }
 
 /// The mean wait of each job size and team, after a phrase that names its jobs.
-fn groups(trials: &[Trial]) -> Vec<(String, f64)> {
+fn groups(trials: &[Trial], metric: Metric) -> Vec<(String, f64)> {
     let sizes = SIZE_BANDS.iter().enumerate();
-    let sizes = sizes.filter_map(|(band, name)| Some((format!("with {name}"), band_wait(trials, band)?)));
+    let sizes =
+        sizes.filter_map(|(band, name)| Some((format!("with {name}"), band_wait(trials, band, metric)?)));
     let teams =
         trials.first().filter(|trial| trial.teams.len() > 1).into_iter().flat_map(|trial| &trial.teams);
     let teams = teams.filter_map(|team| {
-        let wait = mean(trials, &|trial| trial.teams.iter().find(|own| own.team == team.team)?.mean_wait_s)?;
+        let wait = mean(trials, &|trial| {
+            let own = trial.teams.iter().find(|own| own.team == team.team)?;
+            if metric == Metric::MeanPending { own.mean_pending_s } else { own.mean_to_last_start_s }
+        })?;
         Some((format!("from {}", team.team), wait))
     });
     sizes.chain(teams).collect()
@@ -52,7 +59,7 @@ fn is_longer(wait: f64, other: f64) -> bool {
 }
 
 fn unstarted(trials: &[Trial]) -> u64 {
-    trials.iter().map(|trial| trial.unstarted.len() as u64).sum()
+    trials.iter().map(|trial| trial.terms.unstarted.len() as u64).sum()
 }
 
 /// `3 jobs`, or `3 jobs in 5 runs`.
@@ -76,7 +83,9 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
         (_, 0) => format!("Under {name}, a job waits {waits}."),
         _ => format!("Under {name}, {} didn't start. The others wait {waits}.", unstarted_jobs(trials)),
     };
-    let worst = groups(trials).into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
+    let worst = groups(trials, ReleasedKey::MEAN_WAIT.metric_of_all(trials))
+        .into_iter()
+        .max_by(|one, other| one.1.total_cmp(&other.1));
     if let Some((group, own)) = worst.filter(|(_, own)| is_longer(*own, wait)) {
         text += &format!(" Jobs {group} wait longest: {} on average.", rounded(own));
     }
@@ -117,11 +126,9 @@ impl Comparison<'_> {
         if let ([name], [trials]) = (titles, trials) {
             return of_policy(name, trials);
         }
-        let has_jobs = trials.iter().flatten().any(|trial| trial.summary.jobs > 0);
-        let fullest = (0..trials.len()).min_by_key(|policy| unstarted(&trials[*policy]));
-        let Some(fullest) = fullest.filter(|_| has_jobs) else {
+        if trials.iter().flatten().all(|trial| trial.summary.jobs == 0) {
             return "No job could start on this cluster.".to_owned();
-        };
+        }
         let without_finished_jobs: Vec<String> = (0..trials.len())
             .filter(|policy| none_finished(&trials[*policy]))
             .map(|policy| titles[policy].clone())
@@ -129,87 +136,93 @@ impl Comparison<'_> {
         if without_finished_jobs.len() == trials.len() {
             return "No job finished under any of these policies before the simulation ended.".to_owned();
         }
-        // Leaving jobs out shortens the waits of the rest, so only the policies that start the most jobs are ranked.
-        let (ranked, others): (Vec<usize>, Vec<usize>) = (0..trials.len()).partition(|policy| {
-            trials[*policy].iter().zip(&trials[fullest]).all(|(own, other)| own.unstarted == other.unstarted)
-        });
+        let terms: Vec<_> = trials.iter().map(|own| Trial::terms_of(own)).collect();
+        let mismatch = |one: usize, other: usize| Mismatch::between(&terms[one], &terms[other]);
+        let rivals_of =
+            |first: usize| (first + 1..trials.len()).filter(move |&other| mismatch(first, other).is_none());
+        // If no policy ran on the baseline's terms, the others may still be comparable with each other.
+        let first = (0..trials.len()).find(|&policy| rivals_of(policy).next().is_some()).unwrap_or(0);
+        let rivals: Vec<usize> = rivals_of(first).collect();
         let unranked = |policy: usize| {
-            let (name, jobs) = (&titles[policy], unstarted_jobs(&trials[policy]));
-            format!(
-                "Under {name}, {jobs} didn't start, so its results can't be compared with those of {}.",
-                titles[fullest]
-            )
+            let (name, other) = (&titles[policy], &titles[first]);
+            let why = mismatch(first, policy)?.explain(
+                [&terms[policy], &terms[first]],
+                [&format!("under {name}"), &format!("under {other}")],
+            );
+            Some(format!("The results of {name} and {other} can't be compared, because {why}."))
         };
-        let mut sentences: Vec<String> = others.into_iter().map(unranked).collect();
+        let mut sentences: Vec<String> = (0..trials.len()).filter_map(unranked).collect();
         sentences.extend(
             (!without_finished_jobs.is_empty())
                 .then(|| format!("No job finished under {}.", listed(without_finished_jobs, "or"))),
         );
-        sentences.extend(self.completion_ranking(titles, &ranked));
-        sentences.push(
-            self.ranking(titles, &ranked).unwrap_or_else(|| of_policy(&titles[fullest], &trials[fullest])),
-        );
-        sentences.join(" ")
+        sentences.extend(self.completion_ranking(titles, first, &rivals));
+        sentences.extend(self.ranking(titles, first, &rivals));
+        sentences.join(" ") + stopped(trials.iter().flatten())
+    }
+
+    /// Finds the rival that does best against `first`, and returns those two policies and their pair, with the better one second.
+    fn best_pair<'t>(
+        &'t self,
+        first: usize,
+        rivals: &[usize],
+        pair: fn([&'t [Trial]; 2]) -> Pair<'t>,
+    ) -> Option<([usize; 2], Pair<'t>)> {
+        let of = |policies: [usize; 2]| pair(policies.map(|policy| &self.trials[policy][..]));
+        let changes = rivals.iter().map(|&rival| (rival, of([first, rival]).paired.difference));
+        let (rival, change) = changes
+            .filter(|(_, change)| change.n > 0)
+            .min_by(|one, other| one.1.mean.total_cmp(&other.1.mean))?;
+        let policies = if change.mean < 0.0 { [first, rival] } else { [rival, first] };
+        Some((policies, of(policies)))
     }
 
     /// Like [`ranking`](Self::ranking), by completion time. `None` if no job was preempted.
-    fn completion_ranking(&self, titles: &[String], ranked: &[usize]) -> Option<String> {
-        ranked.iter().find(|policy| has_preemptions(&self.trials[**policy]))?;
-        let is_completion = |compared: &&Compared| compared.quantity.metric() == Some(Metric::MeanCompletion);
-        let rows = &self.additional.iter().find(is_completion)?.rows;
-        let time = |policy: usize| rows[policy].sample.mean;
-        let mut timed = ranked.iter().copied().filter(|policy| rows[*policy].sample.n > 0);
-        let first = timed.next()?;
-        let rival = timed.min_by(|one, other| time(*one).total_cmp(&time(*other)))?;
-        let pair = if time(rival) < time(first) { [rival, first] } else { [first, rival] };
-        let [(name, own), (other, theirs)] = pair.map(|policy| (&titles[policy], rounded(time(policy))));
-        let is_unclear = first == 0 && self.design.replicates.len() > 1 && !rows[rival].is_clear();
-        let doubt = if is_unclear { ", which could be due to chance" } else { "" };
+    fn completion_ranking(&self, titles: &[String], first: usize, rivals: &[usize]) -> Option<String> {
+        rivals.iter().chain([&first]).find(|policy| has_preemptions(&self.trials[**policy]))?;
+        let (policies, pair) =
+            self.best_pair(first, rivals, |trials| Pair::of(Metric::MeanCompletion, trials))?;
+        let ([other, name], [theirs, own]) =
+            (policies.map(|policy| &titles[policy]), pair.means.map(rounded));
+        let (soonest, doubt) =
+            (if rivals.len() + 1 == titles.len() { "soonest" } else { "sooner" }, doubt(&pair));
         let mut text = if own == theirs {
             format!("A job finishes {own} after its submission on average under both {name} and {other}.")
         } else {
             format!(
-                "Jobs finish soonest under {name}: {own} after submission on average, compared with {theirs} under \
+                "Jobs finish {soonest} under {name}: {own} after submission on average, compared with {theirs} under \
                  {other}{doubt}."
             )
         };
-        for policy in pair {
-            let unfinished =
-                self.trials[policy].iter().filter_map(|trial| Some(trial.completion?.unfinished as u64));
-            if let jobs @ 1.. = unfinished.sum() {
-                text += &format!(
-                    " This leaves out {} that didn't finish under {}.",
-                    count(jobs, "job"),
-                    titles[policy]
-                );
-            }
+        if let jobs @ 1.. = self.trials[first].iter().map(|trial| trial.terms.unfinished.len() as u64).sum() {
+            text += &format!(" This leaves out {} that neither one finished.", count(jobs, "job"));
         }
         Some(text)
     }
 
-    /// Compares the first of the `ranked` policies with the best of the others.
-    fn ranking(&self, titles: &[String], ranked: &[usize]) -> Option<String> {
-        let (rows, (&first, others)) = (&self.figures.first()?.rows, ranked.split_first()?);
-        let wait = |policy: usize| rows[policy].sample.mean;
-        let rival = *others.iter().min_by(|one, other| wait(**one).total_cmp(&wait(**other)))?;
-        let [best, other] = if wait(rival) < wait(first) { [rival, first] } else { [first, rival] };
-        let ([name, other_name], [own, theirs]) =
-            ([best, other].map(|policy| &titles[policy]), [best, other].map(|policy| rounded(wait(policy))));
+    /// Compares the waits of the policy `first` with those of the best of its `rivals`.
+    fn ranking(&self, titles: &[String], first: usize, rivals: &[usize]) -> Option<String> {
+        let ([other, best], pair) = self.best_pair(first, rivals, Pair::of_waits)?;
+        let ([other_name, name], [theirs, own]) = ([&titles[other], &titles[best]], pair.means.map(rounded));
+        let covers_all = rivals.len() + 1 == titles.len() && self.mixed_waits().is_none();
+        let shortest = if covers_all { "shortest" } else { "shorter" };
         let mut text = if !self.any_waited() {
             "No job has to wait under any of these policies, so this cluster is too large to show a difference.".to_owned()
         } else if own == theirs {
             format!("A job waits {own} on average under both {name} and {other_name}.")
         } else {
             format!(
-                "Waits are shortest under {name}: {own} on average, compared with {theirs} under {other_name}."
+                "Waits are {shortest} under {name}: {own} on average, compared with {theirs} under {other_name}."
             )
         };
-        let (row, runs) = (&rows[rival], self.design.replicates.len());
-        if let Some(paired) = row.paired.filter(|_| runs > 1 && own != theirs && first == 0) {
-            let wins = if best == rival { paired.better } else { paired.worse };
-            let is_clear = row.verdict.is_some_and(|verdict| verdict != Verdict::Equal);
-            let doubt = if is_clear { "" } else { ", which could be due to chance" };
-            text += &format!(" They are shorter in {wins} of {}{doubt}.", counted(runs, "run"));
+        let runs = pair.paired.difference.n;
+        if runs > 1 && own != theirs {
+            text += &format!(
+                " They are shorter in {} of {}{}.",
+                pair.paired.better,
+                count(runs, "run"),
+                doubt(&pair)
+            );
         }
         let losses = losses(&self.trials[best], &self.trials[other]);
         if !losses.is_empty() {
@@ -221,22 +234,32 @@ impl Comparison<'_> {
             text +=
                 &format!(" This leaves out {} that neither one started.", unstarted_jobs(&self.trials[best]));
         }
-        Some(text + stopped(self.trials.iter().flatten()))
+        Some(text)
+    }
+}
+
+fn doubt(pair: &Pair<'_>) -> &'static str {
+    if pair.paired.difference.n > 1 && !pair.verdict.is_clear() {
+        ", which could be due to chance"
+    } else {
+        ""
     }
 }
 
 /// What is worse in the `own` trials than in the `others`, as clauses.
 fn losses(own: &[Trial], others: &[Trial]) -> Vec<String> {
     let instead = |own: f64, other: f64| format!("{} instead of {}", rounded(own), rounded(other));
-    let before = groups(others);
-    let losers = groups(own).into_iter().filter_map(|(group, wait)| {
+    let [wait, longest] =
+        [ReleasedKey::MEAN_WAIT, ReleasedKey::MAX_WAIT].map(|key| key.metric_of_pair(own, others));
+    let before = groups(others, wait);
+    let losers = groups(own, wait).into_iter().filter_map(|(group, wait)| {
         let (_, other) = before.iter().find(|(name, other)| *name == group && is_longer(wait, *other))?;
         Some((wait - other, format!("jobs {group} wait {}", instead(wait, *other))))
     });
     let mut clauses =
         Vec::from_iter(losers.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, clause)| clause));
     let both = |value: &dyn Fn(&Trial) -> Option<f64>| mean(own, value).zip(mean(others, value));
-    if let Some((own, other)) = both(&|trial| Some(trial.summary.max_wait_secs))
+    if let Some((own, other)) = both(&|trial| longest.of(trial))
         && is_longer(own, other)
     {
         clauses.push(format!("the longest wait is {}", instead(own, other)));

@@ -41,6 +41,7 @@ pub mod source_request;
 pub mod teams;
 pub mod trial;
 pub mod unused;
+pub mod verdict;
 pub mod waits;
 pub mod what_if;
 

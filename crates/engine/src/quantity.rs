@@ -7,6 +7,7 @@ use switchyard_scheduler::metrics::{Better, Unit};
 use crate::cost::Cost;
 use crate::metric::{Metric, MetricUnit, Place, ReleasedKey};
 use crate::trial::Trial;
+use crate::verdict::Side;
 
 /// A metric, a cost or a detailed statistic, as a row of a comparison.
 pub struct Quantity {
@@ -29,13 +30,18 @@ pub enum Value {
     /// The values come from a stored table instead of a trial.
     Stored,
     Registry(Metric),
+    /// A released key that means different things under different policies. Each policy gets the definition that it would
+    /// have alone with the baseline.
+    ByPair(ReleasedKey),
     /// The detailed metric at this index of [`Trial::metrics`].
     Detailed(usize),
     Cost(Cost),
 }
 
 /// The rows that a comparison of these replays was released with, each with the definition that its values have.
-pub fn released(trials: &[&Trial], slowdown: SlowdownRule) -> Vec<Quantity> {
+pub fn released(policies: &[Vec<Trial>], slowdown: SlowdownRule) -> Vec<Quantity> {
+    let trials: Vec<&Trial> = policies.iter().flatten().collect();
+    let policies: Vec<&[Trial]> = policies.iter().map(Vec::as_slice).collect();
     let has_gpus = trials.iter().any(|trial| trial.gpu_utilisation.is_some());
     let mut keys = vec![
         ReleasedKey::MEAN_WAIT,
@@ -57,7 +63,16 @@ pub fn released(trials: &[&Trial], slowdown: SlowdownRule) -> Vec<Quantity> {
     ];
     keys.extend(of_conditions.map(ReleasedKey::of));
     let quantity = |key: ReleasedKey| {
-        let mut quantity = Quantity::of_metric(key.metric_of_all(trials.iter().copied()));
+        let metrics = key.metrics_by_pair(&policies);
+        let mut quantity = Quantity::of_metric(metrics[0]);
+        if let [one, other] = metrics[..] {
+            quantity.value = Value::ByPair(key);
+            quantity.definition = format!(
+                "The {} or the {}, as in a comparison of only that policy and the baseline.",
+                one.name(),
+                other.name()
+            );
+        }
         quantity.key = key.key.to_owned();
         quantity.name = key.label.to_owned();
         if key == ReleasedKey::SLOWDOWN {
@@ -82,7 +97,18 @@ pub enum RowGroup {
 /// The rows that follow the `released` ones, without the metrics that those already show.
 pub fn additional(released: &[Quantity]) -> Vec<Quantity> {
     let is_missing = |metric: &Metric| released.iter().all(|quantity| quantity.metric() != Some(*metric));
-    Metric::shown_in(Place::Comparison).into_iter().filter(is_missing).map(Quantity::of_metric).collect()
+    let mut metrics = Metric::shown_in(Place::Comparison);
+    // A row that mixes two definitions is followed by a row for each one.
+    for quantity in released {
+        if let Value::ByPair(key) = quantity.value {
+            for metric in key.after_interruptions {
+                if !metrics.contains(&metric) {
+                    metrics.push(metric);
+                }
+            }
+        }
+    }
+    metrics.into_iter().filter(is_missing).map(Quantity::of_metric).collect()
 }
 
 /// The rows that a price adds: the cost of the cluster, and of each of the `shown` metrics that is in GPU-hours.
@@ -174,13 +200,19 @@ impl Quantity {
         self.metric().map_or(&self.name, |metric| metric.name())
     }
 
-    /// Its value in one replay, if it has one there.
-    pub fn of(&self, trial: &Trial) -> Option<f64> {
-        match self.value {
-            Value::Stored => None,
-            Value::Cost(cost) => cost.of(trial),
-            Value::Registry(metric) => metric.of(trial),
-            Value::Detailed(index) => trial.metrics.get(index)?.value,
-        }
+    /// Its value in each of the `own` replays, when they are compared with the `others`.
+    pub fn side<'a>(&self, own: &'a [Trial], others: &[Trial]) -> Side<'a> {
+        let of = |value: &dyn Fn(&Trial) -> Option<f64>| own.iter().map(value).collect();
+        let values = match self.value {
+            Value::Stored => Vec::new(),
+            Value::Cost(cost) => of(&|trial| cost.of(trial)),
+            Value::Registry(metric) => of(&|trial| metric.of(trial)),
+            Value::ByPair(key) => {
+                let metric = key.metric_of_pair(own, others);
+                of(&|trial| metric.of(trial))
+            }
+            Value::Detailed(index) => of(&|trial| trial.metrics.get(index)?.value),
+        };
+        Side { values, terms: Trial::terms_of(own) }
     }
 }

@@ -1,11 +1,13 @@
 //! Any policy on any input. The scheduler crate replays whole jobs, and [`crate::pods`] replays pods. Both return a [`Replayed`].
 
+mod caveats;
+
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, SimTime, Site};
+use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, SimTime};
 use switchyard_queues::Queues;
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::metrics::{
@@ -18,11 +20,13 @@ use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
 use switchyard_workload::memory;
 
+pub use self::caveats::{caveat, ignores_reservations, reservations_caveat};
 use crate::attempts;
 use crate::overload::OverloadWatch;
 use crate::pods::{self, PodResults};
 use crate::teams::TeamResult;
 use crate::trial::{PodHours, QueueNotes, Trial};
+use crate::verdict::{IgnoredLimit, Terms};
 
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
@@ -56,6 +60,7 @@ pub struct Replayed {
     pub serving: Option<Serving>,
     /// Why the replay ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
+    pub terms: Terms,
     fleet: Arc<Fleet>,
     /// See [`Trial::combines_attempts`].
     combines_attempts: bool,
@@ -147,10 +152,11 @@ pub fn replay_unless(
     under: Under<'_>,
     Observer { should_stop, warn }: Observer<'_>,
 ) -> Result<Replayed, Error> {
-    let conditions = match under {
-        Under::Queues(..) => None,
-        Under::Conditions(conditions) => Some(conditions),
+    let (conditions, queues) = match under {
+        Under::Queues(queues, _) => (None, queues),
+        Under::Conditions(conditions) => (Some(conditions), &conditions.queues),
     };
+    let site = Arc::clone(&options.site);
     let bytes_each = if is_by_pod(source, policy) { memory::POD_REPLAY_BYTES } else { memory::REPLAY_BYTES };
     let _memory = memory::Claim::new(workload.jobs.len(), bytes_each)?;
     let by_pod = if is_by_pod(source, policy) {
@@ -159,7 +165,7 @@ pub fn replay_unless(
     } else {
         None
     };
-    let replayed = match by_pod {
+    let mut replayed = match by_pod {
         Some(replayed) => replayed,
         None => {
             let (fleet, jobs) = (Arc::clone(fleet), &workload.jobs);
@@ -191,6 +197,7 @@ pub fn replay_unless(
             Replayed { script_notes, ..Replayed::of_finished(replay) }
         }
     };
+    replayed.terms.add_input(&workload.jobs, policy, &site, queues);
     let combines_attempts = replayed.takes_turns
         || conditions
             .is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());
@@ -237,8 +244,10 @@ fn replay_pods(
     }
     let hardware = conditions.and_then(|conditions| conditions.hardware.as_ref());
     let results = PodResults::of(&trace, &schedule, &jobs, hardware);
+    let run = Run { policy: Arc::clone(&policy.name), ..results.run };
     Ok(Some(Replayed {
-        run: Run { policy: Arc::clone(&policy.name), ..results.run },
+        terms: Terms::of(&run),
+        run,
         ledger: results.ledger,
         goodput: results.goodput,
         serving: None,
@@ -264,36 +273,6 @@ const fn is_by_pod(source: Option<&PodTrace>, policy: &Policy) -> bool {
 /// The jobs of a trace of pods, to be replayed with that trace as their source.
 pub fn jobs_of(trace: &PodTrace) -> Workload {
     Workload::new(&trace.name, trace.jobs.iter().map(|job| job.job.clone()).collect())
-}
-
-/// Kubernetes has no advance reservations, so none of its schedulers honor them.
-pub const fn ignores_reservations(policy: &Policy) -> bool {
-    let discipline = &policy.discipline;
-    discipline.is_per_pod() || discipline.is_kubernetes() || discipline.queue_kind().is_some()
-}
-
-/// Says so if the policy ignores some of the site's reservations. A per-pod policy's [`caveat`] already covers that.
-pub fn reservations_caveat(policy: &Policy, site: &Site) -> Option<String> {
-    let has_reservations = site.reservations.iter().any(|reservation| !reservation.is_outage());
-    (has_reservations && ignores_reservations(policy) && !policy.discipline.is_per_pod()).then(|| {
-        format!(
-            "The {} policy ignores the site's reservations, so its jobs may start too early.",
-            policy.name
-        )
-    })
-}
-
-/// What a reader must know before comparing this policy with one that starts whole jobs.
-pub fn caveat(policy: &Policy) -> Option<String> {
-    policy.discipline.is_per_pod().then(|| {
-        format!(
-            "Under {0}, a pod counts as making progress as soon as it is bound, even if the rest of its job is pending. This makes the \
-             results optimistic for jobs whose pods must run together; the kubernetes policy makes those pods wait. {0} also \
-             ignores partitions, features, dependencies, account limits, reservations, node events and job profiles, and \
-             counts shards separately from GPUs.",
-            policy.name
-        )
-    })
 }
 
 /// Whether results are shown per team: they are for all policies if one of them has queues.
@@ -356,7 +335,12 @@ impl Replayed {
             run.never_started.retain(|(job, _)| plan.replica(*job).is_none());
             (all, plan.replicas().iter().map(|replica| replica.job.clone()).collect())
         });
+        let dropped = queue_notes.iter().flat_map(|notes| &notes.dropped_limits);
         Replayed {
+            terms: Terms {
+                ignored: dropped.cloned().map(IgnoredLimit::OfQueue).collect(),
+                ..Terms::of(&run)
+            },
             fleet,
             run,
             ledger,
@@ -427,7 +411,7 @@ impl Replayed {
                 saved: (self.ledger.saved - suspended).as_hours_f64(),
             },
             takes_turns: self.takes_turns,
-            size_bands: crate::waits::by_size_band(&self.waits()),
+            terms: self.terms.clone(),
             capacity_hours: self.ledger.capacity.as_hours_f64(),
             down_hours: self.ledger.down.as_hours_f64(),
             down_share: self.ledger.down.share_of(self.ledger.capacity),

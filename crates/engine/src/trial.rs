@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, JobId, Price, SharedSort};
+use switchyard_model::{CollectTree, Price};
 use switchyard_queues::Kind;
 use switchyard_scheduler::metrics::{CompletionTimes, Curves, Definition, Goodput, Row, Serving, definition};
 use switchyard_scheduler::{
@@ -16,7 +16,8 @@ use crate::metric::{Meaning, Metric, ReleasedKey};
 use crate::recorded::Waits;
 use crate::replay::Replayed;
 use crate::teams::TeamResult;
-use crate::waits::{SIZE_BANDS, Tally};
+use crate::verdict::Terms;
+use crate::waits::{SIZE_BANDS, Tally, by_size_band};
 
 /// The results of one replay. Read them through [`Metric::of`].
 #[derive(Clone, Debug)]
@@ -55,9 +56,11 @@ pub struct Trial {
     pub fragmentation: Option<f64>,
     /// The pending reason of the first job that never started.
     pub never: Option<String>,
-    /// The jobs that never started, in ascending order.
-    pub unstarted: Vec<JobId>,
+    pub terms: Terms,
+    /// The waits by job size, up to each job's last start.
     pub size_bands: [Tally; SIZE_BANDS.len()],
+    /// The total time pending by job size.
+    pub pending_size_bands: [Tally; SIZE_BANDS.len()],
     /// The detailed metrics. Empty unless requested.
     pub metrics: Vec<Row>,
     /// The queue and utilization over time, if requested.
@@ -177,6 +180,11 @@ pub struct MainMetrics {
 }
 
 impl Trial {
+    /// The terms of each of these replays.
+    pub fn terms_of(trials: &[Trial]) -> Vec<&Terms> {
+        trials.iter().map(|trial| &trial.terms).collect()
+    }
+
     pub fn main_metrics(&self) -> MainMetrics {
         let summary = &self.summary;
         MainMetrics {
@@ -250,13 +258,13 @@ impl Trial {
         };
         let (effective, last_attempts) = summarize(run);
         let has_interruptions = attempts::has_interruptions(run);
-        let (allocated, all_attempts) = if has_interruptions {
-            summarize(&attempts::combined(run))
+        let size_bands = by_size_band(run);
+        let ((allocated, all_attempts), pending_size_bands) = if has_interruptions {
+            let combined = attempts::combined(run);
+            (summarize(&combined), by_size_band(&combined))
         } else {
-            (effective, last_attempts.clone())
+            ((effective, last_attempts.clone()), size_bands)
         };
-        let mut unstarted: Vec<JobId> = run.never_started.iter().map(|(job, _)| *job).collect();
-        unstarted.shared_sort();
         Trial {
             summary: last_attempts.clone(),
             gpu_utilisation: effective.gpus,
@@ -276,8 +284,9 @@ impl Trial {
             effective,
             fragmentation: None,
             never: None,
-            unstarted,
-            size_bands: Default::default(),
+            terms: Terms::default(),
+            size_bands,
+            pending_size_bands,
             metrics: Vec::new(),
             curves: None,
             replay: None,

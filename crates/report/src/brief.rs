@@ -85,7 +85,12 @@ pub fn comparison(comparison: &Comparison<'_>) -> Brief {
 /// The rows that the full tables of a comparison lack.
 pub fn losers(comparison: &Comparison<'_>) -> String {
     numbered(&by_policy(comparison, "Waits by job size", |policies| {
-        never_started(policies).into_iter().chain(waits_by_size(policies)).collect()
+        // As in the row of mean waits, a policy is paired with the baseline, and the baseline with the second policy.
+        let wait = |own: &[Trial]| {
+            let other = policies.iter().find(|other| !std::ptr::eq(**other, own));
+            ReleasedKey::MEAN_WAIT.metric_of_pair(own, other.unwrap_or(&own))
+        };
+        never_started(policies).into_iter().chain(waits_by_size(policies, &wait)).collect()
     }))
 }
 
@@ -174,25 +179,31 @@ fn count_row(label: &str, policies: &[&[Trial]], count: fn(&Trial) -> usize) -> 
 fn never_started(policies: &[&[Trial]]) -> Option<Vec<String>> {
     let is_repeated = policies.iter().any(|trials| trials.len() > 1);
     let label = if is_repeated { "Never started, per run" } else { "Never started" };
-    count_row(label, policies, |trial| trial.unstarted.len())
+    count_row(label, policies, |trial| trial.terms.unstarted.len())
 }
 
-fn waits_by_size(policies: &[&[Trial]]) -> Rows {
+fn waits_by_size(policies: &[&[Trial]], wait: &dyn Fn(&[Trial]) -> Metric) -> Rows {
     let of_band = |(band, name)| {
-        row(&format!("  with {name}"), policies, |trials| band_wait(trials, band).map(rounded))
+        row(&format!("  with {name}"), policies, |trials| band_wait(trials, band, wait(trials)).map(rounded))
     };
     SIZE_BANDS.into_iter().enumerate().filter_map(of_band).collect()
 }
 
 fn metrics(policies: &[&[Trial]]) -> Rows {
     let all = || policies.iter().copied().flatten();
-    let wait = |key: ReleasedKey| {
-        let metric = key.metric_of_all(all());
+    let wait = |metric: Metric| {
         row(metric.name(), policies, |trials| mean(trials, &|trial| metric.of(trial)).map(rounded))
     };
-    let mut rows: Rows = never_started(policies).into_iter().chain(wait(ReleasedKey::MEAN_WAIT)).collect();
-    rows.extend(waits_by_size(policies));
-    rows.extend([ReleasedKey::P95_WAIT, ReleasedKey::MAX_WAIT].into_iter().filter_map(wait));
+    let mut rows = Rows::from_iter(never_started(policies));
+    for metric in ReleasedKey::MEAN_WAIT.metrics_by_pair(policies) {
+        rows.extend(wait(metric));
+        rows.extend(waits_by_size(policies, &|_| metric));
+    }
+    rows.extend(
+        [ReleasedKey::P95_WAIT, ReleasedKey::MAX_WAIT]
+            .iter()
+            .filter_map(|key| wait(key.metric_of_all(all()))),
+    );
     let tail = all().any(|trial| trial.takes_turns).then_some([Metric::P95Completion, Metric::MeanResponse]);
     for time in std::iter::once(Metric::MeanCompletion).chain(tail.into_iter().flatten()) {
         rows.extend(row(time.name(), policies, |trials| mean(trials, &|trial| time.of(trial)).map(rounded)));

@@ -105,13 +105,22 @@ pub struct Variant {
     pub grants_preemption: bool,
     /// Sentences about parameters that aren't modeled.
     pub notes: Vec<String>,
+    /// The modifiers that change when jobs arrive, such as `+load=0.5`. A comparison adds them to the policy's name.
+    pub arrival_modifiers: String,
     /// The keys that have been set, in lowercase.
     modified: Vec<String>,
 }
 
 impl Variant {
     pub const fn new(policy: Policy, job_changes: JobChanges) -> Variant {
-        Variant { policy, job_changes, grants_preemption: false, notes: Vec::new(), modified: Vec::new() }
+        Variant {
+            policy,
+            job_changes,
+            grants_preemption: false,
+            notes: Vec::new(),
+            arrival_modifiers: String::new(),
+            modified: Vec::new(),
+        }
     }
 
     /// Applies the policy settings of each spec.
@@ -155,6 +164,9 @@ impl Variant {
         let mut spec = RunSpec::default();
         spec.set(setting, value)?;
         spec.apply_to_jobs(&mut self.job_changes);
+        if *setting != table::LIMITS {
+            self.arrival_modifiers += &format!("+{}={value}", setting.key);
+        }
         Ok(())
     }
 

@@ -5,7 +5,8 @@ use switchyard_queues::{Kind, Queues, Team};
 
 const GPU: &str = "nvidia.com/gpu";
 
-fn is_queue(object: &Value) -> bool {
+/// Whether a manifest defines a queue.
+pub fn is_queue(object: &Value) -> bool {
     object["kind"] == "ClusterQueue" || object["kind"] == "Queue"
 }
 

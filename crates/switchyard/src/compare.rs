@@ -3,8 +3,8 @@
 //! # The tables
 //!
 //! `summary` has one row for each main metric and policy, with its `mean` and `sd`. For every policy but the first,
-//! it also has the paired `difference` from the first, its 95% interval from `low` to `high`, and with five or more
-//! workloads, a `verdict`. `runs` has all metrics for each policy and workload.
+//! it also has the paired `difference` from the first, its approximate 95% interval from `low` to `high`, and with five or more
+//! workloads on equal terms, a `verdict`. `runs` has all metrics for each policy and workload.
 
 use std::sync::{Arc, OnceLock};
 
@@ -13,10 +13,10 @@ use serde_json::Value;
 use switchyard_engine::compare::{self, Compare, Runs};
 use switchyard_engine::comparison::Row;
 use switchyard_engine::resolve::Files;
+use switchyard_engine::verdict::Verdict;
 use switchyard_engine::{RunRequest, comparison};
 use switchyard_inputs::options::{InputArgs, ReplicateArgs};
 use switchyard_inputs::pool::Pool;
-use switchyard_scheduler::metrics::Verdict;
 use switchyard_settings::{FrontEnd, PolicySpec, Variant, list};
 
 use crate::options::Options;
@@ -29,7 +29,7 @@ use crate::{Error, Simulation, Table};
 #[non_exhaustive]
 pub struct Comparison {
     /// One row for each metric and policy, with its `mean` and `sd` over the workloads. For all policies but the first, it also
-    /// has the paired `difference` from the first, its 95% interval from `low` to `high`, and a `verdict`.
+    /// has the paired `difference` from the first, its approximate 95% interval from `low` to `high`, and a `verdict`.
     pub summary: Table,
     /// One row for each policy and workload, with the [metrics](crate::Replay::metrics) as columns.
     pub runs: Table,
@@ -134,11 +134,6 @@ fn summary(comparison: &comparison::Comparison<'_>) -> Table {
         rows.extend(comparison.names().zip(&compared.rows).map(|(policy, row)| (metric, policy, row)));
     }
     let interval = |row: &Row| row.paired.and_then(|paired| paired.interval);
-    let verdict = |verdict| match verdict {
-        Verdict::Better => "better",
-        Verdict::Worse => "worse",
-        Verdict::Equal => "no clear difference",
-    };
     let mut table = Table::default();
     let mut add = |name, value: &dyn Fn(&(&str, &str, &Row)) -> Value| table.add(name, &rows, value);
     add("metric", &|(metric, ..)| (*metric).into());
@@ -148,7 +143,7 @@ fn summary(comparison: &comparison::Comparison<'_>) -> Table {
     add("difference", &|(.., row)| row.paired.map(|paired| paired.difference.mean).into());
     add("low", &|(.., row)| interval(row).map(|interval| interval.low).into());
     add("high", &|(.., row)| interval(row).map(|interval| interval.high).into());
-    add("verdict", &|(.., row)| row.verdict.map(verdict).into());
+    add("verdict", &|(.., row)| row.verdict.and_then(Verdict::name).into());
     table
 }
 

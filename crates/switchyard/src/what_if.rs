@@ -3,7 +3,7 @@
 //! # The result
 //!
 //! `headline` is the answer as a sentence. `summary` has one row for each `metric` that matters to the question,
-//! with its `baseline` and `changed` means, the 95% interval of the difference from `low` to `high`, and
+//! with its `baseline` and `changed` means, the approximate 95% interval of the difference from `low` to `high`, and
 //! `is_clear`. After a search, `change` is the value that was found.
 
 use std::sync::{Arc, OnceLock};
@@ -27,7 +27,7 @@ pub struct WhatIf {
     /// What was changed. After a search, it is the value that was found, if any.
     pub change: Option<String>,
     /// One row for each `metric` that matters to the question, with its mean in the `baseline` and when `changed`. The
-    /// difference has a 95% interval from `low` to `high`, and `is_clear` says whether it stands out from the noise.
+    /// difference has an approximate 95% interval from `low` to `high`, and `is_clear` says whether it stands out from the noise.
     pub summary: Table,
     /// The trade-off, the bottleneck, the method, and what was assumed, skipped or ignored.
     pub notes: Vec<String>,

@@ -142,18 +142,17 @@ pub(super) fn rank(rows: &mut [Row]) -> String {
         (std::cmp::Reverse(of_group.max()), row.group.map(|group| group as u8), log_ratio(row))
     });
     let largest = rows.iter().min_by_key(|row| -log_ratio(row).abs());
-    let Some((group, verdict)) = largest.and_then(|row| Some((row.group?, row.verdict))) else {
+    let Some((group, verdict)) = largest.and_then(|row| Some((row.group?, row.verdict?))) else {
         return String::new();
     };
-    let (name, ending) =
-        (group.title(), if matches!(group, Group::Weights | Group::Limits) { "" } else { "s" });
+    let name = group.title().to_lowercase();
     match verdict {
-        Verdict::Shorter | Verdict::Longer => format!("{name} matter{ending} most."),
-        Verdict::OneWorkload => "One workload isn't enough to rank these settings.".to_owned(),
+        Verdict::Better | Verdict::Worse => format!("Of these changes, {name} had the largest effect."),
+        Verdict::TooFewRuns => "One workload isn't enough to rank these settings.".to_owned(),
         _ if verdict == Verdict::Uneven || rows.iter().any(Row::is_clear) => {
-            format!("{name} may matter most.")
+            format!("Of these changes, {name} may have the largest effect.")
         }
-        _ if rows.iter().any(|row| row.verdict == Verdict::NotComparable) => {
+        _ if rows.iter().any(|row| matches!(row.verdict, Some(Verdict::NotComparable(_)))) => {
             "Not all of these settings can be compared.".to_owned()
         }
         _ => "None of these settings makes a clear difference.".to_owned(),

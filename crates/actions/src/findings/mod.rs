@@ -13,6 +13,7 @@ mod waits;
 
 use serde::{Deserialize, Serialize};
 use switchyard_engine::run_source::RunSource;
+pub use switchyard_engine::verdict::Verdict;
 
 pub use self::command::plan;
 pub use self::levers::Group;
@@ -43,25 +44,6 @@ impl Question {
     }
 }
 
-/// How the right side's mean wait compares with the left side's, over all workloads.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Verdict {
-    /// Some workloads have yet to be replayed.
-    #[default]
-    Pending,
-    Shorter,
-    Longer,
-    /// The paired 95% interval includes zero.
-    Tie,
-    /// The interval includes zero, but only because the size of the difference varies so much. By the sign test, nearly all
-    /// workloads agree on its direction.
-    Uneven,
-    /// The jobs can't be repeated or sliced.
-    OneWorkload,
-    /// One side left out jobs that the other one started.
-    NotComparable,
-}
-
 /// One pair of sides on all workloads.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Row {
@@ -74,13 +56,14 @@ pub struct Row {
     pub workloads: Vec<Waits>,
     /// The workloads together, once they are all done.
     pub total: Option<Waits>,
-    pub verdict: Verdict,
+    /// The verdict on the right side's mean wait, once all workloads are done.
+    pub verdict: Option<Verdict>,
     /// The verdict with its count, such as "Shorter in 10 of 11".
     pub tally: String,
     /// The verdict as a title.
     pub conclusion: String,
-    /// The paired 95% interval as a sentence, if there is one.
-    pub interval: String,
+    /// A sentence with the confidence interval, or with the reason that the sides can't be compared.
+    pub evidence: String,
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -92,7 +75,7 @@ pub struct Findings {
     /// Whether the other workloads are slices of the first one, which the statistics then leave out.
     pub is_sliced: bool,
     pub is_done: bool,
-    /// Which lever matters most, as a sentence.
+    /// Which lever had the largest effect, as a sentence.
     pub headline: String,
     /// What the levers have in common, such as backfill.
     pub assumptions: String,
@@ -119,8 +102,8 @@ impl Findings {
 }
 
 impl Row {
-    pub const fn is_clear(&self) -> bool {
-        matches!(self.verdict, Verdict::Shorter | Verdict::Longer)
+    pub fn is_clear(&self) -> bool {
+        self.verdict.is_some_and(Verdict::is_clear)
     }
 
     /// The change in the mean wait of all workloads, as a fraction.

@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use switchyard_engine::compare::{Compare, Keep, Subject, Wanted};
-use switchyard_engine::comparison::{self, mean_wait};
 use switchyard_engine::executor::in_order;
 use switchyard_engine::headline::rounded;
 use switchyard_engine::recorded::{Calibration, Check};
@@ -11,9 +10,10 @@ use switchyard_engine::replay::caveat;
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::trial::Trial;
+use switchyard_engine::verdict::Pair;
 use switchyard_engine::what_if::{Change, Cluster, Study};
+use switchyard_format::capital;
 use switchyard_inputs::{Error, Session, refuse};
-use switchyard_scheduler::metrics;
 
 use super::command::{self, is_same_policy, plan};
 use super::waits::{JobWaits, SizeRule};
@@ -22,8 +22,6 @@ use crate::scenes::compare::{OTHER_WORKLOADS, Side};
 
 /// With fewer jobs than this, hardly any would have to wait within a slice.
 pub const FEWEST_TO_SLICE: usize = 100;
-/// The p-value that matches a 95% interval.
-const SIGNIFICANCE: f64 = 0.05;
 
 /// How one side is replayed.
 enum Replayer {
@@ -161,15 +159,16 @@ impl Survey {
         self.findings.is_done = index + 1 == self.workloads.len();
         let sample = self.findings.sample();
         for (row, pair) in self.pairs.iter().enumerate() {
-            let (waits, _) = self.summary(*pair, index..index + 1)?;
+            let sides = pair.map(|index| &self.series[index]);
+            let (waits, _) = summary(sides, self.size_rule, index..index + 1)?;
             let all = usize::from(self.findings.is_sliced)..self.workloads.len();
-            let total = self.findings.is_done.then(|| self.summary(*pair, all)).transpose()?;
+            let total = self.findings.is_done.then(|| summary(sides, self.size_rule, all)).transpose()?;
             let row = &mut self.findings.rows[row];
             row.workloads.push(waits);
             row.conclusion = format!("Does it hold? Replaying {sample}…");
-            if let Some((total, statistics)) = total {
+            if let Some((total, wait)) = total {
                 row.total = Some(total);
-                conclude(row, &statistics, &sample);
+                conclude(row, &wait, &sample);
             }
         }
         if self.findings.is_done && self.findings.rows[0].group.is_some() {
@@ -186,17 +185,19 @@ impl Survey {
         while !self.step()?.is_done {}
         Ok(self.findings)
     }
+}
 
-    /// A pair's waits on some workloads, and the statistics of its right side.
-    fn summary(&self, pair: [usize; 2], workloads: Range<usize>) -> Result<(Waits, comparison::Row), Error> {
-        let sides = pair.map(|index| &self.series[index]);
-        let trials = sides.map(|side| side.trials[workloads.clone()].to_vec());
-        let Some((mut wait, rule)) = mean_wait(&trials).zip(self.size_rule) else {
-            return refuse!("no job could start on this cluster");
-        };
-        let waits = Waits::of(&wait.rows, &trials, sides.map(|side| &side.jobs[workloads.clone()]), rule);
-        Ok((waits, wait.rows.swap_remove(1)))
-    }
+/// The waits of two sides on some workloads, and the verdict on the right side.
+fn summary(
+    sides: [&Series; 2],
+    rule: Option<SizeRule>,
+    workloads: Range<usize>,
+) -> Result<(Waits, Pair<'_>), Error> {
+    let trials = sides.map(|side| &side.trials[workloads.clone()]);
+    let wait = Pair::of_waits(trials);
+    let has_waits = wait.sides.iter().flat_map(|side| &side.values).any(Option::is_some);
+    let Some(rule) = rule.filter(|_| has_waits) else { return refuse!("no job could start on this cluster") };
+    Ok((Waits::of(&wait, trials, sides.map(|side| &side.jobs[workloads.clone()]), rule), wait))
 }
 
 /// The rows of a question, and the sides of each one.
@@ -266,47 +267,24 @@ fn what_if(
     Ok((study, cluster))
 }
 
-fn conclude(row: &mut Row, statistics: &comparison::Row, sample: &str) {
-    let Some(paired) = statistics.paired else {
-        return debug_assert!(false, "the right side has no baseline");
-    };
-    let (shorter, longer, all) = (paired.better, paired.worse, paired.difference.n);
-    let clear = |verdict, word: &str, count: u64| {
-        let share = if count == all { "all".to_owned() } else { format!("{count} of") };
-        (
-            verdict,
-            format!("{word} in {count} of {all}"),
-            format!("Waits are {} in {share} {sample}", word.to_lowercase()),
-        )
-    };
-    let unclear = |verdict, tally: &str, conclusion: &str| (verdict, tally.to_owned(), conclusion.to_owned());
-    (row.verdict, row.tally, row.conclusion) = match statistics.verdict {
-        _ if !statistics.is_comparable => {
-            unclear(Verdict::NotComparable, "Not comparable", "Not comparable: different jobs started")
-        }
-        None => unclear(Verdict::OneWorkload, "One workload", "One workload can't show whether it holds"),
-        Some(metrics::Verdict::Better) => clear(Verdict::Shorter, "Shorter", shorter),
-        Some(metrics::Verdict::Worse) => clear(Verdict::Longer, "Longer", longer),
-        _ if paired.sign_p.is_some_and(|p| p < SIGNIFICANCE) => {
-            let tally = format!(
-                "{} in {} of {all}",
-                if shorter > longer { "Shorter" } else { "Longer" },
-                shorter.max(longer)
+fn conclude(row: &mut Row, wait: &Pair<'_>, sample: &str) {
+    row.verdict = Some(wait.verdict);
+    [row.tally, row.conclusion] = wait.wait_titles(sample);
+    let ends =
+        wait.paired.interval.map(|interval| [interval.low, interval.high].map(|secs| rounded(secs.abs())));
+    let range = match (wait.verdict, ends) {
+        (Verdict::NotComparable(mismatch), _) => {
+            let why = mismatch.explain(
+                [&wait.sides[0].terms, &wait.sides[1].terms],
+                ["on the first side", "on the second side"],
             );
-            unclear(Verdict::Uneven, &tally, &format!("{tally}, but too uneven to be sure"))
+            row.evidence = format!("{}.", capital(&why));
+            return;
         }
-        _ if shorter + longer == 0 => {
-            unclear(Verdict::Tie, "No change", &format!("A tie: no difference in any of the {sample}"))
-        }
-        _ => unclear(Verdict::Tie, "No clear change", &format!("A tie: no clear difference over {sample}")),
+        (Verdict::Identical | Verdict::TooFewRuns, _) | (_, None) => return,
+        (Verdict::Better, Some([low, high])) => format!("{high} to {low} shorter"),
+        (Verdict::Worse, Some([low, high])) => format!("{low} to {high} longer"),
+        (_, Some([low, high])) => format!("between {low} shorter and {high} longer"),
     };
-    if let Some(interval) = paired.interval.filter(|_| statistics.is_comparable && shorter + longer > 0) {
-        let [low, high] = [interval.low, interval.high].map(|secs| rounded(secs.abs()));
-        let range = match row.verdict {
-            Verdict::Shorter => format!("{high} to {low} shorter"),
-            Verdict::Longer => format!("{low} to {high} longer"),
-            _ => format!("between {low} shorter and {high} longer"),
-        };
-        row.interval = format!("Over {sample}, the mean wait is {range}, with 95% confidence.");
-    }
+    row.evidence = format!("Over {sample}, the mean wait is {range}, with about 95% confidence.");
 }

@@ -1,6 +1,8 @@
 //! The findings on the examples, whose numbers were published or measured with the command.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_engine::verdict::Mismatch;
+
 use super::*;
 use crate::scenes::compare::examples::ExampleRun;
 
@@ -22,33 +24,39 @@ fn the_published_example_has_the_published_numbers() {
     let row = &survey.step().unwrap().rows[0];
     assert_eq!(minutes(&row.workloads[0]), ["1913.0", "373.7"]);
     assert_eq!(row.workloads[0].utilization, "CPU utilization goes from 72.2% to 83.6%.");
-    assert_eq!(row.verdict, Verdict::Pending);
+    assert_eq!(row.verdict, None);
 }
 
 #[test]
-fn levers_are_ranked_and_an_unclear_one_is_a_tie() {
+fn levers_are_ranked_by_their_effect() {
     let question = Question::Levers("current".to_owned());
     let mut findings = Survey::new(&example("backfill"), &question).unwrap().finish().unwrap();
-    assert_eq!(findings.headline, "Backfill matters most.");
+    assert_eq!(findings.headline, "Of these changes, backfill had the largest effect.");
     for (name, waits, verdict) in [
-        ("Turn backfill on", ["125.2", "29.8"], Verdict::Shorter),
-        ("Favor small jobs", ["29.8", "19.2"], Verdict::Shorter),
-        ("Favor older jobs", ["29.8", "30.4"], Verdict::Tie),
-        ("Make limits exact", ["29.8", "35.5"], Verdict::Longer),
+        ("Turn backfill on", ["125.2", "29.8"], Verdict::Better),
+        ("Favor small jobs", ["29.8", "19.2"], Verdict::Better),
+        ("Favor older jobs", ["29.8", "30.4"], Verdict::NoClearDifference),
+        ("Make limits exact", ["29.8", "35.5"], Verdict::Worse),
     ] {
         let row = findings.rows.iter().find(|row| row.name == name).unwrap();
         assert_eq!(minutes(row.total.as_ref().unwrap()), waits, "{name}");
-        assert_eq!(row.verdict, verdict, "{name}");
+        assert_eq!(row.verdict, Some(verdict), "{name}");
     }
     let sizes = &findings.rows[0].workloads[0].sizes;
     assert_eq!([0, 1].map(|size| (sizes[size].longer, sizes[size].jobs)), [(13, 236), (19, 64)]);
 
-    findings.rows[0].verdict = Verdict::Uneven;
-    assert_eq!(levers::rank(&mut findings.rows), "Backfill may matter most.");
+    findings.rows[0].verdict = Some(Verdict::Uneven);
+    assert_eq!(levers::rank(&mut findings.rows), "Of these changes, backfill may have the largest effect.");
     findings.rows[0].total.as_mut().unwrap().secs = [100.0, 99.0];
-    assert_eq!(levers::rank(&mut findings.rows), "Priority weights matter most.");
+    assert_eq!(
+        levers::rank(&mut findings.rows),
+        "Of these changes, priority weights had the largest effect."
+    );
     assert_eq!(findings.rows.last().unwrap().group, Some(Group::Backfill));
-    findings.rows.iter_mut().for_each(|row| row.verdict = Verdict::NotComparable);
+    findings
+        .rows
+        .iter_mut()
+        .for_each(|row| row.verdict = Some(Verdict::NotComparable(Mismatch::StartedJobs)));
     assert_eq!(levers::rank(&mut findings.rows), "Not all of these settings can be compared.");
 }
 
@@ -70,13 +78,24 @@ fn playing_a_lever_keeps_the_list_of_levers() {
 #[test]
 fn two_spellings_of_one_policy_tie() {
     let findings = survey(&example("backfill"), ["easy", "easy+backfill=on"]).finish().unwrap();
-    assert_eq!((findings.rows[0].verdict, findings.rows[0].effect()), (Verdict::Tie, Some(0.0)));
+    assert_eq!((findings.rows[0].verdict, findings.rows[0].effect()), (Some(Verdict::Identical), Some(0.0)));
 }
 
 #[test]
 fn a_side_that_leaves_out_jobs_does_not_win() {
     let findings = survey(&example("backfill"), ["fcfs", "fcfs with nodes=4"]).finish().unwrap();
-    assert_eq!((findings.rows[0].verdict, findings.rows[0].effect()), (Verdict::NotComparable, None));
+    assert_eq!(
+        (findings.rows[0].verdict, findings.rows[0].effect()),
+        (Some(Verdict::NotComparable(Mismatch::StartedJobs)), None)
+    );
+}
+
+#[test]
+fn a_policy_with_a_lighter_load_does_not_win() {
+    for lighter in ["fcfs+load=0.5", "fcfs with load=0.5"] {
+        let findings = survey(&example("backfill"), ["easy", lighter]).finish().unwrap();
+        assert_eq!(findings.rows[0].verdict, Some(Verdict::NotComparable(Mismatch::Arrivals)), "{lighter}");
+    }
 }
 
 #[test]

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_engine::recorded;
 use switchyard_engine::replay::Replayed;
 use switchyard_engine::trial::Trial;
+use switchyard_engine::verdict::{Pair, Verdict};
 use switchyard_model::{CollectTree, Job, JobId, SharedSort};
 
 use crate::words::counted;
@@ -19,7 +20,7 @@ const SMALL: u32 = 8;
 pub struct Waits {
     /// Each side's mean wait.
     pub secs: [f64; 2],
-    /// Whether both sides started the same jobs.
+    /// Whether both sides ran on equal terms.
     pub is_comparable: bool,
     /// The small jobs and the large ones, if there are any.
     pub sizes: Vec<SizeWaits>,
@@ -120,21 +121,25 @@ impl SizeRule {
 impl Waits {
     /// `wait` is the engine's comparison of the `trials`.
     pub(super) fn of(
-        wait: &[switchyard_engine::comparison::Row],
-        trials: &[Vec<Trial>; 2],
+        wait: &Pair<'_>,
+        trials: [&[Trial]; 2],
         jobs: [&[JobWaits]; 2],
         rule: SizeRule,
     ) -> Waits {
         let share =
             |trial: &Trial| if rule.counts_gpus { trial.allocated.gpus } else { Some(trial.allocated.cpus) };
-        let [before, after] = trials
-            .each_ref()
-            .map(|trials| 100.0 * switchyard_engine::headline::mean(trials, &share).unwrap_or(0.0));
+        let [before, after] =
+            trials.map(|trials| 100.0 * switchyard_engine::headline::mean(trials, &share).unwrap_or(0.0));
         let sizes = rule.sizes(jobs);
+        let is_comparable = !matches!(wait.verdict, Verdict::NotComparable(_));
         Waits {
-            secs: [0, 1].map(|side| wait[side].sample.mean),
-            is_comparable: wait[1].is_comparable,
-            who_pays: who_pays(&sizes),
+            secs: wait.means,
+            is_comparable,
+            who_pays: if is_comparable {
+                who_pays(&sizes)
+            } else {
+                "These waits can't be compared".to_owned()
+            },
             sizes,
             utilization: match [before, after].map(|percent| format!("{percent:.1}%")) {
                 [before, after] if before == after => {

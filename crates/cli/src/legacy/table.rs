@@ -1,11 +1,10 @@
 //! A comparison of configurations as tables for a terminal.
 
-use switchyard_engine::comparison::ENOUGH;
+use switchyard_engine::verdict::{ENOUGH, Verdict};
 use switchyard_format::counted;
 use switchyard_report::legacy::configuration::Configuration;
 use switchyard_report::legacy::figures::{figures, notation};
 use switchyard_report::legacy::results::{Cell, RULES, Results};
-use switchyard_scheduler::metrics::Verdict;
 
 use crate::show::{WIDTH, entries, visible, wrapped};
 
@@ -90,7 +89,7 @@ fn mark(cell: Cell<'_>) -> char {
     match cell.row.verdict {
         Some(Verdict::Better) => '✓',
         Some(Verdict::Worse) => '✗',
-        Some(Verdict::Equal) => ' ',
+        Some(_) => ' ',
         None if !cell.is_apart => '?',
         None if cell.difference < Some(0.0) => '↓',
         None => '↑',

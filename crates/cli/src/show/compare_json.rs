@@ -11,6 +11,7 @@ use switchyard_engine::quantity::RowGroup;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::trial::{MainMetrics, Trial};
+use switchyard_engine::verdict::Mismatch;
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
 use switchyard_settings::Unused;
 
@@ -89,7 +90,7 @@ struct Quantity<'a> {
     /// `mean_wait_s`, `p95_wait_s`, `mean_bounded_slowdown`, `utilisation` and `gpu_utilisation`; for pods and queues also
     /// `stranded_gang_gpu_h` and `lost_gpu_h`; then those of `--metrics`.
     key: &'a str,
-    /// Its ID, or null for those of `--metrics`.
+    /// Its ID, or null for those of `--metrics` and for a key whose meaning differs between the policies.
     #[schemars(with = "serde_json::Value")]
     metric_id: Option<Metric>,
     /// Its unit.
@@ -112,8 +113,11 @@ struct Of<'a> {
     mean: f64,
     /// Their standard deviation.
     sd: Option<f64>,
-    /// Whether it started the same jobs as the baseline. If not, `better` and `worse` are null.
+    /// Whether it ran on the same terms as the baseline. If not, `better` and `worse` are null.
     is_comparable: bool,
+    /// If it didn't, what differs: `arrivals`, `limits`, `started_jobs` or `finished_jobs`.
+    #[schemars(with = "serde_json::Value")]
+    mismatch: Option<Mismatch>,
     /// The paired differences from the baseline.
     difference: Option<Difference>,
 }
@@ -124,7 +128,7 @@ struct Difference {
     mean: f64,
     /// Their standard deviation.
     sd: Option<f64>,
-    /// The mean's 95% interval.
+    /// The mean's approximate 95% interval.
     interval_95: Option<[f64; 2]>,
     /// Runs that were better.
     better: Option<u64>,
@@ -215,10 +219,11 @@ fn quantity<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Quant
     let of = |(policy, row): (&'a str, &Row)| Of {
         policy,
         n: row.sample.n,
-        is_comparable: row.is_comparable,
+        is_comparable: row.mismatch().is_none(),
+        mismatch: row.mismatch(),
         mean: row.sample.mean,
         sd: row.sample.sd,
-        difference: row.paired.as_ref().map(|paired| difference(paired, judged && row.is_comparable)),
+        difference: row.paired.as_ref().map(|paired| difference(paired, judged && row.mismatch().is_none())),
     };
     Quantity {
         key: &quantity.key,

@@ -49,12 +49,14 @@ fn figures(comparison: &Comparison<'_>) -> String {
             compared,
         )
     });
+    // A released row that mixes two definitions already has the label of one of them.
+    let added = added.filter(|(label, _)| released.clone().all(|(taken, _)| taken != *label));
     // A released row that doesn't show its usual metric is repeated under that metric's own name.
     let renamed = comparison.figures.iter().filter_map(|compared| {
         let metric = compared.quantity.metric().filter(|metric| ReleasedKey::of(*metric).usual != *metric)?;
         Some((metric.name(), compared))
     });
-    let blocks: Vec<(&str, &Compared)> = released.chain(added).chain(renamed).collect();
+    let blocks: Vec<(&str, &Compared)> = released.clone().chain(added).chain(renamed).collect();
     let rows = |compared: &Compared| -> Vec<Vec<String>> {
         let cells = |(name, row): (&str, &Row)| {
             [vec![format!("{:INDENT$}{name}", "")], row.cells(compared.unit, several)].concat()
@@ -113,7 +115,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     rows.insert(0, [String::new()].into_iter().chain(heads).collect());
     let several = comparison.design.replicates.len() > 1;
     let marks = if several {
-        format!(" {CLEAR} marks a difference from the first policy whose 95% confidence interval excludes 0.")
+        format!(" {CLEAR} marks a clear difference from the first policy, which takes at least 5 workloads.")
     } else {
         String::new()
     };

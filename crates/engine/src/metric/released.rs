@@ -20,7 +20,7 @@ pub struct ReleasedKey {
     pub usual: Metric,
     /// The metric that the key holds after interruptions: first in a plain replay, then in one that [combines
     /// attempts](Trial::combines_attempts).
-    after_interruptions: [Metric; 2],
+    pub(crate) after_interruptions: [Metric; 2],
 }
 
 const fn fixed(key: &'static str, label: &'static str, metric: Metric) -> ReleasedKey {
@@ -113,6 +113,21 @@ impl ReleasedKey {
             P99Completion => "p99 completion time",
             _ => metric.name(),
         }
+    }
+
+    /// The metric that it holds when only these two policies are compared.
+    pub fn metric_of_pair(&self, one: &[Trial], other: &[Trial]) -> Metric {
+        self.metric_of_all(one.iter().chain(other))
+    }
+
+    /// The one or two metrics that it holds when each of the `policies` is compared with the first.
+    pub fn metrics_by_pair(&self, policies: &[&[Trial]]) -> Vec<Metric> {
+        let overall = self.metric_of_all(policies.iter().copied().flatten());
+        let differs = |own: &&[Trial]| {
+            own.iter().chain(policies[0]).any(|trial| trial.has_interruptions)
+                && self.metric_of_pair(own, policies[0]) != overall
+        };
+        if policies.iter().skip(1).any(differs) { self.after_interruptions.into() } else { vec![overall] }
     }
 
     /// The metric that it holds in replays with the same settings. One without interruptions fits either definition.

@@ -170,7 +170,9 @@ impl ResolvedRun {
             let mut replay =
                 StepwiseReplay::resume(Arc::clone(&self.fleet), &workload.jobs, policy, options, &initial)?;
             replay.set_queues(Arc::clone(queues), *seed)?;
-            return Ok(Replayed::to_end(replay)?);
+            let mut replayed = Replayed::to_end(replay)?;
+            replayed.terms.add_input(&workload.jobs, policy, &instance.site, queues);
+            return Ok(replayed);
         }
         let under = conditions.map_or(Under::Queues(queues, *seed), Under::Conditions);
         let observer = Observer { should_stop: &*self.should_stop, warn };

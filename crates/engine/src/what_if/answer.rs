@@ -34,6 +34,7 @@ use super::teams::TeamChange;
 use super::words::with_dollars;
 use crate::metric::Metric;
 use crate::recorded::Check;
+use crate::verdict::Mismatch;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Answer {
@@ -63,6 +64,9 @@ pub struct Answer {
     pub down_share: [f64; 2],
     /// How many runs on each side were given up on before their jobs finished.
     pub stopped_runs: [usize; 2],
+    /// How the two sides' terms differ, if they can't be compared.
+    #[serde(default)]
+    pub mismatch: Option<Mismatch>,
     /// The most jobs that never started in one run, on each side. Only the library reads it.
     #[serde(skip)]
     pub never_started: [usize; 2],

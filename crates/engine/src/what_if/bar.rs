@@ -2,13 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::capital;
-use switchyard_scheduler::metrics::{Paired, Verdict};
+use switchyard_scheduler::metrics::Verdict;
 
 use super::answer::mean;
-use super::measure::{Measures, applicable, cost_of, starts_same_jobs};
+use super::measure::{Measures, applicable, cost_of, terms_of};
 use super::words::with_dollars;
-use crate::comparison::ENOUGH;
 use crate::metric::{Metric, ReleasedKey};
+use crate::verdict::{Side, judge};
 
 /// One metric for the baseline and for the change.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -24,7 +24,7 @@ pub struct Bar {
     /// The means in dollars, for GPU-hours with a price.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub values_usd: Option<[f64; 2]>,
-    /// The 95% interval of the mean difference.
+    /// The approximate 95% interval of the mean difference.
     pub interval: Option<[f64; 2]>,
     /// Whether the difference stands out from the noise.
     pub is_clear: bool,
@@ -54,19 +54,25 @@ impl Bar {
     pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
         let metric = applicable(metric, baseline.iter().chain(changed));
         let values = |runs: &[Measures]| runs.iter().map(|run| run.value(metric)).collect::<Vec<_>>();
-        let bar = Bar::of_values(metric, &values(baseline), &values(changed));
+        let bar = Bar::of_values(metric, &values(baseline), &values(changed), [baseline, changed]);
         let (before, after) =
             (cost_of(metric, bar.values[0], baseline), cost_of(metric, bar.values[1], changed));
-        // Metrics over different jobs prove nothing.
-        let is_clear = bar.is_clear && starts_same_jobs(baseline, changed);
-        Bar { is_clear, values_usd: before.zip(after).map(<[f64; 2]>::from), ..bar }
+        Bar { values_usd: before.zip(after).map(<[f64; 2]>::from), ..bar }
     }
 
     /// Builds a bar from the metric's value in each run.
-    pub(super) fn of_values(metric: Metric, baseline: &[f64], changed: &[f64]) -> Bar {
-        let paired = Paired::of(baseline, changed, metric.better(), "");
-        let stands_out = paired.interval.is_some_and(|interval| interval.excludes(0.0));
-        let has_enough_runs = baseline.len() >= ENOUGH;
+    pub(super) fn of_values(
+        metric: Metric,
+        baseline: &[f64],
+        changed: &[f64],
+        runs: [&[Measures]; 2],
+    ) -> Bar {
+        let side = |values: &[f64], runs| Side {
+            values: values.iter().copied().map(Some).collect(),
+            terms: terms_of(runs),
+        };
+        let (paired, verdict) =
+            judge(&side(baseline, runs[0]), &side(changed, runs[1]), Some(metric.better()), 0.0);
         Bar {
             key: ReleasedKey::of(metric).key.to_owned(),
             metric,
@@ -74,8 +80,8 @@ impl Bar {
             values: [baseline, changed].map(|values| mean(values, |value| *value)),
             values_usd: None,
             interval: paired.interval.map(|interval| [interval.low, interval.high]),
-            is_clear: has_enough_runs && stands_out,
-            is_noise: has_enough_runs && !stands_out,
+            is_clear: verdict.is_clear(),
+            is_noise: verdict.is_noise(),
         }
     }
 

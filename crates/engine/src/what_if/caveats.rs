@@ -49,7 +49,7 @@ impl Answer {
             down_share: runs.map(|runs| mean(runs, |run| run.value(Metric::Down))),
             price_usd: price_of(runs[0]),
             stopped_runs: runs.map(stopped),
-            never_started: runs.map(|runs| runs.iter().map(|run| run.never_started.len()).max().unwrap_or(0)),
+            never_started: runs.map(|runs| runs.iter().map(|run| run.never_started).max().unwrap_or(0)),
             ..Answer::default()
         };
         answer.method = answer.method_of(study, runs);
@@ -84,8 +84,7 @@ impl Answer {
             caveats.push(format!("Runs were stopped after {period}, before all jobs had finished."));
         }
         // If a run's only job is stopped, or the change keeps every job from starting, the finding says so already.
-        let is_news =
-            |run: &Measures| run.never_started.len() < run.jobs && (run.jobs > 1 || !run.is_stopped());
+        let is_news = |run: &Measures| run.never_started < run.jobs && (run.jobs > 1 || !run.is_stopped());
         let finishes_none = |runs: &[Measures]| {
             runs.iter().all(|run| !run.values.contains_key(&Metric::MeanCompletion))
                 && (runs.iter().any(is_news) || self.never_started[0] > 0)

@@ -7,15 +7,15 @@ use super::answer::{Answer, cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
 use super::labels::{label, opening};
-use super::measure::{Measures, mean_of, price_of, starts_same_jobs};
+use super::measure::{Measures, mean_of, price_of, terms_of};
 use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::amount;
 use super::{Study, failures, jobs, services};
 use crate::cluster::Cluster;
-use crate::comparison::ENOUGH;
 use crate::metric::{Metric, Place};
 use crate::replay::{caveat, reservations_caveat};
+use crate::verdict::{ENOUGH, Mismatch};
 
 fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
     let is_training = study.training_time().is_some();
@@ -103,12 +103,14 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let restarts =
         before.iter().chain(after).any(|run| run.training.is_some_and(|run| run.interruptions > 0));
     worse.retain(|own| own.metric != Metric::MaxWait || !restarts || bar(Metric::MaxPending).is_worse());
-    // Only the downtime can be compared between runs of different jobs.
-    worse.retain(|bar| bar.metric == Metric::Down || starts_same_jobs(before, after));
+    let terms = runs.map(terms_of);
+    let mismatch = Mismatch::between(&terms[0], &terms[1]);
+    // Downtime doesn't depend on the jobs, and a side that was given up on can only be worse than it looks.
+    worse.retain(|bar| bar.metric == Metric::Down || mismatch.is_none() || !is_complete);
     let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
 
     let opening = opening(study, change, changed);
-    let never = runs.map(|runs| mean(runs, |run| run.never_started.len() as f64));
+    let never = runs.map(|runs| mean(runs, |run| run.never_started as f64));
     let fails = sides.map(|side| side.conditions.reliability.has_failures());
     let (failing, healthy) = (usize::from(fails[1]), usize::from(fails[0]));
     let (finding, detail) = match change {
@@ -120,12 +122,13 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
             failures::cost(study, sides[failing], [runs[failing], runs[healthy]])
         }
         _ if !is_complete => unfinished(study, &opening, changed, runs),
-        _ if !starts_same_jobs(before, after) => (
-            match never[0] - never[1] {
-                more if more > 0.0 => format!("{opening}, {} can start.", counted(amount(more), "more job")),
-                _ => format!("{opening}, different jobs can never start."),
-            },
+        _ if never[0] > never[1] => (
+            format!("{opening}, {} can start.", counted(amount(never[0] - never[1]), "more job")),
             "The two sides run different jobs, so their metrics can't be compared.".to_owned(),
+        ),
+        _ if mismatch.is_some() => (
+            format!("{opening}, there is no verdict."),
+            format!("On these unequal terms, {}.", bars[0].movement()),
         ),
         Change::FixedSplit => services::sharing(&study.cluster, runs),
         Change::Reclaim(_) => teams::sentences(&opening, &teams, None),
@@ -156,8 +159,16 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
         notes,
         change: Some(change.to_string()),
         teams,
+        mismatch,
         ..Answer::about(study, runs)
     };
+    // The finding already says so if jobs can't start or a run was given up on.
+    if let Some(mismatch) = mismatch.filter(|mismatch| {
+        *mismatch < Mismatch::StartedJobs || is_complete && never[0].total_cmp(&never[1]).is_eq()
+    }) {
+        let why = mismatch.explain([&terms[0], &terms[1]], ["before the change", "after the change"]);
+        answer.caveats.insert(0, format!("The two sides can't be compared, because {why}."));
+    }
     answer.caveats.extend(services::caveat(change, &answer.bars, runs));
     answer.caveats.extend(cost_on_other_hardware(sides, runs));
     answer.with_headline(finding)
@@ -201,7 +212,7 @@ fn unfinished(
     } else if is_training {
         let time = Metric::TrainingTime.text(mean_of(Metric::TrainingTime, after));
         (format!("{opening}, the training run finishes in {time}."), why_stopped(before))
-    } else if after.iter().any(|run| run.is_cut_off || !run.never_started.is_empty()) {
+    } else if after.iter().any(|run| run.is_cut_off || run.never_started > 0) {
         (format!("{opening}, failures no longer stop the run."), why_stopped(before))
     } else {
         (format!("{opening}, all jobs finish."), why_stopped(before))
@@ -230,7 +241,7 @@ fn notes_on_runs(labels: &[String; 2], runs: [&[Measures]; 2]) -> Vec<String> {
     let (mut notes, count) = (Vec::new(), runs[0].len());
     for (label, runs) in labels.iter().zip(runs) {
         if let Some(why) = runs.iter().find_map(|run| run.why_never.as_ref()) {
-            let jobs = counted(amount(mean(runs, |run| run.never_started.len() as f64)), "job");
+            let jobs = counted(amount(mean(runs, |run| run.never_started as f64)), "job");
             notes.push(format!("{label}: {jobs} never started. {why}"));
         }
         notes.extend(

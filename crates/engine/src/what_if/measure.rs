@@ -20,6 +20,7 @@ use crate::recorded::Waits;
 use crate::replay::{Observer, Under, replay_unless};
 use crate::teams::TeamResult;
 use crate::trial::QueueNotes;
+use crate::verdict::Terms;
 
 /// What an answer needs of one replay. Workers exchange it in a format without field names, so no field may be skipped.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -37,8 +38,9 @@ pub struct Measures {
     pub price: Option<Price>,
     /// Attempts that a failure ended.
     pub interruptions: usize,
-    /// The jobs that never started, in ascending order.
-    pub never_started: Vec<JobId>,
+    pub terms: Terms,
+    /// The number of jobs that can never start.
+    pub never_started: usize,
     pub why_never: Option<String>,
     pub timed_out: u64,
     /// Why the replay was given up on, if it was.
@@ -97,8 +99,8 @@ pub(super) fn applicable<'a>(metric: Metric, runs: impl IntoIterator<Item = &'a 
     }
 }
 
-pub(super) fn starts_same_jobs(baseline: &[Measures], changed: &[Measures]) -> bool {
-    baseline.iter().zip(changed).all(|(before, after)| before.never_started == after.never_started)
+pub(super) fn terms_of(runs: &[Measures]) -> Vec<&Terms> {
+    runs.iter().map(|run| &run.terms).collect()
 }
 
 /// What a GPU-hour costs in these runs.
@@ -170,7 +172,8 @@ impl Measures {
             has_failures: conditions.reliability.has_failures(),
             price: cluster.price.filter(|_| run.capacity.gpus > 0),
             interruptions: run.spans.iter().filter(|span| span.outcome == Outcome::NodeFail).count(),
-            never_started: if never_started.is_empty() { Vec::new() } else { trial.unstarted },
+            terms: trial.terms,
+            never_started: never_started.len(),
             stopped: replayed
                 .stopped
                 .filter(|stopped| *stopped != Stopped::Until)

@@ -19,11 +19,12 @@ use super::bar::Bar;
 use super::caveats::stopped;
 use super::conclusion::of_change;
 use super::failures::why_unfinished;
-use super::measure::{Measures, applicable, cost_of, mean_of};
+use super::measure::{Measures, applicable, cost_of, mean_of, terms_of};
 use super::question::Change;
 use super::words::{rounded, with_dollars};
 use super::{Executor, Study};
 use crate::metric::{Metric, ReleasedKey};
+use crate::verdict::{ENOUGH, Mismatch};
 
 /// The checkpoint intervals that are tried, in minutes.
 pub(super) const INTERVALS: [u64; 10] = [5, 10, 20, 30, 60, 120, 180, 240, 480, 1_440];
@@ -40,7 +41,7 @@ struct NodeSearch<'a> {
 impl NodeSearch<'_> {
     /// The runs on this many nodes, unless one was stopped or leaves out jobs that the baseline runs.
     fn runs(&self, nodes: u32) -> Option<&Vec<Measures>> {
-        let never = |runs: &Vec<Measures>| mean(runs, |run| run.never_started.len() as f64);
+        let never = |runs: &Vec<Measures>| mean(runs, |run| run.never_started as f64);
         let baseline = self.tried.get(&self.study.cluster.nodes())?.as_ref()?;
         self.tried.get(&nodes)?.as_ref().filter(|runs| stopped(runs) == 0 && never(runs) <= never(baseline))
     }
@@ -197,8 +198,10 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     let shortest =
         tried[..best].iter().rev().take_while(is_as_good).last().map_or(*interval, |other| other.0);
     let longest = tried[best + 1..].iter().take_while(is_as_good).last().map_or(*interval, |other| other.0);
+    let are_comparable =
+        tried.iter().all(|(_, other)| Mismatch::between(&terms_of(runs), &terms_of(other)).is_none());
     let mut detail = match shortest == longest {
-        _ if runs.len() < crate::comparison::ENOUGH => String::new(),
+        _ if runs.len() < ENOUGH || !are_comparable => String::new(),
         true => "The neighboring intervals are clearly worse. ".to_owned(),
         false
             if tried

@@ -74,7 +74,7 @@ impl Levers {
         if !self.shows_all {
             for row in &mut findings.rows {
                 row.workloads.truncate(1);
-                (row.total, row.verdict) = (row.workloads.first().cloned(), Verdict::OneWorkload);
+                (row.total, row.verdict) = (row.workloads.first().cloned(), Some(Verdict::TooFewRuns));
                 row.tally.clear();
             }
         }
@@ -104,7 +104,10 @@ fn sentence(row: &Row) -> Sentence {
         return Sentence::new(format!("Replaying workload {}…", row.workloads.len() + 1), String::new());
     };
     let result = match row.effect().map(|effect| libm::round(100.0 * effect) as i64) {
-        _ if !row.is_clear() && row.verdict != Verdict::OneWorkload => "shows no clear change".to_owned(),
+        _ if !total.is_comparable => "can't be compared".to_owned(),
+        _ if !row.is_clear() && row.verdict != Some(Verdict::TooFewRuns) => {
+            "shows no clear change".to_owned()
+        }
         None => "rises".to_owned(),
         Some(0) => "hardly changes".to_owned(),
         Some(percent) => format!("{} by {}%", if percent < 0 { "falls" } else { "rises" }, percent.abs()),

@@ -1,9 +1,9 @@
 //! What the released table and JSON say beyond a comparison's verdicts: how stable repeats are, summaries and cautions.
 
-use switchyard_engine::comparison::{Compared, ENOUGH, Row};
+use switchyard_engine::comparison::{Compared, Row};
 use switchyard_engine::quantity::Quantity;
+use switchyard_engine::verdict::{ENOUGH, Side, Verdict};
 use switchyard_format::counted;
-use switchyard_scheduler::metrics::Verdict;
 
 use super::configuration::Configuration;
 use super::figures::{Values, figures, notation};
@@ -78,12 +78,14 @@ fn is_steady(quantity: &Quantity, row: &Row, values: &[f64]) -> bool {
 
 /// The usual comparison, without the verdicts that rest on unstable repeats.
 fn compared(quantity: Quantity, values: &[Vec<f64>]) -> Compared {
-    let runs: Vec<Vec<_>> = values.iter().map(|values| values.iter().copied().map(Some).collect()).collect();
-    let mut all = Compared::new(quantity, &runs);
+    let mut all = Compared::new(quantity, values.len(), &|_, [own, _]| Side {
+        values: values[own].iter().copied().map(Some).collect(),
+        terms: Vec::new(),
+    });
     let steady: Vec<bool> =
         all.rows.iter().zip(values).map(|(row, own)| is_steady(&all.quantity, row, own)).collect();
     for (row, is_steady) in all.rows.iter_mut().zip(&steady) {
-        row.verdict = row.verdict.filter(|_| *is_steady && steady[0]);
+        row.verdict = row.verdict.filter(|_| *is_steady && steady[0] && all.quantity.better.is_some());
     }
     all
 }
@@ -258,11 +260,7 @@ impl Cell<'_> {
 
     /// The verdict against the first configuration, in words.
     pub fn verdict(self) -> Option<&'static str> {
-        Some(match self.row.verdict? {
-            Verdict::Better => "better",
-            Verdict::Worse => "worse",
-            Verdict::Equal => "no clear difference",
-        })
+        self.row.verdict?.name()
     }
 }
 

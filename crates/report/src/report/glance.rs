@@ -3,9 +3,10 @@
 use switchyard_engine::comparison::Compared;
 use switchyard_engine::metric::{Metric, MetricUnit};
 use switchyard_engine::quantity::Quantity;
+use switchyard_engine::verdict::Verdict;
 use switchyard_format::capital;
 use switchyard_format::html::{Table, escaped};
-use switchyard_scheduler::metrics::{Better, Verdict};
+use switchyard_scheduler::metrics::Better;
 
 use super::Report;
 
@@ -34,7 +35,7 @@ pub(super) fn panel(report: &Report<'_>) -> String {
     let rows: String = report.names.iter().copied().enumerate().map(row).collect();
     let table = Table { class: Some("glance"), caption: None, headings: format!("<th></th>{heads}"), rows };
     format!(
-        "<h2>Summary</h2>\n<div class=\"panel\">{table}</div>\n<p class=\"small\">Below each mean is the change from the baseline ({}) on the same jobs.</p>",
+        "<h2>Summary</h2>\n<div class=\"panel\">{table}</div>\n<p class=\"small\">Below each mean is the change from the baseline ({}).</p>",
         escaped(first)
     )
 }
@@ -48,7 +49,7 @@ pub(super) const fn class(verdict: Option<Verdict>) -> &'static str {
     match verdict {
         Some(Verdict::Better) => "good",
         Some(Verdict::Worse) => "bad",
-        Some(Verdict::Equal) | None => "",
+        _ => "",
     }
 }
 
@@ -82,8 +83,8 @@ fn change(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     let (Some(base), Some((row, paired))) = (compared.rows.first(), paired) else {
         return "baseline".to_owned();
     };
-    if !row.is_comparable {
-        return "not comparable: different jobs started".to_owned();
+    if let Some(mismatch) = row.mismatch() {
+        return format!("not comparable: {}", mismatch.reason());
     }
     let n = report.runs;
     if paired.equal as usize == n {
@@ -91,9 +92,8 @@ fn change(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     }
     let (better, worse) = (paired.better, paired.worse);
     // One run has no verdict, but its difference still has a direction.
-    let only = compared.quantity.better.filter(|_| n == 1).map(|better| better.judge(paired.difference.mean));
-    let class = class(row.verdict.or(only));
-    if class.is_empty() {
+    let class = class(row.verdict);
+    if n > 1 && !row.is_clear() {
         return format!("no clear difference: better in {better} of {n}, worse in {worse}");
     }
     let way = if paired.difference.mean < 0.0 { "lower" } else { "higher" };

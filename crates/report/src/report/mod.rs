@@ -123,11 +123,11 @@ fn document(title: &str, body: &[String]) -> String {
 fn reading(report: &Report<'_>) -> String {
     let (n, base) = (report.runs, escaped(report.names.first().unwrap_or(&"")));
     if n < 2 {
-        return format!("<p>Differences are relative to {base}, on the same jobs.</p>");
+        return format!("<p>Differences are relative to {base}.</p>");
     }
     format!(
-        "<p>Each policy ran {n} times. The difference is the mean of the {n} differences from {base} \
-         on the same jobs, with its 95% confidence interval. An interval that contains 0 means \
+        "<p>Each policy ran {n} times. The difference is the mean of the {n} differences from {base}, \
+         with its approximate 95% confidence interval. An interval that contains 0 means \
          there is no clear difference. Better/worse/equal counts the runs with each outcome.</p>"
     )
 }

@@ -3,9 +3,8 @@
 use switchyard_drawing::svg::{self, Theme};
 use switchyard_drawing::{Color, PairedChart};
 use switchyard_engine::comparison::Comparison;
-use switchyard_format::capital;
+use switchyard_engine::verdict::Pair;
 use switchyard_format::html::escaped;
-use switchyard_scheduler::metrics::Verdict;
 
 /// With more columns than this, the markers would overlap.
 const MOST_PAIRS: usize = 80;
@@ -13,29 +12,20 @@ const MOST_PAIRS: usize = 80;
 pub(super) fn section(comparison: &Comparison<'_>) -> String {
     let (replicates, names) = (&comparison.design.replicates, comparison.titles());
     let count = replicates.len();
-    let Some(wait) = comparison.figures.first().filter(|_| count > 1 && names.len() > 1) else {
+    if count < 2 || names.len() < 2 {
         return String::new();
-    };
+    }
     let figure = |policy: usize| {
-        let row = &wait.rows[policy];
-        let (shorter, longer) = row.paired.map_or((0, 0), |paired| (paired.better, paired.worse));
-        let title = match row.verdict {
-            _ if !row.is_comparable => "Not comparable, because different jobs started".to_owned(),
-            Some(Verdict::Better) => format!("Shorter in {shorter} of {count} workloads"),
-            Some(Verdict::Worse) => format!("Longer in {longer} of {count} workloads"),
-            Some(Verdict::Equal) => {
-                format!("A tie: shorter in {shorter} of {count} workloads, and longer in {longer}")
-            }
-            None => format!("Too few workloads to tell: shorter in {shorter}, and longer in {longer}"),
-        };
+        let wait = Pair::of_waits([&comparison.trials[0], &comparison.trials[policy]]);
+        let [_, title] = wait.wait_titles(&format!("{count} workloads"));
         let pair = |index: usize| {
             let number = replicates[index].seed().unwrap_or(index as u64 + 1);
-            let secs = |policy: usize| wait.quantity.of(comparison.trials[policy].get(index)?);
-            (number.to_string(), secs(0).zip(secs(policy)).map(<[f64; 2]>::from))
+            let secs = |side: usize| *wait.sides[side].values.get(index)?;
+            (number.to_string(), secs(0).zip(secs(1)).map(<[f64; 2]>::from))
         };
         let chart = PairedChart {
             title,
-            metric: capital(wait.quantity.title()),
+            metric: wait.metric.title(),
             pairs: (0..count.min(MOST_PAIRS)).map(pair).collect(),
             selected: None,
             better: Color::Good,

@@ -75,6 +75,7 @@ fn summary(answer: &Answer) -> String {
         });
         let (class, verdict) = match answer.worse.contains(bar) {
             _ if answer.stopped_runs != [0, 0] => ("", "Incomplete"),
+            _ if answer.mismatch.is_some() => ("", "Not comparable"),
             true if bar.is_clear => ("bad", "Worse"),
             _ if !bar.differs() => ("", "The same"),
             _ if bar.is_noise => ("", "Within the noise"),

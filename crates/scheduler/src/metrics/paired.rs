@@ -9,7 +9,7 @@ use std::f64::consts::FRAC_PI_2;
 const CONFIDENCE: f64 = 0.95;
 
 /// The method for the confidence interval, stated because tools differ.
-pub const INTERVAL_RULE: &str = "95% paired t interval: the mean of the n differences, plus or minus their standard error times the 97.5th percentile of Student's t distribution with n - 1 degrees of freedom";
+pub const INTERVAL_RULE: &str = "approximate 95% paired t interval: the mean of the n differences, plus or minus their standard error times the 97.5th percentile of Student's t distribution with n - 1 degrees of freedom";
 
 /// The method for the sign test's p-value.
 pub const SIGN_TEST_RULE: &str = "exact two-sided sign test: the probability of a split at least this uneven if better and worse were equally likely, ignoring ties";

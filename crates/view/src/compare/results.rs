@@ -12,12 +12,13 @@ use switchyard_engine::recorded;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_engine::verdict::Verdict;
 use switchyard_engine::waits::{GroupWaits, JobSize, Tally};
 use switchyard_format::capital;
 use switchyard_model::{JobId, SimTime};
 use switchyard_report::chart;
 use switchyard_report::chart::Chart;
-use switchyard_scheduler::metrics::{CutOff, Series, Verdict};
+use switchyard_scheduler::metrics::{CutOff, Series};
 
 use super::sentences;
 
@@ -283,7 +284,7 @@ fn quantity(
     let heads = comparison.column_titles().iter().map(|&title| title.to_owned()).collect();
     let mut lines = vec![row(&format!("{}{}", quantity.title(), unit.head()), heads)];
     lines.extend(titles.iter().zip(rows).map(|(name, of)| row(name, of.cells(*unit, n > 1))));
-    let better = |row: &Row| Some(row.verdict.filter(|one| *one != Verdict::Equal)? == Verdict::Better);
+    let better = |row: &Row| row.is_clear().then_some(row.verdict == Some(Verdict::Better));
     Table {
         title: capital(quantity.title()),
         about: format!(

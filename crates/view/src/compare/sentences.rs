@@ -3,11 +3,12 @@
 use switchyard_actions::policy::{LimitChoice, policy_title};
 use switchyard_actions::words::{counted, listed, moment, node_names, span};
 use switchyard_engine::compare::Plan;
-use switchyard_engine::comparison::{Comparison, ENOUGH};
+use switchyard_engine::comparison::Comparison;
 use switchyard_engine::difference;
 use switchyard_engine::recorded::{Check, Fit};
 use switchyard_engine::replay::caveat;
 use switchyard_engine::replicate::Replicate;
+use switchyard_engine::verdict::ENOUGH;
 use switchyard_format::{cut_off_share, described, rounded};
 use switchyard_model::{Fleet, SimTime};
 use switchyard_scheduler::metrics::CutOff;
@@ -34,8 +35,8 @@ pub(super) fn reading(comparison: &Comparison<'_>, first: &str) -> String {
     match comparison.design.replicates.len() {
         0 | 1 => comparison.reading(first),
         n => format!(
-            "SD is the standard deviation across the {n} workloads. The change is the mean difference from {first} \
-             on the same jobs. If its 95% confidence interval contains 0, there is no clear difference. Better / \
+            "SD is the standard deviation across the {n} workloads. The change is the mean difference from {first}. \
+             If its approximate 95% confidence interval contains 0, there is no clear difference. Better / \
              worse / equal counts the workloads with each outcome, and p is the p-value of the sign test."
         ),
     }

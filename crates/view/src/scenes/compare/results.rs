@@ -8,7 +8,7 @@ use std::sync::Arc;
 use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::findings::{Findings, Group, Question, Row, Verdict, Waits};
 use switchyard_actions::intent::{CompareIntent, FullPage, Intent};
-use switchyard_actions::scenes::compare::{Pair, RIGHT, SideName, examples};
+use switchyard_actions::scenes::compare::{Pair, SideName, examples};
 use switchyard_drawing::Color;
 
 use self::bars::{MeanWaits, duration};
@@ -59,7 +59,8 @@ pub(super) fn add_to(view: &mut SceneView, run: Run<'_>, pair: &Pair) {
         lead.explanation += &format!("\n{}", levers.assumptions);
         // A marked job and the visitor's faults have their own captions.
         if let Some(caption) = view.caption.as_mut().filter(|caption| caption.topic == Topic::Today) {
-            caption.title = lever_headline(levers, pair, &names);
+            caption.title =
+                if levers.is_done { &levers.headline } else { "Which setting matters most?" }.to_owned();
             // With one side at a time, the supporting line explains why.
             if run.twin.is_some() {
                 caption.body = format!(
@@ -145,15 +146,15 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
         Some(Group::Backfill) | None => BACKFILL,
     };
     let is_surprising =
-        row.group == Some(Group::Limits) && row.verdict == Verdict::Longer && !findings.is_sliced;
+        row.group == Some(Group::Limits) && row.verdict == Some(Verdict::Worse) && !findings.is_sliced;
     let detail = if pair.shows_levers { by_size(waits) } else { waits.utilization.clone() };
     lead.explanation =
-        [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.interval }].join("\n");
+        [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.evidence }].join("\n");
     lead
 }
 
 /// The size, direction and tone of a difference. It is only colored if the other workloads agree with it.
-fn difference(waits: &Waits, verdict: Verdict) -> (String, &'static str, Tone) {
+fn difference(waits: &Waits, verdict: Option<Verdict>) -> (String, &'static str, Tone) {
     let [left, right] = waits.secs;
     let value = match waits.change() {
         _ if !waits.is_comparable => return ("–".to_owned(), "not comparable", Tone::Plain),
@@ -164,10 +165,10 @@ fn difference(waits: &Waits, verdict: Verdict) -> (String, &'static str, Tone) {
         _ => switchyard_format::rounded(right - left),
     };
     let (unit, tone) = match (right < left, verdict) {
-        (true, Verdict::Shorter) => ("shorter", Tone::Good),
-        (false, Verdict::Longer) => ("longer", Tone::Bad),
-        (true, Verdict::Tie) => ("shorter, but a tie", Tone::Plain),
-        (false, Verdict::Tie) => ("longer, but a tie", Tone::Plain),
+        (true, Some(Verdict::Better)) => ("shorter", Tone::Good),
+        (false, Some(Verdict::Worse)) => ("longer", Tone::Bad),
+        (true, Some(Verdict::NoClearDifference)) => ("shorter, but unclear", Tone::Plain),
+        (false, Some(Verdict::NoClearDifference)) => ("longer, but unclear", Tone::Plain),
         (true, _) => ("shorter", Tone::Plain),
         (false, _) => ("longer", Tone::Plain),
     };
@@ -181,16 +182,4 @@ fn by_size(waits: &Waits) -> String {
         more => format!("{} wait {} longer.", size.name, duration(more, more, 0)),
     });
     sentences.collect::<Vec<_>>().join(" ")
-}
-
-fn lever_headline(levers: &Findings, pair: &Pair, names: &[SideName; 2]) -> String {
-    let phrase = &names[RIGHT].phrase;
-    match levers.row_of(&pair.sides).map(|row| levers.rows[row].verdict) {
-        _ if !levers.is_done => "Which setting matters most?".to_owned(),
-        Some(Verdict::Shorter) => format!("{} Here, waits are shorter {phrase}.", levers.headline),
-        Some(Verdict::Longer) => format!("{} Here, waits are longer {phrase}.", levers.headline),
-        Some(Verdict::Uneven) => format!("{} This pair's results vary widely.", levers.headline),
-        Some(Verdict::Tie) => format!("{} This pair is a tie.", levers.headline),
-        _ => levers.headline.clone(),
-    }
 }

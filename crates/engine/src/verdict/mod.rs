@@ -1,0 +1,96 @@
+//! Decides whether one result is better than another. Comparisons, What if and Side by side all call [`judge`].
+//!
+//! A verdict depends only on its two sides. It needs [equal terms](Terms), [enough runs](ENOUGH), and a confidence
+//! interval that excludes zero.
+
+mod pair;
+mod terms;
+#[cfg(test)]
+mod tests;
+
+use serde::{Deserialize, Serialize};
+use switchyard_scheduler::metrics::{self, Better, Paired};
+
+pub use self::pair::Pair;
+pub use self::terms::{IgnoredLimit, Mismatch, Terms};
+
+/// The minimum number of workloads for a conclusive result.
+pub const ENOUGH: usize = 5;
+/// The p-value that matches a 95% interval.
+const SIGNIFICANCE: f64 = 0.05;
+
+/// How the second side compares with the first, or why that can't be said.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    Better,
+    Worse,
+    /// The difference is clear, but neither direction is better.
+    Different,
+    /// Every run gave the same value on both sides.
+    Identical,
+    /// The interval includes zero, or the difference is too small to matter.
+    NoClearDifference,
+    /// Nearly all runs agree on the direction, but the size varies so much that the interval includes zero.
+    Uneven,
+    TooFewRuns,
+    NotComparable(Mismatch),
+}
+
+impl Verdict {
+    /// Whether the difference stands out from the noise.
+    pub const fn is_clear(self) -> bool {
+        matches!(self, Verdict::Better | Verdict::Worse | Verdict::Different)
+    }
+
+    /// Whether there were enough runs to find that the difference doesn't stand out.
+    pub const fn is_noise(self) -> bool {
+        matches!(self, Verdict::Identical | Verdict::NoClearDifference | Verdict::Uneven)
+    }
+
+    /// The value of a `verdict` key or column.
+    pub const fn name(self) -> Option<&'static str> {
+        match self {
+            Verdict::Better => Some("better"),
+            Verdict::Worse => Some("worse"),
+            _ if self.is_noise() => Some("no clear difference"),
+            _ => None,
+        }
+    }
+}
+
+/// One side's results, with an item for each run.
+#[derive(Debug)]
+pub struct Side<'a> {
+    pub values: Vec<Option<f64>>,
+    /// This is empty for a stored table, which doesn't record them.
+    pub terms: Vec<&'a Terms>,
+}
+
+/// Pairs the runs of two sides by position, and returns their differences and the verdict on `other`. Differences up
+/// to `floor` are too small to matter.
+pub fn judge(baseline: &Side<'_>, other: &Side<'_>, better: Option<Better>, floor: f64) -> (Paired, Verdict) {
+    let pairs = baseline.values.iter().zip(&other.values).filter_map(|(before, after)| before.zip(*after));
+    let (before, after): (Vec<f64>, Vec<f64>) = pairs.unzip();
+    // Where neither direction is better, the signs are never shown.
+    let paired = Paired::of(&before, &after, better.unwrap_or(Better::Higher), "");
+    let verdict = if let Some(mismatch) = Mismatch::between(&baseline.terms, &other.terms) {
+        Verdict::NotComparable(mismatch)
+    } else if before.len() < ENOUGH {
+        Verdict::TooFewRuns
+    } else if paired.better + paired.worse == 0 {
+        Verdict::Identical
+    } else if paired.difference.mean.abs() <= floor {
+        Verdict::NoClearDifference
+    } else if paired.interval.is_some_and(|interval| interval.excludes(0.0)) {
+        match better.map(|better| better.judge(paired.difference.mean)) {
+            Some(metrics::Verdict::Better) => Verdict::Better,
+            Some(_) => Verdict::Worse,
+            None => Verdict::Different,
+        }
+    } else if paired.sign_p.is_some_and(|p| p < SIGNIFICANCE) {
+        Verdict::Uneven
+    } else {
+        Verdict::NoClearDifference
+    };
+    (paired, verdict)
+}
