@@ -18,7 +18,11 @@ impl Notes {
         if let Some((_, entry, last)) = self.0.iter_mut().find(|(known, ..)| *known == sentence) {
             entry.count += u64::from(std::mem::replace(last, line) != line);
         } else {
-            let entry = Entry { count: 1, first: Place::Line(line), example: Some(shown(found)) };
+            let entry = Entry {
+                count: 1,
+                first: Place::Line(line),
+                example: (!found.is_empty()).then(|| shown(found)),
+            };
             self.0.push((sentence, entry, line));
         }
     }

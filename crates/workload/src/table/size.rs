@@ -69,7 +69,12 @@ pub(super) fn shape(
     })?;
     let of_site = || values::site_resources(row.text(Meaning::Tres));
     let by_id = of_site().filter(|(id, _)| row.columns.gpu_ids.contains(id)).map(|(_, amount)| amount);
-    let gpus = tres.gpus.or(by_id.reduce(u64::saturating_add)).or(total(gpus, of_gpus)).unwrap_or(0);
+    let gpus = tres.gpus.or(by_id.reduce(u64::saturating_add)).or(total(gpus, of_gpus));
+    // Slurm leaves a list of resources empty if the job has none, but an empty count may be a missing value.
+    if gpus.is_none() && row.columns.has(Meaning::Gpus) && !row.columns.has_gres {
+        notes.add("the GPU count is empty, so the job has no GPUs", row.line, "");
+    }
+    let gpus = gpus.unwrap_or(0);
     if gpus == 0 && of_site().any(|(_, amount)| amount > 0) {
         let sentence = "a TRES ID above 1000 is ignored, so the job has no GPUs; if that ID counts GPUs, replace it \
              with gres/gpu in the file, or pass --columns gpu_tres=ID";

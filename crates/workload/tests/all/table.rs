@@ -160,3 +160,15 @@ fn errors_say_where() {
         error_of(&unclosed)
     );
 }
+
+#[test]
+fn a_missing_gpu_count_or_time_zone_gets_a_note() {
+    let notes = |end: &str, gpus: &str| {
+        let at = "2026-03-02T09:00:00+09:00";
+        let text = format!("submit,start,end,cpus,gpus\n{at},{at},2026-03-02T09:10:00{end},4,{gpus}\n");
+        read("t.csv", text.as_bytes(), &ReadOptions::default()).unwrap().1.notes.join("\n")
+    };
+    assert_eq!(notes("+09:00", "0"), "");
+    insta::assert_snapshot!(notes("+09:00", ""), @"1 row: the GPU count is empty, so the job has no GPUs (line 2).");
+    assert!(notes("", "8").contains("a time without a time zone"));
+}

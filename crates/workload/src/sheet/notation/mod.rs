@@ -96,6 +96,8 @@ pub(super) struct Notation {
     /// The months of the dates that have no year, in each [`Order`].
     months: [Months; 2],
     declared_year: Option<u32>,
+    /// Whether some date names a time zone other than UTC.
+    has_offsets: bool,
     pub(super) has_seen_all: bool,
 }
 
@@ -154,6 +156,7 @@ impl Notation {
             moments: Days::default(),
             months: Default::default(),
             declared_year: layout.declared_year(),
+            has_offsets: false,
             has_seen_all: false,
             columns,
             witnesses,
@@ -190,6 +193,7 @@ impl Notation {
                 continue;
             }
             if let Some(date) = date::parse(text) {
+                self.has_offsets |= date::utc_offset(text).is_some_and(|offset| offset != 0);
                 self.orders.learn(date.readings);
                 column.has_dates = true;
             } else if let Some(date) = date::without_year(text) {

@@ -19,6 +19,7 @@ const BOTH_ORDERS: &str =
 const WHICH_NUMBER: &str = "could be either seconds or a spreadsheet serial date; add the line dates=seconds \
      or dates=serial at the top of the file";
 const POINT_IS_DECIMAL: &str = "a period before three digits; read as a decimal point unless the file starts with the line decimal=comma";
+const NO_ZONE: &str = "a time without a time zone, although others have one; read as UTC";
 const AMONG_DATES: &str =
     "has no date, unlike the other values in its column; write it as 2026-01-31 08:00:00";
 
@@ -41,6 +42,13 @@ impl Notation {
         let mut plain = Vec::new();
         for column in &self.columns {
             let text = row.get(column.place);
+            if self.has_offsets
+                && column.role.is_moment()
+                && date::utc_offset(text).is_none()
+                && date::parse(text).is_some()
+            {
+                notes.add(NO_ZONE, row.line, text);
+            }
             if !self.is_plain(text, column) {
                 let cell = self.cell(text, column, &mut |sentence| notes.add(sentence, row.line, text));
                 plain.extend(
