@@ -4,10 +4,13 @@ pub mod constraints;
 pub mod entries;
 pub mod json;
 pub mod json_problem;
+pub mod sheet;
 mod slurm_dates;
+mod slurm_durations;
 pub(crate) mod yaml;
 
 pub use slurm_dates::stamp;
+pub use slurm_durations::{digits, duration};
 
 /// The maximum length of a text that is quoted in a message.
 const SHOWN_CHARS: usize = 60;

@@ -39,15 +39,10 @@
 //! If standard names or `--columns` give the submit time, runtime and size, `46027` and `20260105` are seconds, and
 //! `3.600` is 3.6 unless another cell has a decimal comma.
 
-mod cells;
-pub(crate) mod date;
-pub(crate) mod duration;
 mod evidence;
-pub(crate) mod heading;
 mod layout;
 mod notation;
 mod notes;
-pub(crate) mod number;
 mod other_rows;
 mod rejoin;
 mod rows;
@@ -61,6 +56,7 @@ pub(crate) use notation::{Dialect, Role};
 pub(crate) use notes::Notes;
 pub(crate) use other_rows::moment;
 pub(crate) use rows::is_no_data;
+pub(crate) use switchyard_site::parse::sheet::{cells, date, duration, heading, number};
 
 use crate::error::{ReadError, shown, wrong_field};
 use crate::memory;

@@ -4,10 +4,9 @@
 //! gap, so December comes before January. A first line such as `year=2026` gives the year of the earliest date. Without
 //! it, February has 29 days only if a date falls on the 29th, and dates in all twelve months are an error.
 
+use super::date::LEAP_YEAR;
 use crate::sacct::values::stamp;
 
-/// Dates without a year are first parsed in this leap year, because it has every day.
-pub(super) const LEAP_YEAR: u32 = 2024;
 const DAY: f64 = super::duration::DAY;
 /// The days before each month of a leap year.
 const DAYS_BEFORE: [u16; 12] = [0, 31, 60, 91, 121, 152, 182, 213, 244, 274, 305, 335];

@@ -6,7 +6,7 @@ use std::ops::Range;
 
 /// What separates cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Split {
+pub enum Split {
     /// This ASCII byte separates cells, except inside double quotes.
     At(u8),
     /// One or more blanks, but not those within a date with its time.
@@ -16,11 +16,12 @@ pub(crate) enum Split {
 }
 
 impl Split {
-    pub(crate) const USUAL: [Split; 5] =
+    /// The separators to try, in order.
+    pub const USUAL: [Split; 5] =
         [Split::At(b','), Split::At(b';'), Split::At(b'\t'), Split::At(b'|'), Split::Blanks];
 
     /// The columns of a rule like `------ ----`, as sacct prints it below its header.
-    pub(super) fn of_rule(rule: &str) -> Option<Split> {
+    pub fn of_rule(rule: &str) -> Option<Split> {
         if !rule.contains("- ") || !rule.contains("--") || rule.contains(|c| c != '-' && c != ' ') {
             return None;
         }
@@ -29,13 +30,14 @@ impl Split {
     }
 
     /// Whether this would split a Markdown row at the tabs that only pad its bars.
-    pub(crate) fn is_padding_in(&self, line: &str) -> bool {
+    pub fn is_padding_in(&self, line: &str) -> bool {
         *self == Split::At(b'\t')
             && line.contains('|')
             && !line.split('|').any(|cell| cell.trim().contains('\t'))
     }
 
-    pub(crate) fn cells(&self, line: &str) -> Cells {
+    /// Splits a line, which may be quoted as a whole.
+    pub fn cells(&self, line: &str) -> Cells {
         let mut cells = Cells::default();
         cells.parse(&unwrapped(line), self);
         cells
@@ -44,52 +46,71 @@ impl Split {
 
 /// A row.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Cells {
+pub struct Cells {
     /// Its first line, from 1.
-    pub(crate) line: u64,
+    pub line: u64,
     /// Its position among the table's rows, from 0.
-    pub(crate) position: u64,
+    pub position: u64,
     /// The line, followed by the text of any cells that had to be rewritten.
     text: String,
     spans: Vec<Range<usize>>,
     /// Where the cells that have been replaced were, by column.
     replaced: Vec<(usize, Range<usize>)>,
     /// Whether the last cell has an unclosed quote.
-    pub(super) has_open_quote: bool,
+    pub has_open_quote: bool,
     /// Whether text follows a closing quote within a cell.
-    pub(super) has_stray_quote: bool,
+    pub has_stray_quote: bool,
+    keeps_indentation: bool,
 }
 
 impl Cells {
-    pub(crate) fn len(&self) -> usize {
+    /// Splits a line but keeps the spaces in front of each cell, with which `sacctmgr` shows a tree.
+    pub fn indented(line: &str, separator: u8) -> Cells {
+        let mut cells = Cells { keeps_indentation: true, ..Cells::default() };
+        cells.parse(line, &Split::At(separator));
+        cells
+    }
+
+    /// The number of cells.
+    pub fn len(&self) -> usize {
         self.spans.len()
     }
 
+    /// Whether the row has no cells.
+    pub fn is_empty(&self) -> bool {
+        self.spans.is_empty()
+    }
+
     /// The cell in `column`, or an empty string past the end.
-    pub(crate) fn get(&self, column: usize) -> &str {
+    #[inline]
+    pub fn get(&self, column: usize) -> &str {
         self.spans.get(column).and_then(|span| self.text.get(span.clone())).unwrap_or("")
     }
 
     /// The cell before it was rewritten.
-    pub(crate) fn as_written(&self, column: usize) -> &str {
+    pub fn as_written(&self, column: usize) -> &str {
         let before = self.replaced.iter().rfind(|(own, _)| *own == column);
         before.and_then(|(_, span)| self.text.get(span.clone())).unwrap_or_else(|| self.get(column))
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &str> {
+    /// All cells, in order.
+    pub fn iter(&self) -> impl Iterator<Item = &str> {
         (0..self.len()).map(|column| self.get(column))
     }
 
-    pub(crate) fn filled(&self) -> impl Iterator<Item = &str> {
+    /// The cells that aren't empty.
+    pub fn filled(&self) -> impl Iterator<Item = &str> {
         self.iter().filter(|cell| !cell.is_empty())
     }
 
-    pub(super) fn push(&mut self, cell: &str) {
+    /// Appends a cell.
+    pub fn push(&mut self, cell: &str) {
         self.spans.push(self.text.len()..self.text.len() + cell.len());
         self.text.push_str(cell);
     }
 
-    pub(super) fn set(&mut self, column: usize, cell: &str) {
+    /// Replaces a cell, and remembers how it was written.
+    pub fn set(&mut self, column: usize, cell: &str) {
         if column < self.len() {
             self.push(cell);
             self.replaced.push((column, self.spans.swap_remove(column)));
@@ -97,11 +118,12 @@ impl Cells {
     }
 
     /// Drops empty cells at the end, down to `width`.
-    pub(super) fn trim_to(&mut self, width: usize) {
+    pub fn trim_to(&mut self, width: usize) {
         while self.len() > width && self.spans.pop_if(|span| span.start == span.end).is_some() {}
     }
 
-    pub(super) fn parse(&mut self, line: &str, split: &Split) {
+    /// Replaces the cells with those of `line`, reusing the allocations.
+    pub fn parse(&mut self, line: &str, split: &Split) {
         line.clone_into(&mut self.text);
         self.spans.clear();
         self.replaced.clear();
@@ -124,10 +146,12 @@ impl Cells {
                 let (quoted, behind) = self.quoted(line[start..].trim_start_matches('='));
                 let (stray, behind) = behind.split_at(end_of(behind));
                 self.has_stray_quote |= !stray.trim().is_empty();
-                self.push((quoted + stray).trim());
+                let cell = quoted + stray;
+                self.push(if self.keeps_indentation { cell.trim_end() } else { cell.trim() });
                 from = line.len() - behind.len() + 1;
             } else {
-                self.spans.push(start..start + cell.trim_end().len());
+                let first = if self.keeps_indentation { from } else { start };
+                self.spans.push(first..start + cell.trim_end().len());
                 from += end + 1;
             }
         }
@@ -214,7 +238,7 @@ fn goes_on(cell: &str, next: &str) -> bool {
 }
 
 /// The line that a spreadsheet held in a single cell, and saved in quotes.
-pub(crate) fn unwrapped(line: &str) -> Cow<'_, str> {
+pub fn unwrapped(line: &str) -> Cow<'_, str> {
     match line.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
         Some(inner) if !inner.split("\"\"").any(|part| part.contains('"')) => {
             inner.replace("\"\"", "\"").into()
@@ -223,8 +247,18 @@ pub(crate) fn unwrapped(line: &str) -> Cow<'_, str> {
     }
 }
 
+/// Whether the cell is the label of a row of totals. A node or a user could have such a name only in lowercase.
+pub fn is_total(cell: &str) -> bool {
+    matches!(cell, "Total" | "Totals" | "TOTAL" | "Grand Total" | "Sum" | "Average")
+}
+
+/// Whether the text starts with an error such as `#REF!`, which only looks like a comment.
+pub fn is_error(text: &str) -> bool {
+    ["#REF!", "#DIV/0!", "#VALUE!", "#NAME?", "#NUM!", "#N/A"].iter().any(|error| text.starts_with(error))
+}
+
 /// A text without the apostrophe that keeps a spreadsheet from computing it.
-pub(crate) fn unguarded(cell: &str) -> &str {
+pub fn unguarded(cell: &str) -> &str {
     let is_formula =
         |text: &&str| text.trim_start_matches('\'').starts_with(['=', '+', '-', '@', '\t', '\r']);
     cell.strip_prefix('\'').filter(is_formula).unwrap_or(cell)

@@ -2,9 +2,10 @@
 
 use super::heading::is_among;
 use super::number::is_digits;
-use super::year::LEAP_YEAR;
-use crate::sacct::values::stamp;
+use crate::parse::stamp;
 
+/// Dates without a year are first parsed in this leap year, because it has every day.
+pub const LEAP_YEAR: u32 = 2024;
 const MONTHS: [&str; 12] = [
     "jan january januar",
     "feb february februar",
@@ -24,28 +25,31 @@ const FILLERS: &str =
 
 /// Which of two numbers before the year is the day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Order {
+pub enum Order {
+    /// `31/01/2026`.
     DayFirst,
+    /// `01/31/2026`.
     MonthFirst,
 }
 
 /// A parsed date and time.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Date {
+pub struct Date {
     /// Seconds since 1970 in each [`Order`]; at least one is there.
-    pub(super) readings: [Option<f64>; 2],
-    pub(super) has_seconds: bool,
+    pub readings: [Option<f64>; 2],
+    /// Whether the time includes seconds.
+    pub has_seconds: bool,
     /// Whether it is written like `05.01.2026`, which always has the day first.
-    pub(super) has_dots: bool,
+    pub has_dots: bool,
 }
 
 /// Parses a date such as `2026/01/05 8:00`, `5 Jan 2026`, `1/5/26 8:00:00 PM`, `Mon Jan 5 08:00:00 UTC 2026`.
-pub(crate) fn parse(text: &str) -> Option<Date> {
+pub fn parse(text: &str) -> Option<Date> {
     parse_in(text, "")
 }
 
 /// `Mar  9 08:00`, `3/9 08:00` or `03/09-08:00:00`, as a date in [`LEAP_YEAR`].
-pub(super) fn without_year(text: &str) -> Option<Date> {
+pub fn without_year(text: &str) -> Option<Date> {
     let (day, _) = text.split_once(':')?;
     let mut date = parse_in(text, &LEAP_YEAR.to_string())?;
     // LSF's `03/09-08:00` and the short ISO form `03-09T08:00` have the month first in every country.
@@ -55,7 +59,8 @@ pub(super) fn without_year(text: &str) -> Option<Date> {
     Some(date)
 }
 
-pub(super) fn is_month(word: &str) -> bool {
+/// Whether the word is a month's name or its abbreviation.
+pub fn is_month(word: &str) -> bool {
     MONTHS.iter().any(|names| is_among(word, names))
 }
 
@@ -98,7 +103,7 @@ fn parse_in(text: &str, added_year: &str) -> Option<Date> {
 }
 
 /// The seconds since 1970 of `20260105`, `20260105080000` or `20260105T080000Z`.
-pub(super) fn compact(text: &str) -> Option<f64> {
+pub fn compact(text: &str) -> Option<f64> {
     let digits = text.strip_prefix("20")?.replace(['T', 'Z', ' '], "");
     if !is_digits(&digits) || ![6, 10, 12].contains(&digits.len()) {
         return None;
@@ -121,7 +126,7 @@ fn midnight(year: &str, month: &str, day: &str) -> Option<f64> {
 }
 
 /// By how many seconds a date's time zone is ahead of UTC, if it names one.
-pub(crate) fn utc_offset(text: &str) -> Option<i32> {
+pub fn utc_offset(text: &str) -> Option<i32> {
     let (_, time) = text.split_once(':').filter(|(_, time)| time.contains(['+', '-', 'Z', 'U', 'G']))?;
     Some(without_zone(time)?.1 as i32)
 }
@@ -138,7 +143,7 @@ fn without_zone(text: &str) -> Option<(&str, f64)> {
 }
 
 /// The seconds since midnight of `8:00`, `20:00:05,5` or `8:00:05 p.m.`.
-pub(crate) fn time_of_day(text: &str) -> Option<f64> {
+pub fn time_of_day(text: &str) -> Option<f64> {
     let (clock, half) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
     let mut parts = clock.trim_end().splitn(3, ':');
     let (hour, minute) = (parts.next()?.parse::<u32>().ok()?, parts.next()?.parse::<u32>().ok()?);

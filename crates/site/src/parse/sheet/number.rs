@@ -3,32 +3,48 @@
 use super::heading::is_among;
 
 /// The text's value with a decimal point, and with a decimal comma.
-pub(crate) fn readings(text: &str) -> [Option<f64>; 2] {
+pub fn readings(text: &str) -> [Option<f64>; 2] {
     [reading(text, '.'), reading(text, ',')]
 }
 
 /// The text's value with either decimal mark, preferring the point.
-pub(crate) fn any(text: &str) -> Option<f64> {
+pub fn any(text: &str) -> Option<f64> {
     reading(text, '.').or_else(|| reading(text, ','))
 }
 
-pub(crate) fn is_digits(text: &str) -> bool {
+/// The value of a cell that must be a whole number, in a table with this separator.
+///
+/// Between commas, a period is a decimal point. Elsewhere, `9.000` could be 9 or 9000, so it has no value.
+pub fn whole(text: &str, separator: u8) -> Option<u64> {
+    let is_count = |number: &f64| is_whole(*number) && (0.0..9e15).contains(number);
+    let readings = readings(text);
+    match readings.map(|reading| reading.filter(is_count).map(|number| number as u64)) {
+        [point, _] if separator == b',' && readings[0].is_some() => point,
+        [Some(point), Some(comma)] if point != comma => None,
+        [point, comma] => point.or(comma),
+    }
+}
+
+/// Whether the text has nothing but ASCII digits. It may be empty.
+#[inline]
+pub fn is_digits(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-pub(crate) fn is_whole(number: f64) -> bool {
-    libm::trunc(number).to_bits() == number.to_bits()
+/// Whether the number has no fractional part.
+pub fn is_whole(number: f64) -> bool {
+    number.trunc().to_bits() == number.to_bits()
 }
 
 /// Digits with a decimal point that can't separate thousands.
-pub(super) fn is_plain_fraction(text: &str) -> bool {
+pub fn is_plain_fraction(text: &str) -> bool {
     text.split_once(['.']).is_some_and(|(whole, part)| {
         !whole.is_empty() && is_digits(whole) && is_digits(part) && (part.len() != 3 || whole.len() > 3)
     })
 }
 
 /// Whether the text is a common placeholder for a missing value.
-pub(crate) fn is_missing(text: &str) -> bool {
+pub fn is_missing(text: &str) -> bool {
     !text.starts_with(|c: char| c.is_ascii_digit())
         && is_among(text, "na n/a #n/a <na> nan nat null none unknown undefined \\n -/- - -- – —")
 }
@@ -61,7 +77,7 @@ fn is_grouped(whole: &str) -> bool {
 }
 
 /// The number of MiB in a memory unit. Units are powers of 1024, as in Slurm.
-pub(crate) fn mebibytes_in(unit: &str) -> Option<f64> {
+pub fn mebibytes_in(unit: &str) -> Option<f64> {
     let power = ["b bytes", "k kb kib ki", "m mb mib mi", "g gb gib gi", "t tb tib ti"]
         .iter()
         .position(|names| is_among(unit, names))?;
@@ -69,7 +85,7 @@ pub(crate) fn mebibytes_in(unit: &str) -> Option<f64> {
 }
 
 /// The amount of `16 GB`, and the MiB of its unit.
-pub(crate) fn memory(text: &str) -> Option<(&str, f64)> {
+pub fn memory(text: &str) -> Option<(&str, f64)> {
     let amount = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     Some((amount.trim_end(), mebibytes_in(&text[amount.len()..])?))
 }

@@ -2,12 +2,12 @@
 
 use super::heading::is_among;
 use super::{date, number};
-use crate::sacct::values;
 
-pub(super) const DAY: f64 = 86_400.0;
+/// The seconds in a day.
+pub const DAY: f64 = 86_400.0;
 
 /// Each unit's seconds and names; notes use the first name.
-pub(super) const UNITS: [(f64, &str); 7] = [
+pub const UNITS: [(f64, &str); 7] = [
     (1.0, "seconds s sec secs second"),
     (60.0, "minutes m min mins minute"),
     (3600.0, "hours h hr hrs hour"),
@@ -17,18 +17,19 @@ pub(super) const UNITS: [(f64, &str); 7] = [
     (1e-9, "nanoseconds ns"),
 ];
 
-pub(super) fn seconds_in(unit: &str) -> Option<f64> {
+/// The seconds in the unit with this name.
+pub fn seconds_in(unit: &str) -> Option<f64> {
     UNITS.iter().find(|(_, names)| is_among(unit, names)).map(|(secs, _)| *secs)
 }
 
 /// Whether it is like `1:30`, which may be hours or minutes.
-pub(crate) fn has_two_parts(text: &str) -> bool {
+pub fn has_two_parts(text: &str) -> bool {
     text.split_once([':'])
         .is_some_and(|(first, second)| number::is_digits(first) && number::is_digits(second))
 }
 
 /// Parses a duration into seconds, in any form other than a bare number.
-pub(crate) fn parse(text: &str) -> Option<f64> {
+pub fn parse(text: &str) -> Option<f64> {
     with_colons(text)
         .or_else(|| with_plus(text))
         .or_else(|| date::time_of_day(text))
@@ -37,7 +38,7 @@ pub(crate) fn parse(text: &str) -> Option<f64> {
 }
 
 /// Like [`parse`], but not `1:30`, which may be hours or minutes.
-pub(crate) fn unambiguous(text: &str) -> Option<f64> {
+pub fn unambiguous(text: &str) -> Option<f64> {
     parse(text).filter(|_| !has_two_parts(text))
 }
 
@@ -47,7 +48,7 @@ fn with_colons(text: &str) -> Option<f64> {
         .filter(|(whole, part)| whole.contains(':') && number::is_digits(part))
         .unwrap_or((text, ""));
     let fraction = if fraction.is_empty() { 0.0 } else { format!("0.{fraction}").parse().ok()? };
-    Some(values::duration(whole, false)?.as_secs_f64() + fraction)
+    Some(crate::parse::duration(whole, false)?.as_secs_f64() + fraction)
 }
 
 /// HTCondor's `1+02:03:04`.

@@ -6,7 +6,8 @@ use super::number::mebibytes_in;
 
 /// The unit that a column's name declares.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Unit {
+pub enum Unit {
+    /// The name has no unit.
     None,
     /// A time unit of this many seconds.
     Seconds(f64),
@@ -14,23 +15,24 @@ pub(crate) enum Unit {
     HoursMinutes,
     /// A memory unit of this many MiB.
     Mebibytes(f64),
+    /// Dates with the day and month in this order.
     Dates(Order),
     /// The brackets hold something that isn't a known unit.
     Unknown,
 }
 
 /// Letters and digits in lower case: `Job ID`, `job_id` and `JobID` are the same.
-pub(crate) fn key(name: &str) -> String {
+pub fn key(name: &str) -> String {
     name.chars().filter(|c| c.is_alphanumeric()).map(|c| c.to_ascii_lowercase()).collect()
 }
 
 /// Whether `word` is one of these, which are separated by blanks.
-pub(crate) fn is_among(word: &str, words: &str) -> bool {
+pub fn is_among(word: &str, words: &str) -> bool {
     words.as_bytes().split(|&byte| byte == b' ').any(|known| known.eq_ignore_ascii_case(word.as_bytes()))
 }
 
 /// The key and the unit of `Run time (min)`, `mem_gb` or `WaitSeconds`.
-pub(crate) fn parse(name: &str) -> (String, Unit) {
+pub fn parse(name: &str) -> (String, Unit) {
     if let Some(parsed) = with_scope(name) {
         return parsed;
     }
@@ -96,6 +98,7 @@ fn unit(text: &str) -> Unit {
     }
 }
 
-pub(super) fn is_unit(text: &str) -> bool {
+/// Whether the text names a known unit or format.
+pub fn is_unit(text: &str) -> bool {
     unit(text) != Unit::Unknown
 }
