@@ -21,10 +21,18 @@ pub(super) fn keep_reported(
     reported: &BTreeMap<JobId, ReportedJob>,
 ) -> Result<(), NowError> {
     let by_rows = reported.values().all(|one| one.priority.is_none());
-    let priority_of = |job| {
-        reported
-            .get(&job)
-            .and_then(|one| if by_rows { Some(u64::from(u32::MAX - one.position)) } else { one.priority })
+    let listed = |one: &ReportedJob| match by_rows {
+        true => Some(u64::from(u32::MAX - one.position)),
+        false => one.priority.or(one.assumed_priority),
+    };
+    let highest = reported.values().filter_map(listed).max().unwrap_or(0);
+    // A job that preemption has suspended keeps its nodes, so it resumes before another one can start there.
+    let age_weight = live.policy.order.multifactor().map_or(0, |rules| rules.weights.age);
+    let priority_of = |job| match reported.get(&job)? {
+        one if &*one.state == "SUSPENDED" && one.priority != Some(0) => {
+            Some(highest + u64::from(age_weight) + 1)
+        }
+        one => listed(one),
     };
     let mut levels: Vec<u64> = live.waiting().filter_map(|spec| priority_of(spec.id)).collect();
     if levels.is_empty() {

@@ -68,7 +68,7 @@ const ZIPPED: [(&str, Foreign); 4] = [
         "xl/work",
         (
             "an Excel workbook (xlsx)",
-            "save the sheet with the jobs as CSV, or use the switchyard command, which reads xlsx",
+            "save the sheet with the jobs as CSV, or if it is a job trace, use the switchyard command, which reads xlsx",
         ),
     ),
     ("Index/Document.iwa", ("an Apple Numbers document", SAVE)),

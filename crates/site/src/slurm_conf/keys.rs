@@ -115,8 +115,14 @@ pub(crate) fn is_neutral(key: &str, value: &str) -> bool {
 }
 
 /// The scheduler's setting with this name in any case, as Slurm spells it.
-pub(super) fn of_scheduler(key: &str) -> Option<&'static str> {
+pub(crate) fn of_scheduler(key: &str) -> Option<&'static str> {
     SCHEDULER.into_iter().find(|known| known.eq_ignore_ascii_case(key))
+}
+
+/// Whether this is a top-level key that can change a schedule.
+pub(crate) fn affects_scheduling(key: &str) -> bool {
+    let used = "ClusterName Licenses SelectType SelectTypeParameters TopologyPlugin";
+    of_scheduler(key).is_some() || classify(key, used, NOT_MODELLED, "") != Concern::Unknown
 }
 
 /// Classifies a top-level key.

@@ -74,7 +74,7 @@ use switchyard_model::{Fleet, FleetSpec, Partition, Site};
 pub use error::SlurmConfError;
 pub use gres_conf::{GpuLine, GresConf};
 pub use hosts::expand_hosts;
-pub(crate) use keys::is_neutral;
+pub(crate) use keys::{affects_scheduling, is_neutral, of_scheduler};
 pub(crate) use nodes::AMPLE_MIB;
 pub use notes::Note;
 pub(crate) use topologies::memberships;
@@ -139,6 +139,8 @@ pub struct SlurmConf {
     pub name: Arc<str>,
     /// The scheduler's settings, each once.
     pub settings: Vec<Setting>,
+    /// Every top-level key with its value, in the order of the file.
+    pub(crate) pairs: Vec<(String, String)>,
     cluster: Option<Arc<str>>,
     nodes: Vec<NodeLine>,
     node_sets: Vec<NodeSetLine>,

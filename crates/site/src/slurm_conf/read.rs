@@ -39,6 +39,7 @@ fn empty(name: &str) -> SlurmConf {
     SlurmConf {
         name: name.into(),
         settings: Vec::new(),
+        pairs: Vec::new(),
         cluster: None,
         nodes: Vec::new(),
         node_sets: Vec::new(),
@@ -167,6 +168,7 @@ impl Reader {
 
     fn setting(&mut self, at: &Spot, key: &str, value: &str) -> Result<(), SlurmConfError> {
         self.keys.insert(key.to_ascii_lowercase());
+        self.conf.pairs.push((key.to_owned(), value.to_owned()));
         if let Some(key) = keys::of_scheduler(key) {
             let setting = Setting { key, value: value.to_owned(), at: at.clone() };
             match self.conf.settings.iter_mut().find(|known| known.key == key) {

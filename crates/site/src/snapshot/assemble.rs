@@ -46,6 +46,7 @@ pub(super) fn snapshot(
     let mut input = Input::read(files, assumptions)?;
     let (history, pods) = (input.history.take(), input.pods.take());
     let conf = options.conf.as_ref().filter(|_| !input.kubernetes);
+    input.merge_settings(conf);
     if let Some(conf) = conf.filter(|_| options.site.is_some()) {
         input.add_configured(conf);
     }
@@ -64,8 +65,7 @@ pub(super) fn derive(
     let SnapshotSource { names, input, configured, options } = source;
     let (configured, conf) = (configured.as_ref(), options.conf.as_ref().filter(|_| !input.kubernetes));
     let refuse = |problem: &dyn std::fmt::Display| SnapshotError(format!("{names}: {problem}"));
-    let kill_wait = conf.and_then(|conf| conf.setting("KillWait")).map(|setting| &*setting.value);
-    let kill_wait = kill_wait.unwrap_or(input.settings.get("KillWait")).parse::<u16>().ok();
+    let kill_wait = input.settings.get("KillWait").parse::<u16>().ok();
     let built = configured.map(FleetSpec::build).transpose().map_err(|error| refuse(&error))?;
     let rows = readable::rows(input, assumptions)?;
     let queue = Queue::of(rows, false, assumptions)?;
@@ -409,6 +409,7 @@ fn add_jobs<'a>(
             reported.reason = row.record.get("Reason").into();
             reported.partitions = row.record.get("Partition").into();
             reported.priority = row.priority;
+            reported.assumed_priority = row.record.get("AssumedPriority").parse().ok();
             reported.has_new_limit = row.record.has("HasNewLimit");
             // For a range of array tasks, Slurm's estimate applies to the first one.
             let first = place == 0 || queue.entries[place - 1].row != entry.row;

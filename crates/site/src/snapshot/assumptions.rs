@@ -20,8 +20,8 @@
 //!   make real starts later.
 //! - **Jobs hold more than a node has:** Later jobs get what is left, and are skipped if no CPU is.
 //! - **Ended or completing:** Skipped.
-//! - **Suspended:** Holds nothing. It stays held if suspended manually, and is pending with its remaining limit if
-//!   preempted.
+//! - **Suspended:** Holds nothing. It stays held if suspended manually, and is first in the queue with its remaining
+//!   limit if preempted. Its priority tells which, or else `PreemptMode`.
 //! - **Drained, failing or rebooting node:** Stays drained.
 //! - **Down, unresponsive, invalid or future node:** Stays down, or drained if it runs jobs.
 //! - **Powered-down node:** Boots instantly.

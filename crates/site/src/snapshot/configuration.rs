@@ -36,7 +36,7 @@ fn not_modelled(partition: &Record) -> impl Iterator<Item = &'static str> {
 /// Reports unmodeled partition settings. If the snapshot has a configuration, the reader of [`files`] does
 /// that.
 pub(super) fn tell_not_modelled(input: &Input, partitions: &[SeenPartition], assumptions: &mut Assumptions) {
-    if input.settings.len() > 0 {
+    if input.printed_settings.len() > 0 {
         return;
     }
     for SeenPartition { record, .. } in partitions {
@@ -70,11 +70,11 @@ pub(super) fn files(
     partitions: &[SeenPartition],
     topology: Option<&Printed>,
 ) -> Vec<(String, String)> {
-    if input.settings.len() == 0 {
+    if input.printed_settings.len() == 0 {
         return Vec::new();
     }
     let mut text = String::new();
-    for (key, value) in input.settings.pairs().filter(|setting| !DEFAULTS.contains(setting)) {
+    for (key, value) in input.printed_settings.pairs().filter(|setting| !DEFAULTS.contains(setting)) {
         if SETTINGS.split(' ').any(|known| key.starts_with(known)) {
             text += &(pair(key, value) + "\n");
         }

@@ -235,6 +235,13 @@ impl Planner<'_> {
         };
         let begin = self.clock.moment(record, key)?.map(|begin| self.clock.simulated(begin));
         spec.terms.begin = begin.filter(|&begin| begin > spec.submit).unwrap_or_default();
+        if row.state == State::Suspended && row.priority != Some(0) {
+            let what = "how a suspended job resumes on its own nodes";
+            self.assumptions.unmodeled(Affects::Job(&row.label), what);
+            for node in self.nodes.named(record.get("NodeList"), record)? {
+                self.assumptions.unmodeled(Affects::Node(&self.nodes.all[node].name), what);
+            }
+        }
         let held = self.is_held(row, &spec, begin.is_some());
         let mut choices = self.choices(row, &spec)?;
         let partition_limit = self.apply_partition_limits(row, &mut choices).filter(|_| !held);
@@ -302,13 +309,13 @@ impl Planner<'_> {
             // The job's own answer says what blocks it, so there is nothing to assume.
             () if row.record.get("Blocked") == "1" => return true,
             // Suspending by hand sets the priority to 0; preemption doesn't.
-            () if row.state == State::Suspended && row.priority > Some(0) => {
+            () if row.state == State::Suspended
+                && row.priority.map_or_else(|| self.input.suspends_jobs(), |priority| priority > 0) =>
+            {
                 self.assumptions.about_job(
                     "Jobs suspended by preemption can resume on any nodes, with their remaining time limit",
                     &row.label,
                 );
-                self.assumptions
-                    .unmodeled(Affects::Job(&row.label), "how a suspended job resumes on its own nodes");
                 return false;
             }
             () if row.state == State::Suspended => "Suspended jobs hold no resources and stay suspended",

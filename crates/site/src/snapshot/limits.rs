@@ -40,10 +40,10 @@ const JOB_COLUMNS: [(&[&str], QuotaScope); 3] = [
     (&["MaxJobsPU", "MaxJobsPerUser", "MaxJobs"], QuotaScope::User),
 ];
 
-/// Whether Slurm enforces the limits. That is assumed unless the files have its configuration.
+/// Whether Slurm enforces the limits. That is assumed unless the files have the setting.
 pub(super) fn is_enforced(input: &Input) -> bool {
     let enforces = |word| input.settings.says("AccountingStorageEnforce", word);
-    input.settings.len() == 0 || ["limits", "safe", "all"].into_iter().any(enforces)
+    !input.settings.has("AccountingStorageEnforce") || ["limits", "safe", "all"].into_iter().any(enforces)
 }
 
 /// Reads the tables into a site.

@@ -201,6 +201,9 @@ pub struct ReportedJob {
     pub partitions: Arc<str>,
     /// Its priority.
     pub priority: Option<u64>,
+    /// If only other jobs have a priority, one that keeps this job in its listed place among them.
+    #[doc(hidden)]
+    pub assumed_priority: Option<u64>,
     /// Its row in the file. `squeue` sorts the pending jobs of a partition by priority.
     pub position: u32,
     /// When Slurm expects it to start.

@@ -178,7 +178,11 @@ pub(super) fn name_unknown_preemption(
     let is_preemptible =
         |one: &&SeenPartition| ["REQUEUE", "CANCEL"].iter().any(|mode| one.record.says("PreemptMode", mode));
     let lowest = partitions.iter().filter(is_preemptible).map(tier).min();
-    let Some(lowest) = lowest.filter(|_| input.settings.len() == 0) else { return };
+    let Some(lowest) =
+        lowest.filter(|_| !input.settings.has("PreemptType") && !input.settings.has("PreemptMode"))
+    else {
+        return;
+    };
     let has_higher_tier = partitions.iter().any(|one| tier(one) > lowest);
     for one in partitions.iter().filter(|one| !has_higher_tier || tier(one) > lowest) {
         let sentence =

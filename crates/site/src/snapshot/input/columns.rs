@@ -1,8 +1,11 @@
 //! The tables of `squeue`, `sinfo` and `sacctmgr`, by their headers.
 
+mod rows;
+
 use super::headings::{self, Heading, SINFO, SQUEUE};
-use super::text::IGNORED;
-use super::{Input, Kind, paste};
+use super::{Kind, cells, paste};
+use crate::parse::sheet::cells::{Cells, unwrapped};
+use crate::parse::sheet::number;
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::gaps::Affects;
 use crate::snapshot::record::Record;
@@ -15,12 +18,15 @@ const OF_ASSOCIATIONS: &str = "Share GrpTRES GrpJobs GrpTRESRunMins GrpWall GrpS
 const OF_QOS: &str = "GraceTime Preempt PreemptMode UsageFactor GrpTRES GrpTRESMins GrpTRESRunMins GrpJobs GrpSubmit GrpWall \
     MaxWall MinTRES MaxTRES MaxTRESMins MaxTRESPerNode MaxTRESPU MaxTRESPA MaxTRESPerUser MaxTRESPerAccount MaxJobsPU MaxJobsPA \
     MaxJobsPerUser MaxJobsPerAccount MaxSubmitPU MaxSubmitPA MaxTRESRunMinsPU MaxTRESRunMinsPA";
+/// The headings that `sprio` has in common with `squeue`.
+const OF_PRIORITIES: [&str; 7] = ["JOBID", "PARTITION", "USER", "ACCOUNT", "PRIORITY", "QOS", "NICE"];
 /// The maximum number of separators inside a row's text fields.
 const SURPLUS_MAX: usize = 40;
 const HEADER_BYTES_MAX: usize = 8192;
 
 struct Column {
     key: String,
+    heading: String,
     /// Where its heading begins and ends.
     span: (usize, usize),
 }
@@ -54,7 +60,14 @@ impl Column {
                 !value.starts_with("cpu=")
                     || value.contains("node=") && value.split(',').all(|item| item.contains('='))
             }
-            "NodesOrReason" => value.starts_with('(') || !value.contains([' ', '\t']),
+            "NodesOrReason" if value.starts_with('(') => true,
+            // The end of an unquoted `9,000` isn't the name of a node.
+            "NodesOrReason" | "NodeList" | "Reason"
+                if value.split_once(',').is_some_and(|(first, _)| numeric && number::is_digits(first)) =>
+            {
+                false
+            }
+            "NodesOrReason" => !value.contains([' ', '\t']),
             _ => true,
         }
     }
@@ -87,6 +100,7 @@ impl Header {
         {
             return None;
         }
+        let line = &*unwrapped(line);
         // Editors and web pages turn some of the spaces between aligned columns into tabs.
         let is_heading =
             |text: &str| !text.is_empty() && (!text.contains(' ') || text.contains(char::is_lowercase));
@@ -94,9 +108,13 @@ impl Header {
             |&one: &char| line.contains(one) && (one != '\t' || line.trim().split(one).all(is_heading));
         let separator = ['|', ';', ',', '\t'].into_iter().find(is_separator).unwrap_or(' ');
         let expanded = paste::expand_tabs(line);
+        let cells;
         let headings = match separator {
             ' ' => headings::separate(line, &words(&expanded)),
-            _ => line.split(separator).map(|heading| (heading.trim().trim_matches('"'), (0, 0))).collect(),
+            _ => {
+                cells = Cells::indented(line, separator as u8);
+                cells.iter().map(|heading| (heading.trim(), (0, 0))).collect()
+            }
         };
         let has = |any: &str| any.split(' ').any(|name| headings.iter().any(|&(heading, _)| heading == name));
         let of_queue = has("ST NODELIST(REASON) TIME_LEFT")
@@ -105,12 +123,14 @@ impl Header {
                     || separator == '\t' && !has("END END_TIME")
                     || has("TIME REASON NODELIST"))
             || has("NODELIST") && has("TIME");
+        let of_sprio = || {
+            has("SITE AGE FAIRSHARE JOBSIZE")
+                || headings.iter().all(|(heading, _)| OF_PRIORITIES.contains(heading))
+        };
         let (kind, keys) = match () {
             () if has("JobID JobIDRaw SUBMIT ELAPSED ELAPSEDRAW RUNTIME RUN_TIME DURATION") => return None,
             () if has("JOBID") && of_queue => (Kind::Job, SQUEUE),
-            () if has("JOBID") && has("PRIORITY") && has("SITE AGE FAIRSHARE JOBSIZE") => {
-                (Kind::Priority, SQUEUE)
-            }
+            () if has("JOBID") && has("PRIORITY") && of_sprio() => (Kind::Priority, SQUEUE),
             () if has("JOBID STEPID") => return None,
             () if has("NODELIST HOSTNAMES") && (has("STATE PARTITION CPUS GRES REASON") || has(COUNTS)) => {
                 (Kind::Node, SINFO)
@@ -122,11 +142,12 @@ impl Header {
         };
         let column = |&(heading, span): &Heading<'_>| {
             let known = || keys.split(' ').filter_map(|pair| pair.split_once('='));
-            let whole = known().find(|(name, _)| *name == heading);
+            let joined = heading.replace(' ', "_");
+            let whole = known().find(|(name, _)| *name == joined);
             let found =
                 whole.or_else(|| known().find(|(name, _)| heading.len() > 2 && name.starts_with(heading)));
             let key = if keys.is_empty() { heading } else { found.unwrap_or_default().1 };
-            Column { key: key.to_owned(), span }
+            Column { key: key.to_owned(), heading: heading.to_owned(), span }
         };
         Some(Header { kind, separator, columns: headings.iter().map(column).collect() })
     }
@@ -143,7 +164,8 @@ impl Header {
         }
         let column = |&(from, dashes): &(usize, &str)| {
             let span = (from, from + dashes.len());
-            Column { key: cell(line, span).trim().to_owned(), span }
+            let heading = cell(line, span).trim().to_owned();
+            Column { key: heading.clone(), heading, span }
         };
         self.columns = words(next).iter().map(column).collect();
         Ok(())
@@ -209,79 +231,28 @@ impl Header {
         self.columns.iter().filter(|column| column.key.is_empty()).count()
     }
 
-    /// Keeps only the job's ID, partition and user. The other columns are factors, one of which is also called `PARTITION`.
-    fn add_priority(&self, line: &str, mut record: Record, input: &mut Input) {
-        let values = line.split([' ', self.separator]).filter(|value| !value.is_empty());
-        let names = |(column, _): &(&Column, &str)| ["JobId", "Partition", "UserId"].contains(&&*column.key);
-        self.columns
-            .iter()
-            .zip(values)
-            .take_while(names)
-            .for_each(|(column, value)| record.add(&column.key, value));
-        if record.get("JobId").parse::<u32>().is_ok() {
-            input.add(Kind::Priority, record);
-        }
+    /// The cells of a row with separators, if it has one for each column and its quotes are those of CSV.
+    fn cells(&self, line: &str) -> Option<Vec<String>> {
+        let cells = (!self.is_aligned()).then(|| Cells::indented(line, self.separator as u8))?;
+        let is_row = cells.len() == self.columns.len() && !cells.has_open_quote && !cells.has_stray_quote;
+        is_row.then(|| cells.iter().map(str::to_owned).collect())
     }
 
-    pub(super) fn add_row(
-        &self,
-        line: &str,
-        mut record: Record,
-        input: &mut Input,
-        assumptions: &mut Assumptions,
-    ) -> Result<()> {
-        if self.kind == Kind::Priority {
-            self.add_priority(line, record, input);
-            return Ok(());
-        }
-        let fields = match self.is_ruled() {
-            _ if is_ruler(line) => return Ok(()),
-            true => Some(self.ruled_fields(&paste::expand_tabs(line), assumptions)),
-            false => self.fields(line),
-        };
-        let Some(fields) = fields else {
-            if self.separator.is_whitespace() && paste::is_remark(line.trim()) {
-                assumptions.about(IGNORED, &format!("{}:{}", record.file, record.line));
-                return Ok(());
-            }
-            let found = crate::parse::shown(line.trim());
-            let problem = format!(
-                "this row doesn't line up with the header; export the file again with wider columns, \"|\" \
-                 separators or --json; found \"{found}\""
-            );
-            if self.kind != Kind::Job {
-                return Err(record.error(&problem));
-            }
-            record.add("Damage", &problem);
-            input.add(Kind::Job, record);
-            return Ok(());
-        };
-        for (column, value) in self.columns.iter().zip(&fields) {
-            if self.kind == Kind::Association && column.key == "Account" {
-                record.add("Depth", &(value.len() - value.trim_start().len()).to_string());
-            }
-            add_field(&column.key, value.trim().trim_matches('"'), &mut record);
-        }
-        if matches!(self.kind, Kind::Node | Kind::Partition) && record.has("Partitions") {
-            let mut partition = Record::new(&record.file, record.line);
-            partition.add("OmitsNodes", if self.kind == Kind::Partition { "1" } else { "" });
-            partition.add("PartitionName", record.get("Partitions"));
-            partition.add("State", record.get("Available"));
-            for key in
-                ["Default", "MaxTime", "DefaultTime", "PriorityTier", "PriorityJobFactor", "OverSubscribe"]
-            {
-                partition.add(key, record.get(key));
-            }
-            input.add(Kind::Partition, partition);
-        }
-        if self.kind != Kind::Partition {
-            input.add(self.kind, record);
-        }
-        Ok(())
+    /// Whether the line is a row of a spreadsheet, even if its values are wrong.
+    pub(super) fn has_all_cells(&self, line: &str) -> bool {
+        self.is_spreadsheet() && self.cells(line).is_some()
+    }
+
+    const fn is_spreadsheet(&self) -> bool {
+        matches!(self.separator, ',' | ';' | '\t')
     }
 
     /// One value for each column. Values may be empty, and texts may have separators in them.
     fn fields(&self, line: &str) -> Option<Vec<String>> {
+        let line = &*unwrapped(line);
+        if let Some(fields) = self.cells(line).and_then(|cells| self.checked(cells)) {
+            return Some(fields);
+        }
         let by_words = || self.joined(&line.split_ascii_whitespace().collect::<Vec<_>>());
         if self.separator != ' ' {
             let plain: Vec<&str> = line.split(self.separator).collect();
@@ -413,56 +384,18 @@ impl Header {
         })
     }
 
+    fn allows(&self, column: &Column, value: &str) -> bool {
+        let value = value.trim().trim_matches('"');
+        // Between blanks, only Slurm's own forms show which column a word belongs to.
+        column.allows(value)
+            || !self.is_aligned()
+                && cells::plain(&column.key, value, self.separator as u8)
+                    .is_ok_and(|plain| column.allows(&plain))
+    }
+
     fn checked(&self, fields: Vec<String>) -> Option<Vec<String>> {
-        let allowed = |(column, value): (&Column, &String)| column.allows(value.trim().trim_matches('"'));
+        let allowed = |(column, value): (&Column, &String)| self.allows(column, value);
         let typed = matches!(self.kind, Kind::Job | Kind::Node | Kind::Partition);
         (!typed || self.columns.iter().zip(&fields).all(allowed)).then_some(fields)
-    }
-}
-
-fn add_field(key: &str, value: &str, record: &mut Record) {
-    match key {
-        "" | "Text" => {}
-        "JobId" => match (value.split_once('_'), value.split_once('+')) {
-            (Some((array, tasks)), _) => {
-                let cut = if tasks.starts_with('[') && !tasks.ends_with(']') { "..." } else { "" };
-                record.add("ArrayJobId", array);
-                record.add("ArrayTaskId", &format!("{}{cut}", tasks.trim_matches(['[', ']'])));
-            }
-            (_, Some((leader, offset))) => {
-                record.add("HetJobId", leader);
-                record.add("HetJobOffset", offset);
-            }
-            _ => record.add(key, value),
-        },
-        "NodesOrReason" => match value.strip_prefix('(') {
-            Some(reason) => record.add("Reason", reason.strip_suffix(')').unwrap_or(reason)),
-            None => record.add("NodeList", value),
-        },
-        // `%p` is the priority over 2^32 - 1.
-        "Priority" if value.contains('.') => {
-            let whole = value.parse::<f64>().map_or(0, |part| (part * f64::from(u32::MAX) + 0.5) as u32);
-            record.add("RoundedPriority", &whole.to_string());
-        }
-        "Partitions" if value.ends_with('*') => {
-            record.add(key, value.trim_end_matches('*'));
-            record.add("Default", "YES");
-        }
-        "CPUStates" => {
-            record.add("CPUAllocSum", value.split('/').next().unwrap_or_default());
-            record.add("CPUOtherSum", value.split('/').nth(2).unwrap_or_default());
-            record.add("CPUTotSum", value.split('/').nth(3).unwrap_or_default());
-        }
-        "Reason" if value == "none" => {}
-        "OverSubscribe" if value == "NO" => {
-            record.add(key, value);
-            record.add("ColumnSaysNo", "1");
-        }
-        "Gres" if value == "(null)" => record.add(key, "gpu:0"),
-        "TRES" | "TresPerNode" | "TresPerJob" => {
-            record.add(key, value);
-            record.add(if key == "TRES" { "TellsGpus" } else { "TellsSomeGpus" }, "1");
-        }
-        _ => record.add(key, value),
     }
 }

@@ -1,5 +1,6 @@
 //! Detects the kind of a snapshot file, and converts all its forms to records.
 
+mod cells;
 mod columns;
 mod count;
 mod headings;
@@ -8,14 +9,13 @@ mod kubernetes;
 mod limits;
 mod pairs;
 mod paste;
+mod priorities;
+mod settings;
 mod text;
 mod unread;
 mod wrapped;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
-
-use switchyard_model::CollectTree;
 
 use super::assumptions::Assumptions;
 use super::exact::Exact;
@@ -24,7 +24,6 @@ use super::{Part, Result, SnapshotError};
 use crate::kubernetes::{ClusterState, has_tiers, yaml};
 use crate::parse::entries;
 use crate::parse::json::{failure, has_member, is_json};
-use crate::slurm_conf::SlurmConf;
 use crate::snapshot::cautions;
 
 /// How many bytes are used to detect a file's kind.
@@ -67,6 +66,8 @@ impl Kind {
 pub(super) struct Input {
     records: [Vec<Record>; Kind::Moment as usize + 1],
     /// `scontrol show config`.
+    pub(super) printed_settings: Record,
+    /// The cluster's settings, whether they were printed or come from a `slurm.conf`.
     pub(super) settings: Record,
     pub(super) history: Option<(String, String)>,
     /// `scontrol show topoconf`, in a bundle.
@@ -148,46 +149,9 @@ impl Input {
         }
         objects.finish(&mut input, assumptions)?;
         input.report_unread(assumptions);
-        input.add_jobs_of_sprio();
+        input.merge_priorities(assumptions);
         input.interpret_over_subscribe();
         Ok(input)
-    }
-
-    /// Adds the settings of partitions that only the snapshot's reader follows. What `scontrol` printed takes precedence.
-    pub(super) fn add_configured(&mut self, conf: &SlurmConf) {
-        const KEYS: &str = "OverSubscribe QOS Exclusive ExclusiveUser ExclusiveTopo AllowAccounts DenyAccounts AllowQos \
-            DenyQos AllowGroups RootOnly ReqResv MaxCPUsPerNode MaxCPUsPerSocket OverTimeLimit MinNodes \
-            MaxMemPerNode MaxMemPerCPU Topology";
-        let printed: BTreeSet<String> = (self.all(Kind::Partition).iter())
-            .filter(|record| record.has("Nodes"))
-            .map(|record| record.get("PartitionName").to_owned())
-            .collect_tree();
-        for (name, pairs) in conf.partition_pairs().filter(|(name, _)| !printed.contains(*name)) {
-            let mut record = Record::new(&conf.name, 1);
-            record.add("PartitionName", name);
-            record.add("IsConfigured", "1");
-            for (key, value) in pairs.iter().rev() {
-                match KEYS.split(' ').find(|known| known.eq_ignore_ascii_case(key)) {
-                    Some("OverSubscribe") => record.add("OverSubscribe", &value.to_ascii_uppercase()),
-                    Some(key) => record.add(key, value),
-                    None => {}
-                }
-            }
-            self.add(Kind::Partition, record);
-        }
-    }
-
-    /// Adds the pending jobs that only `sprio` lists, although it doesn't say what they request.
-    fn add_jobs_of_sprio(&mut self) {
-        let mut rows = std::mem::take(&mut self.records[Kind::Priority as usize]);
-        let jobs = self.all(Kind::Job).iter().filter(|_| !rows.is_empty());
-        let listed: BTreeSet<&str> =
-            jobs.flat_map(|job| ["JobId", "ArrayJobId", "HetJobId"].map(|key| job.get(key))).collect_tree();
-        rows.retain(|row| !listed.contains(row.get("JobId")));
-        for mut row in rows {
-            row.add("OnlyInSprio", "1");
-            self.add(Kind::Job, row);
-        }
     }
 
     /// Whether any list has a place for the names of nodes, even if it is empty.
@@ -224,8 +188,12 @@ impl Input {
 
     /// In squeue's column, `NO` meant exclusive while ordinary jobs had `OK`. Since 26.05, ordinary jobs have `NO` too.
     fn interpret_over_subscribe(&mut self) {
-        let release =
-            self.settings.get("SLURM_VERSION").split('.').next().and_then(|year| year.parse::<u32>().ok());
+        let release = self
+            .printed_settings
+            .get("SLURM_VERSION")
+            .split('.')
+            .next()
+            .and_then(|year| year.parse::<u32>().ok());
         let jobs = &mut self.records[Kind::Job as usize];
         let is_older =
             release.map_or_else(|| jobs.iter().any(|job| job.get("OverSubscribe") == "OK"), |year| year < 26);

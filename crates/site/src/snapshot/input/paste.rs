@@ -55,6 +55,11 @@ pub(super) fn command(line: &str) -> Option<&'static str> {
     None
 }
 
+/// Whether the line runs `sshare` or is the header of its output.
+pub(super) fn is_sshare(line: &str) -> bool {
+    line.starts_with("Account") && line.contains("RawShares") || command(line) == Some("sshare")
+}
+
 /// Whether the line is a shell's prompt or a Markdown fence.
 pub(super) fn is_prompt(line: &str) -> bool {
     let prompt = line.split_once(PROMPT_ENDS).map(|(prompt, _)| prompt);

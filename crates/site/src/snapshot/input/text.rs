@@ -5,7 +5,8 @@ use std::sync::Arc;
 use switchyard_model::calendar;
 
 use super::columns::Header;
-use super::{Input, Kind, pairs, paste, unread, wrapped};
+use super::{Input, Kind, pairs, paste, settings, unread, wrapped};
+use crate::parse::sheet::cells::is_error;
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::cautions;
 use crate::snapshot::record::Record;
@@ -22,6 +23,9 @@ const EMPTY: [(&str, Part); 4] = [
 ];
 
 pub(super) const IGNORED: &str = "Lines that are not part of any list are ignored";
+const UNUSED_OUTPUT: &str = "The output of some commands isn't used";
+const SSHARE: &str = "The output of sshare isn't used, so the forecast can't tell whether a low fair share is why \
+    other jobs are ahead. `sprio -l` shows how much it adds to each job's priority";
 /// A file's first list begins within this many lines.
 const FIRST_LINES: usize = 6;
 /// In a paste, the first list begins within this many lines, since it may follow a script or other output.
@@ -49,12 +53,15 @@ pub(super) fn part_of(head: &str) -> Option<Part> {
         let kind = pairs::printed(line, head).or_else(|| Some(Header::of(line)?.kind));
         kind.map(Kind::part).or_else(|| empty(line))
     });
+    let has_settings = lines.iter().take(reach).any(|line| settings::is_printed(line));
     // A queue further down makes the text usable on its own.
-    let may_have_queue = first.map_or(reach > FIRST_LINES || reach == lines.len(), |part| {
+    let may_have_queue = first.map_or(reach > FIRST_LINES || reach == lines.len() || has_settings, |part| {
         !part.stands_alone() && part != Part::Configuration
     });
     let has_queue = may_have_queue && lines.iter().enumerate().any(is_queue);
-    if has_queue { Some(Part::Queue) } else { first }
+    // Without their command, such lines could just as well be a `slurm.conf`.
+    let is_grepped = has_settings && lines.iter().any(|line| command(line) == Some("scontrol"));
+    if has_queue { Some(Part::Queue) } else { first.or(is_grepped.then_some(Part::Configuration)) }
 }
 
 /// The default header of `squeue`, if `line` runs that command and `next` is a row without a header.
@@ -78,12 +85,21 @@ enum Open {
 }
 
 impl Open {
+    /// Whether the line is a setting of the cluster that isn't part of this list.
+    fn ends_at_setting(&self, line: &str) -> bool {
+        match self {
+            Open::Settings => false,
+            Open::Pairs(..) => settings::is_printed(line),
+            _ => settings::is_setting(line),
+        }
+    }
+
     /// Whether the list reads this line, or reports it as a damaged job.
     fn takes(&self, whole: &str) -> bool {
         let line = whole.trim();
         match self {
             Open::Table(header) if header.kind == Kind::Job => {
-                line.starts_with(char::is_numeric) || header.fits(whole)
+                line.starts_with(char::is_numeric) || header.fits(whole) || header.has_all_cells(whole)
             }
             Open::Table(header) => header.fits(whole),
             Open::Pairs(kind, _) => line.contains('=') && (*kind == Kind::Job || !line.contains("JobState=")),
@@ -102,6 +118,8 @@ pub(super) fn read(
     let mut open = Open::Nothing;
     let mut unfinished = None;
     let mut cluster = None;
+    // The Slurm command whose output follows, until a list begins.
+    let (mut command, mut is_sshare) = (String::new(), false);
     let mut are_jobs_announced = false;
     let text = &*paste::with_plain_spaces(text);
     let text = &*wrapped::rejoin(text);
@@ -122,7 +140,9 @@ pub(super) fn read(
                 command,
             );
             continue;
-        } else if line.is_empty() || line.starts_with('#') {
+        } else if line.trim_matches([',', ';', '"', ' ']).is_empty()
+            || line.starts_with('#') && !is_error(line)
+        {
             continue;
         } else if unfinished.is_some() && line.starts_with('[') && line != "[]" {
             unfinished = unfinished.filter(|_| line != "[end]");
@@ -149,6 +169,13 @@ pub(super) fn read(
             record.add("NotBefore", stamp);
             input.add(Kind::Moment, record);
             Open::Settings
+        } else if open.ends_at_setting(line) {
+            input.add_setting(line, record);
+            Open::Nothing
+        } else if paste::is_sshare(line)
+            || !matches!(open, Open::Settings) && settings::is_setting(following) && paste::is_prompt(line)
+        {
+            Open::Nothing
         } else if let Some(kind) = pairs::begins(line) {
             pairs::add(kind, line, &mut record)?;
             Open::Pairs(kind, record)
@@ -177,6 +204,7 @@ pub(super) fn read(
         } else if let Open::Table(header) = &open
             && (paste::is_prompt(line) || paste::is_header(line, following) && !header.is_ruled())
             && !header.fits(whole)
+            && !is_error(line)
         {
             Open::Nothing
         } else {
@@ -184,13 +212,20 @@ pub(super) fn read(
                 Open::Pairs(kind, record) => pairs::add(*kind, line, record)?,
                 _ if empty(line).is_some() => {}
                 Open::Table(header) => header.add_row(whole, record, input, assumptions)?,
-                _ if paste::is_prompt(line) => are_jobs_announced = false,
-                Open::Settings => add_setting(line, record, &mut input.settings),
+                _ if paste::is_prompt(line) => {
+                    (are_jobs_announced, command, is_sshare) = (false, String::new(), false)
+                }
+                Open::Settings => input.add_setting(line, record),
+                _ if is_sshare => assumptions.say(SSHARE),
+                _ if !command.is_empty() => assumptions.about(UNUSED_OUTPUT, &command),
                 _ => assumptions.about(IGNORED, &format!("{file}:{number}")),
             }
             continue;
         };
         are_jobs_announced = matches!(next, Open::Nothing) && unread::announces_jobs(line);
+        let typed = paste::command(line).and_then(|name| line.get(line.find(name)?..));
+        typed.unwrap_or_default().clone_into(&mut command);
+        is_sshare = paste::is_sshare(line);
         if let Open::Pairs(kind, record) = std::mem::replace(&mut open, next) {
             input.add(kind, record);
         }
@@ -217,15 +252,6 @@ fn begin_bundle(rest: &str, mut record: Record, input: &mut Input) -> Result<()>
     pairs::add(Kind::Moment, rest, &mut record)?;
     input.add(Kind::Moment, record);
     Ok(())
-}
-
-fn add_setting(line: &str, place: Record, settings: &mut Record) {
-    if settings.len() == 0 {
-        *settings = place;
-    }
-    if let Some((key, value)) = line.split_once('=') {
-        settings.add(key.trim(), value.trim_end_matches(" sec").trim_end_matches(" min"));
-    }
 }
 
 /// The line `Mon Jan  5 14:02:11 2026` of `squeue -l` or `date`, as a stamp.
