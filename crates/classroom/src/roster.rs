@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use switchyard_format::csv::rows;
 use switchyard_model::CollectTree;
+use switchyard_workload::spreadsheet::number;
 use switchyard_workload::text_of;
 
 use crate::class::{Student, folded};
@@ -57,7 +58,11 @@ fn table(bytes: &[u8]) -> Result<(Vec<String>, Vec<Vec<String>>), String> {
         ));
     }
     let text = text_of("the roster", bytes).map_err(|_| "The roster must be a CSV file.")?;
-    let mut rows = rows(&text).into_iter();
+    // A spreadsheet may have put `sep=;`, a title or empty rows above the header.
+    let is_title =
+        |line: &&str| !line.trim_matches([',', ';', '\t', '\n', '"', ' ']).contains([',', ';', '\t']);
+    let above: usize = text.split_inclusive('\n').take_while(is_title).map(str::len).sum();
+    let mut rows = rows(&text[if above < text.len() { above } else { 0 }..]).into_iter();
     Ok((rows.next().ok_or("The roster is empty.")?, rows.collect()))
 }
 
@@ -80,7 +85,7 @@ impl Roster {
             );
         };
         let points = rows.iter().find(|row| row[0].contains(POINTS_POSSIBLE));
-        let most = |column: usize| points?.get(column)?.trim().replace(',', ".").parse::<f64>().ok();
+        let most = |column: usize| number::any(points?.get(column)?.trim());
         let columns = header.iter().enumerate().skip(section + 1).map(|(index, header)| Column {
             header: header.clone(),
             points: most(index).filter(|most| most.is_finite() && *most > 0.0),

@@ -52,7 +52,7 @@ pub fn read(
     let mut sheet = Sheet::open(&mut source, &layout, &roles, Dialect::Any)?;
     let (mut faults, mut row, mut has_dates) = (Vec::new(), Cells::default(), false);
     while sheet.next(&mut row)? {
-        if row.get(0).starts_with('#') {
+        if row.get(0).starts_with('#') && !sheet::cells::is_error(row.get(0)) {
             continue;
         } else if row.len() > roles.len() && roles.len() == 1 + node.max(start).max(end) {
             // A decimal comma may have split a time. After other columns, the extra cells are only more text.
@@ -88,6 +88,7 @@ pub fn read(
             }
         };
         let id = row.get(node).parse().ok().map(NodeId).or_else(|| by_name.get(row.get(node)).copied());
+        let id = id.or_else(|| Some(NodeId(number::whole(row.get(node), b',')?.try_into().ok()?)));
         let id = id.ok_or_else(|| {
             wrong(node, "a node number (starting at 0) or the name of a node in the cluster")
         })?;

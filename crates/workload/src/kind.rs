@@ -8,7 +8,7 @@ use crate::error::ReadError;
 use crate::sheet::Layout;
 use crate::source::Source;
 use crate::unsupported::Foreign;
-use crate::{Format, detect, table};
+use crate::{Format, detect, openb, table};
 
 /// A kind of file that this crate recognizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -141,12 +141,10 @@ fn other_than_jobs(head: &str) -> Option<FileKind> {
     let lines =
         || head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with(['#', '`']));
     let first = lines().next()?;
-    let columns: Vec<&str> = first.split(',').map(str::trim).collect();
-    let has = |wanted: &[&str]| wanted.iter().all(|name| columns.contains(name));
-    if has(&["sn", "cpu_milli", "memory_mib"]) {
+    if openb::layout(head, &["sn"]).is_some() {
         return Some(FileKind::PodNodes);
     }
-    if has(&["name", "cpu_milli", "memory_mib"]) {
+    if openb::layout(head, &["name"]).is_some() {
         return Some(FileKind::Pods);
     }
     if lines().any(|line| line.trim_start_matches(['"', '\'']).starts_with("nodeClasses")) {

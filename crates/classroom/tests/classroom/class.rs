@@ -232,3 +232,21 @@ fn since_version_4_any_closing_answer_finishes_a_lab_without_goals() {
     let points = |attempts| Replays::default().standing(work(attempts), 4).unwrap().points;
     assert_eq!([&[RIGHT][..], &[WRONG], &[SKIPPED, WRONG], &[SKIPPED]].map(points), [1, 1, 1, 0]);
 }
+
+#[test]
+fn a_roster_may_have_been_saved_by_a_spreadsheet() {
+    let class = class();
+    let canvas = "Student;ID;SIS Login ID;Section;Homework (7)\nPoints Possible;;;;1.000,00\nBo;12;s2;A;\n";
+    let moodle = "First name;Last name;ID number;Email address\nBo;B;s2;bo@example.edu\n";
+    let export = |format, roster: &str| class.export(format, Some(roster.as_bytes())).unwrap();
+    assert_eq!(export(Format::Canvas, canvas).columns[0].points, Some(1000.0));
+    for (format, roster) in [(Format::Canvas, canvas), (Format::Moodle, moodle)] {
+        for above in ["sep=;\r\n", "Spring term;;;\n;;;\n", "\n"] {
+            assert_eq!(
+                export(format, &format!("{above}{roster}")).csv,
+                export(format, roster).csv,
+                "{above}"
+            );
+        }
+    }
+}

@@ -27,6 +27,7 @@ use crate::report::{Place, Tally, Unmodelled};
 pub use report::{Remark, TableReport};
 
 use table::Table;
+pub(crate) use table::layout;
 
 /// Reads a table of pods, in file order. `name` is the file name used in messages.
 ///

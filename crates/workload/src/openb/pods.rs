@@ -8,6 +8,7 @@ use super::report::{Remark, TableReport};
 use super::table::Row;
 use crate::ReadError;
 use crate::report::Place;
+use crate::sheet::number;
 
 pub(super) const NODE_COLUMNS: [&str; 5] = ["sn", "cpu_milli", "memory_mib", "gpu", "model"];
 pub(super) const COLUMNS: [&str; 5] = ["name", "cpu_milli", "memory_mib", "num_gpu", "gpu_milli"];
@@ -38,7 +39,7 @@ pub(super) fn pod(row: &Row<'_>, report: &mut TableReport) -> Result<PodRecord, 
     let gpus = row.number("num_gpu", PodNode::GPUS_MAX.into(), "a number of GPUs from 0 to 64")? as u32;
     let gpu_milli = share(row, gpus)?;
     let models = models(row.text("gpu_spec"));
-    if gpus == 0 && !matches!(row.text("gpu_milli"), "" | "0") {
+    if gpus == 0 && number::any(row.text("gpu_milli")).is_some_and(|share| share > 0.0) {
         remark(Remark::ShareWithoutGpu);
     }
     if gpus == 0 && !models.is_empty() {

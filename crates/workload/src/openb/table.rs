@@ -1,4 +1,4 @@
-//! A comma-separated table whose columns are found by name, with errors that say where.
+//! A table whose columns are found by name, with errors that say where.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -7,6 +7,8 @@ use csv::StringRecord;
 
 use crate::error::{ReadError, shown, wrong_field};
 use crate::report::Unmodelled;
+use crate::sheet::heading::key;
+use crate::sheet::{Layout, Split, cells, number};
 use crate::source::Source;
 
 /// An open table, at the row after its header.
@@ -14,6 +16,7 @@ pub(super) struct Table {
     file: String,
     rows: std::vec::IntoIter<(u64, StringRecord)>,
     header: StringRecord,
+    separator: u8,
     /// Names that were seen.
     names: RefCell<BTreeSet<String>>,
     /// The unused columns, with the number of rows that fill them.
@@ -37,9 +40,16 @@ impl Table {
             Err(ReadError::Empty { .. }) => return Err(empty()),
             opened => opened?,
         };
+        let (separator, first) = match layout(source.head(), &[]) {
+            Some(Layout { split: Split::At(separator), line, .. }) => (separator, line),
+            _ => (b',', 1),
+        };
         let (text, not_utf8) = (source.whole()?, source.not_utf8());
-        let mut rows = records(file, &text)?.into_iter();
+        let mut rows = records(file, &text, separator, first)?.into_iter();
         let Some((line, header)) = rows.next() else { return Err(empty()) };
+        let standard =
+            |name: &str| columns.iter().chain(optional).copied().find(|known| key(known) == key(name));
+        let header: StringRecord = header.iter().map(|name| standard(name).unwrap_or(name)).collect();
         if let Some(missing) = columns.iter().find(|&&column| !header.iter().any(|name| name == column)) {
             let (file, columns) = (file.to_owned(), columns.join(","));
             return Err(ReadError::NoColumn { file, line, missing, columns });
@@ -50,7 +60,7 @@ impl Table {
         let field = |&at: &usize| Unmodelled { field: shown(header.get(at).unwrap_or("")), rows: 0 };
         let unused = unused_at.iter().map(field).collect();
         let file = file.to_owned();
-        Ok(Table { file, rows, header, names: RefCell::default(), unused, unused_at, not_utf8 })
+        Ok(Table { file, rows, header, separator, names: RefCell::default(), unused, unused_at, not_utf8 })
     }
 
     /// The next row, or `None` after the last.
@@ -67,9 +77,22 @@ impl Table {
     }
 }
 
-/// All records with their starting line numbers. Fields are trimmed.
-fn records(file: &str, text: &str) -> Result<Vec<(u64, StringRecord)>, ReadError> {
+/// Finds the header of a table of pods or nodes that also has the columns in `more`.
+pub(crate) fn layout(head: &str, more: &[&str]) -> Option<Layout> {
+    // Every file is tested for this, and looking for a header is slow in a wide table.
+    if !["milli", "Milli", "MILLI"].iter().any(|word| head.contains(word)) {
+        return None;
+    }
+    let wanted = || ["cpumilli", "memorymib"].iter().chain(more);
+    Layout::find(head, None, &|names| wanted().all(|wanted| names.iter().any(|name| key(name) == *wanted)))
+}
+
+/// The records from line `first` on, with their line numbers, except for empty rows and totals. Fields are trimmed.
+fn records(file: &str, text: &str, separator: u8, first: u64) -> Result<Vec<(u64, StringRecord)>, ReadError> {
+    let above = first - 1;
+    let text = text.splitn(first as usize, '\n').last().unwrap_or_default();
     let mut reader = csv::ReaderBuilder::new()
+        .delimiter(separator)
         .has_headers(false)
         .flexible(true)
         .trim(csv::Trim::All)
@@ -78,11 +101,17 @@ fn records(file: &str, text: &str) -> Result<Vec<(u64, StringRecord)>, ReadError
     for record in reader.records() {
         // This shouldn't fail, since the text is valid UTF-8 and rows may have any length.
         let record = record.map_err(|error| {
-            let line = error.position().map_or(0, csv::Position::line);
+            let line = above + error.position().map_or(0, csv::Position::line);
             wrong_field(file, line, 1, "row", "comma-separated fields", &error.to_string())
         })?;
-        let line = record.position().map_or(0, csv::Position::line);
-        records.push((line, record));
+        let line = above + record.position().map_or(0, csv::Position::line);
+        if record
+            .iter()
+            .find(|field| !field.is_empty())
+            .is_some_and(|label| !cells::is_total(label) && !label.starts_with("```"))
+        {
+            records.push((line, record));
+        }
     }
     Ok(records)
 }
@@ -123,7 +152,7 @@ impl Row<'_> {
 
     /// The whole number in `column`, at most `most`.
     pub(super) fn number(&self, column: &str, most: u64, expected: &'static str) -> Result<u64, ReadError> {
-        let number = self.text(column).parse().ok().filter(|&number: &u64| number <= most);
+        let number = number::whole(self.text(column), self.table.separator).filter(|&number| number <= most);
         number.ok_or_else(|| self.wrong(column, expected))
     }
 

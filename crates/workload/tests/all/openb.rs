@@ -88,6 +88,19 @@ fn columns_are_found_by_name() {
 }
 
 #[test]
+fn a_table_may_have_been_saved_by_a_spreadsheet() {
+    let saved = "Our pods;;;;\n\n\"Name\";CPU milli;Memory MiB;Num GPU;GPU milli\np;1.000,0;512;1,0;5E+02\n;;;;\nq;2 000;512;0;0,0\n";
+    assert_eq!(read_pods("t.csv", saved.as_bytes()), read_pods("t.csv", PODS.as_bytes()));
+    assert_eq!(
+        switchyard_workload::kind_of("t.csv", saved.as_bytes()),
+        Ok(switchyard_workload::FileKind::Pods)
+    );
+    assert!(said(&saved.replace("2 000", "2.000"), "pods").contains("line 6, field 2 (cpu_milli)"));
+    let with_totals = format!("{NODES}Total,72000,263168,2,\n");
+    assert_eq!(read_nodes("t.csv", with_totals.as_bytes()), read_nodes("t.csv", NODES.as_bytes()));
+}
+
+#[test]
 fn oddities_are_reported() {
     let text = "name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec,scheduled_time\n\
         a,1,1,2,500,,5\nb,1,1,0,500,T4,6\nc,1,1,0,,,\n";
