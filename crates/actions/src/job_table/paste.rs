@@ -1,5 +1,7 @@
 //! Reads rows that were copied from a spreadsheet, a CSV file, a Markdown table or a PDF.
 
+use switchyard_workload::spreadsheet::cells::{Cells, Split, is_total, unwrapped};
+
 use super::Column::{Arrival, Limit, Nodes, Priority, Runtime};
 use super::{Column, JobTable, Row, Rule};
 use crate::names::Names;
@@ -19,9 +21,26 @@ const HEADINGS: [(Column, &[&str]); 5] = [
 impl JobTable {
     /// Replaces the jobs, except that one column of numbers fills downward from `field`. Also returns the columns that it read.
     pub fn with_pasted(mut self, field: &str, text: &str) -> Result<(JobTable, Vec<Column>), String> {
-        let separator = ['\t', '|', ';', ','].into_iter().find(|separator| text.contains(*separator));
-        let lines = text.lines().filter(|line| line.contains(char::is_alphanumeric));
-        let mut lines: Vec<Vec<&str>> = lines.map(|line| cells(line, separator)).collect();
+        let is_used = |separator: &u8| {
+            text.lines().any(|line| {
+                unwrapped(line).split('"').step_by(2).any(|unquoted| unquoted.as_bytes().contains(separator))
+            })
+        };
+        let separator = b"\t|;,".iter().copied().find(is_used);
+        let lines = text
+            .trim_start_matches('\u{feff}')
+            .split(['\n', '\r'])
+            .filter(|line| line.contains(char::is_alphanumeric));
+        let rows: Vec<Cells> = lines.map(|line| cells(line, separator)).collect();
+        let mut lines: Vec<Vec<&str>> = rows.iter().map(|row| row.iter().collect()).collect();
+        // Titles may come before the header, and totals after the jobs.
+        let is_header = |line: &Vec<&str>| {
+            !line.iter().any(|cell| is_number(cell))
+                && line.iter().any(|cell| column_named(cell) == Some(Runtime))
+        };
+        let first_job = lines.iter().position(|line| line.iter().any(|cell| is_number(cell))).unwrap_or(0);
+        lines.drain(..lines[..first_job].iter().rposition(is_header).unwrap_or(0));
+        lines.retain(|line| line.first().is_some_and(|label| !is_total(label)));
         let has_header = lines.first().is_some_and(|first| !first.iter().any(|cell| is_number(cell)));
         let header = has_header.then(|| lines.remove(0));
         if !(1..=Self::MOST_JOBS).contains(&lines.len()) {
@@ -82,12 +101,14 @@ None if is_numbered(&lines) => return Err("the first column could be IDs or arri
     }
 }
 
-fn cells(line: &str, separator: Option<char>) -> Vec<&str> {
+fn cells(line: &str, separator: Option<u8>) -> Cells {
     match separator {
-        Some(separator) => {
-            line.trim_matches([' ', '|']).split(separator).map(|cell| cell.trim().trim_matches('"')).collect()
+        Some(separator) => Split::At(separator).cells(line.trim_matches([' ', '|'])),
+        None => {
+            let mut cells = Cells::default();
+            line.split_whitespace().for_each(|word| cells.push(word.trim_matches('"')));
+            cells
         }
-        None => line.split_whitespace().collect(),
     }
 }
 

@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use switchyard_raft::Term;
+use switchyard_workload::spreadsheet::heading::is_among;
 
 use crate::events::decisions::letter;
 use crate::names::Names;
@@ -11,6 +12,8 @@ use crate::words::listed;
 pub const REPLICAS: RangeInclusive<usize> = 3..=7;
 pub const MOST_ENTRIES: usize = 24;
 const TERMS: RangeInclusive<Term> = 1..=99;
+const INDEX_HEADINGS: &str =
+    "index indexes indices idx logindex position slot entry server replica node name";
 
 /// Logs that keep Raft's invariants.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,12 +41,12 @@ impl Logs {
     }
 
     /// Reads one log from each line. A line may start with a name, as in `S1:` or `(a)`, and `-` or `0` is an empty log.
+    /// A row of indexes above or below the logs is skipped.
     ///
     /// # Errors
     /// A sentence that names the typo, the limit or the invariant.
     pub fn read(text: &str) -> Result<Self, String> {
-        let mut lines: Vec<&str> =
-            text.split(['\n', '\r', ';']).filter(|line| !line.trim().is_empty()).collect();
+        let mut lines = lines_of_logs(text);
         if !REPLICAS.contains(&lines.len()) {
             return Err(format!("Type 3 to 7 logs, one on each line. You typed {}.", lines.len()));
         }
@@ -140,6 +143,44 @@ fn joined(terms: &[Term], separator: &str) -> String {
     terms.iter().map(Term::to_string).collect::<Vec<_>>().join(separator)
 }
 
+fn lines_of_logs(text: &str) -> Vec<&str> {
+    let is_rule = |line: &str| line.contains("--") && !line.contains(char::is_alphanumeric);
+    let split = |ends: &[char]| -> Vec<&str> {
+        text.split(ends).filter(|line| !line.trim().is_empty() && !is_rule(line)).collect()
+    };
+    let mut lines = split(&['\n', '\r']);
+    // Semicolons separate logs, unless a spreadsheet has put them between the cells of every row.
+    if lines.len() < *REPLICAS.start() || !lines.iter().all(|line| line.contains(';')) {
+        lines = split(&['\n', '\r', ';']);
+    }
+    let has_label = |line: &str| split_label(line).0.contains(char::is_alphanumeric);
+    // Where the logs have names, a row without one is a header or is blank. Otherwise, it is a log.
+    let are_named = lines.iter().filter(|line| has_label(line)).count() >= *REPLICAS.start();
+    lines.retain(|line| !are_named || !line.trim_matches([',', ';', '"', ' ']).is_empty());
+    if are_named && !has_label(lines[0]) && heading_of_indexes(lines[0]).is_some() {
+        lines.remove(0);
+    }
+    // `Server 1 2` is a log if other lines start with the same word.
+    let is_heading = |word: &str| is_among(word, INDEX_HEADINGS) && text.matches(word).count() == 1;
+    lines.retain(|line| !heading_of_indexes(line).is_some_and(is_heading));
+    lines
+}
+
+/// The word in front of the numbers, which may be empty, if they count up from 0 or 1.
+fn heading_of_indexes(line: &str) -> Option<&str> {
+    let (heading, numbers) = line.split_at(line.find(|c: char| c.is_ascii_digit())?);
+    let mut words = numbers
+        .split(is_separator)
+        .filter(|word| !word.is_empty())
+        .zip(usize::from(!numbers.starts_with('0'))..);
+    // The digit in `Server1` is part of a name.
+    let counts_up =
+        !heading.ends_with(char::is_alphabetic) && words.all(|(word, index)| word.parse() == Ok(index));
+    counts_up.then(|| {
+        heading.split(|c: char| !c.is_alphabetic()).rfind(|word| !word.is_empty()).unwrap_or_default()
+    })
+}
+
 /// Whether the line starts with a name for this replica, such as `B` or `S2` for the second.
 fn is_named(line: &str, place: usize) -> bool {
     let name = line.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or_default();
@@ -147,7 +188,7 @@ fn is_named(line: &str, place: usize) -> bool {
 }
 
 fn is_separator(c: char) -> bool {
-    c.is_whitespace() || ",|[]()\u{feff}".contains(c)
+    c.is_whitespace() || ",;\"|[]()\u{feff}".contains(c)
 }
 
 /// A line's label, which may be empty, and the rest of it.

@@ -152,9 +152,15 @@ fn typed_logs_are_read_however_they_are_spelled_or_refused_with_a_rule() {
         "(a)\t1\t1\t2\n\n(b) 1\n(c)",
         "1,1,2; 1; 0",
         "C:\nA: 1 1 2\nB: 1",
+        "index 1 2 3\nS1: 1 1 2\nS2: 1\nS3:",
+        "    1 2 3\nS1: 1 1 2\nS2: 1\nS3:",
+        "1 1 2\n1\n-\nLog index: 0 1 2",
+        "| Server | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | | | |",
+        ";1;2;3\r\n\"S1\";1;1;2\r\n\"S2\";1;;\r\n\"S3\";;;\r\n;;;\r\n",
     ] {
         assert_eq!(Logs::read(text).unwrap().to_link(), "1.1.2,1,0", "{text}");
     }
+    assert_eq!(Logs::read("1 2 3\n1 2\n1\n1").unwrap().to_link(), "1.2.3,1.2,1,1");
     for (text, rule) in [
         ("1 2 1;1;1", "never decrease"),
         ("1 1 3;1 2 3;1", "Log Matching"),
