@@ -59,7 +59,7 @@ fn is_longer(wait: f64, other: f64) -> bool {
 }
 
 fn unstarted(trials: &[Trial]) -> u64 {
-    trials.iter().map(|trial| trial.terms.unstarted.len() as u64).sum()
+    trials.iter().map(|trial| trial.summary.never_started as u64).sum()
 }
 
 /// `3 jobs`, or `3 jobs in 5 runs`.
@@ -138,26 +138,34 @@ impl Comparison<'_> {
         }
         let terms: Vec<_> = trials.iter().map(|own| Trial::terms_of(own)).collect();
         let mismatch = |one: usize, other: usize| Mismatch::between(&terms[one], &terms[other]);
-        let rivals_of =
-            |first: usize| (first + 1..trials.len()).filter(move |&other| mismatch(first, other).is_none());
-        // If no policy ran on the baseline's terms, the others may still be comparable with each other.
-        let first = (0..trials.len()).find(|&policy| rivals_of(policy).next().is_some()).unwrap_or(0);
-        let rivals: Vec<usize> = rivals_of(first).collect();
-        let unranked = |policy: usize| {
-            let (name, other) = (&titles[policy], &titles[first]);
-            let why = mismatch(first, policy)?.explain(
-                [&terms[policy], &terms[first]],
-                [&format!("under {name}"), &format!("under {other}")],
-            );
-            Some(format!("The results of {name} and {other} can't be compared, because {why}."))
+        // Only policies with equal terms are ranked against each other.
+        let mut groups: Vec<Vec<usize>> = Vec::new();
+        for policy in 0..trials.len() {
+            match groups.iter_mut().find(|group| mismatch(group[0], policy).is_none()) {
+                Some(group) => group.push(policy),
+                None => groups.push(vec![policy]),
+            }
+        }
+        let names = |group: &[usize]| {
+            listed(group.iter().map(|&policy| titles[policy].clone()).collect::<Vec<_>>(), "and")
         };
-        let mut sentences: Vec<String> = (0..trials.len()).filter_map(unranked).collect();
+        let refusal = |group: &Vec<usize>| {
+            let (own, others) = (names(group), names(&groups[0]));
+            let why = mismatch(0, group[0])?.explain(
+                [&terms[group[0]], &terms[0]],
+                [&format!("under {own}"), &format!("under {others}")],
+            );
+            Some(format!("The results of {own} can't be compared with those of {others}, because {why}."))
+        };
+        let mut sentences: Vec<String> = groups.iter().filter_map(refusal).collect();
         sentences.extend(
             (!without_finished_jobs.is_empty())
                 .then(|| format!("No job finished under {}.", listed(without_finished_jobs, "or"))),
         );
-        sentences.extend(self.completion_ranking(titles, first, &rivals));
-        sentences.extend(self.ranking(titles, first, &rivals));
+        for group in &groups {
+            sentences.extend(self.completion_ranking(titles, group[0], &group[1..]));
+            sentences.extend(self.ranking(titles, group[0], &group[1..]));
+        }
         sentences.join(" ") + stopped(trials.iter().flatten())
     }
 

@@ -179,7 +179,7 @@ fn count_row(label: &str, policies: &[&[Trial]], count: fn(&Trial) -> usize) -> 
 fn never_started(policies: &[&[Trial]]) -> Option<Vec<String>> {
     let is_repeated = policies.iter().any(|trials| trials.len() > 1);
     let label = if is_repeated { "Never started, per run" } else { "Never started" };
-    count_row(label, policies, |trial| trial.terms.unstarted.len())
+    count_row(label, policies, |trial| trial.summary.never_started)
 }
 
 fn waits_by_size(policies: &[&[Trial]], wait: &dyn Fn(&[Trial]) -> Metric) -> Rows {

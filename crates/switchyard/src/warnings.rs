@@ -54,7 +54,7 @@ pub(crate) fn about_comparison(Runs { design, trials, .. }: &Runs, session: &Ses
     let sides = design.policies.iter().zip(trials).map(|(policy, trials)| {
         // The jobs that were pending at `stop_after` might still have started.
         let finished = trials.iter().filter(|trial| trial.stopped != Some(Stopped::Until));
-        (&*policy.name, finished.map(|trial| trial.terms.unstarted.len()).max().unwrap_or(0))
+        (&*policy.name, finished.map(|trial| trial.summary.never_started).max().unwrap_or(0))
     });
     about_sides(sides, design.replicates.len(), session);
 }

@@ -56,8 +56,6 @@ pub enum Mismatch {
 impl Terms {
     /// The terms that follow from a schedule alone.
     pub(crate) fn of(run: &Run) -> Terms {
-        let mut unstarted: Vec<JobId> = run.never_started.iter().map(|(job, _)| *job).collect();
-        unstarted.shared_sort();
         // A job's attempts are in order, so its last one decides.
         let mut unfinished = BTreeSet::new();
         for span in &run.spans {
@@ -67,6 +65,10 @@ impl Terms {
                 unfinished.remove(&span.job);
             }
         }
+        // A run also lists an interrupted job as never started if it didn't start again.
+        let mut unstarted: Vec<JobId> =
+            run.never_started.iter().map(|(job, _)| *job).filter(|job| !unfinished.contains(job)).collect();
+        unstarted.shared_sort();
         Terms {
             policy: Arc::clone(&run.policy),
             unstarted,
