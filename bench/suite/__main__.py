@@ -20,6 +20,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "queues": partial(native.with_evictions, cases.QUEUES),
     "reclaim": partial(native.with_evictions, cases.RECLAIM),
     "forecasts": partial(native.timed, cases.FORECASTS),
+    "blocked": partial(native.timed, cases.BLOCKED),
     "forecast-errors": native.forecast_errors,
     "files": partial(native.timed, cases.FILES),
     "simulators": partial(peers.side_by_side, peers.SIMULATORS),

@@ -110,6 +110,16 @@ FORECASTS: Cases = [
     ("KAI", "now kai.json --job pending-21"),
 ]
 
+BLOCKED: Cases = [
+    (f"{jobs:,} jobs {words}", f"now {kind}-{jobs}.txt --job {jobs} --no-remedies")
+    for jobs in (4_500, 45_000)
+    for kind, words in [
+        ("plain", "that only wait for nodes"),
+        ("dependencies", "in 20 dependency chains"),
+        ("limit", "under a limit of 10 per user"),
+    ]
+]
+
 FILES: Cases = [
     ("Inspect a 200 MB sacct dump", "inspect sacct.txt"),
     ("Check 200 submissions of four labs each", "lab submissions"),

@@ -54,6 +54,11 @@ GENERATORS: dict[str, Callable[[Path], object]] = {
     "snapshot.txt": printed_by("large-snapshot.py"),
     "arrays.txt": printed_by("large-arrays.py", "7000"),
     "long-arrays.txt": printed_by("large-arrays.py", "70000"),
+    **{
+        f"{kind}-{jobs}.txt": printed_by("blocked-queue.py", kind, jobs)
+        for kind in ("plain", "dependencies", "limit")
+        for jobs in ("4500", "45000")
+    },
     "kueue.json": printed_by("large-dump.py", "kueue"),
     "volcano.json": printed_by("large-dump.py", "volcano"),
     "kai.json": printed_by("large-dump.py", "kai"),
