@@ -10,9 +10,9 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{JobId, NamedResources, Resources, Shape, SimDuration, SimTime};
 
-use crate::{Decision, DecodedPod, KubeScheduler, Node, PodId, PodSpec};
+use crate::{Amounts, Decision, DecodedPod, KubeScheduler, Node, PodId, PodSpec};
 
 /// A job is suspended after this many restarts. After `RESTARTS_MAX` it stays suspended, so that every run ends.
 const RESTARTS_UNTIL_SUSPENDED: u32 = 3;
@@ -43,6 +43,21 @@ pub fn pod_sizes(shape: Shape, nodes: &[(Resources, u32)]) -> impl Iterator<Item
         _ => 1,
     };
     (0..parts.div_ceil(per_pod)).map(move |pod| each.scaled(per_pod.min(parts - pod * per_pod)))
+}
+
+/// The pod for one part of a job, which requests `size` and the job's `named` resources.
+pub fn job_pod(size: Resources, named: &NamedResources) -> PodSpec {
+    let millicores = Amounts { cpu_milli: named.get(NamedResources::MILLICPU), ..Amounts::default() };
+    let mut pod = PodSpec::new(millicores.plus(size.into()));
+    pod.add_extended(&extended_resources(named));
+    pod
+}
+
+/// The named resources of a job or node that become extended resources: all but millicores and GPU models.
+pub fn extended_resources(named: &NamedResources) -> NamedResources {
+    let is_extended =
+        |name: &str| name != NamedResources::MILLICPU && !name.starts_with(NamedResources::GPU_PREFIX);
+    named.iter().filter(|(name, _)| is_extended(name)).collect()
 }
 
 const fn gcd(one: u32, other: u32) -> u32 {

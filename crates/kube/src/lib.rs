@@ -48,7 +48,7 @@ mod spread;
 pub use amounts::{Amounts, Resource, quantity};
 pub use cluster::PodId;
 pub use decoded::{DecodedNode, DecodedPod};
-pub use gangs::{GangEvent, Gangs, pod_sizes};
+pub use gangs::{GangEvent, Gangs, extended_resources, job_pod, pod_sizes};
 pub use labels::{Labels, Operator, Requirement, Selector};
 pub use node::{Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};
 pub use pod::{

@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use switchyard_model::{JobId, NamedResources, NodeId, Placement, SimTime};
+use switchyard_model::{JobId, NamedResources, NodeId, Placement, Shape, SimTime};
 
+use super::pods::pod_shares;
 use super::{Cluster, Rules};
 use crate::limits::{Cap, Excess, Measure, Used, whole_secs};
 
@@ -28,8 +29,8 @@ pub(crate) struct Holdings {
 
 impl Holdings {
     /// Adds the usage of a job that starts.
-    pub(crate) fn take(&mut self, rules: &Rules, placement: &Placement) {
-        self.change_named(rules, placement, NamedResources::add_all);
+    pub(crate) fn take(&mut self, rules: &Rules, shape: Shape, placement: &Placement) {
+        self.change_named(rules, shape, placement, NamedResources::add_all);
         if !rules.caps.is_empty() {
             let used = used(placement);
             for (cap, number) in rules.caps.iter().filter_map(|cap| Some((cap, cap.sum?))) {
@@ -51,8 +52,8 @@ impl Holdings {
     }
 
     /// Removes the usage of a job that ends.
-    pub(crate) fn give_back(&mut self, rules: &Rules, placement: &Placement) {
-        self.change_named(rules, placement, NamedResources::remove_all);
+    pub(crate) fn give_back(&mut self, rules: &Rules, shape: Shape, placement: &Placement) {
+        self.change_named(rules, shape, placement, NamedResources::remove_all);
         if !rules.caps.is_empty() {
             let used = used(placement);
             for (cap, number) in rules.caps.iter().filter_map(|cap| Some((cap, cap.sum?))) {
@@ -84,12 +85,13 @@ impl Holdings {
     fn change_named(
         &mut self,
         rules: &Rules,
+        shape: Shape,
         placement: &Placement,
         change: fn(&mut NamedResources, &NamedResources),
     ) {
         if let Some(needs) = &rules.named {
-            for node in placement.nodes() {
-                change(self.named.entry(node).or_default(), &needs.resources);
+            for pod in pod_shares(shape, placement).iter() {
+                change(self.named.entry(pod.node).or_default(), &needs.resources);
             }
         }
     }

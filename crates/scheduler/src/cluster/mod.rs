@@ -18,6 +18,7 @@ mod memory;
 mod named;
 mod options;
 mod outages;
+mod pods;
 mod query;
 mod reserved_window;
 mod rules;
@@ -215,7 +216,7 @@ impl Cluster {
         let pending = self.leave_queue(handle, job)?;
         placement.0.iter().for_each(|share| self.take(share));
         if let Some(rules) = &pending.rules {
-            self.held.take(rules, &placement);
+            self.held.take(rules, pending.spec.shape, &placement);
         }
         let running = pending.into_running(placement, now);
         let expected_end = running.expected_end;
@@ -418,7 +419,8 @@ impl Cluster {
         let running = self.running.remove(&(expected_end, job)).ok_or(ClusterError::NotRunning { job })?;
         running.placement.0.iter().for_each(|share| self.give_back(share));
         if let Some(rules) = &running.rules {
-            self.held.give_back(rules, running.was_given.as_ref().unwrap_or(&running.placement));
+            let given = running.was_given.as_ref().unwrap_or(&running.placement);
+            self.held.give_back(rules, running.spec.shape, given);
         }
         self.journal.note(Change::Job(job));
         Ok(running)
@@ -430,7 +432,9 @@ impl Cluster {
         if !licenses.is_empty() && !self.licenses().covers(licenses) {
             return Err(ClusterError::NoLicences { job });
         }
-        let named = pending.filter(|_| self.has_named());
+        let named = pending
+            .filter(|_| self.has_named())
+            .map(|job| (job, pods::pod_shares(job.spec.shape, placement)));
         let mut previous = None;
         for share in &placement.0 {
             let node = share.node;
@@ -441,7 +445,10 @@ impl Cluster {
             let free = state.free.covers(&share.resources()) && share.gpus.minus(state.free_gpus).is_empty();
             // Require distinct, sorted nodes. A repeated node would be checked twice against the same free
             // capacity.
-            if !free || previous >= Some(node) || named.is_some_and(|job| !self.has_named_room(job, share)) {
+            if !free
+                || previous >= Some(node)
+                || named.as_ref().is_some_and(|(job, pods)| !self.has_named_room(job, share, pods))
+            {
                 return Err(ClusterError::NoRoom { job, node });
             }
             previous = Some(node);

@@ -66,8 +66,9 @@ impl Cluster {
         self.machines.has_named
     }
 
-    /// Whether a node has room for all named resources if `job` gets `share` of it.
-    pub(super) fn has_named_room(&self, job: &Pending, share: &NodeShare) -> bool {
+    /// Whether a node has room for all named resources if `job` gets `share` of it. `pods` are all of the job's pods,
+    /// sorted by node.
+    pub(super) fn has_named_room(&self, job: &Pending, share: &NodeShare, pods: &[NodeShare]) -> bool {
         let Some(Resources { cpus, gpus, .. }) = self.node(share.node).map(|state| state.free) else {
             return false;
         };
@@ -78,7 +79,10 @@ impl Cluster {
             free = free.minus(&share.resources());
         }
         let mut held = self.held.named(share.node);
-        held.add_all(&job.named().resources);
+        let first = pods.partition_point(|pod| pod.node < share.node);
+        for _ in pods.iter().skip(first).take_while(|pod| pod.node == share.node) {
+            held.add_all(&job.named().resources);
+        }
         self.fleet.free_beside(share.node, free, &held).is_ok()
     }
 }

@@ -65,7 +65,14 @@ impl Bookings {
         let mut bookings = Bookings { by_node, licensed: Vec::new(), licenses, has_owners, exclusive_layout };
         for job in cluster.running() {
             let until = planned_end(job.expected_end, now);
-            bookings.add(&job.spec, job.extras(), &job.rules, &job.placement, (now, until), false);
+            bookings.add(
+                &job.spec,
+                job.extras(),
+                &job.rules,
+                &job.working_pods(cluster),
+                (now, until),
+                false,
+            );
         }
         bookings
     }
@@ -75,7 +82,7 @@ impl Bookings {
         spec: &JobSpec,
         extras: &JobExtras,
         rules: &Option<Arc<Rules>>,
-        placement: &Placement,
+        shares: &[NodeShare],
         (from, until): (SimTime, SimTime),
         is_reservation: bool,
     ) {
@@ -85,9 +92,9 @@ impl Bookings {
             Booking { job: spec.id, from, until, share, rules, owner, is_reservation }
         };
         if rules.as_ref().is_some_and(|rules| !rules.licenses.is_empty()) {
-            self.licensed.extend(placement.0.first().map(booking));
+            self.licensed.extend(shares.first().map(booking));
         }
-        for share in &placement.0 {
+        for share in shares {
             if let Some(bookings) = self.by_node.get_mut(share.node.index()) {
                 bookings.push(booking(share));
             }
@@ -211,7 +218,7 @@ impl FreeCapacity {
     pub(crate) fn book(&mut self, job: &Pending, placement: &Placement, from: SimTime, is_reservation: bool) {
         if let Some(bookings) = &mut self.bookings {
             let until = from + planned_length(job.time_left());
-            bookings.add(&job.spec, job.extras(), &job.rules, placement, (from, until), is_reservation);
+            bookings.add(&job.spec, job.extras(), &job.rules, &placement.0, (from, until), is_reservation);
         }
     }
 
@@ -224,7 +231,7 @@ impl FreeCapacity {
                 &job.spec,
                 job.extras(),
                 &rules,
-                &Placement(nodes.iter().map(share).collect()),
+                &nodes.iter().map(share).collect::<Vec<_>>(),
                 span,
                 true,
             );

@@ -201,7 +201,7 @@ impl<'a> Pass<'a> {
         self.room.take(&placement);
         self.room.book(job, &placement, self.now, false);
         if let Some(rules) = &job.rules {
-            self.taken.take(rules, &placement);
+            self.taken.take(rules, job.spec.shape, &placement);
         }
         let is_variant = |queued: &Pending| !Arc::ptr_eq(&queued.spec, &job.spec);
         if self.cluster.options_seen().variants && self.cluster.pending_by(job.handle).is_some_and(is_variant)

@@ -35,7 +35,7 @@ pub(super) struct Ledger {
     jobs: OrdMap<JobId, (Stage, u32)>,
     /// What running jobs hold of each node.
     held: BTreeMap<NodeId, Vec<(JobId, NodeShare)>>,
-    /// The named resources that running jobs hold on each of their nodes. Jobs without any are left out.
+    /// The named resources that running jobs hold for each node that they requested. Jobs without any are left out.
     named: BTreeMap<JobId, NamedResources>,
     /// Broken GPUs, which must not be allocated.
     broken: BTreeMap<NodeId, GpuSet>,
@@ -196,7 +196,10 @@ impl Ledger {
         let (mut free, mut held) = (node.capacity, NamedResources::new());
         for (holder, share) in holders.iter().filter(|_| !self.named.is_empty()) {
             if let Some(resources) = self.named.get(holder) {
-                held.add_all(resources);
+                let pods = cluster_state
+                    .job(*holder)
+                    .map_or(1, |record| pods_in(share, &record.spec.shape, &record.placement));
+                (0..pods).for_each(|_| held.add_all(resources));
             }
             if !has_it_all {
                 free = free.minus(&share.resources());
@@ -270,6 +273,17 @@ impl Ledger {
                 });
             }
         }
+    }
+}
+
+/// How many of a job's pods are known to be in one of its shares. Pods share nodes if the job has fewer than it requested.
+fn pods_in(share: &NodeShare, shape: &Shape, placement: &Placement) -> u32 {
+    let Shape::Nodes { nodes, per_node } = shape else { return 1 };
+    match placement.0.len() {
+        _ if placement.total() != shape.total() => 1,
+        1 => *nodes,
+        _ if *per_node == Resources::default() => 1,
+        _ => share.resources().times(per_node),
     }
 }
 

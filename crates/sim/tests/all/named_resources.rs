@@ -93,21 +93,28 @@ fn assert_never_over_allocated(run: &Run, jobs: &[Job], case: &str) {
             let running = run.spans.iter().filter(|span| span.start <= moment && moment < span.end);
             let holders: Vec<_> = running
                 .filter_map(|span| {
-                    Some((&jobs[span.job.0 as usize - 1].spec, span.placement.share_of(node)?))
+                    Some((
+                        &jobs[span.job.0 as usize - 1].spec,
+                        span.placement.share_of(node)?,
+                        span.placement.nodes().count(),
+                    ))
                 })
                 .collect();
             let (mut millicores, mut shards, mut rdma, mut gpus) = (0, 0, 0, GpuSet(0));
             let (most_gpus, most_rdma, mig) =
                 if node.0 < 2 { (4, 3, GpuSet(0b11)) } else { (2, 2, GpuSet(0)) };
-            for (spec, share) in &holders {
+            for (spec, share, nodes) in &holders {
                 let named = spec.terms.resources();
-                rdma += named.get("rdma/ib");
+                // No job has more than two pods.
+                let pods =
+                    if matches!(spec.shape, Shape::Nodes { nodes: 2, .. }) && *nodes == 1 { 2 } else { 1 };
+                rdma += pods * named.get("rdma/ib");
                 assert!(node.0 >= 2 || named.get("shard") == 0, "{case}: job {} has no shards", spec.id);
                 if spec.terms.exclusive && holders.len() == 1 {
                     continue;
                 }
-                millicores += u64::from(share.cpus) * 1000 + named.get("millicpu");
-                shards += u64::from(share.gpus.len()) * 4 + named.get("shard");
+                millicores += u64::from(share.cpus) * 1000 + pods * named.get("millicpu");
+                shards += u64::from(share.gpus.len()) * 4 + pods * named.get("shard");
                 assert!(!gpus.overlaps(share.gpus), "{case}: job {} shares a GPU", spec.id);
                 gpus = gpus.union(share.gpus);
                 let wrong = match spec.terms.gpu_models.first().map(|model| &**model) {
@@ -184,7 +191,9 @@ fn no_job_starts_later_than_its_reservation() {
 
 #[test]
 fn the_world_runs_them_all_through_faults() {
-    for (seed, name) in (0..).zip(["fcfs", "easy", "conservative", "slurm", "kubernetes"]) {
+    for (seed, name) in
+        (0..).zip(["fcfs", "easy", "conservative", "slurm", "kubernetes", "kueue", "volcano", "kai"])
+    {
         let mut scenario = crate::harness::scenario(seed, 3, 4);
         scenario.policy = name.into();
         let mut world = World::new(&scenario, fleet(), jobs(seed, false)).unwrap();
@@ -208,5 +217,35 @@ fn the_world_runs_them_all_through_faults() {
         crate::harness::assert_sound(&world);
         let started = |id| world.cluster_state().job(JobId(id)).is_some_and(|job| job.attempt > 0);
         assert!((1..=30).all(started), "{name}");
+    }
+}
+
+#[test]
+fn pods_on_one_node_keep_their_devices_under_the_next_policy() {
+    let job = |id, submit, nodes, devices| {
+        let (hour, shape) =
+            (SimDuration::from_secs(3_600), Shape::Nodes { nodes, per_node: Resources::cpus(1) });
+        let mut spec = JobSpec::new(JobId(id), SimTime::from_secs(submit), hour, shape);
+        spec.add_resources(&[("rdma/ib", devices)].into_iter().collect()).unwrap();
+        Job { spec: Arc::new(spec), truth: Truth::new(hour) }
+    };
+    for next in ["easy", "conservative", "slurm", "kubernetes", "kueue", "volcano"] {
+        let mut scenario = crate::harness::scenario(0, 3, 4);
+        scenario.policy = "kai".into();
+        // Both pods of job 2 have to share a node, so job 3 finds its devices only on the two nodes that return later.
+        let jobs = vec![job(1, 30, 1, 3), job(2, 30, 2, 1), job(3, 200, 3, 2)];
+        let mut world = World::new(&scenario, fleet(), jobs).unwrap();
+        for node in [2, 3] {
+            world.apply(Command::CrashNode(NodeId(node))).unwrap();
+        }
+        crate::harness::pass(&mut world, 100);
+        for node in [2, 3] {
+            world.apply(Command::RestartNode(NodeId(node))).unwrap();
+        }
+        world.apply(Command::SetPolicy(next.into())).unwrap();
+        crate::harness::pass(&mut world, 600);
+        crate::harness::assert_sound(&world);
+        let attempts = [1, 2, 3].map(|id| world.cluster_state().job(JobId(id)).unwrap().attempt);
+        assert_eq!(attempts, [1, 1, 0], "{next}");
     }
 }

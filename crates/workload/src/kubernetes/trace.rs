@@ -3,7 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::{Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE, pod_sizes};
+use switchyard_kube::{
+    Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE, extended_resources, job_pod,
+    pod_sizes,
+};
 use switchyard_model::{
     CollectTree, Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NamedResources, NodeClass, NodeId,
     Oracle, PerMille, PodNode, PodRecord, RackSpec, Resources, Shape, SharedSort, SimDuration, SimTime,
@@ -99,13 +102,7 @@ impl PodTrace {
             check_count(&workload.name, pods)?;
             let mut specs = Vec::new();
             for equal in sizes.chunk_by(|a, b| a == b) {
-                let millicores =
-                    Amounts { cpu_milli: named.get(NamedResources::MILLICPU), ..Amounts::default() };
-                let mut spec = PodSpec {
-                    priority: job.spec.qos.0.into(),
-                    ..PodSpec::new(millicores.plus(equal[0].into()))
-                };
-                spec.add_extended(&extended(&named));
+                let mut spec = PodSpec { priority: job.spec.qos.0.into(), ..job_pod(equal[0], &named) };
                 if !terms.gpu_models.is_empty() && equal[0].gpus > 0 {
                     spec.only_nodes = Some(Arc::clone(of_models));
                     if let [model] = &terms.gpu_models[..]
@@ -164,7 +161,7 @@ impl PodTrace {
         let node = |node: &switchyard_model::Node| {
             let mut converted =
                 with_model(Node::new(&node.name, node.capacity.into()), node.gpu_model.as_ref());
-            converted.add_extended(&extended(fleet.resources(node.id)));
+            converted.add_extended(&extended_resources(fleet.resources(node.id)));
             converted
         };
         fleet.nodes().iter().map(node).collect()
@@ -317,13 +314,6 @@ impl PodTrace {
     pub fn pods(&self) -> usize {
         self.jobs.iter().map(|job| job.pods.len()).sum()
     }
-}
-
-/// Named resources without millicores, which are part of a pod's CPU request, and without GPU models.
-fn extended(named: &NamedResources) -> NamedResources {
-    let is_extended =
-        |name: &str| name != NamedResources::MILLICPU && !name.starts_with(NamedResources::GPU_PREFIX);
-    named.iter().filter(|(name, _)| is_extended(name)).collect()
 }
 
 /// Whether some node has GPUs of several models, so that picking the node doesn't pick the model.

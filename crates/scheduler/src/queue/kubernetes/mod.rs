@@ -19,7 +19,7 @@
 //!   counts for tasks, and reserved nodes have no effect. A job that needs more nodes than exist never starts.
 //! - A scenario can set another profile, as in `"discipline": {"kubernetes": {"seed": 7}}`.
 
-mod named;
+pub(super) mod named;
 pub(super) mod pods;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,6 +28,7 @@ use std::sync::Arc;
 use switchyard_kube::{GangEvent, Gangs, KubeScheduler, Profile};
 use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources, SharedSort, SimDuration, SimTime};
 
+use self::named::Gpus;
 use crate::cluster::Rules;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
@@ -166,11 +167,16 @@ impl Kubernetes {
         for job in cluster.running() {
             let pod = |share: &NodeShare| {
                 (
-                    Arc::new(named::pod(share.resources(), Rules::named(&job.rules))),
+                    Arc::new(named::pod(share.resources(), Rules::named(&job.rules), Gpus::Named)),
                     Some((share.node.0, job.start)),
                 )
             };
-            gangs.add(job.spec.id, job.placement.0.iter().map(pod).collect(), SimDuration::MAX, now);
+            gangs.add(
+                job.spec.id,
+                job.working_pods(cluster).iter().map(pod).collect(),
+                SimDuration::MAX,
+                now,
+            );
         }
         self.broken = Arc::clone(cluster.all_broken());
         self.admitted.retain(|id, admitted| {

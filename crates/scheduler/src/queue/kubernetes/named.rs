@@ -4,7 +4,7 @@
 //! `nvidia.com/gpu`. So when pods take one of these resources, the node's allocatable amounts of the others shrink. A
 //! pod that was bound based on outdated amounts is recreated.
 
-use switchyard_kube::{Amounts, Gangs, Node, PodSpec};
+use switchyard_kube::{Gangs, Node, PodSpec, extended_resources, job_pod};
 use switchyard_model::{NamedResources, NodeId, NodeShare, Resources, SimTime};
 
 use super::{Kubernetes, pods};
@@ -14,14 +14,40 @@ use crate::cluster::{NamedNeeds, Rules};
 /// A pod's share of a node, and the named resources of its job.
 type Holder<'a> = (NodeShare, &'a NamedNeeds);
 
+/// How a pod asks for GPU shards and models.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::queue) enum Gpus {
+    /// As extended resources.
+    Named,
+    /// Shards take a whole GPU, because `nvidia.com/gpu` can't be divided. The caller selects nodes by model.
+    Whole,
+    /// The pod's gang requests the shards as a fraction. The caller selects nodes by model.
+    Fraction,
+}
+
 /// The spec of a pod that requests `size` plus the named resources in `needs`.
-pub(super) fn pod(size: Resources, needs: &NamedNeeds) -> PodSpec {
-    let mut requests = Amounts::from(size);
-    requests.cpu_milli = requests.cpu_milli.saturating_add(needs.resources.get(NamedResources::MILLICPU));
-    let counted = needs.resources.iter().filter(|(name, _)| ***name != *NamedResources::MILLICPU);
-    let mut pod = PodSpec::new(requests);
-    pod.add_extended(&counted.chain(needs.gpu_name().iter().map(|name| (name, size.gpus.into()))).collect());
-    pod
+pub(in crate::queue) fn pod(size: Resources, needs: &NamedNeeds, gpus: Gpus) -> PodSpec {
+    match gpus {
+        Gpus::Named => {
+            let mut pod = job_pod(size, &needs.resources);
+            pod.add_extended(&needs.gpu_name().iter().map(|name| (name, size.gpus.into())).collect());
+            pod
+        }
+        Gpus::Whole => {
+            let gpus = size.gpus.saturating_add((needs.resources.get(NamedResources::SHARD) > 0).into());
+            job_pod(Resources { gpus, ..size }, &without_shards(&needs.resources))
+        }
+        Gpus::Fraction => job_pod(size, &without_shards(&needs.resources)),
+    }
+}
+
+/// The named resources that are counted separately from CPUs and GPUs, such as MIG instances and RDMA devices.
+pub(in crate::queue) fn devices(resources: &NamedResources) -> NamedResources {
+    without_shards(&extended_resources(resources))
+}
+
+fn without_shards(resources: &NamedResources) -> NamedResources {
+    resources.iter().filter(|(name, _)| ***name != *NamedResources::SHARD).collect()
 }
 
 impl Kubernetes {
@@ -33,7 +59,7 @@ impl Kubernetes {
         let mut holders: Vec<Vec<Holder<'_>>> = vec![Vec::new(); cluster.nodes().len()];
         let mut kinds: Vec<&NamedNeeds> = Vec::new();
         for job in cluster.running() {
-            for share in &job.placement.0 {
+            for share in job.working_pods(cluster).iter() {
                 holders[share.node.index()].push((*share, Rules::named(&job.rules)));
             }
         }
@@ -76,10 +102,7 @@ fn gpus_in_use(cluster: &Cluster, node: NodeId, holders: &[Holder<'_>]) -> (u64,
 /// Adds a node's named resources as extended resources, plus one resource for each set of GPU models requested in `kinds`.
 fn add_named(node: &mut Node, cluster: &Cluster, id: NodeId, holders: &[Holder<'_>], kinds: &[&NamedNeeds]) {
     let fleet = cluster.fleet();
-    let is_device =
-        |name: &str| name == NamedResources::SHARD || name.starts_with(NamedResources::GPU_PREFIX);
-    let mut extended: NamedResources =
-        fleet.resources(id).iter().filter(|(name, _)| !is_device(name)).collect();
+    let mut extended = devices(fleet.resources(id));
     let (whole, sharded) = gpus_in_use(cluster, id, holders);
     extended
         .add(NamedResources::SHARD, node.allocatable.gpus.saturating_sub(whole) * fleet.shards_per_gpu(id));

@@ -43,7 +43,11 @@ pub(crate) fn priority(job: &JobSpec, cluster: &Cluster) -> i32 {
 
 pub(super) fn spec(job: &Pending, size: Resources, cluster: &Cluster) -> Arc<PodSpec> {
     let only_nodes = job.machines.only.as_ref().map(|only| only.iter().map(|node| node.0).collect());
-    Arc::new(PodSpec { priority: priority(&job.spec, cluster), only_nodes, ..named::pod(size, job.named()) })
+    Arc::new(PodSpec {
+        priority: priority(&job.spec, cluster),
+        only_nodes,
+        ..named::pod(size, job.named(), named::Gpus::Named)
+    })
 }
 
 /// Converts a node to a Kubernetes node. It is cordoned if out of service, and its broken GPUs are not allocatable.

@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::{Amounts, PodSpec, Requirement};
-use switchyard_model::{
-    CollectTree, JobExtras, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, Shape, SimTime,
-};
+use switchyard_kube::{PodSpec, Requirement};
+use switchyard_model::{CollectTree, JobExtras, JobSpec, NamedResources, Placement, Resources, SimTime};
 use switchyard_queues::kai::{Portion, SharedGpus};
 use switchyard_queues::kueue::TopologyRequest;
 use switchyard_queues::{Admission, Binding, Job, Kind, Pod, Queues};
@@ -16,6 +14,7 @@ use crate::cluster::{NamedNeeds, Rules};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::queue::BoundPod;
+use crate::queue::kubernetes::named::{self, Gpus};
 use crate::queue::kubernetes::{self, pods};
 use crate::{Cluster, Pending, Running};
 
@@ -74,22 +73,12 @@ impl Translator {
             return dumped;
         }
         let (needs, mut pods) = (Rules::named(&job.rules), Vec::new());
-        // A placement drops the GPUs that break, but the job's pods still request them, so they count toward its quota.
-        let mut dropped = job.spec.shape.total().gpus.saturating_sub(job.placement.total().gpus);
-        for share in &job.placement.0 {
-            let (mut held, broken) = (share.resources(), dropped.min(cluster.broken(share.node).len()));
-            held.gpus += broken;
-            dropped -= broken;
-            // Several pods of a job can be on one node, where they make up one share.
-            let (size, count) = match job.spec.shape {
-                Shape::Nodes { nodes, per_node } if per_node.scaled(held.times(&per_node)) == held => {
-                    (per_node, held.times(&per_node).clamp(1, nodes.max(1)))
-                }
-                _ => (held, 1),
-            };
-            let mut pod = Pod::new(Arc::new(self.pod_spec(&job.spec, job.extras(), size, needs, cluster)));
+        // The pods still request the GPUs that have failed, so those count toward the job's quota.
+        for share in job.pods().iter() {
+            let mut pod =
+                Pod::new(Arc::new(self.pod_spec(&job.spec, job.extras(), share.resources(), needs, cluster)));
             pod.bound = Some(Binding::new(share.node.0, job.start));
-            pods.extend(std::iter::repeat_n(pod, count as usize));
+            pods.push(pod);
         }
         self.gang(&job.spec, job.submitted, pods, needs, cluster)
     }
@@ -138,14 +127,11 @@ impl Translator {
         needs: &NamedNeeds,
         cluster: &Cluster,
     ) -> PodSpec {
-        let mut requests = Amounts::from(size);
-        requests.cpu_milli = requests.cpu_milli.saturating_add(needs.resources.get(NamedResources::MILLICPU));
-        // `nvidia.com/gpu` can't be divided, so without fractions, part of a GPU takes a whole one.
-        let has_shards = needs.resources.get(NamedResources::SHARD) > 0;
-        requests.gpus += u64::from(has_shards && self.fraction(job, needs, cluster).is_none());
+        let gpus = if self.fraction(job, needs, cluster).is_some() { Gpus::Fraction } else { Gpus::Whole };
         // Volcano neither preempts nor reclaims for a pod that may not preempt. Under Kueue, kube-scheduler must not preempt.
         let preempts = self.kind != Kind::Kueue;
-        let mut spec = PodSpec { priority: self.priority(job, cluster), preempts, ..PodSpec::new(requests) };
+        let mut spec =
+            PodSpec { priority: self.priority(job, cluster), preempts, ..named::pod(size, needs, gpus) };
         // Kueue chooses a flavor by the node selector.
         let labels = extras.features.iter().filter_map(|feature| feature.split_once('='));
         let is_label = |(key, value): &(&str, &str)| {
@@ -215,26 +201,12 @@ pub(super) fn rebind(
     held
 }
 
-/// Whether a job needs something that the scheduler doesn't count: a GPU model, a MIG profile or another device.
-fn needs_devices(needs: &NamedNeeds) -> bool {
-    let is_counted = |name: &str| name == NamedResources::MILLICPU || name == NamedResources::SHARD;
-    !needs.gpu_models.is_empty() || needs.resources.iter().any(|(name, _)| !is_counted(name))
-}
-
-/// Whether a node has the job's named resources free, in addition to those of the jobs that this pass starts.
-fn has_devices(job: &Pending, node: NodeId, pass: &Pass<'_>) -> bool {
-    let fleet = pass.cluster.fleet();
-    let mut held = pass.cluster.held().named(node);
-    held.add_all(&pass.taken.named(node));
-    held.add_all(&job.named().resources);
-    fleet.node(node).is_some_and(|machine| fleet.free_beside(node, machine.capacity, &held).is_ok())
-}
-
-/// The nodes that a job's pods may use now, or `None` for all. This keeps them off nodes whose devices are taken.
+/// The nodes that a job's pods may use now, or `None` for all. This keeps them off nodes that have too few free GPUs
+/// of its models, which the scheduler doesn't count.
 fn usable_nodes(job: &Pending, pass: &Pass<'_>) -> Option<Arc<[u32]>> {
     let (cluster, needs) = (pass.cluster, job.named());
     let allowed = job.machines.only.as_ref();
-    if !needs_devices(needs) {
+    if needs.gpu_models.is_empty() {
         return allowed.map(|only| only.iter().map(|node| node.0).collect());
     }
     let gpus = pods::sizes(job).first().map_or(0, |size| size.gpus);
@@ -246,17 +218,12 @@ fn usable_nodes(job: &Pending, pass: &Pass<'_>) -> Option<Arc<[u32]>> {
     };
     let nodes =
         cluster.fleet().nodes().iter().filter(|node| allowed.is_none_or(|only| only.contains(node.id)));
-    Some(
-        nodes
-            .filter(|node| has_models(node) && has_devices(job, node.id, pass))
-            .map(|node| node.id.0)
-            .collect(),
-    )
+    Some(nodes.filter(|node| has_models(node)).map(|node| node.id.0).collect())
 }
 
 /// Whether the nodes that a job may use have changed since it was added.
 pub(super) fn has_other_nodes(known: &Job, job: &Pending, pass: &Pass<'_>) -> bool {
-    needs_devices(job.named())
+    !job.named().gpu_models.is_empty()
         && !dump::contains(pass.cluster, job.spec.id)
         && known.pods.first().is_some_and(|pod| pod.spec.only_nodes != usable_nodes(job, pass))
 }
@@ -267,7 +234,6 @@ pub(super) fn has_named_room(job: &Pending, placement: &Placement, pass: &Pass<'
         return u64::from(placement.total().gpus) >= gpus
             && pass.cluster.check(job.spec.id, placement).is_ok();
     }
-    let has_room = |share: &NodeShare| has_devices(job, share.node, pass);
     placement.total().gpus == job.spec.shape.total().gpus
-        && (!needs_devices(job.named()) || placement.0.iter().all(has_room))
+        && (job.named().resources.is_empty() || pass.cluster.check(job.spec.id, placement).is_ok())
 }

@@ -10,6 +10,7 @@
 //! - **QOS:** The priority: the value of the priority class with that name, the number in a name such as `p100`, or
 //!   else the QOS's own priority. KAI doesn't preempt jobs at 100 or above, and never lets them borrow.
 //! - **Shards:** A GPU fraction under KAI, and a whole GPU otherwise.
+//! - **MIG instances and other devices:** Extended resources of each pod, as under kube-scheduler.
 //! - **Partitions, dependencies, licenses and Slurm's limits:** The scheduler doesn't see the job until they let it
 //!   start.
 //! - **Racks and the switches above them:** The labels `cloud.provider.com/topology-rack` and

@@ -8,6 +8,7 @@ use switchyard_model::{Fleet, NodeId};
 use switchyard_queues::Queues;
 
 use crate::Cluster;
+use crate::queue::kubernetes::named::devices;
 
 /// The labels for a node's leaf switch and rack, as in the examples of Kueue's documentation.
 const BLOCK: &str = "cloud.provider.com/topology-block";
@@ -18,7 +19,7 @@ pub(super) fn labeled(fleet: &Fleet, queues: &Queues) -> Vec<Node> {
     if let Some(dump) = &queues.dump {
         return dump.nodes.clone();
     }
-    let mut nodes: Vec<Node> = fleet.nodes().iter().map(own_labels).collect();
+    let mut nodes: Vec<Node> = fleet.nodes().iter().map(|machine| own_labels(machine, fleet)).collect();
     for levels in topologies(queues).into_iter().chain([vec![BLOCK, RACK]]) {
         for (node, machine) in nodes.iter_mut().zip(fleet.nodes()) {
             let switch = fleet.racks().get(machine.rack.0 as usize).map_or(0, |rack| rack.switch);
@@ -61,13 +62,14 @@ pub(super) fn update(node: &mut Node, id: NodeId, cluster: &Cluster) {
     };
 }
 
-/// Creates a Kubernetes node, labeled with its GPU model and with each feature of the form `KEY=VALUE`.
-fn own_labels(machine: &switchyard_model::Node) -> Node {
+/// Creates a Kubernetes node with its devices, labeled with its GPU model and with each feature of the form `KEY=VALUE`.
+fn own_labels(machine: &switchyard_model::Node, fleet: &Fleet) -> Node {
     let mut node = Node::new(&machine.name, machine.capacity.into());
     for (key, value) in machine.features.iter().filter_map(|feature| feature.split_once('=')) {
         add_label(&mut node, key, value);
     }
     machine.gpu_model.iter().for_each(|model| add_label(&mut node, GPU_PRODUCT, model));
+    node.add_extended(&devices(fleet.resources(machine.id)));
     node
 }
 

@@ -93,6 +93,23 @@ fn a_retried_request_that_gets_another_reply_or_takes_effect_again_is_detected()
 }
 
 #[test]
+fn pods_that_share_a_node_and_overcommit_its_devices_are_detected() {
+    let devices = |count| [("rdma/ib", count)].into_iter().collect();
+    for (each, expected) in [(2, vec![]), (3, vec![Invariant::Exclusive])] {
+        let (mut run, mut fleet) = (Run::new(&[]), FleetSpec::uniform("n", 2, NODE));
+        fleet.classes[0].add_resources(&devices(4));
+        run.fleet = Arc::new(fleet.build().unwrap());
+        run.checker.ledger.pods_share_nodes = true;
+        let per_node = Resources { cpus: NODE.cpus / 2, gpus: NODE.gpus / 2, memory_mib: 0 };
+        let mut spec =
+            JobSpec::new(JobId(1), AT, SimDuration::from_secs(60), Shape::Nodes { nodes: 2, per_node });
+        spec.add_resources(&devices(each)).unwrap();
+        run.commit(&Line::Request(Request { session: 1, seq: 1, op: Op::Submit(Arc::new(spec)) }));
+        assert_eq!(run.commit(&start(1, 0)), expected);
+    }
+}
+
+#[test]
 fn a_late_reply_to_an_earlier_request_hides_no_conflicting_reply() {
     let mut checker = checker();
     checker.answered(2, Reply::Accepted);
