@@ -18,6 +18,8 @@ pub(super) struct QueueSpec {
     pub(super) priority: i32,
     pub(super) is_open: bool,
     pub(super) is_reclaimable: bool,
+    /// Whether it stands for a [`Team`], which can only borrow GPUs.
+    pub(super) is_team: bool,
     pub(super) capability: Resources,
     pub(super) guarantee: Resources,
     pub(super) deserved: Resources,
@@ -37,6 +39,7 @@ const DEFAULT_SPEC: QueueSpec = QueueSpec {
     priority: 0,
     is_open: true,
     is_reclaimable: true,
+    is_team: false,
     capability: Resources::UNLIMITED,
     guarantee: Resources::ZERO,
     deserved: Resources::ZERO,
@@ -81,7 +84,7 @@ pub(super) fn read(
 }
 
 fn team_spec(team: &Team) -> QueueSpec {
-    let mut spec = DEFAULT_SPEC;
+    let mut spec = QueueSpec { is_team: true, ..DEFAULT_SPEC };
     let quota = f64::from(team.quota);
     spec.deserved.0[GPUS] = 1000.0 * quota;
     spec.capability.0[GPUS] =
@@ -133,6 +136,7 @@ fn read_spec(
         priority: spec.get("priority").number()?.unwrap_or(0.0) as i32,
         is_open: queue.get("status.state").choice(&states)?.unwrap_or(true),
         is_reclaimable: spec.get("reclaimable").flag()?.unwrap_or(true),
+        is_team: false,
         capability,
         guarantee,
         deserved,

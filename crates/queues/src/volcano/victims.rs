@@ -6,7 +6,7 @@ use switchyard_model::JobId;
 
 use super::config::{Plugin, Tiers};
 use super::heap::Heap;
-use super::resources::{REQUESTABLE, Resources};
+use super::resources::{GPUS, REQUESTABLE, Resources};
 use super::session::{Session, Tally};
 use crate::cluster::JobEntry;
 use crate::tree::QueueId;
@@ -83,6 +83,10 @@ impl Session<'_> {
     /// Whether a queue has more than it deserves of a listed resource that a pod uses, or lists none of them.
     fn is_borrowing(&self, queue: QueueId, held: Resources, request: Resources) -> bool {
         let deserved = self.entitlements[queue].deserved;
+        // A team has no quota for other resources, so Volcano's rule would count every pod without GPUs as borrowing.
+        if self.engine.specs[queue].is_team {
+            return request[GPUS] > 0.0 && held[GPUS] > deserved[GPUS];
+        }
         let mut listed =
             REQUESTABLE.into_iter().filter(|&resource| request[resource] > 0.0 && deserved[resource] > 0.0);
         listed.clone().next().is_none() || listed.any(|resource| held[resource] > deserved[resource])
