@@ -116,8 +116,8 @@ impl<'a> FairTree<'a> {
     /// Ranks users from the top down. Tied users share a rank, and the next gets the rank of its position.
     /// The members of tied accounts compete as if they were siblings.
     fn rank(&mut self) {
-        let leaves =
-            (ROOT + 1..self.shares.members.len()).filter(|place| self.is_leaf(*place)).count() as u32;
+        let places = self.shares.members.iter().flat_map(|member| &member.children);
+        let leaves = places.filter(|place| self.is_leaf(**place)).count() as u32;
         let (mut left, mut rank) = (leaves, leaves);
         let mut stack = vec![self.siblings(&[ROOT], false)];
         while let Some(siblings) = stack.last_mut() {

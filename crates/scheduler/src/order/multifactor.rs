@@ -266,7 +266,7 @@ const DEMO_WEIGHTS: Weights = Weights {
     tres: TresWeights { cpus: 0, gpus: 0, memory: 0 },
 };
 
-fn demo_shares() -> BTreeMap<Arc<str>, u32> {
+pub(super) fn demo_shares() -> BTreeMap<Arc<str>, u32> {
     ["research", "trading", "infra"].map(|account| (account.into(), 1)).into()
 }
 

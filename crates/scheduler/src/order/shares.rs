@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{CollectTree, Site};
 
+use super::multifactor::demo_shares;
 use crate::Usage;
 
 /// The root, an account or a user in the tree of fair shares (Slurm: a row of `sshare`).
@@ -64,6 +65,9 @@ pub(super) struct Shares {
     /// Whether unlisted users always get their own leaf, instead of sharing the usage of an account with no
     /// children.
     by_user: bool,
+    /// The demo accounts of the named policies that have had no job yet. As in slurm-scheduler-lab, they hold their shares
+    /// from the start. They leave when any other account appears, so that they don't dilute its share.
+    unused_demo: Vec<Place>,
 }
 
 pub(super) const ROOT: Place = 0;
@@ -78,12 +82,20 @@ impl Shares {
             users: BTreeMap::new(),
             on_the_books: Vec::new(),
             by_user: listed.is_empty(),
+            unused_demo: Vec::new(),
         };
-        let mut accounts: BTreeMap<&Arc<str>, (Option<&Arc<str>>, u32)> =
-            listed.iter().map(|(account, &shares)| (account, (None, shares))).collect_tree();
+        let is_demo = *listed == demo_shares();
+        let mut accounts: BTreeMap<&Arc<str>, (Option<&Arc<str>>, u32)> = listed
+            .iter()
+            .filter(|_| !is_demo || site.associations.is_empty())
+            .map(|(account, &shares)| (account, (None, shares)))
+            .collect_tree();
         let of_accounts = site.associations.iter().filter(|association| association.user.is_none());
         accounts.extend(of_accounts.map(|one| (&one.account, (one.parent.as_ref(), one.shares))));
         tree.add_accounts(accounts);
+        if is_demo && site.associations.is_empty() {
+            tree.unused_demo.extend(tree.accounts.values());
+        }
         for one in &site.associations {
             if let Some(user) = &one.user {
                 let account = tree.account(&one.account);
@@ -138,10 +150,21 @@ impl Shares {
 
     /// Finds an account, or adds it under the root with one share.
     fn account(&mut self, name: &Arc<str>) -> Place {
-        match self.accounts.get(name) {
-            Some(&place) => place,
-            None => self.add_account(name, ROOT, 1),
+        if let Some(&place) = self.accounts.get(name) {
+            self.unused_demo.retain(|unused| *unused != place);
+            return place;
         }
+        while let Some(place) = self.unused_demo.pop() {
+            self.detach(place);
+        }
+        self.add_account(name, ROOT, 1)
+    }
+
+    /// Takes an unused top-level account out of the tree. It stays in `members`, because callers hold indexes into that.
+    fn detach(&mut self, place: Place) {
+        self.accounts.retain(|_, other| *other != place);
+        self.members[ROOT].children.retain(|other| *other != place);
+        self.members[place].shares = 0;
     }
 
     /// Finds the leaf for a user's jobs, or adds it with one share.
