@@ -65,13 +65,19 @@ impl<K: Copy + Ord> Lifecycle<K> {
         self.plan(key, Plan { at, event: Event::Terminated, exits: at });
     }
 
-    /// Starts a pod's grace period. Returns `false` if it is gone by the end of that period anyway, and so loses nothing.
-    pub fn evict(&mut self, key: K, now: SimTime, grace: SimDuration) -> bool {
-        let is_cut_short = self.plans.get(&key).is_none_or(|plan| now + grace < plan.exits);
-        if is_cut_short {
-            self.terminate_at(key, now + grace);
-        }
-        is_cut_short
+    /// Starts a pod's grace period, and returns when its resources will be free. Returns `None` if that changes nothing,
+    /// because the pod has already exited or is already terminating.
+    ///
+    /// A victim that exits within its grace period leaves early, but doesn't count as finished. By default, the Job
+    /// controller counts a pod as failed as soon as it is being deleted.
+    pub fn evict(&mut self, key: K, now: SimTime, grace: SimDuration) -> Option<SimTime> {
+        let released = match self.plans.get(&key).filter(|plan| plan.exits <= now + grace) {
+            Some(plan) if plan.exits <= now || plan.event == Event::Terminated => return None,
+            Some(plan) => plan.at,
+            None => now + grace,
+        };
+        self.terminate_at(key, released);
+        Some(released)
     }
 
     /// Plans an [`Event::Timer`].
@@ -121,20 +127,26 @@ mod tests {
     }
 
     #[test]
-    fn a_victim_that_finishes_within_its_grace_period_loses_nothing() {
+    fn a_victim_that_exits_within_its_grace_period_leaves_early_but_is_not_finished() {
         let mut pods = Lifecycle::default();
-        pods.finish_with_lag("short", at(130), at(131));
+        pods.finish_with_lag("short", at(120), at(121));
+        pods.finish_with_lag("done", at(100), at(101));
         pods.finish_at("long", at(131));
-        let evicted = ["short", "long", "endless"].map(|pod| pods.evict(pod, at(100), DEFAULT_GRACE));
-        assert_eq!(evicted, [false, true, true]);
-        assert!(!pods.evict("long", at(110), DEFAULT_GRACE), "a second eviction doesn't extend the first");
+        let evicted = ["done", "short", "long", "endless"].map(|pod| pods.evict(pod, at(100), DEFAULT_GRACE));
+        assert_eq!(evicted, [None, Some(at(121)), Some(at(130)), Some(at(130))]);
+        assert_eq!(
+            pods.evict("long", at(110), DEFAULT_GRACE),
+            None,
+            "a second eviction doesn't extend the first"
+        );
         let events: Vec<_> = std::iter::from_fn(|| pods.pop()).collect();
         assert_eq!(
             events,
             [
+                (at(101), "done", Event::Finished),
+                (at(121), "short", Event::Terminated),
                 (at(130), "endless", Event::Terminated),
                 (at(130), "long", Event::Terminated),
-                (at(131), "short", Event::Finished)
             ]
         );
     }

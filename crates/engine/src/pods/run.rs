@@ -73,14 +73,14 @@ impl Pods<'_> {
         self.on_nodes.remove(&index);
     }
 
-    /// Evicts a pod, unless it finishes within its grace period.
+    /// Evicts a pod, unless it has already exited.
     pub(super) fn evict(&mut self, index: usize, now: SimTime) {
-        if self.lifecycle.evict(self.subject(index), now, DEFAULT_GRACE) {
-            self.interrupt(index, now, now + DEFAULT_GRACE, Ending::Evicted);
+        if let Some(released) = self.lifecycle.evict(self.subject(index), now, DEFAULT_GRACE) {
+            self.interrupt(index, now, released, Ending::Evicted);
         }
     }
 
-    /// Evicts a pod, however little work it has left.
+    /// Evicts a pod, which holds its resources for the whole grace period however little work it has left.
     pub(super) fn evict_regardless(&mut self, index: usize, now: SimTime) {
         self.lifecycle.terminate_at(self.subject(index), now + DEFAULT_GRACE);
         self.interrupt(index, now, now + DEFAULT_GRACE, Ending::Evicted);

@@ -142,7 +142,9 @@ impl Simulation for Run<'_> {
         self.scheduler.remove_pod(id, now);
         let is_victim = event == Event::Terminated;
         self.guess = pod.guess.filter(|_| !is_victim);
-        if is_victim && self.pods.state.pods[pod.index].is_replaced {
+        let dumped = &self.pods.state.pods[pod.index];
+        // If a pod was already terminating, the dump has its replacement.
+        if is_victim && dumped.is_replaced && dumped.deleted.is_none() {
             let replacement = self.scheduler.add_pod(Arc::clone(&pod.spec), now);
             self.known.insert(replacement, pod);
         } else if self.quotas.release(&self.pods.state.pods[pod.index]) {
