@@ -256,6 +256,11 @@ impl QueuedCluster<'_> {
             {
                 summary += &format!(" {note}");
             }
+            let dropped: Vec<String> =
+                after.scheduler.dropped_limits().iter().map(ToString::to_string).collect();
+            if !dropped.is_empty() {
+                summary += &format!(" Not enforced: {}.", dropped.join("; "));
+            }
             let steps = after.scheduler.explain_pending(after.now, &mut after.draws.clone());
             Some(TeamCosts { summary, teams, after: QueueChart::of(&after, steps) })
         };
