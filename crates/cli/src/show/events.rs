@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use switchyard_actions::events::{decisions, sentence};
+use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::clock_millis;
 use switchyard_engine::scenario::event_kind;
 use switchyard_model::SimTime;
@@ -14,6 +15,7 @@ pub(crate) struct EventPrinter {
     json: bool,
     printed: u64,
     next_decision: u64,
+    has_quorum: bool,
 }
 
 #[derive(Serialize)]
@@ -25,7 +27,7 @@ struct JsonLine<'a> {
 
 impl EventPrinter {
     pub(crate) const fn new(json: bool) -> Self {
-        EventPrinter { json, printed: 0, next_decision: 0 }
+        EventPrinter { json, printed: 0, next_decision: 0, has_quorum: true }
     }
 
     /// Prints what happened since the last call.
@@ -49,8 +51,24 @@ impl EventPrinter {
                 self.print(*at, event_kind(event), &sentence(world, event))?;
                 self.printed += 1;
             } else {
-                return Ok(());
+                return self.print_quorum(world);
             }
+        }
+    }
+
+    /// No replica can know that the majority is gone, so the world has no event for it.
+    fn print_quorum(&mut self, world: &World) -> Result<(), Failure> {
+        let obstacle = Quorum::of(world).obstacle();
+        match (std::mem::replace(&mut self.has_quorum, obstacle.is_none()), obstacle) {
+            (true, Some(obstacle)) => self.print(
+                world.now(),
+                "quorum_lost",
+                &format!("The control plane lost its quorum: {obstacle}."),
+            ),
+            (false, None) => {
+                self.print(world.now(), "quorum_restored", "The control plane has a quorum again.")
+            }
+            _ => Ok(()),
         }
     }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::Value;
 use switchyard_actions::baseline::BaselineView;
+use switchyard_actions::quorum::Quorum;
 use switchyard_engine::metric::{Meaning, Metric, ReleasedKey};
 use switchyard_engine::resolve::conditions_of;
 use switchyard_format::counted;
@@ -164,8 +165,9 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("fleet", switchyard_engine::fleet::described(world.fleet())),
         ("control plane", counted(figures.replicas, "replica")),
         ("leader", figures.leader),
-        ("policy", figures.policy.to_owned()),
     ];
+    rows.extend(Quorum::of(world).obstacle().map(|obstacle| ("quorum", format!("lost: {obstacle}"))));
+    rows.push(("policy", figures.policy.to_owned()));
     if figures.policy_in_force != figures.policy {
         rows.push(("policy in force", figures.policy_in_force));
     }

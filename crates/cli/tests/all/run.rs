@@ -253,3 +253,19 @@ fn a_site_that_was_exported_in_the_jobs_file_gives_the_same_run() {
     let exported = figures(&["run", &file("exported.json", &scenario.to_string())]);
     assert_eq!(exported["digest"], figures(&["run", &file("own-site.json", text)])["digest"]);
 }
+
+#[test]
+fn a_lost_majority_is_reported_even_if_the_leader_is_dead() {
+    let kill = |replica| format!(r#"{{"at": "30 s", "do": {{"crash_replica": "{replica}"}}}}"#);
+    let interventions =
+        ["A", "B", "C"].map(kill).join(",") + r#", {"at": "50 s", "do": {"restart_replica": "B"}}"#;
+    let run = |flags: &[&str]| led_by_a("lost-majority", ONE_JOB, &interventions, flags);
+    let cause = "2 of 5 replicas are working, but a quorum needs 3";
+    let said = run(&["--events", "--json", "--until", "60"]);
+    let lines: Vec<&str> = said.out.lines().filter(|line| line.contains("quorum_")).collect();
+    assert_eq!(lines.len(), 2, "{}", said.out);
+    assert!(lines[0].starts_with(r#"{"at_s":30.0,"kind":"quorum_lost""#) && lines[0].contains(cause));
+    assert!(lines[1].starts_with(r#"{"at_s":50.0,"kind":"quorum_restored""#));
+    assert!(!said.err.contains(cause) && said.err.contains(&run(&["--until", "60"]).out));
+    assert!(led_by_a("no-majority", ONE_JOB, &interventions, &["--until", "40"]).out.contains(cause));
+}
