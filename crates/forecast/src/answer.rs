@@ -9,6 +9,7 @@ use super::backtest::{CalibratedRange, Calibration};
 use super::budget::HORIZON;
 use super::forecaster::Queued;
 use super::kubernetes::{QueueReport, QueuedCluster, TeamCosts, with_message, with_warnings};
+use super::paragraph::Paragraph;
 use super::play::{Played, starts};
 use super::range::{mean, shifts};
 use super::slurm::diagnosis;
@@ -22,6 +23,8 @@ pub struct Answer {
     /// The pending job that the answer is about, or `None` for the whole queue.
     pub job: Option<JobId>,
     pub headline: String,
+    /// The headline's conclusion and its most important detail, for a caption. The detail may be empty.
+    pub summary: [String; 2],
     /// The facts that the forecast lacks about `job`, or about all matching jobs if `job` is `None`. The headline includes the
     /// first few.
     pub unknowns: Vec<Unknown>,
@@ -81,6 +84,8 @@ pub struct Row {
     /// The job's size and time limit.
     pub asks: String,
     pub why: String,
+    /// The pending reason alone, without the evidence and the root cause that `why` adds.
+    pub reason: String,
     pub start: Range,
     /// The job's 80% start range. Needs enough history, and a job that is eligible and has an expected start.
     pub calibrated: Option<CalibratedRange>,
@@ -245,25 +250,25 @@ impl<'a> Findings<'a> {
 
     pub(super) fn answer(&self, what_ifs: &[(&[Change], &[Played])]) -> Answer {
         let cluster = QueuedCluster::of(self.live);
-        let row = |&(place, queued @ Queued { spec, .. }): &(usize, &Queued)| Row {
-            job: spec.id,
-            place,
-            user: spec.user.to_string(),
-            asks: cluster
-                .and_then(|cluster| cluster.request(spec))
-                .unwrap_or_else(|| request(self.live, spec, self.live.evidence.is_incomplete(spec.id))),
-            why: {
-                let (reason, evidence) = pending_reason(self.live, queued, self.unknowns_of(spec.id));
-                diagnosis::with_root_cause(
-                    self.live,
-                    queued,
-                    format!("{reason} {evidence}").trim_end().to_owned(),
-                )
-            },
-            unknowns: self.unknowns_of(spec.id).to_vec(),
-            start: self.range(spec.id),
-            calibrated: self.calibrated(spec),
-            beside: what_ifs.iter().map(|(_, runs)| self.beside(runs, spec.id)).collect(),
+        let row = |&(place, queued @ Queued { spec, .. }): &(usize, &Queued)| {
+            let (reason, evidence) = pending_reason(self.live, queued, self.unknowns_of(spec.id));
+            Row {
+                job: spec.id,
+                place,
+                user: spec.user.to_string(),
+                asks: cluster
+                    .and_then(|cluster| cluster.request(spec))
+                    .unwrap_or_else(|| request(self.live, spec, self.live.evidence.is_incomplete(spec.id))),
+                why: Paragraph::new(&reason)
+                    .and([evidence])
+                    .and(diagnosis::root_cause(self.live, queued))
+                    .text(),
+                reason,
+                unknowns: self.unknowns_of(spec.id).to_vec(),
+                start: self.range(spec.id),
+                calibrated: self.calibrated(spec),
+                beside: what_ifs.iter().map(|(_, runs)| self.beside(runs, spec.id)).collect(),
+            }
         };
         let all_runs = what_ifs.iter().flat_map(|(_, runs)| *runs).chain(self.runs);
         let approximate_after = self.approximate_after(all_runs.clone());
@@ -271,9 +276,11 @@ impl<'a> Findings<'a> {
             .filter_map(|run| run.stopped)
             .min()
             .filter(|at| *at < self.live.initial.at + HORIZON && !sentences::has_no_times(self));
+        let headline = with_warnings(self, sentences::headline(self));
         Answer {
             job: self.focus.map(|one| one.spec.id),
-            headline: with_warnings(self, sentences::headline(self)),
+            headline: headline.text(),
+            summary: headline.summary(),
             unknowns: self.all_unknowns(),
             why: with_message(self, sentences::reason(self)),
             spread: sentences::spread(self),

@@ -43,6 +43,9 @@ pub struct Unknown {
     /// headline that needs it is built by the worker that reads the files.
     #[serde(skip)]
     pub(super) is_guessed_start: bool,
+    /// Whether the sentence quotes the cluster's warning about the pod, so that the headline needn't repeat it.
+    #[serde(skip)]
+    pub(super) quotes_warning: bool,
 }
 
 /// The kinds of missing knowledge, in order of importance.
@@ -70,6 +73,7 @@ impl Unknown {
             sentence,
             command: (!command.is_empty()).then(|| command.to_owned()),
             is_guessed_start: false,
+            quotes_warning: false,
         }
     }
 
@@ -79,10 +83,13 @@ impl Unknown {
 
     /// Describes what is unknown, and asks for the output of the command that would supply it.
     pub fn words(&self) -> String {
-        match &self.command {
-            Some(command) => format!("{} Add the output of `{command}`.", self.sentence),
-            None => self.sentence.clone(),
-        }
+        self.statements().join(" ")
+    }
+
+    /// The sentence, followed by the request for the command's output if there is one.
+    pub(super) fn statements(&self) -> Vec<String> {
+        let request = self.command.as_ref().map(|command| format!("Add the output of `{command}`."));
+        [self.sentence.clone()].into_iter().chain(request).collect()
     }
 }
 

@@ -15,6 +15,7 @@ mod evidence;
 mod forecaster;
 mod kubernetes;
 mod order;
+mod paragraph;
 mod play;
 mod range;
 mod read;
@@ -34,6 +35,8 @@ mod tests_large;
 mod tests_recorded;
 #[cfg(test)]
 mod tests_slurm;
+#[cfg(test)]
+mod tests_slurm_forms;
 #[cfg(test)]
 mod tests_slurm_partitions;
 #[cfg(test)]

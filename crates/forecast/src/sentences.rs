@@ -6,6 +6,7 @@ use switchyard_scheduler::Reason;
 use super::answer::Findings;
 use super::forecaster::Queued;
 use super::kubernetes::QueuedCluster;
+use super::paragraph::Paragraph;
 use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
 use super::slurm::diagnosis;
@@ -15,12 +16,11 @@ use super::{LiveCluster, Range, Start, Unknown, UnknownKind, evidence};
 /// How many warnings about missing facts go in a job's headline. The rest are listed as cautions.
 const IN_HEADLINE: usize = 3;
 
-pub(super) fn headline(findings: &Findings<'_>) -> String {
-    let text = times(findings) + &rest_of_manifest(findings).unwrap_or_default();
-    match findings.approximate_after(findings.runs) {
-        Some(at) => format!("{text} Times after {} are approximate.", findings.live.time(at)),
-        None => text,
-    }
+pub(super) fn headline(findings: &Findings<'_>) -> Paragraph {
+    let approximate = findings.approximate_after(findings.runs);
+    times(findings)
+        .and(rest_of_manifest(findings))
+        .and(approximate.map(|at| format!("Times after {} are approximate.", findings.live.time(at))))
 }
 
 /// If the question names a manifest whose parts start separately, a sentence about the one that starts last.
@@ -32,13 +32,13 @@ fn rest_of_manifest(findings: &Findings<'_>) -> Option<String> {
     (last != first).then(|| {
         let (count, start) = (grouped(jobs.len()), findings.range(last).sentence(live));
         format!(
-            " The manifest has {count} parts that start separately. The last, {}, {start}.",
+            "The manifest has {count} parts that start separately. The last, {}, {start}.",
             live.label(last)
         )
     })
 }
 
-fn times(findings: &Findings<'_>) -> String {
+fn times(findings: &Findings<'_>) -> Paragraph {
     let Findings { live, question, queue, .. } = findings;
     if let Some(headline) = QueuedCluster::of(live).and_then(|cluster| cluster.headline(findings)) {
         return headline;
@@ -53,17 +53,17 @@ fn times(findings: &Findings<'_>) -> String {
         };
         let text = of_job(findings, &subject, spec);
         let is_stuck = findings.range(spec.id).about == Start::Never;
-        return if is_stuck { diagnosis::with_root_cause(live, queued, text) } else { text };
+        return if is_stuck { text.and(diagnosis::root_cause(live, queued)) } else { text };
     }
     if let Some(words) = question.job.or(live.find(text).first().copied()).and_then(|job| runs(findings, job))
     {
         return words;
     }
     if let Some(job) = live.ended_job(text) {
-        return job.sentence;
+        return job.account;
     }
     if !text.is_empty() {
-        return format!("No pending job matches \"{text}\".");
+        return Paragraph::new(format!("No pending job matches \"{text}\"."));
     }
     let doubtful =
         queue.iter().filter_map(|one| Some((one.spec.id, findings.unknowns_of(one.spec.id).first()?)));
@@ -76,37 +76,39 @@ fn times(findings: &Findings<'_>) -> String {
             format!("The forecasts are uncertain for {}, such as {}", counted(jobs, "job"), live.label(job))
         }
     };
-    let (reported, estimate) = (reported_first(live, job, worst), estimate(live, job));
-    format!("{} {which}.{estimate} {reported}{}", of_queue(findings), worst.words())
+    of_queue(findings)
+        .and([which + "."])
+        .and(estimate(live, job))
+        .and(reported_first(live, job, worst))
+        .and(worst.statements())
 }
 
-/// A sentence with Slurm's own estimate of the job's start, with a leading space. Empty if Slurm gave none.
-fn estimate(live: &LiveCluster, job: JobId) -> String {
-    let start = live.reported(job).and_then(|said| said.expected_start);
-    start.map(|at| format!(" Slurm's own estimate is {}.", live.time(at))).unwrap_or_default()
+/// A sentence with Slurm's own estimate of the job's start, if it gave one.
+fn estimate(live: &LiveCluster, job: JobId) -> Option<String> {
+    Some(format!("Slurm's own estimate is {}.", live.time(live.reported(job)?.expected_start?)))
 }
 
-/// A sentence with Slurm's pending reason and a trailing space, to precede a warning about incomplete files. Otherwise empty.
-fn reported_first(live: &LiveCluster, job: JobId, unknown: &Unknown) -> String {
+/// Slurm's pending reason, if it has to precede a warning about incomplete files.
+fn reported_first(live: &LiveCluster, job: JobId, unknown: &Unknown) -> Option<String> {
     let is_missing = unknown.kind == UnknownKind::Incomplete && !live.reported_reason(job).is_empty();
-    if is_missing { reported_reason(live, job) + " " } else { String::new() }
+    is_missing.then(|| reported_reason(live, job))
 }
 
 /// When a job starts, or why that is unknown.
-fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
+fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> Paragraph {
     let (live, range) = (findings.live, findings.range(spec.id));
     let all = findings.unknowns_of(spec.id);
     let named = &all[..all.len().min(IN_HEADLINE)];
     // If several warnings suggest the same command, print it only after the last of them.
     let words = |(place, one): (usize, &Unknown)| {
         let is_repeated = named[place + 1..].iter().any(|later| later.command == one.command);
-        if is_repeated { one.sentence.clone() } else { one.words() }
+        if is_repeated { vec![one.sentence.clone()] } else { one.statements() }
     };
-    let unknowns = named.iter().enumerate().map(words).collect::<Vec<_>>().join(" ");
+    let unknowns = named.iter().enumerate().flat_map(words).collect::<Vec<_>>();
     if let Some(headline) = super::kubernetes::headline_of_pod(findings, subject, &unknowns) {
         return headline;
     }
-    let start = match findings.calibrated(spec) {
+    let start = |doubt: &str| match findings.calibrated(spec) {
         Some(calibrated) => {
             let is_immediate = range.about.bound() <= live.initial.at + AT_ONCE;
             let when = if is_immediate {
@@ -114,38 +116,53 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
             } else {
                 format!("around {}", range.about.words(live))
             };
-            format!("{}. It should start {when} {NO_NEW_JOBS}", calibrated.sentence(live))
+            Paragraph::new(format!("{subject} {}.", calibrated.sentence(live)))
+                .and([format!("It should start {when} {NO_NEW_JOBS}{doubt}.")])
         }
-        None => range.sentence(live),
+        None => Paragraph::new(format!("{subject} {}{doubt}.", range.sentence(live))),
     };
     if let Some(limit) = live.evidence.refusal(spec.id).filter(|_| range.about == Start::Never) {
-        return format!("{subject} {start}. {limit}");
+        return start("").and([limit.to_owned()]);
     }
     if unknowns.is_empty() {
         let is_stuck = range.about == Start::Never && !live.evidence.is_kubernetes;
         let reason = findings.focus.and_then(|one| one.reason.as_ref()).filter(|_| is_stuck);
-        let cause = reason.map(|reason| format!(" {}", why(live, spec.id, Some(reason), false)));
-        return format!("{subject} {start}.{}", cause.unwrap_or_default());
+        return start("").and(reason.map(|reason| why(live, spec.id, Some(reason), false)));
     }
     if !findings.is_unexplained(spec.id) {
-        return format!("{subject} {start}, but this is uncertain. {unknowns}");
+        return start(", but this is uncertain").and(unknowns);
     }
     let bound = match range.earliest {
         Start::Never | Start::Unknown => None,
         earliest if earliest.bound() > live.initial.at + AT_ONCE => {
-            Some(format!(" It is not expected to start before {}.", live.time(earliest.bound())))
+            Some(format!("It is not expected to start before {}.", live.time(earliest.bound())))
         }
         _ => evidence::last_end(live, spec).map(|end| {
-            format!(" The jobs currently running on its eligible nodes will end by {}.", live.time(end))
+            format!("The jobs currently running on its eligible nodes will end by {}.", live.time(end))
         }),
     };
-    let reported = all.first().map(|first| reported_first(live, spec.id, first)).unwrap_or_default();
-    let (estimate, bound) = (estimate(live, spec.id), bound.unwrap_or_default());
-    format!("{subject} has no reliable start time.{estimate} {reported}{unknowns}{bound}")
+    let reported = all.first().and_then(|first| reported_first(live, spec.id, first));
+    Paragraph::new(format!("{subject} has no reliable start time."))
+        .and(estimate(live, spec.id))
+        .and(reported)
+        .and(unknowns)
+        .and(bound)
 }
 
-fn of_queue(findings: &Findings<'_>) -> String {
-    starts_of(findings, &counted(findings.queue.len(), "pending job"))
+fn of_queue(findings: &Findings<'_>) -> Paragraph {
+    let Findings { live, queue, .. } = findings;
+    if !queue.is_empty() {
+        Paragraph::new(starts_of(findings, &counted(queue.len(), "pending job")))
+    } else if live.evidence.stuck_pods.count_starting() > 0 {
+        Paragraph::new("No jobs are waiting for a node.")
+    } else if !live.unread_jobs().is_empty() {
+        Paragraph::new("The forecast can't tell whether any jobs are pending.")
+    } else if live.evidence.lacks_jobs {
+        Paragraph::new("These files have no list of jobs, so they don't show whether any are pending.")
+            .and(["Add the output of `squeue --long`.".to_owned()])
+    } else {
+        Paragraph::new("No jobs are pending.")
+    }
 }
 
 /// When the pending jobs start. `jobs` is what the sentence calls them.
@@ -156,12 +173,6 @@ pub(super) fn starts_of(findings: &Findings<'_>, jobs: &str) -> String {
     known.shared_sort();
     let time = |at: &SimTime| live.time(*at);
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
-        _ if queue.is_empty() && live.evidence.stuck_pods.count_starting() > 0 => {
-            "No jobs are waiting for a node.".to_owned()
-        }
-        _ if queue.is_empty() && !live.unread_jobs().is_empty() => "The forecast can't tell whether any jobs are pending.".to_owned(),
-_ if queue.is_empty() && live.evidence.lacks_jobs => "These files have no list of jobs, so they don't show whether any are pending. Add the output of `squeue --long`.".to_owned(),
-_ if queue.is_empty() => "No jobs are pending.".to_owned(),
         (_, None) if queue.iter().any(|one| findings.is_unexplained(one.spec.id)) => {
             format!("Of {jobs}, none has a known start time.")
         }
@@ -184,37 +195,29 @@ _ if queue.is_empty() => "No jobs are pending.".to_owned(),
 }
 
 /// A sentence about when a running job should end.
-pub(super) fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<String> {
+pub(super) fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<Paragraph> {
     let (start, spec) = (live.started(job)?, &live.jobs.iter().find(|one| one.spec.id == job)?.spec);
     if let Some(problem) = live.evidence.stuck_pods.headline(live, job) {
         return Some(problem);
     }
+    let running = format!("Job {} has been running since {}", live.label(job), live.time(start));
+    let state = diagnosis::of_running(live, job).to_owned();
     if spec.limit >= UNLIMITED || live.pods.as_ref().is_some_and(|pods| pods.lacks_deadline(job)) {
-        return Some(
-            format!(
-                "Job {} has been running since {} and has no time limit.",
-                live.label(job),
-                live.time(start)
-            ) + diagnosis::of_running(live, job),
-        );
+        return Some(Paragraph::new(running + " and has no time limit.").and([state]));
     }
     let ends: Vec<Start> =
         (0..runs.len()).map(|run| Start::At(start + live.runtime(spec, question.seed, run))).collect();
     let end = Range::of(&ends);
     let (about, latest) = (end.about.words(live), end.latest_words(live));
-    Some(
-        format!(
-            "Job {} has been running since {}. It should end around {about} (by {latest} if it runs to its time limit).",
-            live.label(job),
-            live.time(start)
-        ) + diagnosis::of_running(live, job),
-    )
+    let end = format!("It should end around {about} (by {latest} if it runs to its time limit).");
+    Some(Paragraph::new(running + ".").and([end, state]))
 }
 
 /// Why the selected job is pending, and what its user can do.
 pub(super) fn reason(findings: &Findings<'_>) -> String {
     let Some(queued @ Queued { spec, .. }) = findings.focus else { return String::new() };
-    let text = diagnosis::with_root_cause(findings.live, queued, cause_and_place(findings));
+    let text =
+        Paragraph::new(cause_and_place(findings)).and(diagnosis::root_cause(findings.live, queued)).text();
     diagnosis::with_next_step(findings.live, spec.id, findings.range(spec.id).about, text)
 }
 
@@ -250,8 +253,14 @@ fn cause_and_place(findings: &Findings<'_>) -> String {
         ),
         _ => format!("The simulation can't reproduce the reported reason. {simulated}"),
     };
-    let is_quoted = findings.is_unexplained(spec.id)
-        || *reason == Some(Reason::Held) && live.evidence.refusal(spec.id).is_none();
+    let is_held = *reason == Some(Reason::Held);
+    // Whether `cause` already gives the reason that the cluster reported.
+    let is_quoted = match live.evidence.refusal(spec.id) {
+        _ if live.evidence.is_kubernetes => is_held && live.pods.is_none() && !live.evidence.lacks_nodes,
+        _ if findings.is_unexplained(spec.id) => true,
+        Some(refusal) => live.evidence.limit(spec.id).is_some_and(|limit| limit.words() == refusal),
+        None => is_held,
+    };
     let pending = if live.evidence.lacks_submit_times {
         String::new()
     } else {
@@ -265,14 +274,17 @@ fn cause_and_place(findings: &Findings<'_>) -> String {
             .as_ref()
             .map_or_else(|| "the queue".to_owned(), |name| format!("partition {name}"))
     );
-    if let Some(said) = live.reported(spec.id).filter(|said| !text.contains(&*said.reason)) {
+    if let Some(said) = live.reported(spec.id).filter(|said| !is_quoted && !said.reason.is_empty()) {
         let expected =
             said.expected_start.map(|at| format!(", expected start {}", live.time(at))).unwrap_or_default();
         let is_same = reason.as_ref().is_some_and(|reason| reason.slurm_code() == &*said.reason);
         if live.evidence.is_kubernetes || is_same || matches!(&*said.reason, "Priority" | "Resources") {
             text += &format!(" The cluster reported: {}{expected}.", said.reason.trim_end_matches('.'));
-        } else if !is_quoted {
-            text += &format!(" {}{}", diagnosis::quote(&said.reason), estimate(live, spec.id));
+        } else {
+            text = Paragraph::new(text)
+                .and([diagnosis::quote(&said.reason)])
+                .and(estimate(live, spec.id))
+                .text();
         }
     }
     text

@@ -11,6 +11,7 @@ use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
 use super::forecaster::Queued;
+use super::paragraph::Paragraph;
 use super::slurm::diagnosis;
 use super::words::{counted, grouped, size, span, why};
 use super::{Line, Start};
@@ -74,7 +75,9 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
                 live,
                 spec.id,
                 Start::Never,
-                diagnosis::with_root_cause(live, longest, why(live, spec.id, reason.as_ref(), false)),
+                Paragraph::new(why(live, spec.id, reason.as_ref(), false))
+                    .and(diagnosis::root_cause(live, longest))
+                    .text(),
             ),
             job: Some(spec.id),
             secs,

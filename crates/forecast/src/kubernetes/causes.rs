@@ -13,6 +13,7 @@ use super::diagnosis::{Cause, Diagnosis};
 use super::evidence::describe_command;
 use crate::answer::Findings;
 use crate::forecaster::Queued;
+use crate::paragraph::Paragraph;
 use crate::range::AT_ONCE;
 use crate::words::{counted, span};
 use crate::{LiveCluster, Start};
@@ -59,16 +60,16 @@ impl StuckPods {
     }
 
     /// The headline for a job that holds its nodes, but has a pod that isn't running.
-    pub(crate) fn headline(&self, live: &LiveCluster, job: JobId) -> Option<String> {
+    pub(crate) fn headline(&self, live: &LiveCluster, job: JobId) -> Option<Paragraph> {
         let &(index, is_starting) = self.jobs.get(&job)?;
         let ((pod, _, problem), name) = (&self.all[index], live.label(job));
         let subject =
             if *pod == name { format!("Job {name}") } else { format!("The pod {pod} of job {name}") };
         let waited = live.started(job).map(|since| live.initial.at.since(since));
         let waited = waited.filter(|waited| is_starting && *waited >= AT_ONCE);
-        let waited =
-            waited.map(|waited| format!(" It has had its node for {}.", span(waited))).unwrap_or_default();
-        Some(format!("{subject} {problem}{waited} Run `{}` for details.", describe_command(pod)))
+        let waited = waited.map(|waited| format!("It has had its node for {}.", span(waited)));
+        let advice = format!("Run `{}` for details.", describe_command(pod));
+        Some(Paragraph::new(format!("{subject} {problem}")).and(waited).and([advice]))
     }
 
     /// The words that follow the name of a stuck pod.
@@ -85,8 +86,7 @@ pub(super) fn warnings(findings: &Findings<'_>, job: JobId) -> Option<String> {
     let is_waiting =
         findings.is_unexplained(job) || findings.range(job).about.bound() > live.initial.at + AT_ONCE;
     // A warning that is the job's pending reason is quoted there.
-    let own = warning
-        .filter(|warning| !findings.unknowns_of(job).iter().any(|one| one.sentence.starts_with(warning)));
+    let own = warning.filter(|_| !findings.unknowns_of(job).iter().any(|one| one.quotes_warning));
     let mut waiting =
         pods.iter().filter(|pod| is_waiting && pod.diagnosis.blocker.is_none() && pod.gates.is_empty());
     joined([own, waiting.find_map(|pod| pod.diagnosis.node_warning.as_deref())])
@@ -142,12 +142,17 @@ pub(crate) fn with_message(findings: &Findings<'_>, reason: String) -> String {
     [vec![reason], Diagnosis::of(pods, job).quotes(None)].concat().join(" ")
 }
 
-/// The headline for the selected pod, if the dump shows what blocks it or lists no nodes. `unknowns` is the text of the
+/// The headline for the selected pod, if the dump shows what blocks it or lists no nodes. `unknowns` has the
 /// warnings about missing facts, and may be empty.
-pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: &str) -> Option<String> {
+pub(crate) fn headline_of_pod(
+    findings: &Findings<'_>,
+    subject: &str,
+    unknowns: &[String],
+) -> Option<Paragraph> {
+    let unreliable = || Paragraph::new(format!("{subject} has no reliable start time."));
     let (live, queued) = (findings.live, findings.focus?);
     if live.evidence.is_dump_without_nodes() {
-        return Some(format!("{subject} has no reliable start time. {unknowns}"));
+        return Some(unreliable().and(unknowns.to_vec()));
     }
     let (job, range) = (queued.spec.id, findings.range(queued.spec.id));
     let pod = live.pods.as_ref()?.pending_pod(job)?;
@@ -156,19 +161,22 @@ pub(crate) fn headline_of_pod(findings: &Findings<'_>, subject: &str, unknowns: 
     let cause = cause(findings, queued).or(idle_nodes);
     let diagnosis = Diagnosis::of(live.pods.as_ref()?, job);
     let rule = rule_about_other_pods(findings, queued);
-    let Some(cause) = joined([warnings(findings, job).as_deref(), rule.as_deref(), cause.as_deref()]) else {
+    let causes: Vec<String> = [warnings(findings, job), rule, cause].into_iter().flatten().collect();
+    if causes.is_empty() {
         // An unmodeled obstacle needn't clear when other pods end, so don't quote their end times.
         let has_warning = diagnosis.warning.is_some() && diagnosis.cause(findings, job) == Cause::Reported;
         return (has_warning || pod.caveats.iter().any(Caveat::is_obstacle))
-            .then(|| format!("{subject} has no reliable start time. {unknowns}"));
-    };
+            .then(|| unreliable().and(unknowns.to_vec()));
+    }
     let start = range.sentence(live);
     Some(if pod.diagnosis.blocker.is_some() || unknowns.is_empty() {
-        format!("{subject} {start}. {cause}")
+        Paragraph::new(format!("{subject} {start}.")).and(causes)
     } else if findings.is_unexplained(job) {
-        format!("{subject} has no reliable start time. {cause} {unknowns}")
+        unreliable().and(causes).and(unknowns.to_vec())
     } else {
-        format!("{subject} {start}, but this is uncertain. {cause} {unknowns}")
+        Paragraph::new(format!("{subject} {start}, but this is uncertain."))
+            .and(causes)
+            .and(unknowns.to_vec())
     })
 }
 
@@ -187,7 +195,7 @@ pub(super) fn of_queue(findings: &Findings<'_>) -> Vec<String> {
         ))
     });
     let stuck = &live.evidence.stuck_pods;
-    let first = stuck.jobs.keys().next().and_then(|job| stuck.headline(live, *job));
+    let first = stuck.jobs.keys().next().and_then(|job| Some(stuck.headline(live, *job)?.text()));
     let others = (stuck.jobs.len() > 1)
         .then(|| format!("In all, {} have pods that aren't running.", counted(stuck.jobs.len(), "job")));
     let mut jobs =

@@ -39,6 +39,12 @@ impl Found {
         self.0.entry(Unknown::new(kind, sentence, command)).or_default().extend(jobs);
     }
 
+    /// Records the cluster's warning about a job as its pending reason.
+    pub(super) fn add_warning(&mut self, sentence: String, job: JobId) {
+        let unknown = Unknown::new(UnknownKind::Reason, sentence, "");
+        self.0.entry(Unknown { quotes_warning: true, ..unknown }).or_default().push(job);
+    }
+
     pub(super) fn add_guessed_start(&mut self, job: JobId) {
         let sentence = "It is waiting for jobs that have no deadline, so its start time is a guess.";
         let unknown = Unknown::new(UnknownKind::Missing, sentence.to_owned(), "");
@@ -84,7 +90,7 @@ pub(super) fn unknowns(
             found.add(UnknownKind::Reason, quota.to_string(), "", [job]);
         }
         if let Some(warning) = pod.diagnosis.warning.as_ref().filter(|_| outcome.is_none()) {
-            found.add(UnknownKind::Reason, warning.to_string(), "", [job]);
+            found.add_warning(warning.to_string(), job);
         }
         if outcome.is_none() && !pod.message.is_empty() {
             let message = pod.message.split(" preemption:").next().unwrap_or_default().trim_end_matches('.');
@@ -225,7 +231,7 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
             };
             found.add(UnknownKind::Reason, sentence, command, [job]);
         } else if let Some(warning) = diagnosis.unsimulated_warning().filter(|_| is_overlooked) {
-            found.add(UnknownKind::Reason, warning, "", [job]);
+            found.add_warning(warning, job);
         } else if fits && !reason.is_empty() {
             let sentence =
                 format!("Kubernetes reports {}, but the pod fits on a node in this dump.", quoted(reason));

@@ -59,6 +59,7 @@ use switchyard_workload::kubernetes::{Caveat, ClusterState, PodState, SUSPENDED}
 use super::answer::Findings;
 use super::change::Case;
 use super::forecaster::Queued;
+use super::paragraph::Paragraph;
 use super::play::Played;
 use super::read::KUBERNETES;
 use super::{LiveCluster, NowError};
@@ -321,7 +322,7 @@ pub(super) fn jobs_of_manifest(live: &LiveCluster, name: &str) -> Vec<JobId> {
 
 /// Makes sure that a headline names unread jobs, stuck pods, what isn't simulated and any eviction loop, even if other doubts come
 /// first or no pod is pending.
-pub(super) fn with_warnings(findings: &Findings<'_>, mut headline: String) -> String {
+pub(super) fn with_warnings(findings: &Findings<'_>, headline: Paragraph) -> Paragraph {
     let of_queues = QueuedCluster::of(findings.live).map(|cluster| cluster.warnings(findings));
     let other_schedulers = findings.live.pods.as_deref().and_then(evidence::other_schedulers);
     let is_about_queue = findings.focus.is_none()
@@ -333,14 +334,9 @@ pub(super) fn with_warnings(findings: &Findings<'_>, mut headline: String) -> St
         causes::of_running_job(findings).into_iter().collect()
     };
     let unread = findings.live.unread_jobs().iter().cloned();
-    for sentence in unread
+    unread
         .chain(stuck)
         .chain(of_queues.into_iter().flatten())
         .chain(other_schedulers.map(|unknown| unknown.words()))
-    {
-        if !headline.contains(&sentence) {
-            headline = format!("{headline} {sentence}");
-        }
-    }
-    headline
+        .fold(headline, Paragraph::and_once)
 }

@@ -9,6 +9,7 @@ use switchyard_workload::kubernetes::{CatalogEntry, Phase};
 
 use super::messages::quoted;
 use super::{Pods, is_named};
+use crate::paragraph::Paragraph;
 use crate::{EndedJob, LiveCluster};
 
 const POD: &str = "Pod";
@@ -123,7 +124,7 @@ impl DumpNames {
         Some(EndedJob {
             id: subject.label.clone(),
             state: state(subject.phase).to_owned(),
-            sentence: [subject].into_iter().chain(detail).map(sentence).collect::<Vec<_>>().join(" "),
+            account: Paragraph::new(sentence(subject)).and(detail.map(sentence)),
         })
     }
 }

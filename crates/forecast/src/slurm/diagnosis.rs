@@ -71,14 +71,14 @@ pub(crate) fn of_held(live: &LiveCluster, job: JobId) -> String {
     if causes.is_empty() { "Held.".to_owned() } else { causes.join(" ") }
 }
 
-/// A sentence about a job that has its nodes but isn't simply running, with a leading space.
+/// A sentence about a job that has its nodes but isn't simply running. Empty for any other job.
 pub(crate) fn of_running(live: &LiveCluster, job: JobId) -> &'static str {
     match state(live, job) {
         "CONFIGURING" | "POWER_UP_NODE" => {
-            " Its script hasn't begun yet, because its nodes are still booting or being configured."
+            "Its script hasn't begun yet, because its nodes are still booting or being configured."
         }
-        "STOPPED" => " It was stopped with SIGSTOP, and keeps its nodes.",
-        _ if live.reported_reason(job) == "Prolog" => " Its prolog is still running.",
+        "STOPPED" => "It was stopped with SIGSTOP, and keeps its nodes.",
+        _ if live.reported_reason(job) == "Prolog" => "Its prolog is still running.",
         _ => "",
     }
 }
@@ -88,20 +88,17 @@ pub(crate) fn held_predecessor(live: &LiveCluster, spec: &JobSpec) -> Option<Job
     spec.terms.after.iter().map(|on| on.job).find(|job| live.started(*job).is_none() && has_hold(live, *job))
 }
 
-/// Adds the held job or the out-of-service nodes that a job is waiting for to its pending reason.
-pub(crate) fn with_root_cause(live: &LiveCluster, Queued { spec, reason }: &Queued, text: String) -> String {
+/// Names the held job or the out-of-service nodes that a job is waiting for.
+pub(crate) fn root_cause(live: &LiveCluster, Queued { spec, reason }: &Queued) -> Option<String> {
     if let Some(other) = held_predecessor(live, spec) {
-        return format!("{text} It depends on job {}, which is held.", live.label(other));
+        return Some(format!("It depends on job {}, which is held.", live.label(other)));
     }
     let reported = live.reported_reason(spec.id);
     let is_relevant = matches!(reason, Some(Reason::NodesUnavailable { .. }))
         || Obstacle::of(reported) == Obstacle::Nodes
         || matches!(reported, "PartitionNodeLimit" | "PartitionConfig" | "BadConstraints")
         || reported == "Resources" && live.evidence.is_incomplete(spec.id);
-    match is_relevant.then(|| outages::of_job(live, spec)).flatten() {
-        Some(outages) => format!("{text} {outages}"),
-        None => text,
-    }
+    is_relevant.then(|| outages::of_job(live, spec)).flatten()
 }
 
 /// Adds the next step to a job's pending reason. A job that is only waiting for its turn gets simulated remedies instead.

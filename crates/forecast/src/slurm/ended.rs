@@ -5,6 +5,7 @@ use switchyard_workload::snapshot::{ReasonHelp, SkippedJob};
 use super::ids::Selector;
 use super::{diagnosis, outages};
 use crate::LiveCluster;
+use crate::paragraph::Paragraph;
 use crate::words::grouped;
 
 /// Slurm's states, each with our name for it, the rest of a sentence about the job, and the reason that it implies.
@@ -32,7 +33,7 @@ pub struct EndedJob {
     /// Its state, such as `completing` or `failed`.
     pub state: String,
     /// What happened to it, and what its user can do.
-    pub sentence: String,
+    pub(crate) account: Paragraph,
 }
 
 impl LiveCluster {
@@ -58,7 +59,8 @@ impl LiveCluster {
         let &(label, state, details) = all.iter().min_by_key(|job| job.1 == "COMPLETED")?;
         let mut job = describe(self, label, state, details);
         if all.len() > 1 {
-            job.sentence += &format!(" It is one of {} jobs with the ID {id}.", grouped(all.len()));
+            job.account =
+                job.account.and([format!("It is one of {} jobs with the ID {id}.", grouped(all.len()))]);
         }
         Some(job)
     }
@@ -76,7 +78,11 @@ fn describe(live: &LiveCluster, id: &str, state: &str, job: &SkippedJob) -> Ende
             "other jobs hold all the CPUs of its nodes"
         };
         let sentence = format!("Job {id} is listed as {state}, but has no forecast, because {cause}.");
-        return EndedJob { id: id.to_owned(), state: state.to_ascii_lowercase(), sentence };
+        return EndedJob {
+            id: id.to_owned(),
+            state: state.to_ascii_lowercase(),
+            account: Paragraph::new(sentence),
+        };
     };
     let is_completing = code == "COMPLETING";
     let mut first = format!("Job {id} {verb}");
@@ -98,5 +104,5 @@ fn describe(live: &LiveCluster, id: &str, state: &str, job: &SkippedJob) -> Ende
         let help = ReasonHelp::of(&job.reason, id).or_else(|| ReasonHelp::of(implied, id));
         sentences.extend(help.map(|help| help.next_step));
     }
-    EndedJob { id: id.to_owned(), state: name.to_owned(), sentence: sentences.join(" ") }
+    EndedJob { id: id.to_owned(), state: name.to_owned(), account: Paragraph::default().and(sentences) }
 }

@@ -145,7 +145,7 @@ impl<'a> QueuedCluster<'a> {
                 .unsimulated_warning()
                 .filter(|_| diagnosis.messages.iter().all(Message::is_general) && !queued.lacks_pods);
             match (at_once.starts.contains_key(&id), warning) {
-                (true, Some(warning)) => found.add(UnknownKind::Reason, warning, "", [id]),
+                (true, Some(warning)) => found.add_warning(warning, id),
                 _ if !is_current => {}
                 (true, None) => self.explain_early_start(queued, &diagnosis, found),
                 (false, _) => {

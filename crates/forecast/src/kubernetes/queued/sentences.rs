@@ -13,6 +13,7 @@ use super::prerequisites::Prerequisites;
 use crate::answer::Findings;
 use crate::kubernetes::causes;
 use crate::kubernetes::diagnosis::{Cause, Diagnosis};
+use crate::paragraph::Paragraph;
 use crate::range::AT_ONCE;
 use crate::runtimes::UNLIMITED;
 use crate::words::{counted, grouped, span};
@@ -99,7 +100,7 @@ impl QueuedCluster<'_> {
     }
 
     /// The headline, or `None` if it is about something that no queue manages.
-    pub(crate) fn headline(self, findings: &Findings<'_>) -> Option<String> {
+    pub(crate) fn headline(self, findings: &Findings<'_>) -> Option<Paragraph> {
         let text = findings.question.find.trim();
         match (findings.focus, findings.question.job.or(self.live.find(text).first().copied())) {
             (Some(one), _) => Some(self.of_job(findings, self.job(one.spec.id)?)),
@@ -125,46 +126,52 @@ impl QueuedCluster<'_> {
         findings.unknowns_of(job).iter().any(|unknown| unknown.is_guessed_start)
     }
 
-    fn of_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> String {
+    fn of_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> Paragraph {
         let (id, name, range) = (queued.job.id, &queued.job.name, findings.range(queued.job.id));
         let is_stuck = is_stuck(queued);
         let diagnosis = Diagnosis::of(self.pods, id);
         let cause = diagnosis.cause(findings, id);
+        let (reason, evidence) = self.pending_reason(id).unwrap_or_default();
         let mut sentences = match self.verdict(id) {
             _ if cause == Cause::Volume => vec![format!("Job {name} is waiting for a volume.")],
             _ if cause == Cause::Reported => {
                 let lead = format!("Job {name} has no reliable start time.");
                 [lead]
                     .into_iter()
-                    .chain(is_stuck.then(|| self.obstacle(queued)))
+                    .chain(is_stuck.then_some(reason))
                     .chain(self.misfit(queued))
                     .chain(diagnosis.rule_about_other_pods())
                     .collect()
             }
             _ if cause == Cause::Unknown => vec![format!("Job {name} is pending for an unknown reason.")],
-            _ if is_stuck => vec![format!("Job {name} can't start."), self.obstacle(queued)],
+            _ if is_stuck => vec![format!("Job {name} can't start."), reason, evidence],
             StepKind::Start if self.starts_in_part(id) => vec![
                 format!(
                     "Job {name} should start immediately, but with only some of its {} pods.",
                     queued.job.pods.len()
                 ),
                 format!("Its minimum is {}, and at least one pod stays pending.", queued.job.min_pods),
-                self.obstacle(queued),
+                reason,
+                evidence,
             ],
             StepKind::Start => vec![format!("Job {name} should start immediately.")],
             StepKind::Evict => vec![format!("Job {name} should preempt other jobs.")],
-            StepKind::NoQuota => vec![format!("Job {name} is waiting for quota."), self.obstacle(queued)],
+            // The last step after an eviction can be to wait for the victims.
+            StepKind::Wait if self.steps(id).iter().any(|step| step.kind == StepKind::Evict) => {
+                vec![format!("Job {name} should preempt other jobs.")]
+            }
+            StepKind::NoQuota => vec![format!("Job {name} is waiting for quota."), reason, evidence],
             StepKind::NoRoom => {
                 let lead = format!("Job {name} is waiting for room on the nodes.");
                 let misfit = self.misfit(queued).filter(|_| range.about == Start::Never);
-                [lead, self.obstacle(queued)]
+                [lead, reason, evidence]
                     .into_iter()
                     .chain(misfit)
                     .chain(self.contested_ports(queued))
                     .chain(diagnosis.rule_about_other_pods())
                     .collect()
             }
-            _ => vec![format!("Job {name} is pending."), self.obstacle(queued)],
+            _ => vec![format!("Job {name} is pending."), reason, evidence],
         };
         // Quota alone wouldn't help a pod that no node can run.
         if cause == Cause::Simulated
@@ -187,12 +194,12 @@ impl QueuedCluster<'_> {
         let unknowns =
             findings.unknowns_of(id).iter().enumerate().filter(is_named).map(|(_, unknown)| unknown);
         let unknowns = unknowns.filter(|unknown| !unknown.is_guessed_start);
-        sentences.extend(unknowns.map(Unknown::words));
+        sentences.extend(unknowns.flat_map(Unknown::statements));
         if !is_stuck {
             sentences.extend(self.stalled_obstacles(id).and_then(|jobs| self.held_up_by(&jobs)));
         }
         sentences.extend(self.last_eviction(queued));
-        sentences.join(" ")
+        Paragraph::default().and(sentences)
     }
 
     fn held_up_by(self, stalled: &[JobId]) -> Option<String> {
@@ -225,7 +232,7 @@ impl QueuedCluster<'_> {
     }
 
     /// The headline for an elastic job that runs with fewer pods than it has, or a job whose end is unknown.
-    fn of_running_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> Option<String> {
+    fn of_running_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> Option<Paragraph> {
         let job = &queued.job;
         if let Some(headline) = self.live.evidence.stuck_pods.headline(self.live, job.id) {
             return Some(headline);
@@ -233,20 +240,17 @@ impl QueuedCluster<'_> {
         let running = job.pods.iter().filter(|pod| pod.is_running()).count();
         let mut text = if queued.lacks_deadline {
             let since = self.live.time(self.live.started(job.id)?);
-            format!("Job {} has been running since {since} and has no deadline.", job.name)
+            Paragraph::new(format!("Job {} has been running since {since} and has no deadline.", job.name))
         } else {
             sentences::runs(findings, job.id)?
         };
         if !self.steps(job.id).is_empty() {
-            text += &format!(
-                " Only {running} of its {} pods are bound to a node. {}",
-                job.pods.len(),
-                self.obstacle(queued)
-            );
-            text = [vec![text], Diagnosis::of(self.pods, job.id).quotes(None)].concat().join(" ");
+            let bound = format!("Only {running} of its {} pods are bound to a node.", job.pods.len());
+            text =
+                text.and([bound, self.obstacle(queued)]).and(Diagnosis::of(self.pods, job.id).quotes(None));
         }
         for caveat in queued.caveats.iter().filter(|caveat| caveat.is_unknown_setting()) {
-            text += &format!(" It uses {}, which the forecast doesn't model.", caveat.what);
+            text = text.and([format!("It uses {}, which the forecast doesn't model.", caveat.what)]);
         }
         Some(text)
     }
@@ -274,7 +278,7 @@ impl QueuedCluster<'_> {
         Some(format!("{subject} {rest}."))
     }
 
-    fn of_queue(self, findings: &Findings<'_>) -> String {
+    fn of_queue(self, findings: &Findings<'_>) -> Paragraph {
         let jobs = || findings.queue.iter().map(|one| one.spec.id);
         let causes: BTreeMap<JobId, Cause> =
             jobs().map(|job| (job, Diagnosis::of(self.pods, job).cause(findings, job))).collect_tree();
@@ -319,9 +323,9 @@ impl QueuedCluster<'_> {
         if !is_alone {
             parts.push(format!("This {project} cluster has {pending}: {clauses}."));
         }
-        parts.extend(
-            stuck.map(|queued| format!("Job {} can't start. {}", queued.job.name, self.obstacle(queued))),
-        );
+        if let Some(queued) = stuck {
+            parts.extend([format!("Job {} can't start.", queued.job.name), self.obstacle(queued)]);
+        }
         if is_alone {
             parts.push(format!("This {project} cluster has no other pending jobs."));
         } else if !jobs().any(|job| Self::is_guessed(findings, job)) {
@@ -347,7 +351,7 @@ impl QueuedCluster<'_> {
                 format!("The forecast for job {} is uncertain. {}", self.live.label(job), unknown.words())
             }
         }));
-        parts.join(" ")
+        Paragraph::default().and(parts)
     }
 
     /// How long a job has been pending, and whether the real scheduler gives the same reason as the model.

@@ -87,6 +87,7 @@ fn a_changed_configuration_outdates_the_messages_that_it_can_affect() {
         let files: Vec<Value> = files.into_iter().cloned().collect();
         let answer = behind_sweep(9, 4, message, &files);
         assert_eq!(answer.rows[0].start.about.at().is_some(), has_time, "{files:?}: {}", answer.headline);
+        assert_eq!(answer.summary[0] == "Job ml/train should preempt other jobs.", has_time);
     }
 }
 

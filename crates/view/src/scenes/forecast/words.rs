@@ -77,9 +77,8 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster, blockers: Option<&Bloc
             None => Caption::new(Topic::Headline, "Computing the forecast…", live.summary()),
         };
     };
-    // The band has room for two of the answer's sentences. The card below the cluster has all of them.
-    let mut sentences = answer.headline.split_inclusive(". ").map(str::trim_end);
-    let [first, second] = [(); 2].map(|()| sentences.next().unwrap_or_default());
+    // The card below the cluster has the whole headline.
+    let [first, second] = &answer.summary;
     let Some(row) = view.row() else {
         if view.is_about_queue && answer.queues.is_none() && answer.found > 0 {
             return Caption::new(
@@ -126,7 +125,7 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster, blockers: Option<&Bloc
                 slip.unwrap_or_default()
             )
         }
-        None => row.why.split_inclusive(". ").next().unwrap_or_default().to_owned(),
+        None => row.reason.clone(),
     };
     Caption::of_parts(Topic::Headline, &format!("Job {job} {start}."), &reason)
 }
@@ -166,5 +165,37 @@ pub(super) const fn with_remedy(change: &Change) -> &'static str {
         ChangeKind::Limit => "with a shorter limit",
         ChangeKind::Move => "in the other partition",
         _ => "with the suggested change",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use std::sync::Arc;
+
+    use switchyard_actions::intent::NowIntent;
+    use switchyard_forecast::Forecaster;
+
+    use super::*;
+    use crate::now::NowState;
+
+    #[test]
+    fn a_period_within_a_sentence_does_not_end_the_caption() {
+        let queue =
+            b"JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n2 b x ann PD 0:00 1 (Ask Dr. Lee)\n";
+        let live = Arc::new(LiveCluster::read(&[("queue.txt", &queue[..])]).unwrap());
+        let mut worker = Forecaster::new(Arc::clone(&live)).unwrap();
+        let mut state = NowState::new(Some(Arc::clone(&live)));
+        state.apply(&NowIntent::Find("ann".into()));
+        while let Some(question) = state.request() {
+            let reply = worker.step(question).unwrap();
+            state.receive(Ok(reply));
+        }
+        let expected = Caption::new(
+            Topic::Headline,
+            "Your job 2 has no reliable start time.",
+            "Slurm reports \"Ask Dr. Lee\".",
+        );
+        assert_eq!(caption(&state.view(), &live, None), expected);
     }
 }
