@@ -83,7 +83,7 @@ impl PodResults {
         }
         let ledger = ledger.balanced(resource.amount(&run.capacity), window.length(), stranded, down);
 
-        run.never_started = never_started(trace, schedule, &outcomes, stop.map(|(at, _)| at));
+        run.never_started = never_started(trace, schedule, &run, stop.map(|(at, _)| at));
         let working = schedule.spans.iter().map(|span| {
             let released = if span.ending == Ending::Evicted { span.released } else { span.end };
             PodSpan { bound: span.started, released, ..*span }
@@ -130,39 +130,37 @@ fn settle_outcomes(
     outcomes
 }
 
-/// The jobs that never finished. In a replay that was stopped, only those that were pending and never had a pod on a node.
+/// The jobs that were submitted, but have no attempt in `run`.
 fn never_started(
     trace: &PodTrace,
     schedule: &PodSchedule,
-    outcomes: &BTreeMap<JobId, Outcome>,
+    run: &Run,
     stopped_at: Option<SimTime>,
 ) -> Vec<(JobId, Reason)> {
-    let had_pods: BTreeSet<usize> =
-        schedule.spans.iter().filter(|_| stopped_at.is_some()).map(|span| span.pod.job).collect_tree();
-    let is_listed = |(index, job): &(usize, &PodJob)| match stopped_at {
-        Some(at) => job.job.spec.submit <= at && !had_pods.contains(index),
-        None => !outcomes.contains_key(&job.job.spec.id),
-    };
+    let started: BTreeSet<JobId> = run.spans.iter().map(|span| span.job).collect_tree();
     let empty = KubeScheduler::new(Profile { preemption: false, ..Profile::default() }, trace.nodes.clone());
-    trace
-        .jobs
-        .iter()
-        .enumerate()
-        .filter(is_listed)
-        .map(|(_, job)| (job.job.spec.id, why_never(job, &empty)))
-        .collect()
+    let mut jobs = Vec::new();
+    for (job, mut spans) in trace.jobs.iter().zip(schedule.by_job(trace)) {
+        let spec = &job.job.spec;
+        if !started.contains(&spec.id) && stopped_at.is_none_or(|at| spec.submit <= at) {
+            spans.retain(|span| Some(span.end) == stopped_at);
+            jobs.push((spec.id, why_never(trace, job, &spans, &empty)));
+        }
+    }
+    jobs
 }
 
-/// Why a job never started. `empty` is a scheduler with no pods.
-fn why_never(job: &PodJob, empty: &KubeScheduler) -> Reason {
+/// Why a job never started. `bound` has its pods that were on a node when the replay was stopped, and `empty` is a scheduler
+/// with no pods.
+fn why_never(trace: &PodTrace, job: &PodJob, bound: &[&PodSpan], empty: &KubeScheduler) -> Reason {
     let message = job.pods.chunk_by(Arc::ptr_eq).find_map(|equal| empty.why_not(&equal[0]));
     let message = message
         .as_deref()
         .unwrap_or("Each of its pods fits on an idle cluster, but they were never all scheduled at once.");
     Reason::PodsPending {
         pods: job.pods.len() as u32,
-        bound: 0,
-        held: Resources::default(),
+        bound: bound.len() as u32,
+        held: bound.iter().fold(Resources::default(), |sum, span| sum.plus(&span.pod.rounded_up(trace))),
         message: Some(message.into()),
     }
 }

@@ -137,7 +137,7 @@ impl PodSchedule {
         self.left.iter().map(|&(pod, since)| PodSpan::bound(pod, 0, since, self.horizon))
     }
 
-    fn by_job(&self, trace: &PodTrace) -> Vec<Vec<&PodSpan>> {
+    pub(super) fn by_job(&self, trace: &PodTrace) -> Vec<Vec<&PodSpan>> {
         let mut by_job = vec![Vec::new(); trace.jobs.len()];
         for span in &self.spans {
             by_job[span.pod.job].push(span);
@@ -146,41 +146,50 @@ impl PodSchedule {
     }
 
     /// The view for waits and slowdowns. A job is pending while any of its pods is, so an attempt starts whenever none is, and an
-    /// eviction or a failure ends it. Only the last attempt holds resources. Jobs with a pod that never finished are left out.
+    /// eviction or a failure ends it. Unless the replay was stopped, jobs with a pod that never finished are left out.
     pub fn by_jobs(&self, trace: &PodTrace) -> Run {
+        let is_stopped = self.failures.as_ref().is_some_and(|log| log.stopped.is_some());
+        let unbound: Vec<PodSpan> =
+            self.left.iter().map(|&(pod, since)| PodSpan::bound(pod, 0, since, SimTime::MAX)).collect();
+        let mut by_job = self.by_job(trace);
+        for span in &unbound {
+            by_job[span.pod.job].push(span);
+        }
         let mut attempts = Vec::new();
-        for (job, mut spans) in trace.jobs.iter().zip(self.by_job(trace)) {
-            let finished: Vec<&PodSpan> =
-                spans.iter().copied().filter(|span| span.ending.is_final()).collect();
-            if finished.len() < job.pods.len() {
+        for (job, mut spans) in trace.jobs.iter().zip(by_job) {
+            let is_pending = spans.iter().filter(|span| span.ending.is_final()).count() < job.pods.len();
+            if is_pending && !is_stopped {
                 continue;
             }
             spans.shared_sort_by_key(|span| span.created);
             let Some(first) = spans.first() else { continue };
             let mut current = new_span(job.job.spec.id, first.created, first.bound);
-            for span in &spans {
+            let mut latest: Vec<Option<&PodSpan>> = vec![None; job.pods.len()];
+            for &span in &spans {
                 if span.created > current.start {
                     let replaced =
                         spans.iter().find(|other| other.pod == span.pod && other.end == span.created);
                     let outcome =
                         replaced.and_then(|other| other.ending.outcome()).unwrap_or(Outcome::Preempted);
-                    attempts.push(Span { end: span.created, outcome, ..current.clone() });
+                    let placement = placement_of(trace, &latest);
+                    attempts.push(Span { end: span.created, outcome, placement, ..current });
                     current.attempt += 1;
                     current.eligible = span.created;
                 }
                 current.start = current.start.max(span.bound);
+                latest[span.pod.pod] = Some(span);
             }
-            let mut held: BTreeMap<u32, Resources> = BTreeMap::new();
-            for span in finished {
-                let sum = held.entry(span.node).or_default();
-                *sum = sum.plus(&span.pod.rounded_up(trace));
+            if is_pending {
+                continue;
+            }
+            for span in latest.iter().flatten() {
                 current.end = current.end.max(span.end);
                 if span.ending == Ending::Stopped {
                     // This is how a replay of whole jobs marks the attempts that it was stopped in.
                     current.outcome = Outcome::Cancelled;
                 }
             }
-            attempts.push(Span { placement: placement(held), ..current });
+            attempts.push(Span { placement: placement_of(trace, &latest), ..current });
         }
         attempts.shared_sort_by_key(|span| span.start);
         run(trace, attempts)
@@ -239,6 +248,16 @@ fn resources(amounts: Amounts, rounding: u64) -> Resources {
     let narrow = |amount: u64| amount.try_into().unwrap_or(u32::MAX);
     let cpus = narrow(amounts.cpu_milli.saturating_add(rounding) / 1000);
     Resources { cpus, gpus: narrow(amounts.gpus), memory_mib: amounts.memory_bytes >> 20 }
+}
+
+/// What these pods of one job hold on each node.
+fn placement_of(trace: &PodTrace, pods: &[Option<&PodSpan>]) -> CompactPlacement {
+    let mut held: BTreeMap<u32, Resources> = BTreeMap::new();
+    for span in pods.iter().flatten() {
+        let sum = held.entry(span.node).or_default();
+        *sum = sum.plus(&span.pod.rounded_up(trace));
+    }
+    placement(held)
 }
 
 /// Kubernetes counts GPUs and doesn't say which ones a pod gets, so every share has the first ones.

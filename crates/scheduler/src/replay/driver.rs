@@ -16,7 +16,7 @@ use super::services::Services;
 use super::{EvictionLoop, ReplayError, ReplayOptions, Run, Span};
 use crate::cluster::HELD;
 use crate::custom::{CustomOrder, CustomPass};
-use crate::{Charge, Cluster, ClusterError, Plan, Policy, Scheduler, Start};
+use crate::{Charge, Cluster, ClusterError, Plan, Policy, Reason, Scheduler, Start};
 
 /// A running job, with the state that is hidden from the scheduler.
 #[derive(Clone, Copy, Debug)]
@@ -384,20 +384,24 @@ impl Driver {
     pub(super) fn finish(mut self) -> Run {
         self.wind_up();
         let last = self.spans.iter().map(|span| span.end).max().unwrap_or_default();
-        let mut waiting = match self.policy().discipline.queue_kind() {
+        let plan = match self.policy().discipline.queue_kind() {
             // A new scheduler wouldn't know which jobs hold quota.
-            Some(_) => self.scheduler.explain(&self.cluster, self.now).waiting,
-            None => Scheduler::new(self.policy().clone()).plan(&self.cluster, last.max(self.now)).waiting,
+            Some(_) => self.scheduler.explain(&self.cluster, self.now),
+            None => Scheduler::new(self.policy().clone()).plan(&self.cluster, last.max(self.now)),
         };
+        // This pass only supplies reasons, so the jobs that it would start haven't started either.
+        let ready = plan.starts.iter().map(|start| (start.job, Reason::NotChosen));
+        let mut never_started: Vec<_> =
+            plan.waiting.into_iter().map(|waiting| (waiting.job, waiting.reason)).chain(ready).collect();
         if self.stopped().is_some() {
-            waiting
-                .retain(|waiting| self.cluster.pending_job(waiting.job).is_some_and(|job| job.attempt == 1));
+            never_started
+                .retain(|(job, _)| self.cluster.pending_job(*job).is_some_and(|job| job.attempt == 1));
         }
         Run {
             policy: Arc::clone(&self.policy().name),
             capacity: self.cluster.capacity(),
             spans: self.spans,
-            never_started: waiting.into_iter().map(|waiting| (waiting.job, waiting.reason)).collect(),
+            never_started,
         }
     }
 }
