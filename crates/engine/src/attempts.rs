@@ -35,10 +35,7 @@ pub(crate) fn combined(run: &Run) -> Run {
                 job.start += span.start.since(job.end);
                 job.end = span.end;
                 job.outcome = span.outcome;
-                // In a replay of pods, only a job's last attempt has a placement.
-                if job.placement.is_empty() {
-                    job.placement = span.placement.clone();
-                }
+                job.backfilled |= span.backfilled;
             }
         }
     }
@@ -56,6 +53,17 @@ pub(crate) fn combined(run: &Run) -> Run {
         spans,
         never_started: run.never_started.clone(),
     }
+}
+
+/// A job that resumes after one of the `suspended` spans had started already, so that doesn't count as a backfill.
+pub(crate) fn without_resumed_backfills(mut run: Run, suspended: &[usize]) -> Run {
+    let mut resumed: Vec<_> =
+        suspended.iter().map(|&index| (run.spans[index].job, run.spans[index].attempt + 1)).collect();
+    resumed.shared_sort();
+    for span in run.spans.iter_mut().filter(|span| span.backfilled) {
+        span.backfilled = resumed.binary_search(&(span.job, span.attempt)).is_err();
+    }
+    run
 }
 
 /// The schedule in which the `suspended` spans count as delivered work, or `None` if there are none.

@@ -328,7 +328,7 @@ impl Replayed {
         let (fleet, plan, serving) =
             (Arc::clone(replay.cluster().fleet()), replay.services().cloned(), replay.serving());
         let (takes_turns, suspended) = (replay.takes_turns(), replay.suspended().to_vec());
-        let mut run = replay.finish();
+        let mut run = attempts::without_resumed_backfills(replay.finish(), &suspended);
         let with_replicas = plan.map(|plan| {
             let all = run.clone();
             run.spans.retain(|span| plan.replica(span.job).is_none());
