@@ -77,6 +77,7 @@ pub fn replay(single: &SingleRun, trial: &Trial, recorded: Option<&Check>) -> Br
 pub fn comparison(comparison: &Comparison<'_>) -> Brief {
     let mut above = vec![comparison.headline(&comparison.titles())];
     above.extend(comparison.recorded.map(fit).into_iter().chain(comparison.unmodeled_settings()));
+    above.extend(comparison.recorded.and_then(Check::slices_note));
     let scope = format!("Simulated {} on {}.", comparison.workloads(), described(&comparison.design.fleet));
     let rows = by_policy(comparison, "", metrics);
     Brief { above, rows, headings: Headings::Policies, below: vec![scope], cautions: comparison.cautions() }

@@ -14,7 +14,8 @@ const BARS: [char; 8] = ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█']
 pub(crate) fn around(results: &str, check: Option<&Check>) -> String {
     let Some(check) = check else { return results.to_owned() };
     let warning = check.warning().map(|warning| wrapped(&warning) + "\n\n").unwrap_or_default();
-    format!("{warning}{results}\n\n{}", section(check))
+    let slices = check.slices_note().map(|note| wrapped(&note) + "\n\n").unwrap_or_default();
+    format!("{warning}{results}\n\n{slices}{}", section(check))
 }
 
 pub(crate) fn section(check: &Check) -> String {

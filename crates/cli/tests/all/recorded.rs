@@ -61,6 +61,11 @@ fn slices_are_judged_by_the_whole_trace() {
         let sliced = figures(&[&args[..], &["--slices", "20"]].concat());
         assert_eq!(sliced["recorded"]["replayed_mean_wait_s"], 1_800.0, "{question:?}");
         assert_eq!(sliced["recorded"], figures(&args)["recorded"], "{question:?}");
+        let explains = |more: &[&str]| {
+            let said = switchyard(&[&args[..], more].concat());
+            (said.out + &said.err).replace('\n', " ").contains("averages over slices")
+        };
+        assert!(explains(&["--slices", "20"]) && !explains(&[]), "{question:?}");
     }
 }
 

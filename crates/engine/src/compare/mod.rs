@@ -141,7 +141,7 @@ impl Compare {
             } else {
                 verified.results
             };
-            Runs { recorded: Some(verified.check), ..runs }
+            Runs { recorded: Some(Check { is_beside_slices: is_sliced, ..verified.check }), ..runs }
         } else {
             self.batch(replicates, &Calibration::default(), keep, execute)?
         };

@@ -126,6 +126,9 @@ pub struct Check {
     pub is_guess: bool,
     /// The Unix time of the first submission, if the trace has dates.
     pub unix_start: Option<u64>,
+    /// Whether the results next to this check are from slices of the trace. The check always covers the whole trace.
+    #[serde(skip)]
+    pub is_beside_slices: bool,
 }
 
 impl Row {
@@ -189,6 +192,7 @@ impl Check {
         let (sizes, counts_gpus) = sizes(&jobs);
         let mut check = Check {
             policy: waits.policy.to_string(),
+            is_beside_slices: false,
             overall,
             weeks,
             days: if is_short { periods(&jobs, 1, history.unix_start) } else { Vec::new() },

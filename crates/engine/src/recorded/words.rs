@@ -232,6 +232,16 @@ impl Check {
         format!("{matched} of {} {verb} within 20%", counted(rows.len(), period))
     }
 
+    /// Explains why the check and the results give different waits for the same policy, if the results are from slices.
+    pub fn slices_note(&self) -> Option<String> {
+        let replayed = rounded(self.overall.replayed_s.filter(|_| self.is_beside_slices)?);
+        Some(format!(
+            "The results are averages over slices, each of which starts on an empty cluster. The fit to the recorded waits \
+             uses the whole trace instead, where a job waits {replayed} on average under {}.",
+            self.policy
+        ))
+    }
+
     /// What calibration did, unless it is off.
     pub fn calibration_note(&self) -> Option<String> {
         Some(match self.calibrated {

@@ -48,7 +48,7 @@ impl Study {
                 Ok::<_, Error>(((), vec![Waits { policy: Arc::clone(&side.policy.name), jobs }]))
             })?;
         self.cluster.calibration = Arc::new(verified.calibration);
-        Ok(Some(verified.check))
+        Ok(Some(Check { is_beside_slices: recorded.unsliced.is_some(), ..verified.check }))
     }
 
     /// If the record suggests limits that the baseline lacks, answers again with them, and puts both findings in the headline.
@@ -102,6 +102,7 @@ impl Answer {
         self.caveats = check.warning().into_iter().chain(self.caveats).collect();
         // What limits such a replay isn't what limited the real cluster.
         self.bottleneck.take_if(|_| check.fit == Fit::Poor);
+        self.notes.extend(check.slices_note());
         self.check = Some(check);
         if self.is_calibrated() {
             self.method += " Both sides have the same inferred outages and holds.";

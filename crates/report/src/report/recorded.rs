@@ -22,6 +22,7 @@ pub fn section(check: &Check) -> String {
         check.fit.name(),
         Tag("p").with(&check.conclusion()),
     );
+    html.extend(check.slices_note().map(|note| Tag("p").with(&note)));
     html.extend(check.calibration_note().map(|note| Tag("p").with(&note)));
     if timeline.len() > 1 {
         html += &format!(
