@@ -30,7 +30,7 @@ use commands::Command;
 use switchyard_format::quoted;
 
 fn main() -> ExitCode {
-    let result = match usage::parse().command {
+    let result = usage::parse().and_then(|args| match args.command {
         Command::Replay(args) => commands::replay::run(&args),
         Command::Explain(args) => commands::explain::run(&args),
         Command::Now(args) => commands::now::run(&args),
@@ -50,7 +50,7 @@ fn main() -> ExitCode {
         Command::Completions(args) => commands::completions::run(&args),
         Command::Man(args) => commands::man::run(&args),
         Command::Pods(args) => commands::pods::run(&args),
-    };
+    });
     let exit = result.unwrap_or_else(|failure| {
         show::say(&format!("error: {failure}"));
         failure.exit()

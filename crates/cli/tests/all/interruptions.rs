@@ -47,6 +47,16 @@ fn a_full_disk_is_reported() {
     }
 }
 
+#[cfg(target_os = "linux")]
+#[test]
+fn help_that_cannot_be_written_is_an_output_error() {
+    for args in [&["replay", "--help"][..], &["--version"]] {
+        let full = std::fs::File::create("/dev/full").unwrap();
+        let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
+        assert_eq!(command.args(args).stdout(full).output().unwrap().status.code(), Some(4));
+    }
+}
+
 #[test]
 fn a_missing_folder_is_reported_before_anything_runs() {
     let place = scratch("nowhere").join("results.csv");
