@@ -6,15 +6,15 @@ use std::path::PathBuf;
 use std::str::FromStr;
 
 use serde_json::Value;
+use switchyard_engine::resolve::with_default_policy;
 use switchyard_inputs::options::{InputArgs, OverrunArg, SlowdownArg, SlowdownArgs, SlurmArgs};
 use switchyard_inputs::values::{assign, check_script};
 use switchyard_inputs::{Session, pod_input};
-use switchyard_settings::{FrontEnd, PolicySpec, RunSpec, Setting, Source, duration, table, values};
+use switchyard_settings::{FrontEnd, RunSpec, Setting, Source, duration, table, values};
 
 use crate::table::text;
 use crate::{Error, Simulation, Table};
 
-const DEFAULT_POLICY: &str = "easy";
 pub(crate) const SCENARIO_FILE: &str = "the scenario setting";
 /// What messages call a table of jobs.
 const TABLE_FILE: &str = "table";
@@ -199,11 +199,7 @@ impl Options {
 
     /// Like [`spec`](Self::spec), for a single run of `input`.
     pub(crate) fn spec_with_policy(&mut self, input: &InputArgs) -> Result<RunSpec, Error> {
-        let mut spec = self.spec(FrontEnd::Replay)?;
-        if spec.policy.is_none() && input.slurm.slurm_conf.is_none() && input.scenario.is_none() {
-            spec.policy = Some(PolicySpec::named(DEFAULT_POLICY));
-        }
-        Ok(spec)
+        Ok(with_default_policy(self.spec(FrontEnd::Replay)?, input))
     }
 
     /// Fails if any setting is left.

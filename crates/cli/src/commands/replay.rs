@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replay::{Replayed, has_teams};
-use switchyard_engine::resolve::SingleRun;
+use switchyard_engine::resolve::{SingleRun, with_default_policy};
 use switchyard_engine::trial::Trial;
 use switchyard_engine::{RunRequest, headline, notes};
 use switchyard_inputs::options::InputArgs;
@@ -21,7 +21,6 @@ use crate::{output, paths, session};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("policy", |arg| arg.required_unless_present_any(["slurm_conf", "scenario"])))]
 pub(crate) struct ReplayArgs {
     /// Print the results as JSON
     ///
@@ -71,7 +70,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let outputs = outputs.map(|(option, path)| (option, path.as_deref()));
     paths::check(&paths::read_by(&args.input, &args.settings), &outputs)?;
     let mut session = session::new();
-    let spec = args.settings.spec_for(args.input.scenario.as_deref())?;
+    let spec = with_default_policy(args.settings.spec_for(args.input.scenario.as_deref())?, &args.input);
     let mut single = SingleRun::open(RunRequest::new(spec, args.input.clone()), &Ok, &mut session)?;
     notes::before_replay(&single, &mut session);
     let (replayed, recorded) =

@@ -209,11 +209,16 @@ fn invalid_options_get_an_error_message() {
             "each describe the whole cluster; use only one of them",
         ),
         (vec!["--policy", "easy", "--horizon", "makespan"], "--metrics"),
-        (vec![], "--policy <NAME>"),
     ] {
         let found = said(&args);
         assert!(found.contains(expected), "{args:?}: {found}");
     }
+}
+
+#[test]
+fn a_replay_defaults_to_easy() {
+    assert_eq!(starts("default", &[]), starts("default-named", &["--policy", "easy"]));
+    assert!(switchyard(&["replay", "--generate", "yard:9:1"]).out.starts_with("Under easy,"));
 }
 
 /// A trace that needs an impossibly large cluster is an input error.
@@ -231,4 +236,11 @@ fn absurd_traces_are_input_errors() {
         assert_eq!((said.code, said.out.as_str()), (3, ""), "{}", said.err);
         assert!(said.err.contains(expected), "{}", said.err);
     }
+}
+
+#[test]
+fn a_list_without_commas_gets_a_tip() {
+    let said = switchyard(&["compare", "--generate", "yard:9:1", "--policies", "fcfs", "easy"]);
+    assert_eq!(said.code, 2);
+    assert!(said.err.contains("--policies fcfs,easy"), "{}", said.err);
 }
