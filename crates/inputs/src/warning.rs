@@ -12,6 +12,8 @@ pub enum WarningKind {
     NeverStarted,
     /// The simulation doesn't reproduce the waits that the trace recorded.
     PoorFit,
+    /// A live cluster continues without its custom scheduler, which has failed.
+    SchedulerFailed,
 }
 
 /// Receives each warning with its message.

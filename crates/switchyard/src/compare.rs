@@ -80,7 +80,7 @@ impl Simulation {
         let compare = Compare::new(request, variants, &mut files, &mut session)?;
         let runs = compare.run(ComparedRuns::KEEP, &mut |count, task| pool.run(count, task), &mut session)?;
         let compared = comparison::Comparison::new(&runs.design, &runs.trials);
-        crate::warnings::about_comparison(&runs, &session);
+        crate::warnings::about_comparison(&runs, &mut session);
         say_recorded(runs.recorded.as_ref(), &mut session);
         [
             vec![compared.headline(&compared.titles())],

@@ -52,6 +52,7 @@ impl Simulation {
             .trial(slowdown.rule(single.run.request.input.generate.as_ref()))
             .priced(single.run.cluster.price);
         notes::after_replay(&single, &replayed, &mut session);
+        crate::warnings::about_empty_runs(&replayed.run.policy, std::slice::from_ref(&trial), &mut session);
         notes::about_queues(&single, &trial, &mut session);
         trial.queue_notes.not_modeled().into_iter().for_each(|note| session.say(note));
         say_recorded(recorded.as_ref(), &mut session);
@@ -183,5 +184,6 @@ pub(crate) fn say_recorded(check: Option<&Check>, session: &mut Session) {
     crate::warnings::about_fit(check, session);
     let Some(check) = check else { return };
     session.say(check.warning().unwrap_or_else(|| check.headline()));
-    check.calibration_note().into_iter().for_each(|note| session.say(note));
+    session.say_all(check.slices_note());
+    session.say_all(check.calibration_note());
 }

@@ -1,6 +1,8 @@
 //! The library on small cases that were worked out by hand. The command's tests compare the two.
 #![allow(clippy::unwrap_used, clippy::print_stdout, missing_docs)]
 
+mod job_table;
+
 use switchyard::{
     ClusterView, CustomError, CustomScheduler, ErrorKind, Hooks, Simulation, Table, Value, json,
 };
@@ -224,4 +226,16 @@ fn results_have_the_ids_rows_and_dates_of_the_input() {
         assert_eq!(column(&table, "submitted_at")[0], "2026-03-02T00:00:00+01:00");
     }
     assert_eq!(column(&cluster.jobs(), "started_at")[1], "2026-03-02T00:01:00.500000+01:00");
+}
+
+#[test]
+fn a_cluster_says_when_it_continues_without_its_scheduler() {
+    let (sender, warnings) = std::sync::mpsc::channel();
+    let simulation = three_jobs().on_warning(move |kind, text| sender.send((kind, text.to_owned())).unwrap());
+    let mut cluster = simulation.scheduler("broken", Greedy { fails: true }).cluster().unwrap();
+    assert_eq!(cluster.finish().unwrap_err().kind(), ErrorKind::Scheduler);
+    cluster.advance(1).unwrap();
+    cluster.finish().unwrap();
+    let note = cluster.notes().last().unwrap().clone();
+    assert_eq!(Vec::from_iter(warnings.try_iter()), [(switchyard::WarningKind::SchedulerFailed, note)]);
 }

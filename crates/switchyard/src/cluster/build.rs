@@ -44,6 +44,7 @@ impl Simulation {
             expects_harm: scenario::expects_harm(&scenario),
             should_stop: options.session.stop_check(),
             reported: None,
+            failure_warning: None,
             script_notes: 0,
             warn: options.session.warning_listener(),
             origin: source.map(|workload| Origin::of(&workload, self)).unwrap_or_default(),

@@ -10,7 +10,7 @@ use serde::Serialize;
 use serde_json::Value;
 use switchyard_engine::portable::Portable;
 use switchyard_engine::scenario;
-use switchyard_inputs::{Error as SetupError, StopCheck, WarningListener};
+use switchyard_inputs::{Error as SetupError, StopCheck, WarningKind, WarningListener};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::{CustomError, ReplayError};
@@ -37,6 +37,8 @@ pub struct Cluster {
     should_stop: StopCheck,
     /// The scheduler's error that has been returned already.
     reported: Option<CustomError>,
+    /// The warning about that error, which is issued if the cluster runs again.
+    failure_warning: Option<String>,
     origin: Origin,
     warn: WarningListener,
     notes: Vec<String>,
@@ -81,7 +83,7 @@ impl Cluster {
     ///
     /// # Errors
     /// When the duration is invalid, or a custom scheduler fails. The cluster then stops at that moment, and can go on without
-    /// the scheduler.
+    /// the scheduler, with a note and a warning.
     pub fn advance(&mut self, duration: impl Into<Value>) -> Result<(), Error> {
         let text = text(&duration.into());
         let duration = duration::parse(&text).map_err(|problem| invalid("the duration", &text, &problem))?;
@@ -151,8 +153,8 @@ impl Cluster {
         }
     }
 
-    /// What was assumed, skipped or ignored when the cluster was built, and what a script printed in the last call in which
-    /// it printed anything.
+    /// What was assumed, skipped or ignored when the cluster was built, when a custom scheduler failed, and what a script
+    /// printed in the last call in which it printed anything.
     pub fn notes(&self) -> &[String] {
         &self.notes
     }
@@ -163,9 +165,17 @@ impl Cluster {
 
     /// Runs to `until` or to the end, but no further than the pass with this number.
     fn run(&mut self, until: Option<SimTime>, last_pass: Option<u64>) -> Result<(), Error> {
-        let Cluster { world, should_stop, reported, .. } = self;
+        if let Some(warning) = self.failure_warning.take().filter(|_| self.world.script_error().is_some()) {
+            (self.warn)(WarningKind::SchedulerFailed, &warning);
+        }
+        let Cluster { world, should_stop, reported, failure_warning, .. } = self;
         let mut watch = |world: &World| match world.script_error() {
             Some(error) if reported.as_ref() != Some(error) => {
+                *failure_warning = Some(format!(
+                    "The custom scheduler of {} failed at {}, so the cluster continues without it.",
+                    world.policy().name,
+                    world.now()
+                ));
                 Err(Some(ReplayError::Custom(reported.insert(error.clone()).clone()).into()))
             }
             _ if should_stop() => Err(Some(SetupError::Interrupted)),
@@ -179,6 +189,9 @@ impl Cluster {
         if !notes.is_empty() {
             self.notes.truncate(self.notes.len() - std::mem::replace(&mut self.script_notes, notes.len()));
             self.notes.extend(notes);
+        }
+        if let Some(warning) = &self.failure_warning {
+            self.notes.insert(self.notes.len() - self.script_notes, warning.clone());
         }
         result.err().flatten().map_or(Ok(()), |error| Err(error.into()))
     }
