@@ -1,6 +1,7 @@
 //! Runs the engine on behalf of Python: releases the GIL, notices Ctrl+C, and turns errors into exceptions.
 
 use std::io;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -20,11 +21,17 @@ pub(crate) struct Caller {
     exception: Arc<Mutex<Option<PyErr>>>,
     /// The warnings of the call that is under way.
     warnings: Arc<Mutex<Vec<(WarningKind, String)>>>,
+    is_stopping: Arc<AtomicBool>,
 }
 
 impl Caller {
     pub(crate) fn new(keeps_gil: bool) -> Caller {
-        Caller { keeps_gil, exception: Arc::default(), warnings: Arc::default() }
+        Caller { keeps_gil, exception: Arc::default(), warnings: Arc::default(), is_stopping: Arc::default() }
+    }
+
+    /// Makes the stop check end runs, or lets them go on again.
+    pub(crate) fn set_stopping(&self, is_stopping: bool) {
+        self.is_stopping.store(is_stopping, Ordering::Relaxed);
     }
 
     /// Keeps an exception, to be raised when the run has ended.
@@ -44,6 +51,9 @@ impl Caller {
     pub(crate) fn stop_check(&self) -> impl Fn() -> bool + Send + Sync + use<> {
         let (caller, due) = (self.clone(), Mutex::new(Instant::now() + SIGNAL_INTERVAL));
         move || {
+            if caller.is_stopping.load(Ordering::Relaxed) {
+                return true;
+            }
             let (now, mut due) = (Instant::now(), due.lock().unwrap_or_else(PoisonError::into_inner));
             if now < *due {
                 return false;
@@ -69,10 +79,15 @@ impl Caller {
         let warnings = std::mem::take(&mut *self.warnings.lock().unwrap_or_else(PoisonError::into_inner));
         let value = raised.map_or_else(|| result.map_err(|error| exception(&error)), Err)?;
         for (kind, message) in warnings {
-            py.import("switchyard._warnings")?.call_method1("warn", (class_of(kind), message))?;
+            warn(py, class_of(kind), &message)?;
         }
         Ok(value)
     }
+}
+
+/// Issues a warning of a class in `_warnings.py`.
+pub(crate) fn warn(py: Python<'_>, class: &str, message: &str) -> PyResult<()> {
+    py.import("switchyard._warnings")?.call_method1("warn", (class, message)).map(drop)
 }
 
 /// The name of a class in `_warnings.py`.

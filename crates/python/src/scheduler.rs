@@ -1,5 +1,7 @@
 //! A custom scheduler whose functions are written in Python.
 
+use std::sync::{Arc, Weak};
+
 use pyo3::exceptions::PyTypeError;
 use pyo3::prelude::*;
 use pyo3::types::{PyList, PyString, PyTuple};
@@ -21,11 +23,30 @@ pub(crate) struct Functions {
 }
 
 pub(crate) struct Scheduler {
-    pub(crate) functions: Functions,
-    pub(crate) caller: Caller,
+    /// A result keeps its policy, where Python's garbage collector can't see it. With a strong reference, a scheduler that
+    /// stores its own result would never be freed.
+    functions: Weak<Functions>,
+    hooks: Hooks,
+    caller: Caller,
 }
 
 impl Scheduler {
+    pub(crate) fn new(functions: &Arc<Functions>, caller: &Caller) -> Scheduler {
+        let hooks = Hooks {
+            priority: functions.priority.is_some(),
+            priority_is_fixed: functions.priority_is_fixed,
+            node_score: functions.node_score.is_some(),
+            schedule: functions.schedule.is_some(),
+        };
+        Scheduler { functions: Arc::downgrade(functions), hooks, caller: caller.clone() }
+    }
+
+    fn functions(&self) -> Result<Arc<Functions>, CustomError> {
+        self.functions
+            .upgrade()
+            .ok_or_else(|| CustomError::new("the scheduler was called after its run had ended"))
+    }
+
     /// Calls one of the functions, if there is one. Its exception ends the run, and is raised again afterward.
     fn call<T: Default>(
         &self,
@@ -43,21 +64,15 @@ impl Scheduler {
 
 impl CustomScheduler for Scheduler {
     fn hooks(&self) -> Hooks {
-        let Functions { priority, node_score, schedule, priority_is_fixed, .. } = &self.functions;
-        Hooks {
-            priority: priority.is_some(),
-            priority_is_fixed: *priority_is_fixed,
-            node_score: node_score.is_some(),
-            schedule: schedule.is_some(),
-        }
+        self.hooks
     }
 
     fn begin_replay(&self) -> Result<(), CustomError> {
-        self.call(self.functions.begin_replay.as_ref(), |begin| begin.call0().map(drop))
+        self.call(self.functions()?.begin_replay.as_ref(), |begin| begin.call0().map(drop))
     }
 
     fn compound_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {
-        self.call(self.functions.priority.as_ref(), |priority| {
+        self.call(self.functions()?.priority.as_ref(), |priority| {
             let (result, mut numbers) = (priority.call1((Job(job.clone()),))?, Vec::new());
             if !result.is_instance_of::<PyTuple>() && !result.is_instance_of::<PyList>() {
                 return Ok(vec![number("priority", &result)?]);
@@ -76,16 +91,16 @@ impl CustomScheduler for Scheduler {
     }
 
     fn node_score(&self, job: &JobView, node: &NodeView) -> Result<f64, CustomError> {
-        self.call(self.functions.node_score.as_ref(), |score| {
+        self.call(self.functions()?.node_score.as_ref(), |score| {
             number("node_score", &score.call1((Job(job.clone()), Node(*node)))?)
         })
     }
 
     fn schedule(&self, cluster: &mut switchyard::ClusterView) -> Result<(), CustomError> {
-        self.call(self.functions.schedule.as_ref(), |schedule| {
-            let lent = Bound::new(schedule.py(), ClusterView(std::mem::take(cluster)))?;
+        self.call(self.functions()?.schedule.as_ref(), |schedule| {
+            let lent = Bound::new(schedule.py(), ClusterView::lend(cluster))?;
             let result = schedule.call1((&lent,));
-            *cluster = std::mem::take(&mut lent.try_borrow_mut()?.0);
+            *cluster = lent.try_borrow_mut()?.take_back();
             result.map(drop)
         })
     }

@@ -16,6 +16,8 @@ use crate::scheduler::{Functions, Scheduler};
 pub(crate) struct Simulation {
     inner: switchyard::Simulation,
     caller: Caller,
+    /// Keeps the schedulers' functions alive.
+    schedulers: Vec<Arc<Functions>>,
 }
 
 #[pymethods]
@@ -29,10 +31,11 @@ impl Simulation {
         for (key, value) in parse::<Map<String, Value>>(settings)? {
             inner = inner.set(&key, value);
         }
-        for functions in schedulers {
-            inner = inner.scheduler(&functions.name.clone(), Scheduler { functions, caller: caller.clone() });
+        let schedulers: Vec<_> = schedulers.into_iter().map(Arc::new).collect();
+        for functions in &schedulers {
+            inner = inner.scheduler(&functions.name, Scheduler::new(functions, &caller));
         }
-        Ok(Simulation { inner, caller })
+        Ok(Simulation { inner, caller, schedulers })
     }
 
     fn jobs(&self, py: Python<'_>) -> PyResult<(String, Output)> {
@@ -62,7 +65,7 @@ impl Simulation {
 
     fn cluster(&self, py: Python<'_>) -> PyResult<Cluster> {
         let inner = Mutex::new(self.caller.run(py, || self.inner.cluster())?);
-        Ok(Cluster { inner, caller: self.caller.clone() })
+        Ok(Cluster { inner, caller: self.caller.clone(), schedulers: self.schedulers.clone() })
     }
 }
 
@@ -109,6 +112,8 @@ impl Replay {
 pub(crate) struct Cluster {
     inner: Mutex<switchyard::Cluster>,
     caller: Caller,
+    /// Keeps the schedulers' functions alive.
+    schedulers: Vec<Arc<Functions>>,
 }
 
 #[pymethods]
@@ -128,6 +133,11 @@ impl Cluster {
         self.caller.run(py, || cluster.step())
     }
 
+    /// While this is set, a run stops as soon as no scheduling pass is under way.
+    fn set_stopping(&self, is_stopping: bool) {
+        self.caller.set_stopping(is_stopping);
+    }
+
     /// What the cluster shows at this moment.
     fn output(&self) -> PyResult<Output> {
         Ok(Output::of_run(Arc::new(self.lock()?.clone()), switchyard::Cluster::scene, &self.caller))
@@ -139,7 +149,11 @@ impl Cluster {
     }
 
     fn copy(&self) -> PyResult<Cluster> {
-        Ok(Cluster { inner: Mutex::new(self.lock()?.clone()), caller: self.caller.clone() })
+        Ok(Cluster {
+            inner: Mutex::new(self.lock()?.clone()),
+            caller: self.caller.clone(),
+            schedulers: self.schedulers.clone(),
+        })
     }
 
     fn notes(&self) -> PyResult<Vec<String>> {

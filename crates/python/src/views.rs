@@ -5,6 +5,7 @@ use pyo3::prelude::*;
 use pyo3::types::PyString;
 use switchyard::{CustomError, JobView, NodeId, NodeView};
 
+use crate::caller::warn;
 use crate::columns;
 
 /// Defines a read-only class around a view, with a `repr` that lists its attributes.
@@ -108,75 +109,102 @@ view! {
 
 /// The queue, the running jobs and the nodes during one call of `schedule`. It is empty afterward.
 #[pyclass(module = "switchyard")]
-pub(crate) struct ClusterView(pub(crate) switchyard::ClusterView);
+pub(crate) struct ClusterView {
+    inner: switchyard::ClusterView,
+    has_expired: bool,
+}
+
+impl ClusterView {
+    pub(crate) fn lend(cluster: &mut switchyard::ClusterView) -> ClusterView {
+        ClusterView { inner: std::mem::take(cluster), has_expired: false }
+    }
+
+    pub(crate) fn take_back(&mut self) -> switchyard::ClusterView {
+        self.has_expired = true;
+        std::mem::take(&mut self.inner)
+    }
+
+    fn view(&self) -> PyResult<&switchyard::ClusterView> {
+        if self.has_expired {
+            let message = "this ClusterView is empty, because its call of schedule has returned; save the values that you need instead of the view";
+            Python::attach(|py| warn(py, "SwitchyardWarning", message))?;
+        }
+        Ok(&self.inner)
+    }
+
+    fn view_mut(&mut self) -> PyResult<&mut switchyard::ClusterView> {
+        self.view()?;
+        Ok(&mut self.inner)
+    }
+}
 
 #[pymethods]
 impl ClusterView {
     #[getter]
-    fn pending(&self) -> Vec<Job> {
-        self.0.pending().into_iter().map(Job).collect()
+    fn pending(&self) -> PyResult<Vec<Job>> {
+        Ok(self.view()?.pending().into_iter().map(Job).collect())
     }
 
     #[getter]
-    fn running(&self) -> Vec<Job> {
-        self.0.running().iter().cloned().map(Job).collect()
+    fn running(&self) -> PyResult<Vec<Job>> {
+        Ok(self.view()?.running().iter().cloned().map(Job).collect())
     }
 
     #[getter]
-    fn nodes(&self) -> Vec<Node> {
-        self.0.nodes().into_iter().map(Node).collect()
+    fn nodes(&self) -> PyResult<Vec<Node>> {
+        Ok(self.view()?.nodes().into_iter().map(Node).collect())
     }
 
     #[getter]
-    fn idle_gpus(&self) -> u32 {
-        self.0.idle_gpus()
+    fn idle_gpus(&self) -> PyResult<u32> {
+        Ok(self.view()?.idle_gpus())
     }
 
     #[getter]
-    fn idle_cpus(&self) -> u32 {
-        self.0.idle_cpus()
+    fn idle_cpus(&self) -> PyResult<u32> {
+        Ok(self.view()?.idle_cpus())
     }
 
     #[getter]
-    fn idle_memory_gib(&self) -> f64 {
-        self.0.idle_memory_gib()
+    fn idle_memory_gib(&self) -> PyResult<f64> {
+        Ok(self.view()?.idle_memory_gib())
     }
 
     #[getter]
-    fn now_minutes(&self) -> f64 {
-        self.0.now_minutes()
+    fn now_minutes(&self) -> PyResult<f64> {
+        Ok(self.view()?.now_minutes())
     }
 
-    fn nodes_of(&self, job: &Job) -> Vec<Node> {
-        self.0.nodes_of(job.0.id).into_iter().map(Node).collect()
+    fn nodes_of(&self, job: &Job) -> PyResult<Vec<Node>> {
+        Ok(self.view()?.nodes_of(job.0.id).into_iter().map(Node).collect())
     }
 
     #[pyo3(signature = (job, nodes=None))]
     fn fits(&self, job: &Job, nodes: Option<&Bound<'_, PyAny>>) -> PyResult<bool> {
         Ok(match nodes {
-            Some(nodes) => self.0.fits_on(job.0.id, &node_ids(nodes)?),
-            None => self.0.fits(job.0.id),
+            Some(nodes) => self.view()?.fits_on(job.0.id, &node_ids(nodes)?),
+            None => self.view()?.fits(job.0.id),
         })
     }
 
     #[pyo3(signature = (job, nodes=None))]
     fn start(&mut self, job: &Job, nodes: Option<&Bound<'_, PyAny>>) -> PyResult<()> {
         raise(match nodes {
-            Some(nodes) => self.0.start_on(job.0.id, &node_ids(nodes)?),
-            None => self.0.start(job.0.id),
+            Some(nodes) => self.view_mut()?.start_on(job.0.id, &node_ids(nodes)?),
+            None => self.view_mut()?.start(job.0.id),
         })
     }
 
     fn preempt(&mut self, job: &Job) -> PyResult<()> {
-        raise(self.0.preempt(job.0.id))
+        raise(self.view_mut()?.preempt(job.0.id))
     }
 
     fn suspend(&mut self, job: &Job) -> PyResult<()> {
-        raise(self.0.suspend(job.0.id))
+        raise(self.view_mut()?.suspend(job.0.id))
     }
 
     fn wake_in(&mut self, minutes: f64) -> PyResult<()> {
-        raise(self.0.wake_in(minutes))
+        raise(self.view_mut()?.wake_in(minutes))
     }
 }
 

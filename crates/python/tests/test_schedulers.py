@@ -2,6 +2,12 @@
 
 import copy
 import dataclasses
+import functools
+import gc
+import pickle
+import signal
+import threading
+import weakref
 
 import pytest
 
@@ -163,3 +169,133 @@ def test_a_team_column_is_the_jobs_team():
     trace = jobs((0, 1), (0, 1), team=["a", "b"])
     replay = switchyard.replay(trace, scheduler=lambda job: job.team == "b", **ONE_GPU)
     assert turns(replay)[0][0] == 2
+
+
+class Cached:
+    """Shortest job first, but wrong if it sees two workloads with the same job IDs."""
+
+    def __init__(self):
+        self.seen = {}
+
+    def __call__(self, job):
+        return self.seen.setdefault(job.id, -job.limit_minutes)
+
+
+@pytest.mark.parametrize(
+    "scheduler",
+    [
+        Cached(),
+        Cached().__call__,
+        functools.partial(Cached.__call__, Cached()),
+        switchyard.Scheduler(priority=Cached()),
+    ],
+)
+def test_no_callable_carries_state_to_the_next_seed(scheduler):
+    runs = switchyard.compare(generate="yard:60:1", seeds=[1, 2, 3], scheduler=scheduler).runs
+    assert [round(wait) for wait in runs["mean_pending_s"][3:]] == [878, 79, 78]
+
+
+def test_a_scheduler_that_cannot_be_copied_is_shared_with_a_warning():
+    scheduler = Cached()
+    scheduler.lock = threading.Lock()
+    with pytest.warns(switchyard.SwitchyardWarning, match="all runs share it"):
+        switchyard.compare(jobs((0, 1)), scheduler=scheduler, **ONE_GPU)
+    assert scheduler.seen
+
+
+def test_methods_come_before_calling_and_iterating():
+    class LastFirst:
+        def schedule(self, cluster):
+            if cluster.pending and cluster.idle_gpus:
+                cluster.start(cluster.pending[-1])
+
+    class Calls(LastFirst, Cached):
+        pass
+
+    class Iterates(LastFirst, list):
+        pass
+
+    trace, expected = jobs((0, 1), (0, 2)), [(2, 0, 2), (1, 2, 3)]
+    assert turns(switchyard.replay(trace, scheduler=Iterates(), **ONE_GPU)) == expected
+    with pytest.warns(switchyard.SwitchyardWarning, match="__call__ isn't used"):
+        assert turns(switchyard.replay(trace, scheduler=Calls(), **ONE_GPU)) == expected
+
+
+def interrupted_cluster(presses):
+    """Return a cluster whose scheduler was running when Ctrl+C was pressed this many times."""
+    signals = [signal.SIGINT] * presses
+
+    def priority(job):
+        while job.id == 10 and signals:
+            signal.raise_signal(signals.pop())
+        return -job.limit_minutes
+
+    cluster = switchyard.Cluster(generate="yard:60:1", scheduler=priority)
+    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        with pytest.raises(KeyboardInterrupt):
+            cluster.finish()
+        assert signal.getsignal(signal.SIGINT) is signal.default_int_handler
+    finally:
+        signal.signal(signal.SIGINT, previous)
+    return cluster
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_cluster_keeps_its_scheduler_after_ctrl_c():
+    cluster = interrupted_cluster(1)
+    assert not cluster.state()["done"]
+    cluster.finish()
+    assert round(cluster.state()["mean_wait_per_start_s"]) == 878
+
+
+def test_a_second_ctrl_c_ends_the_scheduler_with_a_warning():
+    cluster = interrupted_cluster(2)
+    with pytest.warns(switchyard.SwitchyardWarning, match="continues without it") as caught:
+        cluster.finish()
+    assert str(caught[0].message) in cluster.notes
+
+
+@pytest.mark.parametrize("run", [switchyard.replay, switchyard.compare])
+def test_starting_nothing_is_not_a_silent_win(run):
+    idle = switchyard.Scheduler(schedule=lambda cluster: None)
+    with pytest.warns(switchyard.NeverStartedWarning, match="of 0 mean nothing"):
+        run(jobs((0, 1), (9, 1)), scheduler=idle, stop_after="5min", **ONE_GPU)
+
+
+def test_a_saved_view_warns_that_it_is_empty():
+    views = []
+    scheduler = switchyard.Scheduler(schedule=views.append)
+    switchyard.Cluster(jobs((0, 1)), scheduler=scheduler, **ONE_GPU).advance(60)
+    with pytest.warns(switchyard.SwitchyardWarning, match="schedule has returned"):
+        assert views[0].nodes == []
+
+
+@pytest.mark.parametrize(
+    "run",
+    [
+        switchyard.replay,
+        switchyard.compare,
+        functools.partial(switchyard.what_if, changes="nodes=+1"),
+    ],
+)
+def test_a_scheduler_that_keeps_its_result_is_freed(run):
+    scheduler = RoundRobin(2)
+    scheduler.result = run(jobs((0, 5), (1, 3)), scheduler=scheduler, **ONE_GPU)
+    # Pickling makes every chart and report, none of which may need the scheduler.
+    pickle.dumps(scheduler.result)
+    reference = weakref.ref(scheduler)
+    del scheduler
+    gc.collect()
+    assert reference() is None
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_scheduler_may_sort_its_own_list():
+    class Sorts:
+        def schedule(self, cluster):
+            self.pending = cluster.pending
+            self.pending.sort(key=lambda job: job.gpus)
+            cluster.start(self.pending[0])
+
+    switchyard.replay(jobs((0, 1)), scheduler=Sorts(), **ONE_GPU)

@@ -2,12 +2,14 @@
 
 import copy
 import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, nullcontext
 from datetime import timedelta
 from typing import Any, NoReturn, TypedDict, cast
 
 from ._convert import FilePath, Table, Trace, to_json
 from ._display import Output, Plotted
+from ._interrupts import between_passes
 from ._origin import Origin
 from ._relay import relay, using
 from ._scheduler import AnyScheduler, _scheduler, simulation
@@ -67,26 +69,26 @@ class Cluster(Plotted):
 
     def advance(self, duration: float | str | timedelta) -> None:
         """Run for a number of seconds, or for a duration such as `"10min"`."""
-        with using(self._scheduler):
-            self._native.advance(to_json(duration))
+        with self._scheduling():
+            self._native.advance(to_json("duration", duration))
 
     def finish(self) -> None:
         """Run until all jobs have ended, or nothing makes progress any more.
 
         It stops earlier at `stop_after`, or at the scenario's `until`.
         """
-        with using(self._scheduler):
+        with self._scheduling():
             self._native.finish()
 
     def step(self) -> bool:
         """Run through the scheduler's next pass. Return `False` if the run ends without one."""
-        with using(self._scheduler):
+        with self._scheduling():
             return self._native.step()
 
     def inject(self, action: str | Mapping[str, object]) -> None:
         """Apply a scenario's intervention now, such as `{"crash_node": "n3"}` or `"heal"`."""
-        with using(self._scheduler):
-            self._native.inject(to_json(action))
+        with self._scheduling():
+            self._native.inject(to_json("action", action))
 
     def copy(self) -> "Cluster":
         """Return a cluster that continues independently from this moment.
@@ -118,7 +120,7 @@ class Cluster(Plotted):
 
     def jobs(self) -> Table:
         """Return one row for each accepted job. A pending job has a `reason`."""
-        with using(self._scheduler):
+        with self._scheduling():
             return self._origin.complete(json.loads(self._native.jobs()))
 
     def nodes(self) -> Table:
@@ -135,9 +137,16 @@ class Cluster(Plotted):
 
     @property
     def notes(self) -> list[str]:
-        """What was assumed, skipped or ignored when the cluster was built."""
+        """What was assumed, skipped or ignored, and whether the scheduler has failed."""
         return self._native.notes()
 
     def _part(self, name: str) -> Any:
-        with using(self._scheduler):
+        with self._scheduling():
             return Output(self._native.output()).get(name)
+
+    @contextmanager
+    def _scheduling(self) -> Iterator[None]:
+        """Prepare for a native call that may call the scheduler."""
+        interrupts = between_passes(self._native) if self._scheduler else nullcontext()
+        with using(self._scheduler), interrupts:
+            yield

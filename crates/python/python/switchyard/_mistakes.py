@@ -2,9 +2,9 @@
 
 import difflib
 import dis
+import inspect
 import warnings
 from collections.abc import Iterable
-from itertools import pairwise
 
 from ._warnings import SwitchyardWarning
 
@@ -24,10 +24,17 @@ def warn_about_misspellings(scheduler: object, missing: Iterable[str]) -> None:
 def warn_about_lost_sorting(schedule: object) -> None:
     """Warn about `cluster.pending.sort()`, which sorts a new list that nothing else refers to."""
     code = getattr(schedule, "__code__", None)
-    for read, call in pairwise(dis.get_instructions(code) if code else []):
+    position = 1 if inspect.ismethod(schedule) else 0
+    if code is None or code.co_argcount <= position:
+        return
+    steps = list(dis.get_instructions(code))
+    for load, read, call in zip(steps, steps[1:], steps[2:], strict=False):
+        # Since Python 3.13, one instruction can name two variables.
+        variables = load.argval if isinstance(load.argval, tuple) else (load.argval,)
+        is_cluster = load.opname != "LOAD_ATTR" and code.co_varnames[position] in variables[-1:]
         is_list = read.opname == "LOAD_ATTR" and read.argval in ("pending", "running", "nodes")
         is_method = call.opname in ("LOAD_ATTR", "LOAD_METHOD")
-        if is_list and is_method and call.argval in ("sort", "reverse"):
+        if is_cluster and is_list and is_method and call.argval in ("sort", "reverse"):
             _warn(
                 schedule,
                 f"cluster.{read.argval} is a new list each time, so {call.argval}() has no effect "

@@ -1,13 +1,15 @@
 """Schedulers that are written in Python."""
 
 import copy
+import inspect
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
-from typing import Any, TypeAlias
+from typing import Any, Protocol, TypeAlias
 
 from ._convert import settings_to_json
 from ._mistakes import warn_about_lost_sorting, warn_about_misspellings
 from ._native import ClusterView, Job, Node, Simulation
+from ._warnings import warn
 
 _FUNCTIONS = ("priority", "node_score", "schedule")
 
@@ -47,8 +49,23 @@ class Scheduler:
 # A subclass may set attributes such as its name.
 del Scheduler.__setattr__
 
-AnyScheduler: TypeAlias = Scheduler | Callable[[Job], Priority]
-"""A plain function is a `priority`."""
+
+class HasPriority(Protocol):
+    def priority(self, job: Job, /) -> Priority: ...
+
+
+class HasNodeScore(Protocol):
+    def node_score(self, job: Job, node: Node, /) -> float: ...
+
+
+class HasSchedule(Protocol):
+    def schedule(self, cluster: ClusterView, /) -> object: ...
+
+
+AnyScheduler: TypeAlias = (
+    Scheduler | Callable[[Job], Priority] | HasPriority | HasNodeScore | HasSchedule
+)
+"""A plain function is a `priority`. Any object with one of a `Scheduler`'s methods works too."""
 Schedulers: TypeAlias = AnyScheduler | Iterable[AnyScheduler] | Mapping[str, AnyScheduler]
 """The keys of a mapping are the schedulers' names."""
 
@@ -63,7 +80,9 @@ def simulation(
 ) -> Simulation:
     """Return the native description of a run. With `repeats`, it has several replays."""
     convert = _for_each_replay if repeats else _scheduler
-    if isinstance(scheduler, Mapping):
+    if _has_functions(scheduler):
+        schedulers = [convert(scheduler)]
+    elif isinstance(scheduler, Mapping):
         schedulers = [replace(convert(one), name=str(name)) for name, one in scheduler.items()]
     elif isinstance(scheduler, Iterable) and not isinstance(scheduler, str):
         schedulers = [convert(one) for one in scheduler]
@@ -76,7 +95,7 @@ def _scheduler(given: object) -> Scheduler:
     """Return a plain `Scheduler` for a function, or for any object with a scheduler's methods."""
     if isinstance(given, type):
         raise TypeError(f"scheduler must be an instance, such as {given.__name__}(), not a class")
-    if callable(given) and not isinstance(given, Scheduler):
+    if callable(given) and not _has_functions(given):
         name = getattr(given, "__name__", "")
         return Scheduler(priority=given, name=name if name.isidentifier() else "custom")
     names = [field.name for field in fields(Scheduler) if hasattr(given, field.name)]
@@ -86,21 +105,42 @@ def _scheduler(given: object) -> Scheduler:
             "use policy for a built-in policy, and script for a Rhai script"
         )
     scheduler = Scheduler(**{name: getattr(given, name) for name in names})
+    if callable(given) and not scheduler.priority:
+        warn(
+            "SwitchyardWarning",
+            f"{type(given).__name__} has a scheduler's methods, so its __call__ isn't used; "
+            "to order the queue with it, name it priority",
+        )
     warn_about_lost_sorting(scheduler.schedule)
     warn_about_misspellings(given, [name for name in _FUNCTIONS if not getattr(scheduler, name)])
     is_unnamed = _has_methods(given) and scheduler.name == Scheduler.name
     return replace(scheduler, name=type(given).__name__) if is_unnamed else scheduler
 
 
+def _has_functions(given: object) -> bool:
+    # A static lookup ignores the attributes that a proxy or a mock makes up.
+    defined = (name for name in _FUNCTIONS if inspect.getattr_static(given, name, None))
+    return any(callable(getattr(given, name, None)) for name in defined)
+
+
 def _has_methods(given: object) -> bool:
-    is_function = callable(given) and not isinstance(given, Scheduler)
-    return not is_function and any(getattr(type(given), name, None) for name in _FUNCTIONS)
+    return any(getattr(type(given), name, None) for name in _FUNCTIONS)
 
 
 def _for_each_replay(given: object) -> Scheduler:
-    """Like `_scheduler`, but each replay gets its own copy of an object, which may have state."""
+    """Like `_scheduler`, but each replay gets its own copy of any object, which may have state."""
     original = current = _scheduler(given)
-    if not _has_methods(given):
+    names = [name for name in _FUNCTIONS if getattr(original, name)]
+    if all(inspect.isfunction(getattr(original, name)) for name in names):
+        return original
+    try:
+        copy.deepcopy(original)
+    except Exception as error:
+        warn(
+            "SwitchyardWarning",
+            f"the scheduler {original.name} can't be copied ({error}), so all runs share it, "
+            "along with any state that it keeps",
+        )
         return original
 
     def begin_replay() -> None:
@@ -110,7 +150,5 @@ def _for_each_replay(given: object) -> Scheduler:
     def function(name: str) -> Callable[..., Any]:
         return lambda *arguments: getattr(current, name)(*arguments)
 
-    functions: dict[str, Any] = {
-        name: function(name) for name in _FUNCTIONS if getattr(original, name)
-    }
+    functions: dict[str, Any] = {name: function(name) for name in names}
     return _Renewed(**(vars(original) | functions), begin_replay=begin_replay)
