@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { readFile, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -130,6 +130,80 @@ test("errors name their cause, and a scheduler's own exception propagates", BUIL
   assert.throws(() => live.finish(), (error) => error === own);
   live.finish();
   assert.equal(live.state().finished, 3);
+});
+
+test('a scheduler may sort its own list', BUILT, async (t) => {
+  const { replay } = await library();
+  const warn = t.mock.method(console, 'warn', () => {});
+  const scheduler = {
+    pending: [2, 1],
+    schedule() {
+      this.pending.sort();
+    },
+  };
+  await replay({ ...THREE_JOBS, scheduler });
+  assert.equal(warn.mock.callCount(), 0);
+});
+
+test('an infinite limit is unlimited, and other nonfinite settings get a warning', BUILT, async (t) => {
+  const { replay } = await library();
+  const warn = t.mock.method(console, 'warn', () => {});
+  const trace = [{ id: 'a', submit: '2026-03-02T09:00:00', runtime: 60, limit: Infinity, cpus: 1, gpus: NaN }];
+  const { jobs: [job] } = await replay({ trace, load: NaN, failure_rate: Infinity });
+  assert.deepEqual([job.input_id, job.started_at, job.limit_s], ['a', trace[0].submit, 365 * 86_400]);
+  assert.deepEqual(warn.mock.calls.map((call) => call.arguments[0].split(',')[0]), ['load is NaN', 'failure_rate is Infinity']);
+
+  const { jobs } = await replay({ trace: { submit: [0, 0], runtime: [60, Infinity], limit: [Infinity, 60], cpus: [1, 1] } });
+  assert.deepEqual(jobs.map((row) => row.limit_s), [job.limit_s]);
+  assert.match(warn.mock.calls[2].arguments[0], /^runtime is Infinity/);
+});
+
+test('sets, maps and iterators work as arrays and objects do', BUILT, async () => {
+  const { compare } = await library();
+  const plain = { ...THREE_JOBS, policies: ['slurm', 'multifactor-slurm'], param: { bf_interval: -1 } };
+  /** @type {any} */
+  const other = { ...plain, trace: plain.trace.values(), policies: new Set(plain.policies), param: new Map(Object.entries(plain.param)) };
+  assert.deepEqual(await compare(other), await compare(plain));
+});
+
+test('files can have the same name, and any character in their paths', BUILT, async (t) => {
+  const { file, replay, whatIf } = await library();
+  const folder = await temporaryFolder(t);
+  const [small, large] = await Promise.all([2, 4].map(async (nodes) => {
+    const path = join(folder, `run #${nodes}`, 'my slurm.conf');
+    await mkdir(join(path, '..'));
+    await writeFile(path, `NodeName=n[1-${nodes}] CPUs=4\nPartitionName=all Nodes=ALL Default=YES\n`);
+    return path;
+  }));
+  for (const location of [small, pathToFileURL(small)]) assert.equal((await file(location)).name, 'my slurm.conf');
+  const changes = `slurm_conf=${large}`;
+  const { summary: [wait] } = await whatIf({ trace: THREE_JOBS.trace, slurm_conf: file(small), files: [file(large)], seeds: 0, changes });
+  assert.deepEqual([wait.baseline > 0, wait.changed], [true, 0]);
+  await assert.rejects(replay({ trace: file(join(folder, 'none.txt')) }), { kind: 'input', code: 'ENOENT' });
+});
+
+test('a wrong argument or call says what is wrong', BUILT, async () => {
+  /** @type {any} */
+  const { cluster, replay, whatIf } = await library();
+  const text = 'submit,runtime,cpus\n0,60,1\n';
+  for (const trace of [text, Buffer.from(text)]) await assert.rejects(replay({ trace }), /pass file\(path\)/);
+  await assert.rejects(whatIf(), /an object of settings/);
+
+  /** @type {any} */
+  let saved;
+  const schedule = (/** @type {any} */ view) => {
+    saved = view;
+    view.start(view.pending[0].id);
+  };
+  await assert.rejects(replay({ ...THREE_JOBS, scheduler: { schedule } }), /expected a job/);
+  assert.throws(() => saved.nodes, /schedule has returned/);
+
+  /** @type {Api.Cluster} */
+  const live = await cluster({ ...THREE_JOBS, scheduler: () => live.state().pending });
+  assert.throws(() => live.finish(), /is running/);
+  live.free();
+  live.free();
+  assert.throws(() => live.state(), /after free/);
 });
 
 test('a browser gets the same digest, and loads the readers only for a file', BUILT, async (t) => {

@@ -59,7 +59,7 @@ export interface CompareSettings extends CommonSettings {
   policies?: string | string[];
   /** One workload for each, such as `'0..9'` or `[1, 4, 7]`. */
   seeds?: string | number[];
-  /** Each policy also runs with each of these. */
+  /** Each policy also runs with each of these. They aren't copied, so all runs share any state that they keep. */
   scheduler?: Priority | Scheduler | (Priority | Scheduler)[];
 }
 
@@ -199,11 +199,21 @@ export type Metrics = Record<string, number>;
 /** The result of `jobs`. */
 export interface Jobs extends WithNotes {
   /** One row for each job, with times in seconds. */
-  table: ({ job_id: number; submit: number; runtime: number; limit: number | null; gpus: number; cpus: number } & Record<string, unknown>)[];
+  table: ({ job_id: number; submit: number; runtime: number; limit: number | null; gpus: number; cpus: number } & InputColumns & Record<string, unknown>)[];
+}
+
+/** The columns that join a result to its input. */
+interface InputColumns {
+  /** The job's own ID, if the input has an ID column. */
+  input_id?: number | string | null;
+  /** The position of its row, starting at 0, if the input is a table. */
+  input_row?: number | null;
+  /** Its submission in ISO 8601, if the input has dates. */
+  submitted_at?: string | null;
 }
 
 /** The columns that a replay and a live cluster have for each job. */
-interface JobRow {
+interface JobRow extends InputColumns {
   job_id: number;
   attempt: number;
   user: string;
@@ -213,6 +223,8 @@ interface JobRow {
   limit_s: number;
   submit_s: number;
   end_s: number | null;
+  started_at?: string | null;
+  ended_at?: string | null;
   backfilled: boolean;
   state: 'pending' | 'running' | 'completed' | 'timed_out' | 'failed' | 'node_failed' | 'preempted' | 'canceled';
 }
@@ -225,7 +237,7 @@ export interface Replay extends WithNotes {
   /** One row for each attempt of a job. Only the jobs of a kubectl dump have names. */
   jobs: (JobRow & { name?: string; nodes: number; start_s: number; wait_s: number; response_s: number | null; node_list: string })[];
   /** One row for each job that never started. The metrics leave these jobs out. */
-  neverStarted: { job_id: number; reason: string }[];
+  neverStarted: (InputColumns & { job_id: number; reason: string })[];
 }
 
 /** The result of `whatIf`. */

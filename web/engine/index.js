@@ -1,7 +1,11 @@
 // Switchyard as a library, for browsers and Node.js. api.d.ts documents it.
 
-import { IS_NODE, importFromNode, loadCore, loadFull } from './load.js';
+import { Files } from './files.js';
+import { loadCore, loadFull } from './load.js';
 import { adapt, Exceptions } from './scheduler.js';
+import { isList, toJson } from './values.js';
+
+export { file } from './files.js';
 
 /** @import * as Api from './api.js' */
 /** @import * as Native from './core.js' */
@@ -31,9 +35,11 @@ export function compare(settings) {
 }
 
 /** @type {typeof Api.whatIf} */
-export function whatIf({ changes = [], ...settings }) {
+export async function whatIf(given) {
+  const { changes = [], ...settings } = checked(given);
+  const listed = Array.from(isList(changes) ? changes : [changes], String);
   return run(settings, (simulation) => {
-    const answer = JSON.parse(simulation.whatIf([changes].flat().map(String)));
+    const answer = JSON.parse(simulation.whatIf(listed));
     return { ...answer, summary: rows(answer.summary) };
   });
 }
@@ -51,32 +57,43 @@ export function cluster(settings) {
   return run(settings, (simulation, exceptions) => wrap(simulation.cluster(), exceptions));
 }
 
-/** @type {typeof Api.file} */
-export async function file(location) {
-  const isRemote = /^(https?|blob|data):/.test(String(location));
-  const name = String(location).split(/[?#]/)[0].split(/[/\\]/).pop() || 'file';
-  if (IS_NODE && !isRemote) return { name, contents: await (await importFromNode('node:fs/promises')).readFile(location) };
-  const response = await fetch(location);
-  if (!response.ok) throw new Error(`Failed to load ${location}: HTTP ${response.status}.`);
-  return { name, contents: new Uint8Array(await response.arrayBuffer()) };
-}
-
 /** @param {Native.Cluster} native @param {Exceptions} exceptions @returns {Api.Cluster} */
 function wrap(native, exceptions) {
+  let [isFreed, isRunning] = [false, false];
+  /** @template T @param {() => T} call */
+  const use = (call) => {
+    if (isFreed) throw new TypeError("the cluster can't be used after free()");
+    if (isRunning) throw new TypeError("the cluster is running, so its own scheduler can't use it");
+    isRunning = true;
+    try {
+      return exceptions.rethrow(call);
+    } finally {
+      isRunning = false;
+    }
+  };
   return {
     get notes() {
-      return JSON.parse(native.notes());
+      return JSON.parse(use(() => native.notes()));
     },
-    advance: (duration) => exceptions.rethrow(() => native.advance(toJson(duration))),
-    finish: () => exceptions.rethrow(() => native.finish()),
-    inject: (action) => exceptions.rethrow(() => native.inject(toJson(action))),
-    copy: () => wrap(native.copy(), exceptions),
-    state: () => JSON.parse(native.state()),
-    jobs: () => rows(JSON.parse(exceptions.rethrow(() => native.jobs()))),
-    nodes: () => rows(JSON.parse(native.nodes())),
-    events: () => rows(JSON.parse(native.events())),
-    free: () => native.free(),
+    advance: (duration) => use(() => native.advance(toJson('duration', duration))),
+    finish: () => use(() => native.finish()),
+    inject: (action) => use(() => native.inject(toJson('action', action))),
+    copy: () => wrap(use(() => native.copy()), exceptions),
+    state: () => JSON.parse(use(() => native.state())),
+    jobs: () => rows(JSON.parse(use(() => native.jobs()))),
+    nodes: () => rows(JSON.parse(use(() => native.nodes()))),
+    events: () => rows(JSON.parse(use(() => native.events()))),
+    free() {
+      if (!isFreed) use(() => native.free());
+      isFreed = true;
+    },
   };
+}
+
+/** @template T @param {T} settings */
+function checked(settings) {
+  if (typeof settings !== 'object' || !settings) throw new TypeError("expected an object of settings, such as { generate: 'yard:100:1' }");
+  return settings;
 }
 
 /**
@@ -87,25 +104,24 @@ function wrap(native, exceptions) {
  * @returns {Promise<T>}
  */
 async function run(given, call) {
-  if (typeof given !== 'object' || !given) throw new TypeError("expected an object of settings, such as { generate: 'yard:100:1' }");
-  const { scheduler, files: extra, ...rest } = /** @type {Api.CompareSettings} */ (given);
-  /** @type {Map<string, Uint8Array>} */
-  const files = new Map();
-  await withPaths(extra ?? [], files);
-  const settings = await Promise.all(Object.entries(rest).map(async ([key, value]) => [key, toJson(await withPaths(value, files))]));
+  const { scheduler, files: extra, ...rest } = /** @type {Api.CompareSettings} */ (checked(given));
+  const found = new Files();
+  const [, ...values] = await Promise.all([extra, ...Object.values(rest)].map((value) => found.collect(value)));
+  const files = found.named();
+  const settings = Object.keys(rest).map((key, index) => [key, toJson(key, values[index])]);
 
   const callIn = (/** @type {typeof Native} */ module) => {
     const [simulation, exceptions] = [new module.Simulation(), new Exceptions()];
     try {
       for (const [key, value] of settings) simulation.set(key, value);
-      for (const [path, contents] of files) simulation.file(path, contents);
+      for (const { name, contents } of files) simulation.file(name, contents);
       for (const one of [scheduler ?? []].flat()) simulation.scheduler(...adapt(one, exceptions));
       return exceptions.rethrow(() => call(simulation, exceptions));
     } finally {
       simulation.free();
     }
   };
-  if (files.size === 0 && !rest.trace) {
+  if (files.length === 0 && !rest.trace) {
     try {
       return callIn(await loadCore());
     } catch (error) {
@@ -113,33 +129,6 @@ async function run(given, call) {
     }
   }
   return callIn(await loadFull());
-}
-
-/**
- * Replaces each file in a setting's value with its name, and adds its contents to `files`.
- * @param {any} value
- * @param {Map<string, Uint8Array>} files
- * @returns {Promise<unknown>}
- */
-async function withPaths(value, files) {
-  if (Array.isArray(value)) return Promise.all(value.map((item) => withPaths(item, files)));
-  if (value instanceof Promise) return withPaths(await value, files);
-  const given = value instanceof Blob ? new Uint8Array(await value.arrayBuffer()) : value?.contents;
-  const contents = typeof given === 'string' ? new TextEncoder().encode(given) : given instanceof ArrayBuffer ? new Uint8Array(given) : given;
-  if (!(contents instanceof Uint8Array)) return value;
-  const name = value.name || `file-${files.size + 1}`;
-  if (files.has(name)) throw new TypeError(`two files are named ${name}`);
-  files.set(name, contents);
-  return name;
-}
-
-/** @param {unknown} value */
-function toJson(value) {
-  return JSON.stringify(value ?? null, (_, item) => {
-    if (typeof item === 'function') throw new TypeError('only the scheduler setting takes a function');
-    if (typeof item === 'bigint') return String(item);
-    return ArrayBuffer.isView(item) ? Array.from(/** @type {Float64Array} */ (item)) : item;
-  });
 }
 
 /** @param {Record<string, unknown[]>} table @returns {any[]} */

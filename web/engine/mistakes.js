@@ -4,7 +4,8 @@
 
 const FUNCTIONS = /** @type {const} */ (['priority', 'nodeScore', 'schedule']);
 const FIELD_IN_CAMEL_CASE = /\.((?:pending|limit|remaining|submit|running|attained(?:Gpu)?|now)Minutes|idle[GC]pus|(?:idleM|m)emoryGib|isRunning|wakeIn|nodesOf)\b/;
-const UNUSED_SORT = /[;{}]\s*\w+\.(pending|running|nodes)\.(?:sort|reverse)\(/;
+const UNUSED_SORT = /[;{}]\s*([\w$]+)\.(pending|running|nodes)\.(?:sort|reverse)\(/g;
+const FIRST_PARAMETER = /([\w$]+)\s*[,)=]/;
 
 /** @param {Scheduler} scheduler */
 export function warnAboutMistakes(scheduler) {
@@ -15,7 +16,8 @@ export function warnAboutMistakes(scheduler) {
     if (misspelled) console.warn(`Switchyard doesn't call ${misspelled}; did you mean ${name}?`);
     const field = source.match(FIELD_IN_CAMEL_CASE)?.[1];
     if (field) console.warn(`Switchyard has no ${field}; did you mean ${field.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)}?`);
-    const list = source.match(UNUSED_SORT)?.[1];
+    const cluster = source.match(FIRST_PARAMETER)?.[1];
+    const list = [...source.matchAll(UNUSED_SORT)].find(([, receiver]) => receiver === cluster)?.[2];
     if (list) console.warn(`cluster.${list} is a new array each time, so sorting it has no effect; loop over the result of sort instead`);
   }
 }

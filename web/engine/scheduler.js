@@ -3,7 +3,7 @@
 import { toJob } from './columns.js';
 import { warnAboutMistakes } from './mistakes.js';
 
-/** @import { ClusterView, Nodes, Priority, Scheduler } from './api.js' */
+/** @import { ClusterView, Job, Nodes, Priority, Scheduler } from './api.js' */
 /** @import * as Native from './core.js' */
 
 /** Carries a scheduler's exception past the engine, which only learns that there was one. */
@@ -51,13 +51,19 @@ export function adapt(given, exceptions) {
     priority: (job) => exceptions.record(() => numbers(scheduler.priority?.(toJob(JSON.parse(job))))),
     nodeScore: (job, node) => exceptions.record(() => number('nodeScore', scheduler.nodeScore?.(toJob(JSON.parse(job)), JSON.parse(node)))),
     schedule: (cluster) => exceptions.record(() => {
+      let hasReturned = false;
+      const view = viewOf(() => {
+        if (hasReturned) throw new TypeError("a view of the cluster can't be used after its call of schedule has returned");
+        return cluster;
+      });
       try {
-        const result = /** @type {unknown} */ (scheduler.schedule?.(viewOf(cluster)));
+        const result = /** @type {unknown} */ (scheduler.schedule?.(view));
         if (!(result instanceof Promise)) return;
         // The rest of the function finds the cluster gone, which must not end the process.
         result.catch(() => {});
         throw new TypeError("schedule can't be an async function");
       } finally {
+        hasReturned = true;
         cluster.free();
       }
     }),
@@ -86,22 +92,28 @@ function nodeIds(nodes) {
   });
 }
 
-/** @param {Native.ClusterView} cluster @returns {ClusterView} */
+/** @param {Job} job */
+function jobId(job) {
+  if (job?.id === undefined) throw new TypeError(`expected a job from cluster.pending or cluster.running, but got ${String(job)}`);
+  return BigInt(job.id);
+}
+
+/** @param {() => Native.ClusterView} cluster @returns {ClusterView} */
 function viewOf(cluster) {
   return {
-    get pending() { return JSON.parse(cluster.pending()).map(toJob); },
-    get running() { return JSON.parse(cluster.running()).map(toJob); },
-    get nodes() { return JSON.parse(cluster.nodes()); },
-    get idle_gpus() { return cluster.idle_gpus(); },
-    get idle_cpus() { return cluster.idle_cpus(); },
-    get idle_memory_gib() { return cluster.idle_memory_gib(); },
-    get now_minutes() { return cluster.now_minutes(); },
-    nodes_of: (job) => JSON.parse(cluster.nodes_of(BigInt(job.id))),
+    get pending() { return JSON.parse(cluster().pending()).map(toJob); },
+    get running() { return JSON.parse(cluster().running()).map(toJob); },
+    get nodes() { return JSON.parse(cluster().nodes()); },
+    get idle_gpus() { return cluster().idle_gpus(); },
+    get idle_cpus() { return cluster().idle_cpus(); },
+    get idle_memory_gib() { return cluster().idle_memory_gib(); },
+    get now_minutes() { return cluster().now_minutes(); },
+    nodes_of: (job) => JSON.parse(cluster().nodes_of(jobId(job))),
     // `filter(cluster.fits)` and `forEach(cluster.start)` also pass an index and an array, which don't name nodes.
-    fits: (job, nodes, ...more) => cluster.fits(BigInt(job.id), more.length > 0 ? undefined : nodeIds(nodes)),
-    start: (job, nodes, ...more) => cluster.start(BigInt(job.id), more.length > 0 ? undefined : nodeIds(nodes)),
-    preempt: (job) => cluster.preempt(BigInt(job.id)),
-    suspend: (job) => cluster.suspend(BigInt(job.id)),
-    wake_in: (minutes) => cluster.wake_in(minutes),
+    fits: (job, nodes, ...more) => cluster().fits(jobId(job), more.length > 0 ? undefined : nodeIds(nodes)),
+    start: (job, nodes, ...more) => cluster().start(jobId(job), more.length > 0 ? undefined : nodeIds(nodes)),
+    preempt: (job) => cluster().preempt(jobId(job)),
+    suspend: (job) => cluster().suspend(jobId(job)),
+    wake_in: (minutes) => cluster().wake_in(minutes),
   };
 }
