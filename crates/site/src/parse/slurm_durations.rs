@@ -11,11 +11,13 @@ pub fn digits(text: &str) -> Option<u64> {
 
 /// `[D-]HH:MM:SS`, `MM:SS`, `D-HH:MM`, `D-HH`; with `fractions`, as in CPU times, also `MM:SS.mmm`. Python's programs write
 /// `3 days` and `0 days 23:33:25`.
+#[inline]
 pub fn duration(text: &str, fractions: bool) -> Option<SimDuration> {
     usual_duration(text).or_else(|| other_duration(text, fractions))
 }
 
 /// A fast path for `[D-]HH:MM:SS`, the form of nearly all durations in a dump.
+#[inline]
 fn usual_duration(text: &str) -> Option<SimDuration> {
     let (mut days, mut secs, mut colons) = (None, 0, 0);
     let (mut number, mut digits) = (0u64, 0);

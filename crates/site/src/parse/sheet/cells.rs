@@ -72,6 +72,7 @@ impl Cells {
     }
 
     /// The number of cells.
+    #[inline]
     pub fn len(&self) -> usize {
         self.spans.len()
     }
@@ -88,17 +89,20 @@ impl Cells {
     }
 
     /// The cell before it was rewritten.
+    #[inline]
     pub fn as_written(&self, column: usize) -> &str {
         let before = self.replaced.iter().rfind(|(own, _)| *own == column);
         before.and_then(|(_, span)| self.text.get(span.clone())).unwrap_or_else(|| self.get(column))
     }
 
     /// All cells, in order.
+    #[inline]
     pub fn iter(&self) -> impl Iterator<Item = &str> {
         (0..self.len()).map(|column| self.get(column))
     }
 
     /// The cells that aren't empty.
+    #[inline]
     pub fn filled(&self) -> impl Iterator<Item = &str> {
         self.iter().filter(|cell| !cell.is_empty())
     }
@@ -123,6 +127,7 @@ impl Cells {
     }
 
     /// Replaces the cells with those of `line`, reusing the allocations.
+    #[inline]
     pub fn parse(&mut self, line: &str, split: &Split) {
         line.clone_into(&mut self.text);
         self.spans.clear();
@@ -135,6 +140,7 @@ impl Cells {
         }
     }
 
+    #[inline]
     fn separated(&mut self, line: &str, separator: u8) {
         let end_of = |text: &str| text.bytes().position(|byte| byte == separator).unwrap_or(text.len());
         let mut from = 0;
@@ -205,6 +211,7 @@ impl Cells {
 }
 
 /// Whether the cell is like `="007"`, which keeps a spreadsheet from converting text to a number.
+#[inline]
 fn is_text_formula(cell: &str) -> bool {
     cell.starts_with("=\"") && cell.ends_with('"') && cell.matches('"').count() == 2
 }
@@ -238,6 +245,7 @@ fn goes_on(cell: &str, next: &str) -> bool {
 }
 
 /// The line that a spreadsheet held in a single cell, and saved in quotes.
+#[inline]
 pub fn unwrapped(line: &str) -> Cow<'_, str> {
     match line.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
         Some(inner) if !inner.split("\"\"").any(|part| part.contains('"')) => {
@@ -258,6 +266,7 @@ pub fn is_error(text: &str) -> bool {
 }
 
 /// A text without the apostrophe that keeps a spreadsheet from computing it.
+#[inline]
 pub fn unguarded(cell: &str) -> &str {
     let is_formula =
         |text: &&str| text.trim_start_matches('\'').starts_with(['=', '+', '-', '@', '\t', '\r']);

@@ -27,6 +27,7 @@ pub fn key(name: &str) -> String {
 }
 
 /// Whether `word` is one of these, which are separated by blanks.
+#[inline]
 pub fn is_among(word: &str, words: &str) -> bool {
     words.as_bytes().split(|&byte| byte == b' ').any(|known| known.eq_ignore_ascii_case(word.as_bytes()))
 }

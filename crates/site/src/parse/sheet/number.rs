@@ -37,6 +37,7 @@ pub fn is_whole(number: f64) -> bool {
 }
 
 /// Digits with a decimal point that can't separate thousands.
+#[inline]
 pub fn is_plain_fraction(text: &str) -> bool {
     text.split_once(['.']).is_some_and(|(whole, part)| {
         !whole.is_empty() && is_digits(whole) && is_digits(part) && (part.len() != 3 || whole.len() > 3)
@@ -44,6 +45,7 @@ pub fn is_plain_fraction(text: &str) -> bool {
 }
 
 /// Whether the text is a common placeholder for a missing value.
+#[inline]
 pub fn is_missing(text: &str) -> bool {
     !text.starts_with(|c: char| c.is_ascii_digit())
         && is_among(text, "na n/a #n/a <na> nan nat null none unknown undefined \\n -/- - -- – —")
