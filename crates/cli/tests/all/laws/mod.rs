@@ -8,6 +8,8 @@ mod closed_forms;
 mod faults;
 mod speed;
 mod totals;
+mod translation;
+mod verdicts;
 mod what_if;
 
 use std::panic;
