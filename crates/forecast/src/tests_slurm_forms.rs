@@ -54,6 +54,7 @@ fn priorities_count_whichever_command_printed_them() {
         "JOBID PARTITION PRIORITY SITE PARTITION\n201 gpu 9000 0 1\n202 gpu 300 0 1\n203 gpu 7000 0 1\n",
         "JOBID USER ACCOUNT PRIORITY AGE\n201 bob a 0.00000209 0.1\n202 cat a 0.00000000 0.1\n203 dan a 0.00000163 0.1\n",
         "PRIORITY,JOBID\n\"9,000\",201\n300.0,202.0\n5,203\n7000,203\n",
+        "JOBID ACCOUNT PRIORITY SITE AGE\n  201             9000    0   5\n  202              300    0   5\n  203             7000    0   5\n3 jobs are pending\n",
         "JOBID ST PRIORITY\n201 PD 9000\n202 PD 300\n203 PD 7000\n",
     ] {
         assert_eq!(start(&format!("{queue}{priorities}")), "22:00", "{priorities}");
@@ -73,6 +74,12 @@ fn the_priority_of_one_job_leaves_the_listed_order() {
         assert_eq!(start(&(queue(&[0, 1, 3, 2]) + one)), "22:00", "{one}");
         assert_eq!(start(&(queue(&[0, 1, 2, 3]) + one)), "15:00", "{one}");
     }
+}
+
+#[test]
+fn a_row_without_a_priority_keeps_its_place() {
+    let more = "204,gpu,dan,PENDING,2026-03-10T10:00:00,0:00,7:00:00,1,16,100,(Priority)\n";
+    assert_eq!(start(&(table(",", ["N/A", "9000", "7000"]) + more)), "15:00");
 }
 
 #[test]

@@ -47,8 +47,14 @@ impl Input {
         levels.shared_sort();
         if let Some(&median) = levels.get(levels.len() / 2) {
             let mut partitions = BTreeMap::<String, Vec<usize>>::new();
-            for (place, job) in jobs.iter_mut().enumerate().filter(|(_, job)| lacks_one(job)) {
-                if let Some(priority) = id(job).and_then(|id| known.get(&id)) {
+            // Only the rows of one table say anything about each other's order.
+            let tables = jobs.chunk_by(|row, next| row.file == next.file && row.line + 1 == next.line);
+            let has_gaps: Vec<bool> =
+                tables.flat_map(|rows| std::iter::repeat_n(rows.iter().any(lacks_one), rows.len())).collect();
+            for (place, job) in
+                jobs.iter_mut().enumerate().filter(|(place, job)| has_gaps[*place] && is_pending(job))
+            {
+                if let Some(priority) = id(job).and_then(|id| known.get(&id)).filter(|_| lacks_one(job)) {
                     job.add("Priority", &priority.to_string());
                 }
                 // A held job's priority of 0 says nothing about its neighbors.

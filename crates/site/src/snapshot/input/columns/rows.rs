@@ -1,6 +1,6 @@
 //! Turns the rows of a table into records, and says what is wrong with those that can't be read.
 
-use super::{Column, Header, is_ruler};
+use super::{Column, Header, is_ruler, words};
 use crate::parse::sheet::cells::{Split, is_total, unwrapped};
 use crate::parse::sheet::number;
 use crate::parse::shown;
@@ -48,10 +48,12 @@ impl Header {
             }
             let problem = match self.add_cell(column, value, &mut record) {
                 Ok(()) if fits || self.allows(column, value) => continue,
+                Ok(()) if value.trim().is_empty() => format!("the {} cell is empty", column.heading),
                 Ok(()) => format!("\"{}\" isn't a valid value for {}", shown(value.trim()), column.heading),
                 Err(problem) => problem,
             };
-            // Its owner can correct a spreadsheet, but not what Slurm prints, such as a state that is new to us.
+            // Users can fix a spreadsheet, so a bad cell is an error. Slurm's own output may have values that we don't
+            // know, so only that job is skipped.
             if self.is_spreadsheet() && column.key != "JobState" {
                 return Err(record.error(&problem));
             }
@@ -110,11 +112,20 @@ impl Header {
         let cells = split.cells(line);
         let row = || self.columns.iter().zip(cells.iter());
         let is_id = |text| number::whole(text, self.separator as u8).is_some_and(|id| id <= u32::MAX.into());
-        if !row().any(|(column, text)| column.key == "JobId" && is_id(text)) {
+        let is_remark = self.is_aligned()
+            && row().count() != self.columns.len()
+            && row().skip(1).all(|(_, text)| text.starts_with(char::is_alphabetic));
+        if is_remark || !row().any(|(column, text)| column.key == "JobId" && is_id(text)) {
             return Ok(());
         }
         let mut is_name = true;
-        for (column, text) in row() {
+        for (column, mut text) in row() {
+            // A blank cell shifts the words after it, but `sprio` aligns the priority with the end of its heading.
+            if column.key == "Priority" && self.is_aligned() && row().count() < self.columns.len() {
+                let aligned =
+                    words(line).into_iter().find(|(start, word)| start + word.len() == column.span.1);
+                text = aligned.map_or(text, |(_, word)| word);
+            }
             is_name &= ["JobId", "Partition", "UserId"].contains(&&*column.key);
             if is_name || ["JobId", "Priority"].contains(&&*column.key) {
                 self.add_cell(column, text, &mut record).map_err(|problem| record.error(&problem))?;
