@@ -75,19 +75,22 @@ impl Session<'_> {
             return Some(format!("{} {}.", lead(*allowed.first()?), no_action?));
         }
         [Plugin::Gang, Plugin::Drf].into_iter().find_map(|plugin| {
-let mut others = voters.clone();
-others.iter_mut().for_each(|tier| tier.retain(|&other| other != plugin));
-let (victims, has_room) = self.possible_victims(&others, pod, missing);
-let victim = victims.into_iter().find(|victim| has_room && !allowed.contains(victim))?;
-let harm = match plugin {
-Plugin::Gang => format!("fall below its minMember of {}", self.job(victim.job).min_pods),
-_ => "be left with the smaller share".to_owned(),
-};
-Some(format!(
-"{} {}the {} plugin protects that job, which would {harm}. An administrator can lift that protection \
-                 by setting `enablePreemptable: false` on the plugin.",
-lead(victim), no_action.map(|clause| format!("{clause}. Also, ")).unwrap_or_default(), plugin.name()))
-})
+            let mut others = voters.clone();
+            others.iter_mut().for_each(|tier| tier.retain(|&other| other != plugin));
+            let (victims, has_room) = self.possible_victims(&others, pod, missing);
+            let victim = victims.into_iter().find(|victim| has_room && !allowed.contains(victim))?;
+            let harm = match plugin {
+                Plugin::Gang => format!("fall below its minMember of {}", self.job(victim.job).min_pods),
+                _ => "be left with the smaller share".to_owned(),
+            };
+            Some(format!(
+                "{} {}the {} plugin protects that job, which would {harm}. An administrator can \
+                 lift that protection by setting `enablePreemptable: false` on the plugin.",
+                lead(victim),
+                no_action.map(|clause| format!("{clause}. Also, ")).unwrap_or_default(),
+                plugin.name()
+            ))
+        })
     }
 
     /// The pods of lower priority that these plugins would give up, on the nodes where that helps. Also returns whether

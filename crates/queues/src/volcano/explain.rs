@@ -179,13 +179,16 @@ impl<'s> Session<'s> {
             }
             let detail = if short.is_some() {
                 let total: f64 = free.iter().map(|&free| Resources::from(free)[resource].max(0.0)).sum();
-let is_scattered = total > most[resource];
-let (most, total) = (quantity(resource, most[resource]), quantity(resource, total));
-if is_scattered {
-format!("A pod needs {size}. The nodes that it can use have {total} free, but the emptiest has {most}.")
-} else {
-format!("A pod needs {size}, but the nodes that it can use have {total} free.")
-}
+                let is_scattered = total > most[resource];
+                let (most, total) = (quantity(resource, most[resource]), quantity(resource, total));
+                if is_scattered {
+                    format!(
+                        "A pod needs {size}. The nodes that it can use have {total} free, \
+                         but the emptiest has {most}."
+                    )
+                } else {
+                    format!("A pod needs {size}, but the nodes that it can use have {total} free.")
+                }
             } else if let Some(shortage) = session.cluster.extended_shortage(spec) {
                 shortage
             } else if free.iter().any(|free| fits(&request, free)) {
