@@ -246,7 +246,7 @@ export interface WhatIf extends WithNotes {
   headline: string;
   /** What was changed. After a search, it is the value that was found, if any. */
   change: string | null;
-  /** One row for each metric that matters to the question. The difference has a 95% interval from `low` to `high`. */
+  /** One row for each metric that matters to the question. The difference has an approximate 95% interval from `low` to `high`. */
   summary: {
     metric: string;
     baseline: number;
@@ -259,7 +259,7 @@ export interface WhatIf extends WithNotes {
 
 /** The result of `compare`. */
 export interface Comparison extends WithNotes {
-  /** One row for each metric and policy. The paired `difference` from the first policy has a 95% interval from `low` to `high`. */
+  /** One row for each metric and policy. The paired `difference` from the first policy has an approximate 95% interval from `low` to `high`. */
   summary: {
     metric: string;
     policy: string;
@@ -269,6 +269,8 @@ export interface Comparison extends WithNotes {
     low: number | null;
     high: number | null;
     verdict: 'better' | 'worse' | 'no clear difference' | null;
+    /** What differs from the first policy's terms, if that rules out a verdict. */
+    mismatch: 'arrivals' | 'limits' | 'started_jobs' | 'finished_jobs' | null;
   }[];
   /** One row for each policy and workload. */
   runs: ({ policy: string; seed: number | null; slice: number | null } & Metrics)[];

@@ -303,7 +303,8 @@ impl<'a> Comparison<'a> {
 
     /// Says so if the policies' waits have different definitions.
     pub(crate) fn mixed_waits(&self) -> Option<String> {
-        matches!(self.figures.first()?.quantity.value, Value::ByPair(_)).then(|| "These policies interrupt jobs in different ways. To rank all of them, use the time pending or the completion time.".to_owned())
+        matches!(self.figures.first()?.quantity.value, Value::ByPair(_)).then(|| "These policies interrupt jobs in different ways, so each change is from the baseline's wait by that \
+             pair's own definition. To rank them all, use the time pending or the completion time.".to_owned())
     }
 
     /// What is not modeled, the [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.

@@ -105,7 +105,7 @@ pub struct Variant {
     pub grants_preemption: bool,
     /// Sentences about parameters that aren't modeled.
     pub notes: Vec<String>,
-    /// The modifiers that change when jobs arrive, such as `+load=0.5`. A comparison adds them to the policy's name.
+    /// The modifiers that change when jobs arrive, such as `+load=0.5`.
     pub arrival_modifiers: String,
     /// The keys that have been set, in lowercase.
     modified: Vec<String>,
@@ -152,6 +152,11 @@ impl Variant {
             None => self.policy.clone().following_hooks(),
         };
         self.policy.check().map_err(|error| error.to_string())
+    }
+
+    /// Adds the modifiers that change arrivals to the policy's name, to tell it from a policy without them.
+    pub fn name_arrivals(&mut self) {
+        self.policy.name = format!("{}{}", self.policy.name, self.arrival_modifiers).into();
     }
 
     /// Applies one `+KEY=VALUE` modifier.

@@ -4,7 +4,8 @@
 //!
 //! `summary` has one row for each main metric and policy, with its `mean` and `sd`. For every policy but the first,
 //! it also has the paired `difference` from the first, its approximate 95% interval from `low` to `high`, and with five or more
-//! workloads on equal terms, a `verdict`. `runs` has all metrics for each policy and workload.
+//! workloads on equal terms, a `verdict`. If the terms differ, `mismatch` says how.
+//! `runs` has all metrics for each policy and workload.
 
 use std::sync::{Arc, OnceLock};
 
@@ -144,6 +145,7 @@ fn summary(comparison: &comparison::Comparison<'_>) -> Table {
     add("low", &|(.., row)| interval(row).map(|interval| interval.low).into());
     add("high", &|(.., row)| interval(row).map(|interval| interval.high).into());
     add("verdict", &|(.., row)| row.verdict.and_then(Verdict::name).into());
+    add("mismatch", &|(.., row)| serde_json::json!(row.mismatch()));
     table
 }
 

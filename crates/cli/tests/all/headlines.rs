@@ -103,7 +103,7 @@ fn a_scheduler_that_drops_jobs_never_wins() {
     );
     let run = "compare --generate yard:60:1 --fleet yard --seeds 0..4 --policies easy";
     let json = figures(&args(run, &["--script", &script]));
-    assert!(json["headline"].as_str().unwrap().contains("in 5 runs started only under easy."));
+    assert!(json["headline"].as_str().unwrap().contains("in 5 runs started under easy but not under"));
     let own = &json["figures"][0]["policies"][1];
     assert_eq!((&own["is_comparable"], &own["difference"]["better"]), (&Value::Bool(false), &Value::Null));
 

@@ -39,8 +39,8 @@ pub fn with_custom_copies(
 
 /// Gives each variant a name of its own.
 pub(super) fn make_names_unique(variants: &mut [Variant]) -> Result<(), Error> {
-    for Variant { policy, arrival_modifiers, .. } in variants.iter_mut() {
-        policy.name = format!("{}{arrival_modifiers}", policy.name).into();
+    if variants.iter().any(|variant| variant.arrival_modifiers != variants[0].arrival_modifiers) {
+        variants.iter_mut().for_each(Variant::name_arrivals);
     }
     let names: Vec<_> =
         variants.iter().map(|variant| (variant.policy.clone(), variant.job_changes.limits)).collect();

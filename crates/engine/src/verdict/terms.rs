@@ -171,8 +171,9 @@ impl Mismatch {
                 } else {
                     String::new()
                 };
-                (total > 0)
-                    .then(|| format!("{}{scope} {verb} only {}", count(total, "job"), places[1 - side]))
+                (total > 0).then(|| {
+                    format!("{}{scope} {verb} {} but not {place}", count(total, "job"), places[1 - side])
+                })
             };
             match self {
                 Mismatch::Arrivals => None,

@@ -166,6 +166,7 @@ impl Cluster {
             None => Variant::new(self.policy.clone(), JobChanges::default()),
         };
         variant.apply(&[spec]).map_err(Error::Usage)?;
+        variant.name_arrivals();
         self.policy = variant.policy;
         self.grants_preemption |= variant.grants_preemption;
         self.job_changes.extend(&variant.job_changes);

@@ -113,23 +113,21 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let never = runs.map(|runs| mean(runs, |run| run.never_started as f64));
     let fails = sides.map(|side| side.conditions.reliability.has_failures());
     let (failing, healthy) = (usize::from(fails[1]), usize::from(fails[0]));
+    let prices_failures = failing != healthy && stopped(runs[healthy]) == 0;
     let (finding, detail) = match change {
         _ if never[1] > never[0] => (
             format!("{opening}, {} can never start.", counted(amount(never[1]), "job")),
             "The metrics leave out jobs that never start, so they look better than they are.".to_owned(),
         ),
-        _ if failing != healthy && stopped(runs[healthy]) == 0 => {
-            failures::cost(study, sides[failing], [runs[failing], runs[healthy]])
-        }
+        _ if prices_failures => failures::cost(study, sides[failing], [runs[failing], runs[healthy]]),
         _ if !is_complete => unfinished(study, &opening, changed, runs),
         _ if never[0] > never[1] => (
             format!("{opening}, {} can start.", counted(amount(never[0] - never[1]), "more job")),
             "The two sides run different jobs, so their metrics can't be compared.".to_owned(),
         ),
-        _ if mismatch.is_some() => (
-            format!("{opening}, there is no verdict."),
-            format!("On these unequal terms, {}.", bars[0].movement()),
-        ),
+        _ if mismatch.is_some() => {
+            (format!("{opening}, there is no verdict."), format!("For reference, {}.", bars[0].movement()))
+        }
         Change::FixedSplit => services::sharing(&study.cluster, runs),
         Change::Reclaim(_) => teams::sentences(&opening, &teams, None),
         Change::Quota(team, _) | Change::Borrow(team, _) => teams::sentences(&opening, &teams, Some(team)),
@@ -162,11 +160,10 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
         mismatch,
         ..Answer::about(study, runs)
     };
-    // The finding already says so if jobs can't start or a run was given up on.
-    if let Some(mismatch) = mismatch.filter(|mismatch| {
-        *mismatch < Mismatch::StartedJobs || is_complete && never[0].total_cmp(&never[1]).is_eq()
-    }) {
-        let why = mismatch.explain([&terms[0], &terms[1]], ["before the change", "after the change"]);
+    // The finding already says so if jobs can't start or a run was given up on, and the cost of failures needs no verdict.
+    let is_explained = !is_complete || prices_failures || never[0].total_cmp(&never[1]).is_ne();
+    if let Some(mismatch) = mismatch.filter(|mismatch| *mismatch < Mismatch::StartedJobs || !is_explained) {
+        let why = mismatch.explain([&terms[0], &terms[1]], ["in the baseline", "with the change"]);
         answer.caveats.insert(0, format!("The two sides can't be compared, because {why}."));
     }
     answer.caveats.extend(services::caveat(change, &answer.bars, runs));

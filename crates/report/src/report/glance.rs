@@ -94,7 +94,12 @@ fn change(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     // One run has no verdict, but its difference still has a direction.
     let class = class(row.verdict);
     if n > 1 && !row.is_clear() {
-        return format!("no clear difference: better in {better} of {n}, worse in {worse}");
+        let doubt = match row.verdict {
+            Some(Verdict::TooFewRuns) => "too few runs to tell",
+            Some(Verdict::Uneven) => "too uneven to be sure",
+            _ => "no clear difference",
+        };
+        return format!("{doubt}: better in {better} of {n}, worse in {worse}");
     }
     let way = if paired.difference.mean < 0.0 { "lower" } else { "higher" };
     let size = match compared.unit {

@@ -65,12 +65,11 @@ fn a_lighter_load_does_not_win() {
     The results of fcfs+load=0.5 can't be compared with those of easy, because jobs arrive at different times.
     With fcfs+load=0.5, there is no verdict. The two sides can't be compared, because jobs arrive at different times.
     ");
+    refusals(&case, ["easy", "easy+load=0.5"], "arrivals");
     let both = compare(&case, &["easy", "easy+shake=30"]).unwrap();
     assert_eq!([&waits(&both, 1)["policy"], &waits(&both, 1)["mismatch"]], ["easy+shake=30", "arrivals"]);
-    assert_eq!(
-        waits(&compare(&case, &["easy+load=0.5", "fcfs+load=0.5"]).unwrap(), 1)["is_comparable"],
-        true
-    );
+    let fair = compare(&case, &["easy+load=0.5", "fcfs+load=0.5"]).unwrap();
+    assert!(waits(&fair, 1)["is_comparable"] == true && waits(&fair, 1)["policy"] == "fcfs");
 }
 
 #[test]
@@ -84,7 +83,7 @@ fn policies_with_equal_terms_are_still_ranked_against_each_other() {
 fn canceling_a_job_does_not_win() {
     let pair = ["slurm", "slurm+preempt=qos+PreemptMode=CANCEL"];
     let headlines = refusals(&urgent_job("canceled"), pair, "finished_jobs");
-    assert_eq!(headlines.matches("because 1 job finished only ").count(), 2, "{headlines}");
+    assert_eq!(headlines.matches("because 1 job finished ").count(), 2, "{headlines}");
 }
 
 /// Each limit lets the team run one job at a time, so a policy that finishes all four in under four hours has ignored it.
