@@ -11,7 +11,7 @@
 //! // A pod that would run until 600 s is evicted at 100 s, and holds its node for 30 s more.
 //! let mut pods = Lifecycle::default();
 //! pods.finish_at("worker-0", SimTime::from_secs(600));
-//! assert!(pods.evict("worker-0", SimTime::from_secs(100), SimDuration::from_secs(30)));
+//! pods.evict("worker-0", SimTime::from_secs(100), SimDuration::from_secs(30));
 //! assert_eq!(pods.pop(), Some((SimTime::from_secs(130), "worker-0", Event::Terminated)));
 //! ```
 

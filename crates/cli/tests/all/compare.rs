@@ -181,7 +181,7 @@ fn the_json_has_the_documented_fields() {
         assert!(docs.contains(&format!("`{key}`")), "{key}");
     }
     let count = [keys(&page).len(), keys(figure).len(), keys(of).len(), keys(&of["difference"]).len()];
-    assert_eq!(count, [22, 6, 6, 7]);
+    assert_eq!(count, [22, 6, 7, 7]);
     assert_eq!((&of["sd"], &of["difference"]["interval_95"]), (&Value::Null, &Value::Null));
 }
 

@@ -76,7 +76,7 @@ fn a_lighter_load_does_not_win() {
 fn policies_with_equal_terms_are_still_ranked_against_each_other() {
     let comparison =
         compare(one_team("two-groups").set("team", "a=8+0"), &["easy", "kueue", "fcfs", "kai"]).unwrap();
-    insta::assert_snapshot!(comparison["headline"].as_str().unwrap(), @"The results of kueue and kai can't be compared with those of easy and fcfs, because nothing enforces the teams' quotas under easy and fcfs. A job waits 0 s on average under both easy and fcfs. A job waits 1.5 h on average under both kueue and kai.");
+    insta::assert_snapshot!(comparison["headline"].as_str().unwrap(), @"The results of kueue and kai can't be compared with those of easy and fcfs, because nothing enforces the teams' quotas under easy and fcfs. A job waits 0 s on average under both easy and fcfs. A job waits 1.5 h on average under both kai and kueue.");
 }
 
 #[test]
@@ -122,7 +122,10 @@ fn round_robin_does_not_redefine_the_waits_of_other_policies() {
 /// Draws a run with two settings, and three policies. The last one interrupts jobs.
 fn draw(case: &mut Case) -> [&'static str; 3] {
     case.draw_run(20);
-    case.draw_pair(|setting| setting.group != Group::Policy && setting.key != "seed");
+    // What if takes its seeds from `--seeds`.
+    case.draw_pair(|setting| {
+        setting.group != Group::Policy && !["seed", "failure-seed"].contains(&setting.key)
+    });
     case.unset("policy");
     let all: Vec<_> = NamedPolicy::all().map(|policy| policy.name).collect();
     [case.one_of(&all), case.one_of(&all), case.one_of(&["srtf", "kai", "first-fit-preempt"])]

@@ -53,7 +53,7 @@ fn the_load_of_a_mix_follows_the_change() {
 fn a_stop_time_is_named_in_the_headline() {
     let mut study = batch(plain(2), 6, 1);
     study.cluster.conditions.until = Some(SimTime::from_secs(5_400));
-    insta::assert_snapshot!(ask(&study, "nodes=+2").caveats.concat(), @"Runs were stopped after 1.5 h, before all jobs had finished.");
+    insta::assert_snapshot!(ask(&study, "nodes=+2").caveats.join(" "), @"The two sides can't be compared, because 10 jobs in 5 runs started with the change but not in the baseline. Runs were stopped after 1.5 h, before all jobs had finished.");
 }
 
 #[test]
