@@ -64,6 +64,8 @@ pub mod calendar;
 mod checkpoints;
 mod compat;
 mod constraints;
+#[doc(hidden)]
+pub mod demo;
 mod deprecated;
 pub mod duration;
 mod failures;

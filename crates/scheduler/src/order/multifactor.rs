@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_model::demo::LAB_ACCOUNTS;
 use switchyard_model::{SimDuration, SimTime};
 use thiserror::Error;
 
@@ -267,7 +268,7 @@ const DEMO_WEIGHTS: Weights = Weights {
 };
 
 pub(super) fn demo_shares() -> BTreeMap<Arc<str>, u32> {
-    ["research", "trading", "infra"].map(|account| (account.into(), 1)).into()
+    LAB_ACCOUNTS.map(|(account, _)| (account.into(), 1)).into()
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use switchyard_model::demo::is_demo_user;
 use switchyard_model::{CollectTree, Site};
 
 use super::multifactor::demo_shares;
@@ -66,7 +67,7 @@ pub(super) struct Shares {
     /// children.
     by_user: bool,
     /// The demo accounts of the named policies that have had no job yet. As in slurm-scheduler-lab, they hold their shares
-    /// from the start. They leave when any other account appears, so that they don't dilute its share.
+    /// from the start. They leave at the first job that isn't from a demo workload, so that they don't dilute real accounts.
     unused_demo: Vec<Place>,
 }
 
@@ -154,9 +155,6 @@ impl Shares {
             self.unused_demo.retain(|unused| *unused != place);
             return place;
         }
-        while let Some(place) = self.unused_demo.pop() {
-            self.detach(place);
-        }
         self.add_account(name, ROOT, 1)
     }
 
@@ -169,6 +167,9 @@ impl Shares {
 
     /// Finds the leaf for a user's jobs, or adds it with one share.
     pub(super) fn know(&mut self, account: &Arc<str>, user: &Arc<str>) -> Place {
+        if !self.unused_demo.is_empty() && !is_demo_user(account, user) {
+            std::mem::take(&mut self.unused_demo).into_iter().for_each(|place| self.detach(place));
+        }
         let account = self.account(account);
         if !self.by_user && self.members.get(account).is_none_or(|account| account.children.is_empty()) {
             return account;

@@ -17,6 +17,7 @@
 
 use std::sync::Arc;
 
+use switchyard_model::demo::LAB_ACCOUNTS;
 use switchyard_model::{
     Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
@@ -121,7 +122,7 @@ fn draws(seed: u64, gap_secs: f64) -> impl Iterator<Item = Draw> {
             duration_secs,
             gang,
             gpus: if gang > 1 { gpus.min(GANG_GPUS_MAX) } else { gpus },
-            account: random.weighted(&[("research", 0.50), ("trading", 0.35), ("infra", 0.15)])?,
+            account: random.weighted(&LAB_ACCOUNTS)?,
             priority: random.choice(&[0, 0, 0, 100, 500])?,
         })
     })

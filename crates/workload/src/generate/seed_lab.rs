@@ -20,6 +20,7 @@
 
 use std::sync::Arc;
 
+use switchyard_model::demo::LAB_ACCOUNTS;
 use switchyard_model::{Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimTime, Truth};
 
 use super::draw::seconds;
@@ -86,7 +87,7 @@ fn draws(seed: u64, gap_secs: f64) -> impl Iterator<Item = Draw> {
             runtime_secs: random.lognormvariate(6.5, 1.4).min(RUNTIME_MAX_SECS),
             padding: random.gauss(3.0, 1.0).max(1.05),
             wants_gpus: random.random() < 0.30,
-            account: random.weighted(&[("research", 0.50), ("trading", 0.35), ("infra", 0.15)])?,
+            account: random.weighted(&LAB_ACCOUNTS)?,
             nodes: random.choice(&[1, 1, 1, 1, 2, 2, 4, 8, 16])?,
             qos: random.choice(&[0, 0, 0, 500, 1000].map(PerMille))?,
         })

@@ -14,6 +14,7 @@
 use std::sync::Arc;
 
 use rand::RngExt as _;
+use switchyard_model::demo::{YARD_ACCOUNTS, YARD_USERS};
 use switchyard_model::{
     Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimTime, Stream, Truth, stream,
 };
@@ -27,18 +28,6 @@ const RUNTIME_MEDIAN_SECS: f64 = 1_800.0;
 const RUNTIME_SIGMA: f64 = 0.9;
 const RUNTIME_SECS: (f64, f64) = (60.0, 36_000.0);
 const LIMIT_STEP_SECS: f64 = 900.0;
-/// Each account's name and percentage of the jobs.
-const ACCOUNTS: [(&str, u32); 8] = [
-    ("climate", 18),
-    ("fluids", 9),
-    ("genomics", 13),
-    ("language", 22),
-    ("materials", 10),
-    ("robotics", 8),
-    ("seismic", 9),
-    ("vision", 11),
-];
-const USERS: [&str; 6] = ["ada", "emil", "ines", "kaya", "noor", "yuki"];
 /// Each size's node count, GPUs per node, and percentage of the jobs.
 const SIZES: [(u32, u32, u32); 7] =
     [(1, 1, 20), (1, 2, 18), (1, 4, 20), (1, 8, 22), (2, 8, 10), (4, 8, 7), (8, 8, 3)];
@@ -61,10 +50,10 @@ fn job(id: JobId, submit: f64, chance: &mut Stream) -> Job {
     let padding = 1.1 + 1.9 * uniform(chance);
     let limit = libm::ceil(runtime * padding / LIMIT_STEP_SECS) * LIMIT_STEP_SECS;
     let (nodes, gpus, _) = weighted(chance, &SIZES, |size| size.2);
-    let (account, _) = weighted(chance, &ACCOUNTS, |account| account.1);
+    let (account, _) = weighted(chance, &YARD_ACCOUNTS, |account| account.1);
     // Each account has three users, and some users belong to several accounts.
-    let first = ACCOUNTS.iter().position(|(name, _)| *name == account).unwrap_or(0);
-    let user = USERS[(first + chance.random_range(0..3usize)) % USERS.len()];
+    let first = YARD_ACCOUNTS.iter().position(|(name, _)| *name == account).unwrap_or(0);
+    let user = YARD_USERS[(first + chance.random_range(0..3usize)) % YARD_USERS.len()];
     let per_node = Resources { cpus: 8 * gpus, gpus, memory_mib: (128 << 10) * u64::from(gpus) };
     let spec = JobSpec {
         id,

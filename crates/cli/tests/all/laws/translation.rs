@@ -211,10 +211,9 @@ fn nothing_is_reclaimed_unless_a_team_borrows() {
 fn renaming_accounts_moves_no_job() {
     check("accounts", 20, |case| {
         set_nodes(case, 2);
-        // The multifactor policies keep their demo accounts until a job from another account arrives.
-        let table = draw_jobs(case).replacen('\n', "\n31,0,60,60,1,0,1,{2}\n", 1);
+        let table = draw_jobs(case);
         for policy in NamedPolicy::all() {
-            let [own, demo] = [["a", "b", "c"], ["research", "trading", "ops"]].map(|names| {
+            let [own, demo] = [["a", "b", "c"], ["research", "trading", "vision"]].map(|names| {
                 name_accounts(case, &table, names);
                 replay(case, policy.name).1
             });
