@@ -213,7 +213,7 @@ pub(super) fn read(
                 _ if empty(line).is_some() => {}
                 Open::Table(header) => header.add_row(whole, record, input, assumptions)?,
                 _ if paste::is_prompt(line) => {
-                    (are_jobs_announced, command, is_sshare) = (false, String::new(), false)
+                    (are_jobs_announced, command, is_sshare) = (false, String::new(), false);
                 }
                 Open::Settings => input.add_setting(line, record),
                 _ if is_sshare => assumptions.say(SSHARE),
