@@ -5,16 +5,45 @@ use std::borrow::Cow;
 use switchyard_model::calendar;
 
 use crate::parse::sheet::{date, duration, number};
-use crate::parse::stamp;
+use crate::parse::{shown, stamp};
 use crate::snapshot::values::{self, DAY};
 
 const WHOLE: &str = "a whole number like 1200";
 const DURATION: &str = "a duration like 1-02:03:04";
-const TIME: &str = "a time like 2026-01-05T14:02:11 (unset SLURM_TIME_FORMAT)";
+const TIME: &str = "a time like 2026-01-05T14:02:11";
+const SLURM_TIME: &str = "a time like 2026-01-05T14:02:11 (unset SLURM_TIME_FORMAT)";
 
-/// The value of a cell in the column with this key, or what was expected instead.
-pub(super) fn plain<'a>(key: &str, text: &'a str, separator: u8) -> Result<Cow<'a, str>, &'static str> {
-    let whole = || number::whole(text, separator).map(|number| number.to_string().into()).ok_or(WHOLE);
+/// Why a cell has no value.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Unreadable {
+    /// The form that it should have.
+    Expected(&'static str),
+    AmbiguousDate,
+    /// Its values with a decimal point and with a decimal comma.
+    AmbiguousNumber(f64, f64),
+}
+
+impl Unreadable {
+    pub(super) fn message(self, heading: &str, text: &str) -> String {
+        let text = shown(text);
+        let advice = match self {
+            Self::Expected(form) => return format!("expected {form} for {heading}, found \"{text}\""),
+            Self::AmbiguousDate => format!("with the day or the month first; write {TIME}"),
+            Self::AmbiguousNumber(one, other) => format!("as {one} or {other}; write it without a separator"),
+        };
+        format!("\"{text}\" for {heading} can be read two ways, {advice}")
+    }
+}
+
+/// The value of a cell in the column with this key.
+pub(super) fn plain<'a>(key: &str, text: &'a str, separator: u8) -> Result<Cow<'a, str>, Unreadable> {
+    let whole = || match (number::whole(text, separator), number::readings(text)) {
+        (Some(number), _) => Ok(number.to_string().into()),
+        (None, [Some(point), Some(comma)]) if point > 0.0 && point.to_bits() != comma.to_bits() => {
+            Err(Unreadable::AmbiguousNumber(point, comma))
+        }
+        (None, _) => Err(Unreadable::Expected(WHOLE)),
+    };
     match key {
         _ if matches!(
             text,
@@ -27,14 +56,16 @@ pub(super) fn plain<'a>(key: &str, text: &'a str, separator: u8) -> Result<Cow<'
             Some(_) => Ok(text.into()),
             None if number::is_missing(text) || text == "(null)" => Ok("".into()),
             // A narrow column may have cut `08:35:00` down to `08:3`.
-            None if b" |".contains(&separator) => Err(TIME),
-            None => timestamp(text).map(Cow::from).ok_or(TIME),
+            None if b" |".contains(&separator) => Err(Unreadable::Expected(SLURM_TIME)),
+            None => timestamp(text).map(Cow::from),
         },
         _ if number::is_digits(text) => Ok(text.into()),
         "RunTime" | "TimeLimit" | "TimeLeft" | "TimeMin" | "MaxTime" | "DefaultTime" | "MaxWall"
             if values::seconds(text).is_none() && !number::is_missing(text) =>
         {
-            duration::parse(text).map(|secs| format!("0:{secs:.0}").into()).ok_or(DURATION)
+            duration::parse(text)
+                .map(|secs| format!("0:{secs:.0}").into())
+                .ok_or(Unreadable::Expected(DURATION))
         }
         "Priority" => fraction(text).map_or_else(whole, |part| Ok(format!("{part:.14}").into())),
         "Nice" => match text.strip_prefix('-') {
@@ -63,14 +94,14 @@ fn fraction(text: &str) -> Option<f64> {
 }
 
 /// Rewrites a date with a time, unless its day and month could be swapped.
-fn timestamp(text: &str) -> Option<String> {
-    let date = date::parse(text).filter(|_| text.contains(':'))?;
+fn timestamp(text: &str) -> Result<String, Unreadable> {
+    let date = date::parse(text).filter(|_| text.contains(':')).ok_or(Unreadable::Expected(TIME))?;
     let secs = match date.readings.map(|secs| secs.map(|secs| secs as u64)) {
-        [Some(one), Some(other)] if one != other && !date.has_dots => None,
-        [day_first, month_first] => day_first.or(month_first),
+        [Some(one), Some(other)] if one != other && !date.has_dots => Err(Unreadable::AmbiguousDate),
+        [day_first, month_first] => day_first.or(month_first).ok_or(Unreadable::Expected(TIME)),
     }?;
     let (year, month, day) = calendar::date_of((secs / DAY) as i64);
     let (hour, minute, second) = (secs % DAY / 3600, secs / 60 % 60, secs % 60);
     let zone = if date::utc_offset(text).is_some() { "Z" } else { "" };
-    Some(format!("{year}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}{zone}"))
+    Ok(format!("{year}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}{zone}"))
 }

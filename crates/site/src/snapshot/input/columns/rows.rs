@@ -88,9 +88,8 @@ impl Header {
     /// Reads a cell into the record, or says what is wrong with it.
     fn add_cell(&self, column: &Column, text: &str, record: &mut Record) -> std::result::Result<(), String> {
         let text = text.trim().trim_matches('"');
-        let value = cells::plain(&column.key, text, self.separator as u8).map_err(|expected| {
-            format!("expected {expected} for {}, found \"{}\"", column.heading, shown(text))
-        })?;
+        let value = cells::plain(&column.key, text, self.separator as u8)
+            .map_err(|problem| problem.message(&column.heading, text))?;
         add_field(&column.key, &value, record);
         Ok(())
     }
