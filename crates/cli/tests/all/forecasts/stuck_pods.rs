@@ -108,7 +108,7 @@ fn what_rules_out_each_node_is_named() {
         (
             labeled(g1(), json!({"gpu": "l4"})),
             spec(train(), json!({"nodeSelector": {"gpu": "a100"}})),
-            "requires gpu=a100, but node g1 has l4",
+            "requires gpu=a100, but node g1 has the label gpu=l4",
         ),
     ] {
         assert_says(
@@ -154,7 +154,11 @@ fn a_volume_in_another_zone_is_named() {
         object("v1", "PersistentVolume", "v", affinity),
         mounting(train()),
     ];
-    assert_says(&items, "never", &["PersistentVolumeClaim home requires zone=a, but node g1 has b"]);
+    assert_says(
+        &items,
+        "never",
+        &["PersistentVolumeClaim home requires zone=a, but node g1 has the label zone=b"],
+    );
 }
 
 #[test]

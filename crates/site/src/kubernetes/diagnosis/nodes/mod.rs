@@ -375,16 +375,23 @@ impl Problem {
                 let values: BTreeSet<String> =
                     nodes.iter().filter_map(|node| label(&node.listed.node, key)).map(shown).collect_tree();
                 let found = match &values.into_iter().collect::<Vec<_>>()[..] {
-                    _ if **key == *NODE_NAME => "another name".to_owned(),
                     [] => "no such label".to_owned(),
-                    values => first_of(values, NAMED),
+                    [value] => format!("the label {}={value}", shown(key)),
+                    values => format!("other values for that label ({})", first_of(values, NAMED)),
                 };
                 let subject = match subject {
                     Subject::Affinity => "Its node affinity",
                     Subject::NodeSelector => "Its nodeSelector",
                     Subject::Volume(claim) => &format!("The volume of its PersistentVolumeClaim {claim}"),
                 };
-                format!("{subject} requires {rule}, but {names} {has} {found}.")
+                // A value that only repeats the node's name explains nothing.
+                if **key == *NODE_NAME
+                    || nodes.iter().all(|node| label(&node.listed.node, key) == Some(&*node.listed.node.name))
+                {
+                    format!("{subject} requires {rule}, which rules out {names}.")
+                } else {
+                    format!("{subject} requires {rule}, but {names} {has} {found}.")
+                }
             }
             Problem::Unhealthy(resource) => {
                 let sum = |of: fn(&ListedNode) -> &NamedResources| {
