@@ -71,12 +71,28 @@ pub struct Step {
     /// The subject and predicate of `text`, if its subject is a job.
     #[serde(default)]
     parts: Option<(String, String)>,
+    /// See [`Step::cause_first`].
+    #[serde(default)]
+    cause_first: Option<(String, String)>,
 }
 
 impl Step {
     pub(crate) fn new(kind: StepKind, job: JobId, text: impl Into<Sentence>, detail: String) -> Step {
         let Sentence { text, parts } = text.into();
-        Step { kind, job, text, detail, parts }
+        Step { kind, job, text, detail, parts, cause_first: None }
+    }
+
+    /// Adds a sentence about the setting that decided this step, and perhaps another that follows from it.
+    pub(crate) fn add_cause(&mut self, (cause, more): (String, Option<String>)) {
+        let more = more.map(|more| format!(" {more}")).unwrap_or_default();
+        let rest = format!("{more} {} {}", self.text, self.detail).trim().to_owned();
+        self.detail = format!("{} {cause}{more}", self.detail);
+        self.cause_first = Some((cause, rest));
+    }
+
+    /// If a setting decided this step, the sentence that names it and the rest of the explanation.
+    pub fn cause_first(&self) -> Option<(String, String)> {
+        self.cause_first.clone()
     }
 
     /// A step whose text has `job` as its subject. `predicate` is the rest, such as "has quota."

@@ -110,7 +110,7 @@ fn remedy(view: &NowView, answer: &Answer) -> Element {
             text("p.muted", "This changes only the forecast."),
         ],
         None if view.progress.is_some() => vec![text("p.muted", "Trying some changes…")],
-        None => vec![text("p.muted", "No helpful change was found. You can try your own under What if.")],
+        None => vec![text("p.muted", "See Why for the cause, or try a change under What if.")],
     };
     group("div.stack", [text("h3", "What would help")]).with(parts)
 }

@@ -10,16 +10,19 @@ use super::session::{Session, Tally};
 use crate::PodKey;
 use crate::cluster::NodeFilter;
 
+/// A sentence that names a setting, and perhaps another that follows from it.
+type Cause = (String, Option<String>);
+
 /// Finds the causes for the pending jobs of one cycle.
 #[derive(Default)]
 pub(super) struct Causes {
     /// Why each kind of pod that has been checked can't preempt. A check visits all running pods, so similar jobs share it.
-    known: Vec<(PodKey, Option<String>)>,
+    known: Vec<(PodKey, Option<Cause>)>,
 }
 
 impl Causes {
     /// One or two sentences about the setting that holds a job back, if there is one.
-    pub(super) fn of(&mut self, session: &Session<'_>, job: JobId) -> Option<String> {
+    pub(super) fn of(&mut self, session: &Session<'_>, job: JobId) -> Option<Cause> {
         let entry = session.entry(job);
         if !session.config.was_given || !session.is_enqueued(&entry.job) {
             return None;
@@ -53,18 +56,18 @@ impl Session<'_> {
         tally.ready > 0 && tally.missing() > 0
     }
 
-    fn describe_partial_gang(&self, job: JobId) -> String {
+    fn describe_partial_gang(&self, job: JobId) -> Cause {
         let Tally { ready, minimum, .. } = Tally::of(self.entry(job));
         let other = self.cluster.waiting.iter().find(|&&other| other != job && self.is_partly_placed(other));
-        let other = other.map(|&other| format!(" The same has happened to {}.", self.job(other).name));
-        format!(
-            "The gang plugin isn't enabled, so the job holds resources with only {ready} of the {minimum} pods that it needs.{}",
-            other.unwrap_or_default()
-        )
+        let other = other.map(|&other| format!("The same has happened to {}.", self.job(other).name));
+        let cause = format!(
+            "The gang plugin isn't enabled, so the job holds resources with only {ready} of the {minimum} pods that it needs."
+        );
+        (cause, other)
     }
 
     /// Names what keeps a job from preempting jobs of lower priority, if that would make room for its `missing` pods.
-    fn why_no_preemption(&self, pod: PodKey, missing: u32) -> Option<String> {
+    fn why_no_preemption(&self, pod: PodKey, missing: u32) -> Option<Cause> {
         let lead =
             |victim: PodKey| format!("It has a higher priority than {}, but", self.job(victim.job).name);
         let no_action =
@@ -72,7 +75,7 @@ impl Session<'_> {
         let voters = &self.config.preempt_voters;
         let (allowed, has_room) = self.possible_victims(voters, pod, missing);
         if has_room {
-            return Some(format!("{} {}.", lead(*allowed.first()?), no_action?));
+            return Some((format!("{} {}.", lead(*allowed.first()?), no_action?), None));
         }
         [Plugin::Gang, Plugin::Drf].into_iter().find_map(|plugin| {
             let mut others = voters.clone();
@@ -83,13 +86,14 @@ impl Session<'_> {
                 Plugin::Gang => format!("fall below its minMember of {}", self.job(victim.job).min_pods),
                 _ => "be left with the smaller share".to_owned(),
             };
-            Some(format!(
-                "{} {}the {} plugin protects that job, which would {harm}. An administrator can \
-                 lift that protection by setting `enablePreemptable: false` on the plugin.",
+            let cause = format!(
+                "{} {}the {} plugin protects that job, which would {harm}.",
                 lead(victim),
                 no_action.map(|clause| format!("{clause}. Also, ")).unwrap_or_default(),
                 plugin.name()
-            ))
+            );
+            let fix = "An administrator can lift that protection by setting `enablePreemptable: false` on the plugin.";
+            Some((cause, Some(fix.to_owned())))
         })
     }
 

@@ -250,7 +250,7 @@ impl<'s> Session<'s> {
             if matches!(step.kind, StepKind::NoRoom | StepKind::NoQuota)
                 && let Some(cause) = causes.of(self, job)
             {
-                step.detail = format!("{} {cause}", step.detail);
+                step.add_cause(cause);
             }
             self.log.note(job, || step);
         }

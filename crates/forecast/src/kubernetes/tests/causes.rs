@@ -46,9 +46,10 @@ fn volcano_names_what_prevents_a_preemption() {
         (0, 4, PLAIN, GANG, [false, false]),
         (9, 8, PLAIN, GANG, [false, false]),
     ] {
-        let headline = behind_sweep(priority, gpus, FULL, &[dumped(actions, plugin)]).headline;
-        let named = ["don't include preempt", "gang plugin protects"].map(|cause| headline.contains(cause));
+        let Answer { headline, summary, .. } = behind_sweep(priority, gpus, FULL, &[dumped(actions, plugin)]);
+        let named = ["don't include preempt", "gang plugin protects"].map(|cause| summary[1].contains(cause));
         assert_eq!(named, expected, "{headline}");
+        assert_eq!(headline.contains("enablePreemptable"), expected[1], "{headline}");
         assert!(!headline.contains("emptiest"), "{headline}");
     }
 }
@@ -64,7 +65,8 @@ fn volcano_names_the_missing_gang_plugin() {
         others.push(pod);
         job
     });
-    let headline = ask(&Scheduler::Volcano.read(&jobs, &others), &about("left")).headline;
+    let Answer { headline, summary, .. } = ask(&Scheduler::Volcano.read(&jobs, &others), &about("left"));
+    assert!(summary[1].starts_with("The gang plugin"), "{headline}");
     for part in ["gang plugin isn't enabled", "1 of the 2 pods", "happened to ml/right"] {
         assert!(headline.contains(part), "{headline}");
     }
@@ -111,6 +113,8 @@ fn a_volumes_node_affinity_is_not_blamed_on_the_pod() {
     assert_eq!(answer(Scheduler::Kube, "g1", &["g1"]).rows[0].why, message);
     let full = answer(Scheduler::Kube, "g1", &["g1", "g2"]);
     assert_eq!(full.rows[0].why, "0/2 nodes are available: 2 Insufficient nvidia.com/gpu.");
+    let headline = answer(Scheduler::Kube, "gone", &[]).headline;
+    assert!(headline.contains("hostname=gone, which rules out "), "{headline}");
     for scheduler in SCHEDULERS {
         let headline = answer(scheduler, "gone", &[]).headline;
         assert!(
