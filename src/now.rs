@@ -168,7 +168,7 @@ fn update(
     if changed
         && !now.has_subject
         && page.0.shows(Tab::Now)
-        && let Some(first) = now.state.view().answer.and_then(|answer| Some(answer.rows.first()?.job))
+        && let Some(first) = now.state.view().answer.and_then(|answer| answer.first_pending_job())
     {
         (now.selected, now.has_subject) = (Some(Thing::Job(first)), true);
         selected.0 = vec![Thing::Job(first)];

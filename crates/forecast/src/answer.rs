@@ -58,6 +58,11 @@ pub struct Answer {
 }
 
 impl Answer {
+    /// The first listed job that has yet to start, or a suspended one if there is no other.
+    pub fn first_pending_job(&self) -> Option<JobId> {
+        self.rows.iter().min_by_key(|row| row.is_suspended).map(|row| row.job)
+    }
+
     /// What a what-if costs each team, under Kueue, Volcano or KAI.
     pub fn team_costs(&self, what_if: usize) -> Option<&TeamCosts> {
         self.queues.as_ref()?.what_ifs.get(what_if)?.as_ref()
@@ -80,6 +85,8 @@ pub struct Row {
     pub job: JobId,
     /// The position in the queue, starting at 1.
     pub place: usize,
+    /// Whether the job has already run and is waiting to resume.
+    pub is_suspended: bool,
     pub user: String,
     /// The job's size and time limit.
     pub asks: String,
@@ -255,6 +262,7 @@ impl<'a> Findings<'a> {
             Row {
                 job: spec.id,
                 place,
+                is_suspended: diagnosis::is_suspended(self.live, spec.id),
                 user: spec.user.to_string(),
                 asks: cluster
                     .and_then(|cluster| cluster.request(spec))

@@ -2,6 +2,7 @@
 
 use switchyard_model::{JobId, JobSpec, SharedSort, SimTime};
 use switchyard_scheduler::Reason;
+use switchyard_workload::snapshot::Gap;
 
 use super::answer::Findings;
 use super::forecaster::Queued;
@@ -94,11 +95,25 @@ fn reported_first(live: &LiveCluster, job: JobId, unknown: &Unknown) -> Option<S
     is_missing.then(|| reported_reason(live, job))
 }
 
+/// Joins adjacent warnings about what isn't modeled into one sentence.
+fn merge_unmodeled(unknowns: &[Unknown]) -> Vec<Unknown> {
+    let mut merged: Vec<Unknown> = Vec::new();
+    for unknown in unknowns {
+        match (merged.last_mut(), unknown.sentence.strip_prefix(Gap::UNMODELED_LEAD)) {
+            (Some(last), Some(what)) if last.sentence.starts_with(Gap::UNMODELED_LEAD) => {
+                last.sentence = format!("{} or {what}", last.sentence.trim_end_matches('.'));
+            }
+            _ => merged.push(unknown.clone()),
+        }
+    }
+    merged
+}
+
 /// When a job starts, or why that is unknown.
 fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> Paragraph {
     let (live, range) = (findings.live, findings.range(spec.id));
     let all = findings.unknowns_of(spec.id);
-    let named = &all[..all.len().min(IN_HEADLINE)];
+    let named = merge_unmodeled(&all[..all.len().min(IN_HEADLINE)]);
     // If several warnings suggest the same command, print it only after the last of them.
     let words = |(place, one): (usize, &Unknown)| {
         let is_repeated = named[place + 1..].iter().any(|later| later.command == one.command);
@@ -261,7 +276,10 @@ fn cause_and_place(findings: &Findings<'_>) -> String {
         Some(refusal) => live.evidence.limit(spec.id).is_some_and(|limit| limit.words() == refusal),
         None => is_held,
     };
-    let pending = if live.evidence.lacks_submit_times {
+    let is_suspended = diagnosis::is_suspended(live, spec.id);
+    let pending = if is_suspended && !is_quoted {
+        "is suspended and ".to_owned()
+    } else if is_suspended || live.evidence.lacks_submit_times {
         String::new()
     } else {
         format!("has been pending for {} and ", span(live.initial.at.since(spec.submit)))

@@ -57,7 +57,7 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
         let is_own_wish = matches!(*code, "" | "JobHeldUser" | "Dependency" | "BeginTime");
         let secs = (!is_own_wish).then_some(waited.as_secs_f64() as i64);
         let since = secs
-            .filter(|secs| *secs >= 60)
+            .filter(|secs| *secs >= 60 && !diagnosis::is_suspended(live, spec.id))
             .map(|_| format!(" It has been pending for {}.", span(waited)))
             .unwrap_or_default();
         let more = if places.len() > 1 {

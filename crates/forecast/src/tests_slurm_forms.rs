@@ -77,6 +77,19 @@ fn the_priority_of_one_job_leaves_the_listed_order() {
 }
 
 #[test]
+fn an_ambiguous_cell_is_explained() {
+    let dated = |date| table(",", ["9", "8", "7"]).replace("2026-03-08T09:00:00", date);
+    for (paste, expected) in [
+        (table(";", ["9.000", "8", "7"]), "two ways, as 9 or 9000; write it without a separator"),
+        (dated("3/8/2026 09:00:00"), "two ways, with the day or the month first; write a time like"),
+        (dated("soon"), "expected a time like"),
+    ] {
+        let said = read(&paste, None).map_or_else(|error| error.0, |_| forecast(&paste, None).1);
+        assert!(said.contains(expected) && !said.contains("SLURM_TIME_FORMAT"), "{said}");
+    }
+}
+
+#[test]
 fn a_row_without_a_priority_keeps_its_place() {
     let more = "204,gpu,dan,PENDING,2026-03-10T10:00:00,0:00,7:00:00,1,16,100,(Priority)\n";
     assert_eq!(start(&(table(",", ["N/A", "9000", "7000"]) + more)), "15:00");
@@ -115,7 +128,18 @@ fn a_suspended_job_resumes_first_and_is_named() {
         format!("{paste}Configuration data as of 2026-03-10T12:00:00\n{}", conf.replace('=', " = "));
     let (start, headline) = forecast(&paste, Some(("slurm.conf", conf)));
     assert_eq!(start, "22:00");
-    assert!(headline.contains("PreemptMode="), "{headline}");
+    assert!(headline.contains("model PreemptMode=SUSPEND or how a suspended job"), "{headline}");
+    assert_eq!(headline.matches("doesn't model").count(), 1, "{headline}");
+    let live = Arc::new(read(&printed, None).unwrap());
+    let question = Question { find: "199".into(), draws: Some(0), ..Question::default() };
+    let mut forecaster = Forecaster::new(Arc::clone(&live)).unwrap();
+    let all = forecaster.answer(&Question { rows: 9, draws: Some(0), ..Question::default() }).unwrap();
+    assert_eq!(
+        [all.rows[0].job, all.first_pending_job().unwrap()].map(|job| live.label(job)),
+        ["199", "202"]
+    );
+    let why = forecaster.answer(&question).unwrap().why;
+    assert!(why.contains("It is suspended") && !why.contains("been pending"), "{why}");
     assert_eq!(forecast(&printed, None), (start, headline));
     assert!(forecast(&paste, None).1.contains("suspended job"));
     // The warning follows the settings that are simulated.

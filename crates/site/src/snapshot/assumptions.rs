@@ -127,7 +127,7 @@ impl Assumptions {
 
     /// A request or setting that the simulation doesn't follow. `what` continues "The simulation doesn't model".
     pub(super) fn unmodeled(&mut self, affects: Affects<'_>, what: &str) {
-        self.gap(GapKind::Unmodeled, affects, &format!("The simulation doesn't model {what}"), "");
+        self.gap(GapKind::Unmodeled, affects, &format!("{}{what}", super::Gap::UNMODELED_LEAD), "");
     }
 
     fn add(&mut self, sentence: Sentence, example: &str, of_jobs: bool) {

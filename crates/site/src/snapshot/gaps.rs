@@ -22,6 +22,11 @@ pub struct Gap {
     pub jobs: Vec<JobId>,
 }
 
+impl Gap {
+    /// The words that introduce an unmodeled request or setting, so that several can share one sentence.
+    pub const UNMODELED_LEAD: &str = "The simulation doesn't model ";
+}
+
 /// What sort of problem a [`Gap`] is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]

@@ -207,7 +207,8 @@ pub(super) fn name_unmodeled(
                 assumptions.unmodeled(affects, &format!("{key}={}", crate::parse::shown(record.get(key))));
             }
         }
-        for mode in ["SUSPEND", "GANG"].into_iter().filter(|mode| record.says("PreemptMode", mode)) {
+        // SUSPEND requires GANG, so naming both would add nothing.
+        if let Some(mode) = ["SUSPEND", "GANG"].into_iter().find(|mode| record.says("PreemptMode", mode)) {
             assumptions.unmodeled(affects, &format!("PreemptMode={mode}"));
         }
     }

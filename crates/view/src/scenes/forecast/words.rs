@@ -104,7 +104,16 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster, blockers: Option<&Bloc
         );
     }
     if !has_reliable_time(answer, row) {
-        return Caption::of_parts(Topic::Headline, first, second);
+        let whole = Caption::of_parts(Topic::Headline, first, second);
+        let leads_with_times =
+            answer.queues.is_none() && row.calibrated.is_none() && row.start.latest.at().is_some();
+        // If both times and the doubt don't fit in a title, the latest start is left to the card.
+        if leads_with_times && whole.title.is_empty() {
+            let verb = if row.is_suspended { "resume" } else { "start" };
+            let title = format!("Job {job} might {verb} around {}.", row.start.about.words(live));
+            return Caption::of_parts(Topic::Headline, &title, second);
+        }
+        return whole;
     }
     let start = match row.calibrated.map(|range| range.ends(live)) {
         Some([from, to]) => format!("has an 80% chance of starting between {from} and {to}"),
@@ -179,11 +188,8 @@ mod tests {
     use super::*;
     use crate::now::NowState;
 
-    #[test]
-    fn a_period_within_a_sentence_does_not_end_the_caption() {
-        let queue =
-            b"JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n2 b x ann PD 0:00 1 (Ask Dr. Lee)\n";
-        let live = Arc::new(LiveCluster::read(&[("queue.txt", &queue[..])]).unwrap());
+    fn caption_for_ann(queue: &[u8]) -> Caption {
+        let live = Arc::new(LiveCluster::read(&[("queue.txt", queue)]).unwrap());
         let mut worker = Forecaster::new(Arc::clone(&live)).unwrap();
         let mut state = NowState::new(Some(Arc::clone(&live)));
         state.apply(&NowIntent::Find("ann".into()));
@@ -191,11 +197,30 @@ mod tests {
             let reply = worker.step(question).unwrap();
             state.receive(Ok(reply));
         }
+        caption(&state.view(), &live, None)
+    }
+
+    #[test]
+    fn an_uncertain_start_has_a_short_title() {
+        let caption = caption_for_ann(
+            b"Tue Mar 10 12:00:00 UTC 2026\nNODELIST PARTITION STATE CPUS\ng1 gpu* allocated 16\n\
+              JOBID PARTITION USER STATE TIME TIME_LIMIT NODES CPUS NODELIST(REASON)\n\
+              1 gpu bob RUNNING 4:00:00 6:00:00 1 16 g1\n2 gpu ann PENDING 0:00 1:00:00 1 16 (Resources)\n\
+              PreemptType = preempt/partition_prio\nPreemptMode = SUSPEND,GANG\n",
+        );
+        assert!(caption.title.starts_with("Job 2 might start around"), "{caption:?}");
+        assert!(caption.body.contains("SUSPEND"), "{caption:?}");
+    }
+
+    #[test]
+    fn a_period_within_a_sentence_does_not_end_the_caption() {
+        let queue =
+            b"JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n2 b x ann PD 0:00 1 (Ask Dr. Lee)\n";
         let expected = Caption::new(
             Topic::Headline,
             "Your job 2 has no reliable start time.",
             "Slurm reports \"Ask Dr. Lee\".",
         );
-        assert_eq!(caption(&state.view(), &live, None), expected);
+        assert_eq!(caption_for_ann(queue), expected);
     }
 }
