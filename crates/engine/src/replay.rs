@@ -198,6 +198,9 @@ pub fn replay_unless(
         }
     };
     replayed.terms.add_input(&workload.jobs, policy, &site, queues);
+    if replayed.stopped.is_some() {
+        replayed.terms.add_late_jobs(&workload.jobs, &replayed.run);
+    }
     let combines_attempts = replayed.takes_turns
         || conditions
             .is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_format::{count, counted, listed};
 use switchyard_model::{
-    AdvanceReservation, Job, JobId, Limits, Partition, RunDigest, SharedSort, SimTime, Site,
+    AdvanceReservation, CollectTree, Job, JobId, Limits, Partition, RunDigest, SharedSort, SimTime, Site,
 };
 use switchyard_queues::{Limit, Queues};
 use switchyard_scheduler::{Policy, Run};
@@ -104,6 +104,13 @@ impl Terms {
         }
     }
 
+    /// Also counts the jobs that had yet to arrive when the replay stopped, which its `run` doesn't list.
+    pub(crate) fn add_late_jobs(&mut self, jobs: &[Job], run: &Run) {
+        let started: BTreeSet<JobId> = run.spans.iter().map(|span| span.job).collect_tree();
+        self.unstarted = jobs.iter().map(|job| job.spec.id).filter(|job| !started.contains(job)).collect();
+        self.unstarted.shared_sort();
+    }
+
     fn mismatch(&self, other: &Terms) -> Option<Mismatch> {
         // With one policy on both sides, the question is about the load itself.
         if self.arrivals != other.arrivals && self.policy != other.policy {
@@ -150,7 +157,7 @@ impl Mismatch {
     pub const fn reason(self) -> &'static str {
         match self {
             Mismatch::Arrivals => "jobs arrive at different times",
-            Mismatch::Limits => "different limits apply",
+            Mismatch::Limits => "different quotas or limits apply",
             Mismatch::StartedJobs => "different jobs started",
             Mismatch::FinishedJobs => "different jobs finished",
         }

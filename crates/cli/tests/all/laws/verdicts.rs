@@ -79,6 +79,16 @@ fn policies_with_equal_terms_are_still_ranked_against_each_other() {
     insta::assert_snapshot!(comparison["headline"].as_str().unwrap(), @"The results of kueue and kai can't be compared with those of easy and fcfs, because nothing enforces the teams' quotas under easy and fcfs. A job waits 0 s on average under both easy and fcfs. A job waits 1.5 h on average under both kai and kueue.");
 }
 
+/// The replay stops between the arrivals of the second job and the third.
+#[test]
+fn jobs_that_arrive_after_the_stop_time_count_as_not_started() {
+    let answer = one_team("late-jobs").set("policy", "fcfs").ask("stop-after=90s").unwrap();
+    assert!(
+        answer["headline"].as_str().unwrap().contains("2 jobs started in the baseline but not"),
+        "{answer}"
+    );
+}
+
 #[test]
 fn canceling_a_job_does_not_win() {
     let pair = ["slurm", "slurm+preempt=qos+PreemptMode=CANCEL"];
