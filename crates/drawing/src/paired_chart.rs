@@ -16,7 +16,8 @@ pub struct PairedChart {
     /// The column that is outlined.
     pub selected: Option<usize>,
     /// The color of a pair whose second side is shorter. A figure needs one of [`Color::IN_FIGURES`].
-    pub better: Color,
+    /// It is `None` if the sides can't be compared, and all pairs are then gray.
+    pub better: Option<Color>,
 }
 
 /// Draws a ring for side 0, or a dot for side 1.
@@ -102,7 +103,8 @@ impl PairedChart {
             }
             let Some(secs) = secs else { continue };
             let ends = secs.map(|secs| point(column.center().x, plot.y(secs)));
-            canvas.line(&key, &ends).stroke(change_color(secs[1] - secs[0], self.better), 2.5, 1.0);
+            let color = self.better.map_or(Color::Muted, |better| change_color(secs[1] - secs[0], better));
+            canvas.line(&key, &ends).stroke(color, 2.5, 1.0);
             for (side, at) in ends.into_iter().enumerate() {
                 side_marker(canvas, &key, at, if is_roomy && pitch >= 32.0 { 4.5 } else { 3.5 }, side);
             }
@@ -143,7 +145,7 @@ mod tests {
             metric: "Mean wait".to_owned(),
             pairs: pairs.into(),
             selected: None,
-            better: Color::Good,
+            better: Some(Color::Good),
         };
         let mut canvas = svg::canvas(500.0, 150.0);
         let room = canvas.bounds;

@@ -7,7 +7,7 @@ use switchyard_format::{count, counted, listed};
 use crate::comparison::Comparison;
 use crate::metric::{Metric, ReleasedKey};
 use crate::trial::Trial;
-use crate::verdict::{Mismatch, Pair};
+use crate::verdict::{Mismatch, Pair, Verdict};
 use crate::waits::{SIZE_BANDS, Tally};
 
 /// A wait as a headline gives it. One of under a minute keeps two decimals, because a textbook's answers have them.
@@ -194,7 +194,9 @@ impl Comparison<'_> {
             (policies.map(|policy| &titles[policy]), pair.means.map(rounded));
         let (soonest, doubt) =
             (if rivals.len() + 1 == titles.len() { "soonest" } else { "sooner" }, doubt(&pair));
-        let mut text = if own == theirs {
+        let mut text = if pair.verdict.is_noise() && own != theirs {
+            unclear("completion time", [other, name], &pair)
+        } else if own == theirs {
             format!("A job finishes {own} after its submission on average under both {name} and {other}.")
         } else {
             format!(
@@ -212,6 +214,9 @@ impl Comparison<'_> {
     fn ranking(&self, titles: &[String], first: usize, rivals: &[usize]) -> Option<String> {
         let ([other, best], pair) = self.best_pair(first, rivals, Pair::of_waits)?;
         let ([other_name, name], [theirs, own]) = ([&titles[other], &titles[best]], pair.means.map(rounded));
+        if pair.verdict.is_noise() && own != theirs {
+            return Some(unclear("waits", [other_name, name], &pair));
+        }
         let covers_all = rivals.len() + 1 == titles.len() && self.mixed_waits().is_none();
         let shortest = if covers_all { "shortest" } else { "shorter" };
         let mut text = if !self.any_waited() {
@@ -244,6 +249,17 @@ impl Comparison<'_> {
         }
         Some(text)
     }
+}
+
+/// A finding without a winner. The second policy has the lower mean.
+fn unclear(noun: &str, [other, name]: [&String; 2], pair: &Pair<'_>) -> String {
+    let [theirs, own] = pair.means.map(rounded);
+    let (wins, runs) = (pair.paired.better, count(pair.paired.difference.n, "run"));
+    let ending = if pair.verdict == Verdict::Uneven { ", but by very uneven amounts" } else { "" };
+    format!(
+        "There is no clear difference in {noun}: {own} on average under {name}, and {theirs} under {other}. \
+         The first did better in {wins} of {runs}{ending}."
+    )
 }
 
 fn doubt(pair: &Pair<'_>) -> &'static str {

@@ -20,7 +20,7 @@ impl Findings {
             metric: "Mean wait".to_owned(),
             pairs: (0..self.workloads).map(pair).collect(),
             selected: playing,
-            better,
+            better: row.workloads.iter().all(|waits| waits.is_comparable).then_some(better),
         }
     }
 

@@ -274,10 +274,8 @@ fn conclude(row: &mut Row, wait: &Pair<'_>, sample: &str) {
         wait.paired.interval.map(|interval| [interval.low, interval.high].map(|secs| rounded(secs.abs())));
     let range = match (wait.verdict, ends) {
         (Verdict::NotComparable(mismatch), _) => {
-            let why = mismatch.explain(
-                [&wait.sides[0].terms, &wait.sides[1].terms],
-                ["on the first side", "on the second side"],
-            );
+            let why = mismatch
+                .explain([&wait.sides[0].terms, &wait.sides[1].terms], ["on the left", "on the right"]);
             row.evidence = format!("{}.", capital(&why));
             return;
         }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_engine::recorded;
 use switchyard_engine::replay::Replayed;
 use switchyard_engine::trial::Trial;
-use switchyard_engine::verdict::{Pair, Verdict};
+use switchyard_engine::verdict::Pair;
 use switchyard_model::{CollectTree, Job, JobId, SharedSort};
 
 use crate::words::counted;
@@ -131,14 +131,14 @@ impl Waits {
         let [before, after] =
             trials.map(|trials| 100.0 * switchyard_engine::headline::mean(trials, &share).unwrap_or(0.0));
         let sizes = rule.sizes(jobs);
-        let is_comparable = !matches!(wait.verdict, Verdict::NotComparable(_));
+        let is_comparable = wait.verdict.is_comparable();
         Waits {
             secs: wait.means,
             is_comparable,
             who_pays: if is_comparable {
                 who_pays(&sizes)
             } else {
-                "These waits can't be compared".to_owned()
+                "Neither side wins on unequal terms".to_owned()
             },
             sizes,
             utilization: match [before, after].map(|percent| format!("{percent:.1}%")) {

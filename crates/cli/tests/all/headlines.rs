@@ -114,6 +114,12 @@ fn a_scheduler_that_drops_jobs_never_wins() {
 }
 
 #[test]
+fn a_difference_within_the_noise_has_no_winner() {
+    let text = headline("compare --generate yard:100:0 --seeds 0..5 --policies easy,conservative", &[]);
+    assert!(text.starts_with("There is no clear difference in waits: "), "{text}");
+}
+
+#[test]
 fn a_parameter_is_named_as_it_was_typed() {
     let text =
         headline("compare --generate yard:10:1 --seeds 0 --policy slurm --what-if bf_window=2880", &[]);

@@ -42,6 +42,11 @@ impl Verdict {
         matches!(self, Verdict::Better | Verdict::Worse | Verdict::Different)
     }
 
+    /// Whether the two sides ran on equal terms.
+    pub const fn is_comparable(self) -> bool {
+        !matches!(self, Verdict::NotComparable(_))
+    }
+
     /// Whether there were enough runs to find that the difference doesn't stand out.
     pub const fn is_noise(self) -> bool {
         matches!(self, Verdict::Identical | Verdict::NoClearDifference | Verdict::Uneven)

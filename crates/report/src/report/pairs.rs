@@ -28,7 +28,7 @@ pub(super) fn section(comparison: &Comparison<'_>) -> String {
             metric: wait.metric.title(),
             pairs: (0..count.min(MOST_PAIRS)).map(pair).collect(),
             selected: None,
-            better: Color::Good,
+            better: wait.verdict.is_comparable().then_some(Color::Good),
         };
         let mut canvas = svg::canvas(super::WIDTH.into(), 220.0);
         let room = canvas.bounds.inset(1.0, 4.0);

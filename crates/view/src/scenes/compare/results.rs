@@ -147,7 +147,8 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
     };
     let is_surprising =
         row.group == Some(Group::Limits) && row.verdict == Some(Verdict::Worse) && !findings.is_sliced;
-    let detail = if pair.shows_levers { by_size(waits) } else { waits.utilization.clone() };
+    let detail =
+        if pair.shows_levers && waits.is_comparable { by_size(waits) } else { waits.utilization.clone() };
     lead.explanation =
         [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.evidence }].join("\n");
     lead
@@ -157,7 +158,7 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
 fn difference(waits: &Waits, verdict: Option<Verdict>) -> (String, &'static str, Tone) {
     let [left, right] = waits.secs;
     let value = match waits.change() {
-        _ if !waits.is_comparable => return ("–".to_owned(), "not comparable", Tone::Plain),
+        _ if !waits.is_comparable => return ("No verdict".to_owned(), "", Tone::Plain),
         Some(change) if change.abs() < 0.005 => return ("Same".to_owned(), "", Tone::Plain),
         // Rounding to 100% would claim that no job waits.
         Some(..-0.99) if right > 0.0 => "99%".to_owned(),

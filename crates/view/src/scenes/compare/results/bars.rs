@@ -79,7 +79,7 @@ pub(super) fn draw_sizes(canvas: &mut Canvas, mut room: Rect, waits: &Waits) {
     let (from, to) = (room.left + 84.0 + margin, room.right() - counts.fold(70.0, f64::max) - margin - gap);
     for size in &waits.sizes {
         let y = room.take_top(pitch).center().y + if is_roomy { 4.0 } else { 0.0 };
-        let color = if size.pays() { Color::Failed } else { Color::Muted };
+        let color = if waits.is_comparable && size.pays() { Color::Failed } else { Color::Muted };
         for label in [
             Label::start(room.left, y - 9.0).size(16.0).bold(&size.name, Color::Ink),
             Label::start(room.left, y + 9.0).size(14.0).plain(&size.range, Color::Muted),
@@ -91,6 +91,7 @@ pub(super) fn draw_sizes(canvas: &mut Canvas, mut room: Rect, waits: &Waits) {
         let ends = size.secs.map(|secs| point(from + (to - from).max(0.0) * secs / longest, y));
         let (direction, color) =
             if size.secs[1] > size.secs[0] { (1.0, Color::Failed) } else { (-1.0, Color::Good) };
+        let color = if waits.is_comparable { color } else { Color::Muted };
         canvas.line("shift", &ends).stroke(color, 2.5, 1.0);
         if (ends[1].x - ends[0].x).abs() >= 24.0 {
             canvas.arrow("shift", ends[0], point(ends[1].x - 8.0 * direction, y), color);
