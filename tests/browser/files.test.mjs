@@ -69,15 +69,16 @@ test('a large file is read by a worker: it can be canceled, acts wait for it, an
   const [visited, text] = [await visitReady(t), dump(66_000)];
   const { page } = visited;
   assert.ok(text.length > 8e6, 'so that its bytes stay out of the app');
-  // A worker that never answers.
-  await page.evaluate(() => {
+  // Workers get no messages until the reading is canceled, which may be before one has even started.
+  const restore = await page.evaluateHandle(() => {
     const { postMessage } = Worker.prototype;
-    let held = 0;
-    Worker.prototype.postMessage = () => { if (++held === 2) Worker.prototype.postMessage = postMessage; };
+    Worker.prototype.postMessage = () => undefined;
+    return () => { Worker.prototype.postMessage = postMessage; };
   });
   await visited.dropBytes('slow.gz', gzipSync(dump(1)), { wait: false });
   await visited.press('Cancel', undefined, { wait: false });
   await visited.untilText(/reading was canceled/);
+  await restore.evaluate((undo) => undo());
 
   await page.evaluate(([text, conf]) => {
     const app = window.wasmBindings;
