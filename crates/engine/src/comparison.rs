@@ -120,14 +120,19 @@ impl Row {
         if let Some(paired) = &self.paired {
             cells.push(unit.signed(paired.difference.mean));
             if several {
-                let tests = [signs(paired), probability(paired.sign_p)];
                 cells.push(interval(unit, paired.interval));
-                cells.extend(
-                    tests.map(|test| if self.mismatch().is_none() { test } else { NOTHING.to_owned() }),
-                );
+                cells.extend(self.sign_test());
             }
         }
         cells
+    }
+
+    /// The counts of better and worse runs, and their p-value. Runs on unequal terms have neither.
+    pub fn sign_test(&self) -> [String; 2] {
+        match &self.paired {
+            Some(paired) if self.mismatch().is_none() => [signs(paired), probability(paired.sign_p)],
+            _ => [NOTHING, NOTHING].map(str::to_owned),
+        }
     }
 
     /// Whether its difference from the baseline stands out from the noise.
@@ -303,8 +308,9 @@ impl<'a> Comparison<'a> {
 
     /// Says so if the policies' waits have different definitions.
     pub(crate) fn mixed_waits(&self) -> Option<String> {
-        matches!(self.figures.first()?.quantity.value, Value::ByPair(_)).then(|| "These policies interrupt jobs in different ways, so each change is from the baseline's wait by that \
-             pair's own definition. To rank them all, use the time pending or the completion time.".to_owned())
+        let note = "These policies interrupt jobs in different ways, so their waits have different definitions. \
+                    To rank them all, use the time pending or the completion time.";
+        matches!(self.figures.first()?.quantity.value, Value::ByPair(_)).then(|| note.to_owned())
     }
 
     /// What is not modeled, the [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.

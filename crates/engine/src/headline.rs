@@ -258,7 +258,7 @@ fn unclear(noun: &str, [other, name]: [&String; 2], pair: &Pair<'_>) -> String {
     let ending = if pair.verdict == Verdict::Uneven { ", but by very uneven amounts" } else { "" };
     format!(
         "There is no clear difference in {noun}: {own} on average under {name}, and {theirs} under {other}. \
-         The first did better in {wins} of {runs}{ending}."
+         It was lower under {name} in {wins} of {runs}{ending}."
     )
 }
 

@@ -1,7 +1,8 @@
 //! Bits of HTML.
 
+use switchyard_engine::verdict::Verdict;
 use switchyard_format::html::escaped;
-use switchyard_scheduler::metrics::{Better, Paired, Verdict};
+use switchyard_scheduler::metrics::Paired;
 
 /// An element without attributes.
 pub(crate) struct Tag(pub(crate) &'static str);
@@ -41,14 +42,14 @@ impl Forest {
     }
 
     /// Draws one difference as SVG, with a line at 0.
-    pub(crate) fn row(&self, paired: &Paired, better: Option<Better>) -> String {
+    pub(crate) fn row(&self, paired: &Paired, verdict: Option<Verdict>) -> String {
         if self.high <= self.low {
             return String::new();
         }
-        let colour = match better.map(|better| better.judge(paired.difference.mean)) {
+        let colour = match verdict {
             Some(Verdict::Better) => "var(--good)",
             Some(Verdict::Worse) => "var(--bad)",
-            Some(Verdict::Equal) | None => "var(--muted)",
+            _ => "var(--muted)",
         };
         let whisker = paired.interval.map(|interval| {
             let (from, to) = (self.x(interval.low), self.x(interval.high));

@@ -138,7 +138,7 @@ impl Waits {
             who_pays: if is_comparable {
                 who_pays(&sizes)
             } else {
-                "Neither side wins on unequal terms".to_owned()
+                "These results can't be compared".to_owned()
             },
             sizes,
             utilization: match [before, after].map(|percent| format!("{percent:.1}%")) {

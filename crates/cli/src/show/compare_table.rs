@@ -4,6 +4,7 @@ use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_engine::fleet::described;
 use switchyard_engine::metric::{MetricUnit, ReleasedKey};
 use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_engine::verdict::ENOUGH;
 use switchyard_format::{Columns, aligned, column_width};
 
 use super::{WIDTH, teams, wrapped};
@@ -115,7 +116,9 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     rows.insert(0, [String::new()].into_iter().chain(heads).collect());
     let several = comparison.design.replicates.len() > 1;
     let marks = if several {
-        format!(" {CLEAR} marks a clear difference from the first policy, which takes at least 5 workloads.")
+        format!(
+            " {CLEAR} marks a clear difference from the first policy, which takes at least {ENOUGH} workloads."
+        )
     } else {
         String::new()
     };

@@ -247,10 +247,15 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     }
     let (value, period) = (mean_of(metric, runs), rounded(answer.period_s[1]));
     let value = with_dollars(metric.text(value), cost_of(metric, value, runs));
-    let is_tie = stopped(&baseline) == 0
+    let is_within_noise = stopped(&baseline) == 0
         && reliability.checkpoint != Some(*interval)
         && Bar::of(metric, &baseline, runs).is_noise;
     let finding = match metric {
+        // A baseline that was given up on loses to any interval that finishes.
+        _ if answer.mismatch.is_some() && stopped(&baseline) == 0 => {
+            detail = format!("For reference, a checkpoint every {interval} did best. {young}");
+            "No interval can be recommended.".to_owned()
+        }
         _ if without.is_some() => {
             detail = format!(
                 "In these runs, writing checkpoints costs more than the work that they save. Without them, the {} is {value}.",
@@ -262,7 +267,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             );
             "Don't checkpoint these jobs.".to_owned()
         }
-        _ if is_tie => {
+        _ if is_within_noise => {
             detail =
                 format!("A checkpoint every {interval} did best, but its lead is within the noise. {young}");
             match reliability.checkpoint {

@@ -9,9 +9,10 @@ mod what_if;
 use glance::{class, key, panel};
 pub use replay::replay_page;
 use switchyard_drawing::Color;
-use switchyard_engine::comparison::{Compared, Comparison, Row, interval, probability, signs};
+use switchyard_engine::comparison::{Compared, Comparison, Row, interval};
 use switchyard_engine::digest;
 use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_engine::verdict::ENOUGH;
 use switchyard_format::html::{Table, cells, escaped};
 use switchyard_format::{capital, described, listed};
 use switchyard_scheduler::metrics::{INTERVAL_RULE, SIGN_TEST_RULE};
@@ -190,8 +191,8 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     let table = Table { class: Some("all"), caption: None, headings, rows };
     format!(
         "<details class=\"panel\"><summary>All metrics: means, differences and definitions</summary>{table}<p \
-         class=\"small\">A difference is colored if it is based on at least 5 runs and its 95% interval excludes 0. Another {} metrics are \
-         the same under all policies.</p></details>\n",
+         class=\"small\">A difference is colored if the policies ran on equal terms in at least {ENOUGH} runs, and its \
+         approximate 95% interval excludes 0. Another {} metrics are the same under all policies.</p></details>\n",
         same.len()
     )
 }
@@ -206,13 +207,14 @@ fn line(compared: &Compared, index: usize, name: &str, row: &Row, forest: &Fores
         return format!("{start}<td></td><td></td><td></td><td></td><td></td></tr>");
     };
     let range = if paired.interval.is_some() { interval(unit, paired.interval) } else { String::new() };
+    let [signs, probability] = row.sign_test();
     format!(
         "{start}{}{}<td>{}</td>{}{}</tr>",
         cell(&unit.signed(paired.difference.mean)),
         cell(&range),
-        forest.row(paired, compared.quantity.better),
-        cell(&signs(paired)),
-        cell(&probability(paired.sign_p)),
+        forest.row(paired, row.verdict),
+        cell(&signs),
+        cell(&probability),
     )
 }
 

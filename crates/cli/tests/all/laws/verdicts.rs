@@ -73,6 +73,20 @@ fn a_lighter_load_does_not_win() {
 }
 
 #[test]
+fn the_report_colors_a_difference_only_on_equal_terms() {
+    let colored_dots = |policies| {
+        let case = Case::new("colored-report", 0);
+        let workloads = ["compare", "--generate=yard:200:0", "--seeds=0..9", "--html=report.html"];
+        case.json(&[&workloads[..], &["--policies", policies]].concat()).unwrap();
+        let report = case.read("report.html");
+        ["good", "bad"]
+            .map(|color| report.matches(&format!("r=\"4\" fill=\"var(--{color})\"/></svg>")).count())
+    };
+    assert_eq!(colored_dots("easy,fcfs+load=0.5"), [0, 0]);
+    assert_ne!(colored_dots("easy,fcfs"), [0, 0]);
+}
+
+#[test]
 fn policies_with_equal_terms_are_still_ranked_against_each_other() {
     let comparison =
         compare(one_team("two-groups").set("team", "a=8+0"), &["easy", "kueue", "fcfs", "kai"]).unwrap();
@@ -87,6 +101,16 @@ fn jobs_that_arrive_after_the_stop_time_count_as_not_started() {
         answer["headline"].as_str().unwrap().contains("2 jobs started in the baseline but not"),
         "{answer}"
     );
+}
+
+/// Writing checkpoints stretches each job from 60 to 71 minutes, so the baseline finishes none before it stops.
+#[test]
+fn no_checkpoint_interval_wins_if_other_jobs_finish() {
+    let mut case = one_team("checkpoint-search");
+    case.set("checkpoint", "5min").set("checkpoint-write", "1min").set("stop-after", "68min");
+    let answer = case.ask("checkpoint=best").unwrap();
+    assert_eq!(answer["mismatch"], "finished_jobs");
+    assert!(answer["headline"].as_str().unwrap().starts_with("No interval can be recommended."), "{answer}");
 }
 
 #[test]
