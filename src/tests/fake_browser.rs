@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, MutexGuard, Weak};
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_panels::system_text::TextImage;
-use switchyard_view::embed::Surroundings;
+use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_worker::{Module, Output, Server, json};
 
 use crate::browser::{Command, Download, LoadError, Platform, Saved, Timeout, WorkerPort};
@@ -32,6 +32,7 @@ pub(super) struct Contents {
     pub(super) host_answers: Vec<String>,
     /// Whether this is a figure in a host page, for a visitor who prefers reduced motion.
     pub(super) is_still_figure: bool,
+    pub(super) controls: Controls,
     timeouts: Vec<Weak<Callback>>,
 }
 
@@ -71,8 +72,15 @@ impl Platform for FakeBrowser {
     }
 
     fn surroundings(&self) -> Surroundings {
-        let is_still = self.contents().is_still_figure;
-        Surroundings { in_sight: true, framed: is_still, reduced_motion: is_still, ..Surroundings::default() }
+        let Contents { is_still_figure, controls, .. } = *self.contents();
+        let framed = is_still_figure || controls != Controls::Full;
+        Surroundings {
+            in_sight: true,
+            framed,
+            reduced_motion: is_still_figure,
+            controls,
+            ..Surroundings::default()
+        }
     }
 
     fn has_touch(&self) -> bool {

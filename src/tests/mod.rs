@@ -14,6 +14,7 @@ mod long_visits;
 mod modes;
 mod navigation;
 mod random_actions;
+mod recorded;
 mod scenes;
 mod scripts;
 mod touch;
