@@ -2,10 +2,8 @@
 
 use bevy::prelude::*;
 
-use crate::{
-    access, baseline, camera, captions, compare, driver, export, host, input, intents, labs, link, modes,
-    panels, redraw, replay_check, scene, theme, web,
-};
+use crate::features::export;
+use crate::{driver, features, input, navigation, output, platform, views};
 
 /// The system sets of a frame, in order.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -55,7 +53,7 @@ pub(crate) enum BeforeSimulate {
 #[derive(Resource, PartialEq)]
 pub(crate) struct InSight(pub(crate) bool);
 
-/// The whole app. It needs a [`Browser`](crate::browser::Browser) and a window.
+/// The whole app. It needs a [`Browser`](crate::platform::browser::Browser) and a window.
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(InSight(true));
     app.configure_sets(
@@ -100,22 +98,13 @@ pub(crate) fn plugin(app: &mut App) {
             .chain()
             .in_set(AppSystems::Input),
     );
-    app.add_plugins((crate::runtime::plugin, crate::idle::plugin, modes::plugin, intents::plugin));
-    #[cfg(target_arch = "wasm32")]
-    app.add_plugins(crate::render::webgl::plugin);
-    app.add_plugins((theme::plugin, scene::plugin, camera::plugin, driver::plugin));
-    app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
-    app.add_plugins((baseline::plugin, compare::plugin, crate::now::plugin, labs::plugin, captions::plugin));
-    app.add_plugins((export::plugin, access::plugin, link::plugin, host::plugin, crate::planner::plugin));
     app.add_plugins((
-        crate::present::plugin,
-        crate::classroom::plugin,
-        replay_check::plugin,
-        crate::script::plugin,
-        crate::navigation::plugin,
-        crate::files::plugin,
-        crate::split::plugin,
-        crate::text::plugin,
-        crate::hero::plugin,
+        platform::plugin,
+        input::plugin,
+        navigation::plugin,
+        driver::plugin,
+        views::plugin,
+        output::plugin,
+        features::plugin,
     ));
 }

@@ -15,50 +15,16 @@
     )
 )]
 
-mod access;
 mod app;
-mod baseline;
-mod browser;
-mod camera;
-mod captions;
-mod classroom;
-#[cfg_attr(test, path = "tests/clock.rs")]
-mod clock;
-mod compare;
 mod driver;
-mod export;
-mod files;
-mod follow;
-#[cfg_attr(not(target_arch = "wasm32"), path = "tests/gui.rs")]
-mod gui;
-mod hero;
-mod host;
-mod idle;
+mod features;
 mod input;
-mod intents;
-mod labs;
-mod link;
-mod modes;
 mod navigation;
-mod now;
-mod open_scene;
-mod panels;
-mod planner;
-mod present;
-mod redraw;
-mod render;
-mod replay_check;
-mod runtime;
-mod scene;
-mod script;
-mod situation;
-mod split;
+mod output;
+mod platform;
 #[cfg(test)]
 mod tests;
-mod text;
-mod theme;
-mod web;
-mod worker;
+mod views;
 
 /// Replaces Rust's default allocator for the browser, which is too slow for the simulation's many allocations.
 #[cfg(target_arch = "wasm32")]
@@ -69,7 +35,7 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 fn main() {
     // The baseline's web worker runs this module too, and only answers requests.
     if web_sys::window().is_some() {
-        browser::wasm::run();
+        platform::browser::wasm::run();
     }
 }
 

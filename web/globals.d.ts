@@ -1,7 +1,7 @@
 // What the page offers on `window`; docs/compatibility.md says what the functions do.
 
 interface Window {
-  /** The exports of src/web/. Undefined until the app has started. */
+  /** The exports of src/platform/web/. Undefined until the app has started. */
   wasmBindings: {
     switchyard_open_file(name: string, bytes: Uint8Array): void;
     switchyard_act(intent: string): string | undefined;
@@ -12,7 +12,7 @@ interface Window {
     switchyard_report(): string;
     switchyard_link(): string;
     switchyard_open_link(fragment: string): string | undefined;
-    /** Internal: between src/link and web/shell/history.mjs. */
+    /** Internal: between src/navigation/link and web/shell/history.mjs. */
     switchyard_navigate(fragment: string, isSameRun: boolean): string | undefined;
     /** Internal: for web/shell/script/chart.mjs. */
     switchyard_chart(request: string): string;
@@ -23,7 +23,7 @@ interface Window {
     switchyard_colors(isDark: boolean, panels: number[], accounts: number[], tint: number[], isTransparent: boolean): void;
     /** Internal: a file of web/shell/stored.mjs. */
     switchyard_open_stored(name: string, size: number, id: number): void;
-    /** Internal: between src/access and web/shell/controls.mjs. */
+    /** Internal: between src/output/accessibility and web/shell/controls.mjs. */
     switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'text_after_caret' | 'reveal', id: string, value: string): void;
     switchyard_pinch(scale: number): void;
     switchyard_html(kind: 'intents' | 'value' | 'height', name: string, value: string): boolean;

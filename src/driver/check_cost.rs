@@ -3,7 +3,7 @@
 use bevy::prelude::*;
 
 use super::Simulation;
-use crate::clock::Instant;
+use crate::platform::clock::Instant;
 
 /// Seconds between measurements.
 const EVERY_SECS: f32 = 20.0;

@@ -17,12 +17,12 @@ use switchyard_view::embed::Controls;
 use super::new_run::{self, Start};
 use super::playback::run_to;
 use super::{DriverMessage, Notice, Simulation};
-use crate::browser::Browser;
-use crate::camera::LookAt;
-use crate::link::Opener;
-use crate::modes::Lesson;
-use crate::panels::{Page, PageMessage};
-use crate::scene::Selected;
+use crate::navigation::link::Opener;
+use crate::navigation::modes::Lesson;
+use crate::output::camera::LookAt;
+use crate::output::panels::{Page, PageMessage};
+use crate::output::scene::Selected;
+use crate::platform::browser::Browser;
 
 /// Carries out this frame's intents, in their order.
 pub(super) fn decide(

@@ -4,8 +4,8 @@ use bevy::prelude::*;
 use bevy::time::TimeSystems;
 
 use super::budget::Budget;
-use crate::clock::Instant;
-use crate::render::Painting;
+use crate::output::render::Painting;
+use crate::platform::clock::Instant;
 
 /// The budget per frame during a seek. While the visitor waits for a seek, getting there matters more than the frame rate.
 const SEEK_SECS: f64 = 0.04;

@@ -21,13 +21,13 @@ use switchyard_workload::demand::Demand;
 use super::new_run::{self, Start};
 use super::reading::Reading;
 use super::{Notice, Simulation};
-use crate::browser::{Browser, Command};
-use crate::clock::Instant;
-use crate::idle::request_frames;
-use crate::intents::IntentMessage;
-use crate::labs::DroppedLab;
-use crate::redraw::RedrawState;
-use crate::scene::Selected;
+use crate::features::labs::DroppedLab;
+use crate::input::intents::IntentMessage;
+use crate::output::scene::Selected;
+use crate::platform::browser::{Browser, Command};
+use crate::platform::clock::Instant;
+use crate::platform::idle::request_frames;
+use crate::platform::redraw::RedrawState;
 
 /// Bounds on the work per frame, in seconds. The budget is half of the previous frame's duration.
 const BUDGET_SECS: (f64, f64) = (0.012, 0.05);
@@ -270,7 +270,7 @@ fn hand_on(intake: &mut Intake, answer: Result<Answer, String>, out: &mut Output
         }
         (Purpose::Export(name), Err(why)) => out.tell(format!("Can't export {name}: {why}.")),
         (Purpose::Save, Ok(Answer::Prepared(source))) => {
-            if let Err(why) = crate::export::save_scenario(&out.browser, &source) {
+            if let Err(why) = crate::features::export::save_scenario(&out.browser, &source) {
                 out.tell(why);
             }
         }

@@ -2,6 +2,7 @@
 
 mod budget;
 mod check_cost;
+mod clip_replay;
 mod decide;
 mod detour;
 mod discarded;
@@ -12,7 +13,6 @@ mod new_run;
 mod outage;
 mod playback;
 mod reading;
-mod retake;
 mod scene_update;
 mod scenes;
 mod start_over;
@@ -21,12 +21,12 @@ mod twin;
 
 use bevy::prelude::*;
 pub(crate) use check_cost::CheckCost;
+pub(crate) use clip_replay::Retake;
 pub(crate) use frame::FrameCost;
 pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
 pub(crate) use reading::Reading;
-pub(crate) use retake::Retake;
 use switchyard_actions::baseline::{Swap, undo};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
@@ -41,8 +41,8 @@ use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
 
 use crate::app::{AppSystems, InputSource};
-use crate::browser::{Browser, Command};
-use crate::modes::LinkState;
+use crate::navigation::modes::LinkState;
+use crate::platform::browser::{Browser, Command};
 
 /// Starts another run, before this frame's intents are carried out.
 #[derive(Message, Clone, Debug)]
@@ -208,7 +208,7 @@ impl Simulation {
 
 pub(crate) fn plugin(app: &mut App) {
     let browser = app.world().resource::<Browser>().clone();
-    let opener = crate::link::Opener::at_start(&browser);
+    let opener = crate::navigation::link::Opener::at_start(&browser);
     let has_link = opener.is_opening();
     app.insert_non_send(opener);
     // The default scenario is built in and tested. The page can't start without it.

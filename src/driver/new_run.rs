@@ -23,8 +23,8 @@ use switchyard_sim::{Command, ExtendedCommand, WorkloadSource, World as SimWorld
 use switchyard_view::summary::RunSummary;
 
 use super::{Notice, Purpose, Simulation, StartRun};
-use crate::panels::Page;
-use crate::scene::Selected;
+use crate::output::panels::Page;
+use crate::output::scene::Selected;
 
 /// The inference example opens shortly before its demand begins to rise.
 const DAWN: SimTime = SimTime::from_secs(5 * 3_600);

@@ -13,10 +13,10 @@ use switchyard_view::slow_motion::{SlowMotion, next_fault};
 use super::frame::FrameCost;
 use super::{MemoryWatch, Notice, Simulation};
 use crate::app::InSight;
-use crate::clock::Instant;
-use crate::export::Studio;
-use crate::modes::Lesson;
-use crate::panels::Page;
+use crate::features::export::Studio;
+use crate::navigation::modes::Lesson;
+use crate::output::panels::Page;
+use crate::platform::clock::Instant;
 
 /// The number of events between checks of the wall clock. Evictions can cause several long scheduling passes within a few events.
 const SLICE: u64 = 16;

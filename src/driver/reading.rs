@@ -5,9 +5,9 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::Error;
 use switchyard_view::import::progress_label;
 
-use crate::browser::Browser;
-use crate::clock::Instant;
-use crate::worker::Worker;
+use crate::platform::browser::Browser;
+use crate::platform::clock::Instant;
+use crate::platform::worker::Worker;
 
 /// A file read in a web worker. Dropping this cancels the request.
 #[derive(Default)]

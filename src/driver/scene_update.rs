@@ -14,17 +14,17 @@ use switchyard_view::scenes::ScenePanel;
 use switchyard_view::staging::{Attention, Staging, examined};
 
 use super::Simulation;
-use crate::camera::{FreeRect, Orbit, Sight};
-use crate::captions::Captions;
-use crate::export::Studio;
-use crate::files::Files;
-use crate::hero::Hero;
-use crate::labs::Labs;
-use crate::panels::Page;
-use crate::render::SLOW_FRAME_SECS;
-use crate::scene::{CurrentScene, Hovered, ReducedMotion, Selected};
-use crate::situation::Observed;
-use crate::split::Split;
+use crate::features::export::Studio;
+use crate::features::files::Files;
+use crate::features::hero::Hero;
+use crate::features::labs::Labs;
+use crate::output::camera::{FreeRect, Orbit, Sight};
+use crate::output::panels::Page;
+use crate::output::render::SLOW_FRAME_SECS;
+use crate::output::scene::{CurrentScene, Hovered, ReducedMotion, Selected};
+use crate::output::split::Split;
+use crate::views::captions::Captions;
+use crate::views::situation::Observed;
 
 /// How fast the replicas close in on their places, per second. They seem to arrive after about 0.6 s.
 const GLIDE_RATE: f32 = 7.0;

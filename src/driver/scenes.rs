@@ -12,7 +12,7 @@ use switchyard_model::SimTime;
 use switchyard_sim::{Command, DecodedCommand, World as SimWorld};
 
 use super::{Notice, Simulation, new_run};
-use crate::scene::Selected;
+use crate::output::scene::Selected;
 
 impl Simulation {
     pub(crate) const fn scene(&self) -> Option<&OpenScene> {

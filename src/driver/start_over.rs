@@ -4,12 +4,12 @@ use bevy::prelude::*;
 use switchyard_link::Camera;
 
 use super::{Simulation, new_run};
-use crate::camera::Orbit;
-use crate::intents::reactions::Interacted;
-use crate::modes::LinkState;
-use crate::scene::Selected;
-use crate::web::exports::is_scripted;
-use crate::web::guest::CurrentSurroundings;
+use crate::input::intents::reactions::Interacted;
+use crate::navigation::modes::LinkState;
+use crate::output::camera::Orbit;
+use crate::output::scene::Selected;
+use crate::platform::web::embed::CurrentSurroundings;
+use crate::platform::web::exports::is_scripted;
 
 pub(super) fn start_over(
     mut simulation: ResMut<Simulation>,

@@ -5,10 +5,10 @@ use switchyard_actions::scenes::OpenScene;
 use switchyard_actions::twin::Twin;
 
 use super::{FrameCost, Simulation};
-use crate::clock::Instant;
-use crate::export::Studio;
-use crate::labs::Labs;
-use crate::redraw::RedrawState;
+use crate::features::export::Studio;
+use crate::features::labs::Labs;
+use crate::platform::clock::Instant;
+use crate::platform::redraw::RedrawState;
 
 impl Simulation {
     pub(crate) fn twin(&self) -> Option<&Twin> {

@@ -1,4 +1,4 @@
-//! Stands in for `src/clock.rs`, so that a test's frames do the same work on every machine.
+//! Stands in for `src/platform/clock.rs`, so that a test's frames do the same work on every machine.
 
 use std::cell::Cell;
 use std::ops::Add;

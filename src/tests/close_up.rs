@@ -4,7 +4,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_model::NodeId;
 
 use super::TestApp;
-use crate::render::Picture;
+use crate::output::render::Picture;
 
 #[test]
 fn the_surroundings_are_dimmed_only_while_a_node_is_open() {

@@ -11,7 +11,7 @@ use switchyard_panels::system_text::TextImage;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_worker::{Module, Output, Server, json};
 
-use crate::browser::{Command, Download, LoadError, Platform, Saved, Timeout, WorkerPort};
+use crate::platform::browser::{Command, Download, LoadError, Platform, Saved, Timeout, WorkerPort};
 
 type Callback = Mutex<Option<Box<dyn FnOnce() + Send>>>;
 

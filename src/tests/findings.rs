@@ -4,8 +4,8 @@ use switchyard_actions::intent::{Intent, PlannerIntent, Tab};
 use switchyard_actions::scenes::compare::{Pair, Side};
 
 use super::TestApp;
-use crate::compare::Comparison;
-use crate::link::switchyard_open_link;
+use crate::features::compare::Comparison;
+use crate::navigation::link::switchyard_open_link;
 
 /// A handful of jobs, which take no time to compare.
 const SMALL: &str = "v=1&lab=backfill&questions=0&paused=1";

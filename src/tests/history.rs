@@ -4,7 +4,7 @@ use switchyard_actions::intent::{FullPage, Intent, LabIntent};
 use switchyard_actions::scenes::Scene;
 
 use super::TestApp;
-use crate::link::{switchyard_navigate, switchyard_open_link};
+use crate::navigation::link::{switchyard_navigate, switchyard_open_link};
 
 fn settle(app: &mut TestApp) -> (usize, String) {
     app.run_until(|state| state["opening"] == false);

@@ -10,8 +10,8 @@ use switchyard_model::NodeId;
 
 use super::TestApp;
 use super::fake_browser::FakeBrowser;
-use crate::camera::pointer::Clicked;
-use crate::scene::CurrentScene;
+use crate::input::pointer::Clicked;
+use crate::output::scene::CurrentScene;
 
 #[test]
 fn the_default_cluster_runs_until_it_is_paused() {

@@ -5,7 +5,7 @@ use switchyard_actions::intent::{FleetChoice, FullPage, Intent, Tab};
 use super::TestApp;
 use super::fake_browser::FakeBrowser;
 use crate::driver::offer_file;
-use crate::link::switchyard_open_link;
+use crate::navigation::link::switchyard_open_link;
 
 const TWO_JOBS: &str = "\
 ; MaxProcs: 8
@@ -25,7 +25,7 @@ fn a_dropped_trace_runs_and_is_private() {
 
     app.act([Intent::RunImported { fleet: FleetChoice::Derived }]);
     app.run_until(|state| state["jobs"] == 2);
-    assert!(crate::link::is_private());
+    assert!(crate::navigation::link::is_private());
 }
 
 #[test]
@@ -73,7 +73,8 @@ fn a_first_link_that_fails_leaves_the_default_cluster_running() {
 #[test]
 fn your_files_previews_the_sample_beside_a_bad_file_and_leaves_the_run_alone() {
     let mut app = TestApp::paused();
-    let racks = |app: &TestApp| app.app.world().resource::<crate::scene::CurrentScene>().0.racks.len();
+    let racks =
+        |app: &TestApp| app.app.world().resource::<crate::output::scene::CurrentScene>().0.racks.len();
     let digest = app.state()["digest"].clone();
     offer_file("notes.txt", b"call the vendor".into());
     app.run_until(|state| state["captions"]["title"] == "This file can't be used.");
@@ -84,7 +85,7 @@ fn your_files_previews_the_sample_beside_a_bad_file_and_leaves_the_run_alone() {
         app.frame();
         racks(&app) == 4
     }));
-    let files = app.app.world().resource::<crate::files::Files>().scene.clone().unwrap();
+    let files = app.app.world().resource::<crate::features::files::Files>().scene.clone().unwrap();
     assert_eq!((files.list.rows.len(), &*files.next_step().label), (3, "Replay 691 jobs"));
     let arrivals = files.preview.as_ref().unwrap().arrivals.as_ref().unwrap();
     assert_eq!((&*arrivals.period, &*arrivals.bars[0].0), ("Submitted Jan 5 to Jan 12", "Mon"));

@@ -6,7 +6,7 @@ use switchyard_model::SimTime;
 
 use super::{FakeBrowser, TestApp};
 use crate::driver::Simulation;
-use crate::web::exports::{switchyard_act, switchyard_seek, switchyard_state};
+use crate::platform::web::exports::{switchyard_act, switchyard_seek, switchyard_state};
 
 /// Marks the run as ended, because really playing its two days would take too long. Returns whether it starts over.
 fn starts_over(app: &mut TestApp) -> bool {

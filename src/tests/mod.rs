@@ -31,10 +31,10 @@ use switchyard_actions::intent::Intent;
 use switchyard_view::page::PageState;
 
 use self::fake_browser::FakeBrowser;
-use crate::browser::Browser;
 use crate::driver::Simulation;
-use crate::panels::Page;
-use crate::web::exports::{switchyard_act, switchyard_state};
+use crate::output::panels::Page;
+use crate::platform::browser::Browser;
+use crate::platform::web::exports::{switchyard_act, switchyard_state};
 
 const FRAME: Duration = Duration::from_millis(20);
 /// How long a test waits for a condition before it fails.

@@ -8,7 +8,7 @@ use switchyard_view::present::PresentView;
 
 use super::TestApp;
 use super::fake_browser::{FakeBrowser, running_workers};
-use crate::present::Presenter;
+use crate::features::present::Presenter;
 
 fn in_lab() -> TestApp {
     let mut app = TestApp::paused();
@@ -102,7 +102,7 @@ fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
     assert!(app.state()["selected"].to_string().contains("4661"), "it opens on the first pending job");
     assert_eq!(running_workers(), 1);
     app.run_until(|state| state["captions"]["title"] == "Job 4661 could start between 14:20 and 16:29.");
-    let panel = &app.app.world().resource::<crate::situation::Observed>().scene.panel;
+    let panel = &app.app.world().resource::<crate::views::situation::Observed>().scene.panel;
     assert_eq!(panel.as_ref().unwrap().awaited().unwrap().nodes.len(), 4);
 
     app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);

@@ -6,7 +6,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 
 use super::TestApp;
-use crate::navigation::Location;
+use crate::navigation::location::Location;
 
 fn breadcrumb_after(app: &mut TestApp, intent: Intent) -> String {
     app.act([intent]);

@@ -17,10 +17,10 @@ use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::layout::pick::bounds_of;
 
 use super::TestApp;
-use crate::camera::{FreeRect, Sight};
-use crate::captions::Captions;
-use crate::render::Picture;
-use crate::scene::CurrentScene;
+use crate::output::camera::{FreeRect, Sight};
+use crate::output::render::Picture;
+use crate::output::scene::CurrentScene;
+use crate::views::captions::Captions;
 
 const FRAMES_PER_SEC: u32 = 5;
 /// The camera and the stall take less than this to arrive.

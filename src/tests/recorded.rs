@@ -14,7 +14,7 @@ use switchyard_view::embed::Controls;
 
 use super::TestApp;
 use super::fake_browser::{FakeBrowser, stall_workers};
-use crate::link::{switchyard_link, switchyard_open_link};
+use crate::navigation::link::{switchyard_link, switchyard_open_link};
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/compatibility/intents-a2f28865.txt");
 const STEPS: usize = 70;

@@ -7,8 +7,8 @@ use switchyard_actions::scenes::{Picture, Scene, SceneRun};
 use switchyard_view::scenes::{SceneControl, SceneView};
 
 use super::TestApp;
-use crate::link::{switchyard_link, switchyard_open_link};
-use crate::situation::Observed;
+use crate::navigation::link::{switchyard_link, switchyard_open_link};
+use crate::views::situation::Observed;
 
 fn open(app: &mut TestApp, link: &str) {
     assert_eq!(switchyard_open_link(link), None, "{link}");

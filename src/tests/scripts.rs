@@ -3,7 +3,7 @@
 use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent, Tab};
 
 use super::TestApp;
-use crate::link::switchyard_open_link;
+use crate::navigation::link::switchyard_open_link;
 
 const SHORTEST: &str = "// Commas, \"quotes\" & 100% + more\nfn priority(job) {\n    -job.limit_minutes\n}";
 

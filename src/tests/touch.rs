@@ -4,7 +4,7 @@ use bevy::input::touch::TouchPhase;
 use bevy::prelude::*;
 
 use super::TestApp;
-use crate::camera::{OnPage, Sight};
+use crate::output::camera::{OnPage, Sight};
 
 fn touch(app: &mut TestApp, phase: TouchPhase, x: f32) {
     let position = Vec2::new(x, 300.0);

@@ -50,7 +50,7 @@ test('a panic gives a page with a report that can be copied', async (t) => {
   const visited = await visitWithoutApp(t);
   await visited.page.evaluate(() => {
     window.wasmBindings = { ...window.wasmBindings, switchyard_report: () => 'seed 5' };
-    console.error('panicked at src/scene.rs:7:9:\nno such rack');
+    console.error('panicked at src/output/scene.rs:7:9:\nno such rack');
   });
   const { title, report } = await failure(visited);
   assert.match(title, /internal error/);

@@ -1,4 +1,4 @@
-// The browser's address bar, title and history. src/link/history.rs decides what gets an entry.
+// The browser's address bar, title and history. src/navigation/link/history.rs decides what gets an entry.
 
 import { withAssignment } from './classroom/address.mjs';
 import { fragmentOf, hasStarted } from './link.mjs';

@@ -3,7 +3,7 @@
 
 import { element, find } from './elements.mjs';
 
-// For src/labs/fetch.rs.
+// For src/features/labs/fetch.rs.
 export { fetchFile } from './site.mjs';
 
 const bar = find('#progress', HTMLProgressElement);

@@ -1,4 +1,4 @@
-// Starts and stops web workers for the app (src/worker.rs), and keeps their replies until a frame takes them.
+// Starts and stops web workers for the app (src/platform/worker.rs), and keeps their replies until a frame takes them.
 
 import { engineBindings, loadEngine } from './engine.mjs';
 import { options } from './options.mjs';

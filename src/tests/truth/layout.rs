@@ -16,10 +16,10 @@ use switchyard_view::layout::pick::bounds_of;
 use switchyard_view::scene_state::Health;
 
 use super::Visit;
-use crate::camera::{OnPage, Orbit, Sight};
 use crate::driver::Simulation;
-use crate::gui::{EguiContext, EguiOutput};
-use crate::scene::CurrentScene;
+use crate::output::camera::{OnPage, Orbit, Sight};
+use crate::output::scene::CurrentScene;
+use crate::platform::gui::{EguiContext, EguiOutput};
 
 const SIZES: [(f32, f32); 4] = [(1_280.0, 720.0), (390.0, 844.0), (640.0, 480.0), (1_920.0, 1_080.0)];
 /// The bounds of a glyph include its antialiased edge.

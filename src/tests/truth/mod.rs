@@ -36,10 +36,10 @@ use switchyard_view::scenes::{SceneControl, SceneView};
 use self::oracle::{Oracle, Replay};
 use super::TestApp;
 use super::fake_browser::FakeBrowser;
-use crate::baseline::Baseline;
-use crate::captions::Captions;
-use crate::panels::Shown;
-use crate::scene::CurrentScene;
+use crate::features::baseline::Baseline;
+use crate::output::scene::CurrentScene;
+use crate::views::captions::Captions;
+use crate::views::page::Shown;
 
 /// The page updates its text ten times per second, so every frame of this length has to be exact.
 const FRAME: Duration = Duration::from_millis(101);

@@ -12,8 +12,8 @@ use switchyard_terminal::answer;
 use super::Visit;
 use super::claims::{Claim, count, is_about};
 use super::oracle::Oracle;
-use crate::link::switchyard_link;
-use crate::scene::CurrentScene;
+use crate::navigation::link::switchyard_link;
+use crate::output::scene::CurrentScene;
 
 pub(super) const CLAIMS: &[Claim] = &[
     ("which failure stops jobs from starting?", |o, _| o.world.operations().active().is_empty()),

@@ -15,9 +15,9 @@ use switchyard_view::scenes::compare::SideOption;
 use super::super::fake_browser::stall_workers;
 use super::Visit;
 use super::claims::captures;
-use crate::link::switchyard_link;
-use crate::scene::CurrentScene;
-use crate::split::Split;
+use crate::navigation::link::switchyard_link;
+use crate::output::scene::CurrentScene;
+use crate::output::split::Split;
 
 impl Visit {
     fn side_by_side(keys: &str) -> Visit {
@@ -125,7 +125,7 @@ fn random_sequences_keep_both_sides_together() {
             visit.settle(Intent::Pause);
         }
         let (link, digests) = (switchyard_link(), visit.both().map(World::digest));
-        assert_eq!(crate::link::switchyard_open_link(&link), None);
+        assert_eq!(crate::navigation::link::switchyard_open_link(&link), None);
         visit.app.run_until(|state| state["opening"] == false);
         assert_eq!(visit.both().map(World::digest), digests, "{link}");
     }
@@ -181,7 +181,7 @@ fn it_opens_on_the_current_run_and_a_script_changes_one_side() {
     let described = |world: &World| (world.agents().len(), world.policy().script().is_some());
     assert_eq!(visit.both().map(described), [(8, false), (8, true)]);
     assert!((visit.secs() - secs).abs() < 1e-6);
-    assert_eq!(crate::link::switchyard_open_link(&switchyard_link()), None);
+    assert_eq!(crate::navigation::link::switchyard_open_link(&switchyard_link()), None);
     visit.app.run_until(|state| state["opening"] == false);
     assert_eq!(visit.both().map(described), [(8, false), (8, true)]);
 }

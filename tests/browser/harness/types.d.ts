@@ -2,7 +2,7 @@
 
 export type Intent = string | Record<string, unknown>;
 
-/** `State` in src/web/exports.rs. */
+/** `State` in src/platform/web/exports.rs. */
 export interface State {
   scenario: string;
   policy: string;

@@ -1,4 +1,4 @@
-// Passes messages between web/embed/hero.js and src/hero.rs. They are private, because both ends come from the same folder.
+// Passes messages between web/embed/hero.js and src/features/hero.rs. They are private, because both ends come from the same folder.
 
 import { admit, postToHost } from '../messages-origin.mjs';
 import { options } from '../options.mjs';

@@ -1,4 +1,4 @@
-// The script editor and its scores. They are HTML over the canvas, so that editing works as it does in any text field. src/script.rs drives them.
+// The script editor and its scores. They are HTML over the canvas, so that editing works as it does in any text field. src/features/script.rs drives them.
 
 import { keep, load as stored } from '../classroom/service.mjs';
 import { element } from '../elements.mjs';

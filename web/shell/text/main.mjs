@@ -1,4 +1,4 @@
-// The page's visible HTML: the header, captions, labs, terminal output, dialogs and whole pages. src/text.rs sends their contents.
+// The page's visible HTML: the header, captions, labs, terminal output, dialogs and whole pages. src/output/html.rs sends their contents.
 
 import { keepFocus } from '../focus.mjs';
 import { fillRegions, topDialog } from '../regions.mjs';

@@ -3,8 +3,8 @@
 //! # Adding an action on the page
 //!
 //! Add the intent to this file, turn it into commands in `crates/actions/src/resolve/`, and route it in
-//! `src/intents/mod.rs` and `src/driver/decide.rs`. Side effects, such as ending the tour, are in
-//! `src/intents/reactions.rs`. Its button goes in `crates/view/src/scenes/controls.rs`, its key in
+//! `src/input/intents/mod.rs` and `src/driver/decide.rs`. Side effects, such as ending the tour, are in
+//! `src/input/intents/reactions.rs`. Its button goes in `crates/view/src/scenes/controls.rs`, its key in
 //! `crates/actions/src/keymap.rs`, its fact in `crates/view/src/situation/lead.rs`, and its caption in
 //! `crates/view/src/captions/story.rs`. To allow it in labs, edit
 //! `crates/lessons/src/lab/intents.rs`. Then regenerate the manual's tables.

@@ -6,8 +6,8 @@
 //! `crates/sim/src/world/setup.rs`. If a released struct has no field for it, store it through
 //! `crates/sim/src/compat.rs`. Its doc comment describes it to users, so regenerate the manual's tables and schemas.
 //!
-//! A link's key goes in `crates/link/src/lib.rs`, `crates/link/src/read.rs`, `crates/link/src/write.rs`, `src/link/`
-//! and `docs/embed/links.md`, and in `crates/link/src/origin.rs` if it changes the scenario.
+//! A link's key goes in `crates/link/src/lib.rs`, `crates/link/src/read.rs`, `crates/link/src/write.rs`,
+//! `src/navigation/link/` and `docs/embed/links.md`, and in `crates/link/src/origin.rs` if it changes the scenario.
 
 use std::sync::Arc;
 

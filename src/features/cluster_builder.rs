@@ -1,0 +1,334 @@
+//! Connects the New cluster form with its web workers, the visitor's files, downloads and the run that it starts.
+
+use bevy::ecs::system::SystemParam;
+use bevy::prelude::*;
+use serde_json::{Value, json};
+use switchyard_actions::intent::{Intent, PlannerIntent};
+use switchyard_engine::planned::Refusal;
+use switchyard_engine::run_source::{CalibrationChoice, RunSource};
+use switchyard_engine::sizes::FIRST_MOMENT;
+use switchyard_engine::what_if::Question;
+use switchyard_engine::what_if::parallel::{Answerer, Dispatcher, News, worker_count};
+use switchyard_model::{Price, SimTime};
+use switchyard_panels::new_cluster_ui;
+use switchyard_view::announce::Topic;
+use switchyard_view::planner::{Planner, PlannerView, Stage};
+
+use crate::app::AppSystems;
+use crate::driver::{Notice, Purpose, Simulation, StartRun};
+use crate::features::compare::Comparison;
+use crate::input::intents::Routed;
+use crate::navigation::modes::{NewClusterForm, SwitchState};
+use crate::output::accessibility::Announce;
+use crate::output::camera::{Aiming, FreeRect, LookAt};
+use crate::output::panels::{Drawing, Page, PanelIntents};
+use crate::platform::browser::{Browser, Command};
+use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
+use crate::platform::redraw::RedrawState;
+use crate::platform::web::StateExtras;
+use crate::platform::worker::Worker;
+use crate::views::page::Shown;
+
+/// Workers start once the form has been left alone for this long, so that typing or dragging doesn't start dozens.
+const SETTLE_SECS: f64 = 0.3;
+
+/// Preliminary answers appear after this long, so that a quick answer doesn't flicker.
+const PRELIMINARY_SECS: f64 = 1.0;
+
+/// The workers that answer one question. Dropping it ends them all.
+struct Pool {
+    workers: Vec<Worker<Answerer>>,
+    dispatcher: Dispatcher,
+    /// When the workers started, in seconds.
+    started: f64,
+}
+
+impl Pool {
+    fn start(browser: &Browser, source: &RunSource, question: &Question, now: f64) -> Pool {
+        let count = worker_count(source, browser.cores());
+        let workers = (0..count).map(|_| Worker::start(browser, source)).collect();
+        Pool { workers, dispatcher: Dispatcher::new(question, count), started: now }
+    }
+
+    /// Takes all replies, and sends the requests that follow from them.
+    fn exchange(&mut self, now: f64) -> Option<News> {
+        let mut news = None;
+        for reply in self.workers.iter().flat_map(|worker| std::iter::from_fn(|| worker.receive())) {
+            news = self.dispatcher.receive(reply).or(news);
+            if let Some(News::Done(_)) = news {
+                return news;
+            }
+        }
+        for (worker, request) in self.dispatcher.requests(now - self.started >= PRELIMINARY_SECS) {
+            self.workers[worker].send(&request);
+        }
+        news
+    }
+}
+
+#[derive(Resource, Default)]
+pub(crate) struct Planning {
+    /// The form's state. It is kept after the form closes, until another run starts.
+    form: Option<Form>,
+    /// The form's view, while it is open.
+    view: Option<PlannerView>,
+    pool: Option<Pool>,
+    /// When the next workers start, in seconds.
+    due: Option<f64>,
+    linked: Option<Question>,
+    /// The replay and the calibration of the replay check that the visitor is coming from.
+    checked: Option<(RunSource, Option<CalibrationChoice>)>,
+    /// The run that the form has paused.
+    paused: Option<u64>,
+}
+
+struct Form {
+    planner: Planner,
+    run: u64,
+    /// The revision of the visitor's files that it has seen.
+    files: u32,
+    /// The run's price when the form last took it.
+    price: Option<Price>,
+    /// The revision of the form that is being answered.
+    answering: Option<u64>,
+}
+
+impl Planning {
+    pub(crate) fn take_link(&mut self, question: Option<Question>) {
+        self.linked = question;
+    }
+
+    pub(crate) fn take_check(&mut self, source: RunSource, calibration: Option<CalibrationChoice>) {
+        self.checked = Some((source, calibration));
+    }
+}
+
+#[derive(SystemParam)]
+struct Outputs<'w> {
+    browser: Res<'w, Browser>,
+    page: ResMut<'w, Page>,
+    comparison: ResMut<'w, Comparison>,
+    runs: MessageWriter<'w, StartRun>,
+    look: MessageWriter<'w, LookAt>,
+    notices: MessageWriter<'w, Notice>,
+    announcements: MessageWriter<'w, Announce>,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(Planning::default());
+    app.add_systems(OnExit(NewClusterForm::Open), close);
+    let systems = (
+        update_mode,
+        update.run_if(in_state(NewClusterForm::Open)),
+        idle.run_if(in_state(NewClusterForm::Closed)),
+    );
+    // After the camera, which must get `LookAt::Home` in the frame that starts the new run.
+    app.add_systems(Update, systems.chain().in_set(AppSystems::Present).after(Aiming));
+    app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
+}
+
+fn update_mode(page: Res<Page>, mut commands: Commands) {
+    commands.switch_to(if page.0.new_cluster { NewClusterForm::Open } else { NewClusterForm::Closed });
+}
+
+/// Discards intents, which would otherwise apply to a form that is opened later.
+fn idle(mut intents: ResMut<Messages<Routed<PlannerIntent>>>, mut extras: ResMut<StateExtras>) {
+    intents.clear();
+    extras.set("planner", || Value::Null);
+}
+
+fn update(
+    planning: ResMut<Planning>,
+    mut simulation: ResMut<Simulation>,
+    mut intents: MessageReader<Routed<PlannerIntent>>,
+    mut out: Outputs,
+    (time, mut redraw, mut extras): (Res<Time<Real>>, ResMut<RedrawState>, ResMut<StateExtras>),
+) {
+    let planning = planning.into_inner();
+    if simulation.playback.playing {
+        (planning.paused, simulation.playback.playing) = (Some(simulation.run), false);
+    }
+    let (run, import) = (simulation.run, &simulation.intake.import);
+    let price = simulation.source.scenario.price();
+    let mut changed = planning.form.take_if(|form| form.run != run).is_some() || planning.view.is_none();
+    // A link to an answer keeps the load that it was asked at.
+    let open = if planning.linked.is_some() { Planner::new } else { Planner::for_new_cluster };
+    let form = planning.form.get_or_insert_with(|| Form {
+        planner: open(&simulation.source, simulation.world().fleet().nodes().len() as u32, import),
+        run,
+        files: import.revision(),
+        price,
+        answering: None,
+    });
+    if std::mem::replace(&mut form.files, import.revision()) != import.revision() {
+        form.planner.take_files(import);
+        // The form shows what the files filled in, so Your files is only needed for problems.
+        if import.is_clean() && planning.view.is_some() {
+            simulation.intake.import.close();
+        }
+    }
+    if std::mem::replace(&mut form.price, price) != price {
+        form.planner.set_price(price);
+    }
+    if let Some((source, calibration)) = planning.checked.take() {
+        form.planner.take_check(&source, calibration);
+    }
+    if let Some(question) = planning.linked.take() {
+        form.planner.ask(&question.to_string());
+    }
+    for Routed(intent) in intents.read() {
+        if let Err(why) = carry_out(intent, &mut form.planner, &mut simulation, &mut out) {
+            out.notices.write(Notice(why));
+        }
+        changed = true;
+    }
+
+    let (planner, now) = (&mut form.planner, time.elapsed_secs_f64());
+    let answered = form.answering.replace(planner.revision());
+    if answered != Some(planner.revision()) {
+        // A form that has just opened has nothing to wait for.
+        let due = now + answered.map_or(0.0, |_| SETTLE_SECS);
+        (planning.pool, planning.due, changed) = (None, Some(due), true);
+    }
+    if planning.due.take_if(|due| *due <= now).is_some()
+        && let Some((source, question)) = planner.work()
+    {
+        planning.pool = Some(Pool::start(&out.browser, &source, &question, now));
+    }
+    if let Some(pool) = planning.pool.as_mut().filter(|_| planner.is_working()) {
+        let (news, share) = (pool.exchange(now), pool.dispatcher.progress());
+        planner.progress(share);
+        if let Some(PlannerView { stage: Stage::Working(shown), .. }) = &mut planning.view {
+            *shown = share;
+        }
+        if let Some(news) = news {
+            let has_answer = planning.view.as_ref().is_some_and(|view| view.preliminary.is_some());
+            take_news(news, has_answer, planner, &mut out);
+            changed = true;
+        }
+    }
+    planning.pool.take_if(|_| !planner.is_working());
+    if changed {
+        planning.view = Some(planner.view());
+    }
+    if changed || planning.due.is_some() || planning.pool.is_some() {
+        redraw.wake();
+    }
+    extras.set("planner", || exported(planner, planning.view.as_ref()));
+}
+
+/// A screen reader gets the first preliminary answer and the final one.
+fn take_news(news: News, has_answer: bool, planner: &mut Planner, out: &mut Outputs) {
+    match news {
+        News::Preliminary(preliminary) => {
+            if !has_answer {
+                let words = format!("{} {}", preliminary.warning(), preliminary.answer.headline);
+                out.announcements.write(Announce(Topic::Answer, words));
+            }
+            planner.receive_preliminary(preliminary);
+        }
+        News::Done(reply) => {
+            let words = reply
+                .as_ref()
+                .map_or_else(String::clone, |answer| format!("{} {}", answer.headline, answer.detail));
+            out.announcements.write(Announce(Topic::Answer, words));
+            planner.receive(reply.map(|answer| *answer));
+        }
+    }
+}
+
+fn close(mut planning: ResMut<Planning>, mut simulation: ResMut<Simulation>) {
+    planning.view = None;
+    planning.pool = None;
+    planning.due = None;
+    if let Some(form) = &mut planning.form {
+        form.answering = None;
+    }
+    if planning.paused.take() == Some(simulation.run) {
+        simulation.playback.playing = true;
+    }
+}
+
+fn carry_out(
+    intent: &PlannerIntent,
+    planner: &mut Planner,
+    simulation: &mut Simulation,
+    out: &mut Outputs,
+) -> Result<(), String> {
+    let refused = |(_, problem): Refusal| format!("Fix the form first: {problem}.");
+    match intent {
+        PlannerIntent::Set(key, text) => planner.set(key, text)?,
+        PlannerIntent::Ask(question) => planner.ask(question),
+        PlannerIntent::Cancel => planner.cancel(),
+        PlannerIntent::Adopt => planner.adopt(),
+        PlannerIntent::Start | PlannerIntent::SideBySide => {
+            let source = planner.scene_source().map_err(refused)?;
+            if *intent == PlannerIntent::SideBySide {
+                out.comparison.play_on(&source, planner.sides().ok_or("There is no change to watch yet.")?);
+            }
+            let at = if source.files().next().is_some() { SimTime::ZERO } else { FIRST_MOMENT };
+            out.runs.write(StartRun { source, at, paused: false });
+            out.look.write(LookAt::Home);
+            out.page.0.apply(&Intent::ShowNewCluster(false));
+        }
+        PlannerIntent::CopyLink => {
+            let source = planner.source().map_err(refused)?;
+            crate::navigation::link::share_plan(
+                &out.browser,
+                &source,
+                planner.question().ok(),
+                &planner.report(),
+            );
+        }
+        PlannerIntent::CopyCommand => {
+            let command = planner.command().ok_or("Fix the errors in your settings and question first.")?;
+            out.browser.run(Command::Copy(&command));
+        }
+        PlannerIntent::Save => {
+            let source = planner.scene_source().map_err(refused)?;
+            if source.is_large() {
+                return Err("This trace is large. Start the cluster, and then choose Export from the menu."
+                    .to_owned());
+            }
+            if source.is_loaded() {
+                crate::features::export::save_scenario(&out.browser, &source)?;
+            } else {
+                simulation.intake.request(source, Purpose::Save);
+            }
+            for (name, text) in planner.command_files() {
+                out.browser.run(Command::Save { name, mime: "application/json", bytes: text.as_bytes() });
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The JSON that `switchyard_state()` reports for this view.
+fn exported(planner: &Planner, view: Option<&PlannerView>) -> Value {
+    let Some(view) = view else { return Value::Null };
+    let (stage, words, answer) = match &view.stage {
+        Stage::Working(_) => ("running", "", None),
+        Stage::Canceled => ("canceled", "", None),
+        Stage::Refused(why) => ("refused", why.as_str(), None),
+        Stage::Done(answer) => ("done", answer.headline.as_str(), Some(answer)),
+    };
+    let preliminary = view.preliminary.as_ref().map(|preliminary| {
+        json!({ "runs": preliminary.runs, "total_runs": preliminary.total_runs, "words": preliminary.answer.headline })
+    });
+    json!({
+        "stage": stage, "words": words, "answer": answer, "question": view.questions.current, "cluster": view.totals,
+        "command": planner.command(), "preliminary": preliminary,
+    })
+}
+
+fn draw(
+    mut contexts: EguiContexts,
+    (planning, simulation, free): (Res<Planning>, Res<Simulation>, Res<FreeRect>),
+    (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
+) -> Result {
+    // The dialog of files takes the form's place while it is open.
+    if let (Some(view), Some(_), false) = (&planning.view, free.0, simulation.intake.is_shown()) {
+        new_cluster_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
+    }
+    Ok(())
+}

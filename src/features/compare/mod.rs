@@ -1,0 +1,238 @@
+//! Connects the comparisons with their web workers, the scene and downloads, and leads into Side by side.
+
+mod surveys;
+
+use std::sync::Arc;
+
+use bevy::ecs::system::SystemParam;
+use bevy::prelude::*;
+use serde_json::{Value, json};
+use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent, Tab};
+use switchyard_actions::scenes::Scene;
+use switchyard_actions::scenes::compare::{Pair, Side};
+use switchyard_actions::thing::Thing;
+use switchyard_engine::compare::{Compared, Subject};
+use switchyard_engine::run_source::RunSource;
+use switchyard_model::SimTime;
+use switchyard_view::announce::Topic;
+use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Runner, Stage};
+
+pub(crate) use self::surveys::Surveying;
+use crate::app::{AppSystems, InputSource};
+use crate::driver::{Notice, Simulation, StartRun};
+use crate::features::labs::Labs;
+use crate::input::intents::{IntentMessage, Routed};
+use crate::output::accessibility::Announce;
+use crate::output::panels::Page;
+use crate::platform::browser::{Browser, Command};
+use crate::platform::redraw::RedrawState;
+use crate::platform::web::StateExtras;
+use crate::platform::web::embed::CurrentSurroundings;
+use crate::platform::worker::Worker;
+
+/// Both sides simulate their whole past, so a trace opens no later than this.
+const LATEST_OPENING: SimTime = SimTime::from_secs(12 * 3_600);
+
+#[derive(Resource, Default)]
+pub(crate) struct Comparison {
+    state: CompareState,
+    view: Arc<CompareView>,
+    worker: Option<Worker<Runner>>,
+    /// The run number and file revision that the tab was last synced with.
+    followed: Option<(u64, u32)>,
+    /// Intents for the start of the next frame, by when a link has finished setting up the page.
+    to_send: Vec<Intent>,
+    /// The object to select once the requested run starts.
+    to_select: Option<Thing>,
+    /// Settings from a link, applied once the tab is synced with the link's run.
+    linked: Option<Compared>,
+    is_in_lab: bool,
+    /// A run that is about to start, and the sides to play on it.
+    upcoming: Option<(Subject, [Side; 2])>,
+}
+
+fn pair_of(simulation: &Simulation) -> Option<&Pair> {
+    simulation.scene()?.session_as()
+}
+
+/// The intents that open Side by side on the visitor's own files, which its card would otherwise replace with an example.
+pub(crate) fn way_in(world: &World, intent: &Intent) -> Option<Vec<Intent>> {
+    let simulation = world.resource::<Simulation>();
+    let keeps_files = matches!(intent, Intent::OpenScene(Scene::Compare))
+        && simulation.source.needs_readers()
+        && pair_of(simulation).is_none()
+        && world.resource::<Labs>().title().is_none();
+    keeps_files.then(|| {
+        vec![Intent::ShowPage(None), Intent::CloseDetails, Pair::play(&Pair::usual_sides(&simulation.source))]
+    })
+}
+
+#[derive(SystemParam)]
+struct Outputs<'w> {
+    browser: Res<'w, Browser>,
+    around: Res<'w, CurrentSurroundings>,
+    runs: MessageWriter<'w, StartRun>,
+    notices: MessageWriter<'w, Notice>,
+    announcements: MessageWriter<'w, Announce>,
+}
+
+impl Comparison {
+    pub(crate) fn view(&self) -> Arc<CompareView> {
+        Arc::clone(&self.view)
+    }
+
+    pub(crate) fn compared(&self, is_open: bool) -> Option<Compared> {
+        self.state.compared(is_open)
+    }
+
+    pub(crate) fn take_link(&mut self, linked: Option<Compared>) {
+        *self = Comparison { linked, ..default() };
+    }
+
+    /// Opens Side by side as soon as this run has started.
+    pub(crate) fn play_on(&mut self, source: &RunSource, sides: [Side; 2]) {
+        self.upcoming = Some((Subject::of(source), sides));
+    }
+
+    /// Catches up with a new run, and with the link or the form that started it.
+    fn follow(&mut self, simulation: &Simulation, out: &mut Outputs) {
+        let (source, pair) = (&simulation.source, pair_of(simulation));
+        let dropped = simulation.intake.import.source(FleetChoice::Described, simulation.world().seed());
+        self.state.follow(source, dropped.as_ref());
+        let effect = self.linked.take().and_then(|linked| self.state.restore(linked));
+        self.carry_out(effect, out);
+        self.state.follow_pair(pair, source, simulation.world().jobs().len());
+
+        let upcoming = self.upcoming.take_if(|_| !simulation.intake.is_busy());
+        let sides = upcoming.filter(|(subject, _)| subject.is(&Subject::of(source))).map(|(_, sides)| sides);
+        // A trace begins with an empty cluster.
+        let opening = (sides.is_some() && source.needs_readers())
+            .then(|| simulation.moments().opening.min(LATEST_OPENING));
+        if let Some(sides) = sides {
+            let seek = opening.map(|at| Intent::GoTo { secs: at.as_secs_f64() });
+            self.to_send = [Intent::CloseDetails, Pair::play(&sides)].into_iter().chain(seek).collect();
+        }
+    }
+
+    fn carry_out(&mut self, effect: Option<Effect>, out: &mut Outputs) {
+        match effect {
+            Some(Effect::Start(source, plan)) => {
+                let request = if out.around.0.framed { Request::Step(plan) } else { Request::Run(plan) };
+                self.worker.insert(Worker::start(&out.browser, &source)).send(&request);
+            }
+            Some(Effect::Fetch(download)) => {
+                self.worker.iter().for_each(|worker| worker.send(&Request::Save(download)));
+            }
+            Some(Effect::Reprice(price)) => {
+                self.worker.iter().for_each(|worker| worker.send(&Request::Reprice(price)));
+            }
+            Some(Effect::Save { name, mime, text }) => {
+                out.browser.run(Command::Save { name: &name, mime, bytes: text.as_bytes() });
+            }
+            Some(Effect::Open { source, at, job, notice }) => {
+                out.runs.write(StartRun { source, at, paused: true });
+                out.notices.write(Notice(notice));
+                self.to_select = job.map(Thing::Job);
+            }
+            Some(Effect::Watch(intents, job)) => {
+                self.to_send = intents;
+                self.to_select = job.map(Thing::Job);
+            }
+            Some(Effect::Announce(words)) => drop(out.announcements.write(Announce(Topic::Answer, words))),
+            None => {}
+        }
+    }
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(Comparison::default()).insert_resource(Surveying::default());
+    // Update after the driver, because "To the end" in the import report refers to the run that the same click starts.
+    app.add_systems(
+        Update,
+        (
+            send_intents.in_set(InputSource::Compare),
+            (update, surveys::update).chain().in_set(AppSystems::Simulate),
+        ),
+    );
+}
+
+fn send_intents(
+    mut comparison: ResMut<Comparison>,
+    simulation: Res<Simulation>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
+    let is_under_way = simulation.intake.is_busy() || simulation.as_run().goal.is_some();
+    if !comparison.to_send.is_empty() {
+        intents.write_batch(comparison.to_send.drain(..).map(IntentMessage));
+    } else if comparison.to_select.is_some() && !is_under_way {
+        intents.write(IntentMessage(Intent::Select(comparison.to_select.take())));
+    }
+}
+
+fn update(
+    mut comparison: ResMut<Comparison>,
+    (simulation, page, labs): (Res<Simulation>, Res<Page>, Res<Labs>),
+    mut intents: MessageReader<Routed<CompareIntent>>,
+    mut out: Outputs,
+    mut redraw: ResMut<RedrawState>,
+    mut extras: ResMut<StateExtras>,
+) {
+    let now = Some((simulation.run, simulation.intake.import.revision()));
+    let mut changed = comparison.followed != now;
+    if changed {
+        comparison.followed = now;
+        comparison.follow(&simulation, &mut out);
+    }
+    let repriced = comparison.state.set_price(simulation.source.scenario.price());
+    comparison.carry_out(repriced, &mut out);
+    // Details may be about to close in the frame that starts a run.
+    let is_due = !changed && page.0.open_tab() == Some(Tab::Compare) && comparison.state.awaits_first_run();
+    for intent in
+        is_due.then_some(&CompareIntent::Run).into_iter().chain(intents.read().map(|routed| &routed.0))
+    {
+        match comparison.state.apply(intent, &simulation.world().policy().name, simulation.world().limits()) {
+            Ok(effect) => comparison.carry_out(effect, &mut out),
+            Err(why) => drop(out.notices.write(Notice(why))),
+        }
+        changed = true;
+    }
+    if let Some(replays) = comparison.worker.as_ref().and_then(Worker::progress) {
+        comparison.state.progress(replays as usize);
+        changed = true;
+    }
+    while let Some(reply) = comparison.worker.as_ref().and_then(Worker::receive) {
+        if let (Ok(Reply::Unfinished(plan)), Some(worker)) = (&reply, &comparison.worker) {
+            worker.send(&Request::Step(plan.clone()));
+            continue;
+        }
+        let effect = comparison.state.receive(reply);
+        comparison.carry_out(effect, &mut out);
+        changed = true;
+    }
+    let is_in_lab = labs.title().is_some();
+    changed |= std::mem::replace(&mut comparison.is_in_lab, is_in_lab) != is_in_lab;
+    if changed {
+        if !comparison.state.needs_worker() {
+            comparison.worker = None;
+        }
+        let mut view = comparison.state.view();
+        // A lab has to keep its run.
+        view.watch.take_if(|_| is_in_lab);
+        comparison.view = Arc::new(view);
+        redraw.wake();
+    }
+    extras.set("compare", || exported(&comparison.view));
+}
+
+/// The JSON that `switchyard_state()` reports for this view.
+fn exported(view: &CompareView) -> Value {
+    match &view.stage {
+        None => Value::Null,
+        Some(Stage::Idle { headline, .. }) => json!({ "stage": "idle", "words": headline }),
+        Some(Stage::Running { words, .. }) => json!({ "stage": "running", "words": words }),
+        Some(Stage::Done(done)) => {
+            let tables: Vec<_> = done.results.tables.iter().map(|table| &table.rows).collect();
+            json!({ "stage": "done", "words": done.results.headline, "command": done.command, "tables": tables })
+        }
+    }
+}

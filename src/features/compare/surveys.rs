@@ -1,0 +1,109 @@
+//! Runs the worker behind the strip and the leading number of Side by side.
+
+use bevy::prelude::*;
+use serde_json::{Value, json};
+use switchyard_actions::findings::{Findings, Question};
+use switchyard_actions::intent::CompareIntent;
+use switchyard_engine::compare::Subject;
+use switchyard_view::announce::Topic;
+use switchyard_view::compare::{Surveyor, Surveys, needs_files};
+
+use super::{Outputs, pair_of};
+use crate::driver::{Notice, Simulation};
+use crate::input::intents::Routed;
+use crate::output::accessibility::Announce;
+use crate::platform::browser::Command;
+use crate::platform::redraw::RedrawState;
+use crate::platform::web::StateExtras;
+use crate::platform::worker::Worker;
+
+/// The worker gets this many requests ahead, so that it doesn't wait for a frame after each workload.
+const AHEAD: usize = 3;
+
+#[derive(Resource, Default)]
+pub(crate) struct Surveying {
+    pub(crate) surveys: Surveys,
+    /// Increases whenever there is more to show.
+    pub(crate) revision: u32,
+    worker: Option<(Question, Worker<Surveyor>)>,
+    /// The run and the scene's revision that the worker's question was chosen for.
+    followed: Option<(u64, u64)>,
+}
+
+pub(super) fn update(
+    state: ResMut<Surveying>,
+    simulation: Res<Simulation>,
+    mut intents: MessageReader<Routed<CompareIntent>>,
+    mut out: Outputs,
+    (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
+) {
+    let (Surveying { surveys, revision, worker, followed }, source) =
+        (state.into_inner(), &simulation.source);
+    let Some(pair) = pair_of(&simulation) else {
+        intents.clear();
+        (*worker, *followed) = (None, None);
+        return extras.set("findings", || Value::Null);
+    };
+    let now = (simulation.run, simulation.scene_revision());
+    let mut changed = followed.replace(now) != Some(now);
+    if changed {
+        surveys.forget_failures();
+        if surveys.follow(source) {
+            *worker = None;
+        }
+    }
+    for Routed(intent) in intents.read() {
+        match (intent, surveys.answer(&Surveys::shown(pair, source))) {
+            (CompareIntent::CopyCommand, Some(Ok(findings))) if !findings.command.is_empty() => {
+                out.browser.run(Command::Copy(&findings.command));
+                let notice = match needs_files(&Subject::of(source)) {
+                    true => "Copied. The command's files are in Details, under Metrics > Save results.",
+                    false => "Copied a command that gives the same numbers.",
+                };
+                out.notices.write(Notice(notice.to_owned()));
+            }
+            (CompareIntent::Retry, _) => {
+                surveys.forget_failures();
+                changed = true;
+            }
+            _ => {}
+        }
+    }
+    if let Some((question, running)) = &*worker {
+        let replies: Vec<_> = std::iter::from_fn(|| running.receive()).collect();
+        for reply in replies {
+            let conclusion = reply.as_ref().map_or_else(|problem| Some(problem.clone()), conclusion);
+            surveys.receive(question, reply);
+            changed = true;
+            if let Some(words) = conclusion {
+                out.announcements.write(Announce(Topic::Answer, words));
+                break;
+            }
+            running.send(question);
+        }
+    }
+    if changed {
+        let next = surveys.next_question(pair, source);
+        if next.as_ref() != worker.as_ref().map(|(question, _)| question) {
+            *worker = next.map(|question| {
+                let started = Worker::<Surveyor>::start(&out.browser, source);
+                (0..AHEAD).for_each(|_| started.send(&question));
+                (question, started)
+            });
+        }
+        *revision += 1;
+        redraw.wake();
+    }
+    extras.set("findings", || match surveys.answer(&Surveys::shown(pair, source)) {
+        Some(Ok(done)) if done.is_done => {
+            json!({ "stage": "done", "words": conclusion(done), "command": done.command })
+        }
+        Some(Err(problem)) => json!({ "stage": "stopped", "words": problem }),
+        _ => json!({ "stage": "running" }),
+    });
+}
+
+fn conclusion(findings: &Findings) -> Option<String> {
+    let row = findings.rows.first().filter(|_| findings.is_done)?;
+    Some(if row.group.is_some() { findings.headline.clone() } else { format!("{}.", row.conclusion) })
+}

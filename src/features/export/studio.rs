@@ -1,0 +1,218 @@
+//! Draws the frames of an exported picture or clip, one at a time, as `web/shell/studio/` asks for them.
+//!
+//! The app's clock moves by a fixed step for each frame and stands still in between, so a slow machine draws the same frames.
+
+use std::cell::RefCell;
+use std::time::Duration;
+
+use bevy::prelude::*;
+use bevy::time::{TimeSystems, TimeUpdateStrategy};
+use serde::Deserialize;
+use switchyard_actions::thing::Thing;
+use switchyard_sim::Command as Action;
+use switchyard_view::embed::Controls;
+use switchyard_view::page::PageState;
+
+use crate::driver::{Retake, Simulation};
+use crate::features::baseline::Baseline;
+use crate::input::intents::reactions::MovedOn;
+use crate::output::panels::Page;
+use crate::output::render::Painting;
+use crate::output::scene::{ReducedMotion, Selected};
+use crate::platform::browser::{Browser, Command};
+use crate::platform::idle::request_frames;
+use crate::platform::redraw::RedrawState;
+use crate::platform::web::embed::CurrentSurroundings;
+
+/// The number of warm-up frames. They last a second each, so that the new layout and the camera come to rest.
+const SETTLING_FRAMES: u32 = 8;
+/// The app's clock first jumps to a multiple of this, so that whatever blinks starts in the same phase.
+const CLOCK_GRID_SECS: u64 = 600;
+/// A clip of a broken part starts inside its node, and pulls back after this long.
+const CLOSE_UP: Duration = Duration::from_secs(3);
+
+thread_local! {
+    static INBOX: RefCell<Vec<Request>> = const { RefCell::new(Vec::new()) };
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Request {
+    Start(Settings),
+    Frame,
+    Stop,
+}
+
+#[derive(Clone, Copy, Deserialize)]
+struct Settings {
+    width: u32,
+    height: u32,
+    is_transparent: bool,
+    has_captions: bool,
+    /// The time between the frames of a clip, or 0 for a picture.
+    frame_ms: u64,
+}
+
+/// This resource exists only while a picture or a clip is being drawn.
+#[derive(Resource)]
+pub(crate) struct Studio {
+    settings: Settings,
+    frames: u32,
+    is_frame_wanted: bool,
+    is_waiting: bool,
+    retake: Option<Retake>,
+    has_acted: bool,
+    /// The number of the run to restore afterward, along with `page` and `selection`.
+    run: u64,
+    page: PageState,
+    selection: Vec<Thing>,
+}
+
+impl Studio {
+    pub(crate) const fn pixels(&self) -> UVec2 {
+        UVec2::new(self.settings.width, self.settings.height)
+    }
+
+    /// The page's width in logical pixels. Every size of one shape has the same layout, with text that can be read in a feed or on
+    /// a slide.
+    pub(crate) fn logical_width(&self) -> f32 {
+        540.0 * self.settings.width as f32 / self.pixels().min_element().max(1) as f32
+    }
+
+    pub(crate) const fn is_transparent(&self) -> bool {
+        self.settings.is_transparent
+    }
+
+    pub(crate) const fn has_captions(&self) -> bool {
+        self.settings.has_captions
+    }
+
+    pub(crate) const fn is_settling(&self) -> bool {
+        self.frames < SETTLING_FRAMES
+    }
+
+    /// Whether the app skips this frame, because the encoder or the baseline isn't ready.
+    pub(crate) const fn is_waiting(&self) -> bool {
+        self.is_waiting
+    }
+}
+
+pub(crate) fn is_waiting(studio: Option<Res<Studio>>) -> bool {
+    studio.is_some_and(|studio| studio.is_waiting)
+}
+
+/// Takes a [`Request`] as JSON.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
+#[allow(unreachable_pub, reason = "exported to JavaScript")]
+pub fn switchyard_studio(json: &str) {
+    request_frames();
+    let request = serde_json::from_str(json);
+    debug_assert!(request.is_ok(), "{json}");
+    INBOX.with_borrow_mut(|inbox| inbox.extend(request));
+}
+
+pub(super) fn plugin(app: &mut App) {
+    app.add_systems(First, (receive, step.run_if(resource_exists::<Studio>)).chain().before(TimeSystems));
+    app.add_systems(Last, hand_over.after(Painting).run_if(resource_exists::<Studio>));
+}
+
+fn receive(world: &mut World) {
+    for request in INBOX.take() {
+        match request {
+            Request::Start(settings) => start(world, settings),
+            Request::Frame => match world.get_resource_mut::<Studio>() {
+                Some(mut studio) => studio.is_frame_wanted = true,
+                None => debug_assert!(false, "a frame was requested before the start"),
+            },
+            Request::Stop => stop(world),
+        }
+    }
+}
+
+fn start(world: &mut World, settings: Settings) {
+    let mut simulation = world.resource_mut::<Simulation>();
+    let (run, retake) =
+        (simulation.run, if settings.frame_ms > 0 { simulation.begin_retake() } else { None });
+    let (page, selection) = (world.resource::<Page>().0, world.resource::<Selected>().0.clone());
+    let mut bare = PageState::default();
+    bare.open_node = page.open_node;
+    if let Some(retake) = &retake {
+        world.resource_mut::<Selected>().0.clear();
+        bare.open_node = match &retake.action.command {
+            Action::Inject(fault) => fault.part().and_then(|part| Thing::of_part(part).node()),
+            _ => None,
+        };
+    }
+    world.resource_mut::<Page>().0 = bare;
+    world.write_message(MovedOn);
+    world.insert_resource(Studio {
+        settings,
+        frames: 0,
+        is_frame_wanted: false,
+        is_waiting: true,
+        retake,
+        has_acted: false,
+        run,
+        page,
+        selection,
+    });
+}
+
+fn stop(world: &mut World) {
+    let Some(studio) = world.remove_resource::<Studio>() else { return };
+    // A link or a host page may have replaced the run.
+    if world.resource::<Simulation>().run == studio.run {
+        world.resource_mut::<Page>().0 = studio.page;
+        world.resource_mut::<Selected>().0 = studio.selection;
+        if let Some(retake) = studio.retake {
+            world.resource_mut::<Simulation>().end_retake(retake);
+        }
+    }
+    let around = world.resource::<CurrentSurroundings>().0;
+    world.resource_mut::<Page>().0.controls = around.controls;
+    world.resource_mut::<ReducedMotion>().0 = around.reduced_motion;
+    world.insert_resource(TimeUpdateStrategy::Automatic);
+    world.resource_mut::<RedrawState>().wake();
+}
+
+fn step(
+    mut studio: ResMut<Studio>,
+    (baseline, time, mut clock): (Res<Baseline>, Res<Time<Real>>, ResMut<TimeUpdateStrategy>),
+    (mut simulation, mut page, mut reduced): (ResMut<Simulation>, ResMut<Page>, ResMut<ReducedMotion>),
+    mut moved_on: MessageWriter<MovedOn>,
+) {
+    // Captions quote the baseline, so it must not lag behind.
+    studio.is_waiting = !studio.is_frame_wanted || baseline.is_busy();
+    let (frame, is_settling) = (Duration::from_millis(studio.settings.frame_ms), studio.is_settling());
+    *clock = TimeUpdateStrategy::ManualDuration(match studio.is_waiting {
+        true => Duration::ZERO,
+        false if studio.frames == 0 => {
+            let start = (time.elapsed().as_secs() + 1).next_multiple_of(CLOCK_GRID_SECS);
+            Duration::from_secs(start).saturating_sub(time.elapsed())
+        }
+        false if is_settling => Duration::from_secs(1),
+        false => frame,
+    });
+    (page.0.controls, reduced.0) = (Controls::None, is_settling);
+    if studio.is_waiting || is_settling || studio.retake.is_none() {
+        return;
+    }
+    if studio.frames == SETTLING_FRAMES {
+        simulation.playback.playing = true;
+    } else if !simulation.playback.playing && !std::mem::replace(&mut studio.has_acted, true) {
+        simulation.play_consequences();
+        moved_on.write(MovedOn);
+    }
+    page.0.open_node.take_if(|_| frame * (studio.frames - SETTLING_FRAMES) >= CLOSE_UP);
+}
+
+fn hand_over(mut studio: ResMut<Studio>, browser: Res<Browser>) {
+    if studio.is_waiting {
+        return;
+    }
+    studio.frames += 1;
+    if studio.frames > SETTLING_FRAMES {
+        studio.is_frame_wanted = false;
+        browser.run(Command::FrameDrawn);
+    }
+}

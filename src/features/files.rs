@@ -1,0 +1,133 @@
+//! Runs Your files: opens it for each drop, loads the sample, and has a worker read the jobs for its preview.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bevy::prelude::*;
+use switchyard_actions::intent::{FullPage, ImportIntent};
+use switchyard_engine::import::{Answer, Request};
+use switchyard_view::import::{Preview, PreviewCluster};
+use switchyard_view::scenes::files::FilesScene;
+
+use crate::app::AppSystems;
+use crate::driver::{Reading, Simulation, offer_file};
+use crate::features::labs::fetch;
+use crate::output::camera::LookAt;
+use crate::output::panels::Page;
+use crate::output::scene::Selected;
+use crate::platform::browser::Browser;
+use crate::platform::clock::Instant;
+use crate::platform::redraw::RedrawState;
+use crate::platform::web::exports::StateExtras;
+
+/// The paths of the sample job history and its configuration on the website.
+pub(crate) const SAMPLE: [&str; 2] = ["sample/jobs.txt", "sample/slurm.conf"];
+/// How much of each frame goes into receiving the preview's jobs.
+const BUDGET: Duration = Duration::from_millis(8);
+
+#[derive(Message)]
+pub(crate) struct OpenSample;
+
+#[derive(Resource, Default)]
+pub(crate) struct Files {
+    /// `None` while Your files is closed.
+    pub(crate) scene: Option<FilesScene>,
+    /// Increases whenever `scene` changes.
+    pub(crate) revision: u32,
+    pub(crate) preview: Option<(Arc<Preview>, PreviewCluster)>,
+    /// The revision of the file list that the preview is for.
+    previewed: Option<u32>,
+    /// The preview has its own worker, so that actions never wait for it.
+    reading: Reading,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(Files::default()).add_message::<OpenSample>();
+    app.add_systems(Update, load_sample.in_set(AppSystems::Direct));
+}
+
+fn load_sample(
+    mut requests: MessageReader<OpenSample>,
+    browser: Res<Browser>,
+    mut simulation: ResMut<Simulation>,
+    mut arrived: Local<[Option<Vec<u8>>; 2]>,
+) {
+    let is_requested = requests.read().count() > 0;
+    for (path, slot) in SAMPLE.into_iter().zip(arrived.iter_mut()) {
+        if is_requested {
+            fetch::request(&browser, path);
+        }
+        match fetch::take(path) {
+            Some(Ok(bytes)) => *slot = Some(bytes),
+            Some(Err(why)) => simulation
+                .intake
+                .import
+                .show_problem(&format!("The sample can't be opened: {}.", why.message)),
+            None => {}
+        }
+    }
+    if arrived.iter().all(Option::is_some) {
+        for (path, bytes) in SAMPLE.into_iter().zip(arrived.iter_mut().filter_map(Option::take)) {
+            offer_file(switchyard_inputs::input_file::base_name(path), bytes);
+        }
+    }
+}
+
+/// Keeps the page and the file list in step. Navigation opens and closes the page, while drops and new runs do that to the list.
+pub(crate) fn update(
+    mut files: ResMut<Files>,
+    (mut simulation, mut page, mut selected): (ResMut<Simulation>, ResMut<Page>, ResMut<Selected>),
+    (browser, mut redraw): (Res<Browser>, ResMut<RedrawState>),
+    mut look: MessageWriter<LookAt>,
+    mut extras: ResMut<StateExtras>,
+) {
+    let (intake, was_open) = (&mut simulation.intake, files.scene.is_some());
+    match (page.0.full_page == Some(FullPage::Files), intake.import.view().is_some()) {
+        (true, false) if was_open => page.0.full_page = None,
+        (true, false) => intake.apply(&browser, &ImportIntent::Show),
+        // The files are still read after the visitor leaves, because a link may need them.
+        (false, true) if was_open => intake.import.close(),
+        (false, true) => (page.0.full_page, page.0.is_opened_by_file) = (Some(FullPage::Files), true),
+        _ => {}
+    }
+    page.0.is_opened_by_file &= page.0.full_page == Some(FullPage::Files);
+    let list = intake.import.view();
+    let wanted = (list.is_some() && !intake.import.is_busy()).then(|| intake.import.revision());
+    let mut preview = None;
+    if std::mem::replace(&mut files.previewed, wanted) != wanted {
+        files.reading = Reading::default();
+        match list.as_ref().and_then(|list| intake.import.source(list.offers.first()?.choice, 0)) {
+            _ if wanted.is_none() => files.preview = None,
+            Some(source) if !source.is_loaded() => files.reading.begin(&browser, Request::Prepare(source)),
+            source => preview = Preview::of(&intake.import, source.as_ref()),
+        }
+    }
+    if files.reading.is_under_way() {
+        redraw.wake();
+        if let Some(answer) = files.reading.poll(Instant::now() + BUDGET) {
+            (files.reading, files.preview) = (Reading::default(), None);
+            // If the jobs can't be read, running them says why.
+            if let Ok(Answer::Prepared(source)) = answer {
+                preview = Preview::of(&intake.import, Some(&source));
+            }
+        }
+    }
+    extras.set("reading_preview", || files.reading.is_under_way().into());
+    if let Some((preview, cluster)) = preview {
+        files.preview = Some((Arc::new(preview), cluster));
+        // These refer to the run's cluster.
+        selected.0.clear();
+        page.0.open_node = None;
+        look.write(LookAt::Home);
+    }
+    let scene = list.map(|list| FilesScene {
+        list,
+        progress: intake.progress().map(|(share, label)| (share, label.to_owned())),
+        preview: files.preview.as_ref().map(|(preview, _)| Arc::clone(preview)),
+    });
+    if files.scene != scene {
+        files.scene = scene;
+        files.revision += 1;
+        redraw.wake();
+    }
+}

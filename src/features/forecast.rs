@@ -1,0 +1,216 @@
+//! Connects the forecast with its web worker, the scene and the example.
+
+use std::sync::Arc;
+
+use bevy::prelude::*;
+use serde_json::{Value, json};
+use switchyard_actions::intent::{NowIntent, Tab};
+use switchyard_actions::thing::Thing;
+use switchyard_view::announce::Topic;
+use switchyard_view::layout::pick::bounds_of;
+use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, SCRIPT, SCRIPT_NAME};
+use switchyard_view::scenes::ScenePanel;
+
+use crate::app::AppSystems;
+use crate::driver::{Notice, Simulation, open_snapshot};
+use crate::features::labs::fetch;
+use crate::input::intents::Routed;
+use crate::input::intents::reactions::Picked;
+use crate::navigation::modes::{Forecasting, SwitchState};
+use crate::output::accessibility::Announce;
+use crate::output::camera::{FreeRect, OnPage, Sight};
+use crate::output::panels::{Drawing, Page};
+use crate::output::scene::{CurrentScene, Selected};
+use crate::platform::browser::{Browser, Command};
+use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
+use crate::platform::redraw::RedrawState;
+use crate::platform::web::StateExtras;
+use crate::platform::worker::Worker;
+use crate::views::situation::Observed;
+
+#[derive(Resource, Default)]
+pub(crate) struct Now {
+    state: NowState,
+    pub(crate) view: Arc<NowView>,
+    /// Increases whenever the view changes.
+    pub(crate) revision: u32,
+    /// Whether the visitor has asked about anything, or the first pending job has been selected for them.
+    has_subject: bool,
+    worker: Option<Worker<Forecaster>>,
+    /// The scene's run, branch and action count, and whether its time has advanced.
+    followed: Option<(u64, usize, usize, bool)>,
+    selected: Option<Thing>,
+}
+
+/// The forecast's intents that work without a snapshot.
+#[derive(Message)]
+pub(crate) enum ForecastFile {
+    OpenExample,
+    SaveScript,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(Now::default()).add_message::<ForecastFile>();
+    app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Now>| *now = Now::default());
+    app.add_systems(
+        EguiPrimaryContextPass,
+        label_partitions.after(Drawing).run_if(in_state(Forecasting::On)),
+    );
+    let systems = (
+        handle_files,
+        follow_snapshot,
+        update.run_if(in_state(Forecasting::On)),
+        idle.run_if(in_state(Forecasting::Off)),
+    );
+    app.add_systems(Update, systems.chain().in_set(AppSystems::Simulate));
+}
+
+fn handle_files(
+    mut requests: MessageReader<ForecastFile>,
+    browser: Res<Browser>,
+    mut notices: MessageWriter<Notice>,
+    mut simulation: ResMut<Simulation>,
+) {
+    match fetch::take(EXAMPLE) {
+        Some(Ok(bytes)) => open_snapshot("example.txt", &bytes),
+        Some(Err(why)) => {
+            let problem = format!("The sample can't be opened: {}.", why.message);
+            simulation.intake.import.show_problem(&problem);
+            notices.write(Notice(problem));
+        }
+        None => {}
+    }
+    for request in requests.read() {
+        match request {
+            ForecastFile::OpenExample => fetch::request(&browser, EXAMPLE),
+            ForecastFile::SaveScript => {
+                browser.run(Command::Save {
+                    name: SCRIPT_NAME,
+                    mime: "text/x-shellscript",
+                    bytes: SCRIPT.as_bytes(),
+                });
+            }
+        }
+    }
+}
+
+/// Starts a new forecast whenever the run has a different snapshot.
+fn follow_snapshot(
+    mut now: ResMut<Now>,
+    (simulation, browser): (Res<Simulation>, Res<Browser>),
+    (mut page, mut run): (ResMut<Page>, Local<u64>),
+    mut commands: Commands,
+) {
+    let is_new_run = std::mem::replace(&mut *run, simulation.run) != simulation.run;
+    let Some(live) = simulation.source.live() else {
+        if is_new_run && page.0.scene_tab == Some(Tab::Now) {
+            page.0.scene_tab = None;
+        }
+        commands.switch_to(Forecasting::Off);
+        return;
+    };
+    if now.state.live().is_none_or(|known| !Arc::ptr_eq(known, live)) {
+        let worker = Some(Worker::start(&browser, &simulation.source));
+        *now = Now { state: NowState::new(Some(Arc::clone(live))), worker, ..default() };
+        page.0.set_dock(Some(Some(Tab::Now)));
+        commands.switch_to(Forecasting::On);
+    }
+}
+
+/// Discards intents, which would otherwise apply to a snapshot that is opened later.
+fn idle(mut intents: ResMut<Messages<Routed<NowIntent>>>, mut extras: ResMut<StateExtras>) {
+    intents.clear();
+    extras.set("now", || Value::Null);
+}
+
+fn update(
+    now: ResMut<Now>,
+    (simulation, page, mut selected): (Res<Simulation>, Res<Page>, ResMut<Selected>),
+    (mut intents, mut picks): (MessageReader<Routed<NowIntent>>, MessageReader<Picked>),
+    mut announcements: MessageWriter<Announce>,
+    mut redraw: ResMut<RedrawState>,
+    mut extras: ResMut<StateExtras>,
+) {
+    let (now, world) = (now.into_inner(), simulation.world());
+    let (Some(live), Some(worker)) = (simulation.source.live(), &now.worker) else {
+        debug_assert!(false, "a forecast needs a snapshot and a worker");
+        return;
+    };
+    let has_moved = world.now() > live.initial.at;
+    let scene = (simulation.run, simulation.time().branch(), world.interventions().len(), has_moved);
+    let mut changed = now.followed.replace(scene) != Some(scene);
+    if changed {
+        now.state.follow_scene(world.interventions(), has_moved);
+    }
+    changed |= now.state.set_price(world.price());
+    let mut selects = std::mem::replace(&mut now.selected, selected.thing()) != selected.thing();
+    selects |= picks.read().filter(|pick| **pick == Picked::Only).count() > 0;
+    let mut news = None;
+    for Routed(intent) in intents.read() {
+        news = now.state.apply(intent);
+        changed = true;
+        // The search decides which job the answer is about.
+        if matches!(intent, NowIntent::Find(_)) && !selects {
+            (now.selected, now.has_subject) = (None, true);
+            selected.0.clear();
+        }
+    }
+    match now.selected {
+        Some(Thing::Job(job)) if selects => now.state.select(Some(job)),
+        None if selects => now.state.select(None),
+        // Selecting a node keeps the job, so that the effect of a drain on it can be read.
+        _ => {}
+    }
+    if let Some(reply) = worker.receive() {
+        (news, changed) = (news.or(now.state.receive(reply)), true);
+    }
+    now.has_subject |= selects;
+    if changed
+        && !now.has_subject
+        && page.0.shows(Tab::Now)
+        && let Some(first) = now.state.view().answer.and_then(|answer| answer.first_pending_job())
+    {
+        (now.selected, now.has_subject) = (Some(Thing::Job(first)), true);
+        selected.0 = vec![Thing::Job(first)];
+        now.state.select(Some(first));
+    }
+    announcements.write_batch(news.map(|words| Announce(Topic::Answer, words)));
+    if changed || selects {
+        now.state.request().into_iter().for_each(|question| worker.send(question));
+        now.view = Arc::new(now.state.view());
+        now.revision += 1;
+        redraw.wake();
+    }
+    extras.set("now", || exported(&now.view).unwrap_or_default());
+}
+
+fn label_partitions(
+    mut contexts: EguiContexts,
+    (observed, scene, sight, free): (Res<Observed>, Res<CurrentScene>, Res<Sight>, Res<FreeRect>),
+) -> Result {
+    let (Some(ScenePanel::Forecast(forecast)), Some(free)) = (&observed.scene.panel, free.0) else {
+        return Ok(());
+    };
+    let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
+    let painter = contexts.ctx_mut()?.layer_painter(egui::LayerId::background());
+    let on_page = |rack| {
+        let corners: Option<Vec<_>> = bounds_of(&scene.0, Thing::Rack(rack))?
+            .corners()
+            .into_iter()
+            .map(|corner| sight.on_page(corner))
+            .collect();
+        Some(egui::Rect::from_points(&corners?))
+    };
+    for partition in &forecast.partitions {
+        if let [Some(first), Some(last)] = partition.racks.map(on_page) {
+            switchyard_panels::paint_partition(&painter, free, [first, last], &partition.labels);
+        }
+    }
+    Ok(())
+}
+
+/// For `switchyard_state()`: counts only, since a snapshot's names stay in the tab.
+fn exported(view: &NowView) -> Option<Value> {
+    let answer = view.answer.as_ref()?;
+    Some(json!({ "done": view.progress.is_none(), "found": answer.found, "what_ifs": answer.what_ifs.len() }))
+}

@@ -1,0 +1,140 @@
+//! Takes fetched and dropped files, and the visitor's intents, to the lab or the incident.
+
+use std::sync::Arc;
+
+use bevy::prelude::*;
+use switchyard_actions::intent::{FullPage, LabIntent};
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::sizes::FIRST_MOMENT;
+use switchyard_inputs::input_file::InputFile;
+use switchyard_lessons::incident::{Incident, Ticket};
+use switchyard_lessons::lab::Lab;
+use switchyard_link::Display;
+
+use super::{DroppedLab, LabMessage, Labs, fetch};
+use crate::driver::{Playback, Simulation, StartRun};
+use crate::navigation::link::Opener;
+use crate::output::camera::LookAt;
+use crate::output::panels::Page;
+use crate::platform::browser::{Browser, Command, Saved};
+use crate::platform::redraw::RedrawState;
+
+/// Opens an incident through its link.
+fn open_incident(opener: &mut Opener, ticket: Ticket) {
+    drop(opener.open(&format!("v=1&incident={ticket}&paused=1")));
+}
+
+/// A random four-digit number, short enough to read aloud to a class.
+fn fresh_number(browser: &Browser) -> u64 {
+    browser.random() % 9_000 + 1_000
+}
+
+pub(super) fn take_input(
+    (browser, page): (Res<Browser>, Res<Page>),
+    mut dropped: MessageReader<DroppedLab>,
+    mut messages: MessageReader<LabMessage>,
+    mut labs: ResMut<Labs>,
+    mut simulation: ResMut<Simulation>,
+    (mut runs, mut look): (MessageWriter<StartRun>, MessageWriter<LookAt>),
+    mut opener: NonSendMut<Opener>,
+    mut redraw: ResMut<RedrawState>,
+) {
+    if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run)).is_some()
+        || labs.investigation.take_if(|(_, run)| *run != simulation.run).is_some()
+    {
+        simulation.playback.set_speed(Playback::default().speed);
+    }
+    for (path, bytes) in fetch::arrived() {
+        labs.receive(&path, bytes);
+        redraw.wake();
+    }
+    for DroppedLab(InputFile { name, bytes, .. }) in dropped.read() {
+        if !Incident::is_incident(bytes) {
+            labs.begin(name, Lab::read(bytes).map(Arc::new), true);
+            redraw.wake();
+            continue;
+        }
+        match Incident::read(bytes) {
+            Ok(incident) => {
+                open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number(&browser)));
+            }
+            Err(problem) => {
+                labs.show_list();
+                labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
+                redraw.wake();
+            }
+        }
+    }
+    let labs = &mut *labs;
+    let may_ask = !std::mem::take(&mut labs.is_restart_scripted);
+    for message in messages.read() {
+        labs.is_confirming = matches!(message, LabMessage::Restart)
+            && may_ask
+            && !labs.is_confirming
+            && labs.must_confirm_restart();
+        match (message, &mut labs.current) {
+            (LabMessage::Intent(LabIntent::ShowList), _) => labs.show_list(),
+            (LabMessage::Intent(LabIntent::CloseList), _) => {
+                (labs.wants_list, labs.wanted) = (Some(false), None);
+            }
+            (LabMessage::Intent(LabIntent::Open(name)), _) => {
+                // Only Learn resumes a lab. A script that opens one expects its first step.
+                let place = browser.saved_place(Saved::Lab, name);
+                let resumes = page.0.full_page.is_some_and(FullPage::lists_labs) && !place.is_empty();
+                if !resumes || opener.open(&place).is_err() {
+                    labs.open(name);
+                }
+            }
+            (LabMessage::Intent(LabIntent::ResetProgress), _) => {
+                browser.run(Command::ResetProgress);
+                labs.load_progress();
+            }
+            (LabMessage::Intent(LabIntent::Read(number)), _) => {
+                if let Some((_, address)) = labs.view.as_ref().and_then(|view| view.reading.get(*number)) {
+                    browser.run(Command::OpenInNewTab(address));
+                }
+            }
+            (LabMessage::LineEntered(line), None)
+                if let Some((investigation, _)) = &mut labs.investigation =>
+            {
+                investigation.enter(line, simulation.world());
+            }
+            (LabMessage::Intent(LabIntent::Incident), _) => {
+                open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
+            }
+            (LabMessage::Intent(LabIntent::Leave), current)
+                if current.is_some() || labs.investigation.is_some() =>
+            {
+                (labs.current, labs.investigation) = (None, None);
+                look.write(LookAt::Home);
+                simulation.scene_builder.colour_by(Display::COLOURS);
+                simulation.playback.set_speed(Playback::default().speed);
+                runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
+            }
+            (LabMessage::Intent(LabIntent::ShareRound), Some(current))
+                if let Some((base, _)) = &labs.last =>
+            {
+                crate::navigation::link::share_round(&browser, base, &current.session);
+            }
+            (LabMessage::Restart, _) if labs.is_confirming || opener.restart_figure() => {}
+            (LabMessage::Restart, Some(current)) => {
+                let (name, session) = (current.name.clone(), current.session.again());
+                labs.play(name, session);
+            }
+            (LabMessage::Intent(intent), Some(current)) => {
+                if let Err(problem) = current.session.press(intent, simulation.world()) {
+                    labs.fail(&problem);
+                }
+            }
+            (LabMessage::Intent(intent), None) if let Some((investigation, _)) = &mut labs.investigation => {
+                investigation.press(intent, simulation.world(), &mut labs.incidents.score);
+            }
+            (LabMessage::Restart, None) if let Some((investigation, _)) = &labs.investigation => {
+                let name = &investigation.case.ticket.to_string();
+                browser.run(Command::SavePlace { kind: Saved::Incident, name, text: "" });
+                open_incident(&mut opener, investigation.case.ticket);
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,318 @@
+//! Present: pauses after an action and moves the run from slide to slide, with buttons or a clicker's keys.
+
+use bevy::input::keyboard::{Key, KeyboardInput};
+use bevy::prelude::*;
+use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
+use switchyard_actions::pace;
+use switchyard_lessons::lab::LabView;
+use switchyard_link::Presentation;
+use switchyard_model::SimTime;
+use switchyard_view::announce::Topic;
+use switchyard_view::captions::Caption;
+use switchyard_view::present::{DEMONSTRATIONS, Demonstration, PresentView, Slides};
+
+use crate::app::{AppSystems, BeforeSimulate, InputSource};
+use crate::driver::{Notice, Simulation};
+use crate::features::labs::Labs;
+use crate::input::intents::{IntentMessage, Routed};
+use crate::navigation::modes::{Lesson, Presenting, SwitchState};
+use crate::output::accessibility::Announce;
+use crate::output::panels::Page;
+use crate::platform::browser::{Browser, Command};
+use crate::platform::gui::EguiContext;
+use crate::views::situation::Observed;
+
+/// How long the way to the next slide takes on the wall clock, in seconds.
+const TRANSITION_SECS: f64 = 1.2;
+const NO_PHASES: &str = "This demo can't run from the current state. Restart the run and try again.";
+
+#[derive(Resource, Default)]
+pub(crate) struct Presenter {
+    talk: Option<Talk>,
+    /// Where a link or the browser's history has asked to go.
+    requested: Option<Presentation>,
+    /// The index of the slide that a link or a click on a phase has asked for.
+    wanted_slide: Option<usize>,
+    /// The demonstration that Next starts.
+    next: usize,
+    /// The number of interventions before this frame's intents were carried out.
+    actions_before: usize,
+    /// The demonstration that starts in this frame.
+    starting: Option<usize>,
+    /// The title of the last slide that screen readers were told.
+    announced: String,
+}
+
+struct Talk {
+    slides: Slides,
+    run: u64,
+    /// The speed to return to.
+    speed: f64,
+    /// A demonstration's actions are undone at its end, so that the next one starts with a healthy cluster.
+    undoes: bool,
+    demonstration: Option<usize>,
+    /// The index of the slide that the address leads to.
+    linked_slide: usize,
+}
+
+impl Presenter {
+    pub(crate) fn caption(&self, now: SimTime) -> Option<Caption> {
+        Some(self.talk.as_ref()?.slides.shown(now).caption.clone())
+    }
+
+    pub(crate) fn view(&self) -> PresentView {
+        self.talk.as_ref().map_or(PresentView::Choice { next: self.next }, |talk| talk.slides.view())
+    }
+
+    pub(crate) const fn request(&mut self, presentation: Presentation, slide: Option<usize>) {
+        (self.requested, self.wanted_slide) = (Some(presentation), slide);
+    }
+
+    pub(crate) const fn has_request(&self) -> bool {
+        self.requested.is_some()
+    }
+
+    pub(crate) fn presentation(&self) -> Presentation {
+        self.talk
+            .as_ref()
+            .and_then(|talk| talk.demonstration)
+            .map_or(Presentation::Menu, Presentation::Demonstration)
+    }
+
+    fn begin(&mut self, slides: Slides, simulation: &mut Simulation, undoes: bool) {
+        simulation.playback.playing = false;
+        simulation.playback.set_speed(simulation.playback.speed);
+        if slides.current().at != simulation.world().now() {
+            simulation.go_to(slides.current().at);
+        }
+        self.talk = Some(Talk {
+            slides,
+            run: simulation.run,
+            speed: simulation.playback.speed,
+            undoes,
+            demonstration: self.starting,
+            linked_slide: 0,
+        });
+    }
+
+    /// Leaves the slides, and the run where it is.
+    fn end(&mut self, simulation: &mut Simulation) -> Option<Talk> {
+        let talk = self.talk.take()?;
+        simulation.playback.stop_at = None;
+        simulation.playback.set_speed(talk.speed);
+        Some(talk)
+    }
+
+    /// Leaves the slides, undoes a demonstration, and lets the run go on.
+    fn finish(&mut self, simulation: &mut Simulation) {
+        let Some(talk) = self.end(simulation).filter(|talk| talk.run == simulation.run) else { return };
+        let began = talk.slides.began();
+        let has_action = |simulation: &Simulation| {
+            simulation.baseline_request().0.acts.last().is_some_and(|action| action.at >= began)
+        };
+        while talk.undoes && has_action(simulation) && simulation.undo() {}
+        (simulation.playback.playing, simulation.playback.goal) = (true, None);
+    }
+
+    fn turn(&mut self, by: isize, simulation: &mut Simulation) -> Result<(), Notice> {
+        let Some(talk) = &mut self.talk else { return Ok(()) };
+        if !talk.slides.turn(by) {
+            self.finish(simulation);
+            return Ok(());
+        }
+
+        if let Some(command) = &talk.slides.current().command {
+            simulation.apply_once(talk.slides.current().at, command)?;
+        }
+        let (at, now) = (talk.slides.current().at, simulation.world().now());
+        let playback = &mut simulation.playback;
+        // A second press during a transition skips it.
+        if at > now && !playback.playing && playback.goal.is_none() {
+            playback.set_speed(pace::clamp(at.since(now).as_secs_f64() / TRANSITION_SECS));
+            (playback.playing, playback.stop_at) = (true, Some(at));
+        } else if at != now || playback.playing || playback.goal.is_some() {
+            (playback.playing, playback.stop_at) = (false, None);
+            simulation.go_to(at);
+        }
+        Ok(())
+    }
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(Presenter::default());
+    app.add_systems(Update, read_clicker.in_set(InputSource::Clicker));
+    app.add_systems(PreUpdate, update_mode);
+
+    app.add_systems(OnEnter(Presenting::On), close_details);
+    app.add_systems(OnExit(Presenting::On), end_talk);
+    app.add_systems(
+        Update,
+        (
+            (approach_slide, steer).chain().in_set(AppSystems::Direct),
+            follow.in_set(BeforeSimulate::FollowSlides),
+        )
+            .run_if(in_state(Presenting::On)),
+    );
+}
+
+fn update_mode(page: Res<Page>, lesson: Res<State<Lesson>>, mut commands: Commands) {
+    commands.switch_to(if page.0.projector && !lesson.is_active() {
+        Presenting::On
+    } else {
+        Presenting::Off
+    });
+}
+
+fn close_details(mut page: ResMut<Page>) {
+    if page.0.open_tab().is_some() {
+        page.0.set_dock(Some(None));
+    }
+}
+
+fn end_talk(mut presenter: ResMut<Presenter>, mut simulation: ResMut<Simulation>) {
+    presenter.end(&mut simulation);
+    presenter.announced.clear();
+}
+
+/// Clickers send Page Down and Page Up, or arrow keys.
+fn read_clicker(
+    mut keyboard: MessageReader<KeyboardInput>,
+    (page, labs, observed): (Res<Page>, Res<Labs>, Res<Observed>),
+    mut context: Single<&mut EguiContext>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
+    for input in keyboard.read().filter(|input| page.0.projector && input.state.is_pressed() && !input.repeat)
+    {
+        let is_forward = match input.logical_key {
+            Key::PageDown | Key::ArrowRight | Key::ArrowDown => true,
+            Key::PageUp | Key::ArrowLeft | Key::ArrowUp => false,
+            _ => continue,
+        };
+        let ctx = context.get_mut();
+        if page.0.is_blank || ctx.text_edit_focused() || crate::input::keys::has_dialog(ctx, &page.0) {
+            continue;
+        }
+        let intent = match (labs.view(), is_forward) {
+            (Some(lab), true) => next_in_lab(lab),
+            (Some(_), false) => Some(Intent::Lab(LabIntent::Back)),
+            (None, _) if let Some(clicker) = &observed.scene.clicker => {
+                Some(if is_forward { &clicker.next } else { &clicker.back }.clone())
+            }
+            (None, true) => Some(Intent::Present(PresentIntent::Next)),
+            (None, false) => Some(Intent::Present(PresentIntent::Back)),
+        };
+        intents.write_batch(intent.map(IntentMessage));
+    }
+}
+
+/// The gold button, or else the one that skips a question. A step that needs a choice has neither.
+fn next_in_lab(lab: &LabView) -> Option<Intent> {
+    let skip = || lab.buttons.iter().find(|button| button.intent == Intent::Lab(LabIntent::Next));
+    Some(lab.buttons.iter().find(|button| button.is_main).or_else(skip)?.intent.clone())
+}
+
+/// Turns one slide at a time toward the wanted one, because a slide on the way may act on the run.
+fn approach_slide(
+    mut presenter: ResMut<Presenter>,
+    mut simulation: ResMut<Simulation>,
+    browser: Res<Browser>,
+) {
+    if presenter.has_request() || simulation.playback.goal.is_some() {
+        return;
+    }
+    let wanted = presenter.wanted_slide.take();
+    let Some(talk) = &mut presenter.talk else { return };
+    let index = talk.slides.index();
+    if let Some(by) = wanted.and_then(|wanted| talk.slides.step_toward(wanted)) {
+        presenter.wanted_slide = presenter.turn(by, &mut simulation).ok().and(wanted);
+    } else if std::mem::replace(&mut talk.linked_slide, index) != index && talk.demonstration.is_some() {
+        browser.run(Command::SetSlide(index));
+    }
+}
+
+fn steer(
+    mut requests: MessageReader<Routed<PresentIntent>>,
+    mut presenter: ResMut<Presenter>,
+    mut simulation: ResMut<Simulation>,
+    mut notices: MessageWriter<Notice>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
+    presenter.starting = None;
+    let requested = presenter.requested.take();
+    if requested.is_some() {
+        presenter.finish(&mut simulation);
+    }
+    let linked = if let Some(Presentation::Demonstration(index)) = requested {
+        Some(PresentIntent::Start(index))
+    } else {
+        None
+    };
+    for intent in linked.iter().chain(requests.read().map(|Routed(intent)| intent)) {
+        let index = match intent {
+            PresentIntent::Start(index) => *index,
+            PresentIntent::Phase(phase) => {
+                presenter.wanted_slide =
+                    presenter.talk.as_ref().map(|talk| talk.slides.first_of_phase(*phase));
+                continue;
+            }
+            PresentIntent::Next if presenter.talk.is_none() => presenter.next,
+            direction => {
+                let by = if *direction == PresentIntent::Next { 1 } else { -1 };
+                notices.write_batch(presenter.turn(by, &mut simulation).err());
+                continue;
+            }
+        };
+        let Some((_, demonstration)) = DEMONSTRATIONS.get(index) else { continue };
+        presenter.end(&mut simulation);
+        (presenter.next, presenter.starting) = ((index + 1) % DEMONSTRATIONS.len(), Some(index));
+        match demonstration {
+            Demonstration::Action(action) => {
+                // These actions would apply to the selection, if there were one.
+                intents.write_batch([Intent::Select(None), action.clone()].map(IntentMessage));
+            }
+            Demonstration::Figures(slides) => match slides(simulation.world()) {
+                Some(slides) => presenter.begin(slides, &mut simulation, false),
+                None => drop(notices.write(Notice(NO_PHASES.to_owned()))),
+            },
+        }
+    }
+    presenter.actions_before = simulation.world().interventions().len();
+}
+
+/// An action starts its slides, and anything else that moves the run ends them.
+fn follow(
+    mut presenter: ResMut<Presenter>,
+    mut simulation: ResMut<Simulation>,
+    (mut announce, mut notices): (MessageWriter<Announce>, MessageWriter<Notice>),
+) {
+    let (world, playback) = (simulation.world(), &simulation.playback);
+    let actions = world.interventions();
+    let has_acted =
+        actions.len() > presenter.actions_before && actions.last().is_some_and(|last| last.at == world.now());
+    let has_left = presenter.talk.as_ref().is_some_and(|talk| {
+        let at = Some(talk.slides.current().at);
+        let is_there =
+            if playback.playing { playback.stop_at == at } else { playback.goal.or(Some(world.now())) == at };
+        !is_there || talk.run != simulation.run || actions.len() < presenter.actions_before
+    });
+    if has_acted || has_left {
+        presenter.end(&mut simulation);
+    }
+    if has_acted {
+        let undoes = presenter.starting.is_some();
+        match Slides::of_last_action(simulation.world(), &simulation.source.scenario, undoes) {
+            Some(slides) => presenter.begin(slides, &mut simulation, undoes),
+            None if undoes => {
+                simulation.undo();
+                notices.write(Notice(NO_PHASES.to_owned()));
+            }
+            None => {}
+        }
+    }
+    let Presenter { talk, announced, .. } = &mut *presenter;
+    let sentence = talk.as_ref().map_or("", |talk| &talk.slides.current().caption.title);
+    if *announced != sentence {
+        sentence.clone_into(announced);
+        announce.write_batch((!sentence.is_empty()).then(|| Announce(Topic::Caption, sentence.to_owned())));
+    }
+}

@@ -1,0 +1,162 @@
+//! Connects the replay check with its web worker, the scene and downloads.
+
+use bevy::ecs::system::SystemParam;
+use bevy::prelude::*;
+use serde_json::{Value, json};
+use switchyard_actions::intent::{CheckIntent, Intent};
+use switchyard_actions::scenes::compare::Pair;
+use switchyard_panels::replay_check_ui;
+use switchyard_view::announce::Topic;
+use switchyard_view::compare::Checker;
+use switchyard_view::replay_check::{CheckState, CheckView, Effect};
+
+use crate::app::AppSystems;
+use crate::driver::{Notice, Simulation, StartRun};
+use crate::features::cluster_builder::Planning;
+use crate::features::compare::Comparison;
+use crate::input::intents::Routed;
+use crate::output::accessibility::Announce;
+use crate::output::camera::FreeRect;
+use crate::output::panels::{Drawing, Page, PanelIntents};
+use crate::platform::browser::{Browser, Command};
+use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
+use crate::platform::redraw::RedrawState;
+use crate::platform::web::StateExtras;
+use crate::platform::worker::Worker;
+use crate::views::page::Shown;
+
+#[derive(Resource, Default)]
+struct ReplayCheck {
+    /// The check's state. It is kept after the view closes, so that the results and the excluded outages are there when it opens
+    /// again.
+    state: Option<CheckState>,
+    /// The view while it is open, with the number of the run that it is about.
+    view: Option<(CheckView, u64)>,
+    worker: Option<Worker<Checker>>,
+    /// The run that the view has paused.
+    paused: Option<u64>,
+}
+
+#[derive(SystemParam)]
+struct Outputs<'w> {
+    browser: Res<'w, Browser>,
+    page: ResMut<'w, Page>,
+    planning: ResMut<'w, Planning>,
+    comparison: ResMut<'w, Comparison>,
+    runs: MessageWriter<'w, StartRun>,
+    notices: MessageWriter<'w, Notice>,
+    announcements: MessageWriter<'w, Announce>,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(ReplayCheck::default());
+    // After the page has opened or closed it, and before New cluster, which takes over the pause when the visitor goes on to a what-if.
+    app.add_systems(Update, update.in_set(AppSystems::Narrate));
+    app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
+}
+
+fn update(
+    check: ResMut<ReplayCheck>,
+    mut simulation: ResMut<Simulation>,
+    mut intents: MessageReader<Routed<CheckIntent>>,
+    mut out: Outputs,
+    (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
+) {
+    let check = check.into_inner();
+    if simulation.wants_check {
+        simulation.wants_check = false;
+        out.page.0.apply(&Intent::ShowReplayCheck(true));
+    }
+    if out.page.0.replay_check && !simulation.source.has_recorded_waits() {
+        out.page.0.apply(&Intent::ShowReplayCheck(false));
+        if check.view.is_none() {
+            out.notices
+                .write(Notice("To check a replay, run a trace that has recorded start times.".to_owned()));
+        }
+    }
+    if !out.page.0.replay_check {
+        intents.clear();
+        extras.set("replay_check", || Value::Null);
+        if check.view.take().is_some() {
+            if let Some(state) = check.state.as_ref().filter(|_| out.page.0.new_cluster) {
+                out.planning.take_check(state.source().clone(), state.wanted());
+            }
+            check.worker = None;
+            check.state.iter_mut().for_each(CheckState::interrupt);
+            simulation.playback.playing |= check.paused.take() == Some(simulation.run);
+        }
+        return;
+    }
+    if simulation.playback.playing {
+        (check.paused, simulation.playback.playing) = (Some(simulation.run), false);
+    }
+    if check.view.as_ref().is_none_or(|(_, run)| *run != simulation.run) {
+        let size = simulation.intake.import.size_question_for(&simulation.source);
+        let next = CheckState::new(&simulation.source, &simulation.world().policy().name, size);
+        if check.state.as_ref().is_none_or(|state| !state.is_like(&next)) {
+            (check.state, check.worker) = (Some(next), None);
+        }
+    }
+    let Some(state) = &mut check.state else { return };
+    for Routed(intent) in intents.read() {
+        let effect = state.apply(*intent, &|| simulation.moments().opening);
+        if let (CheckIntent::SideBySide, Some(Effect::Open { source, .. })) = (intent, &effect) {
+            out.comparison.play_on(source, Pair::usual_sides(source));
+        }
+        carry_out(effect, &mut out);
+    }
+    if let Some(share) = check.worker.as_ref().and_then(Worker::progress) {
+        state.progress(share);
+    }
+    let news = check.worker.as_ref().and_then(Worker::receive).and_then(|reply| state.receive(reply));
+    let is_answered = news.is_some();
+    out.announcements.write_batch(news.map(|words| Announce(Topic::Answer, words)));
+    check.worker.take_if(|_| !state.needs_worker());
+    if let Some(request) = state.request().cloned() {
+        check.worker.get_or_insert_with(|| Worker::start(&out.browser, state.source())).send(&request);
+    }
+    let view = state.view();
+    if is_answered || view.progress.is_some() {
+        redraw.wake();
+    }
+    extras.set("replay_check", || exported(&view));
+    check.view = Some((view, simulation.run));
+}
+
+fn carry_out(effect: Option<Effect>, out: &mut Outputs) {
+    match effect {
+        Some(Effect::Save(csv)) => {
+            let name = "switchyard-replay-check.csv";
+            out.browser.run(Command::Save { name, mime: "text/csv", bytes: csv.as_bytes() });
+        }
+        Some(Effect::Open { source, at, paused, notice }) => {
+            out.runs.write(StartRun { source: *source, at, paused });
+            out.notices.write(Notice(notice));
+            out.page.0.apply(&Intent::ShowReplayCheck(false));
+        }
+        None => {}
+    }
+}
+
+/// The JSON that `switchyard_state()` reports for this view.
+fn exported(view: &CheckView) -> Value {
+    match (view.progress, &view.problem, &view.results) {
+        (None, Some(problem), _) => json!({ "stage": "stopped", "words": problem }),
+        (None, None, Some(results)) => {
+            json!({ "stage": "done", "words": results.headline, "fit": results.fit.name() })
+        }
+        _ => json!({ "stage": "running" }),
+    }
+}
+
+fn draw(
+    mut contexts: EguiContexts,
+    (check, simulation, free): (Res<ReplayCheck>, Res<Simulation>, Res<FreeRect>),
+    (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
+) -> Result {
+    // Your files takes the view's place while it is open.
+    if let (Some((view, _)), Some(_), false) = (&check.view, free.0, simulation.intake.is_shown()) {
+        replay_check_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
+    }
+    Ok(())
+}

@@ -1,0 +1,131 @@
+//! Connects Write a scheduler with its editor, which is HTML, with its web worker, and with the run.
+
+use bevy::prelude::*;
+use bevy_window::Window;
+use serde_json::{Value, json};
+use switchyard_actions::intent::{ScriptIntent, Tab};
+use switchyard_engine::compare::scoreboard::{CustomError, Scorer};
+use switchyard_lessons::lab::Session;
+use switchyard_panels::{EditorPlace, EditorRoom};
+use switchyard_view::script::{Effect, ScriptState, Setting, sample};
+
+use crate::app::AppSystems;
+use crate::driver::{Notice, Simulation};
+use crate::features::labs::Labs;
+use crate::features::script_replay::Following;
+use crate::input::intents::{IntentMessage, Routed};
+use crate::navigation::modes::LinkState;
+use crate::output::panels::Page;
+use crate::output::scene::{CurrentScene, Selected};
+use crate::platform::browser::{Browser, Command};
+use crate::platform::gui::{EguiContext, EguiPostUpdateSet};
+use crate::platform::redraw::RedrawState;
+use crate::platform::web::StateExtras;
+use crate::platform::worker::Worker;
+
+#[derive(Resource, Default)]
+pub(crate) struct Scripting {
+    pub(crate) state: ScriptState,
+    /// Where the last drawing left room for the editor.
+    pub(crate) room: Option<EditorRoom>,
+    /// The scoring worker, and whether a reply is pending. An idle one is kept, because it knows the jobs and the rivals' scores.
+    worker: Option<(Worker<Scorer>, bool)>,
+    /// The revision that the browser shows.
+    shown: Option<u32>,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(Scripting::default()).add_plugins(crate::features::script_replay::plugin);
+    // Before the driver's turn, so that the cluster has a script in the same frame as the scoreboard.
+    let update = update.after(crate::features::labs::Directing).run_if(in_state(LinkState::Idle));
+    app.add_systems(Update, update.in_set(AppSystems::Direct));
+    app.add_systems(PostUpdate, place_editor.in_set(EguiPostUpdateSet::PostProcessOutput));
+}
+
+fn update(
+    mut scripting: ResMut<Scripting>,
+    (simulation, labs, mut page, browser): (Res<Simulation>, Res<Labs>, ResMut<Page>, Res<Browser>),
+    (mut following, mut notices): (NonSendMut<Following>, MessageWriter<Notice>),
+    mut requests: MessageReader<Routed<ScriptIntent>>,
+    mut intents: MessageWriter<IntentMessage>,
+    (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
+) {
+    let Scripting { state, worker, shown, .. } = &mut *scripting;
+    extras.set("script", || if shown.is_some() { state.view() } else { Value::Null });
+    if simulation.is_placeholder || page.0.is_following || !labs.is_settled(simulation.run) {
+        return;
+    }
+    let session = labs.session(simulation.run);
+    let task = session.and_then(|session| crate::features::classroom::task(session, &browser));
+    let position = session.and_then(challenge_position).unwrap_or_default();
+    let is_open = page.0.shows(Tab::Script);
+    let (run, source, world) = (simulation.run, &simulation.source, simulation.world());
+    let setting = Setting { run, source, world, task: task.as_ref(), position, is_open };
+    let mut effects = state.follow(setting);
+    for Routed(intent) in requests.read() {
+        effects.extend(state.apply(intent, setting));
+    }
+    // A reply is out of date if the state has asked for something else in this frame.
+    if effects.is_empty()
+        && let Some((port, is_busy)) = worker
+        && let Some(reply) = port.receive()
+    {
+        *is_busy = false;
+        worker.take_if(|_| reply.is_err());
+        effects = state.receive(reply.unwrap_or_else(|problem| Err(CustomError::new(problem))));
+    }
+    for effect in effects {
+        match effect {
+            Effect::Score(entry) => {
+                let idle = worker.take().filter(|(_, is_busy)| !is_busy);
+                let port = idle.map_or_else(|| Worker::start(&browser, source), |(port, _)| port);
+                port.send(&entry);
+                *worker = Some((port, true));
+            }
+            Effect::Follow(follow) => {
+                notices.write_batch(following.begin(*follow, &simulation, &mut page).err());
+            }
+            Effect::Cancel => *worker = None,
+            Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
+        }
+    }
+    if (is_open || shown.is_some()) && shown.replace(state.revision()) != Some(state.revision()) {
+        browser.run(Command::ShowScript(&state.view().to_string()));
+        redraw.wake();
+    }
+}
+
+fn challenge_position(session: &Session) -> Option<(usize, usize)> {
+    let lab = session.lab();
+    let index = lab.challenge_steps().position(|step| step == session.step_id())?;
+    Some((index + 1, lab.challenge_steps().count()))
+}
+
+/// Positions the editor. This runs after the panels and dialogs have been drawn, because they may cover the editor.
+fn place_editor(
+    mut context: Single<&mut EguiContext>,
+    window: Single<&Window>,
+    (scripting, scene, selected, browser): (Res<Scripting>, Res<CurrentScene>, Res<Selected>, Res<Browser>),
+    mut told: Local<Value>,
+) {
+    let scale = window.scale_factor() / window.resolution.base_scale_factor();
+    let in_pixels = |rect: egui::Rect| {
+        [rect.left(), rect.top(), rect.width(), rect.height()].map(|length| (length * scale).round() as i32)
+    };
+    let place = scripting.room.map_or(Value::Null, |room| {
+        let EditorPlace { hole, is_blocked } = EditorPlace::of(context.get_mut(), room.rect);
+        let sample = sample(&scene.0, selected.thing()).unwrap_or_default();
+        json!({
+            "box": in_pixels(room.rect),
+            "corner": room.corner.map(|size| [size.x * scale, size.y * scale]),
+            "has_bar": room.has_bar,
+            "hole": hole.map(in_pixels),
+            "is_blocked": is_blocked,
+            "sample": sample,
+        })
+    });
+    if *told != place {
+        browser.run(Command::PlaceScript(&place.to_string()));
+        *told = place;
+    }
+}

@@ -1,0 +1,120 @@
+//! Takes the page into the replay that follows a script's longest-waiting job, and back to the script.
+//!
+//! The driver parks the visitor's timeline and shows another. Any intent that does more than watch brings the parked
+//! one back first, so links, labs and exports only see the visitor's run.
+
+use bevy::prelude::*;
+use switchyard_actions::intent::{Intent, ScriptIntent, Tab};
+use switchyard_sim::LateStart;
+use switchyard_view::captions::Caption;
+use switchyard_view::script::Follow;
+
+use crate::app::AppSystems;
+use crate::driver::{Notice, Simulation};
+use crate::input::intents::IntentMessage;
+use crate::output::panels::Page;
+use crate::output::scene::Selected;
+use crate::platform::clock::Instant;
+use crate::platform::redraw::RedrawState;
+
+/// How much of each frame goes into preparing the replay, in seconds.
+const BUDGET_SECS: f64 = 0.04;
+/// The number of replay steps between checks of the wall clock.
+const SLICE: usize = 32;
+
+#[derive(Default)]
+pub(crate) struct Following(Option<Followed>);
+
+struct Followed {
+    follow: Follow,
+    /// The replay, until it has reached the job's arrival.
+    loading: Option<LateStart>,
+}
+
+impl Following {
+    pub(crate) fn begin(
+        &mut self,
+        follow: Follow,
+        simulation: &Simulation,
+        page: &mut Page,
+    ) -> Result<(), Notice> {
+        let loading = Some(follow.start(&simulation.source).map_err(refusal)?);
+        self.0 = Some(Followed { follow, loading });
+        page.0.is_following = true;
+        page.0.set_dock(Some(None));
+        Ok(())
+    }
+
+    pub(crate) fn caption(&self, simulation: &Simulation) -> Option<Caption> {
+        let Followed { follow, loading, .. } = self.0.as_ref()?;
+        match loading {
+            Some(start) => Some(follow.loading_caption(simulation.world(), start.progress())),
+            None => follow.caption(simulation.world()),
+        }
+    }
+}
+
+fn refusal(problem: impl std::fmt::Display) -> Notice {
+    Notice(format!("This job can't be followed: {problem}."))
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_non_send::<Following>();
+    app.add_systems(Update, advance.before(crate::features::labs::Directing).in_set(AppSystems::Direct));
+}
+
+/// Returns to the visitor's own run if the intent is meant for that. Restart plays the replay again.
+pub(crate) fn intercept(world: &mut World, intent: Intent) -> Intent {
+    if Follow::allows(&intent) || !world.resource::<Page>().0.is_following {
+        return intent;
+    }
+    world.non_send_mut::<Following>().0 = None;
+    world.resource_mut::<Simulation>().end_detour();
+    world.resource_mut::<Selected>().0.clear();
+    let page = &mut world.resource_mut::<Page>().0;
+    (page.is_following, page.open_node) = (false, None);
+    page.set_dock(Some(Some(Tab::Script)));
+    match intent {
+        Intent::SameStartAgain => Intent::Script(ScriptIntent::Follow),
+        Intent::Dismiss | Intent::Escape if !page.help => Intent::Script(ScriptIntent::Edit),
+        other => other,
+    }
+}
+
+fn advance(
+    mut following: NonSendMut<Following>,
+    (mut simulation, page, mut selected): (ResMut<Simulation>, Res<Page>, ResMut<Selected>),
+    (mut intents, mut notices): (MessageWriter<IntentMessage>, MessageWriter<Notice>),
+    mut redraw: ResMut<RedrawState>,
+) {
+    // A link or a dropped file has replaced the run.
+    following.0.take_if(|_| !page.0.is_following);
+    let Some(Followed { follow, loading, .. }) = &mut following.0 else { return };
+    let back = IntentMessage(Intent::Script(ScriptIntent::Edit));
+    let Some(mut start) = loading.take() else { return };
+    redraw.wake();
+    let began = Instant::now();
+    let world = loop {
+        match (0..SLICE).map(|_| start.advance()).find(|step| !matches!(step, Ok(false))).unwrap_or(Ok(false))
+        {
+            Ok(false) if began.elapsed().as_secs_f64() < BUDGET_SECS => {}
+            Ok(false) => {
+                *loading = Some(start);
+                return;
+            }
+            Ok(true) => break start.finish(),
+            Err(error) => break Err(error),
+        }
+    };
+    match world {
+        Ok(world) => {
+            selected.0.clear();
+            simulation.begin_detour(world, follow.speed(), follow.end());
+            intents.write(IntentMessage(Intent::Home));
+        }
+        Err(error) => {
+            intents.write(back);
+            notices.write(refusal(error));
+        }
+    }
+}

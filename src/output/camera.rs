@@ -1,0 +1,51 @@
+//! Aims the camera.
+
+use bevy::prelude::*;
+use bevy_window::Window;
+use switchyard_actions::intent::Intent;
+pub(crate) use switchyard_scene::camera::{Aiming, FreeRect, LookAt, Orbit, Sight};
+use switchyard_scene::cues::Cues;
+
+use crate::app::AppSystems;
+use crate::input::intents::IntentMessage;
+use crate::views::captions::Captions;
+
+pub(crate) trait OnPage {
+    /// Where a place in the scene is on the page.
+    fn on_page(&self, at: Vec3) -> Option<egui::Pos2>;
+}
+
+impl OnPage for Sight {
+    fn on_page(&self, at: Vec3) -> Option<egui::Pos2> {
+        self.point(at).map(|at| egui::pos2(at.x, at.y))
+    }
+}
+
+/// Whether the panels have captured the pointer or the keyboard.
+#[derive(Resource, Default, Clone, Copy, PartialEq)]
+pub(crate) struct InputCapture {
+    /// The pointer is over a panel or dragging one of its widgets.
+    pub pointer: bool,
+    /// Keys go to a text field.
+    pub keyboard: bool,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(InputCapture::default());
+    app.add_plugins(switchyard_scene::camera::plugin);
+    app.configure_sets(Update, Aiming.in_set(AppSystems::Present));
+    app.add_systems(
+        Update,
+        (follow_caption.before(Aiming), close_node.after(Aiming)).in_set(AppSystems::Present),
+    );
+}
+
+fn follow_caption(captions: Res<Captions>, window: Single<&Window>, mut cues: ResMut<Cues>) {
+    (cues.shot, cues.canvas) = (captions.shown().focus.shot, window.size());
+}
+
+fn close_node(orbit: Res<Orbit>, mut intents: MessageWriter<IntentMessage>) {
+    if orbit.has_left_node {
+        intents.write_batch([Intent::OpenNode(None), Intent::Select(None)].map(IntentMessage));
+    }
+}

@@ -1,0 +1,32 @@
+//! Finds the nodes and the pending jobs of Jobs by hand on the page, so that they can be labeled.
+
+use switchyard_actions::names::Names;
+use switchyard_actions::scenes::jobs::TableSession;
+use switchyard_actions::thing::Thing;
+use switchyard_panels::JobLetter;
+use switchyard_view::captions::{Anchor, anchor_bounds};
+use switchyard_view::layout::lane::lane_blocks;
+use switchyard_view::scene_state::SceneState;
+
+use super::labeling::on_screen;
+use crate::driver::Simulation;
+use crate::output::camera::Sight;
+
+pub(super) fn job_letters(scene: &SceneState, sight: &Sight) -> Vec<JobLetter> {
+    let nodes = scene.racks.iter().flat_map(|rack| &rack.nodes).filter_map(|node| {
+        Some(JobLetter {
+            seen: on_screen(&anchor_bounds(scene, Anchor::Thing(Thing::Node(node.id)))?, sight)?,
+            job: node.slots.first()?.run.map(|run| run.job),
+            node: Some(scene.node_name(node.id)),
+        })
+    });
+    let pending = lane_blocks(scene).into_iter().filter_map(|block| {
+        Some(JobLetter { seen: on_screen(&block.bounds(), sight)?, job: Some(block.job), node: None })
+    });
+    nodes.chain(pending).collect()
+}
+
+pub(super) fn job_names(simulation: &Simulation) -> Names {
+    let names = simulation.scene().and_then(|scene| Some(&scene.session_as::<TableSession>()?.table.names));
+    names.cloned().unwrap_or_default()
+}

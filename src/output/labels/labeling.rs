@@ -1,0 +1,88 @@
+//! Finds the subjects of the labels on the page, hands them to the overlay, and records what it drew.
+
+use bevy::math::Vec3;
+use switchyard_actions::thing::Thing;
+use switchyard_panels::{Overlay, ScreenLabel};
+use switchyard_view::captions::{Anchor, Tone, anchor_bounds, scenery_bounds};
+use switchyard_view::layout::control::wire;
+use switchyard_view::layout::labels::Label;
+use switchyard_view::layout::pick::Bounds;
+use switchyard_view::scene_notes::SceneNote;
+use switchyard_view::scene_state::{Role, SceneState};
+use switchyard_view::staging::Formation;
+
+use crate::output::camera::{OnPage, Sight};
+
+/// Texts with their places on the page.
+pub(super) type Placed = Vec<(String, egui::Rect)>;
+
+pub(super) struct Labeling<'a> {
+    pub(super) overlay: Overlay,
+    pub(super) scene: &'a SceneState,
+    pub(super) sight: &'a Sight,
+}
+
+impl Labeling<'_> {
+    pub(super) fn find(&self, anchor: Anchor) -> Option<egui::Rect> {
+        on_screen(&anchor_bounds(self.scene, anchor)?, self.sight)
+    }
+
+    pub(super) fn shows(&self, at: Vec3) -> bool {
+        self.sight.on_page(at).is_some_and(|at| self.overlay.shows(at))
+    }
+
+    pub(super) fn arrow(&mut self, from: Thing, to: Thing, tone: Tone) -> Option<()> {
+        let (start, end) = (self.find(Anchor::Thing(from))?, self.find(Anchor::Thing(to))?);
+        if let (Formation::Ring, Thing::Replica(from), Thing::Replica(to)) =
+            (self.scene.staging.formation, from, to)
+        {
+            let port = |id| self.sight.on_page(wire(self.scene, self.scene.replica(id)?)[1]);
+            let follower = if self.scene.replica(from)?.role == Role::Leader { end } else { start };
+            self.overlay.message_arrow([port(from)?, port(to)?], follower, tone);
+        } else {
+            self.overlay.arrow(start, end, tone);
+        }
+        Some(())
+    }
+
+    pub(super) fn project(&self, boxes: &[Bounds]) -> Vec<egui::Rect> {
+        boxes.iter().filter_map(|bounds| on_screen(bounds, self.sight)).collect()
+    }
+
+    /// Keeps all later labels off these boxes.
+    pub(super) fn protect(&mut self, boxes: &[Bounds]) {
+        let rects = self.project(boxes);
+        self.overlay.subjects.extend(rects);
+    }
+
+    pub(super) fn notes(&mut self, notes: &[SceneNote]) -> Placed {
+        let found: Vec<_> =
+            notes.iter().filter_map(|note| Some((note, self.find(note.note.anchor)?))).collect();
+        if !found.is_empty() && self.overlay.scenery.is_empty() {
+            self.overlay.scenery = self.project(&scenery_bounds(self.scene));
+        }
+        self.overlay.subjects.extend(found.iter().map(|(_, subject)| subject.expand(2.0)));
+        let place = |(note, subject): (&SceneNote, _)| {
+            Some((note.note.text.clone(), self.overlay.note(note, subject)?))
+        };
+        found.into_iter().filter_map(place).collect()
+    }
+
+    pub(super) fn names(&mut self, labels: &[Label]) -> Placed {
+        let project = |label: &Label| {
+            let at = self.sight.on_page(label.at)?;
+            let target = label.until.and_then(|until| self.sight.on_page(until));
+            let room = target.map_or(f32::INFINITY, |until| at.distance(until));
+            Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room, target })
+        };
+        let labels: Vec<_> = labels.iter().filter_map(project).collect();
+        self.overlay.names(&labels, self.scene.palette)
+    }
+}
+
+/// The rectangle around a box, as the camera sees it.
+pub(super) fn on_screen(bounds: &Bounds, sight: &Sight) -> Option<egui::Rect> {
+    let points: Option<Vec<egui::Pos2>> =
+        bounds.corners().into_iter().map(|corner| sight.on_page(corner)).collect();
+    Some(egui::Rect::from_points(&points?))
+}

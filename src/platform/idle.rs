@@ -1,0 +1,66 @@
+//! Skips most frames while the page is paused and nothing is happening.
+//!
+//! Input ends that in the same frame. Anything else, such as a download, is noticed by the frames that still run.
+//!
+//! Two seconds after its last change, a paused page stops drawing. Unless it is embedded, it then runs only ten frames
+//! per second. A function that JavaScript calls must wake it with `request_frames`.
+
+use std::cell::Cell;
+
+use bevy::ecs::schedule::ScheduleLabel;
+use bevy::prelude::*;
+use bevy_window::WindowEvent;
+
+use crate::driver::Simulation;
+use crate::features::export::Studio;
+use crate::navigation::modes::LinkState;
+use crate::platform::redraw::RedrawState;
+use crate::platform::runtime::advance_clock;
+use crate::platform::web::embed::CurrentSurroundings;
+
+/// An idle page runs a frame this often.
+const POLL_SECS: f64 = 0.1;
+/// How many frames [`request_frames`] asks for.
+pub(crate) const REQUESTED_FRAMES: u32 = 30;
+
+thread_local! {
+    static FRAMES_DUE: Cell<u32> = const { Cell::new(REQUESTED_FRAMES) };
+}
+
+/// Keeps the next frames from being skipped, without redrawing anything. Call it when work arrives from JavaScript.
+pub(crate) fn request_frames() {
+    FRAMES_DUE.set(REQUESTED_FRAMES);
+}
+
+/// Runs in every animation frame, in place of [`Main`].
+#[derive(ScheduleLabel, Clone, Debug, PartialEq, Eq, Hash)]
+struct AnimationFrame;
+
+pub(crate) fn plugin(app: &mut App) {
+    app.add_systems(AnimationFrame, run_or_skip);
+    app.main_mut().update_schedule = Some(AnimationFrame.intern());
+}
+
+fn run_or_skip(world: &mut World, mut last_run: Local<f64>) {
+    let now = world.resource::<Time<Real>>().elapsed_secs_f64();
+    let is_requested = FRAMES_DUE.replace(FRAMES_DUE.get().saturating_sub(1)) > 0;
+    if is_requested || now - *last_run >= POLL_SECS || !is_idle(world) {
+        *last_run = now;
+        world.run_schedule(Main);
+    } else {
+        // Otherwise the next frame would seem long, and playback would start with a jump.
+        advance_clock(world);
+    }
+}
+
+fn is_idle(world: &World) -> bool {
+    let simulation = world.resource::<Simulation>();
+    world.resource::<RedrawState>().is_settled()
+        && world.resource::<Messages<WindowEvent>>().is_empty()
+        && simulation.playback.goal.is_none()
+        && !simulation.intake.is_busy()
+        && *world.resource::<State<LinkState>>() == LinkState::Idle
+        && !world.contains_resource::<Studio>()
+        // A host page's requests are polled, and must not wait.
+        && !world.resource::<CurrentSurroundings>().0.framed
+}

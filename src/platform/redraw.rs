@@ -1,0 +1,138 @@
+//! Skips redraws when nothing changed.
+
+use bevy::prelude::*;
+use bevy_window::WindowEvent;
+use egui::Event;
+use switchyard_view::layout::control::formation;
+
+use crate::app::AppSystems;
+use crate::driver::{Notice, Simulation};
+use crate::features::export::Studio;
+use crate::input::intents::reactions::Interacted;
+use crate::output::camera::{InputCapture, Sight};
+use crate::output::scene::CurrentScene;
+use crate::platform::gui::{EguiInput, EguiPostUpdateSet};
+use crate::platform::web::embed::CurrentSurroundings;
+use crate::views::situation::Observed;
+
+/// Drawing continues for this many seconds after the last change, so that every animation can finish.
+const SETTLES: f64 = 2.0;
+/// The panels are laid out in every frame for this many seconds after the last input.
+const FOLLOWS: f64 = 0.8;
+/// The camera is at rest once it has stood still for this many seconds.
+const RESTS: f64 = 0.3;
+/// Seconds between panel layouts during playback without input. Their views don't change more often.
+const PANELS_EVERY: f64 = 0.1;
+/// While an animation keeps calling [`RedrawState::wake`], the panels are laid out once in this many frames.
+const WOKEN_PANELS_EVERY: u32 = 3;
+
+/// What this frame draws.
+#[derive(Resource, Default)]
+pub(crate) struct RedrawState {
+    /// Whether to redraw the scene and the panels.
+    picture: bool,
+    /// Whether the panels are laid out again.
+    panels: bool,
+    /// Frames since the last layout.
+    stale: u32,
+    /// The time of the last layout, in seconds since the start of the page.
+    laid_out: f64,
+    is_woken: bool,
+    is_settled: bool,
+    /// When something last changed, in seconds since the start of the page.
+    changed: f64,
+    /// The time of the last input.
+    touched: f64,
+    /// When the camera or the replicas last moved.
+    moved: f64,
+    is_moving: bool,
+}
+
+impl RedrawState {
+    /// Whether time is passing or the camera is moving.
+    pub(crate) const fn is_moving(&self) -> bool {
+        self.is_moving
+    }
+
+    /// Whether nothing had changed for a while as of the last frame, so that every animation has ended.
+    pub(crate) const fn is_settled(&self) -> bool {
+        self.is_settled
+    }
+
+    /// There was input that neither the window nor egui has seen.
+    pub(crate) fn touch(&mut self, time: &Time<Real>) {
+        self.touched = time.elapsed_secs_f64();
+    }
+
+    /// Something on the page has changed in this frame.
+    pub(crate) fn wake(&mut self) {
+        self.is_woken = true;
+    }
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(RedrawState { picture: true, panels: true, ..default() });
+    app.add_systems(Update, decide_redraw.after(AppSystems::Present));
+    let sets =
+        (EguiPostUpdateSet::EndPass, EguiPostUpdateSet::ProcessOutput, EguiPostUpdateSet::PostProcessOutput);
+    app.configure_sets(PostUpdate, sets.run_if(|redraw: Res<RedrawState>| redraw.panels));
+}
+
+/// Whether there is anything new to draw.
+pub(crate) fn is_awake(redraw: Res<RedrawState>) -> bool {
+    redraw.picture
+}
+
+fn decide_redraw(
+    time: Res<Time<Real>>,
+    mut window: MessageReader<WindowEvent>,
+    mut interactions: MessageReader<Interacted>,
+    mut notices: MessageReader<Notice>,
+    mut input: Query<&mut EguiInput>,
+    (sight, captured, around): (Res<Sight>, Res<InputCapture>, Res<CurrentSurroundings>),
+    (scene, studio): (Res<CurrentScene>, Option<Res<Studio>>),
+    (simulation, observed): (Res<Simulation>, Res<Observed>),
+    mut redraw: ResMut<RedrawState>,
+) {
+    let now = time.elapsed_secs_f64();
+    let touched = window.read().count() + interactions.read().count() + notices.read().count();
+    // bevy_egui reports the modifier keys every frame.
+    let is_new = |event: &Event| !matches!(event, Event::ModifiersChanged(_));
+    if touched > 0 || around.is_changed() || input.iter().flat_map(|input| &input.events).any(is_new) {
+        redraw.touched = now;
+    }
+    let playing = simulation.playback.playing;
+    // Text that is written on the scene has to keep up with it.
+    let is_gliding = || !scene.0.replicas.iter().map(|replica| replica.pose).eq(formation(&scene.0));
+    if sight.is_changed() || scene.is_changed() && is_gliding() {
+        redraw.moved = now;
+    }
+    let has_moved = now - redraw.moved < RESTS;
+    redraw.is_moving = playing || has_moved;
+    // A text field has a cursor that blinks.
+    let moves = sight.is_changed() || captured.keyboard;
+    let is_woken = std::mem::take(&mut redraw.is_woken);
+    if is_woken || observed.is_changed() || playing || moves || scene.is_changed() || redraw.touched >= now {
+        redraw.changed = now;
+    }
+    redraw.is_settled = now - redraw.changed >= SETTLES;
+    redraw.picture = !redraw.is_settled && around.0.in_sight;
+    redraw.stale += 1;
+    redraw.panels = redraw.picture
+        && !around.0.is_hero
+        && (!playing
+            || has_moved
+            || observed.is_changed()
+            || now - redraw.touched < FOLLOWS
+            || is_woken && redraw.stale >= WOKEN_PANELS_EVERY
+            || now - redraw.laid_out >= PANELS_EVERY);
+    if let Some(studio) = studio {
+        (redraw.picture, redraw.panels) = (!studio.is_waiting(), !studio.is_waiting());
+    }
+    if redraw.panels {
+        (redraw.stale, redraw.laid_out) = (0, now);
+    } else {
+        // Discard the events, since they have nothing new and egui won't consume them.
+        input.iter_mut().for_each(|mut input| input.events.clear());
+    }
+}

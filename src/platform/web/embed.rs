@@ -1,0 +1,88 @@
+//! Applies embedding options and user preferences from `web/shell/guest.mjs`, without interfering with the host page.
+
+use bevy::prelude::*;
+use bevy_window::Window;
+use switchyard_panels::{Enlarge, Theme, take_overflows};
+use switchyard_view::embed::Surroundings;
+
+use crate::app::{BeforeSimulate, InSight};
+use crate::driver::Simulation;
+use crate::features::export::Studio;
+use crate::input::intents::reactions::PlayRequested;
+use crate::output::panels::Page;
+use crate::output::scene::ReducedMotion;
+use crate::output::theme::Look;
+use crate::platform::browser::{Browser, Command};
+use crate::platform::gui::{EguiContext, EguiPostUpdateSet};
+
+/// The host page and browser settings for this frame.
+#[derive(Resource, Default, PartialEq)]
+pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
+
+pub(super) fn plugin(app: &mut App) {
+    app.insert_resource(CurrentSurroundings::default())
+        .add_systems(PreStartup, follow)
+        .add_systems(First, follow);
+    app.add_systems(
+        Update,
+        hold_autoplay.in_set(BeforeSimulate::HoldAutoplay).run_if(not(resource_exists::<Studio>)),
+    );
+    app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
+}
+
+pub(crate) fn enlarge(browser: &Browser, how: Enlarge) {
+    browser.run(match how {
+        Enlarge::ToggleFullScreen => Command::ToggleFullScreen,
+        Enlarge::OpenFullPage => Command::OpenFullPage,
+    });
+}
+
+fn follow(
+    browser: Res<Browser>,
+    mut around: ResMut<CurrentSurroundings>,
+    mut look: ResMut<Look>,
+    mut reduced: ResMut<ReducedMotion>,
+    mut seen: ResMut<InSight>,
+    mut page: ResMut<Page>,
+) {
+    let now = browser.surroundings();
+    let Some(CurrentSurroundings(before)) = around.replace_if_neq(CurrentSurroundings(now)) else { return };
+    // Keep the user's chosen theme until the host or system theme changes.
+    if now.light != before.light {
+        look.0 = if now.light { Theme::Light } else { Theme::Dark };
+    }
+    (reduced.0, seen.0) = (now.reduced_motion, now.in_sight);
+    page.0.controls = now.controls;
+}
+
+/// With reduced motion, keeps an embedded page paused until playback is requested.
+fn hold_autoplay(
+    around: Res<CurrentSurroundings>,
+    mut requests: MessageReader<PlayRequested>,
+    mut simulation: ResMut<Simulation>,
+    mut was_asked: Local<bool>,
+) {
+    let holds = around.0.framed && around.0.reduced_motion;
+    *was_asked = (requests.read().count() > 0 || *was_asked) && holds;
+    let (playback, now) = (&simulation.playback, simulation.world().now());
+    let hurries = playback.seek.is_some_and(|at| at > now || playback.stop_at == Some(at));
+    if holds && !*was_asked && !hurries {
+        simulation.playback.playing = false;
+    }
+}
+
+fn tell_claims(
+    browser: Res<Browser>,
+    mut context: Single<&mut EguiContext>,
+    window: Single<&Window>,
+    page: Res<Page>,
+    mut told: Local<(Vec<f32>, bool)>,
+) {
+    let scale = window.scale_factor() / window.resolution.base_scale_factor();
+    let lists = take_overflows(context.get_mut()).into_iter().map(|length| length * scale);
+    let claims = (lists.collect(), page.0.pen.is_some());
+    if *told != claims {
+        *told = claims;
+        browser.run(Command::ClaimInput { lists: &told.0, has_pen: told.1 });
+    }
+}

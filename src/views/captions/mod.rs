@@ -1,0 +1,333 @@
+//! Chooses the one caption that the page shows.
+
+pub(crate) mod explain;
+
+use bevy::prelude::*;
+use bevy_window::Window;
+use switchyard_actions::intent::{FullPage, Intent, Tab};
+use switchyard_actions::thing::Thing;
+use switchyard_lessons::lab::{Diagram, LabView};
+use switchyard_model::SimTime;
+use switchyard_panels::{MIDDLE, TabView};
+use switchyard_view::announce;
+use switchyard_view::captions::{
+    Anchor, Caption, Focus, Narrator, Offer, Shot, Topic, headline, inside_node, ringed,
+};
+use switchyard_view::embed::Controls;
+use switchyard_view::raft::bring_replicas_forward;
+
+use self::explain::Explanation;
+pub(crate) use self::explain::TourMessage;
+use crate::app::{AppSystems, BeforeSimulate};
+use crate::driver::{Notice, Simulation};
+use crate::features::baseline::Baseline;
+use crate::features::hero::Hero;
+use crate::features::labs::Labs;
+use crate::features::present::Presenter;
+use crate::features::script::Scripting;
+use crate::features::script_replay::Following;
+use crate::input::intents::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
+use crate::output::accessibility::Announce;
+use crate::output::camera::Orbit;
+use crate::output::panels::Page;
+use crate::output::scene::{CurrentScene, Ringed, Selected};
+use crate::platform::browser::Browser;
+use crate::platform::redraw::RedrawState;
+use crate::views::page::Shown;
+use crate::views::situation::{EVERY, Observed};
+
+/// A longer gap between frames means the tab was hidden, so it doesn't count as reading time.
+const LONGEST_FRAME: f64 = 1.0;
+/// On a narrower page, an action's strip starts closed.
+const STRIP_OPENS_FROM: f32 = 600.0;
+
+#[derive(Resource, Default)]
+pub(crate) struct Captions {
+    narrator: Narrator,
+    /// The caption for the world as it is, even while something else is shown in the caption band.
+    story: Caption,
+    /// The reply to the visitor's last request, and for how many more seconds it is shown.
+    notice: Option<(Caption, f64)>,
+    /// Whether the selection is newer than the last action. If so, the caption describes it instead of the action's consequence.
+    is_selection_newer: bool,
+    /// Whether the visitor has done something that calls for a new caption at once.
+    is_interrupted: bool,
+    /// Whether the visitor has left the view that the last action brought up.
+    pub(crate) has_looked_away: bool,
+    /// Whether the visitor has opened or closed the action's strip. Otherwise, it follows the caption.
+    strip: Option<bool>,
+    /// Whether the Raft tab has brought the replicas forward.
+    pub(crate) shows_log: bool,
+}
+
+impl Captions {
+    pub(crate) const fn shown(&self) -> &Caption {
+        self.narrator.shown()
+    }
+
+    pub(crate) const fn story(&self) -> &Caption {
+        &self.story
+    }
+
+    pub(crate) const fn show_strip(&mut self, is_open: bool) {
+        (self.strip, self.is_interrupted) = (Some(is_open), true);
+    }
+
+    /// Whether an action has brought up a view that stays until the visitor leaves it.
+    pub(crate) fn holds_view(&self) -> bool {
+        let Caption { topic, focus, .. } = self.shown();
+        topic.follows_run()
+            && !self.shows_log
+            && (focus.has_strip()
+                || matches!(topic, Topic::YourJob(_) | Topic::YourChoice)
+                || focus.shot != Shot::Cluster)
+    }
+}
+
+/// Whether this frame is seeking to a time requested by a link or the host page. The seek may finish within the frame.
+#[derive(Resource, Default)]
+pub(crate) struct Jumping(pub bool);
+
+/// The run's position in a frame.
+#[derive(Clone, Copy, PartialEq)]
+struct Position {
+    /// The run, and its branch.
+    course: (u64, usize),
+    now: SimTime,
+    interventions: usize,
+    is_placeholder: bool,
+    has_leader: bool,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(Captions::default())
+        .insert_resource(Explanation::default())
+        .insert_resource(Jumping::default());
+    app.add_message::<TourMessage>();
+    app.add_systems(Update, note_goal.in_set(BeforeSimulate::NoteGoal));
+    let systems = (notice_interruptions, explain::answer, explain::hover, narrate).chain();
+    app.add_systems(Update, systems.in_set(AppSystems::Narrate).run_if(not(resource_exists::<Hero>)));
+}
+
+fn note_goal(simulation: Res<Simulation>, mut jumping: ResMut<Jumping>) {
+    jumping.0 = simulation.playback.goal.is_some();
+}
+
+/// A caption doesn't outlive a jump in time, and makes way for whatever the visitor does.
+fn notice_interruptions(
+    (simulation, jumping, selected, page): (Res<Simulation>, Res<Jumping>, Res<Selected>, Res<Page>),
+    (mut interactions, mut moved_on): (MessageReader<Interacted>, MessageReader<MovedOn>),
+    (mut jumps, mut picks): (MessageReader<TimeJump>, MessageReader<Picked>),
+    (mut notices, mut looked_away): (MessageReader<Notice>, MessageReader<LookedAway>),
+    mut before: Local<Option<Position>>,
+    mut captions: ResMut<Captions>,
+) {
+    let (world, playback) = (simulation.world(), &simulation.playback);
+    let asked = interactions.read().count() > 0;
+    let is_seek =
+        |jump: &&TimeJump| matches!(jump, TimeJump::Seek | TimeJump::RunTo | TimeJump::SwapBaseline);
+    let seeks = jumps.read().filter(is_seek).count() > 0 || jumping.0;
+    let selects = picks.read().count() > 0;
+    let dismisses = moved_on.read().count() > 0;
+    let now = Position {
+        course: (simulation.run, simulation.time().branch()),
+        now: world.now(),
+        interventions: world.interventions().len(),
+        is_placeholder: simulation.is_placeholder,
+        has_leader: world.leader().is_some(),
+    };
+    let before = before.replace(now).unwrap_or(now);
+    let hurries = playback.seek.is_some() && now.now != before.now;
+    let jumped =
+        seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now;
+    let acted = asked && now.interventions != before.interventions;
+    if selects || now.course.0 != before.course.0 {
+        captions.is_selection_newer =
+            !selected.0.is_empty() || page.0.open_node.is_some() || page.0.entry().is_some();
+    } else if acted {
+        captions.is_selection_newer = false;
+    }
+    // A refusal may have been about the missing leader, or about the moment that was shown.
+    let is_outdated =
+        captions.story.topic.follows_run() && (now.has_leader != before.has_leader || now.now < before.now);
+    if acted || selects || dismisses || is_outdated {
+        captions.notice = None;
+    }
+    let looks_away = looked_away.read().count() > 0;
+    captions.has_looked_away = (captions.has_looked_away || looks_away)
+        && now.interventions == before.interventions
+        && now.course == before.course;
+    // A strip that was closed stays closed, but one that was opened makes way for the next action.
+    captions.strip.take_if(|is_open| now.course.0 != before.course.0 || *is_open && (acted || looks_away));
+    captions.is_interrupted |= looks_away || jumped || acted || selects || dismisses;
+    if let Some(Notice(text)) = notices.read().last() {
+        let notice = Caption::of_notice(text);
+        let secs = notice.reading_secs().max(4.0);
+        (captions.notice, captions.is_interrupted) = (Some((notice, secs)), true);
+    }
+}
+
+fn narrate(
+    (mut simulation, observed): (ResMut<Simulation>, Res<Observed>),
+    (scene, baseline, labs): (Res<CurrentScene>, Res<Baseline>, Res<Labs>),
+    (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
+    (window, scripting, orbit, browser): (Single<&Window>, Res<Scripting>, Res<Orbit>, Res<Browser>),
+    following: NonSend<Following>,
+    (time, mut last): (Res<Time<Real>>, Local<f64>),
+    mut captions: ResMut<Captions>,
+    (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
+    mut spoken: MessageWriter<Announce>,
+) {
+    let now = time.elapsed_secs_f64();
+    if now - *last < EVERY && !captions.is_interrupted && !observed.is_changed() {
+        return;
+    }
+    let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
+    let (world, playing, controls) = (simulation.world(), simulation.playback.playing, page.0.controls);
+    let started_there = baseline.view().map(|view| ringed(&scene.0, &view.started_there));
+    let rings_changed = rings.set_if_neq(Ringed(started_there.unwrap_or_default()));
+
+    let captions = &mut *captions;
+    let has_touch = window.width() < MIDDLE || browser.has_touch();
+    let headline = match simulation.scene().filter(|scene| scene.covers_cluster()) {
+        Some(scene) => Caption::new(Topic::Headline, scene.id.title(), ""),
+        None => headline(world, controls, simulation.scene_builder.job_colours().by, has_touch),
+    };
+    captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
+    let is_selected = browser.is_caption_selected();
+    if let Some((_, left)) = captions.notice.as_mut().filter(|_| !is_selected) {
+        *left -= wall_secs;
+    }
+    captions.notice.take_if(|(_, left)| *left <= 0.0);
+    let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
+    let details = shown.page.as_ref().and_then(|page| page.tab.as_ref());
+    // A notice keeps repairs and Undo, so that several actions can be undone in a row.
+    let undo = captions.story.offers.iter().filter(|offer| offer.reverts() && labs.view().is_none());
+    let mut wanted = (captions.notice.as_ref())
+        .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
+        .or_else(|| explanation.caption(&scene.0))
+        .or_else(|| presenter.caption(world.now()))
+        .or_else(|| following.caption(&simulation))
+        .or_else(|| {
+            let lab = labs.view().filter(|lab| lab.task.is_some())?;
+            scripting.state.challenge_caption(&lab.text, world, page.0.shows(Tab::Script))
+        })
+        .or_else(|| labs.view().map(|lab| lab_step(lab, world, playing)))
+        .or_else(|| match details {
+            Some(TabView::Raft(log)) if captions.is_selection_newer || page.0.entry().is_none() => {
+                log.caption(world)
+            }
+            _ => None,
+        })
+        .or_else(|| {
+            let is_described = observed.scene.panel.as_ref()?.describes(inspector.map(|view| view.thing));
+            observed.scene.caption.clone().filter(|_| is_described && page.0.open_node.is_none())
+        })
+        .or_else(|| {
+            let Thing::Job(job) = inspector.filter(|_| captions.is_selection_newer)?.thing else {
+                return None;
+            };
+            observed.scene.sides.as_ref()?.job_caption(simulation.as_run(), job)
+        })
+        .or_else(|| {
+            let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));
+            let inside = || Some(inside_node(world, page.0.open_node?, has_touch));
+            selection.or_else(inside).filter(|_| captions.is_selection_newer)
+        })
+        .or_else(|| scripting.state.caption(world, page.0.shows(Tab::Script), playing))
+        .unwrap_or_else(|| {
+            if page.0.captions() { captions.story.clone() } else { without_words(&captions.story, headline) }
+        });
+    if wanted.topic.follows_run() {
+        wanted.focus.shows_gap &= !captions.has_looked_away;
+        if captions.has_looked_away || orbit.is_pinned() {
+            wanted.focus.shot = Shot::Cluster;
+            wanted.focus.notes.retain(|note| !matches!(note.anchor, Anchor::Entry(..)));
+        }
+    }
+    captions.shows_log = details.is_some_and(|view| view.tab().parent() == Tab::Raft)
+        && labs.view().is_none()
+        && page.0.open_node.is_none()
+        && page.0.pen.is_none()
+        && wanted.topic != Topic::Explanation
+        && !orbit.is_pinned();
+    if captions.shows_log {
+        bring_replicas_forward(world, &mut wanted.focus);
+    }
+    if let Some(details) = details {
+        details.adjust_offers(&mut wanted);
+    }
+    wanted.focus.shows_gap |= captions.strip == Some(true);
+    wanted.focus.hides_strip =
+        page.0.open_tab().is_some() || !captions.strip.unwrap_or(window.width() >= STRIP_OPENS_FROM);
+    if controls != Controls::Full || page.0.projector {
+        wanted.offers.retain(|offer| !matches!(offer.intent, Intent::Share | Intent::OpenScene(_)));
+    }
+    if controls == Controls::None {
+        wanted.offers.clear();
+    } else if !simulation.time().is_live()
+        && wanted.offers.len() < 3
+        && labs.view().is_none()
+        && wanted.topic != Topic::Baseline
+        && !observed.scene.is_precomputed
+    {
+        wanted.offers.push(Offer::new("Return to the present", Intent::GoLive));
+    }
+
+    // The cards of Your files say what the notices about them would.
+    if page.0.full_page == Some(FullPage::Files)
+        && let Some(own) = &observed.scene.caption
+    {
+        wanted = own.clone();
+    }
+    let before = captions.shown().clone();
+    let interrupts = std::mem::take(&mut captions.is_interrupted);
+    let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));
+    let caption = captions.shown();
+    simulation.playback.is_held = is_selected && caption.topic.follows_run();
+    if is_new && caption.topic == Topic::YourChoice {
+        simulation.playback.make_time_to_decide();
+    } else if is_new {
+        simulation.playback.make_time_to_read(caption.lifetime);
+    }
+    let is_story = page.0.captions() && caption.topic.is_announced();
+    // A script's results and errors all have one topic.
+    let is_news = is_new || caption.topic == Topic::Script;
+    if is_news && is_story && caption.title != before.title && simulation.playback.seek.is_none() {
+        spoken.write(Announce(announce::Topic::Caption, caption.text()));
+    }
+    if (*caption != before || rings_changed) && !observed.is_changed() {
+        redraw.wake();
+    }
+}
+
+/// With captions turned off, the scene still turns to the subject of the story.
+fn without_words(story: &Caption, headline: Caption) -> Caption {
+    let Focus { shot, shows_gap, pinned_job, spotlight, secs, .. } = story.focus;
+    Caption {
+        topic: story.topic,
+        offers: story.offers.clone(),
+        lab: story.lab,
+        lifetime: story.lifetime,
+        focus: Focus { shot, shows_gap, pinned_job, spotlight, secs, ..Focus::default() },
+        ..headline
+    }
+}
+
+/// While a step plays, the whole scene is worth watching, so nothing is outlined.
+fn lab_step(lab: &LabView, world: &switchyard_sim::World, playing: bool) -> Caption {
+    if let Some(Diagram::Demand(_)) = lab.diagram {
+        return Caption { focus: Focus::of_service(world), ..Caption::of_lab(lab) };
+    }
+    if let Some((thing, _)) = lab.investigation.as_ref().and_then(|view| view.subject.as_ref()) {
+        let focus = Focus { shot: Shot::Close(*thing), subjects: vec![*thing], ..Focus::default() };
+        return Caption { focus, ..Caption::of_lab(lab) };
+    }
+    if lab.sides.is_some() {
+        let pinned_job =
+            if let Some((Thing::Job(job), _)) = lab.pointers.first() { Some(*job) } else { None };
+        return Caption { focus: Focus { pinned_job, ..Focus::default() }, ..Caption::of_lab(lab) };
+    }
+    let shot = lab.frame.map_or(Shot::Cluster, |(first, last)| Shot::Racks(first, last));
+    Caption { focus: Focus { shot, ..Focus::of_pointers(&lab.pointers, !playing) }, ..Caption::of_lab(lab) }
+}

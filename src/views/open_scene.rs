@@ -1,0 +1,82 @@
+//! Keeps the viewer of the open scene, and works on its predictions in each frame.
+
+use std::time::Duration;
+
+use bevy::prelude::*;
+use switchyard_actions::scenes::Scene;
+use switchyard_view::scenes::{Run, SceneViewer};
+
+use crate::driver::{FrameCost, Simulation};
+use crate::features::labs::Labs;
+use crate::navigation::modes::Lesson;
+use crate::output::panels::Page;
+use crate::platform::clock::Instant;
+use crate::platform::redraw::RedrawState;
+
+/// Predictions get a third of each frame within these bounds, so that they also finish on a machine that draws slowly.
+const BUDGET: (Duration, Duration) = (Duration::from_millis(8), Duration::from_millis(40));
+/// While a rerun catches up, they stop this far into the frame, or halfway through a slow one.
+const RERUN_DEADLINE: Duration = Duration::from_millis(22);
+
+/// The open scene's viewer and its background work. It can hold a replay, which can't be sent between threads.
+pub(crate) struct SceneSlot {
+    pub(crate) viewer: SceneViewer,
+    /// Counts the slices of work, so that views can tell when there is more to show.
+    pub(crate) slices: u64,
+}
+
+impl Default for SceneSlot {
+    fn default() -> Self {
+        SceneSlot { viewer: SceneViewer::new(None), slices: 0 }
+    }
+}
+
+impl Simulation {
+    pub(crate) fn as_run(&self) -> Run<'_> {
+        let goal = self.playback.goal.or(self.playback.seek);
+        Run {
+            number: self.run,
+            scene: self.scene(),
+            source: &self.source,
+            time: self.time(),
+            twin: self.twin(),
+            goal,
+            forecast: None,
+            surveys: None,
+            colors: self.scene_builder.job_colours(),
+        }
+    }
+}
+
+pub(crate) fn advance(
+    (simulation, lesson, time): (Res<Simulation>, Res<State<Lesson>>, Res<Time<Real>>),
+    (cost, page, labs): (Res<FrameCost>, Res<Page>, Res<Labs>),
+    mut slot: NonSendMut<SceneSlot>,
+    mut redraw: ResMut<RedrawState>,
+) {
+    let is_guided = lesson.is_active() || simulation.is_on_detour();
+    // A lab or a detour has its own captions for the cluster, and a lab names the scene that it wants.
+    let scene = simulation.scene().filter(|scene| !is_guided || scene.covers_cluster()).map(|scene| scene.id);
+    let scene = labs.view().and_then(|lab| lab.scene).or(scene);
+    // A scene that also has a run of its own stays beside Details, but not in a lab.
+    let is_shown = |tab| match Scene::of_tab(tab).and_then(|scene| scene.definition().also_opens_as) {
+        Some(_) => !is_guided,
+        None => page.0.shows(tab),
+    };
+    let scene = if page.0.scene_tab.is_some_and(is_shown) { page.0.scene(scene) } else { scene };
+    if slot.viewer.scene != scene {
+        slot.viewer = SceneViewer::new(scene);
+    }
+    let (began, mut budget) = (Instant::now(), (time.delta() / 3).clamp(BUDGET.0, BUDGET.1));
+    if simulation.is_catching_up() {
+        let deadline = RERUN_DEADLINE.max(time.delta() / 2);
+        budget = budget.min(deadline.saturating_sub(Duration::from_secs_f64(cost.elapsed_secs())));
+    }
+    while slot.viewer.advance(simulation.as_run()) {
+        slot.slices += 1;
+        redraw.wake();
+        if began.elapsed() >= budget {
+            break;
+        }
+    }
+}

@@ -1,0 +1,285 @@
+//! Rebuilds the page's views from the world, each at its own refresh rate.
+
+use bevy::ecs::system::SystemParam;
+use bevy::prelude::*;
+use switchyard_actions::commands::attributed;
+use switchyard_actions::intent::{Colouring, Tab};
+use switchyard_actions::pace::Pace;
+use switchyard_actions::thing::Thing;
+use switchyard_panels::{PageView, TabView};
+use switchyard_view::action_bar::ActionBarView;
+use switchyard_view::backfill_gap::BackfillGap;
+use switchyard_view::captions::Topic;
+use switchyard_view::cards::Cards;
+use switchyard_view::charts::ChartsView;
+use switchyard_view::daemons::{DaemonReport, trials};
+use switchyard_view::diagram::DiagramView;
+use switchyard_view::diagram::replicas::ReplicasView;
+use switchyard_view::inference::InferenceView;
+use switchyard_view::inspector::InspectorView;
+use switchyard_view::ledger::LedgerView;
+use switchyard_view::legend::{LegendView, marks_of};
+use switchyard_view::menu::MenuView;
+use switchyard_view::metrics::MetricsView;
+use switchyard_view::page::PageState;
+use switchyard_view::scene_builder::Subject;
+use switchyard_view::situation::Situation;
+use switchyard_view::staging::examined;
+use switchyard_view::tape::TapeView;
+
+use super::inference::DayOutlook;
+use super::start_times::ForecastSteps;
+use crate::driver::{CheckCost, Simulation};
+use crate::features::baseline::Baseline;
+use crate::features::compare::Comparison;
+use crate::features::labs::Labs;
+use crate::features::present::Presenter;
+use crate::output::panels::{Page, Terminal};
+use crate::output::scene::{CurrentScene, Selected};
+use crate::platform::browser::Browser;
+use crate::views::captions::Captions;
+use crate::views::situation::{EVERY, Observed};
+
+/// What the page shows now.
+#[derive(Resource, Default)]
+pub(crate) struct Shown {
+    pub page: Option<PageView>,
+    made: Option<Made>,
+}
+
+/// What the costly views were made of, besides the situation.
+#[derive(Clone, PartialEq)]
+struct Made {
+    forecast_steps: u64,
+    page: PageState,
+    selected: Vec<Thing>,
+    colours: Colouring,
+    is_playing: bool,
+    /// The terminal's change counter.
+    typed: u32,
+    at: f64,
+}
+
+/// What the page's views are made from.
+#[derive(SystemParam)]
+pub(super) struct PageSources<'w> {
+    simulation: Res<'w, Simulation>,
+    observed: Res<'w, Observed>,
+    captions: Res<'w, Captions>,
+    scene: Res<'w, CurrentScene>,
+    page: Res<'w, Page>,
+    selected: Res<'w, Selected>,
+    baseline: Res<'w, Baseline>,
+    labs: Res<'w, Labs>,
+    presenter: Res<'w, Presenter>,
+    browser: Res<'w, Browser>,
+    details: DetailsSources<'w>,
+}
+
+/// What only the views in Details need.
+#[derive(SystemParam)]
+pub(super) struct DetailsSources<'w> {
+    terminal: Res<'w, Terminal>,
+    check_cost: Res<'w, CheckCost>,
+    comparison: Res<'w, Comparison>,
+    outlook: NonSend<'w, DayOutlook>,
+}
+
+pub(super) fn refresh(
+    sources: PageSources,
+    forecast: Res<ForecastSteps>,
+    time: Res<Time<Real>>,
+    mut shown: ResMut<Shown>,
+) {
+    let PageSources { simulation, observed, page, selected, details, .. } = &sources;
+    let Some(situation) = &observed.situation else { return };
+    let now = Made {
+        forecast_steps: forecast.0,
+        page: page.0,
+        selected: selected.0.clone(),
+        colours: simulation.scene_builder.job_colours().by,
+        is_playing: simulation.playback.playing,
+        typed: details.terminal.0.changes(),
+        at: time.elapsed_secs_f64(),
+    };
+    let due = shown.made.as_ref().is_none_or(|made| {
+        let asked = Made { forecast_steps: made.forecast_steps, at: made.at, ..now.clone() } != *made;
+        asked
+            || observed.is_changed()
+            || made.forecast_steps != now.forecast_steps && now.at - made.at >= EVERY
+    });
+    let Shown { page: view, made } = &mut *shown;
+    match view {
+        // Update the clock every frame, which is cheap.
+        Some(view) if !due => {
+            view.bar.follow(simulation.world(), sources.pace());
+            view.tape.follow(simulation.time());
+        }
+        _ => {
+            let earlier_tab = view.take().and_then(|view| view.tab);
+            *view = Some(sources.build(situation, earlier_tab.as_ref()));
+            *made = Some(now);
+        }
+    }
+    if let Some(view) = view {
+        sources.update_live_parts(view);
+    }
+}
+
+impl PageSources<'_> {
+    fn pace(&self) -> Pace {
+        let playback = &self.simulation.playback;
+        // A pause in slow motion keeps that speed on show, and with it the milliseconds.
+        let speed = if playback.playing || playback.pace < 1.0 { playback.pace } else { playback.speed };
+        Pace { playing: playback.playing, speed, reached: playback.reached }
+    }
+
+    /// Builds the costly views. `update_live_parts` fills in the rest.
+    fn build(&self, situation: &Situation, earlier_tab: Option<&TabView>) -> PageView {
+        let PageSources { simulation, scene, page, selected, baseline, browser, .. } = self;
+        let Observed { story, scene: scene_view, .. } = &*self.observed;
+        let world = simulation.world();
+        let open = page.0.open_tab().filter(|_| scene_view.cover.is_none() && scene_view.panel.is_none());
+        let accounts = simulation.scene_builder.accounts();
+        let inspector = InspectorView::of_selection(world, accounts, &selected.0);
+        let subject = Subject {
+            open: page.0.open_node,
+            thing: examined(world, &page.0, selected.thing(), self.labs.view().is_some()),
+        };
+        let mut subjects =
+            story.iter().filter(|story| !story.focus.shows_gap).flat_map(|story| &story.focus.subjects);
+        let in_caption =
+            subjects.find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
+        let mut bar = ActionBarView::of(world, self.pace());
+        if page.0.settings {
+            bar.daemons.trials = trials(world);
+        }
+        PageView {
+            state: page.0,
+            breadcrumb: default(),
+            scene: scene_view.clone(),
+            bar,
+            metrics: MetricsView {
+                cost: story.as_ref().and_then(|story| story.cost.clone()),
+                references: baseline.choices().iter().map(|view| view.label.clone()).collect(),
+                ..MetricsView::of(world, situation)
+            },
+            baseline: baseline.view().cloned(),
+            baseline_progress: None,
+            ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults()).then(|| LedgerView {
+                // A lab injects its fault in the same action that starts a daemon, so its baseline has neither.
+                daemons: DaemonReport::of(world, baseline.view().filter(|_| self.labs.view().is_none())),
+                ..LedgerView::of(world)
+            }),
+            hidden_tabs: switchyard_panels::hidden_tabs(world),
+            has_manual: browser.has_manual(),
+            has_essay: browser.has_essay(),
+            tape: match scene_view.strip.as_ref().and_then(|strip| strip.period) {
+                Some(period) => TapeView::over(simulation.time(), period.from, period.to),
+                None => TapeView::of(simulation.time()),
+            },
+            lab: None,
+            diagram: None,
+            form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
+            legend: LegendView {
+                marks: marks_of(&scene.0),
+                ..simulation.scene_builder.job_colours().legend()
+            },
+            selected: selected.thing(),
+            tab: open.map(|tab| self.build_tab(tab, inspector.as_ref(), earlier_tab)),
+            gap: situation.gap.as_ref().and_then(|gap| {
+                BackfillGap::of(world, gap, &|job| simulation.scene_builder.colour_of(world, job))
+            }),
+            inspector,
+            cards: Cards::of(world, simulation.scene_builder.job_colours(), subject, in_caption),
+            loading: None,
+            menu: page.0.menu.map(|place| MenuView::of(world, place)),
+        }
+    }
+
+    fn build_tab(&self, tab: Tab, inspector: Option<&InspectorView>, earlier: Option<&TabView>) -> TabView {
+        let PageSources { simulation, page, baseline, details, .. } = self;
+        let (world, time) = (simulation.world(), simulation.time());
+        let mut view = match (tab, baseline.view()) {
+            (Tab::Charts, Some(baseline)) => TabView::Charts(ChartsView::with_baseline(world, baseline)),
+            (Tab::Inference, _) => {
+                let outlook = details.outlook.0.as_ref().map(|(_, outlook)| outlook);
+                TabView::Inference(InferenceView::of(world, time.history().world(), outlook).map(Box::new))
+            }
+            _ => {
+                let accounts = simulation.scene_builder.accounts();
+                // The job that the caption follows is open in the list, in place of its strip.
+                let topic = self.observed.scene.caption.as_ref().map(|caption| caption.topic);
+                let is_followed =
+                    tab == Tab::Queue && matches!(topic, Some(Topic::YourJob(_) | Topic::YourChoice));
+                let yours = world
+                    .your_job()
+                    .filter(|_| is_followed)
+                    .and_then(|job| InspectorView::of(world, accounts, Thing::Job(job)));
+                let inspector = inspector.or(yours.as_ref());
+                TabView::of(tab, time, accounts, &page.0, &details.terminal.0, inspector, earlier)
+            }
+        };
+        if let TabView::Events(events) = &mut view {
+            for line in &mut events.lines {
+                if let Some(switchyard_sim::Event::Intervened(command)) = &line.event {
+                    let planned = &simulation.source.scenario.interventions;
+                    line.words = attributed(world, planned, line.secs, command);
+                }
+            }
+        }
+        if let TabView::Raft(log) = &mut view
+            && !simulation.playback.playing
+        {
+            log.follow_messages(world);
+        }
+        if let TabView::Invariants(invariants) = &mut view {
+            invariants.tell_cost(details.check_cost.0);
+        }
+        view
+    }
+
+    /// Updates what is cheap enough to follow in every frame.
+    fn update_live_parts(&self, view: &mut PageView) {
+        let PageSources { simulation, baseline, labs, presenter, details, .. } = self;
+        let Observed { story, scene: scene_view, .. } = &*self.observed;
+        let world = simulation.world();
+        let is_in_files = simulation.intake.import.view().is_some();
+        view.loading = simulation
+            .intake
+            .progress()
+            .filter(|_| !is_in_files)
+            .map(|(share, label)| (share, label.to_owned()));
+        if let Some(live) = simulation.source.live() {
+            // The forecast names days, and the other views count them.
+            view.bar.day = Some(format!(
+                "{}, day {}",
+                live.clock.weekday(world.now()),
+                switchyard_actions::words::day(world.now())
+            ));
+        }
+        if let Some(cover) = &scene_view.cover {
+            (view.bar.clock, view.tape) = (cover.clock.clone(), cover.tape.clone());
+        }
+        view.bar.can_check = simulation.source.has_recorded_waits();
+        // The caption can change while the rest of the view doesn't.
+        view.scene.controls.clone_from(&scene_view.controls);
+        view.choose_gold(self.captions.shown());
+        view.baseline_progress = baseline.progress();
+        view.metrics.lab = story.as_ref().and_then(|story| story.lab).filter(|_| labs.view().is_none());
+        if view.lab.as_ref() != labs.view() {
+            view.lab = labs.view().cloned();
+        }
+        view.diagram =
+            labs.view().and_then(|lab| DiagramView::of(lab, world, simulation.scene_builder.accounts()));
+        if let Some(slide) = presenter.caption(world.now()) {
+            view.diagram = ReplicasView::of_slide(world, &slide.focus).map(DiagramView::Replicas);
+        }
+        if let Some(TabView::Compare(compare)) = &mut view.tab {
+            *compare = details.comparison.view();
+        }
+        if is_in_files {
+            (view.lab, view.diagram, view.form) = (None, None, None);
+        }
+    }
+}
