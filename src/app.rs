@@ -11,17 +11,17 @@ pub(crate) enum AppSystems {
     /// Turns device input into intents.
     Input,
     /// Labs and slides send intents of their own.
-    Direct,
+    RunLessons,
     /// Resolves intents into actions.
-    Decide,
+    ApplyIntents,
     /// Actions are applied, and the world advances within its budget.
     Simulate,
     /// Updates the views and the scene from the world.
-    Mirror,
+    UpdateViews,
     /// The caption is chosen.
     Narrate,
     /// Camera, labels, panels.
-    Present,
+    Draw,
     /// Updates the link, the host page and the live region.
     Publish,
 }
@@ -40,7 +40,7 @@ pub(crate) enum InputSource {
     Scripts,
 }
 
-/// The steps between [`AppSystems::Decide`] and [`AppSystems::Simulate`], in their order. Each depends on playback.
+/// The steps between [`AppSystems::ApplyIntents`] and [`AppSystems::Simulate`], in their order. Each depends on playback.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum BeforeSimulate {
     HoldAutoplay,
@@ -51,21 +51,21 @@ pub(crate) enum BeforeSimulate {
 
 /// Whether the page has been visible since the last frame, meaning neither in a hidden tab nor scrolled out of view.
 #[derive(Resource, PartialEq)]
-pub(crate) struct InSight(pub(crate) bool);
+pub(crate) struct PageVisible(pub(crate) bool);
 
 /// The whole app. It needs a [`Browser`](crate::platform::browser::Browser) and a window.
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(InSight(true));
+    app.insert_resource(PageVisible(true));
     app.configure_sets(
         Update,
         (
             AppSystems::Input,
-            AppSystems::Direct,
-            AppSystems::Decide,
+            AppSystems::RunLessons,
+            AppSystems::ApplyIntents,
             AppSystems::Simulate,
-            AppSystems::Mirror,
+            AppSystems::UpdateViews,
             AppSystems::Narrate,
-            AppSystems::Present,
+            AppSystems::Draw,
             AppSystems::Publish,
         )
             .chain()
@@ -80,7 +80,7 @@ pub(crate) fn plugin(app: &mut App) {
             BeforeSimulate::OpenLink,
         )
             .chain()
-            .after(AppSystems::Decide)
+            .after(AppSystems::ApplyIntents)
             .before(AppSystems::Simulate),
     );
     app.configure_sets(

@@ -12,7 +12,7 @@ const SPEEDS: (f64, f64) = (30.0, 600.0);
 const LEAD_IN_SECS: f64 = 1.0;
 
 /// Holds the visitor's own run while a clip replays the last action.
-pub(crate) struct Retake {
+pub(crate) struct ClipReplay {
     pub(crate) action: Intervention,
     time: Timeline,
     playback: Playback,
@@ -20,30 +20,31 @@ pub(crate) struct Retake {
 
 impl Simulation {
     /// Pauses shortly before the last action. Once it plays, time stops again at that action.
-    pub(crate) fn begin_retake(&mut self) -> Option<Retake> {
+    pub(crate) fn begin_clip(&mut self) -> Option<ClipReplay> {
         let action = self.world().interventions().last()?.clone();
         let speed = self.playback.speed.clamp(SPEEDS.0, SPEEDS.1);
         let start =
             SimTime::from_micros(action.at.as_micros().saturating_sub((LEAD_IN_SECS * speed * 1e6) as u64));
-        let copy = Timeline::new(self.time.history().again(start));
-        let (time, playback) = (std::mem::replace(&mut self.time, copy), std::mem::take(&mut self.playback));
+        let copy = Timeline::new(self.timeline.history().again(start));
+        let (time, playback) =
+            (std::mem::replace(&mut self.timeline, copy), std::mem::take(&mut self.playback));
         self.playback.set_speed(speed);
         (self.playback.playing, self.playback.stop_at) = (false, Some(action.at));
         // A clip plays on after the run's last job.
         self.playback.ended = true;
         self.scene_builder.forget_traffic();
-        Some(Retake { action, time, playback })
+        Some(ClipReplay { action, time, playback })
     }
 
     /// Goes on at the pace that the action had when the visitor took it.
     pub(crate) fn play_consequences(&mut self) {
         self.playback.playing = true;
         if !self.slow_down() {
-            self.playback.pace_the_lease(self.time.world());
+            self.playback.pace_the_lease(self.timeline.world());
         }
     }
 
-    pub(crate) fn end_retake(&mut self, retake: Retake) {
-        (self.time, self.playback) = (retake.time, retake.playback);
+    pub(crate) fn end_clip(&mut self, clip: ClipReplay) {
+        (self.timeline, self.playback) = (clip.time, clip.playback);
     }
 }

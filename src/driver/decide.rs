@@ -47,7 +47,7 @@ pub(super) fn decide(
             // Waiting for a write would run past a lab's step, or into the later actions of a run that was rewound.
             Intent::PartitionDuringWrite
                 if lesson.is_active()
-                    || simulation.time.history().world().interventions().len()
+                    || simulation.timeline.history().world().interventions().len()
                         > simulation.world().interventions().len() =>
             {
                 &Intent::PartitionNetwork
@@ -172,16 +172,16 @@ fn carry_out(
             selected.0.retain(|thing| !matches!(thing, Thing::Part(_)));
             look.write(LookAt::Home);
         }
-        Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
+        Intent::ColourBy(by) => simulation.scene_builder.color_by(*by),
         Intent::SetPrice(price) => {
-            simulation.time.set_price(*price);
+            simulation.timeline.set_price(*price);
             simulation.source.scenario = simulation.source.scenario.clone().with_price(*price);
         }
         Intent::ReplayOutage => simulation.replay_outage()?,
         Intent::SwapBaseline => simulation.swap_baseline()?,
         // The run is still catching up after a change to its settings.
-        Intent::Undo if simulation.time.upcoming().next().is_some() => {
-            simulation.time.drop_last_upcoming();
+        Intent::Undo if simulation.timeline.upcoming().next().is_some() => {
+            simulation.timeline.drop_last_upcoming();
             notices.write(Notice("Your last action was undone.".to_owned()));
         }
         Intent::Undo => {
@@ -192,8 +192,8 @@ fn carry_out(
             let now = clock(simulation.world().now());
             notices.write(Notice(format!("Your last action was undone. The run went back to {now}.")));
         }
-        Intent::CloseImport => simulation.intake.close(),
-        Intent::RunImported { .. } if !simulation.intake.import.is_on_offer() => {
+        Intent::CloseImport => simulation.imports.close(),
+        Intent::RunImported { .. } if !simulation.imports.import.is_on_offer() => {
             return Err(IntentError::NothingImported);
         }
         Intent::RunImported { fleet } | Intent::Import(ImportIntent::Run(fleet)) => {
@@ -212,7 +212,7 @@ fn carry_out(
             simulation.go_to(SimTime::ZERO + SimDuration::from_secs_f64(*secs).unwrap_or_default());
         }
         Intent::GoToBusiest => simulation.go_to_busiest(),
-        Intent::Import(intent) => simulation.intake.apply(browser, intent),
+        Intent::Import(intent) => simulation.imports.apply(browser, intent),
         _ => {
             let (playing, speed) = (simulation.playback.playing, simulation.playback.speed);
             let action = resolve(intent, &IntentContext { world, selection: &selected.0, playing, speed })?;
@@ -222,7 +222,7 @@ fn carry_out(
             }
             if matches!(intent, Intent::YourJob(change) if *change != JobIntent::Follow) {
                 // The scheduler's answer shows at once, even while the run is paused.
-                simulation.time.run_until(simulation.world().now() + REACTION, u64::MAX, 0.0);
+                simulation.timeline.run_until(simulation.world().now() + REACTION, u64::MAX, 0.0);
             }
             if matches!(intent, Intent::ToggleFailure(_)) {
                 simulation.pace_failure();
@@ -249,7 +249,7 @@ fn carry_out(
                     | Intent::PartitionDuringWrite
             );
             if !is_slowed && is_main_action {
-                simulation.playback.pace_the_lease(simulation.time.world());
+                simulation.playback.pace_the_lease(simulation.timeline.world());
             }
         }
     }
@@ -262,10 +262,10 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
         Action::Apply(commands) | Action::ApplyAt(_, commands)
             if let Some(at) = simulation.catches_up_to
                 && simulation.playback.goal == Some(at)
-                && simulation.time.is_live() =>
+                && simulation.timeline.is_live() =>
         {
-            let earlier = simulation.time.upcoming().filter(|one| one.at <= at).cloned();
-            simulation.time.repeat(
+            let earlier = simulation.timeline.upcoming().filter(|one| one.at <= at).cloned();
+            simulation.timeline.repeat(
                 earlier.chain(commands.into_iter().map(|command| Intervention { at, command })).collect(),
             );
             notices.write(Notice(format!("That takes effect when the simulation is back at {}.", clock(at))));
@@ -274,24 +274,24 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
             simulation.playback.paced_wait = None;
             for command in commands {
                 let name = branch_name(simulation.world(), &command);
-                if let Err(refusal) = simulation.time.apply(command, &name) {
+                if let Err(refusal) = simulation.timeline.apply(command, &name) {
                     notices.write(Notice(refusal.to_string()));
                 }
             }
         }
         Action::ApplyAt(at, commands) => {
-            simulation.time.run_until(at, u64::MAX, simulation.playback.pace);
+            simulation.timeline.run_until(at, u64::MAX, simulation.playback.pace);
             act(simulation, Action::Apply(commands), notices);
         }
         Action::Seek(at) => {
-            simulation.time.seek(at);
+            simulation.timeline.seek(at);
             (simulation.playback.ended, simulation.playback.seek) = (false, None);
         }
-        Action::GoLive => simulation.time.go_live(),
-        Action::SwitchBranch(branch) => simulation.time.switch_to(branch),
+        Action::GoLive => simulation.timeline.go_live(),
+        Action::SwitchBranch(branch) => simulation.timeline.switch_to(branch),
         Action::SetPlaying(playing) => simulation.playback.playing = playing,
         Action::SetSpeed(speed) => simulation.playback.set_speed(speed),
-        Action::BoundHistory(mb) => simulation.time.set_bound(mb),
+        Action::BoundHistory(mb) => simulation.timeline.set_bound(mb),
         Action::RunTo(moment) => {
             if let Some(why) = run_to(simulation, moment) {
                 notices.write(Notice(why));

@@ -13,7 +13,7 @@ impl Simulation {
 
     /// Plays `world` until `end`.
     pub(crate) fn begin_detour(&mut self, world: World, speed: f64, end: SimTime) {
-        let time = std::mem::replace(&mut self.time, Timeline::new(world));
+        let time = std::mem::replace(&mut self.timeline, Timeline::new(world));
         self.parked.get_or_insert((time, std::mem::take(&mut self.playback)));
         self.playback.set_speed(speed);
         self.playback.end = Some(end);
@@ -22,7 +22,7 @@ impl Simulation {
 
     pub(crate) fn end_detour(&mut self) {
         if let Some(parked) = self.parked.take() {
-            (self.time, self.playback) = parked;
+            (self.timeline, self.playback) = parked;
             self.scene_builder.forget_traffic();
         }
     }

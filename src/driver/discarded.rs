@@ -10,7 +10,7 @@ const ONE_IN: usize = 12;
 impl Simulation {
     pub(super) fn discard(&mut self, old: Simulation) {
         self.discarded = old.discarded;
-        self.discarded.extend(old.time.into_worlds());
+        self.discarded.extend(old.timeline.into_worlds());
         if let Some(twin) = old.twin {
             self.discarded.extend(twin.into_time().into_worlds());
         }

@@ -7,7 +7,7 @@ mod decide;
 mod detour;
 mod discarded;
 mod frame;
-mod intake;
+mod imports;
 mod memory;
 mod new_run;
 mod outage;
@@ -21,9 +21,9 @@ mod twin;
 
 use bevy::prelude::*;
 pub(crate) use check_cost::CheckCost;
-pub(crate) use clip_replay::Retake;
+pub(crate) use clip_replay::ClipReplay;
 pub(crate) use frame::FrameCost;
-pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
+pub(crate) use imports::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
 pub(crate) use reading::Reading;
@@ -66,15 +66,15 @@ pub(crate) struct Notice(pub(crate) String);
 #[derive(Resource)]
 pub(crate) struct Simulation {
     /// The world with its past, and which moment is shown. Only this module may change it.
-    time: Timeline,
-    /// A second world that follows `time`, if the scene has one.
+    timeline: Timeline,
+    /// A second world that follows `timeline`, if the scene has one.
     twin: Option<Twin>,
-    /// The visitor's own run, while `time` shows a detour.
+    /// The visitor's own run, while `timeline` shows a detour.
     parked: Option<(Timeline, Playback)>,
     /// The worlds of earlier runs that have yet to be freed.
     discarded: Vec<SimWorld>,
     /// The run's sequence number in this session.
-    pub(crate) run: u64,
+    pub(crate) run_id: u64,
     /// What the run was made from.
     pub(crate) source: RunSource,
     /// The open scene. A lab, a trace or a custom cluster usually has none.
@@ -103,7 +103,7 @@ pub(crate) struct Simulation {
     pub(crate) previous: Option<RunSummary>,
     pub(crate) playback: Playback,
     /// The user's files.
-    pub(crate) intake: intake::Intake,
+    pub(crate) imports: imports::Imports,
     pub(crate) scene_builder: SceneBuilder,
 }
 
@@ -129,15 +129,15 @@ impl Simulation {
         let scene_builder = SceneBuilder::for_world(&time.history().at(SimTime::ZERO));
         Simulation {
             opened_at: time.world().now(),
-            time,
+            timeline: time,
             twin: None,
             has_dropped_demand: false,
             is_placeholder: false,
             is_linked: false,
             is_untouched: false,
             discarded: Vec::new(),
-            intake: default(),
-            run: 0,
+            imports: default(),
+            run_id: 0,
             scene: None,
             is_scenario_file: false,
             late_start: None,
@@ -164,7 +164,7 @@ impl Simulation {
 
     /// Takes back the visitor's last action. Returns whether there was one.
     pub(crate) fn undo(&mut self) -> bool {
-        undo(&mut self.time, &self.source.scenario)
+        undo(&mut self.timeline, &self.source.scenario)
     }
 
     /// Goes forward to `at` and applies a command there, unless the run already has it.
@@ -173,36 +173,36 @@ impl Simulation {
         at: SimTime,
         command: &switchyard_sim::Command,
     ) -> Result<(), Notice> {
-        self.time.run_until(at.max(self.world().now()), u64::MAX, 0.0);
+        self.timeline.run_until(at.max(self.world().now()), u64::MAX, 0.0);
         if self.world().interventions().iter().any(|done| done.at == at && done.command == *command) {
             return Ok(());
         }
         let name = decide::branch_name(self.world(), command);
-        self.time.apply(command.clone(), &name).map_err(|refusal| Notice(refusal.to_string()))
+        self.timeline.apply(command.clone(), &name).map_err(|refusal| Notice(refusal.to_string()))
     }
 
     /// Returns to the start of the run, and forgets what has been simulated.
     pub(crate) fn rewind_to_start(&mut self) {
-        self.time = Timeline::new(self.time.history().at(SimTime::ZERO));
+        self.timeline = Timeline::new(self.timeline.history().at(SimTime::ZERO));
     }
 
     /// Slows time down until a leader is elected. Returns whether there is an election to wait for.
     pub(crate) fn slow_down(&mut self) -> bool {
-        self.playback.slow_down(self.time.world())
+        self.playback.slow_down(self.timeline.world())
     }
 
     /// Like `slow_down`, but for a lab, which also shows the pre-votes.
     pub(crate) fn slow_down_with_pre_votes(&mut self) {
-        self.playback.slow_down_with_pre_votes(self.time.world());
+        self.playback.slow_down_with_pre_votes(self.timeline.world());
     }
 
-    pub(crate) const fn time(&self) -> &Timeline {
-        &self.time
+    pub(crate) const fn timeline(&self) -> &Timeline {
+        &self.timeline
     }
 
     /// The world at the moment that is shown.
     pub(crate) fn world(&self) -> &SimWorld {
-        self.time.world()
+        self.timeline.world()
     }
 }
 
@@ -223,11 +223,11 @@ pub(crate) fn plugin(app: &mut App) {
         }
     };
     app.add_message::<DriverMessage>().add_message::<Notice>().add_message::<StartRun>();
-    app.init_non_send::<intake::Late>();
-    app.add_systems(Update, intake::take_files.in_set(InputSource::Files));
+    app.init_non_send::<imports::Late>();
+    app.add_systems(Update, imports::take_files.in_set(InputSource::Files));
     app.add_systems(
         Update,
-        (discarded::free_some, new_run::start, decide::decide).chain().in_set(AppSystems::Decide),
+        (discarded::free_some, new_run::start, decide::decide).chain().in_set(AppSystems::ApplyIntents),
     );
     app.insert_resource(CheckCost::default());
     app.add_plugins(frame::plugin);
@@ -235,7 +235,7 @@ pub(crate) fn plugin(app: &mut App) {
         Update,
         (
             playback::advance.run_if(in_state(LinkState::Idle)).run_if(not(scenes::is_covered)),
-            twin::follow,
+            twin::keep_level,
             scenes::play_steps,
             start_over::start_over,
             check_cost::measure,

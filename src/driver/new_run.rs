@@ -6,8 +6,8 @@ use bevy::prelude::*;
 use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::intent::{FleetChoice, Intent};
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::kept_run::KeptRun;
 use switchyard_actions::kubernetes;
+use switchyard_actions::saved_run::SavedRun;
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::moment;
@@ -87,7 +87,7 @@ impl Simulation {
         let busiest = self.moments().busiest;
         if matches!(self.source.jobs, JobSource::File(_))
             && !self.is_derived()
-            && self.time.history().world().interventions().is_empty()
+            && self.timeline.history().world().interventions().is_empty()
         {
             self.late_start = Some(busiest);
         } else {
@@ -96,7 +96,7 @@ impl Simulation {
     }
 
     pub(crate) fn become_first_screen(&mut self) {
-        self.time.run_until(FIRST_MOMENT, u64::MAX, 0.0);
+        self.timeline.run_until(FIRST_MOMENT, u64::MAX, 0.0);
         (self.opened_at, self.is_placeholder, self.playback.playing) = (FIRST_MOMENT, false, true);
     }
 
@@ -123,7 +123,7 @@ impl Simulation {
         (next.playback.playing, next.playback.stop_at) = (playing, stop_at);
         replace(self, next, selected);
         self.playback.set_speed(speed);
-        self.playback.resume_slow_motion(self.time.world());
+        self.playback.resume_slow_motion(self.timeline.world());
         selected.0 = selection;
         opening.session
     }
@@ -153,7 +153,7 @@ pub(super) fn start(
     // A planned cluster's jobs are fitted to its policy, which the request may have changed.
     source.prepared.take_if(|_| source.planned.is_some() && late.is_none());
     if (source.from.is_some() || !source.is_loaded()) && source.files().next().is_some() {
-        return simulation.intake.request(source, Purpose::Run(Start::At { at, paused }));
+        return simulation.imports.request(source, Purpose::Run(Start::At { at, paused }));
     }
     match Simulation::new(source) {
         Ok(next) => replace(&mut simulation, next.in_implied_scene().opening_at(at, paused), &mut selected),
@@ -191,7 +191,7 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
                 scenario_file(current.source.clone())?
             } else if current.world().began() > SimTime::ZERO && !current.is_derived() {
                 // Reuse the initial state, since replaying up to a late start can be slow.
-                Simulation::of(source, Timeline::new(current.time.history().at(SimTime::ZERO)))
+                Simulation::of(source, Timeline::new(current.timeline.history().at(SimTime::ZERO)))
             } else {
                 current.restarted(source)?
             };
@@ -211,11 +211,11 @@ fn generated(scene: Scene) -> Result<Simulation, IntentError> {
 /// Replaces the current run, keeping the user's settings and files.
 pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: &mut Selected) {
     current.end_detour();
-    next.run = current.run + 1;
+    next.run_id = current.run_id + 1;
     next.playback.set_speed(current.playback.speed);
-    next.intake = std::mem::take(&mut current.intake);
-    next.intake.interrupt();
-    next.intake.import.run_began();
+    next.imports = std::mem::take(&mut current.imports);
+    next.imports.interrupt();
+    next.imports.import.run_began();
     next.is_linked |= current.is_linked
         && !matches!(next.source.jobs, JobSource::Yard { .. })
         && next.source.scenario.name == current.source.scenario.name;
@@ -223,8 +223,8 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: 
         |new: &Service| current.source.scenario.services().iter().any(|old| old.demand == new.demand);
     next.has_dropped_demand |=
         current.has_dropped_demand && next.source.scenario.services().iter().any(keeps_demand);
-    next.scene_builder.colour_by(current.scene_builder.job_colours().by);
-    next.time.inherit_bound(&current.time);
+    next.scene_builder.color_by(current.scene_builder.job_colors().by);
+    next.timeline.inherit_bound(&current.timeline);
     let old = std::mem::replace(current, next);
     current.discard(old);
     selected.0.clear();
@@ -246,13 +246,13 @@ pub(super) fn catching_up(
     repeats: fn(&Command) -> bool,
 ) -> Simulation {
     let (world, playback) = (current.world(), &current.playback);
-    let (newest, scenario) = (current.time.history().world(), &current.source.scenario);
+    let (newest, scenario) = (current.timeline.history().world(), &current.source.scenario);
     let mut actions = visitor_acts(newest, scenario);
     // A saved run has the visitor's later actions in its plan.
     let planned = newest.planned().filter(|one| !scenario.interventions.contains(one));
-    actions.extend(planned.chain(current.time.upcoming()).cloned());
+    actions.extend(planned.chain(current.timeline.upcoming()).cloned());
     actions.retain(|action| repeats(&action.command));
-    next.time.repeat(actions);
+    next.timeline.repeat(actions);
     (next.opened_at, next.is_scenario_file) = (current.opened_at, current.is_scenario_file);
     next.playback.end = playback.end;
     next.playback.playing = playback.playing && playback.stop_at.is_none();
@@ -278,7 +278,7 @@ fn with_same_jobs(current: &Simulation, source: &RunSource) -> Option<SimWorld> 
     {
         return None;
     }
-    let start = current.time.history().start();
+    let start = current.timeline.history().start();
     SimWorld::new(&source.scenario, start.fleet().clone(), start.jobs().to_vec())
         .ok()
         .filter(|_| start.interventions().is_empty())
@@ -301,7 +301,7 @@ fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {
     Ok(Simulation::started(source, world, Start::Scenario))
 }
 
-fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
+fn kept(run: &SavedRun) -> Result<Simulation, IntentError> {
     let source = match &run.plan {
         Some(plan) => {
             let mut source =
@@ -331,13 +331,13 @@ pub(super) fn imported(
     selected: &mut Selected,
 ) -> Result<(), IntentError> {
     let source =
-        current.intake.import.source(fleet, current.world().seed()).ok_or(IntentError::NothingImported)?;
+        current.imports.import.source(fleet, current.world().seed()).ok_or(IntentError::NothingImported)?;
     if matches!(start, Start::Files { to_end: true, .. }) || !source.is_loaded() {
-        current.intake.request(source, Purpose::Run(start));
+        current.imports.request(source, Purpose::Run(start));
         return Ok(());
     }
     let world = source.loaded_world().map_err(|error| IntentError::CannotRun(error.to_string()));
-    let world = world.inspect_err(|error| current.intake.import.show_problem(&error.to_string()))?;
+    let world = world.inspect_err(|error| current.imports.import.show_problem(&error.to_string()))?;
     replace(current, Simulation::started(source, world, start), selected);
     Ok(())
 }
@@ -377,22 +377,22 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
         let script = old.policy().script().filter(|_| next.world().policies().get(&policy).is_err()).cloned();
         let command =
             script.map_or(Command::SetPolicy(policy), |script| Command::SetScript(script.text().into()));
-        next.time.apply(command, "")?;
+        next.timeline.apply(command, "")?;
     }
     if let Some(on) = old.queues().reclaim.filter(|_| next.world().queues().reclaim != old.queues().reclaim)
         && !to_slurm
         && old.policy().discipline.queue_kind().is_some()
     {
-        next.time.apply(Command::SetReclaim(on), "")?;
+        next.timeline.apply(Command::SetReclaim(on), "")?;
     }
     if next.world().limits() != old.limits() {
-        next.time.apply(Command::time_limits(old.limits().to_string()), "")?;
+        next.timeline.apply(Command::time_limits(old.limits().to_string()), "")?;
     }
     if next.world().arrival_rate() != old.arrival_rate() {
-        next.time.apply(ExtendedCommand::SetArrivalRate(old.arrival_rate()).into(), "")?;
+        next.timeline.apply(ExtendedCommand::SetArrivalRate(old.arrival_rate()).into(), "")?;
     }
     if !to_slurm && next.world().asked_setting().backfill != backfill {
-        next.time.apply(Command::SetBackfill(backfill), "")?;
+        next.timeline.apply(Command::SetBackfill(backfill), "")?;
     }
     next.previous = RunSummary::of(old, &current.source.scenario);
     Ok(next)

@@ -18,10 +18,10 @@ impl Simulation {
         // The scenario's own interventions happen again by themselves.
         let at = later[0].at;
         later.retain(|one| one.at == at || !self.source.scenario.interventions.contains(one));
-        later.extend(self.time.upcoming().cloned());
-        self.time.branch_before(kept, "with the other rule");
-        self.time.repeat(later);
-        self.time.run_until(at, u64::MAX, 0.0);
+        later.extend(self.timeline.upcoming().cloned());
+        self.timeline.branch_before(kept, "with the other rule");
+        self.timeline.repeat(later);
+        self.timeline.run_until(at, u64::MAX, 0.0);
         self.go_to(now);
         self.catches_up_to = self.playback.goal;
         self.pace_failure();
@@ -30,7 +30,7 @@ impl Simulation {
 
     /// The reaper takes hours to cancel a job, while the health checks only pass for a moment after a key rotation.
     pub(super) fn pace_failure(&mut self) {
-        let world = self.time.world();
+        let world = self.timeline.world();
         let Some(failure) = Failure::leading(world).filter(|failure| failure.is_active(world)) else {
             return;
         };

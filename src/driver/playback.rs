@@ -12,8 +12,8 @@ use switchyard_view::slow_motion::{SlowMotion, next_fault};
 
 use super::frame::FrameCost;
 use super::{MemoryWatch, Notice, Simulation};
-use crate::app::InSight;
-use crate::features::export::Studio;
+use crate::app::PageVisible;
+use crate::features::export::Capture;
 use crate::navigation::modes::Lesson;
 use crate::output::panels::Page;
 use crate::platform::clock::Instant;
@@ -206,8 +206,8 @@ pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
     page: Res<Page>,
     time: Res<Time<Real>>,
-    (seen, lesson): (Res<InSight>, Res<State<Lesson>>),
-    (mut cost, studio): (ResMut<FrameCost>, Option<Res<Studio>>),
+    (seen, lesson): (Res<PageVisible>, Res<State<Lesson>>),
+    (mut cost, capture): (ResMut<FrameCost>, Option<Res<Capture>>),
     mut notices: MessageWriter<Notice>,
 ) {
     let (real_secs, memory) = (time.delta_secs_f64(), MemoryWatch::new());
@@ -232,7 +232,7 @@ pub(crate) fn advance(
         };
         let began = Instant::now();
         while simulation.playback.goal.is_some() && began.elapsed().as_secs_f64() < budget {
-            if simulation.time.approach(goal, None) {
+            if simulation.timeline.approach(goal, None) {
                 simulation.playback.goal = None;
             } else if is_too_much(simulation.world()) {
                 (simulation.playback.goal, simulation.playback.playing) = (None, false);
@@ -251,7 +251,7 @@ pub(crate) fn advance(
         (simulation.playback.reached, simulation.playback.measured_pace) = (0.0, 0.0);
         return;
     }
-    let Simulation { time: line, playback, source, is_linked, .. } = &mut *simulation;
+    let Simulation { timeline: line, playback, source, is_linked, .. } = &mut *simulation;
     let before = line.world().now();
     let until = playback.target(line.world(), real_secs);
     // Replay a link's actions with the slow motion that the sender saw. Labs request it explicitly.
@@ -265,7 +265,7 @@ pub(crate) fn advance(
     let slice = match playback.slow {
         Some(_) => u64::MAX,
         // A clip must be the same on a slow machine.
-        None if studio.is_some() => u64::MAX,
+        None if capture.is_some() => u64::MAX,
         None => SLICE,
     };
     // The last instant is always finished. Otherwise the state at a stop would depend on the computer's speed.
@@ -306,7 +306,7 @@ pub(crate) fn advance(
 pub(super) fn run_to(simulation: &mut Simulation, moment: StopCondition) -> Option<String> {
     simulation.playback.playing = false;
     let (began, mut gave_up) = (*simulation.playback.searching_since.get_or_insert_with(Instant::now), false);
-    let came = simulation.time.run_to_unless(moment, &mut |world| {
+    let came = simulation.timeline.run_to_unless(moment, &mut |world| {
         gave_up = simulation.is_linked && (began.elapsed().as_secs_f64() > SEARCH_SECS || is_flooded(world));
         gave_up
     });

@@ -1,7 +1,7 @@
 //! Rebuilds the scene state when the world changes, or what the visitor is looking at.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{Colouring, Tab};
+use switchyard_actions::intent::{Coloring, Tab};
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
 use switchyard_model::SimTime;
@@ -14,11 +14,11 @@ use switchyard_view::scenes::ScenePanel;
 use switchyard_view::staging::{Attention, Staging, examined};
 
 use super::Simulation;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::features::files::Files;
 use crate::features::hero::Hero;
 use crate::features::labs::Labs;
-use crate::output::camera::{FreeRect, Orbit, Sight};
+use crate::output::camera::{FreeRect, Orbit, Projection};
 use crate::output::panels::Page;
 use crate::output::render::SLOW_FRAME_SECS;
 use crate::output::scene::{CurrentScene, Hovered, ReducedMotion, Selected};
@@ -37,7 +37,7 @@ pub(super) struct Source {
     interventions: usize,
     run: u64,
     branch: usize,
-    colours: Colouring,
+    colors: Coloring,
     subject: Subject,
     staging: Staging,
     messages: bool,
@@ -63,8 +63,8 @@ pub(super) fn update_scene(
     mut scene: ResMut<CurrentScene>,
     (page, selected, captions): (Res<Page>, Res<Selected>, Res<Captions>),
     (orbit, free, labs, observed): (Res<Orbit>, Res<FreeRect>, Res<Labs>, Res<Observed>),
-    (clock, reduced, sight): (Res<Time<Real>>, Res<ReducedMotion>, Res<Sight>),
-    (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
+    (clock, reduced, projection): (Res<Time<Real>>, Res<ReducedMotion>, Res<Projection>),
+    (hero, capture): (Option<Res<Hero>>, Option<Res<Capture>>),
     (mut files, mut split, hovered): (ResMut<Files>, ResMut<Split>, Res<Hovered>),
     mut is_gliding: Local<bool>,
     mut settled: Local<Option<Source>>,
@@ -72,7 +72,7 @@ pub(super) fn update_scene(
     mut shown: Local<Option<Source>>,
 ) {
     let is_twin_behind = simulation.is_twin_behind();
-    let Simulation { time, playback, scene_builder, run, .. } = &mut *simulation;
+    let Simulation { timeline: time, playback, scene_builder, run_id: run, .. } = &mut *simulation;
     let (world, messages) = (time.world(), playback.shows_messages() && split.panes.is_none());
     // A caption about a leaf or a spine brings the network into view, just as selecting one does.
     let focus = &captions.shown().focus;
@@ -94,7 +94,7 @@ pub(super) fn update_scene(
         topic: captions.shown().topic,
         // A hero looks the same at every size, so that one still picture matches it.
         room: free.0.filter(|_| hero.is_none()).map_or(Vec2::MAX, |free| free.size()),
-        is_portrait: hero.is_none() && sight.canvas.x < sight.canvas.y,
+        is_portrait: hero.is_none() && projection.canvas.x < projection.canvas.y,
     }
     .staging();
     let staging = observed.scene.staging.unwrap_or(Staging { is_hero: hero.is_some(), ..staging });
@@ -120,7 +120,7 @@ pub(super) fn update_scene(
         interventions: world.interventions().len(),
         run: *run,
         branch: time.branch(),
-        colours: scene_builder.job_colours().by,
+        colors: scene_builder.job_colors().by,
         subject,
         staging,
         messages,
@@ -136,7 +136,7 @@ pub(super) fn update_scene(
         !scene.0.leases.is_empty(),
         clock.delta_secs_f64(),
     );
-    let is_due = studio.is_some() || frames.is_multiple_of(every);
+    let is_due = capture.is_some() || frames.is_multiple_of(every);
     let before = shown.replace(source);
     // Anything else, such as an action or a new run, shows at once.
     let has_only_advanced = before.is_some_and(|before| {

@@ -42,8 +42,8 @@ impl Simulation {
     pub(super) fn in_scene(mut self, scene: Option<OpenScene>) -> Self {
         match scene.as_ref().map(|scene| scene.id.definition().palette) {
             None | Some(JobPalette::Standard) => {}
-            Some(JobPalette::Highlight(job)) => self.scene_builder.color_as_added(self.time.world(), job),
-            Some(JobPalette::ByRow) => self.scene_builder.color_by_row(self.time.world()),
+            Some(JobPalette::Highlight(job)) => self.scene_builder.color_as_added(self.timeline.world(), job),
+            Some(JobPalette::ByRow) => self.scene_builder.color_by_row(self.timeline.world()),
         }
         Simulation { scene, ..self }
     }
@@ -67,12 +67,12 @@ impl Simulation {
             SceneRun::Derived { enter } if self.scene().is_none_or(|open| open.id != scene) => enter(intent),
             _ => None,
         });
-        let (run, is_entering) = (self.run, entered.is_some());
+        let (run, is_entering) = (self.run_id, entered.is_some());
         let Some(mut scene) = entered.or_else(|| self.scene.take()) else { return Response::Ignored };
         let mut driver = PageDriver { id: scene.id, simulation: self, selected: selected.reborrow() };
         let response = scene.session.as_mut().map(|session| session.handle(intent, &mut driver));
         // A scene that refused to open leaves the visitor where they were.
-        if !is_entering || self.run != run {
+        if !is_entering || self.run_id != run {
             self.scene = Some(scene);
         }
         response.unwrap_or(Response::Ignored)

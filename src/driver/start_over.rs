@@ -20,7 +20,7 @@ pub(super) fn start_over(
     orbit: Res<Orbit>,
 ) {
     let is_touched =
-        interactions.read().count() > 0 || *link == LinkState::Opening || simulation.intake.is_busy();
+        interactions.read().count() > 0 || *link == LinkState::Opening || simulation.imports.is_busy();
     if is_touched && simulation.is_untouched {
         simulation.is_untouched = false;
     }

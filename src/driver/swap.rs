@@ -9,7 +9,7 @@ use super::Simulation;
 impl Simulation {
     /// The last swap, if the scene shows its baseline.
     pub(crate) fn shown_swap(&self) -> Option<&Swap> {
-        self.swap.as_ref().filter(|swap| swap.shows_baseline(&self.time, &self.source.scenario))
+        self.swap.as_ref().filter(|swap| swap.shows_baseline(&self.timeline, &self.source.scenario))
     }
 
     /// The baseline request for the displayed time, and whether the scene shows the baseline.
@@ -35,7 +35,7 @@ impl Simulation {
 
     pub(super) fn swap_baseline(&mut self) -> Result<(), IntentError> {
         let at = self.compared_at();
-        let swap = Swap::toggle(self.swap.as_ref(), &mut self.time, &self.source.scenario, at);
+        let swap = Swap::toggle(self.swap.as_ref(), &mut self.timeline, &self.source.scenario, at);
         self.swap = Some(swap.ok_or(IntentError::NoAct)?);
         self.playback.hurry_to(at, !self.playback.playing);
         Ok(())

@@ -94,15 +94,15 @@ impl Baseline {
     }
 
     /// Handles the worker's reply and sends the next request. Returns whether there was a reply.
-    fn follow(
+    fn update(
         &mut self,
         browser: &Browser,
         simulation: &Simulation,
         is_lab: bool,
         now: f64,
     ) -> Result<bool, String> {
-        if self.run != simulation.run {
-            *self = Baseline { run: simulation.run, ..default() };
+        if self.run != simulation.run_id {
+            *self = Baseline { run: simulation.run_id, ..default() };
         }
         let (mut wanted, swapped) = simulation.baseline_request();
         if self.acts != wanted.acts {
@@ -158,16 +158,16 @@ pub(crate) fn plugin(app: &mut App) {
         .add_message::<BaselineMessage>();
     app.add_systems(
         Update,
-        (follow, crate::features::files::update, open_scene::advance, observe)
+        (update, crate::features::files::update, open_scene::advance, observe)
             .chain()
             .after(AppSystems::Simulate)
-            .before(AppSystems::Mirror)
+            .before(AppSystems::UpdateViews)
             .run_if(not(resource_exists::<Hero>)),
     );
     app.add_systems(Update, publish.in_set(AppSystems::Publish));
 }
 
-fn follow(
+fn update(
     mut baseline: ResMut<Baseline>,
     simulation: Res<Simulation>,
     (time, browser, lesson): (Res<Time<Real>>, Res<Browser>, Res<State<Lesson>>),
@@ -175,7 +175,7 @@ fn follow(
     mut notices: MessageWriter<Notice>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    match baseline.follow(&browser, &simulation, lesson.is_active(), time.elapsed_secs_f64()) {
+    match baseline.update(&browser, &simulation, lesson.is_active(), time.elapsed_secs_f64()) {
         Ok(true) => redraw.wake(),
         Ok(false) => {}
         Err(why) => {

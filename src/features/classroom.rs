@@ -46,12 +46,12 @@ fn tell_shell(
     mut told: Local<(u64, Vec<Move>)>,
 ) {
     let Some(session) = labs
-        .session(simulation.run)
-        .filter(|session| session.is_ready() && (told.0, &*told.1) != (simulation.run, session.path()))
+        .session(simulation.run_id)
+        .filter(|session| session.is_ready() && (told.0, &*told.1) != (simulation.run_id, session.path()))
     else {
         return;
     };
-    *told = (simulation.run, session.path().to_vec());
+    *told = (simulation.run_id, session.path().to_vec());
     let lab = session.lab();
     // A link can open a lab with another seed or policy, and a submission couldn't replay that.
     let lab_file = if simulation.source.scenario == lab.source().scenario { &lab.text } else { "" };

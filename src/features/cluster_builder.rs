@@ -123,7 +123,7 @@ pub(crate) fn plugin(app: &mut App) {
         idle.run_if(in_state(NewClusterForm::Closed)),
     );
     // After the camera, which must get `LookAt::Home` in the frame that starts the new run.
-    app.add_systems(Update, systems.chain().in_set(AppSystems::Present).after(Aiming));
+    app.add_systems(Update, systems.chain().in_set(AppSystems::Draw).after(Aiming));
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
 }
 
@@ -146,9 +146,9 @@ fn update(
 ) {
     let planning = planning.into_inner();
     if simulation.playback.playing {
-        (planning.paused, simulation.playback.playing) = (Some(simulation.run), false);
+        (planning.paused, simulation.playback.playing) = (Some(simulation.run_id), false);
     }
-    let (run, import) = (simulation.run, &simulation.intake.import);
+    let (run, import) = (simulation.run_id, &simulation.imports.import);
     let price = simulation.source.scenario.price();
     let mut changed = planning.form.take_if(|form| form.run != run).is_some() || planning.view.is_none();
     // A link to an answer keeps the load that it was asked at.
@@ -164,7 +164,7 @@ fn update(
         form.planner.take_files(import);
         // The form shows what the files filled in, so Your files is only needed for problems.
         if import.is_clean() && planning.view.is_some() {
-            simulation.intake.import.close();
+            simulation.imports.import.close();
         }
     }
     if std::mem::replace(&mut form.price, price) != price {
@@ -177,7 +177,7 @@ fn update(
         form.planner.ask(&question.to_string());
     }
     for Routed(intent) in intents.read() {
-        if let Err(why) = carry_out(intent, &mut form.planner, &mut simulation, &mut out) {
+        if let Err(why) = handle_intent(intent, &mut form.planner, &mut simulation, &mut out) {
             out.notices.write(Notice(why));
         }
         changed = true;
@@ -244,12 +244,12 @@ fn close(mut planning: ResMut<Planning>, mut simulation: ResMut<Simulation>) {
     if let Some(form) = &mut planning.form {
         form.answering = None;
     }
-    if planning.paused.take() == Some(simulation.run) {
+    if planning.paused.take() == Some(simulation.run_id) {
         simulation.playback.playing = true;
     }
 }
 
-fn carry_out(
+fn handle_intent(
     intent: &PlannerIntent,
     planner: &mut Planner,
     simulation: &mut Simulation,
@@ -293,7 +293,7 @@ fn carry_out(
             if source.is_loaded() {
                 crate::features::export::save_scenario(&out.browser, &source)?;
             } else {
-                simulation.intake.request(source, Purpose::Save);
+                simulation.imports.request(source, Purpose::Save);
             }
             for (name, text) in planner.command_files() {
                 out.browser.run(Command::Save { name, mime: "application/json", bytes: text.as_bytes() });
@@ -327,7 +327,7 @@ fn draw(
     (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
 ) -> Result {
     // The dialog of files takes the form's place while it is open.
-    if let (Some(view), Some(_), false) = (&planning.view, free.0, simulation.intake.is_shown()) {
+    if let (Some(view), Some(_), false) = (&planning.view, free.0, simulation.imports.is_shown()) {
         new_cluster_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
     }
     Ok(())

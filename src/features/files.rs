@@ -43,7 +43,7 @@ pub(crate) struct Files {
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Files::default()).add_message::<OpenSample>();
-    app.add_systems(Update, load_sample.in_set(AppSystems::Direct));
+    app.add_systems(Update, load_sample.in_set(AppSystems::RunLessons));
 }
 
 fn load_sample(
@@ -60,7 +60,7 @@ fn load_sample(
         match fetch::take(path) {
             Some(Ok(bytes)) => *slot = Some(bytes),
             Some(Err(why)) => simulation
-                .intake
+                .imports
                 .import
                 .show_problem(&format!("The sample can't be opened: {}.", why.message)),
             None => {}
@@ -81,25 +81,25 @@ pub(crate) fn update(
     mut look: MessageWriter<LookAt>,
     mut extras: ResMut<StateExtras>,
 ) {
-    let (intake, was_open) = (&mut simulation.intake, files.scene.is_some());
-    match (page.0.full_page == Some(FullPage::Files), intake.import.view().is_some()) {
+    let (imports, was_open) = (&mut simulation.imports, files.scene.is_some());
+    match (page.0.full_page == Some(FullPage::Files), imports.import.view().is_some()) {
         (true, false) if was_open => page.0.full_page = None,
-        (true, false) => intake.apply(&browser, &ImportIntent::Show),
+        (true, false) => imports.apply(&browser, &ImportIntent::Show),
         // The files are still read after the visitor leaves, because a link may need them.
-        (false, true) if was_open => intake.import.close(),
+        (false, true) if was_open => imports.import.close(),
         (false, true) => (page.0.full_page, page.0.is_opened_by_file) = (Some(FullPage::Files), true),
         _ => {}
     }
     page.0.is_opened_by_file &= page.0.full_page == Some(FullPage::Files);
-    let list = intake.import.view();
-    let wanted = (list.is_some() && !intake.import.is_busy()).then(|| intake.import.revision());
+    let list = imports.import.view();
+    let wanted = (list.is_some() && !imports.import.is_busy()).then(|| imports.import.revision());
     let mut preview = None;
     if std::mem::replace(&mut files.previewed, wanted) != wanted {
         files.reading = Reading::default();
-        match list.as_ref().and_then(|list| intake.import.source(list.offers.first()?.choice, 0)) {
+        match list.as_ref().and_then(|list| imports.import.source(list.offers.first()?.choice, 0)) {
             _ if wanted.is_none() => files.preview = None,
             Some(source) if !source.is_loaded() => files.reading.begin(&browser, Request::Prepare(source)),
-            source => preview = Preview::of(&intake.import, source.as_ref()),
+            source => preview = Preview::of(&imports.import, source.as_ref()),
         }
     }
     if files.reading.is_under_way() {
@@ -108,7 +108,7 @@ pub(crate) fn update(
             (files.reading, files.preview) = (Reading::default(), None);
             // If the jobs can't be read, running them says why.
             if let Ok(Answer::Prepared(source)) = answer {
-                preview = Preview::of(&intake.import, Some(&source));
+                preview = Preview::of(&imports.import, Some(&source));
             }
         }
     }
@@ -122,7 +122,7 @@ pub(crate) fn update(
     }
     let scene = list.map(|list| FilesScene {
         list,
-        progress: intake.progress().map(|(share, label)| (share, label.to_owned())),
+        progress: imports.progress().map(|(share, label)| (share, label.to_owned())),
         preview: files.preview.as_ref().map(|(preview, _)| Arc::clone(preview)),
     });
     if files.scene != scene {

@@ -18,7 +18,7 @@ use crate::input::intents::Routed;
 use crate::input::intents::reactions::Picked;
 use crate::navigation::modes::{Forecasting, SwitchState};
 use crate::output::accessibility::Announce;
-use crate::output::camera::{FreeRect, OnPage, Sight};
+use crate::output::camera::{FreeRect, OnPage, Projection};
 use crate::output::panels::{Drawing, Page};
 use crate::output::scene::{CurrentScene, Selected};
 use crate::platform::browser::{Browser, Command};
@@ -29,7 +29,7 @@ use crate::platform::worker::Worker;
 use crate::views::situation::Observed;
 
 #[derive(Resource, Default)]
-pub(crate) struct Now {
+pub(crate) struct Forecast {
     state: NowState,
     pub(crate) view: Arc<NowView>,
     /// Increases whenever the view changes.
@@ -50,8 +50,8 @@ pub(crate) enum ForecastFile {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(Now::default()).add_message::<ForecastFile>();
-    app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Now>| *now = Now::default());
+    app.insert_resource(Forecast::default()).add_message::<ForecastFile>();
+    app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Forecast>| *now = Forecast::default());
     app.add_systems(
         EguiPrimaryContextPass,
         label_partitions.after(Drawing).run_if(in_state(Forecasting::On)),
@@ -75,7 +75,7 @@ fn handle_files(
         Some(Ok(bytes)) => open_snapshot("example.txt", &bytes),
         Some(Err(why)) => {
             let problem = format!("The sample can't be opened: {}.", why.message);
-            simulation.intake.import.show_problem(&problem);
+            simulation.imports.import.show_problem(&problem);
             notices.write(Notice(problem));
         }
         None => {}
@@ -96,12 +96,12 @@ fn handle_files(
 
 /// Starts a new forecast whenever the run has a different snapshot.
 fn follow_snapshot(
-    mut now: ResMut<Now>,
+    mut now: ResMut<Forecast>,
     (simulation, browser): (Res<Simulation>, Res<Browser>),
     (mut page, mut run): (ResMut<Page>, Local<u64>),
     mut commands: Commands,
 ) {
-    let is_new_run = std::mem::replace(&mut *run, simulation.run) != simulation.run;
+    let is_new_run = std::mem::replace(&mut *run, simulation.run_id) != simulation.run_id;
     let Some(live) = simulation.source.live() else {
         if is_new_run && page.0.scene_tab == Some(Tab::Now) {
             page.0.scene_tab = None;
@@ -111,7 +111,7 @@ fn follow_snapshot(
     };
     if now.state.live().is_none_or(|known| !Arc::ptr_eq(known, live)) {
         let worker = Some(Worker::start(&browser, &simulation.source));
-        *now = Now { state: NowState::new(Some(Arc::clone(live))), worker, ..default() };
+        *now = Forecast { state: NowState::new(Some(Arc::clone(live))), worker, ..default() };
         page.0.set_dock(Some(Some(Tab::Now)));
         commands.switch_to(Forecasting::On);
     }
@@ -124,7 +124,7 @@ fn idle(mut intents: ResMut<Messages<Routed<NowIntent>>>, mut extras: ResMut<Sta
 }
 
 fn update(
-    now: ResMut<Now>,
+    now: ResMut<Forecast>,
     (simulation, page, mut selected): (Res<Simulation>, Res<Page>, ResMut<Selected>),
     (mut intents, mut picks): (MessageReader<Routed<NowIntent>>, MessageReader<Picked>),
     mut announcements: MessageWriter<Announce>,
@@ -137,7 +137,7 @@ fn update(
         return;
     };
     let has_moved = world.now() > live.initial.at;
-    let scene = (simulation.run, simulation.time().branch(), world.interventions().len(), has_moved);
+    let scene = (simulation.run_id, simulation.timeline().branch(), world.interventions().len(), has_moved);
     let mut changed = now.followed.replace(scene) != Some(scene);
     if changed {
         now.state.follow_scene(world.interventions(), has_moved);
@@ -186,7 +186,7 @@ fn update(
 
 fn label_partitions(
     mut contexts: EguiContexts,
-    (observed, scene, sight, free): (Res<Observed>, Res<CurrentScene>, Res<Sight>, Res<FreeRect>),
+    (observed, scene, projection, free): (Res<Observed>, Res<CurrentScene>, Res<Projection>, Res<FreeRect>),
 ) -> Result {
     let (Some(ScenePanel::Forecast(forecast)), Some(free)) = (&observed.scene.panel, free.0) else {
         return Ok(());
@@ -197,7 +197,7 @@ fn label_partitions(
         let corners: Option<Vec<_>> = bounds_of(&scene.0, Thing::Rack(rack))?
             .corners()
             .into_iter()
-            .map(|corner| sight.on_page(corner))
+            .map(|corner| projection.on_page(corner))
             .collect();
         Some(egui::Rect::from_points(&corners?))
     };

@@ -9,11 +9,11 @@ pub(crate) use switchyard_scene::hero::Hero;
 use switchyard_scene::hero::{Message, victim_at, within_margins};
 use switchyard_scene::shapes::Style;
 
-use crate::app::{AppSystems, InSight};
+use crate::app::{AppSystems, PageVisible};
 use crate::driver::Simulation;
 use crate::input::intents::IntentMessage;
 use crate::navigation::link::Opener;
-use crate::output::camera::{FreeRect, Sight};
+use crate::output::camera::{FreeRect, Projection};
 use crate::output::scene::{CurrentScene, Flights};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::redraw::RedrawState;
@@ -44,7 +44,7 @@ fn leave_margins(window: Single<&Window>, mut free: ResMut<FreeRect>) {
 
 fn receive(
     (mut hero, mut style): (ResMut<Hero>, ResMut<Style>),
-    (scene, sight, flights): (Res<CurrentScene>, Res<Sight>, Res<Flights>),
+    (scene, projection, flights): (Res<CurrentScene>, Res<Projection>, Res<Flights>),
     mut intents: MessageWriter<IntentMessage>,
     mut redraw: ResMut<RedrawState>,
 ) {
@@ -60,7 +60,7 @@ fn receive(
             Message::Start => hero.has_started = true,
             Message::Click(None) => drop(intents.write(IntentMessage(Intent::KillNode))),
             Message::Click(Some(at)) => {
-                let victim = victim_at(&scene.0, &sight, at);
+                let victim = victim_at(&scene.0, &projection, at);
                 intents.write_batch(victim.map(|thing| IntentMessage(Intent::Kill(thing))));
             }
         }
@@ -70,12 +70,12 @@ fn receive(
 fn keep_going(
     mut hero: ResMut<Hero>,
     (simulation, around, time): (Res<Simulation>, Res<CurrentSurroundings>, Res<Time<Real>>),
-    (mut in_sight, mut opener): (ResMut<InSight>, NonSendMut<Opener>),
+    (mut in_sight, mut opener): (ResMut<PageVisible>, NonSendMut<Opener>),
     mut intents: MessageWriter<IntentMessage>,
 ) {
     let world = simulation.world();
     in_sight.0 = around.0.in_sight && hero.has_started;
-    if hero.follow_run(simulation.run, world) {
+    if hero.follow_run(simulation.run_id, world) {
         // A hero is never rewound, so it keeps as little of its past as it can.
         intents.write(IntentMessage(Intent::BoundHistory { mb: 0 }));
     }
@@ -92,9 +92,9 @@ fn keep_going(
 
 fn place_pins(
     mut hero: ResMut<Hero>,
-    (scene, sight, browser): (Res<CurrentScene>, Res<Sight>, Res<Browser>),
+    (scene, projection, browser): (Res<CurrentScene>, Res<Projection>, Res<Browser>),
 ) {
-    if let Some(places) = hero.moved_pins(&scene.0, &sight) {
+    if let Some(places) = hero.moved_pins(&scene.0, &projection) {
         browser.run(Command::PlacePins(&serde_json::json!(places).to_string()));
     }
 }

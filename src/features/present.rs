@@ -87,7 +87,7 @@ impl Presenter {
         }
         self.talk = Some(Talk {
             slides,
-            run: simulation.run,
+            run: simulation.run_id,
             speed: simulation.playback.speed,
             undoes,
             demonstration: self.starting,
@@ -105,7 +105,7 @@ impl Presenter {
 
     /// Leaves the slides, undoes a demonstration, and lets the run go on.
     fn finish(&mut self, simulation: &mut Simulation) {
-        let Some(talk) = self.end(simulation).filter(|talk| talk.run == simulation.run) else { return };
+        let Some(talk) = self.end(simulation).filter(|talk| talk.run == simulation.run_id) else { return };
         let began = talk.slides.began();
         let has_action = |simulation: &Simulation| {
             simulation.baseline_request().0.acts.last().is_some_and(|action| action.at >= began)
@@ -148,8 +148,8 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(
         Update,
         (
-            (approach_slide, steer).chain().in_set(AppSystems::Direct),
-            follow.in_set(BeforeSimulate::FollowSlides),
+            (approach_slide, steer).chain().in_set(AppSystems::RunLessons),
+            start_or_end_slides.in_set(BeforeSimulate::FollowSlides),
         )
             .run_if(in_state(Presenting::On)),
     );
@@ -280,7 +280,7 @@ fn steer(
 }
 
 /// An action starts its slides, and anything else that moves the run ends them.
-fn follow(
+fn start_or_end_slides(
     mut presenter: ResMut<Presenter>,
     mut simulation: ResMut<Simulation>,
     (mut announce, mut notices): (MessageWriter<Announce>, MessageWriter<Notice>),
@@ -293,7 +293,7 @@ fn follow(
         let at = Some(talk.slides.current().at);
         let is_there =
             if playback.playing { playback.stop_at == at } else { playback.goal.or(Some(world.now())) == at };
-        !is_there || talk.run != simulation.run || actions.len() < presenter.actions_before
+        !is_there || talk.run != simulation.run_id || actions.len() < presenter.actions_before
     });
     if has_acted || has_left {
         presenter.end(&mut simulation);

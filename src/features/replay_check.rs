@@ -4,10 +4,10 @@ use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{CheckIntent, Intent};
-use switchyard_actions::scenes::compare::Pair;
+use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_panels::replay_check_ui;
 use switchyard_view::announce::Topic;
-use switchyard_view::compare::Checker;
+use switchyard_view::replay_check::Checker;
 use switchyard_view::replay_check::{CheckState, CheckView, Effect};
 
 use crate::app::AppSystems;
@@ -83,15 +83,15 @@ fn update(
             }
             check.worker = None;
             check.state.iter_mut().for_each(CheckState::interrupt);
-            simulation.playback.playing |= check.paused.take() == Some(simulation.run);
+            simulation.playback.playing |= check.paused.take() == Some(simulation.run_id);
         }
         return;
     }
     if simulation.playback.playing {
-        (check.paused, simulation.playback.playing) = (Some(simulation.run), false);
+        (check.paused, simulation.playback.playing) = (Some(simulation.run_id), false);
     }
-    if check.view.as_ref().is_none_or(|(_, run)| *run != simulation.run) {
-        let size = simulation.intake.import.size_question_for(&simulation.source);
+    if check.view.as_ref().is_none_or(|(_, run)| *run != simulation.run_id) {
+        let size = simulation.imports.import.size_question_for(&simulation.source);
         let next = CheckState::new(&simulation.source, &simulation.world().policy().name, size);
         if check.state.as_ref().is_none_or(|state| !state.is_like(&next)) {
             (check.state, check.worker) = (Some(next), None);
@@ -103,7 +103,7 @@ fn update(
         if let (CheckIntent::SideBySide, Some(Effect::Open { source, .. })) = (intent, &effect) {
             out.comparison.play_on(source, Pair::usual_sides(source));
         }
-        carry_out(effect, &mut out);
+        apply_effect(effect, &mut out);
     }
     if let Some(share) = check.worker.as_ref().and_then(Worker::progress) {
         state.progress(share);
@@ -120,10 +120,10 @@ fn update(
         redraw.wake();
     }
     extras.set("replay_check", || exported(&view));
-    check.view = Some((view, simulation.run));
+    check.view = Some((view, simulation.run_id));
 }
 
-fn carry_out(effect: Option<Effect>, out: &mut Outputs) {
+fn apply_effect(effect: Option<Effect>, out: &mut Outputs) {
     match effect {
         Some(Effect::Save(csv)) => {
             let name = "switchyard-replay-check.csv";
@@ -155,7 +155,7 @@ fn draw(
     (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
 ) -> Result {
     // Your files takes the view's place while it is open.
-    if let (Some((view, _)), Some(_), false) = (&check.view, free.0, simulation.intake.is_shown()) {
+    if let (Some((view, _)), Some(_), false) = (&check.view, free.0, simulation.imports.is_shown()) {
         replay_check_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
     }
     Ok(())

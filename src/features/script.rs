@@ -38,7 +38,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Scripting::default()).add_plugins(crate::features::script_replay::plugin);
     // Before the driver's turn, so that the cluster has a script in the same frame as the scoreboard.
     let update = update.after(crate::features::labs::Directing).run_if(in_state(LinkState::Idle));
-    app.add_systems(Update, update.in_set(AppSystems::Direct));
+    app.add_systems(Update, update.in_set(AppSystems::RunLessons));
     app.add_systems(PostUpdate, place_editor.in_set(EguiPostUpdateSet::PostProcessOutput));
 }
 
@@ -52,14 +52,14 @@ fn update(
 ) {
     let Scripting { state, worker, shown, .. } = &mut *scripting;
     extras.set("script", || if shown.is_some() { state.view() } else { Value::Null });
-    if simulation.is_placeholder || page.0.is_following || !labs.is_settled(simulation.run) {
+    if simulation.is_placeholder || page.0.is_following || !labs.is_settled(simulation.run_id) {
         return;
     }
-    let session = labs.session(simulation.run);
+    let session = labs.session(simulation.run_id);
     let task = session.and_then(|session| crate::features::classroom::task(session, &browser));
     let position = session.and_then(challenge_position).unwrap_or_default();
     let is_open = page.0.shows(Tab::Script);
-    let (run, source, world) = (simulation.run, &simulation.source, simulation.world());
+    let (run, source, world) = (simulation.run_id, &simulation.source, simulation.world());
     let setting = Setting { run, source, world, task: task.as_ref(), position, is_open };
     let mut effects = state.follow(setting);
     for Routed(intent) in requests.read() {

@@ -60,7 +60,7 @@ fn refusal(problem: impl std::fmt::Display) -> Notice {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_non_send::<Following>();
-    app.add_systems(Update, advance.before(crate::features::labs::Directing).in_set(AppSystems::Direct));
+    app.add_systems(Update, advance.before(crate::features::labs::Directing).in_set(AppSystems::RunLessons));
 }
 
 /// Returns to the visitor's own run if the intent is meant for that. Restart plays the replay again.

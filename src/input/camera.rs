@@ -18,7 +18,7 @@ use switchyard_view::layout::pick::pick;
 use crate::app::AppSystems;
 use crate::input::intents::IntentMessage;
 use crate::input::keys::COMMAND_KEYS;
-use crate::output::camera::{FreeRect, InputCapture, LookAt, Orbit, Sight};
+use crate::output::camera::{FreeRect, InputCapture, LookAt, Orbit, Projection};
 use crate::output::panels::Page;
 use crate::output::scene::{CurrentScene, Selected};
 use crate::output::split::Split;
@@ -54,7 +54,7 @@ pub(super) fn plugin(app: &mut App) {
 /// Turns gestures on the canvas into movements of the camera.
 #[derive(SystemParam)]
 struct Screen<'w> {
-    sight: Res<'w, Sight>,
+    projection: Res<'w, Projection>,
     free: Res<'w, FreeRect>,
     scene: Res<'w, CurrentScene>,
     page: Res<'w, Page>,
@@ -65,7 +65,7 @@ struct Screen<'w> {
 impl Screen<'_> {
     /// Converts screen pixels to fractions of the camera distance, with y up.
     fn shares(&self, px: Vec2) -> Vec2 {
-        Vec2::new(px.x, -px.y) * 2.0 * (FOV_DEG / 2.0).to_radians().tan() / self.sight.canvas.y
+        Vec2::new(px.x, -px.y) * 2.0 * (FOV_DEG / 2.0).to_radians().tan() / self.projection.canvas.y
     }
 
     /// Zooms toward what is at this point, or else in the middle. Zooming all the way in on a node opens it.
@@ -75,9 +75,9 @@ impl Screen<'_> {
         if is_open && factor < 1.0 && orbit.is_gliding() {
             return;
         }
-        let at = at.unwrap_or_else(|| free_rect(&self.free, self.sight.canvas).center());
+        let at = at.unwrap_or_else(|| free_rect(&self.free, self.projection.canvas).center());
         let second = self.split.second_at(at);
-        let ray = second.map_or(&*self.sight, |second| second.sight()).ray(at);
+        let ray = second.map_or(&*self.projection, |second| second.projection()).ray(at);
         let hit = pick(&self.scene.0, &ray);
         let node = hit
             .and_then(|(thing, _)| thing.node())

@@ -21,7 +21,7 @@ use crate::input::intents::IntentMessage;
 use crate::input::pointer::{Clicked, DOUBLE};
 use crate::navigation::location::Location;
 use crate::navigation::modes::Lesson;
-use crate::output::camera::{InputCapture, Orbit, Sight};
+use crate::output::camera::{InputCapture, Orbit, Projection};
 use crate::output::panels::Page;
 use crate::output::scene::{CurrentScene, Selected};
 use crate::output::split::Split;
@@ -174,7 +174,7 @@ pub(crate) fn has_dialog(ctx: &egui::Context, page: &PageState) -> bool {
 fn read_clicks(
     mut clicks: MessageReader<Clicked>,
     (around, simulation, split): (Res<CurrentSurroundings>, Res<Simulation>, Res<Split>),
-    (scene, sight, orbit): (Res<CurrentScene>, Res<Sight>, Res<Orbit>),
+    (scene, projection, orbit): (Res<CurrentScene>, Res<Projection>, Res<Orbit>),
     (page, selected, lesson): (Res<Page>, Res<Selected>, Res<State<Lesson>>),
     (time, mut opened_at): (Res<Time<Real>>, Local<Option<f32>>),
     mut intents: MessageWriter<IntentMessage>,
@@ -192,7 +192,7 @@ fn read_clicks(
             (_, Some(thing)) if click.adds => Intent::SelectAlso(thing),
             (_, Some(thing))
                 if !orbit.is_zoomed()
-                    && let Some(pod) = distant_pod(&scene.0, &sight, thing) =>
+                    && let Some(pod) = distant_pod(&scene.0, &projection, thing) =>
             {
                 Intent::ShowPod(pod)
             }

@@ -8,7 +8,7 @@ use switchyard_actions::thing::Thing;
 
 use crate::app::InputSource;
 use crate::input::intents::IntentMessage;
-use crate::output::camera::{InputCapture, LookAt, Sight};
+use crate::output::camera::{InputCapture, LookAt, Projection};
 use crate::output::scene::{CurrentScene, Hovered};
 use crate::output::split::Split;
 
@@ -41,14 +41,14 @@ fn hover(
     scene: Res<CurrentScene>,
     captured: Res<InputCapture>,
     window: Single<&Window>,
-    (sight, split): (Res<Sight>, Res<Split>),
+    (projection, split): (Res<Projection>, Res<Split>),
     buttons: Res<ButtonInput<MouseButton>>,
     mut hovered: ResMut<Hovered>,
 ) {
     let free = !captured.pointer && !buttons.any_pressed([MouseButton::Left, MouseButton::Right]);
     let thing = (window.cursor_position())
         .filter(|_| free)
-        .and_then(|at| split.pick(&scene.0, &sight, at, MouseButton::Left));
+        .and_then(|at| split.pick(&scene.0, &projection, at, MouseButton::Left));
     hovered.set_if_neq(Hovered(thing));
 }
 
@@ -56,7 +56,7 @@ fn click(
     scene: Res<CurrentScene>,
     captured: Res<InputCapture>,
     window: Single<&Window>,
-    (sight, split): (Res<Sight>, Res<Split>),
+    (projection, split): (Res<Projection>, Res<Split>),
     buttons: Res<ButtonInput<MouseButton>>,
     keys: Res<ButtonInput<KeyCode>>,
     mut pressed: Local<Option<(MouseButton, Vec2)>>,
@@ -73,7 +73,7 @@ fn click(
             && from.distance(at) <= STILL
         {
             let adds = keys.any_pressed([KeyCode::ShiftLeft, KeyCode::ShiftRight]);
-            clicks.write(Clicked { thing: split.pick(&scene.0, &sight, at, button), button, at, adds });
+            clicks.write(Clicked { thing: split.pick(&scene.0, &projection, at, button), button, at, adds });
         }
     }
 }
@@ -82,7 +82,7 @@ fn click(
 fn touch(
     scene: Res<CurrentScene>,
     captured: Res<InputCapture>,
-    (sight, split): (Res<Sight>, Res<Split>),
+    (projection, split): (Res<Projection>, Res<Split>),
     touches: Res<Touches>,
     time: Res<Time<Real>>,
     mut began: Local<Option<(u64, f32)>>,
@@ -106,7 +106,12 @@ fn touch(
     *began = None;
     let at = finger.position();
     if finger.start_position().distance(at) <= 2.0 * STILL {
-        clicks.write(Clicked { thing: split.pick(&scene.0, &sight, at, button), button, at, adds: false });
+        clicks.write(Clicked {
+            thing: split.pick(&scene.0, &projection, at, button),
+            button,
+            at,
+            adds: false,
+        });
     }
 }
 

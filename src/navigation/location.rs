@@ -13,9 +13,9 @@ use switchyard_view::scene_state::SceneState;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::features::labs::Labs;
-use crate::output::camera::{Aiming, FreeRect, Orbit, Sight};
+use crate::output::camera::{Aiming, FreeRect, Orbit, Projection};
 use crate::output::panels::Page;
 use crate::output::scene::{CurrentScene, Selected};
 use crate::views::page::Shown;
@@ -30,13 +30,13 @@ pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Location::default());
     app.add_systems(
         Update,
-        locate.in_set(AppSystems::Present).after(Aiming).run_if(not(resource_exists::<Studio>)),
+        locate.in_set(AppSystems::Draw).after(Aiming).run_if(not(resource_exists::<Capture>)),
     );
 }
 
 fn locate(
     (simulation, page, labs, selected): (Res<Simulation>, Res<Page>, Res<Labs>, Res<Selected>),
-    (scene, orbit, free, sight): (Res<CurrentScene>, Res<Orbit>, Res<FreeRect>, Res<Sight>),
+    (scene, orbit, free, projection): (Res<CurrentScene>, Res<Orbit>, Res<FreeRect>, Res<Projection>),
     (mut location, mut shown): (ResMut<Location>, ResMut<Shown>),
 ) {
     let (lab, has_cluster) = (labs.title(), !simulation.is_covered());
@@ -44,7 +44,7 @@ fn locate(
         .as_deref()
         .or(page.0.scene(simulation.scene().map(|scene| scene.id)).map(Scene::title))
         .unwrap_or("Your cluster");
-    let zoom = zoom(&orbit, &scene.0, &free, sight.canvas).filter(|_| has_cluster);
+    let zoom = zoom(&orbit, &scene.0, &free, projection.canvas).filter(|_| has_cluster);
     location.0 = Breadcrumb::of(name, simulation.world(), &page.0, selected.thing(), zoom);
     if let Some(view) = &mut shown.page {
         view.breadcrumb.clone_from(&location.0);

@@ -3,7 +3,7 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::Intent;
-pub(crate) use switchyard_scene::camera::{Aiming, FreeRect, LookAt, Orbit, Sight};
+pub(crate) use switchyard_scene::camera::{Aiming, FreeRect, LookAt, Orbit, Projection};
 use switchyard_scene::cues::Cues;
 
 use crate::app::AppSystems;
@@ -15,7 +15,7 @@ pub(crate) trait OnPage {
     fn on_page(&self, at: Vec3) -> Option<egui::Pos2>;
 }
 
-impl OnPage for Sight {
+impl OnPage for Projection {
     fn on_page(&self, at: Vec3) -> Option<egui::Pos2> {
         self.point(at).map(|at| egui::pos2(at.x, at.y))
     }
@@ -33,10 +33,10 @@ pub(crate) struct InputCapture {
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(InputCapture::default());
     app.add_plugins(switchyard_scene::camera::plugin);
-    app.configure_sets(Update, Aiming.in_set(AppSystems::Present));
+    app.configure_sets(Update, Aiming.in_set(AppSystems::Draw));
     app.add_systems(
         Update,
-        (follow_caption.before(Aiming), close_node.after(Aiming)).in_set(AppSystems::Present),
+        (follow_caption.before(Aiming), close_node.after(Aiming)).in_set(AppSystems::Draw),
     );
 }
 

@@ -16,21 +16,21 @@ use switchyard_view::captions::{Caption, Topic, subject_bounds};
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::platform::redraw::RedrawState;
 use crate::views::captions::{Captions, Jumping};
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_plugins(shapes::plugin).insert_resource(Subjects::default());
-    app.configure_sets(Update, Drawing.in_set(AppSystems::Mirror));
+    app.configure_sets(Update, Drawing.in_set(AppSystems::UpdateViews));
     app.configure_sets(Update, Animating.run_if(may_move));
     app.add_systems(Update, shapes::draw_chain.in_set(Drawing).run_if(resource_changed::<CurrentScene>));
-    app.add_systems(Update, follow_playback.in_set(AppSystems::Mirror).before(Drawing));
-    app.add_systems(Update, (outline_subjects, outline_borrowed).in_set(AppSystems::Present));
+    app.add_systems(Update, follow_playback.in_set(AppSystems::UpdateViews).before(Drawing));
+    app.add_systems(Update, (outline_subjects, outline_borrowed).in_set(AppSystems::Draw));
 }
 
-fn may_move(scene: Res<CurrentScene>, redraw: Res<RedrawState>, studio: Option<Res<Studio>>) -> bool {
-    scene.is_changed() || !redraw.is_settled() || studio.is_some()
+fn may_move(scene: Res<CurrentScene>, redraw: Res<RedrawState>, capture: Option<Res<Capture>>) -> bool {
+    scene.is_changed() || !redraw.is_settled() || capture.is_some()
 }
 
 fn follow_playback(
@@ -38,7 +38,7 @@ fn follow_playback(
     (mut cues, mut redraw): (ResMut<Cues>, ResMut<RedrawState>),
 ) {
     let pace = simulation.playback.playing.then_some(simulation.playback.pace);
-    *cues = Cues { run: simulation.run, pace, is_jumping: jumping.0, ..*cues };
+    *cues = Cues { run: simulation.run_id, pace, is_jumping: jumping.0, ..*cues };
     if wave.is_changed() {
         redraw.wake();
     }

@@ -2,20 +2,20 @@
 
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
-use switchyard_actions::scenes::compare::{LEFT, Pair};
+use switchyard_actions::scenes::side_by_side::{LEFT, Pair};
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{Outbox, PageView, QueuePlace, SidePlaces, SidesUi, Stage};
-use switchyard_scene::second::SecondCluster;
+use switchyard_scene::second_cluster::SecondCluster;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::lane::{Block, Lane, lane_blocks};
 use switchyard_view::layout::pick::pick;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::scene_state::SceneState;
-use switchyard_view::scenes::compare::SideOption;
+use switchyard_view::scenes::side_by_side::SideOption;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::output::camera::{Aiming, Sight};
+use crate::output::camera::{Aiming, Projection};
 use crate::platform::redraw::RedrawState;
 
 #[derive(Resource, Default)]
@@ -35,7 +35,7 @@ pub(crate) struct Split {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(Split::default()).add_systems(Update, draw.in_set(AppSystems::Present).after(Aiming));
+    app.insert_resource(Split::default()).add_systems(Update, draw.in_set(AppSystems::Draw).after(Aiming));
 }
 
 pub(crate) fn on_canvas(rect: egui::Rect) -> Rect {
@@ -56,13 +56,14 @@ impl Split {
         let (Some(twin), Some([_, places])) = (simulation.twin(), self.panes) else { return };
         let (main, time) = (&simulation.scene_builder, twin.time());
         let second = self.second.get_or_insert_with(|| SecondCluster::new(world));
-        self.builder.take_if(|(run, _)| *run != simulation.run);
+        self.builder.take_if(|(run, _)| *run != simulation.run_id);
         // The colors come from the main side's jobs, so that a job looks the same on both.
-        let new_builder = || (simulation.run, SceneBuilder::for_world(simulation.time().history().start()));
+        let new_builder =
+            || (simulation.run_id, SceneBuilder::for_world(simulation.timeline().history().start()));
         let (_, builder) = self.builder.get_or_insert_with(new_builder);
         if std::mem::take(&mut self.is_stale) {
             builder.staging = main.staging;
-            builder.colour_by(main.job_colours().by);
+            builder.color_by(main.job_colors().by);
             second.show(builder.scene(time.world(), false));
         } else if world.resource::<RedrawState>().is_settled() {
             return;
@@ -76,7 +77,7 @@ impl Split {
     pub(crate) fn lay_out(
         &mut self,
         (ctx, view, free): (&egui::Context, &PageView, egui::Rect),
-        (simulation, scene, sight): (&Simulation, &SceneState, &Sight),
+        (simulation, scene, projection): (&Simulation, &SceneState, &Projection),
         stage: Stage,
         out: &mut Outbox,
     ) -> egui::Rect {
@@ -101,9 +102,9 @@ impl Split {
         let of_twin = self
             .second
             .as_ref()
-            .map(|second| queue_place(second.scene(), second.sight()))
+            .map(|second| queue_place(second.scene(), second.projection()))
             .unwrap_or_default();
-        let of_main = queue_place(scene, sight);
+        let of_main = queue_place(scene, projection);
         ui.both(ctx, &places, if sides.main == LEFT { [of_main, of_twin] } else { [of_twin, of_main] }, out);
         self.twin_side = 1 - sides.main;
         self.panes = Some([places[sides.main], places[self.twin_side]]);
@@ -120,13 +121,13 @@ impl Split {
     pub(crate) fn pick(
         &self,
         main: &SceneState,
-        sight: &Sight,
+        projection: &Projection,
         at: Vec2,
         button: MouseButton,
     ) -> Option<Thing> {
-        let (scene, sight) =
-            self.second_at(at).map_or((main, sight), |second| (second.scene(), second.sight()));
-        let (thing, _) = pick(scene, &sight.ray(at))?;
+        let (scene, projection) =
+            self.second_at(at).map_or((main, projection), |second| (second.scene(), second.projection()));
+        let (thing, _) = pick(scene, &projection.ray(at))?;
         let job = || {
             let node = scene.node(self.panes.and(thing.node())?)?;
             let slot =
@@ -145,8 +146,8 @@ impl Split {
     }
 }
 
-fn queue_place(scene: &SceneState, sight: &Sight) -> QueuePlace {
-    let (blocks, x) = (lane_blocks(scene), |at| Some(sight.point(at)?.x));
+fn queue_place(scene: &SceneState, projection: &Projection) -> QueuePlace {
+    let (blocks, x) = (lane_blocks(scene), |at| Some(projection.point(at)?.x));
     let edge = |block: Option<&Block>, side| x(block?.pose.world(block?.size * Vec3::new(side, 0.0, 0.5)));
     let ends = edge(blocks.last(), -0.5).zip(edge(blocks.first(), 0.5));
     QueuePlace {

@@ -1,11 +1,11 @@
 //! The light and dark themes, and the scene's colors in each.
 
 use bevy::prelude::*;
-use switchyard_panels::{Theme, UiColours};
+use switchyard_panels::{Theme, UiColors};
 use switchyard_scene::shapes::{CurrentScene, Drawing, Style};
 
 use crate::app::AppSystems;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::features::hero::Hero;
 use crate::platform::web::host_colors::HostSurface;
 
@@ -15,18 +15,18 @@ pub(crate) struct Look(pub(crate) Theme);
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Look(Theme::Dark));
-    app.add_systems(Update, style_scene.in_set(AppSystems::Mirror).before(Drawing));
+    app.add_systems(Update, style_scene.in_set(AppSystems::UpdateViews).before(Drawing));
 }
 
 fn style_scene(
     (look, scene, surface): (Res<Look>, Res<CurrentScene>, Res<HostSurface>),
-    (hero, studio): (Option<Res<Hero>>, Option<Res<Studio>>),
+    (hero, capture): (Option<Res<Hero>>, Option<Res<Capture>>),
     mut style: ResMut<Style>,
 ) {
     style.is_dark = look.0 == Theme::Dark;
-    style.jobs = UiColours::of_theme(look.0).jobs(scene.0.palette);
+    style.jobs = UiColors::of_theme(look.0).jobs(scene.0.palette);
     style.tint = surface.tint;
-    style.background = UiColours::of_theme(look.0).backdrop.to_normalized_gamma_f32();
+    style.background = UiColors::of_theme(look.0).backdrop.to_normalized_gamma_f32();
     style.is_transparent =
-        hero.is_some() || studio.map_or(surface.is_transparent, |studio| studio.is_transparent());
+        hero.is_some() || capture.map_or(surface.is_transparent, |capture| capture.is_transparent());
 }

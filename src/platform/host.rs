@@ -103,17 +103,17 @@ fn tell(
     let (world, playback) = (public_world(&simulation), &simulation.playback);
     let is_under_way = *link_state == LinkState::Opening || playback.goal.is_some();
     let seeking = is_under_way || playback.playing && playback.seek.is_some();
-    let mut jumped = host.steady_run != Some(simulation.run) || host.answer == Some(Due::OnArrival);
+    let mut jumped = host.steady_run != Some(simulation.run_id) || host.answer == Some(Due::OnArrival);
     // Unlike captions, the host receives events during `RunTo`, since it needs the event that ends it.
     jumped |= jumps.read().filter(|jump| !matches!(jump, TimeJump::RunTo | TimeJump::Undo)).count() > 0;
-    host.steady_run = (!seeking).then_some(simulation.run);
+    host.steady_run = (!seeking).then_some(simulation.run_id);
     if jumped || seeking {
         host.events.skip(simulation.world());
     }
     if let Some(mut refusal) = opener.take_failure() {
         host.answer = None;
         // Use a generic message, since the real error could quote a dropped file.
-        if simulation.intake.import.revision() > 0 {
+        if simulation.imports.import.revision() > 0 {
             refusal = Refusal::new("link", "The link can't be opened.");
         }
         browser.run(Command::RefuseHostRequest(&refusal));

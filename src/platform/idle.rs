@@ -12,7 +12,7 @@ use bevy::prelude::*;
 use bevy_window::WindowEvent;
 
 use crate::driver::Simulation;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::navigation::modes::LinkState;
 use crate::platform::redraw::RedrawState;
 use crate::platform::runtime::advance_clock;
@@ -58,9 +58,9 @@ fn is_idle(world: &World) -> bool {
     world.resource::<RedrawState>().is_settled()
         && world.resource::<Messages<WindowEvent>>().is_empty()
         && simulation.playback.goal.is_none()
-        && !simulation.intake.is_busy()
+        && !simulation.imports.is_busy()
         && *world.resource::<State<LinkState>>() == LinkState::Idle
-        && !world.contains_resource::<Studio>()
+        && !world.contains_resource::<Capture>()
         // A host page's requests are polled, and must not wait.
         && !world.resource::<CurrentSurroundings>().0.framed
 }

@@ -7,9 +7,9 @@ use switchyard_view::layout::control::formation;
 
 use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation};
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::input::intents::reactions::Interacted;
-use crate::output::camera::{InputCapture, Sight};
+use crate::output::camera::{InputCapture, Projection};
 use crate::output::scene::CurrentScene;
 use crate::platform::gui::{EguiInput, EguiPostUpdateSet};
 use crate::platform::web::embed::CurrentSurroundings;
@@ -72,7 +72,7 @@ impl RedrawState {
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(RedrawState { picture: true, panels: true, ..default() });
-    app.add_systems(Update, decide_redraw.after(AppSystems::Present));
+    app.add_systems(Update, decide_redraw.after(AppSystems::Draw));
     let sets =
         (EguiPostUpdateSet::EndPass, EguiPostUpdateSet::ProcessOutput, EguiPostUpdateSet::PostProcessOutput);
     app.configure_sets(PostUpdate, sets.run_if(|redraw: Res<RedrawState>| redraw.panels));
@@ -89,8 +89,8 @@ fn decide_redraw(
     mut interactions: MessageReader<Interacted>,
     mut notices: MessageReader<Notice>,
     mut input: Query<&mut EguiInput>,
-    (sight, captured, around): (Res<Sight>, Res<InputCapture>, Res<CurrentSurroundings>),
-    (scene, studio): (Res<CurrentScene>, Option<Res<Studio>>),
+    (projection, captured, around): (Res<Projection>, Res<InputCapture>, Res<CurrentSurroundings>),
+    (scene, capture): (Res<CurrentScene>, Option<Res<Capture>>),
     (simulation, observed): (Res<Simulation>, Res<Observed>),
     mut redraw: ResMut<RedrawState>,
 ) {
@@ -104,13 +104,13 @@ fn decide_redraw(
     let playing = simulation.playback.playing;
     // Text that is written on the scene has to keep up with it.
     let is_gliding = || !scene.0.replicas.iter().map(|replica| replica.pose).eq(formation(&scene.0));
-    if sight.is_changed() || scene.is_changed() && is_gliding() {
+    if projection.is_changed() || scene.is_changed() && is_gliding() {
         redraw.moved = now;
     }
     let has_moved = now - redraw.moved < RESTS;
     redraw.is_moving = playing || has_moved;
     // A text field has a cursor that blinks.
-    let moves = sight.is_changed() || captured.keyboard;
+    let moves = projection.is_changed() || captured.keyboard;
     let is_woken = std::mem::take(&mut redraw.is_woken);
     if is_woken || observed.is_changed() || playing || moves || scene.is_changed() || redraw.touched >= now {
         redraw.changed = now;
@@ -126,8 +126,8 @@ fn decide_redraw(
             || now - redraw.touched < FOLLOWS
             || is_woken && redraw.stale >= WOKEN_PANELS_EVERY
             || now - redraw.laid_out >= PANELS_EVERY);
-    if let Some(studio) = studio {
-        (redraw.picture, redraw.panels) = (!studio.is_waiting(), !studio.is_waiting());
+    if let Some(capture) = capture {
+        (redraw.picture, redraw.panels) = (!capture.is_waiting(), !capture.is_waiting());
     }
     if redraw.panels {
         (redraw.stale, redraw.laid_out) = (0, now);

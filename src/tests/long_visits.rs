@@ -14,9 +14,9 @@ fn starts_over(app: &mut TestApp) -> bool {
     (0..3).for_each(|_| app.app.update());
     let mut simulation = app.app.world_mut().resource_mut::<Simulation>();
     (simulation.playback.ended, simulation.playback.playing) = (true, false);
-    let run = simulation.run;
+    let run = simulation.run_id;
     app.app.update();
-    app.simulation().run > run
+    app.simulation().run_id > run
 }
 
 #[test]
@@ -69,12 +69,12 @@ fn a_script_that_only_watches_finds_the_end() {
 fn a_rerun_that_reuses_its_jobs_equals_a_new_run() {
     let mut app = TestApp::paused();
     for (key, value) in [("mix", "training"), ("checkpoint", "2min"), ("spares", "2"), ("load", "110%gpu")] {
-        let run = app.simulation().run;
+        let run = app.simulation().run_id;
         app.act([Intent::EditSetting { key: key.into(), value: value.into() }]);
         let simulation = app.simulation();
-        assert_eq!(simulation.run, run + 1, "{}", app.state()["notice"]);
+        assert_eq!(simulation.run_id, run + 1, "{}", app.state()["notice"]);
         let mut worlds =
-            [simulation.time().history().at(SimTime::ZERO), simulation.source.loaded_world().unwrap()];
+            [simulation.timeline().history().at(SimTime::ZERO), simulation.source.loaded_world().unwrap()];
         for world in &mut worlds {
             world.run_until(SimTime::from_secs(300), u64::MAX);
         }

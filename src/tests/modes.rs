@@ -21,12 +21,12 @@ fn in_lab() -> TestApp {
 fn a_lab_restarts_itself_and_returns_to_the_default_cluster() {
     let default_scenario = TestApp::paused().state()["scenario"].clone();
     let mut app = in_lab();
-    let run = app.simulation().run;
+    let run = app.simulation().run_id;
     assert_ne!(app.state()["scenario"], default_scenario);
 
     app.act([Intent::SameStartAgain]);
     app.run_until(|state| state["lab"]["ready"] == true);
-    assert_eq!(app.simulation().run, run + 1);
+    assert_eq!(app.simulation().run_id, run + 1);
 
     app.act([Intent::Lab(LabIntent::Leave)]);
     assert!(app.state()["lab"].is_null());
@@ -121,5 +121,5 @@ fn the_new_cluster_form_pauses_the_run_while_it_is_open() {
 
     app.act([Intent::Dismiss]);
     assert!(app.state()["planner"].is_null());
-    assert_eq!((app.simulation().playback.playing, app.simulation().run), (true, 0));
+    assert_eq!((app.simulation().playback.playing, app.simulation().run_id), (true, 0));
 }

@@ -17,7 +17,7 @@ use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::layout::pick::bounds_of;
 
 use super::TestApp;
-use crate::output::camera::{FreeRect, Sight};
+use crate::output::camera::{FreeRect, Projection};
 use crate::output::render::Picture;
 use crate::output::scene::CurrentScene;
 use crate::views::captions::Captions;
@@ -81,11 +81,11 @@ impl Visitor {
             }
         };
         assert_eq!(scene.hardware.open_node(), None);
-        let (sight, free) = (self.resource::<Sight>(), self.resource::<FreeRect>().0.unwrap());
+        let (projection, free) = (self.resource::<Projection>(), self.resource::<FreeRect>().0.unwrap());
         for thing in things {
             let corners = bounds_of(scene, thing).unwrap().corners();
             assert!(
-                corners.iter().all(|corner| free.contains(sight.point(*corner).unwrap())),
+                corners.iter().all(|corner| free.contains(projection.point(*corner).unwrap())),
                 "{thing:?} after {command:?}"
             );
         }

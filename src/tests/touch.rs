@@ -4,7 +4,7 @@ use bevy::input::touch::TouchPhase;
 use bevy::prelude::*;
 
 use super::TestApp;
-use crate::output::camera::{OnPage, Sight};
+use crate::output::camera::{OnPage, Projection};
 
 fn touch(app: &mut TestApp, phase: TouchPhase, x: f32) {
     let position = Vec2::new(x, 300.0);
@@ -21,7 +21,7 @@ fn touch(app: &mut TestApp, phase: TouchPhase, x: f32) {
 /// Where a point in the scene is on the page, once the camera has had time to arrive.
 fn landmark(app: &mut TestApp) -> egui::Pos2 {
     (0..100).for_each(|_| app.frame());
-    app.app.world().resource::<Sight>().on_page(Vec3::new(3.0, 0.0, 3.0)).unwrap()
+    app.app.world().resource::<Projection>().on_page(Vec3::new(3.0, 0.0, 3.0)).unwrap()
 }
 
 #[test]

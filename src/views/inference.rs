@@ -26,8 +26,8 @@ pub(super) fn advance(
     mut steps: ResMut<ForecastSteps>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    outlook.0.take_if(|(run, _)| *run != simulation.run);
-    let newest = simulation.time().history().world();
+    outlook.0.take_if(|(run, _)| *run != simulation.run_id);
+    let newest = simulation.timeline().history().world();
     if page.0.open_tab() != Some(Tab::Inference) || newest.services().is_none() {
         return;
     }
@@ -35,11 +35,11 @@ pub(super) fn advance(
     // A machine that draws slowly would otherwise take minutes to finish the day.
     let share = (time.delta() / 4).clamp(BUDGET, IN_HASTE);
     let budget = if playback.goal.or(playback.seek).is_some() { IN_HASTE } else { share };
-    let actions = simulation.time().course();
+    let actions = simulation.timeline().course();
     outlook.0.take_if(|(_, outlook)| !outlook.fits(newest, &actions));
-    let (_, outlook) = outlook
-        .0
-        .get_or_insert_with(|| (simulation.run, Outlook::new(&simulation.source.scenario, newest, &actions)));
+    let (_, outlook) = outlook.0.get_or_insert_with(|| {
+        (simulation.run_id, Outlook::new(&simulation.source.scenario, newest, &actions))
+    });
     while outlook.advance(simulation.world()) {
         steps.0 += 1;
         redraw.wake();

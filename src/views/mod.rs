@@ -25,7 +25,7 @@ pub(crate) fn plugin(app: &mut App) {
             page::refresh.run_if(not(resource_exists::<Hero>)),
         )
             .chain()
-            .in_set(AppSystems::Mirror),
+            .in_set(AppSystems::UpdateViews),
     );
     app.add_plugins(captions::plugin);
 }

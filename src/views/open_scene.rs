@@ -35,15 +35,15 @@ impl Simulation {
     pub(crate) fn as_run(&self) -> Run<'_> {
         let goal = self.playback.goal.or(self.playback.seek);
         Run {
-            number: self.run,
+            number: self.run_id,
             scene: self.scene(),
             source: &self.source,
-            time: self.time(),
+            time: self.timeline(),
             twin: self.twin(),
             goal,
             forecast: None,
             surveys: None,
-            colors: self.scene_builder.job_colours(),
+            colors: self.scene_builder.job_colors(),
         }
     }
 }

@@ -3,7 +3,7 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_actions::commands::attributed;
-use switchyard_actions::intent::{Colouring, Tab};
+use switchyard_actions::intent::{Coloring, Tab};
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{PageView, TabView};
@@ -25,7 +25,7 @@ use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::Subject;
 use switchyard_view::situation::Situation;
 use switchyard_view::staging::examined;
-use switchyard_view::tape::TapeView;
+use switchyard_view::timeline::TimelineView;
 
 use super::inference::DayOutlook;
 use super::start_times::ForecastSteps;
@@ -53,7 +53,7 @@ struct Made {
     forecast_steps: u64,
     page: PageState,
     selected: Vec<Thing>,
-    colours: Colouring,
+    colors: Coloring,
     is_playing: bool,
     /// The terminal's change counter.
     typed: u32,
@@ -97,7 +97,7 @@ pub(super) fn refresh(
         forecast_steps: forecast.0,
         page: page.0,
         selected: selected.0.clone(),
-        colours: simulation.scene_builder.job_colours().by,
+        colors: simulation.scene_builder.job_colors().by,
         is_playing: simulation.playback.playing,
         typed: details.terminal.0.changes(),
         at: time.elapsed_secs_f64(),
@@ -113,7 +113,7 @@ pub(super) fn refresh(
         // Update the clock every frame, which is cheap.
         Some(view) if !due => {
             view.bar.follow(simulation.world(), sources.pace());
-            view.tape.follow(simulation.time());
+            view.timeline.follow(simulation.timeline());
         }
         _ => {
             let earlier_tab = view.take().and_then(|view| view.tab);
@@ -174,24 +174,24 @@ impl PageSources<'_> {
             hidden_tabs: switchyard_panels::hidden_tabs(world),
             has_manual: browser.has_manual(),
             has_essay: browser.has_essay(),
-            tape: match scene_view.strip.as_ref().and_then(|strip| strip.period) {
-                Some(period) => TapeView::over(simulation.time(), period.from, period.to),
-                None => TapeView::of(simulation.time()),
+            timeline: match scene_view.strip.as_ref().and_then(|strip| strip.period) {
+                Some(period) => TimelineView::over(simulation.timeline(), period.from, period.to),
+                None => TimelineView::of(simulation.timeline()),
             },
             lab: None,
             diagram: None,
             form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
             legend: LegendView {
                 marks: marks_of(&scene.0),
-                ..simulation.scene_builder.job_colours().legend()
+                ..simulation.scene_builder.job_colors().legend()
             },
             selected: selected.thing(),
             tab: open.map(|tab| self.build_tab(tab, inspector.as_ref(), earlier_tab)),
             gap: situation.gap.as_ref().and_then(|gap| {
-                BackfillGap::of(world, gap, &|job| simulation.scene_builder.colour_of(world, job))
+                BackfillGap::of(world, gap, &|job| simulation.scene_builder.color_of(world, job))
             }),
             inspector,
-            cards: Cards::of(world, simulation.scene_builder.job_colours(), subject, in_caption),
+            cards: Cards::of(world, simulation.scene_builder.job_colors(), subject, in_caption),
             loading: None,
             menu: page.0.menu.map(|place| MenuView::of(world, place)),
         }
@@ -199,7 +199,7 @@ impl PageSources<'_> {
 
     fn build_tab(&self, tab: Tab, inspector: Option<&InspectorView>, earlier: Option<&TabView>) -> TabView {
         let PageSources { simulation, page, baseline, details, .. } = self;
-        let (world, time) = (simulation.world(), simulation.time());
+        let (world, time) = (simulation.world(), simulation.timeline());
         let mut view = match (tab, baseline.view()) {
             (Tab::Charts, Some(baseline)) => TabView::Charts(ChartsView::with_baseline(world, baseline)),
             (Tab::Inference, _) => {
@@ -244,9 +244,9 @@ impl PageSources<'_> {
         let PageSources { simulation, baseline, labs, presenter, details, .. } = self;
         let Observed { story, scene: scene_view, .. } = &*self.observed;
         let world = simulation.world();
-        let is_in_files = simulation.intake.import.view().is_some();
+        let is_in_files = simulation.imports.import.view().is_some();
         view.loading = simulation
-            .intake
+            .imports
             .progress()
             .filter(|_| !is_in_files)
             .map(|(share, label)| (share, label.to_owned()));
@@ -259,7 +259,7 @@ impl PageSources<'_> {
             ));
         }
         if let Some(cover) = &scene_view.cover {
-            (view.bar.clock, view.tape) = (cover.clock.clone(), cover.tape.clone());
+            (view.bar.clock, view.timeline) = (cover.clock.clone(), cover.timeline.clone());
         }
         view.bar.can_check = simulation.source.has_recorded_waits();
         // The caption can change while the rest of the view doesn't.

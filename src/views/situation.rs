@@ -20,7 +20,7 @@ use crate::driver::Simulation;
 use crate::features::baseline::Baseline;
 use crate::features::compare::Surveying;
 use crate::features::files::Files;
-use crate::features::forecast::Now;
+use crate::features::forecast::Forecast;
 use crate::features::labs::Labs;
 use crate::navigation::modes::Lesson;
 use crate::views::captions::Captions;
@@ -61,7 +61,7 @@ pub(crate) struct Inputs {
 pub(crate) fn observe(
     (simulation, baseline, lesson): (Res<Simulation>, Res<Baseline>, Res<State<Lesson>>),
     (time, captions, mut slot): (Res<Time<Real>>, Res<Captions>, NonSendMut<SceneSlot>),
-    (files, forecast, surveying): (Res<Files>, Res<Now>, Res<Surveying>),
+    (files, forecast, surveying): (Res<Files>, Res<Forecast>, Res<Surveying>),
     (labs, mut lab_sides): (Res<Labs>, Local<Option<(String, String)>>),
     mut last: Local<Option<(Inputs, f64)>>,
     mut observed: ResMut<Observed>,
@@ -70,15 +70,15 @@ pub(crate) fn observe(
     let inputs = Inputs {
         progress: (
             world.now(),
-            simulation.time().position(),
+            simulation.timeline().position(),
             baseline.map(|view| view.difference.at),
             slot.slices,
         ),
-        run: simulation.run,
+        run: simulation.run_id,
         scene: slot.viewer.scene,
         results: [files.revision, forecast.revision, surveying.revision],
         scene_revision: simulation.scene_revision(),
-        branch: simulation.time().branch(),
+        branch: simulation.timeline().branch(),
         interventions: world.interventions().len(),
         leaders_term: world.leader().map(|(_, term)| term),
         comparison: baseline.map(|view| (view.since, view.swapped)),

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use switchyard_model::{Job, JobId, JobSpec, ServicePlan};
 
 /// Number of distinct account colors. Further accounts reuse them.
-pub const COLOURS: usize = 8;
+pub const COLORS: usize = 8;
 /// Color indexes for a run with few accounts, since adjacent palette colors look too similar.
 const FAR_APART: [u8; 5] = [0, 5, 7, 2, 6];
 /// The color number of model replicas, which are white (or ink on paper) in every palette.
@@ -21,7 +21,7 @@ pub const YOURS: u8 = 7;
 /// The colors left for accounts when the reader's job has its own color.
 const BESIDE_YOURS: [u8; 7] = [0, 5, 2, 6, 3, 1, 4];
 /// The color of each row of the job table. Adjacent rows get colors that are far apart in the palette.
-pub const BY_ROW: [u8; COLOURS] = [0, 3, 5, 6, 7, 1, 2, 4];
+pub const BY_ROW: [u8; COLORS] = [0, 3, 5, 6, 7, 1, 2, 4];
 
 /// A workload's accounts. Their order is fixed during a run, so each account keeps its color.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -82,11 +82,11 @@ impl Accounts {
     pub fn number(&self, account: &str) -> u8 {
         match self.place(account) {
             None => 0,
-            Some(place) if self.are_rows => BY_ROW[place % COLOURS],
+            Some(place) if self.are_rows => BY_ROW[place % COLORS],
             Some(place) if place >= self.training => INFERENCE,
             place if place == self.your_account => YOURS,
             Some(place) if self.yours.is_some() => BESIDE_YOURS[place % BESIDE_YOURS.len()],
-            Some(place) if self.training > FAR_APART.len() => (place % (256 - COLOURS)) as u8,
+            Some(place) if self.training > FAR_APART.len() => (place % (256 - COLORS)) as u8,
             Some(0) if !self.model_replicas.is_empty() => TRAINING,
             Some(place) => FAR_APART[place],
         }

@@ -18,7 +18,6 @@ pub mod inference;
 pub mod intent;
 pub mod intent_error;
 pub mod job_table;
-pub mod kept_run;
 pub mod keymap;
 pub mod kubernetes;
 pub mod mark;
@@ -26,6 +25,7 @@ pub mod message;
 pub mod names;
 pub mod operations;
 pub mod pace;
+pub mod saved_run;
 
 pub mod policy;
 pub mod queue;

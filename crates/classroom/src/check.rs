@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::gradebook::{Row, Status};
-use crate::hand_in::{Author, HandIn, outcomes};
 use crate::replays::{Grades, Replayed, Replays, verdict};
 use crate::score::{Kind, LabScore};
+use crate::submission::{Author, HandIn, outcomes};
 
 /// The result for one file.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -8,8 +8,8 @@ use switchyard_actions::words::counted;
 use switchyard_model::SharedSort;
 
 use crate::check::Checked;
-use crate::hand_in::Author;
 use crate::score::{Kind, LabScore, Response, grades_first_tries};
+use crate::submission::Author;
 
 #[derive(Debug, Serialize)]
 pub struct Class {

@@ -31,7 +31,6 @@ mod check;
 mod class;
 mod export;
 mod gradebook;
-mod hand_in;
 mod handout;
 mod pasted;
 mod recording;
@@ -39,20 +38,21 @@ mod replays;
 mod report;
 mod roster;
 mod score;
+mod submission;
 
 pub use assignment::{Assigned, Assignment, VERSION, lab_link};
 pub use check::{Checked, Checker};
 pub use class::{Bar, Chart, Class, Detail, LabSummary, Student};
 pub use export::{Export, Format};
 pub use gradebook::{COLUMNS, Gradebook, Row, Status};
-pub use hand_in::{
-    Author, HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link,
-};
 pub use handout::Handout;
 pub use recording::{Listed, Recorded, Recording, Stop, StopAnswer, check_start};
 pub use replays::Replays;
 pub use roster::Column;
 pub use score::{GradedStep, Kind, Standing};
+pub use submission::{
+    Author, HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link,
+};
 
 /// Said wherever submissions are written or checked.
 pub const DISCLAIMER: &str =

@@ -2,7 +2,7 @@
 
 use switchyard_link::{deflate, inflate_up_to};
 
-use crate::hand_in::MOST_BYTES;
+use crate::submission::MOST_BYTES;
 
 pub(crate) const BEGIN: &str = "BEGIN-SWITCHYARD-SUBMISSION";
 const END: &str = "END-SWITCHYARD-SUBMISSION";

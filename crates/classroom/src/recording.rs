@@ -284,7 +284,7 @@ fn stop_step(link: &Link, actions: &[Intervention], world: &World, is_english: b
     intents.push(display.open.map_or(Intent::Home, |node| Intent::OpenNode(Some(node))));
     intents.extend(display.tab.flatten().map(Intent::OpenTab));
     intents.extend(display.lanes.map(Intent::GanttBy));
-    intents.extend(display.colours.map(Intent::ColourBy));
+    intents.extend(display.colors.map(Intent::ColourBy));
     let point = display.selection.iter().flatten().map(|thing| {
         let label = if is_english { Some(thing_name(world, *thing)) } else { thing_id(world, *thing) };
         json!([thing, escaped(label.as_deref().unwrap_or("•"))])

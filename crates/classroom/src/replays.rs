@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_lessons::lab::{Grade, Lab, Move, Question, RunCache, Task, Transcript};
 use switchyard_link::read_moves;
 
-use crate::hand_in::{Solution, Work};
+use crate::submission::{Solution, Work};
 
 /// Each script takes a replay, so a file can't ask for any number of them.
 const MOST_SCRIPTS: usize = 200;

@@ -4,9 +4,9 @@ use switchyard_actions::words::counted;
 use switchyard_lessons::lab::Transcript;
 
 use crate::DISCLAIMER;
-use crate::hand_in::HandIn;
 use crate::replays::{Replayed, verdict};
 use crate::score::LabScore;
+use crate::submission::HandIn;
 
 const HEAD: &str = r#"<meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">

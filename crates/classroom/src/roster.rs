@@ -9,7 +9,7 @@ use switchyard_workload::spreadsheet::number;
 use switchyard_workload::text_of;
 
 use crate::class::{Student, folded};
-use crate::hand_in::MOST_BYTES;
+use crate::submission::MOST_BYTES;
 
 /// Canvas takes any row whose first cell contains this for the assignments' maximum scores.
 pub(crate) const POINTS_POSSIBLE: &str = "Points Possible";

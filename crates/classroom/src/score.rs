@@ -8,8 +8,8 @@
 use serde::{Deserialize, Serialize};
 use switchyard_lessons::lab::{GoalResult, Phrase, Phrases, Question, RoundRule, Transcript};
 
-use crate::hand_in::{Solution, Work};
 use crate::replays::{Grades, Replayed, Replays};
+use crate::submission::{Solution, Work};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

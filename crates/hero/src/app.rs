@@ -6,7 +6,7 @@ use bevy::prelude::*;
 use switchyard_actions::resolve::node_to_kill;
 use switchyard_actions::thing::Thing;
 use switchyard_link::SimpleLink;
-use switchyard_scene::camera::Sight;
+use switchyard_scene::camera::Projection;
 use switchyard_scene::cues::Cues;
 use switchyard_scene::hero::{Hero, Message, victim_at, within_margins};
 use switchyard_scene::render::quality::{Governor, Quality};
@@ -107,10 +107,11 @@ impl HeroApp {
             self.governor.quality
         });
         let world = self.app.world_mut();
-        let sight = *world.resource::<Sight>();
-        let size =
-            gl.fit(Gl::scene_size((sight.canvas * self.density.min(quality.density())).round().as_uvec2()));
-        painter.paint(gl, &mut world.resource_mut::<Picture>(), &sight, size, quality);
+        let projection = *world.resource::<Projection>();
+        let size = gl.fit(Gl::scene_size(
+            (projection.canvas * self.density.min(quality.density())).round().as_uvec2(),
+        ));
+        painter.paint(gl, &mut world.resource_mut::<Picture>(), &projection, size, quality);
     }
 
     /// The places of the pins as JSON, if any has moved.

@@ -5,7 +5,7 @@
 #![allow(missing_docs, reason = "internal: comments stand where a name does not say enough")]
 
 mod case;
-mod catalogue;
+mod catalog;
 mod component;
 mod file;
 pub mod graph;
@@ -14,7 +14,7 @@ mod rules;
 mod score;
 
 pub use case::{Case, Target};
-pub use catalogue::{BUILT_IN, Catalogue, Ticket};
+pub use catalog::{BUILT_IN, Catalog, Ticket};
 pub use component::{Action, Component};
 pub use file::{Check, Difficulty, Distractor, Family, Hop, Incident, Repair, Repairs, Topic, says_yes};
 pub use jobs::Jobs;

@@ -3,13 +3,13 @@
 
 use serde_json::{Value, json};
 use switchyard_incident::{
-    Answer, BUILT_IN, Case, Catalogue, Component, Incident, Score, Ticket, baselines, best_constant,
+    Answer, BUILT_IN, Case, Catalog, Component, Incident, Score, Ticket, baselines, best_constant,
 };
 
-fn catalogue() -> Catalogue {
-    let mut catalogue = Catalogue::default();
-    BUILT_IN.iter().for_each(|(name, text)| catalogue.add(name, text.as_bytes()).unwrap());
-    catalogue
+fn catalog() -> Catalog {
+    let mut catalog = Catalog::default();
+    BUILT_IN.iter().for_each(|(name, text)| catalog.add(name, text.as_bytes()).unwrap());
+    catalog
 }
 
 #[test]
@@ -21,8 +21,8 @@ fn the_page_s_index_lists_every_file() {
 /// slurm-rca-bench 0.2.0, on the six scenarios that it can run.
 #[test]
 fn constant_answers_earn_what_was_published() {
-    let catalogue = catalogue();
-    let all: Vec<_> = catalogue.all().iter().collect();
+    let catalog = catalog();
+    let all: Vec<_> = catalog.all().iter().collect();
     let rows = baselines(&all[..6]);
     let line = |row: &switchyard_incident::Baseline| {
         format!("{} {:.3}", row.always.map_or("uniform", Component::word), row.depth)
@@ -47,7 +47,7 @@ fn constant_answers_earn_what_was_published() {
 
 #[test]
 fn answers_are_counted_by_the_published_definitions() {
-    let (catalogue, mut score) = (catalogue(), Score::default());
+    let (catalog, mut score) = (catalog(), Score::default());
     let answer = |value: Value| serde_json::from_value::<Answer>(value).ok();
     let given = [
         (
@@ -69,7 +69,7 @@ fn answers_are_counted_by_the_published_definitions() {
         ),
         (1, None),
     ];
-    given.iter().for_each(|(place, answer)| score.add(&catalogue.all()[*place], answer.as_ref()));
+    given.iter().for_each(|(place, answer)| score.add(&catalog.all()[*place], answer.as_ref()));
     assert_eq!(format!("{:.4} {:.4}", score.depth(), score.brier()), "0.4400 0.2750");
     assert_eq!(
         (score.missing, score.abstentions, score.correct_abstentions, score.overconfident_guesses),
@@ -111,7 +111,7 @@ fn each_broken_rule_is_named() {
         let problem = Incident::read(file.to_string().as_bytes()).unwrap_err();
         assert!(problem.contains(words), "{place}: {problem}");
     }
-    assert!(catalogue().add("copy.json", BUILT_IN[0].1.as_bytes()).unwrap_err().contains("must be unique"));
+    assert!(catalog().add("copy.json", BUILT_IN[0].1.as_bytes()).unwrap_err().contains("must be unique"));
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn a_file_is_the_same_however_it_was_saved() {
 
 #[test]
 fn seeds_pick_incidents_evenly_and_tickets_survive_new_incidents() {
-    let (all, mut fewer) = (catalogue(), Catalogue::default());
+    let (all, mut fewer) = (catalog(), Catalog::default());
     BUILT_IN[..3].iter().for_each(|(name, text)| fewer.add(name, text.as_bytes()).unwrap());
     for incident in all.all() {
         let drawn = (0..200 * all.all().len() as u64)
@@ -145,8 +145,8 @@ fn seeds_pick_incidents_evenly_and_tickets_survive_new_incidents() {
 
 #[test]
 fn every_seed_gives_a_case_and_the_faults_strike_all_over_the_cluster() {
-    let catalogue = catalogue();
+    let catalog = catalog();
     let nodes: std::collections::BTreeSet<_> =
-        (0..150).map(|seed| catalogue.case(Ticket::any(seed)).unwrap().target.node).collect();
+        (0..150).map(|seed| catalog.case(Ticket::any(seed)).unwrap().target.node).collect();
     assert!(nodes.len() >= 16, "{nodes:?}");
 }

@@ -165,7 +165,7 @@ pub fn library() -> Library {
 }
 
 pub fn incidents() -> Vec<Incident> {
-    library().catalogue.all().to_vec()
+    library().catalog.all().to_vec()
 }
 
 pub fn reported(incident: &Incident) -> (Arc<Case>, RunSource, World) {

@@ -43,7 +43,7 @@ pub use simple::SimpleLink;
 use switchyard_actions::baseline::{Swap, visitor_acts};
 pub use switchyard_actions::camera::Camera;
 use switchyard_actions::events::EventFilter;
-use switchyard_actions::intent::{Colouring, FullPage, Intent, LaneOf, Tab};
+use switchyard_actions::intent::{Coloring, FullPage, Intent, LaneOf, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::compare::Compared;
@@ -104,13 +104,13 @@ pub struct Display {
     /// The node that is pulled out of its rack.
     pub open: Option<NodeId>,
     pub camera: Option<Camera>,
-    pub colours: Option<Colouring>,
+    pub colors: Option<Coloring>,
     pub lanes: Option<LaneOf>,
     pub events: Option<EventFilter>,
 }
 
 impl Display {
-    pub const COLOURS: Colouring = Colouring::Account;
+    pub const COLORS: Coloring = Coloring::Account;
     pub const LANES: LaneOf = LaneOf::Node;
     pub const EVENTS: EventFilter = EventFilter::All;
 
@@ -122,7 +122,7 @@ impl Display {
             Intent::Select(thing) => drop(self.selection.get_or_insert_with(|| thing.into_iter().collect())),
             Intent::Home => self.camera = self.camera.or(Some(Camera::Home)),
             Intent::Show(thing) => self.camera = self.camera.or(Some(Camera::On(thing))),
-            Intent::ColourBy(by) => self.colours = self.colours.or(Some(by)),
+            Intent::ColourBy(by) => self.colors = self.colors.or(Some(by)),
             Intent::GanttBy(lanes) => self.lanes = self.lanes.or(Some(lanes)),
             _ => return false,
         }
@@ -159,10 +159,10 @@ impl Link {
         self.paused = (playing != (lab.is_none() || run.is_some())).then_some(!playing);
         // Keep a default value if the lab could override it.
         let chooses = |kind: fn(&Intent) -> bool| lab.is_some_and(|lab| lab.lab().intents().any(kind));
-        let Display { selection, camera, colours, lanes, events, .. } = &mut self.display;
+        let Display { selection, camera, colors, lanes, events, .. } = &mut self.display;
         selection.take_if(|all| all.is_empty() && !chooses(|one| matches!(one, Intent::Select(Some(_)))));
         camera.take_if(|camera| *camera == Camera::Home && !chooses(|one| matches!(one, Intent::Show(_))));
-        colours.take_if(|by| *by == Display::COLOURS && !chooses(|one| matches!(one, Intent::ColourBy(_))));
+        colors.take_if(|by| *by == Display::COLORS && !chooses(|one| matches!(one, Intent::ColourBy(_))));
         lanes.take_if(|lanes| *lanes == Display::LANES && !chooses(|one| matches!(one, Intent::GanttBy(_))));
         events.take_if(|events| *events == Display::EVENTS);
         self.questions = lab.is_some();

@@ -204,7 +204,7 @@ impl Keys {
             selection: self.text("sel").map(things),
             open: self.text("open").and_then(value_of),
             camera: self.text("cam").and_then(camera),
-            colours: self.text("colour").and_then(value_of),
+            colors: self.text("colour").and_then(value_of),
             lanes: self.text("lanes").and_then(value_of),
             events: self.text("events").and_then(value_of),
         }

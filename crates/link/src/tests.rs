@@ -196,8 +196,8 @@ fn common_links_are_readable_and_long_ones_compressed() {
 
 #[test]
 fn both_spellings_of_color_are_one_key() {
-    let read = |text| Link::read(text).unwrap().display.colours;
-    let utilization = Some(Colouring::Utilisation);
+    let read = |text| Link::read(text).unwrap().display.colors;
+    let utilization = Some(Coloring::Utilisation);
     for text in [
         "color=utilization",
         "colour=utilisation",

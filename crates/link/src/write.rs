@@ -146,7 +146,7 @@ impl Parts {
         parts.put("behind", display.behind.as_ref().map(text_of));
         parts.put("lanes", display.lanes.as_ref().map(text_of));
         parts.put("events", display.events.as_ref().map(text_of));
-        parts.put("colour", display.colours.as_ref().map(text_of));
+        parts.put("colour", display.colors.as_ref().map(text_of));
         parts.list(
             "sel",
             display.selection.as_ref().map(|all| all.iter().take(MOST_SELECTED).map(text_of).collect()),

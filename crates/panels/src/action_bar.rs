@@ -7,8 +7,8 @@ use switchyard_view::scenes::ScenePanel;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, take_left, take_right};
+use crate::icons::Icon;
 use crate::lab::{exit_ui, steps_ui, tools_ui};
-use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, PanelLayout};

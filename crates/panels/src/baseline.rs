@@ -7,7 +7,7 @@ use switchyard_view::daemons::DaemonReport;
 
 use crate::access::Accessible;
 use crate::table::text_row;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{muted, strong};
 
 pub(crate) fn table_ui(ui: &mut Ui, view: &BaselineView) {
@@ -32,17 +32,15 @@ pub(crate) fn daemons_ui(ui: &mut Ui, report: &DaemonReport) {
 }
 
 fn heading_ui(ui: &mut Ui, other: &str) -> Response {
-    row_ui(ui, ["", "This run", &capitalised(other)], UiColours::of(ui).muted)
+    row_ui(ui, ["", "This run", &capitalised(other)], UiColors::of(ui).muted)
 }
 
 fn metric_ui(ui: &mut Ui, row: &Row, other: &str) {
     let spoken = || format!("{}: {} in this run, {} {other}", row.name, row.shown, row.other);
-    row_ui(ui, [&row.name, &row.shown, &row.other], UiColours::of(ui).text)
-        .reads(spoken)
-        .explained(row.about);
+    row_ui(ui, [&row.name, &row.shown, &row.other], UiColors::of(ui).text).reads(spoken).explained(row.about);
 }
 
 fn row_ui(ui: &mut Ui, [name, shown, other]: [&str; 3], ink: Color32) -> Response {
-    let (colors, width) = (UiColours::of(ui), ui.available_width());
+    let (colors, width) = (UiColors::of(ui), ui.available_width());
     text_row(ui, 0.0, name, &[(shown, 0.22 * width, ink), (other, 0.3 * width, colors.info)])
 }

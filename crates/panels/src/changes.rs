@@ -18,11 +18,11 @@ use crate::control::{
     Control, Look, menu_choice, menu_item, menu_with_width, paint_frame, paint_note, paint_text, take_bottom,
     take_left, take_right, take_top, wrapped,
 };
-use crate::marks::{Icon, paint_icon, paint_mark};
+use crate::icons::{Icon, paint_icon, paint_mark};
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::tab::TabView;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, rule};
 
 /// The width that the menu's button needs.
@@ -55,7 +55,7 @@ impl PageView {
 
 /// Draws the list at the bottom of `rest`, so that Undo stays in place, and takes that room.
 pub(crate) fn list_ui(ui: &Ui, view: &PageView, rest: &mut Rect, out: &mut Outbox) {
-    let (changes, colors) = (&view.metrics.changes, UiColours::of(ui));
+    let (changes, colors) = (&view.metrics.changes, UiColors::of(ui));
     if !changes.can_undo {
         return;
     }
@@ -130,7 +130,7 @@ fn row_items(ui: &mut Ui, rows: &[Change], out: &mut Outbox) -> Vec<Response> {
 
 fn label(ui: &Ui, change: &Change, row_width: f32) -> Arc<Galley> {
     let room = vec2(row_width - MARK_WIDTH - REMEDY_WIDTH + 8.0, f32::MAX);
-    wrapped(ui, &change.label, FontId::proportional(14.0), UiColours::of(ui).muted, room, Align::Min)
+    wrapped(ui, &change.label, FontId::proportional(14.0), UiColors::of(ui).muted, room, Align::Min)
 }
 
 fn row_height(ui: &Ui, change: &Change, width: f32) -> f32 {
@@ -139,7 +139,7 @@ fn row_height(ui: &Ui, change: &Change, width: f32) -> f32 {
 
 /// Returns the row's buttons.
 fn row_ui(ui: &Ui, change: &Change, mut row: Rect, out: &mut Outbox) -> Vec<Response> {
-    let (colors, text) = (UiColours::of(ui), label(ui, change, row.width()));
+    let (colors, text) = (UiColors::of(ui), label(ui, change, row.width()));
     let (id, mut buttons) = (ui.id().with(&change.about), Vec::new());
     let mark = take_left(&mut row, MARK_WIDTH).left_center() + vec2(5.5, 0.0);
     paint_mark(ui.painter(), Rect::from_center_size(mark, Vec2::splat(11.0)), change.mark, colors);
@@ -186,7 +186,7 @@ fn buttons_ui(ui: &Ui, changes: &Changes, row: Rect, out: &mut Outbox) -> Vec<Re
 pub(crate) fn key_ui(ui: &Ui, view: &PageView, mut rect: Rect, out: &mut Outbox) {
     let progress = view.baseline_progress.map(|percent| format!("Computing the comparison: {percent}%"));
     let Some(legend) = view.metrics.legend.as_ref().or(progress.as_ref()) else { return };
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let button = Control::new(legend, Look::Quiet).label("").show(
         ui,
         ui.id().with("key"),

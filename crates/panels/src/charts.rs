@@ -10,9 +10,9 @@ use switchyard_view::charts::{Chart, ChartsView, Curve, TimeMark};
 
 use crate::access::Accessible;
 use crate::drawing;
-use crate::marks::{mark_colour, paint_mark};
+use crate::icons::{mark_color, paint_mark};
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// A click goes to that moment.
 pub(crate) fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mut Outbox) {
@@ -30,7 +30,7 @@ fn plot_ui(
     response: Response,
     out: &mut Outbox,
 ) {
-    let (colours, rect, lines) = (UiColours::of(ui), response.rect, chart.drawing());
+    let (colors, rect, lines) = (UiColors::of(ui), response.rect, chart.drawing());
     let mut bounds = rect.with_min_y(rect.top() + 6.0);
     if lines.lines.len() > 1 {
         bounds.min.y += legend(canvas, rect.into(), &lines.legend()) as f32;
@@ -46,7 +46,7 @@ fn plot_ui(
         ..view.marks.partition_point(|mark| mark.hours <= end)];
     for mark in marks {
         let ends = [frame.top(), frame.bottom()].map(|y| pos2(x(mark.hours), y));
-        let stroke = Stroke::new(1.0, mark_colour(mark.mark, colours).gamma_multiply(0.5));
+        let stroke = Stroke::new(1.0, mark_color(mark.mark, colors).gamma_multiply(0.5));
         ui.painter().extend(Shape::dashed_line(&ends, stroke, 1.5, 3.0));
     }
     lines.draw(canvas, &plot);
@@ -90,7 +90,7 @@ pub(super) fn time_marks(ui: &Ui, marks: &[TimeMark], frame: Rect, rows: usize, 
         *free_to = x - 6.0;
         let middle = pos2(x, frame.top() + 6.0 + row as f32 * 13.0);
         let rect = Rect::from_center_size(middle, Vec2::splat(10.0));
-        paint_mark(ui.painter(), rect, mark.mark, UiColours::of(ui));
+        paint_mark(ui.painter(), rect, mark.mark, UiColors::of(ui));
         let id = ui.id().with(("mark", number));
         ui.interact(rect.expand(2.0), id, Sense::hover()).on_hover_text(&mark.words);
     }

@@ -12,11 +12,11 @@ use switchyard_actions::keymap::key_for;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
-use crate::marks::{Icon, paint_icon};
+use crate::icons::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
 use crate::style::CONTROL_RADIUS;
-use crate::ui_colours::{GOLD, UiColours};
+use crate::ui_colors::{GOLD, UiColors};
 use crate::widgets::{has_keys, medium_font, muted, scroll_area, strong_font, tooltip};
 
 const ICON: f32 = 14.0;
@@ -116,7 +116,7 @@ impl<'a> Control<'a> {
             ..WidgetInfo::labeled(WidgetType::Button, is_enabled, self.name)
         });
         let is_selected = self.is_selected == Some(true);
-        let colors = UiColours::of(ui);
+        let colors = UiColors::of(ui);
         let ink = match self.look {
             Look::Gold => colors.on_accent,
             Look::Quiet if !response.hovered() && !is_selected => colors.muted,
@@ -170,7 +170,7 @@ impl<'a> Control<'a> {
 }
 
 pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let lift = match (response.is_pointer_button_down_on(), response.hovered()) {
         (true, _) => 0.16,
         (false, true) => 0.08,
@@ -194,7 +194,7 @@ pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
 
 /// The fill and outline of a selected option, row or card. Paint it before the text.
 pub(crate) fn paint_selection(ui: &Ui, rect: Rect) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let fill = colors.panel.lerp_to_gamma(colors.raised, 0.7);
     ui.painter().rect(rect, CONTROL_RADIUS, fill, Stroke::new(1.5, colors.text), StrokeKind::Inside);
 }
@@ -235,7 +235,7 @@ pub(crate) fn paint_text(
 
 /// Like `paint_text`, for secondary text.
 pub(crate) fn paint_note(ui: &Ui, rect: Rect, align: Align2, text: &str) -> Rect {
-    paint_text(ui, rect, align, text, FontId::proportional(SMALLEST_TEXT), UiColours::of(ui).muted)
+    paint_text(ui, rect, align, text, FontId::proportional(SMALLEST_TEXT), UiColors::of(ui).muted)
 }
 
 /// A child of `ui` that lays its widgets out in a row within `rect`.
@@ -312,7 +312,7 @@ pub(crate) fn menu_item(ui: &mut Ui, label: &str, intent: Intent, out: &mut Outb
 /// One of a menu's options. Choosing it closes the menu.
 pub(crate) fn menu_choice(ui: &mut Ui, label: &str, is_chosen: bool) -> Response {
     let button = egui::Button::selectable(is_chosen, label);
-    let response = ui.add(if is_chosen { button.stroke((1.5, UiColours::of(ui).text)) } else { button });
+    let response = ui.add(if is_chosen { button.stroke((1.5, UiColors::of(ui).text)) } else { button });
     if response.clicked() {
         ui.close();
     }

@@ -8,7 +8,7 @@ use switchyard_view::raft::LogTable;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look};
-use crate::marks::Icon;
+use crate::icons::Icon;
 use crate::page::PageView;
 use crate::tab::TabView;
 

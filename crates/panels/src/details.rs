@@ -12,7 +12,7 @@ use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::tab::TabView;
 use crate::table::{ROOMY, paint_divider};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{close_button_at, has_keys, medium_font, muted, strong, strong_font, tooltip};
 use crate::{events, gantt, inspector, invariants, jobs, metrics_tab, raft, terminal};
 
@@ -195,7 +195,7 @@ fn tabs_ui(ui: &Ui, mut row: Rect, page: &PageView, open: Tab, out: &mut Outbox)
         response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, tab == open, tab.name()));
         if tab == open {
             let line = cell.shrink2(vec2(padding / 2.0 - 1.0, 0.0)).with_min_y(cell.bottom() - 2.0);
-            ui.painter().rect_filled(line, 0.0, UiColours::of(ui).text);
+            ui.painter().rect_filled(line, 0.0, UiColors::of(ui).text);
         }
         if response.shortcut(&intent).on_hover_text(tooltip(tab.name(), &intent)).clicked() {
             out.push(intent);
@@ -205,7 +205,7 @@ fn tabs_ui(ui: &Ui, mut row: Rect, page: &PageView, open: Tab, out: &mut Outbox)
 
 fn title_ui(ui: &Ui, row: Rect, view: &TabView) {
     let title = if let TabView::Selected(Some(view)) = view { &view.title } else { view.tab().name() };
-    let text = paint_text(ui, row, Align2::LEFT_CENTER, title, strong_font(17.0), UiColours::of(ui).text);
+    let text = paint_text(ui, row, Align2::LEFT_CENTER, title, strong_font(17.0), UiColors::of(ui).text);
     let response = ui.interact(text, ui.id().with("title"), Sense::hover());
     response.widget_info(|| WidgetInfo::labeled(WidgetType::Label, true, title));
     response.heading();

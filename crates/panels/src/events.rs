@@ -13,10 +13,10 @@ use switchyard_actions::mark::Mark;
 use crate::access::Accessible;
 use crate::control::{paint_note, text_width};
 use crate::focus::scroll_to_if_focused;
-use crate::marks::paint_mark;
+use crate::icons::paint_mark;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{muted, segmented, show_scroll_bars};
 
 /// The height of a row with one line of text.
@@ -34,7 +34,7 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
     }
     ui.spacing_mut().item_spacing.y = 0.0;
     show_scroll_bars(ui);
-    let (font, colour) = (FontId::proportional(15.0), ui.visuals().text_color());
+    let (font, color) = (FontId::proportional(15.0), ui.visuals().text_color());
     // An election is over within a second, so its events need the milliseconds.
     let digits = if view.filter == EventFilter::Raft { 12 } else { 8 };
     let indent = text_width(ui, &"00:00:00.000"[..digits], FontId::proportional(14.0)).ceil() + MARK;
@@ -45,7 +45,7 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
         let mut top = 0.0;
         for (place, line) in view.lines.iter().enumerate() {
             let wrap = (width - indent - SCROLL_BAR).max(60.0);
-            let words = ui.painter().layout(line.words.clone(), font.clone(), colour, wrap);
+            let words = ui.painter().layout(line.words.clone(), font.clone(), color, wrap);
             let height = (words.size().y + 11.0).max(ROW);
             if top + height >= near.min && top <= near.max {
                 let row = Rect::from_min_size(origin + vec2(0.0, top), vec2(width, height));
@@ -77,7 +77,7 @@ fn line_ui(
     words: Arc<Galley>,
     out: &mut Outbox,
 ) {
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let (colors, painter) = (UiColors::of(ui), ui.painter());
     let link = |rect: Rect, name: &str, about: &str| {
         let response = scroll_to_if_focused(ui.interact(rect, id.with(about), Sense::click()));
         response.widget_info(|| WidgetInfo::labeled(WidgetType::Link, true, name));

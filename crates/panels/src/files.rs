@@ -10,12 +10,12 @@ use switchyard_view::scenes::files::FilesScene;
 
 use crate::control::{take_bottom, take_left, take_top};
 use crate::html::{self, Element, group, text};
-use crate::marks::mark_icon;
+use crate::icons::mark_icon;
 use crate::outbox::Outbox;
 use crate::page::area;
 use crate::real_size::RealSize;
 use crate::scene_panel::{block, command};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 const SACCT: &str =
     "TZ=UTC sacct --allusers --duplicates --parsable2 --format=ALL --starttime now-30days > jobs.txt";
@@ -87,7 +87,7 @@ fn preview_ui(ctx: &Context, files: &FilesScene, free: &mut Rect) {
     } else {
         let hint = if files.list.offers.is_empty() { "Your cluster will appear here." } else { "" };
         (
-            Frame::new().fill(UiColours::of_context(ctx).backdrop),
+            Frame::new().fill(UiColors::of_context(ctx).backdrop),
             group("div.preview-labels", [text("p", hint)]),
         )
     };
@@ -144,7 +144,7 @@ fn card(ctx: &Context, files: &FilesScene, row: &FileRow) -> Element {
         Standing::Unused | Standing::Unread => None,
     };
     let named = |label, intent| button(label, intent).set("aria-label", format!("{label} {name}"));
-    let head = group("div.head", mark.map(|mark| mark_icon(mark, UiColours::of_context(ctx))))
+    let head = group("div.head", mark.map(|mark| mark_icon(mark, UiColors::of_context(ctx))))
         .with([text("h3", name).set("translate", "no"), text("span.muted", row.kind)])
         .with(row.action.map(|action| named(action, ImportIntent::Use(name.to_owned()))))
         .with([named("Remove", ImportIntent::Remove(name.to_owned()))]);

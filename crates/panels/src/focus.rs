@@ -6,7 +6,7 @@ use switchyard_actions::keymap::key_for;
 
 use crate::overflow::note_overflow;
 use crate::style::CONTROL_RADIUS;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// The focused control, unless it is a text field. Those show a cursor instead, and reading their response
 /// during a click would remove their focus.
@@ -18,7 +18,7 @@ fn focused_control(ctx: &Context) -> Option<Response> {
 pub(crate) fn paint_focus_ring(ctx: &Context) {
     let Some(control) = focused_control(ctx) else { return };
     if control.interact_rect.is_positive() {
-        let stroke = Stroke::new(2.0, UiColours::of_context(ctx).info);
+        let stroke = Stroke::new(2.0, UiColors::of_context(ctx).info);
         let ring = control.interact_rect.expand(1.0);
         ctx.layer_painter(control.layer_id).rect_stroke(ring, CONTROL_RADIUS, stroke, StrokeKind::Middle);
     }

@@ -4,7 +4,7 @@ use egui::{Context, FontId, Id, LayerId, Order, Rect, Stroke, StrokeKind, Vec2, 
 use switchyard_actions::intent::Palette;
 
 use crate::overlay::Surroundings;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
 const WIDEST: f32 = 300.0;
@@ -27,18 +27,18 @@ pub struct HoverTag {
 /// The tooltip keeps off `obstacles` where `free` has room for that.
 pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag, (free, obstacles): (Rect, &[Rect])) {
     let Some(pointer) = ctx.pointer_hover_pos() else { return };
-    let (painter, colours) =
-        (ctx.layer_painter(LayerId::new(Order::Tooltip, Id::new("hover tag"))), UiColours::of_context(ctx));
+    let (painter, colors) =
+        (ctx.layer_painter(LayerId::new(Order::Tooltip, Id::new("hover tag"))), UiColors::of_context(ctx));
     let (team, color) =
         tag.team.as_ref().map_or((String::new(), None), |(name, color)| (format!("Team: {name}"), *color));
     let lines = [
-        (if tag.state.is_empty() { &*tag.title } else { &*tag.state }, strong_font(14.0), colours.text),
-        (&*team, medium_font(14.0), colours.text),
-        (tag.about, FontId::proportional(14.0), colours.muted),
+        (if tag.state.is_empty() { &*tag.title } else { &*tag.state }, strong_font(14.0), colors.text),
+        (&*team, medium_font(14.0), colors.text),
+        (tag.about, FontId::proportional(14.0), colors.muted),
     ];
     let lines = lines.into_iter().filter(|line| !line.0.is_empty());
     let lines: Vec<_> =
-        lines.map(|(words, font, colour)| painter.layout(words.to_owned(), font, colour, WIDEST)).collect();
+        lines.map(|(words, font, color)| painter.layout(words.to_owned(), font, color, WIDEST)).collect();
     let text = lines.iter().fold(vec2(0.0, -BETWEEN), |all, line| {
         vec2(all.x.max(line.size().x), all.y + BETWEEN + line.size().y)
     });
@@ -48,12 +48,12 @@ pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag, (free, obstacles): (Rect, &[R
     let clear = around.place(rect.size(), Rect::from_center_size(pointer, 2.0 * OFFSET), None);
     let rect = match clear.filter(|_| !obstacles.is_empty()) {
         Some((_, clear)) => {
-            painter.line_segment([pointer, clear.clamp(pointer)], Stroke::new(1.0, colours.muted));
+            painter.line_segment([pointer, clear.clamp(pointer)], Stroke::new(1.0, colors.muted));
             clear
         }
         None => rect,
     };
-    painter.rect(rect, 4.0, colours.panel, Stroke::new(1.0, colours.line_strong), StrokeKind::Inside);
+    painter.rect(rect, 4.0, colors.panel, Stroke::new(1.0, colors.line_strong), StrokeKind::Inside);
     let mut at = rect.min + MARGIN;
     for (row, line) in lines.into_iter().enumerate() {
         let height = line.size().y;
@@ -63,10 +63,10 @@ pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag, (free, obstacles): (Rect, &[R
             painter.rect_filled(
                 swatch,
                 2.0,
-                UiColours::of_theme(egui::Theme::Dark).job(Palette::Kinds, color),
+                UiColors::of_theme(egui::Theme::Dark).job(Palette::Kinds, color),
             );
         }
-        painter.galley(at, line, colours.text);
+        painter.galley(at, line, colors.text);
         at.y += height + BETWEEN;
     }
 }

@@ -13,13 +13,13 @@ use switchyard_view::scenes::Strip;
 use crate::access::Accessible;
 use crate::control::{Control, Look};
 use crate::drawing;
-use crate::marks::paint_mark;
+use crate::icons::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
 use crate::price::price_ui;
 use crate::scene_layout::{seek_ui, slider_ui};
 use crate::table::text_row;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{has_keys, muted};
 
 /// The label and the tooltip of the button that opens the example.
@@ -103,14 +103,14 @@ fn chart_ui(ui: &mut Ui, view: &InferenceView, index: usize, height: f32, out: &
 fn results_ui(ui: &mut Ui, results: &[(&str, String, String)]) {
     let width = 0.42 * ui.available_width();
     for (label, value, about) in results {
-        text_row(ui, 0.0, label, &[(value, width, UiColours::of(ui).text)])
+        text_row(ui, 0.0, label, &[(value, width, UiColors::of(ui).text)])
             .reads(|| format!("{label}: {value}"))
             .explained(about);
     }
 }
 
 fn table_ui(ui: &mut Ui, view: &InferenceView, out: &mut Outbox) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let row_ui = |ui: &mut Ui, name: &str, [hours, cost, share]: [&str; 3], ink| {
         let cost = view.price.map(|_| (cost, 72.0, ink));
         text_row(

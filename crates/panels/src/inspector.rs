@@ -13,7 +13,7 @@ use crate::control::{Control, Look};
 use crate::details::answer_ui;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{chip, medium_font, muted, paint_label, rule, tooltip};
 
 /// The headline usually describes the selection. If a lab has taken it, the inspector `needs_summary`.
@@ -76,14 +76,14 @@ fn chips_ui(ui: &mut Ui, view: &InspectorView) {
     }
     ui.horizontal_wrapped(|ui| {
         for one in &view.chips {
-            let colours = UiColours::of(ui);
-            let colour = match one.tone {
-                Tone::Plain => colours.line_strong,
-                Tone::Warn => colours.warn,
-                Tone::Bad => colours.bad,
-                Tone::Leader => colours.accent,
+            let colors = UiColors::of(ui);
+            let color = match one.tone {
+                Tone::Plain => colors.line_strong,
+                Tone::Warn => colors.warn,
+                Tone::Bad => colors.bad,
+                Tone::Leader => colors.accent,
             };
-            chip(ui, &one.words, colour, one.mark);
+            chip(ui, &one.words, color, one.mark);
         }
     });
 }
@@ -124,7 +124,7 @@ fn facts(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
 fn free_bars(ui: &mut Ui, bars: &FreeBars) {
     let width = ui.available_width();
     let (rect, response) = ui.allocate_exact_size(vec2(width, 32.0), Sense::hover());
-    let colours = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let highest = bars.free.iter().copied().max().unwrap_or(0).max(bars.need).max(1) as f32;
     let step = width / bars.free.len().max(1) as f32;
     let gap = if step > 4.0 { 1.5 } else { 0.0 };
@@ -134,14 +134,14 @@ fn free_bars(ui: &mut Ui, bars: &FreeBars) {
         let column = |height: f32| {
             Rect::from_min_max(pos2(left, rect.bottom() - height), pos2(left + step - gap, rect.bottom()))
         };
-        painter.rect_filled(column(rect.height()), 0.0, colours.panel_alt);
+        painter.rect_filled(column(rect.height()), 0.0, colors.panel_alt);
         if *free > 0 {
-            painter.rect_filled(column(rect.height() * *free as f32 / highest), 0.0, colours.info);
+            painter.rect_filled(column(rect.height() * *free as f32 / highest), 0.0, colors.info);
         }
     }
     let y = rect.bottom() - rect.height() * bars.need as f32 / highest;
     let line = [pos2(rect.left(), y), pos2(rect.right(), y)];
-    painter.extend(egui::Shape::dashed_line(&line, Stroke::new(1.2, colours.text), 3.0, 2.0));
+    painter.extend(egui::Shape::dashed_line(&line, Stroke::new(1.2, colors.text), 3.0, 2.0));
     response.on_hover_text(&bars.about);
     let (below, _) = ui.allocate_exact_size(vec2(width, 14.0), Sense::hover());
     paint_label(ui, below.left_center(), Align2::LEFT_CENTER, &bars.ends.0);

@@ -8,10 +8,10 @@ use switchyard_view::invariants::{InvariantRow, InvariantsView};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look};
-use crate::marks::mark_ui;
+use crate::icons::mark_ui;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{muted, rule, strong_font, toggle};
 
 pub(crate) fn invariants_ui(ui: &mut Ui, view: &InvariantsView, out: &mut Outbox) {
@@ -41,7 +41,7 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     });
     ui.label(row.statement);
     if let Some(broke) = &row.broke {
-        let bad = UiColours::of(ui).bad;
+        let bad = UiColors::of(ui).bad;
         ui.vertical(|ui| {
             let words = format!("Violated at {}", broke.clock);
             if Control::new(&words, Look::Outlined)
@@ -76,7 +76,7 @@ fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
 
 fn sentence(ui: &mut Ui, rule: Sabotage, broken: bool) -> egui::Response {
     let words = match broken {
-        true => RichText::new(format!("Disabled: {}", rule.rule())).color(UiColours::of(ui).bad),
+        true => RichText::new(format!("Disabled: {}", rule.rule())).color(UiColors::of(ui).bad),
         false => muted(ui, rule.rule()),
     };
     ui.add(Label::new(words).wrap().sense(Sense::CLICK))

@@ -8,10 +8,10 @@ use crate::control::take_left;
 use crate::outbox::Outbox;
 use crate::price::price_ui;
 use crate::table::text_row;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::strong;
 
-const fn color(fate: Fate, colors: &UiColours) -> Color32 {
+const fn color(fate: Fate, colors: &UiColors) -> Color32 {
     match fate {
         Fate::Completed => colors.ok,
         Fate::Running => colors.info,
@@ -23,7 +23,7 @@ const fn color(fate: Fate, colors: &UiColours) -> Color32 {
 }
 
 pub(crate) fn ledger_ui(ui: &mut Ui, view: &LedgerView, out: &mut Outbox) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     ui.add_space(8.0);
     ui.label(strong(&view.title, 15.0)).heading();
     let width = ui.available_width();

@@ -6,8 +6,8 @@ use switchyard_view::legend::{self, LegendView};
 use switchyard_view::scene_state::Kind;
 
 use crate::html::{Dialog, Element, group, icon, path, text};
-use crate::marks::mark_icon;
-use crate::ui_colours::UiColours;
+use crate::icons::mark_icon;
+use crate::ui_colors::UiColors;
 
 const TILE: &str = "M2 2h10v10H2z";
 /// The shapes of GPUs and pending jobs: the SVG element, its path, and what it means.
@@ -28,7 +28,7 @@ const SHAPES: [(&str, &str, &str); 5] = [
 ];
 
 pub(crate) fn legend_ui(ctx: &Context, view: &LegendView) {
-    let colors = UiColours::of_context(ctx);
+    let colors = UiColors::of_context(ctx);
     let shapes = SHAPES.map(|(tag, data, words)| entry(icon([text(tag, "").set("d", data)]), words));
     let marks = legend::MARKS.map(|(mark, words)| entry(mark_icon(mark, colors), words));
     let messages = legend::MESSAGES.map(|(kind, words)| entry(message_icon(kind), words));
@@ -44,8 +44,8 @@ pub(crate) fn legend_ui(ctx: &Context, view: &LegendView) {
 }
 
 /// Each color with its name.
-fn swatches(view: &LegendView, colors: &UiColours) -> Element {
-    let swatches = view.colours.iter().map(|(color, name)| {
+fn swatches(view: &LegendView, colors: &UiColors) -> Element {
+    let swatches = view.colors.iter().map(|(color, name)| {
         entry(text("span.swatch", "").set("--color", colors.job(view.by.palette(), *color).to_hex()), name)
     });
     group("ul.legend.pairs", swatches)

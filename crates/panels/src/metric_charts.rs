@@ -8,8 +8,8 @@ use switchyard_view::metrics::Sparkline;
 
 use crate::control::{paint_note, take_bottom, take_left, text_width};
 use crate::drawing;
-use crate::marks::paint_mark;
-use crate::ui_colours::UiColours;
+use crate::icons::paint_mark;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, paint_hatch, paint_label};
 
 /// The room to the right of a sparkline, for the labels of its axis.
@@ -57,7 +57,7 @@ pub(crate) fn paint_chart(ui: &Ui, mut rect: Rect, line: &Sparkline, has_time_ax
                 ui.painter(),
                 Rect::from_center_size(center, Vec2::splat(9.0)),
                 mark,
-                UiColours::of(ui),
+                UiColors::of(ui),
             );
             free_until = center.x - 9.0;
         }
@@ -91,7 +91,7 @@ pub(crate) fn paint_cost_chart(ui: &Ui, rect: Rect, chart: &CostChart, tone: Ton
 }
 
 fn paint_outage(ui: &Ui, rect: Rect, leaders: [Option<char>; 2]) {
-    let (painter, colors, mut bar) = (ui.painter(), UiColours::of(ui), rect.with_max_y(rect.top() + 14.0));
+    let (painter, colors, mut bar) = (ui.painter(), UiColors::of(ui), rect.with_max_y(rect.top() + 14.0));
     let [before, outage, after] =
         [0.29, 0.42, 0.29].map(|share| take_left(&mut bar, share * rect.width()).shrink2(vec2(1.0, 0.0)));
     let label = |part: Rect, text: &str, color| {

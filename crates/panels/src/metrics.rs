@@ -14,7 +14,7 @@ use crate::html::{self, group, text};
 use crate::metric_charts::{paint_chart, paint_cost_chart, paint_sparkline};
 use crate::outbox::Outbox;
 use crate::page::PageView;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, paint_card, strong_font};
 
 /// The height of a metric in a column that has room to spare.
@@ -87,7 +87,7 @@ fn row_ui(ui: &Ui, page: &PageView, has_changes: bool, out: &mut Outbox) {
         ui.painter().vline(
             cell.left() + 12.0,
             cell.y_range().shrink(4.0),
-            Stroke::new(1.0, UiColours::of(ui).line),
+            Stroke::new(1.0, UiColors::of(ui).line),
         );
         changes::menu_button_ui(
             ui,
@@ -217,7 +217,7 @@ pub(crate) fn lab_link(lab: LabLink) -> html::Element {
 fn paint_number(ui: &Ui, rect: Rect, label: &str, value: &str, size: f32, color: Color32) -> Rect {
     let (font, muted) = (
         medium_font(if size >= 28.0 && rect.width() >= 200.0 { 15.0 } else { 14.0 }),
-        UiColours::of(ui).muted,
+        UiColors::of(ui).muted,
     );
     let label = wrapped(ui, label, font, muted, vec2(rect.width() + 8.0, f32::MAX), Align::Min);
     let corner = rect.min + vec2(0.0, label.size().y - 0.08 * size);
@@ -241,13 +241,13 @@ fn paint_metric(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) ->
     };
     ui.interact(rect, ui.id().with(&metric.label), Sense::hover()).reads(spoken).explained(&metric.about);
     let label = noted.as_ref().filter(|label| text_width(ui, label, medium_font(15.0)) <= rect.width());
-    paint_number(ui, rect, label.unwrap_or(&metric.label), &metric.value, size, UiColours::of(ui).text)
+    paint_number(ui, rect, label.unwrap_or(&metric.label), &metric.value, size, UiColors::of(ui).text)
 }
 
 /// Paints `6 with backfill` in `room`. The text ends at `bottom` unless it needs more height. Returns where it ends.
 fn paint_comparison(ui: &Ui, value: Option<&str>, other: &str, room: Rect, bottom: f32, align: Align) -> f32 {
     let Some(value) = value else { return bottom };
-    let color = UiColours::of(ui).info;
+    let color = UiColors::of(ui).info;
     let texts = [format!("{value} {other}"), format!("{value} otherwise"), format!("vs. {value}")];
     let mut layouts =
         texts.iter().map(|text| wrapped(ui, text, medium_font(14.0), color, room.size(), align));
@@ -260,7 +260,7 @@ fn paint_comparison(ui: &Ui, value: Option<&str>, other: &str, room: Rect, botto
 
 /// Draws a number with its unit, and its detail and chart if they fit. Returns the bottom of its text.
 pub(crate) fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) -> f32 {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let color = colors.tone(cost.tone);
     let value = paint_number(ui, rect, cost.label, &cost.value, size, color);
     let left = value.right() + 6.0;
@@ -300,7 +300,7 @@ pub(crate) fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) -> f32 {
 
 /// How many of a hall's nodes are down, with a link to them.
 fn down_ui(ui: &Ui, (down, all): (u64, u64), rect: Rect, size: f32, out: &mut Outbox) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let value = paint_number(
         ui,
         rect,

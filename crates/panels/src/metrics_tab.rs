@@ -13,7 +13,7 @@ use crate::details::answer_ui;
 use crate::ledger::ledger_ui;
 use crate::outbox::Outbox;
 use crate::page::{PageView, scrolling};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{rule, strong_font};
 
 fn chosen(ui: &Ui) -> usize {
@@ -101,7 +101,7 @@ fn numbers_ui(ui: &mut Ui, view: &MetricsView) {
     for (label, value, about, share) in numbers {
         let cell = take_left(&mut row, share * width);
         paint_note(ui, cell, Align2::LEFT_TOP, label);
-        paint_text(ui, cell, Align2::LEFT_BOTTOM, &value, strong_font(20.0), UiColours::of(ui).text);
+        paint_text(ui, cell, Align2::LEFT_BOTTOM, &value, strong_font(20.0), UiColors::of(ui).text);
         ui.interact(cell, ui.id().with(label), Sense::hover())
             .reads(|| format!("{label}: {value}"))
             .explained(about);

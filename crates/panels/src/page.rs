@@ -26,7 +26,7 @@ use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scenes::SceneView;
-use switchyard_view::tape::TapeView;
+use switchyard_view::timeline::TimelineView;
 
 use self::parts::Parts;
 use crate::action_bar::Enlarge;
@@ -45,7 +45,7 @@ use crate::panel_layout::{DETAILS_WIDTH, LayoutKind};
 use crate::scene_panel::scene_panel_ui;
 use crate::script::EditorRoom;
 use crate::tab::TabView;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{paint_card, show_scroll_bars};
 
 /// Everything that the page shows, except for the caption.
@@ -56,7 +56,7 @@ pub struct PageView {
     pub scene: SceneView,
     pub bar: ActionBarView,
     pub metrics: MetricsView,
-    pub tape: TapeView,
+    pub timeline: TimelineView,
     /// The lab or incident that is being played.
     pub lab: Option<LabView>,
     /// What the lab's step shows in place of the scene.
@@ -207,7 +207,7 @@ impl PageUi {
             ui.painter().vline(
                 panel.left() + 8.0,
                 ui.max_rect().y_range(),
-                Stroke::new(2.0, UiColours::of(ui).info),
+                Stroke::new(2.0, UiColors::of(ui).info),
             );
         }
         if let Some(pointer) = edge.interact_pointer_pos().filter(|_| edge.dragged()) {
@@ -256,7 +256,7 @@ pub(crate) fn layer(name: &str) -> LayerId {
 
 /// An opaque area with a line along its top and its left edge.
 pub(crate) fn panel(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&mut Ui)) {
-    let colors = UiColours::of_context(ctx);
+    let colors = UiColors::of_context(ctx);
     area(ctx, name, rect, Frame::new().fill(colors.panel), add);
     let (painter, line) = (ctx.layer_painter(layer(name)), Stroke::new(1.0, colors.line));
     painter.hline(rect.x_range(), rect.top() + 0.5, line);

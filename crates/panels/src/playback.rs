@@ -11,7 +11,7 @@ use crate::control::{
     Control, Look, SMALLEST_TEXT, menu, menu_choice, menu_item, menu_with_width, take_left,
 };
 use crate::html::{self, text};
-use crate::marks::Icon;
+use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::LayoutKind;
@@ -73,7 +73,7 @@ impl<'a> Playback<'a> {
             button("Step", Icon::Step, STEP, "Step to the next event");
         }
         if !is_phone {
-            let about = if self.view.tape.counts_steps {
+            let about = if self.view.timeline.counts_steps {
                 "Start over"
             } else {
                 "Restart with the same jobs, without your changes"
@@ -90,11 +90,11 @@ impl<'a> Playback<'a> {
     }
 
     fn speed_button_ui(&self, ui: &Ui, rect: Rect, out: &mut Outbox) {
-        let PageView { bar, tape, .. } = self.view;
+        let PageView { bar, timeline, .. } = self.view;
         let speed = pace::words(bar.pace.speed);
         let about = match &bar.actual_speed {
             Some(actual) => format!("Simulated seconds per second. Actual speed on this computer: {actual}"),
-            None if tape.counts_steps => "How fast the steps play".to_owned(),
+            None if timeline.counts_steps => "How fast the steps play".to_owned(),
             None => "Simulated seconds per second".to_owned(),
         };
         let button = with_arrow_if_room(ui, Control::new("Speed", Look::Quiet).label(&speed), rect);
@@ -103,20 +103,20 @@ impl<'a> Playback<'a> {
     }
 
     fn clock_ui(&self, ui: &Ui, rect: Rect, out: &mut Outbox) {
-        let PageView { bar, tape, .. } = self.view;
+        let PageView { bar, timeline, .. } = self.view;
         let time = |separator| bar.day.iter().fold(bar.clock.clone(), |clock, day| clock + separator + day);
         // The time is text of its own, because a screen reader would repeat a focused button's name whenever it changed.
         ui.interact(rect.with_max_x(rect.left() + 0.5), ui.id().with("time"), Sense::hover())
-            .reads(|| if tape.counts_steps { bar.clock.clone() } else { format!("Time {}", time(", ")) });
+            .reads(|| if timeline.counts_steps { bar.clock.clone() } else { format!("Time {}", time(", ")) });
         let label = time("\n");
         let button =
             Control::new("Clock", if self.is_rewound() { Look::Link } else { Look::Quiet }).label(&label);
         let button =
             with_arrow_if_room(ui, if bar.day.is_some() { button.size(SMALLEST_TEXT) } else { button }, rect);
-        let about = if tape.counts_steps {
+        let about = if timeline.counts_steps {
             "The number of steps so far".to_owned()
         } else if self.is_rewound() {
-            format!("You are viewing the cluster as it was {}", tape.behind)
+            format!("You are viewing the cluster as it was {}", timeline.behind)
         } else {
             "Simulated time since the start of the run, in hours, minutes and seconds".to_owned()
         };
@@ -125,11 +125,11 @@ impl<'a> Playback<'a> {
     }
 
     const fn is_rewound(&self) -> bool {
-        !self.view.tape.live && !self.view.scene.is_precomputed
+        !self.view.timeline.live && !self.view.scene.is_precomputed
     }
 
     fn clock_items(&self, ui: &mut Ui, out: &mut Outbox) -> Vec<Response> {
-        let PageView { bar, tape, .. } = self.view;
+        let PageView { bar, timeline, .. } = self.view;
         let mut items = Vec::new();
         items.extend(self.is_rewound().then(|| menu_item(ui, "Return to the present", Intent::GoLive, out)));
         if self.kind != LayoutKind::Desktop {
@@ -139,7 +139,7 @@ impl<'a> Playback<'a> {
             items.push(menu_item(ui, "Restart", Intent::SameStartAgain, out));
         }
         heading(ui, "Jump to", !items.is_empty());
-        if tape.counts_steps {
+        if timeline.counts_steps {
             items.push(menu_item(ui, "First step", Intent::Seek { secs: 0.0 }, out));
             return items;
         }
@@ -147,11 +147,12 @@ impl<'a> Playback<'a> {
             items.push(menu_item(ui, &format!("Next {}", moment.words()), Intent::RunTo(moment), out));
         }
         items.push(menu_item(ui, "Busiest moment", Intent::GoToBusiest, out));
-        if tape.branches.len() > 1 {
+        if timeline.branches.len() > 1 {
             heading(ui, "Timelines", true);
             let about = "Making a change after rewinding, or undoing an action, starts a new timeline. The old ones are kept.";
-            for (index, name) in tape.branches.iter().enumerate() {
-                let item = menu_choice(ui, &format!("Timeline {}: {name}", index + 1), index == tape.branch);
+            for (index, name) in timeline.branches.iter().enumerate() {
+                let item =
+                    menu_choice(ui, &format!("Timeline {}: {name}", index + 1), index == timeline.branch);
                 out.extend(item.clicked().then_some(Intent::SwitchBranch(index)));
                 items.push(item.explained(about));
             }

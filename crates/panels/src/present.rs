@@ -18,7 +18,7 @@ use crate::page::{Drawn, PageUi, PageView, area};
 use crate::panel_layout::MIDDLE;
 use crate::scene_layout::{StripRoom, controls_ui, strip_area};
 use crate::slide_figure::figure_ui;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
 /// The diameter of a phase's circle.
@@ -39,13 +39,13 @@ impl PageUi {
         let is_narrow = free.width() < MIDDLE;
         let band = take_top(&mut free, if is_narrow { 136.0 } else { 106.0 });
         let bottom = take_bottom(&mut free, if is_narrow { 124.0 } else { 84.0 });
-        let frame = Frame::new().fill(UiColours::of_context(ctx).panel);
+        let frame = Frame::new().fill(UiColors::of_context(ctx).panel);
         area(ctx, "caption", band, frame, |ui| sentence_ui(ui, view, caption, is_narrow));
         if let PresentView::Slides { figure: Some(figure), .. } = bar {
             area(ctx, "diagram", free, frame, |ui| figure_ui(ui, figure));
         }
         if let Some(diagram) = &view.diagram {
-            area(ctx, "diagram", free, Frame::new().fill(UiColours::of_context(ctx).backdrop), |ui| {
+            area(ctx, "diagram", free, Frame::new().fill(UiColors::of_context(ctx).backdrop), |ui| {
                 _ = crate::lab::diagram_ui(ui, diagram, out);
             });
         }
@@ -169,7 +169,7 @@ fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox
 
 /// Numbered circles with names. Without room for all names, only the current phase has one.
 fn phases_ui(ui: &Ui, mut row: Rect, phases: &[&str], current: usize, out: &mut Outbox) {
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let (colors, painter) = (UiColors::of(ui), ui.painter());
     let said = ui.interact(row, ui.id().with("phases"), Sense::hover());
     said.reads(|| format!("Phase {} of {}: {}", current + 1, phases.len(), phases[current]));
     let width = |name: &&str| text_width(ui, name, strong_font(18.0)) + 8.0;

@@ -6,7 +6,7 @@ use switchyard_model::Price;
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{muted, text_field};
 
 /// `Price $ [2.50] per GPU-hour`. A valid price applies as it is typed, and an empty field removes the price.
@@ -30,7 +30,7 @@ pub(crate) fn price_ui(ui: &mut Ui, price: Option<Price>, out: &mut Outbox) {
                     out.push(Intent::SetPrice(typed));
                 }
             }
-            Err(_) => drop(ui.colored_label(UiColours::of(ui).bad, "Enter 0.001 to 10,000.")),
+            Err(_) => drop(ui.colored_label(UiColors::of(ui).bad, "Enter 0.001 to 10,000.")),
         }
     });
     ui.data_mut(|data| data.insert_temp(id, text));

@@ -19,12 +19,12 @@ use crate::control::{
     Control, Look, paint_note, paint_selection, paint_text, take_bottom, take_left, take_right, text_width,
 };
 use crate::details::column_in;
-use crate::marks::{Icon, paint_mark};
+use crate::icons::{Icon, paint_mark};
 use crate::message::{message_ui, messages_ui};
 use crate::outbox::Outbox;
 use crate::page::{PageView, scrolling};
 use crate::table::{INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, row_button, rows_ui};
-use crate::ui_colours::{GOLD, UiColours};
+use crate::ui_colors::{GOLD, UiColors};
 use crate::widgets::strong_font;
 
 /// The summary of the invariants, which unfolds into their list, and Next message.
@@ -41,7 +41,7 @@ pub(crate) fn tools_ui(ui: &Ui, mut row: Rect, page: &PageView, shows_invariants
         None => (Mark::Check, format!("All {all} invariants hold")),
     };
     let icon = Align2::LEFT_CENTER.align_size_within_rect(Vec2::splat(14.0), take_left(&mut row, 19.0));
-    paint_mark(ui.painter(), icon, mark, UiColours::of(ui));
+    paint_mark(ui.painter(), icon, mark, UiColors::of(ui));
     let mut control = Control::new(&summary, Look::Plain).with_menu();
     if control.size(14.0).width(ui) - 14.0 > row.width() {
         control = control.label("Invariants");
@@ -73,7 +73,7 @@ pub(crate) fn raft_ui(ui: &mut Ui, view: &LogTable, out: &mut Outbox) {
         messages_ui(ui, row.with_min_y(row.top() + 4.0), view, out);
     }
     if let Some(row) = legend {
-        legend_ui(ui, row, UiColours::of(ui).term(view.entries.first().map_or(1, |entry| entry.id.term)));
+        legend_ui(ui, row, UiColors::of(ui).term(view.entries.first().map_or(1, |entry| entry.id.term)));
     }
 }
 
@@ -114,7 +114,7 @@ fn table_ui(ui: &mut Ui, view: &LogTable, out: &mut Outbox) {
 }
 
 fn replica_ui(ui: &Ui, cell: Rect, replica: &RaftRow, out: &mut Outbox) {
-    let (colors, letter, radius) = (UiColours::of(ui), replica.letter, (cell.width() / 2.0 - 1.0).min(11.5));
+    let (colors, letter, radius) = (UiColors::of(ui), replica.letter, (cell.width() / 2.0 - 1.0).min(11.5));
     let ink = match replica.mark {
         Some(Mark::Crown) => {
             ui.painter().circle_filled(cell.center(), radius, GOLD);
@@ -149,11 +149,11 @@ fn replica_ui(ui: &Ui, cell: Rect, replica: &RaftRow, out: &mut Outbox) {
 
 fn paint_timer(ui: &Ui, center: Pos2, radius: f32, left: f32) {
     let point = |step: u8| center + radius * Vec2::angled(TAU * (left * f32::from(step) / 24.0 - 0.25));
-    ui.painter().line((0..=24).map(point).collect(), Stroke::new(1.5, UiColours::of(ui).faint));
+    ui.painter().line((0..=24).map(point).collect(), Stroke::new(1.5, UiColors::of(ui).faint));
 }
 
 fn entry_ui(ui: &Ui, view: &LogTable, index: usize, (row, widths): (Rect, Widths), out: &mut Outbox) {
-    let (colors, entry, is_selected) = (UiColours::of(ui), &view.entries[index], view.subject == Some(index));
+    let (colors, entry, is_selected) = (UiColors::of(ui), &view.entries[index], view.subject == Some(index));
     let (id, mut rest) = (ui.id().with(entry.id), row.shrink2(vec2(INSET, 0.0)));
     if is_selected {
         paint_selection(ui, row);
@@ -211,7 +211,7 @@ fn entry_ui(ui: &Ui, view: &LogTable, index: usize, (row, widths): (Rect, Widths
 
 /// The entry's name, followed by its progress if there is room.
 fn paint_label(ui: &Ui, cell: Rect, entry: &EntryRow, quorum: usize) {
-    let (ink, label, font) = (UiColours::of(ui).text, &entry.label, FontId::proportional(15.0));
+    let (ink, label, font) = (UiColors::of(ui).text, &entry.label, FontId::proportional(15.0));
     let mut job = LayoutJob { wrap: TextWrapping::truncate_at_width(cell.width()), ..LayoutJob::default() };
     job.append(&label.action, 0.0, TextFormat::simple(font.clone(), ink));
     job.append(&label.job, 0.0, TextFormat::simple(strong_font(15.0), ink));
@@ -239,7 +239,7 @@ fn paint_holding(ui: &Ui, at: Pos2, holding: Holding, color: Color32) {
         Holding::Stored => painter.rect_stroke(square, 3.0, Stroke::new(2.0, color), StrokeKind::Inside),
         Holding::InMemory => painter.circle_filled(at, 3.0, color),
         Holding::Missing => {
-            painter.hline(at.x - 4.0..=at.x + 4.0, at.y, Stroke::new(1.5, UiColours::of(ui).faint))
+            painter.hline(at.x - 4.0..=at.x + 4.0, at.y, Stroke::new(1.5, UiColors::of(ui).faint))
         }
     };
 }

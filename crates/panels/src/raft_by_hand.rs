@@ -11,7 +11,7 @@ use switchyard_view::scenes::raft::{Card, RaftStage, Target};
 use crate::drawing;
 use crate::html::{self, Dialog, Element, group, text};
 use crate::page::area;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// Narrower than this, the messages are listed below the logs.
 const NARROW: f32 = 560.0;
@@ -29,7 +29,7 @@ pub(crate) fn stage_area(
     is_interactive: bool,
 ) -> Rect {
     let veil =
-        UiColours::of_context(ctx).backdrop.gamma_multiply(if room.width() < WIDE { 1.0 } else { 0.95 });
+        UiColors::of_context(ctx).backdrop.gamma_multiply(if room.width() < WIDE { 1.0 } else { 0.95 });
     area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
         let side = if state.open_tab().is_some() {
             Some(history(stage))

@@ -15,7 +15,7 @@ use crate::outbox::Outbox;
 use crate::page::{PageView, area, panel};
 use crate::panel_layout::PanelLayout;
 use crate::script::EditorRoom;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::muted;
 
 impl PageView {
@@ -52,7 +52,7 @@ pub(crate) fn scene_panel_ui(
 
 /// An opaque area that is filled with HTML.
 pub(crate) fn block(ctx: &Context, name: &'static str, room: Rect, content: Element) {
-    area(ctx, name, room, Frame::new().fill(UiColours::of_context(ctx).backdrop), |ui| {
+    area(ctx, name, room, Frame::new().fill(UiColors::of_context(ctx).backdrop), |ui| {
         // The timeline reaches a little above the bar.
         html::show(ui, name, room.with_max_y(room.bottom() - 10.0), group("div.scene-panel", [content]));
     });
@@ -116,7 +116,7 @@ fn bar_ui(
         if is_wide || has_second_row {
             let align = if is_wide { Align2::LEFT_CENTER } else { Align2::CENTER_CENTER };
             let place =
-                paint_text(ui, note, align, PRIVACY, FontId::proportional(14.0), UiColours::of(ui).muted);
+                paint_text(ui, note, align, PRIVACY, FontId::proportional(14.0), UiColors::of(ui).muted);
             ui.interact(place, ui.id().with(PRIVACY), Sense::hover()).reads(|| PRIVACY.to_owned());
         }
     });

@@ -9,7 +9,7 @@ use crate::html::{self, group, holes, text};
 use crate::lab::has_worksheet;
 use crate::outbox::Outbox;
 use crate::page::{PageView, area, layer};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// What the canvas paints over the editor's room.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,7 +71,7 @@ pub(crate) fn editor_ui(
     free: &mut Rect,
     out: &mut Outbox,
 ) -> EditorRoom {
-    let (size, frame) = (free.size(), Frame::new().fill(UiColours::of_context(ctx).backdrop));
+    let (size, frame) = (free.size(), Frame::new().fill(UiColors::of_context(ctx).backdrop));
     let has_bar = view.lab.is_none() && view.state.controls != switchyard_view::embed::Controls::None;
     let mut room = EditorRoom { rect: docked.unwrap_or(*free), corner: None, has_bar };
     let mut covered = room.rect;

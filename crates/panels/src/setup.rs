@@ -5,11 +5,11 @@ use switchyard_view::embed::{Controls, Surroundings};
 
 use crate::panel_layout::MIDDLE;
 use crate::widgets::medium_font;
-use crate::{UiColours, fonts, style};
+use crate::{UiColors, fonts, style};
 
 /// The last applied colors, touch spacing and reduced motion settings, if any.
 #[derive(Debug, Default, PartialEq, Eq, Clone, Copy)]
-pub struct SetUp(Option<(&'static UiColours, bool, bool)>);
+pub struct SetUp(Option<(&'static UiColors, bool, bool)>);
 
 impl SetUp {
     /// Applies fonts and styles. Returns whether text can be drawn yet, since fonts take effect on the next pass.
@@ -17,7 +17,7 @@ impl SetUp {
         // An embed is often narrow without being on a phone.
         let roomy =
             ctx.content_rect().width() < if around.controls == Controls::Full { MIDDLE } else { 560.0 };
-        let now = SetUp(Some((UiColours::of_theme(theme), roomy, around.reduced_motion)));
+        let now = SetUp(Some((UiColors::of_theme(theme), roomy, around.reduced_motion)));
         let first = self.0.is_none();
         if first {
             ctx.set_fonts(fonts::definitions());

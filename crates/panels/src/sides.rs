@@ -1,9 +1,9 @@
 //! Divides the scene between two clusters, and draws the chooser and the counts of each.
 
 use egui::{Align2, Context, FontId, Frame, LayerId, Rangef, Rect, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_actions::scenes::compare::{LEFT, Pair};
+use switchyard_actions::scenes::side_by_side::{LEFT, Pair};
 use switchyard_actions::words::grouped;
-use switchyard_view::scenes::compare::{SideOption, SidesView};
+use switchyard_view::scenes::side_by_side::{SideOption, SidesView};
 use switchyard_view::staging::Pane;
 
 use crate::access::Accessible;
@@ -11,10 +11,10 @@ use crate::control::{
     Control, Look, SMALLEST_TEXT, menu_choice, menu_with_width, paint_note, paint_text, take_bottom,
     take_left, take_right, take_top, text_width,
 };
-use crate::marks::{Icon, paint_icon};
+use crate::icons::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::page::{area, layer};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, rule, strong_font};
 
 /// From this width on, a side has its idle count next to its chooser, and a bracket below its queue.
@@ -113,7 +113,7 @@ impl SidesUi<'_> {
 
     pub fn both(&self, ctx: &Context, places: &[SidePlaces; 2], queues: [QueuePlace; 2], out: &mut Outbox) {
         let (painter, first) = (ctx.layer_painter(LayerId::background()), &places[0]);
-        let stroke = Stroke::new(1.0, UiColours::of_context(ctx).line);
+        let stroke = Stroke::new(1.0, UiColors::of_context(ctx).line);
         if first.half.bottom() < places[1].half.bottom() {
             painter.hline(first.scene.x_range().shrink(12.0), first.half.bottom(), stroke);
         } else {
@@ -158,7 +158,7 @@ impl SidesUi<'_> {
         let (side, title) = (&self.view.sides[index], if index == LEFT { "Left side" } else { "Right side" });
         area(ctx, title, places.chooser, Frame::NONE, |ui| self.chooser_ui(ui, index, title, out));
         let frame =
-            if self.is_zoomed { Frame::new().fill(UiColours::of_context(ctx).backdrop) } else { Frame::NONE };
+            if self.is_zoomed { Frame::new().fill(UiColors::of_context(ctx).backdrop) } else { Frame::NONE };
         let Some(counts) = side.counts else {
             return area(ctx, &format!("{title} pending"), places.pending, frame, |ui| {
                 paint_note(ui, places.pending, Align2::CENTER_CENTER, "Catching up…");
@@ -181,7 +181,7 @@ impl SidesUi<'_> {
             if is_wide {
                 let top = take_top(&mut rect, 5.0).top();
                 if let Some(at) = queue.scheduler.filter(|at| (x..rect.right()).contains(at)) {
-                    ui.painter().vline(at, top..=top + 7.0, Stroke::new(1.2, UiColours::of(ui).line_strong));
+                    ui.painter().vline(at, top..=top + 7.0, Stroke::new(1.2, UiColors::of(ui).line_strong));
                     rect.max.x = rect.right().min(at + 38.0);
                     let name = take_right(&mut rect, 76.0).with_min_y(rect.top() + baseline_shift(rect));
                     paint_note(ui, name, Align2::CENTER_CENTER, "Scheduler");
@@ -190,7 +190,7 @@ impl SidesUi<'_> {
                 if let Some(Rangef { min, max }) = queue.jobs {
                     let bracket =
                         vec![pos2(min, top), pos2(min, top + 4.0), pos2(max, top + 4.0), pos2(max, top)];
-                    ui.painter().line(bracket, Stroke::new(1.2, UiColours::of(ui).line_strong));
+                    ui.painter().line(bracket, Stroke::new(1.2, UiColors::of(ui).line_strong));
                     x = min.midpoint(max);
                 }
             }
@@ -205,7 +205,7 @@ impl SidesUi<'_> {
         let fits = text_width(ui, &name.full, medium_font(15.0)) + 52.0 <= rect.width();
         let label = if fits { &name.full } else { &name.short };
         let Some(options) = self.options else {
-            let ink = UiColours::of(ui).text;
+            let ink = UiColors::of(ui).text;
             ui.interact(rect, ui.id().with("name"), Sense::hover()).reads(|| spoken);
             paint_icon(ui.painter(), take_left(&mut rect, 24.0), icon, ink);
             paint_text(ui, rect, Align2::LEFT_CENTER, label, medium_font(16.0), ink);
@@ -255,6 +255,6 @@ fn count_ui(ui: &Ui, rect: Rect, x: f32, count: u64, [state, noun]: [&str; 2], s
     let left = (x - width(label) / 2.0).min(rect.right() - width(label)).max(rect.left());
     let below = vec2(indent, baseline_shift(rect));
     let rect = rect.with_min_x(left);
-    paint_text(ui, rect, Align2::LEFT_CENTER, &number, font, UiColours::of(ui).text);
+    paint_text(ui, rect, Align2::LEFT_CENTER, &number, font, UiColors::of(ui).text);
     paint_note(ui, Rect { min: rect.min + below, ..rect }, Align2::LEFT_CENTER, label);
 }

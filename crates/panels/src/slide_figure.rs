@@ -4,7 +4,7 @@ use egui::Ui;
 use switchyard_view::present::{Figure, Placed, ReplicaRow, Schedule};
 
 use crate::html::{self, Element, group, text};
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 
 pub(crate) fn figure_ui(ui: &Ui, figure: &Figure) {
     let content = match figure {
@@ -27,7 +27,7 @@ fn schedule(ui: &Ui, view: &Schedule) -> Element {
             text("span", format!("{} min limit", job.limit)),
             text(status, job.status()),
         ];
-        let color = UiColours::of(ui).account(index);
+        let color = UiColors::of(ui).account(index);
         group("li", lines).set("--job", color.to_hex()).set("--on-job", ink_on(color).to_hex())
     });
     let chart = html::chart(ui.ctx(), "slide-schedule", &|mut canvas| {

@@ -8,14 +8,14 @@ use switchyard_view::action_bar::ActionBarView;
 use crate::access;
 use crate::focus::slider_key;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::medium_font;
 
 /// For a menu: the slider, below the requested and the actual speed. Returns the slider.
 pub(crate) fn speed_ui(ui: &mut Ui, view: &ActionBarView, out: &mut Outbox) -> Response {
     let rect =
         ui.allocate_exact_size(vec2(ui.available_width(), 54.0), Sense::hover()).0.shrink2(vec2(10.0, 4.0));
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let (colors, painter) = (UiColors::of(ui), ui.painter());
     painter.text(
         rect.min,
         Align2::LEFT_TOP,
@@ -48,14 +48,14 @@ fn slider(ui: &Ui, rect: Rect, speed: f64, out: &mut Outbox) -> Response {
             out.push(Intent::SetSpeed(wished));
         }
     }
-    let colours = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let painter = ui.painter();
     let middle = rect.center().y;
     let handle = pos2(x_of(speed), middle);
-    for (end, color) in [(pos2(to, middle), colours.line_strong), (handle, colours.muted)] {
+    for (end, color) in [(pos2(to, middle), colors.line_strong), (handle, colors.muted)] {
         painter.rect_filled(Rect::from_min_max(pos2(from, middle), end).expand(2.5), 2.5, color);
     }
-    painter.circle_filled(handle, 7.5, colours.muted);
+    painter.circle_filled(handle, 7.5, colors.muted);
     response
 }
 

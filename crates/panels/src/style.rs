@@ -8,7 +8,7 @@ use egui::{
 
 use crate::control::SMALLEST_TEXT;
 use crate::fonts::{MEDIUM, STRONG};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 pub(crate) const CARD_RADIUS: u8 = 8;
 /// Corner radius of controls.
@@ -16,10 +16,10 @@ pub(crate) const CONTROL_RADIUS: u8 = 6;
 
 /// The style for a theme. `roomy` adds spacing for touch.
 pub(crate) fn style(theme: Theme, roomy: bool, reduced_motion: bool) -> Style {
-    let colours = UiColours::of_theme(theme);
+    let colors = UiColors::of_theme(theme);
     let mut style = Style {
         text_styles: text_styles(),
-        visuals: visuals(colours, theme.default_visuals()),
+        visuals: visuals(colors, theme.default_visuals()),
         ..Style::default()
     };
     style.animation_time = 0.12;
@@ -51,33 +51,33 @@ fn text_styles() -> BTreeMap<TextStyle, FontId> {
     ])
 }
 
-fn visuals(colours: &UiColours, mut visuals: Visuals) -> Visuals {
+fn visuals(colors: &UiColors, mut visuals: Visuals) -> Visuals {
     // Use the same text options in both themes, so that they share cached glyphs.
     visuals.text_options = Visuals::dark().text_options;
     visuals.override_text_color = None;
-    visuals.weak_text_color = Some(colours.muted);
-    visuals.panel_fill = colours.panel;
+    visuals.weak_text_color = Some(colors.muted);
+    visuals.panel_fill = colors.panel;
     visuals.window_fill =
-        if visuals.dark_mode { colours.panel.lerp_to_gamma(colours.raised, 0.6) } else { colours.panel };
-    visuals.window_stroke = Stroke::new(1.0, colours.line_strong);
+        if visuals.dark_mode { colors.panel.lerp_to_gamma(colors.raised, 0.6) } else { colors.panel };
+    visuals.window_stroke = Stroke::new(1.0, colors.line_strong);
     visuals.window_corner_radius = CornerRadius::same(CARD_RADIUS);
     visuals.menu_corner_radius = CornerRadius::same(CARD_RADIUS);
-    visuals.window_shadow = shadow(colours);
-    visuals.popup_shadow = shadow(colours);
-    visuals.faint_bg_color = colours.panel_alt;
-    visuals.extreme_bg_color = colours.panel_alt;
-    visuals.text_edit_bg_color = Some(colours.backdrop);
-    visuals.hyperlink_color = colours.info;
-    visuals.selection.bg_fill = colours.raised;
-    visuals.selection.stroke = Stroke::new(1.0, colours.text);
+    visuals.window_shadow = shadow(colors);
+    visuals.popup_shadow = shadow(colors);
+    visuals.faint_bg_color = colors.panel_alt;
+    visuals.extreme_bg_color = colors.panel_alt;
+    visuals.text_edit_bg_color = Some(colors.backdrop);
+    visuals.hyperlink_color = colors.info;
+    visuals.selection.bg_fill = colors.raised;
+    visuals.selection.stroke = Stroke::new(1.0, colors.text);
     visuals.slider_trailing_fill = false;
     let widgets = &mut visuals.widgets;
     let states = [
-        (&mut widgets.noninteractive, colours.panel, colours.line, colours.text),
-        (&mut widgets.inactive, colours.raised, colours.line_strong, colours.text),
-        (&mut widgets.hovered, colours.raised.lerp_to_gamma(colours.text, 0.08), colours.faint, colours.text),
-        (&mut widgets.active, colours.raised.lerp_to_gamma(colours.text, 0.16), colours.text, colours.text),
-        (&mut widgets.open, colours.raised, colours.line_strong, colours.text),
+        (&mut widgets.noninteractive, colors.panel, colors.line, colors.text),
+        (&mut widgets.inactive, colors.raised, colors.line_strong, colors.text),
+        (&mut widgets.hovered, colors.raised.lerp_to_gamma(colors.text, 0.08), colors.faint, colors.text),
+        (&mut widgets.active, colors.raised.lerp_to_gamma(colors.text, 0.16), colors.text, colors.text),
+        (&mut widgets.open, colors.raised, colors.line_strong, colors.text),
     ];
     for (state, fill, edge, words) in states {
         state.bg_fill = fill;
@@ -91,6 +91,6 @@ fn visuals(colours: &UiColours, mut visuals: Visuals) -> Visuals {
 }
 
 /// The drop shadow used throughout the UI.
-pub(crate) fn shadow(colours: &UiColours) -> Shadow {
-    Shadow { offset: [0, 6], blur: 24, spread: 0, color: colours.shadow }
+pub(crate) fn shadow(colors: &UiColors) -> Shadow {
+    Shadow { offset: [0, 6], blur: 24, spread: 0, color: colors.shadow }
 }

@@ -7,7 +7,7 @@ use egui::{
 
 use crate::control::{paint_text, wrapped};
 use crate::focus::{KeyboardScroll, scroll_to_if_focused};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{has_keys, show_scroll_bars};
 
 /// The space between a row's outline and its text.
@@ -45,7 +45,7 @@ pub(crate) fn heading_row(ui: &mut Ui) -> Rect {
 }
 
 pub(crate) fn paint_divider(ui: &Ui, row: Rect) {
-    ui.painter().hline(row.x_range(), row.bottom().round() - 0.5, Stroke::new(1.0, UiColours::of(ui).line));
+    ui.painter().hline(row.x_range(), row.bottom().round() - 0.5, Stroke::new(1.0, UiColors::of(ui).line));
 }
 
 /// Fills the rest of `ui` with `count` rows. A newly selected row scrolls into view, and then holds still.
@@ -104,7 +104,7 @@ pub(crate) fn row_button(
     button.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_selected, name));
     let response = whole.union(button);
     if response.hovered() && !is_selected {
-        ui.painter().rect_filled(row, 6.0, UiColours::of(ui).text.gamma_multiply(0.05));
+        ui.painter().rect_filled(row, 6.0, UiColors::of(ui).text.gamma_multiply(0.05));
     }
     response
 }
@@ -123,7 +123,7 @@ pub(crate) fn text_row(ui: &mut Ui, indent: f32, name: &str, values: &[(&str, f3
         cells.push((x, layout(text, width - 6.0, color, Align::Max)));
         x -= width;
     }
-    cells.push((indent, layout(name, x - indent, UiColours::of(ui).text, Align::Min)));
+    cells.push((indent, layout(name, x - indent, UiColors::of(ui).text, Align::Min)));
     let height = cells.iter().map(|(_, text)| text.size().y).fold(0.0, f32::max) + 10.0;
     ui.spacing_mut().item_spacing.y = 0.0;
     let (row, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::hover());

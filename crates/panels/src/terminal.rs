@@ -11,7 +11,7 @@ use crate::details::column_in;
 use crate::focus::{is_entered, is_key_pressed_for, is_pressed};
 use crate::html::{self, Element, group, measured_height, text};
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 const INTRODUCTION: &str = "Run commands such as squeue and sinfo against this cluster. Type help for a list. \
     Press Tab to complete a command, or Esc to leave the terminal.";
@@ -34,7 +34,7 @@ struct Typed {
 pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String], out: &mut Outbox) {
     let (font, screen) = (FontId::monospace(14.0), ui.available_rect_before_wrap().expand2(vec2(8.0, 0.0)));
     let screen = if screen.height() > 250.0 { screen.with_max_y(screen.bottom() - 6.0) } else { screen };
-    ui.painter().rect_filled(screen, 6.0, UiColours::of(ui).backdrop);
+    ui.painter().rect_filled(screen, 6.0, UiColors::of(ui).backdrop);
     let ui = &mut column_in(ui, "screen", screen.shrink2(vec2(8.0, 5.0)));
     let row = ui.spacing().interact_size.y;
     ui.spacing_mut().item_spacing.y = 0.0;
@@ -53,9 +53,9 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String
     );
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
-        let colours = UiColours::of(ui);
-        let (prompt, colour) = if view.is_waiting { (WAITING, colours.warn) } else { (PROMPT, colours.info) };
-        ui.label(RichText::new(prompt).font(font.clone()).color(colour));
+        let colors = UiColors::of(ui);
+        let (prompt, color) = if view.is_waiting { (WAITING, colors.warn) } else { (PROMPT, colors.info) };
+        ui.label(RichText::new(prompt).font(font.clone()).color(color));
         // A click anywhere in the terminal focuses the input.
         let clicked = html::was_set(ui.ctx(), "terminal")
             || ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
@@ -128,7 +128,7 @@ pub(crate) fn line_ui(ui: &mut Ui, view: &TerminalView, style: LineStyle, clicke
     let line =
         TextEdit::singleline(&mut typed.line).id(id.with("edit")).font(style.font).frame(egui::Frame::NONE);
     let placeholder =
-        RichText::new(style.placeholder).font(FontId::proportional(14.0)).color(UiColours::of(ui).muted);
+        RichText::new(style.placeholder).font(FontId::proportional(14.0)).color(UiColors::of(ui).muted);
     let line = line.hint_text(placeholder).vertical_align(egui::Align::Center);
     let response = ui.add_sized(vec2(width, style.height), line.margin(vec2(0.0, 2.0)).event_filter(filter));
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::TextEdit, true, "Command line"));

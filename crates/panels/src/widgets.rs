@@ -11,10 +11,10 @@ use switchyard_actions::keymap;
 use crate::access::Accessible;
 use crate::control::{Control, Look, SMALLEST_TEXT};
 use crate::fonts::{MEDIUM, STRONG};
-use crate::marks::{Icon, mark_ui};
+use crate::icons::{Icon, mark_ui};
 use crate::outbox::Outbox;
 use crate::style::{CARD_RADIUS, CONTROL_RADIUS, shadow};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// The semibold font.
 pub(crate) fn strong_font(size: f32) -> FontId {
@@ -33,7 +33,7 @@ pub(crate) fn strong(words: impl Into<String>, size: f32) -> RichText {
 
 /// Secondary text.
 pub(crate) fn muted(ui: &Ui, words: impl Into<String>) -> RichText {
-    RichText::new(words).color(UiColours::of(ui).muted)
+    RichText::new(words).color(UiColors::of(ui).muted)
 }
 
 /// Small secondary text.
@@ -43,20 +43,20 @@ pub(crate) fn small(ui: &Ui, words: impl Into<String>) -> RichText {
 
 /// The frame of a card that floats on the scene.
 pub(crate) fn card(ui: &Ui) -> Frame {
-    let colours = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     Frame::new()
-        .fill(colours.panel)
-        .stroke(Stroke::new(1.0, colours.line))
+        .fill(colors.panel)
+        .stroke(Stroke::new(1.0, colors.line))
         .corner_radius(CornerRadius::same(CARD_RADIUS))
         .inner_margin(Margin::same(14))
-        .shadow(shadow(colours))
+        .shadow(shadow(colors))
 }
 
 /// Keeps scroll bars in sight, where nothing else says that there is more.
 pub(crate) fn show_scroll_bars(ui: &mut Ui) {
     ui.spacing_mut().scroll = ScrollStyle { bar_width: 4.0, ..ScrollStyle::solid() };
     // egui paints the handle with `bg_fill`, and buttons with `weak_bg_fill`.
-    let (colors, widgets) = (UiColours::of(ui), &mut ui.visuals_mut().widgets);
+    let (colors, widgets) = (UiColors::of(ui), &mut ui.visuals_mut().widgets);
     (widgets.inactive.bg_fill, widgets.hovered.bg_fill, widgets.active.bg_fill) =
         (colors.faint, colors.muted, colors.text);
 }
@@ -69,7 +69,7 @@ pub(crate) fn scroll_area(height: f32) -> ScrollArea {
 /// A full-width divider.
 pub(crate) fn rule(ui: &mut Ui) {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 1.0), Sense::hover());
-    ui.painter().hline(rect.x_range(), rect.center().y, Stroke::new(1.0, UiColours::of(ui).line));
+    ui.painter().hline(rect.x_range(), rect.center().y, Stroke::new(1.0, UiColors::of(ui).line));
 }
 
 /// Tooltip text, with the intent's keyboard shortcut if it has one.
@@ -122,17 +122,17 @@ pub(crate) fn close_button_at(ui: &Ui, rect: Rect, name: &str) -> Response {
 }
 
 pub(crate) fn paint_swatch(ui: &Ui, rect: Rect, radius: u8, color: Color32) {
-    let edge = Stroke::new(1.0, UiColours::of(ui).swatch_edge);
+    let edge = Stroke::new(1.0, UiColors::of(ui).swatch_edge);
     ui.painter().rect(rect, radius, color, edge, StrokeKind::Inside);
 }
 
 /// Paints a small, muted label, such as those of an axis.
 pub(crate) fn paint_label(ui: &Ui, at: Pos2, align: Align2, text: &str) {
-    ui.painter().text(at, align, text, medium_font(SMALLEST_TEXT), UiColours::of(ui).muted);
+    ui.painter().text(at, align, text, medium_font(SMALLEST_TEXT), UiColors::of(ui).muted);
 }
 
 pub(crate) fn paint_card(ui: &Ui, rect: Rect) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     ui.painter().rect(rect, CARD_RADIUS, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
 }
 
@@ -153,9 +153,9 @@ pub(crate) fn paint_hatch(painter: &Painter, rect: Rect, stroke: Stroke) {
 }
 
 /// A rounded badge with an optional icon.
-pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switchyard_actions::mark::Mark>) {
+pub(crate) fn chip(ui: &mut Ui, words: &str, color: Color32, mark: Option<switchyard_actions::mark::Mark>) {
     Frame::new()
-        .stroke(Stroke::new(1.0, colour))
+        .stroke(Stroke::new(1.0, color))
         .corner_radius(CornerRadius::same(10))
         .inner_margin(Margin::symmetric(8, 2))
         .show(ui, |ui| {
@@ -165,7 +165,7 @@ pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switc
                 if let Some(mark) = mark {
                     mark_ui(ui, mark);
                 }
-                ui.label(RichText::new(words).font(medium_font(SMALLEST_TEXT)).color(UiColours::of(ui).text));
+                ui.label(RichText::new(words).font(medium_font(SMALLEST_TEXT)).color(UiColors::of(ui).text));
             });
         });
 }
@@ -181,7 +181,7 @@ pub(crate) fn toggle(ui: &mut Ui, on: bool, name: &str) -> Response {
 }
 
 pub(crate) fn paint_switch(ui: &Ui, id: Id, track: Rect, on: bool) {
-    let (colors, radius) = (UiColours::of(ui), track.height() / 2.0);
+    let (colors, radius) = (UiColors::of(ui), track.height() / 2.0);
     let (fill, knob) = if on { (colors.info, colors.panel) } else { (colors.line_strong, colors.muted) };
     ui.painter().rect_filled(track, radius, fill);
     let x = egui::lerp(track.left() + radius..=track.right() - radius, ui.ctx().animate_bool(id, on));
@@ -190,7 +190,7 @@ pub(crate) fn paint_switch(ui: &Ui, id: Id, track: Rect, on: bool) {
 
 /// The frame around the options of a segmented choice.
 pub(crate) fn segments_frame(ui: &Ui) -> Frame {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     Frame::new().fill(colors.backdrop).stroke((1.0, colors.line_strong)).corner_radius(CONTROL_RADIUS)
 }
 
@@ -222,7 +222,7 @@ pub(crate) fn text_field<'a>(text: &'a mut String, hint: &str) -> TextEdit<'a> {
 pub(crate) fn search_field(ui: &mut Ui, rect: Rect, text: &mut String, hint: &str) -> Response {
     let field = text_field(text, hint).id_salt(hint).margin(Margin { left: 36, ..Margin::symmetric(10, 5) });
     let response = ui.place(rect, field.desired_width(rect.width()).min_size(rect.size()));
-    let (lens, stroke) = (rect.left_center() + vec2(19.0, -1.0), Stroke::new(1.5, UiColours::of(ui).muted));
+    let (lens, stroke) = (rect.left_center() + vec2(19.0, -1.0), Stroke::new(1.5, UiColors::of(ui).muted));
     ui.painter().circle_stroke(lens, 4.5, stroke);
     ui.painter().line_segment([lens + Vec2::splat(3.5), lens + Vec2::splat(7.5)], stroke);
     response.named(|| hint.to_owned())

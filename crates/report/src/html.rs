@@ -46,18 +46,18 @@ impl Forest {
         if self.high <= self.low {
             return String::new();
         }
-        let colour = match verdict {
+        let color = match verdict {
             Some(Verdict::Better) => "var(--good)",
             Some(Verdict::Worse) => "var(--bad)",
             _ => "var(--muted)",
         };
         let whisker = paired.interval.map(|interval| {
             let (from, to) = (self.x(interval.low), self.x(interval.high));
-            format!("<path d=\"M{from:.1} 10H{to:.1}M{from:.1} 6v8M{to:.1} 6v8\" stroke=\"{colour}\" stroke-width=\"2\"/>")
+            format!("<path d=\"M{from:.1} 10H{to:.1}M{from:.1} 6v8M{to:.1} 6v8\" stroke=\"{color}\" stroke-width=\"2\"/>")
         });
         format!(
             "<svg class=\"forest\" viewBox=\"0 0 {FOREST} 20\" aria-hidden=\"true\"><path d=\"M{0:.1} 0v20\" stroke=\"var(--muted)\"/>\
-             {1}<circle cx=\"{2:.1}\" cy=\"10\" r=\"4\" fill=\"{colour}\"/></svg>",
+             {1}<circle cx=\"{2:.1}\" cy=\"10\" r=\"4\" fill=\"{color}\"/></svg>",
             self.x(0.0),
             whisker.unwrap_or_default(),
             self.x(paired.difference.mean)

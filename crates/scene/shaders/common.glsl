@@ -17,7 +17,7 @@ layout(std140) uniform Eye {
     vec4 drawer_shape;
 } eye;
 
-layout(std140) uniform Paints {
+layout(std140) uniform Materials {
     // With the opacity of lines.
     vec4 color[MATERIALS];
     // The first component is METAL, TILE, FLAT, JOB or GOLD.

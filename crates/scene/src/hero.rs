@@ -10,7 +10,7 @@ use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::Thing;
 use switchyard_sim::{Command, World};
 
-use crate::camera::{FreeRect, Sight};
+use crate::camera::{FreeRect, Projection};
 use crate::layout::pick::{bounds_of, pick};
 use crate::palette::HostColors;
 use crate::scene_state::SceneState;
@@ -109,16 +109,17 @@ impl Hero {
     }
 
     /// Where each pin is, in shares of the canvas, if any has moved. A missing object has no position.
-    pub fn moved_pins(&mut self, scene: &SceneState, sight: &Sight) -> Option<&[Option<[f32; 2]>]> {
+    pub fn moved_pins(&mut self, scene: &SceneState, projection: &Projection) -> Option<&[Option<[f32; 2]>]> {
         let place = |thing: &Thing| {
             let bounds = bounds_of(scene, *thing)?;
             // The top of a node is hidden inside its rack.
             let anchor = if thing.node().is_some() { Vec3::new(0.0, 0.5, 0.5) } else { Vec3::Y };
-            let at = sight.point(bounds.pose.world(bounds.size * anchor)).unwrap_or(-sight.canvas);
-            Some((at / sight.canvas).to_array())
+            let at = projection.point(bounds.pose.world(bounds.size * anchor)).unwrap_or(-projection.canvas);
+            Some((at / projection.canvas).to_array())
         };
         let places: Vec<_> = self.pins.iter().map(place).collect();
-        let pixels = |place: &Option<[f32; 2]>| place.map_or(Vec2::splat(-2.0), Vec2::from) * sight.canvas;
+        let pixels =
+            |place: &Option<[f32; 2]>| place.map_or(Vec2::splat(-2.0), Vec2::from) * projection.canvas;
         let is_near = |(new, old)| pixels(new).distance(pixels(old)) < PIN_STEP;
         if self.places.as_ref().is_some_and(|old| places.iter().zip(old).all(is_near)) {
             return None;
@@ -133,8 +134,8 @@ pub fn within_margins(canvas: Vec2) -> FreeRect {
 }
 
 /// The node or replica at a position in shares of the canvas.
-pub fn victim_at(scene: &SceneState, sight: &Sight, at: [f32; 2]) -> Option<Thing> {
-    match pick(scene, &sight.ray(Vec2::from(at) * sight.canvas))?.0 {
+pub fn victim_at(scene: &SceneState, projection: &Projection, at: [f32; 2]) -> Option<Thing> {
+    match pick(scene, &projection.ray(Vec2::from(at) * projection.canvas))?.0 {
         replica @ Thing::Replica(_) => Some(replica),
         thing => thing.node().map(Thing::Node),
     }

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::accounts::{ADDED, Accounts, COLOURS, INFERENCE};
-use switchyard_actions::intent::Colouring;
+use switchyard_actions::accounts::{ADDED, Accounts, COLORS, INFERENCE};
+use switchyard_actions::intent::Coloring;
 use switchyard_model::{Job, JobId, SharedSort, SimTime};
 use switchyard_sim::{Event, JobRecord, JobState, Record, World};
 
@@ -23,9 +23,9 @@ const TERMS_NAMED: usize = 2;
 
 /// Assigns color indexes to jobs.
 #[derive(Clone, Debug, Default)]
-pub struct JobColours {
+pub struct JobColors {
     /// What the colors represent.
-    pub by: Colouring,
+    pub by: Coloring,
     accounts: Accounts,
     /// A job of the workload that counts as added by the visitor.
     pub added: Option<JobId>,
@@ -35,9 +35,9 @@ pub struct JobColours {
     terms: Vec<(SimTime, u64)>,
 }
 
-impl JobColours {
+impl JobColors {
     pub fn new(accounts: Accounts) -> Self {
-        JobColours { accounts, ..JobColours::default() }
+        JobColors { accounts, ..JobColors::default() }
     }
 
     /// Creates the coloring for a run with these jobs.
@@ -57,13 +57,13 @@ impl JobColours {
     pub(crate) fn with_accounts(jobs: &[Job], accounts: Accounts) -> Self {
         let mut colors: Vec<_> = jobs.iter().map(|job| (job.spec.id, accounts.color_of(&job.spec))).collect();
         colors.shared_sort();
-        JobColours { account_colors: colors.into(), ..JobColours::new(accounts) }
+        JobColors { account_colors: colors.into(), ..JobColors::new(accounts) }
     }
 
     /// A job's color, if that is known without its record. Fetching thousands of records slows down a large scene.
     pub fn known(&self, job: JobId) -> Option<u8> {
         let index = self.account_colors.binary_search_by_key(&job, |known| known.0).ok()?;
-        (self.by == Colouring::Account && self.added != Some(job)).then(|| self.account_colors[index].1)
+        (self.by == Coloring::Account && self.added != Some(job)).then(|| self.account_colors[index].1)
     }
 
     pub const fn accounts(&self) -> &Accounts {
@@ -82,7 +82,7 @@ impl JobColours {
     pub fn of_fill(&self, busy: usize, all: usize) -> Option<u8> {
         let quarters = (busy * 4).div_ceil(all.max(1)).clamp(1, 4) - 1;
         let step = if busy >= all { FILLS.len() - 1 } else { quarters };
-        (self.by == Colouring::Utilisation).then(|| u8::try_from(step).unwrap_or(0))
+        (self.by == Coloring::Utilisation).then(|| u8::try_from(step).unwrap_or(0))
     }
 
     /// A job's color index in the current palette. Utilization depends on the node, so use
@@ -91,10 +91,10 @@ impl JobColours {
         let waits = record.state == JobState::Pending;
         let place = match self.by {
             _ if self.accounts.is_model_replica(&record.spec) => return INFERENCE,
-            Colouring::Account => return self.accounts.color_of(&record.spec),
-            Colouring::Job => record.spec.id.0 % COLOURS as u64,
-            Colouring::Utilisation => 0,
-            Colouring::State => {
+            Coloring::Account => return self.accounts.color_of(&record.spec),
+            Coloring::Job => record.spec.id.0 % COLORS as u64,
+            Coloring::Utilisation => 0,
+            Coloring::State => {
                 let state = match (waits, record.held) {
                     (true, true) => 4,
                     (true, false) => 3,
@@ -103,12 +103,12 @@ impl JobColours {
                 };
                 return STATES[state].0;
             }
-            Colouring::Wait => {
+            Coloring::Wait => {
                 let until = if waits { now } else { record.started_at };
                 let minutes = until.since(record.queued_at()).as_micros() / 60_000_000;
                 WAITS.iter().take_while(|(end, _)| *end <= minutes).count() as u64
             }
-            Colouring::Term => {
+            Coloring::Term => {
                 let start = if waits { now } else { record.started_at };
                 let elected = self.terms.partition_point(|(at, _)| *at <= start);
                 elected.checked_sub(1).map_or(0, |last| self.terms[last].1 % TERMS_NAMED as u64)
@@ -134,23 +134,23 @@ impl JobColours {
     /// The legend for the current coloring.
     pub fn legend(&self) -> LegendView {
         let named =
-            |colours: Vec<(u8, Arc<str>)>, more| LegendView { by: self.by, colours, more, marks: Vec::new() };
+            |colors: Vec<(u8, Arc<str>)>, more| LegendView { by: self.by, colors, more, marks: Vec::new() };
         match self.by {
-            Colouring::Account => {
-                let shown = self.accounts.names().iter().take(COLOURS);
-                let colours = shown.map(|name| (self.accounts.number(name), Arc::clone(name))).collect();
-                named(colours, self.accounts.names().len().saturating_sub(COLOURS))
+            Coloring::Account => {
+                let shown = self.accounts.names().iter().take(COLORS);
+                let colors = shown.map(|name| (self.accounts.number(name), Arc::clone(name))).collect();
+                named(colors, self.accounts.names().len().saturating_sub(COLORS))
             }
-            Colouring::Job => named(Vec::new(), 0),
-            Colouring::Utilisation => {
-                named((0..).zip(FILLS).map(|(colour, name)| (colour, name.into())).collect(), 0)
+            Coloring::Job => named(Vec::new(), 0),
+            Coloring::Utilisation => {
+                named((0..).zip(FILLS).map(|(color, name)| (color, name.into())).collect(), 0)
             }
-            Colouring::State => named(STATES.map(|(colour, name)| (colour, name.into())).to_vec(), 0),
-            Colouring::Wait => {
+            Coloring::State => named(STATES.map(|(color, name)| (color, name.into())).to_vec(), 0),
+            Coloring::Wait => {
                 let names = WAITS.iter().map(|wait| wait.1).chain([LONGEST]);
-                named((0..).zip(names).map(|(colour, name)| (colour, name.into())).collect(), 0)
+                named((0..).zip(names).map(|(color, name)| (color, name.into())).collect(), 0)
             }
-            Colouring::Term => {
+            Coloring::Term => {
                 let first = self.terms.len().saturating_sub(TERMS_NAMED);
                 let last = self
                     .terms
@@ -170,41 +170,41 @@ mod tests {
     use switchyard_actions::testing::{job, world};
 
     /// Job 1 starts immediately on three of four nodes, job 2 waits for all four, and job 3 is backfilled.
-    fn colours(by: Colouring) -> Vec<u8> {
+    fn colors(by: Coloring) -> Vec<u8> {
         let jobs = vec![job(1, "b", 5, 5_000, 3), job(2, "a", 6, 100, 4), job(3, "a", 7, 50, 1)];
         let world = world(4, jobs, 20);
-        let mut job_colours = JobColours { by, ..JobColours::new(Accounts::of(world.jobs())) };
-        world.events().iter().for_each(|record| job_colours.hear(record));
-        (1..4).map(|id| job_colours.of(world.cluster_state().job(JobId(id)).unwrap(), world.now())).collect()
+        let mut job_colors = JobColors { by, ..JobColors::new(Accounts::of(world.jobs())) };
+        world.events().iter().for_each(|record| job_colors.hear(record));
+        (1..4).map(|id| job_colors.of(world.cluster_state().job(JobId(id)).unwrap(), world.now())).collect()
     }
 
     #[test]
     fn each_color_mode_distinguishes_jobs_by_its_attribute() {
-        assert_eq!(colours(Colouring::Account), [5, 0, 0]);
-        assert_eq!(colours(Colouring::Job), [1, 2, 3]);
-        assert_eq!(colours(Colouring::State), [0, 1, 3], "started in turn, waits, backfilled");
-        assert_eq!(colours(Colouring::Wait), [0; 3], "nobody waited a minute");
-        assert_eq!(colours(Colouring::Term), [1; 3], "the first leader started all");
+        assert_eq!(colors(Coloring::Account), [5, 0, 0]);
+        assert_eq!(colors(Coloring::Job), [1, 2, 3]);
+        assert_eq!(colors(Coloring::State), [0, 1, 3], "started in turn, waits, backfilled");
+        assert_eq!(colors(Coloring::Wait), [0; 3], "nobody waited a minute");
+        assert_eq!(colors(Coloring::Term), [1; 3], "the first leader started all");
     }
 
     #[test]
     fn node_color_shows_utilization_in_quarters() {
-        let job_colours = JobColours { by: Colouring::Utilisation, ..JobColours::default() };
-        let steps = [1, 2, 3, 6, 7, 8].map(|busy| job_colours.of_fill(busy, 8).unwrap());
+        let job_colors = JobColors { by: Coloring::Utilisation, ..JobColors::default() };
+        let steps = [1, 2, 3, 6, 7, 8].map(|busy| job_colors.of_fill(busy, 8).unwrap());
         assert_eq!(steps, [0, 0, 1, 2, 3, 4]);
-        assert_eq!(JobColours::default().of_fill(1, 8), None, "colours stand for accounts");
+        assert_eq!(JobColors::default().of_fill(1, 8), None, "colours stand for accounts");
     }
 
     #[test]
     fn the_legend_has_the_colors_of_few_teams() {
         let accounts = Accounts::of(&[job(1, "a", 0, 60, 1), job(2, "b", 0, 60, 1)]);
-        assert_eq!(JobColours::new(accounts).legend().colours, [(0, "a".into()), (5, "b".into())]);
+        assert_eq!(JobColors::new(accounts).legend().colors, [(0, "a".into()), (5, "b".into())]);
     }
 
     #[test]
     fn every_color_of_an_amount_has_a_name() {
-        let legend = JobColours { by: Colouring::Wait, ..JobColours::default() }.legend();
-        assert_eq!(legend.colours.len(), WAITS.len() + 1);
-        assert_eq!(legend.colours.last().unwrap().1.as_ref(), LONGEST);
+        let legend = JobColors { by: Coloring::Wait, ..JobColors::default() }.legend();
+        assert_eq!(legend.colors.len(), WAITS.len() + 1);
+        assert_eq!(legend.colors.last().unwrap().1.as_ref(), LONGEST);
     }
 }

@@ -3,22 +3,22 @@
 use std::sync::Arc;
 
 use switchyard_actions::accounts::INFERENCE;
-use switchyard_actions::intent::Colouring;
+use switchyard_actions::intent::Coloring;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
 use switchyard_model::GpuFault;
 use switchyard_sim::World;
 
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 use crate::scene_state::{Health, Kind, Phase, Run, SceneState};
 
 /// The legend of job colors.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LegendView {
     /// What the colors represent.
-    pub by: Colouring,
+    pub by: Coloring,
     /// Color indexes and their labels.
-    pub colours: Vec<(u8, Arc<str>)>,
+    pub colors: Vec<(u8, Arc<str>)>,
     /// Number of unlisted names that reuse these colors.
     pub more: usize,
     /// The icons currently in the scene.
@@ -34,7 +34,7 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
         |is: fn(Run) -> bool| nodes().flat_map(|node| &node.slots).any(|slot| slot.run.is_some_and(is));
     let all = [
         (
-            runs(|run| run.colour == INFERENCE && run.phase == Phase::Working),
+            runs(|run| run.color == INFERENCE && run.phase == Phase::Working),
             Mark::Serving,
             "model replica, serving",
         ),
@@ -61,7 +61,7 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
 pub fn team_of(
     world: &World,
     scene: &SceneState,
-    colors: &JobColours,
+    colors: &JobColors,
     thing: Thing,
 ) -> Option<(String, Option<u8>)> {
     let job = match thing {
@@ -82,7 +82,7 @@ pub fn team_of(
     let record = world.cluster_state().job(job).filter(|record| !record.spec.account.is_empty())?;
     Some((
         record.spec.account.to_string(),
-        (colors.by == Colouring::Account).then(|| colors.in_world(world, record)),
+        (colors.by == Coloring::Account).then(|| colors.in_world(world, record)),
     ))
 }
 

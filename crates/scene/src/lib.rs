@@ -32,5 +32,5 @@ pub mod palette;
 #[cfg(feature = "plugins")]
 pub mod render;
 #[cfg(feature = "plugins")]
-pub mod second;
+pub mod second_cluster;
 pub mod shapes;

@@ -253,7 +253,7 @@ pub struct Slot {
 pub struct Run {
     pub job: JobId,
     /// The job's color index.
-    pub colour: u8,
+    pub color: u8,
     pub phase: Phase,
     /// Whether its GPUs exchange data.
     pub communicates: bool,
@@ -261,8 +261,8 @@ pub struct Run {
 
 impl Run {
     /// A job that is at work.
-    pub const fn new(job: JobId, colour: u8) -> Self {
-        Run { job, colour, phase: Phase::Working, communicates: false }
+    pub const fn new(job: JobId, color: u8) -> Self {
+        Run { job, color, phase: Phase::Working, communicates: false }
     }
 
     pub const fn is_lit(&self) -> bool {
@@ -381,7 +381,7 @@ pub struct LogEntry {
 pub struct Waiting {
     pub job: JobId,
     /// The job's color index.
-    pub colour: u8,
+    pub color: u8,
     pub nodes: u32,
     /// The slots that it needs on each node, 1 to 8.
     pub slots_per_node: u8,
@@ -458,7 +458,7 @@ pub enum Animation {
     Started {
         job: JobId,
         /// The job's color index.
-        colour: u8,
+        color: u8,
         /// Where it will run.
         slots: Vec<(NodeId, u8)>,
     },

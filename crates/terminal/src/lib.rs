@@ -145,14 +145,14 @@ fn run(context: &Context<'_>, line: &str) -> Printed {
 }
 
 #[cfg(test)]
+mod faults_tests;
+#[cfg(test)]
+mod hardware_tests;
+#[cfg(test)]
+mod requests_tests;
+#[cfg(test)]
+mod shell_tests;
+#[cfg(test)]
+mod site_tests;
+#[cfg(test)]
 mod tests;
-#[cfg(test)]
-mod tests_faults;
-#[cfg(test)]
-mod tests_hardware;
-#[cfg(test)]
-mod tests_requests;
-#[cfg(test)]
-mod tests_shell;
-#[cfg(test)]
-mod tests_site;

@@ -29,7 +29,7 @@ use switchyard_view::queue_table::{QueueView, Sort};
 use switchyard_view::raft::LogTable;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::situation::{Context, Situation};
-use switchyard_view::tape::TapeView;
+use switchyard_view::timeline::TimelineView;
 
 /// Rows on screen.
 const ROWS: usize = 20;
@@ -88,7 +88,7 @@ fn measure(world: World) {
     let mut scene_builder = SceneBuilder::new(world.jobs());
     time("stage, each frame", || drop(black_box(scene_builder.scene(&world, false))));
     let timeline = Timeline::new(world);
-    time("tape", || drop(black_box(TapeView::of(&timeline))));
+    time("tape", || drop(black_box(TimelineView::of(&timeline))));
 }
 
 fn main() {

@@ -6,8 +6,8 @@ use switchyard_lessons::incident::InvestigationView;
 
 use crate::layout::parts::{boxes_of, rack_bounds};
 use crate::layout::pick::Bounds;
+use crate::layout::projection::Projection;
 use crate::layout::racks::placed_racks;
-use crate::layout::sight::Sight;
 use crate::scene_state::{Health, SceneState};
 
 /// Where an incident's pins and label are on the canvas. Positions are in logical pixels.
@@ -20,12 +20,12 @@ pub struct CluePlaces {
 }
 
 impl CluePlaces {
-    pub fn of(view: &InvestigationView, scene: &SceneState, sight: &Sight) -> Self {
+    pub fn of(view: &InvestigationView, scene: &SceneState, projection: &Projection) -> Self {
         // A chain has its own labels and status signs, which pins would cover.
         if scene.staging.chain.is_some() {
             return CluePlaces::default();
         }
-        let point = |bounds: &Bounds, share: Vec3| sight.point(bounds.pose.world(bounds.size * share));
+        let point = |bounds: &Bounds, share: Vec3| projection.point(bounds.pose.world(bounds.size * share));
         let pin = |thing: Option<Thing>| match (thing, thing.and_then(|thing| boxes_of(scene, thing).pop())) {
             // A node's own pins stay clear of its GPUs.
             (Some(Thing::Node(_)), Some(bounds)) => point(&bounds, vec3(-0.47, 0.1, 0.5)),

@@ -16,7 +16,7 @@ use crate::cards::Cards;
 use crate::inspector::{DETAIL_CHARS, InspectorView};
 use crate::layout::drawer::Drawer;
 use crate::layout::pick::{bounds_of, pick};
-use crate::layout::sight::Sight;
+use crate::layout::projection::Projection;
 use crate::layout::{hardware_labels, home};
 use crate::scene_builder::{SceneBuilder, Subject};
 use crate::scene_state::SceneState;
@@ -43,7 +43,7 @@ fn running(hardware: &str, nodes: u32) -> (Scenario, World) {
 fn scene(world: &World, subject: Subject) -> (SceneState, Cards) {
     let mut builder = SceneBuilder::new(world.jobs());
     builder.subject = subject;
-    (builder.scene(world, false), Cards::of(world, builder.job_colours(), subject, None))
+    (builder.scene(world, false), Cards::of(world, builder.job_colors(), subject, None))
 }
 
 fn inspect(world: &World, thing: Thing) -> InspectorView {
@@ -65,18 +65,18 @@ fn every_part_of_every_open_node_can_be_seen_pointed_at_inspected_and_broken() {
             let (scene, _) = scene(&world, Subject { open: Some(open), thing: None });
             let drawer = Drawer::open(&scene).unwrap();
             for canvas in [Vec2::new(990.0, 550.0), Vec2::new(390.0, 420.0)] {
-                let sight = Sight::new(
+                let projection = Projection::new(
                     &home::open_node(&drawer, canvas, canvas.y + 170.0),
                     canvas + Vec2::Y * 170.0,
                     canvas / 2.0,
                 );
                 for (thing, component) in drawer.things(&[]) {
-                    let at = sight.point(drawer.pose.world(component.top())).unwrap();
+                    let at = projection.point(drawer.pose.world(component.top())).unwrap();
                     assert!(
                         at.cmpge(Vec2::ZERO).all() && at.cmple(canvas).all(),
                         "{preset}: {thing:?} is at {at}"
                     );
-                    let hit = pick(&scene, &sight.ray(at)).map(|hit| hit.0);
+                    let hit = pick(&scene, &projection.ray(at)).map(|hit| hit.0);
                     assert_eq!(hit, Some(thing), "{preset}, node {open}, canvas {canvas}");
                 }
             }

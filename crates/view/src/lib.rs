@@ -53,7 +53,7 @@ pub mod slow_motion;
 pub mod staging;
 mod status;
 pub mod summary;
-pub mod tape;
+pub mod timeline;
 
 // The views are written in these terms, so the panels need no other crate to read them.
 pub use switchyard_scene::{

@@ -7,7 +7,9 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::parallel::Answerer;
 use switchyard_forecast::Forecaster;
 use switchyard_inputs::input_file::InputFile;
-use switchyard_view::compare::{Checker, Runner, Surveyor};
+use switchyard_view::compare::Runner;
+use switchyard_view::replay_check::Checker;
+use switchyard_view::scenes::side_by_side::Surveyor;
 
 use crate::{Failure, Post, Service, classroom, json, parse};
 

@@ -13,7 +13,9 @@ use switchyard_engine::what_if::parallel::{self, Answerer};
 use switchyard_forecast::{Forecaster, Question, Step};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_view::compare;
-use switchyard_view::compare::{Checked, Checker, Runner, Surveyor};
+use switchyard_view::compare::Runner;
+use switchyard_view::replay_check::{Checked, Checker};
+use switchyard_view::scenes::side_by_side::Surveyor;
 use web_time::Instant;
 
 use crate::{Failure, Module, Output, Post, Service};

@@ -9,7 +9,7 @@ use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent, Tab};
 use switchyard_actions::scenes::Scene;
-use switchyard_actions::scenes::compare::{Pair, Side};
+use switchyard_actions::scenes::side_by_side::{Pair, Side};
 use switchyard_actions::thing::Thing;
 use switchyard_engine::compare::{Compared, Subject};
 use switchyard_engine::run_source::RunSource;
@@ -95,15 +95,15 @@ impl Comparison {
     }
 
     /// Catches up with a new run, and with the link or the form that started it.
-    fn follow(&mut self, simulation: &Simulation, out: &mut Outputs) {
+    fn sync_with_run(&mut self, simulation: &Simulation, out: &mut Outputs) {
         let (source, pair) = (&simulation.source, pair_of(simulation));
-        let dropped = simulation.intake.import.source(FleetChoice::Described, simulation.world().seed());
+        let dropped = simulation.imports.import.source(FleetChoice::Described, simulation.world().seed());
         self.state.follow(source, dropped.as_ref());
         let effect = self.linked.take().and_then(|linked| self.state.restore(linked));
-        self.carry_out(effect, out);
+        self.apply_effect(effect, out);
         self.state.follow_pair(pair, source, simulation.world().jobs().len());
 
-        let upcoming = self.upcoming.take_if(|_| !simulation.intake.is_busy());
+        let upcoming = self.upcoming.take_if(|_| !simulation.imports.is_busy());
         let sides = upcoming.filter(|(subject, _)| subject.is(&Subject::of(source))).map(|(_, sides)| sides);
         // A trace begins with an empty cluster.
         let opening = (sides.is_some() && source.needs_readers())
@@ -114,7 +114,7 @@ impl Comparison {
         }
     }
 
-    fn carry_out(&mut self, effect: Option<Effect>, out: &mut Outputs) {
+    fn apply_effect(&mut self, effect: Option<Effect>, out: &mut Outputs) {
         match effect {
             Some(Effect::Start(source, plan)) => {
                 let request = if out.around.0.framed { Request::Step(plan) } else { Request::Run(plan) };
@@ -161,7 +161,7 @@ fn send_intents(
     simulation: Res<Simulation>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
-    let is_under_way = simulation.intake.is_busy() || simulation.as_run().goal.is_some();
+    let is_under_way = simulation.imports.is_busy() || simulation.as_run().goal.is_some();
     if !comparison.to_send.is_empty() {
         intents.write_batch(comparison.to_send.drain(..).map(IntentMessage));
     } else if comparison.to_select.is_some() && !is_under_way {
@@ -177,21 +177,21 @@ fn update(
     mut redraw: ResMut<RedrawState>,
     mut extras: ResMut<StateExtras>,
 ) {
-    let now = Some((simulation.run, simulation.intake.import.revision()));
+    let now = Some((simulation.run_id, simulation.imports.import.revision()));
     let mut changed = comparison.followed != now;
     if changed {
         comparison.followed = now;
-        comparison.follow(&simulation, &mut out);
+        comparison.sync_with_run(&simulation, &mut out);
     }
     let repriced = comparison.state.set_price(simulation.source.scenario.price());
-    comparison.carry_out(repriced, &mut out);
+    comparison.apply_effect(repriced, &mut out);
     // Details may be about to close in the frame that starts a run.
     let is_due = !changed && page.0.open_tab() == Some(Tab::Compare) && comparison.state.awaits_first_run();
     for intent in
         is_due.then_some(&CompareIntent::Run).into_iter().chain(intents.read().map(|routed| &routed.0))
     {
         match comparison.state.apply(intent, &simulation.world().policy().name, simulation.world().limits()) {
-            Ok(effect) => comparison.carry_out(effect, &mut out),
+            Ok(effect) => comparison.apply_effect(effect, &mut out),
             Err(why) => drop(out.notices.write(Notice(why))),
         }
         changed = true;
@@ -206,7 +206,7 @@ fn update(
             continue;
         }
         let effect = comparison.state.receive(reply);
-        comparison.carry_out(effect, &mut out);
+        comparison.apply_effect(effect, &mut out);
         changed = true;
     }
     let is_in_lab = labs.title().is_some();

@@ -6,7 +6,8 @@ use switchyard_actions::findings::{Findings, Question};
 use switchyard_actions::intent::CompareIntent;
 use switchyard_engine::compare::Subject;
 use switchyard_view::announce::Topic;
-use switchyard_view::compare::{Surveyor, Surveys, needs_files};
+use switchyard_view::compare::needs_files;
+use switchyard_view::scenes::side_by_side::{Surveyor, Surveys};
 
 use super::{Outputs, pair_of};
 use crate::driver::{Notice, Simulation};
@@ -44,7 +45,7 @@ pub(super) fn update(
         (*worker, *followed) = (None, None);
         return extras.set("findings", || Value::Null);
     };
-    let now = (simulation.run, simulation.scene_revision());
+    let now = (simulation.run_id, simulation.scene_revision());
     let mut changed = followed.replace(now) != Some(now);
     if changed {
         surveys.forget_failures();

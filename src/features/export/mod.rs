@@ -1,6 +1,6 @@
 //! The export dialog, which pauses playback while open and saves files through the browser.
 
-mod studio;
+mod capture;
 
 use bevy::prelude::*;
 use bevy_window::Window;
@@ -11,7 +11,7 @@ use switchyard_panels::Theme;
 use switchyard_panels::export::export_ui;
 use switchyard_view::export::Export;
 
-pub(crate) use self::studio::{Studio, is_waiting};
+pub(crate) use self::capture::{Capture, is_waiting};
 use crate::app::AppSystems;
 use crate::driver::{Notice, Purpose, Simulation};
 use crate::features::baseline::Baseline;
@@ -39,19 +39,19 @@ struct Dialog {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(Dialog::default()).add_plugins(studio::plugin);
+    app.insert_resource(Dialog::default()).add_plugins(capture::plugin);
     app.add_systems(
         Update,
-        carry_out
+        handle_intents
             .after(AppSystems::Simulate)
-            .before(AppSystems::Mirror)
-            .run_if(not(resource_exists::<Studio>)),
+            .before(AppSystems::UpdateViews)
+            .run_if(not(resource_exists::<Capture>)),
     );
-    app.add_systems(EguiPrimaryContextPass, draw.after(Drawing).run_if(not(resource_exists::<Studio>)));
+    app.add_systems(EguiPrimaryContextPass, draw.after(Drawing).run_if(not(resource_exists::<Capture>)));
     app.add_systems(Last, save_scene.after(Painting).run_if(is_awake));
 }
 
-fn carry_out(
+fn handle_intents(
     dialog: ResMut<Dialog>,
     mut simulation: ResMut<Simulation>,
     (baseline, browser, lesson): (Res<Baseline>, Res<Browser>, Res<State<Lesson>>),
@@ -60,7 +60,7 @@ fn carry_out(
     mut notices: MessageWriter<Notice>,
 ) {
     let (dialog, world) = (dialog.into_inner(), simulation.world());
-    let shown = (simulation.run, simulation.time().branch(), world.now(), world.interventions().len());
+    let shown = (simulation.run_id, simulation.timeline().branch(), world.now(), world.interventions().len());
     let export = |simulation: &Simulation| {
         Export::of(&simulation.source, simulation.world()).with_slide(&observed.scene, look.0 == Theme::Dark)
     };
@@ -91,7 +91,7 @@ fn carry_out(
             }
             (ExportIntent::Save(File::Jobs), Some(export)) if simulation.source.needs_readers() => {
                 let source = simulation.source.clone();
-                simulation.intake.request(source, Purpose::Export(export.name(File::Jobs)));
+                simulation.imports.request(source, Purpose::Export(export.name(File::Jobs)));
             }
             (&ExportIntent::Save(file), Some(export)) => {
                 let name = export.name(file);

@@ -39,8 +39,8 @@ pub(super) fn take_input(
     mut opener: NonSendMut<Opener>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run)).is_some()
-        || labs.investigation.take_if(|(_, run)| *run != simulation.run).is_some()
+    if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run_id)).is_some()
+        || labs.investigation.take_if(|(_, run)| *run != simulation.run_id).is_some()
     {
         simulation.playback.set_speed(Playback::default().speed);
     }
@@ -107,7 +107,7 @@ pub(super) fn take_input(
             {
                 (labs.current, labs.investigation) = (None, None);
                 look.write(LookAt::Home);
-                simulation.scene_builder.colour_by(Display::COLOURS);
+                simulation.scene_builder.color_by(Display::COLORS);
                 simulation.playback.set_speed(Playback::default().speed);
                 runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
             }

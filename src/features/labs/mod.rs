@@ -174,7 +174,7 @@ impl Labs {
         let saved = self.browser.saved_place(Saved::Incident, &case.ticket.to_string());
         let mut investigation = Investigation::new(case);
         investigation.restore(&saved, simulation.world());
-        self.investigation = Some((investigation, simulation.run));
+        self.investigation = Some((investigation, simulation.run_id));
     }
 
     fn begin(&mut self, name: &str, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
@@ -271,8 +271,11 @@ impl Labs {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Labs>().add_message::<DroppedLab>().add_message::<LabMessage>();
-    app.add_systems(Update, (input::take_input, direct).chain().in_set(Directing).in_set(AppSystems::Direct));
-    app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::Mirror));
+    app.add_systems(
+        Update,
+        (input::take_input, direct).chain().in_set(Directing).in_set(AppSystems::RunLessons),
+    );
+    app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::UpdateViews));
     app.add_systems(Update, (resume::save_lab, resume::save_incident).in_set(AppSystems::Publish));
     app.add_systems(Update, follow_page.in_set(AppSystems::Narrate));
 }
@@ -290,7 +293,7 @@ fn direct(
     // What the previous lab opened and typed would be taken for part of this one.
     if labs.current.as_ref().is_some_and(|current| current.run.is_none()) {
         intents.write_batch(
-            [Intent::CloseDetails, Intent::ColourBy(Display::COLOURS), Intent::Enter("clear".into())]
+            [Intent::CloseDetails, Intent::ColourBy(Display::COLORS), Intent::Enter("clear".into())]
                 .map(IntentMessage),
         );
     }
@@ -303,7 +306,9 @@ fn direct(
     }
     let (effects, is_ready, own_run) = match (&mut labs.current, &mut labs.investigation) {
         (Some(current), _) => match current.session.update(world) {
-            Ok(effects) => (effects, current.session.is_ready(), current.run.get_or_insert(simulation.run)),
+            Ok(effects) => {
+                (effects, current.session.is_ready(), current.run.get_or_insert(simulation.run_id))
+            }
             Err(problem) => return labs.fail(&problem),
         },
         (None, Some((investigation, run))) => (investigation.update(world), investigation.is_ready(), run),
@@ -316,7 +321,7 @@ fn direct(
         let playback = &mut simulation.playback;
         match effect {
             Effect::Start(source) => {
-                *own_run = simulation.run + 1;
+                *own_run = simulation.run_id + 1;
                 runs.write(StartRun { source: *source, at: SimTime::ZERO, paused: true });
             }
             Effect::Hurry(at) => playback.hurry_to(at, true),

@@ -14,7 +14,7 @@ pub(super) fn save_lab(
     (labs, simulation, browser): (Res<Labs>, Res<Simulation>, Res<Browser>),
     mut seen: Local<(String, Vec<Move>)>,
 ) {
-    let (Some(session), Some((base @ Base::Lab(name), lab))) = (labs.session(simulation.run), labs.last())
+    let (Some(session), Some((base @ Base::Lab(name), lab))) = (labs.session(simulation.run_id), labs.last())
     else {
         return;
     };

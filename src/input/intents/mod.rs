@@ -46,10 +46,10 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_plugins(reactions::plugin);
     // After every set that sends intents, so that a handler later in the frame gets them in the same frame.
     for (senders, next) in [
-        (AppSystems::Input, AppSystems::Direct),
-        (AppSystems::Direct, AppSystems::Decide),
-        (AppSystems::Simulate, AppSystems::Mirror),
-        (AppSystems::Mirror, AppSystems::Narrate),
+        (AppSystems::Input, AppSystems::RunLessons),
+        (AppSystems::RunLessons, AppSystems::ApplyIntents),
+        (AppSystems::Simulate, AppSystems::UpdateViews),
+        (AppSystems::UpdateViews, AppSystems::Narrate),
     ] {
         app.add_systems(Update, route_all.after(senders).before(next));
     }

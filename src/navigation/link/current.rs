@@ -132,11 +132,11 @@ pub(super) fn follow(
     if simulation.is_placeholder || page.0.is_following {
         return;
     }
-    let (time, source, playback) = (simulation.time(), &simulation.source, &simulation.playback);
-    let run = (simulation.run, source.scenario.price());
+    let (time, source, playback) = (simulation.timeline(), &simulation.source, &simulation.playback);
+    let run = (simulation.run_id, source.scenario.price());
     if cache.run.replace(run) != Some(run) {
         let origin =
-            Origin::in_scene(simulation.scene(), source, Files::of(&simulation.intake.import, labs.last()));
+            Origin::in_scene(simulation.scene(), source, Files::of(&simulation.imports.import, labs.last()));
         HAS_DROPPED_DEMAND.set(simulation.has_dropped_demand);
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             _ if simulation.has_dropped_demand => true,
@@ -170,12 +170,12 @@ pub(super) fn follow(
             selection: Some(selected.0.clone()),
             open: page.0.open_node,
             camera: Some(camera),
-            colours: Some(simulation.scene_builder.job_colours().by),
+            colors: Some(simulation.scene_builder.job_colors().by),
             lanes: Some(page.0.lanes),
             events: Some(page.0.filter),
         };
         link.compared = comparison.compared(page.0.dock() == Some(Some(Tab::Compare)));
-        link.finish(time, labs.session(simulation.run), playback.speed, playback.playing);
+        link.finish(time, labs.session(simulation.run_id), playback.speed, playback.playing);
     }
     if !is_opening {
         address::follow(&browser, link.as_ref().unwrap_or(&Link::default()), playback.playing, touched);

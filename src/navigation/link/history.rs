@@ -82,7 +82,7 @@ pub(super) fn follow(
     };
     let (given, has_entry) = (opener.opened_text.take(), std::mem::take(&mut opener.has_entry));
     let workspace = page.0.workspace().map(|(name, _)| name);
-    let now = (place.clone(), simulation.run, page.0.open_tab().or(page.0.scene_tab), workspace);
+    let now = (place.clone(), simulation.run_id, page.0.open_tab().or(page.0.scene_tab), workspace);
     if given.is_none() && seen.as_ref() == Some(&now) {
         return;
     }
@@ -92,7 +92,7 @@ pub(super) fn follow(
     if adds_entry {
         address::save(&browser);
     }
-    browser.run(Command::SetRun(simulation.run));
+    browser.run(Command::SetRun(simulation.run_id));
     // Browsers store and sync titles too, so that of a dropped lab stays out.
     let is_dropped = labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked_base);
     let title = match place {

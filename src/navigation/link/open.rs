@@ -223,12 +223,12 @@ impl Shown<'_> {
     fn take(&mut self, opening: Opening, lab: Option<(Base, Arc<Lab>)>) {
         let Link { display, compared, what_if, .. } = opening.link.clone();
         let session = self.simulation.take_link(opening, &mut self.selected);
-        self.labs.take_link(lab, session, self.simulation.run);
+        self.labs.take_link(lab, session, self.simulation.run_id);
         self.comparison.take_link(compared);
         self.page.0.apply(&Intent::ShowNewCluster(what_if.is_some()));
         self.planning.take_link(what_if);
-        self.simulation.scene_builder.colour_by(display.colours.unwrap_or(Display::COLOURS));
-        self.page.follow_run(self.simulation.run);
+        self.simulation.scene_builder.color_by(display.colors.unwrap_or(Display::COLORS));
+        self.page.follow_run(self.simulation.run_id);
         self.page.0.open_node =
             display.open.filter(|node| self.simulation.world().fleet().node(*node).is_some());
         self.page.0.scene_tab = display.behind.filter(|tab| Scene::of_tab(*tab).is_some());
@@ -262,7 +262,7 @@ pub(super) fn work(
             None
         }
         State::Requested(link) => {
-            Some(Box::new(PendingLink::new(*link, shown.simulation.run, &mut shown.labs, &browser)))
+            Some(Box::new(PendingLink::new(*link, shown.simulation.run_id, &mut shown.labs, &browser)))
         }
         State::Working(pending) => Some(pending),
         State::Dropped => None,

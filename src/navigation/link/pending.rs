@@ -118,10 +118,10 @@ impl PendingLink {
             Some(Err(why)) => return Err(format!("the example failed to load ({})", why.message).into()),
             arrived => arrived.and_then(|example| example.as_ref().ok()),
         };
-        let intake = &mut simulation.intake;
-        let revision = intake.import.revision();
+        let imports = &mut simulation.imports;
+        let revision = imports.import.revision();
         let has_files = self.link.origin.base.needs_files();
-        if has_files && intake.is_busy() {
+        if has_files && imports.is_busy() {
             // A scenario file that the link has asked for starts a run of its own.
             self.missing = self.missing.map(|(words, _)| (words, u32::MAX));
             return Ok(());
@@ -129,9 +129,9 @@ impl PendingLink {
         if self.missing.is_some_and(|(_, seen)| seen == revision) {
             return Ok(());
         }
-        self.run = simulation.run;
-        let prepared = intake.for_link.take().filter(|_| self.has_asked).transpose()?;
-        let files = Files::of(&intake.import, self.lab.as_ref());
+        self.run = simulation.run_id;
+        let prepared = imports.for_link.take().filter(|_| self.has_asked).transpose()?;
+        let files = Files::of(&imports.import, self.lab.as_ref());
         let files = Files { snapshot: example.or(files.snapshot), ..files };
         match prepared.map_or_else(|| self.link.origin.source(files), Ok) {
             Ok(source) if !has_files || source.is_loaded() => {
@@ -139,12 +139,12 @@ impl PendingLink {
             }
             Ok(source) => {
                 self.has_asked = true;
-                intake.request(source, Purpose::Link);
+                imports.request(source, Purpose::Link);
             }
             Err(words) => {
                 // The link's card hides the import report, so it has to show read failures itself.
                 let is_unread = self.missing.is_some()
-                    && matches!(intake.import.report(), Some(ImportView::Failed { .. }));
+                    && matches!(imports.import.report(), Some(ImportView::Failed { .. }));
                 self.missing = Some((if is_unread { NO_TRACE } else { words }, revision));
             }
         }
@@ -160,12 +160,12 @@ impl PendingLink {
     ) -> Result<Outcome, LinkError> {
         if self.opening.is_none() {
             // Another user action canceled the reading of the link's jobs.
-            if self.has_asked && !simulation.intake.serves_link() {
+            if self.has_asked && !simulation.imports.serves_link() {
                 return Ok(Outcome::Cancelled);
             }
             self.begin(simulation, labs)?;
         }
-        if self.run != simulation.run {
+        if self.run != simulation.run_id {
             return Ok(Outcome::Cancelled);
         }
         if let Some(opening) = &mut self.opening {
@@ -182,12 +182,12 @@ impl PendingLink {
         }
         self.worked = Instant::now();
         match (
-            self.show_card(browser, simulation.is_placeholder, simulation.intake.progress(), holds_picture)
+            self.show_card(browser, simulation.is_placeholder, simulation.imports.progress(), holds_picture)
                 .as_str(),
             &mut self.opening,
         ) {
             ("cancel", _) => {
-                simulation.intake.cancel();
+                simulation.imports.cancel();
                 return Ok(Outcome::Cancelled);
             }
             ("stop", Some(opening)) => {

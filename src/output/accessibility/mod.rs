@@ -50,7 +50,7 @@ pub(crate) struct Mirroring;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_message::<Announce>().insert_resource(Mirrored { passes_due: PASSES_AFTER_INPUT, ..default() });
-    app.add_systems(Update, prepare.in_set(AppSystems::Decide));
+    app.add_systems(Update, prepare.in_set(AppSystems::ApplyIntents));
     app.add_systems(EguiPrimaryContextPass, record_click);
     app.add_systems(PostUpdate, publish.in_set(Mirroring).after(EguiPostUpdateSet::ProcessOutput));
 }

@@ -19,10 +19,10 @@ const SIGN_WIDTH: f32 = 0.36;
 impl Labeling<'_> {
     /// The text that belongs to the services. It can't move, so it goes before any note.
     pub(super) fn services(&mut self) -> Placed {
-        let (scene, sight) = (self.scene, self.sight);
+        let (scene, projection) = (self.scene, self.projection);
         let services = Vec::from_iter(scene.chain.services.iter().filter_map(|service| {
             let Bounds { pose, size } = bounds(scene, service.id);
-            let at = |x, y| sight.on_page(pose.world(vec3(x - size.x / 2.0, y, size.z / 2.0)));
+            let at = |x, y| projection.on_page(pose.world(vec3(x - size.x / 2.0, y, size.z / 2.0)));
             let between = |left, right| Some(egui::Rect::from_min_max(at(left, size.y)?, at(right, 0.0)?));
             Some(ScreenService {
                 service,

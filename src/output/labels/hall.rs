@@ -11,7 +11,7 @@ use switchyard_view::layout::labels::pod_names;
 use switchyard_view::layout::pins::pins;
 use switchyard_view::scene_state::SceneState;
 
-use crate::output::camera::{OnPage, Sight};
+use crate::output::camera::{OnPage, Projection};
 use crate::output::panels::PanelIntents;
 use crate::output::scene::ReducedMotion;
 use crate::platform::redraw::RedrawState;
@@ -40,11 +40,11 @@ impl HallOverlay<'_, '_> {
         overlay: &mut Overlay,
         free: egui::Rect,
         scene: &SceneState,
-        sight: &Sight,
+        projection: &Projection,
         notes: usize,
     ) -> Vec<(String, egui::Rect)> {
         let (now, before) = (self.time.elapsed_secs(), std::mem::take(&mut *self.pinned_at));
-        let (pins, mut painted) = (pins(scene, sight, &self.observed.scene.numbered_nodes), Vec::new());
+        let (pins, mut painted) = (pins(scene, projection, &self.observed.scene.numbered_nodes), Vec::new());
         overlay
             .subjects
             .extend(pins.iter().map(|pin| egui::Rect::from_pos(egui::pos2(pin.at.x, pin.at.y)).expand(5.0)));
@@ -68,7 +68,7 @@ impl HallOverlay<'_, '_> {
             && self.around.0.controls != Controls::None
         {
             for (pod, (name, corner)) in (0..).zip(pod_names(scene)) {
-                let Some(corner) = sight.on_page(corner) else { continue };
+                let Some(corner) = projection.on_page(corner) else { continue };
                 let place = overlay.pod_button(pod, &name, corner, &mut self.intents.0);
                 painted.extend(place.map(|rect| (name, rect)));
             }

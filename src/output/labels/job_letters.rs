@@ -10,18 +10,18 @@ use switchyard_view::scene_state::SceneState;
 
 use super::labeling::on_screen;
 use crate::driver::Simulation;
-use crate::output::camera::Sight;
+use crate::output::camera::Projection;
 
-pub(super) fn job_letters(scene: &SceneState, sight: &Sight) -> Vec<JobLetter> {
+pub(super) fn job_letters(scene: &SceneState, projection: &Projection) -> Vec<JobLetter> {
     let nodes = scene.racks.iter().flat_map(|rack| &rack.nodes).filter_map(|node| {
         Some(JobLetter {
-            seen: on_screen(&anchor_bounds(scene, Anchor::Thing(Thing::Node(node.id)))?, sight)?,
+            seen: on_screen(&anchor_bounds(scene, Anchor::Thing(Thing::Node(node.id)))?, projection)?,
             job: node.slots.first()?.run.map(|run| run.job),
             node: Some(scene.node_name(node.id)),
         })
     });
     let pending = lane_blocks(scene).into_iter().filter_map(|block| {
-        Some(JobLetter { seen: on_screen(&block.bounds(), sight)?, job: Some(block.job), node: None })
+        Some(JobLetter { seen: on_screen(&block.bounds(), projection)?, job: Some(block.job), node: None })
     });
     nodes.chain(pending).collect()
 }

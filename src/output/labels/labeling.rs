@@ -11,7 +11,7 @@ use switchyard_view::scene_notes::SceneNote;
 use switchyard_view::scene_state::{Role, SceneState};
 use switchyard_view::staging::Formation;
 
-use crate::output::camera::{OnPage, Sight};
+use crate::output::camera::{OnPage, Projection};
 
 /// Texts with their places on the page.
 pub(super) type Placed = Vec<(String, egui::Rect)>;
@@ -19,16 +19,16 @@ pub(super) type Placed = Vec<(String, egui::Rect)>;
 pub(super) struct Labeling<'a> {
     pub(super) overlay: Overlay,
     pub(super) scene: &'a SceneState,
-    pub(super) sight: &'a Sight,
+    pub(super) projection: &'a Projection,
 }
 
 impl Labeling<'_> {
     pub(super) fn find(&self, anchor: Anchor) -> Option<egui::Rect> {
-        on_screen(&anchor_bounds(self.scene, anchor)?, self.sight)
+        on_screen(&anchor_bounds(self.scene, anchor)?, self.projection)
     }
 
     pub(super) fn shows(&self, at: Vec3) -> bool {
-        self.sight.on_page(at).is_some_and(|at| self.overlay.shows(at))
+        self.projection.on_page(at).is_some_and(|at| self.overlay.shows(at))
     }
 
     pub(super) fn arrow(&mut self, from: Thing, to: Thing, tone: Tone) -> Option<()> {
@@ -36,7 +36,7 @@ impl Labeling<'_> {
         if let (Formation::Ring, Thing::Replica(from), Thing::Replica(to)) =
             (self.scene.staging.formation, from, to)
         {
-            let port = |id| self.sight.on_page(wire(self.scene, self.scene.replica(id)?)[1]);
+            let port = |id| self.projection.on_page(wire(self.scene, self.scene.replica(id)?)[1]);
             let follower = if self.scene.replica(from)?.role == Role::Leader { end } else { start };
             self.overlay.message_arrow([port(from)?, port(to)?], follower, tone);
         } else {
@@ -46,7 +46,7 @@ impl Labeling<'_> {
     }
 
     pub(super) fn project(&self, boxes: &[Bounds]) -> Vec<egui::Rect> {
-        boxes.iter().filter_map(|bounds| on_screen(bounds, self.sight)).collect()
+        boxes.iter().filter_map(|bounds| on_screen(bounds, self.projection)).collect()
     }
 
     /// Keeps all later labels off these boxes.
@@ -70,8 +70,8 @@ impl Labeling<'_> {
 
     pub(super) fn names(&mut self, labels: &[Label]) -> Placed {
         let project = |label: &Label| {
-            let at = self.sight.on_page(label.at)?;
-            let target = label.until.and_then(|until| self.sight.on_page(until));
+            let at = self.projection.on_page(label.at)?;
+            let target = label.until.and_then(|until| self.projection.on_page(until));
             let room = target.map_or(f32::INFINITY, |until| at.distance(until));
             Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room, target })
         };
@@ -81,8 +81,8 @@ impl Labeling<'_> {
 }
 
 /// The rectangle around a box, as the camera sees it.
-pub(super) fn on_screen(bounds: &Bounds, sight: &Sight) -> Option<egui::Rect> {
+pub(super) fn on_screen(bounds: &Bounds, projection: &Projection) -> Option<egui::Rect> {
     let points: Option<Vec<egui::Pos2>> =
-        bounds.corners().into_iter().map(|corner| sight.on_page(corner)).collect();
+        bounds.corners().into_iter().map(|corner| projection.on_page(corner)).collect();
     Some(egui::Rect::from_points(&points?))
 }

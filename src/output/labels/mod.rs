@@ -25,9 +25,9 @@ use self::job_letters::{job_letters, job_names};
 use self::labeling::{Labeling, Placed};
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::features::labs::Labs;
-use crate::output::camera::{FreeRect, Sight};
+use crate::output::camera::{FreeRect, Projection};
 use crate::output::panels::{Drawing, Page};
 use crate::output::scene::{CurrentScene, Flights, Hovered, Ringed, Sliding, Subjects};
 use crate::output::split::Split;
@@ -57,14 +57,14 @@ pub(crate) struct Drawn {
 pub(super) fn plugin(app: &mut App) {
     app.insert_resource(Drawn::default());
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
-    app.add_systems(Update, publish.in_set(AppSystems::Present));
+    app.add_systems(Update, publish.in_set(AppSystems::Draw));
 }
 
 fn draw(
     (mut contexts, split, hovered): (EguiContexts, Res<Split>, Res<Hovered>),
-    (studio, time, simulation): (Option<Res<Studio>>, Res<Time<Real>>, Res<Simulation>),
+    (capture, time, simulation): (Option<Res<Capture>>, Res<Time<Real>>, Res<Simulation>),
     (scene, flights, subjects, rings): (Res<CurrentScene>, Res<Flights>, Res<Subjects>, Res<Ringed>),
-    (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
+    (projection, free, page, labs): (Res<Projection>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
     (mut drawn, mut hall): (ResMut<Drawn>, HallOverlay),
 ) -> Result {
@@ -74,18 +74,18 @@ fn draw(
     };
     // The caption has the reason for a job that is marked in any other way.
     let wanted = (
-        studio.as_ref().is_none_or(|studio| studio.has_captions()),
+        capture.as_ref().is_none_or(|capture| capture.has_captions()),
         matches!(hovered.0, Some(Thing::Job(_))),
     );
-    if let Some(notes) = sides::draw(ctx, &split, (&simulation, &scene.0, &sight), wanted) {
+    if let Some(notes) = sides::draw(ctx, &split, (&simulation, &scene.0, &projection), wanted) {
         (drawn.notes, drawn.subjects, drawn.labels) = (notes, Vec::new(), Vec::new());
         return Ok(());
     }
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let (scene, focus, lab) = (&scene.0, &captions.shown().focus, labs.view());
-    let mut labeling = Labeling { overlay: Overlay::new(ctx, free), scene, sight: &sight };
-    labeling.overlay.inscriptions(&inscriptions(scene, &sight));
-    if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
+    let mut labeling = Labeling { overlay: Overlay::new(ctx, free), scene, projection: &projection };
+    labeling.overlay.inscriptions(&inscriptions(scene, &projection));
+    if capture.as_ref().is_some_and(|capture| !capture.has_captions()) {
         return Ok(());
     }
     let close_up = close_up_labels(scene);
@@ -98,7 +98,7 @@ fn draw(
     drawn.labels = if is_on_replicas {
         Vec::new()
     } else {
-        hall.draw(&mut labeling.overlay, free, scene, &sight, focus.notes.len())
+        hall.draw(&mut labeling.overlay, free, scene, &projection, focus.notes.len())
     };
     if close_up.is_none() {
         drawn.labels.extend(labeling.services());
@@ -118,7 +118,8 @@ fn draw(
     } else if scene.staging.chain.is_some() {
         drawn.labels.extend(labeling.chain_notes(flights.tag()));
     } else if scene.staging.has_queue_beside {
-        drawn.labels = labeling.overlay.job_letters(&job_letters(scene, &sight), &job_names(&simulation));
+        drawn.labels =
+            labeling.overlay.job_letters(&job_letters(scene, &projection), &job_names(&simulation));
     } else if let Some(lab) = lab {
         drawn.lab(&mut labeling, lab, &flights, free.height() >= ROOMY && !is_on_replicas);
     } else {
@@ -127,7 +128,7 @@ fn draw(
         }
         // Slides, exports and a host's figures choose their own notes.
         let explains =
-            page.0.captions() && !is_scripted && studio.is_none() && page.0.controls != Controls::None;
+            page.0.captions() && !is_scripted && capture.is_none() && page.0.controls != Controls::None;
         drawn.labels.extend(labeling.notes(&state_notes(&labeling, focus, explains && !is_on_replicas)));
         if explains && is_on_replicas {
             drawn.labels.extend(labeling.notes(scene_notes::fenced_nodes(scene).as_slice()));

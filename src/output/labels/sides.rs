@@ -6,11 +6,11 @@ use switchyard_view::captions::{Anchor, Note, inscribed_bounds, scenery_bounds};
 use switchyard_view::layout::inscriptions::inscriptions;
 use switchyard_view::scene_notes::{Priority, SceneNote};
 use switchyard_view::scene_state::SceneState;
-use switchyard_view::scenes::compare::{blocker_note, job_note};
+use switchyard_view::scenes::side_by_side::{blocker_note, job_note};
 
 use super::labeling::{Labeling, Placed};
 use crate::driver::Simulation;
-use crate::output::camera::Sight;
+use crate::output::camera::Projection;
 use crate::output::split::Split;
 
 /// A smaller cluster has no room for a label that the visitor didn't ask for.
@@ -20,19 +20,20 @@ const ROOMY: egui::Vec2 = egui::vec2(400.0, 220.0);
 pub(super) fn draw(
     ctx: &egui::Context,
     split: &Split,
-    (simulation, scene, sight): (&Simulation, &SceneState, &Sight),
+    (simulation, scene, projection): (&Simulation, &SceneState, &Projection),
     (has_notes, has_reason): (bool, bool),
 ) -> Option<Placed> {
     let ([main, other], second, twin) = (split.panes?, split.second.as_ref()?, simulation.twin()?);
-    let mut labeling = Labeling { overlay: Overlay::new(ctx, main.scene.union(other.scene)), scene, sight };
+    let mut labeling =
+        Labeling { overlay: Overlay::new(ctx, main.scene.union(other.scene)), scene, projection };
     let mut placed = Vec::new();
-    for (room, world, scene, sight) in [
-        (main.scene, simulation.world(), scene, sight),
-        (other.scene, twin.time().world(), second.scene(), second.sight()),
+    for (room, world, scene, projection) in [
+        (main.scene, simulation.world(), scene, projection),
+        (other.scene, twin.time().world(), second.scene(), second.projection()),
     ] {
-        (labeling.scene, labeling.sight) = (scene, sight);
+        (labeling.scene, labeling.projection) = (scene, projection);
         labeling.overlay.move_to(room);
-        labeling.overlay.inscriptions(&inscriptions(scene, sight));
+        labeling.overlay.inscriptions(&inscriptions(scene, projection));
         let note = match scene.staging.pinned_job {
             _ if !has_notes => None,
             Some(job) => Some((job_note(world, job, has_reason), Priority::Required)),

@@ -16,7 +16,7 @@ use crate::views::page::Shown;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_message::<Routed<Scene>>();
-    app.add_systems(Update, open_scene.in_set(AppSystems::Direct));
+    app.add_systems(Update, open_scene.in_set(AppSystems::RunLessons));
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
 }
 

@@ -30,13 +30,13 @@ use switchyard_view::page::PageState;
 
 use crate::app::{AppSystems, InputSource};
 use crate::driver::Simulation;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::features::present::Presenter;
 use crate::features::script::Scripting;
 use crate::input::intents::IntentMessage;
 use crate::navigation::location::Location;
 use crate::navigation::modes::Lesson;
-use crate::output::camera::{FreeRect, InputCapture, OnPage, Orbit, Sight};
+use crate::output::camera::{FreeRect, InputCapture, OnPage, Orbit, Projection};
 use crate::output::labels::Drawn;
 use crate::output::scene::{CurrentScene, Selected};
 use crate::output::split::{Split, on_canvas};
@@ -112,7 +112,12 @@ pub(crate) fn carry_out(
     mut messages: MessageReader<PageMessage>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
-    (scene, sight, location, captions): (Res<CurrentScene>, Res<Sight>, Res<Location>, Res<Captions>),
+    (scene, projection, location, captions): (
+        Res<CurrentScene>,
+        Res<Projection>,
+        Res<Location>,
+        Res<Captions>,
+    ),
     (lesson, browser): (Res<State<Lesson>>, Res<Browser>),
     mut look: ResMut<Look>,
     mut page: ResMut<Page>,
@@ -120,7 +125,7 @@ pub(crate) fn carry_out(
     mut intents: MessageWriter<IntentMessage>,
     mut had_selection: Local<bool>,
 ) {
-    page.follow_run(simulation.run);
+    page.follow_run(simulation.run_id);
     terminal.0.set_snapshot(simulation.source.live());
     terminal.0.wait(simulation.world());
     for message in messages.read() {
@@ -168,22 +173,23 @@ pub(crate) fn carry_out(
             PageMessage::Complete(line) => terminal.0.complete(simulation.world(), line),
             PageMessage::OpenMenu => {
                 let on = selected.thing();
-                let seen = on.and_then(|thing| sight.point(view_of(&scene.0, thing)?.pose.at));
-                let at = seen.map_or((sight.canvas.x / 2.0, sight.canvas.y / 4.0), |at| (at.x, at.y));
+                let seen = on.and_then(|thing| projection.point(view_of(&scene.0, thing)?.pose.at));
+                let at =
+                    seen.map_or((projection.canvas.x / 2.0, projection.canvas.y / 4.0), |at| (at.x, at.y));
                 page.0.apply(&Intent::ShowMenu(Some(MenuPlace { on, at })));
             }
             PageMessage::Dismiss | PageMessage::Escape if page.0.apply(&Intent::Dismiss) => {}
             PageMessage::Dismiss => {
                 let is_in_hall = location.0.is_close_up && Hall::of(scene.0.racks.len()).is_some();
                 intents.write(IntentMessage(match page.0.open_node {
-                    _ if simulation.intake.is_shown() => Intent::CloseImport,
+                    _ if simulation.imports.is_shown() => Intent::CloseImport,
                     Some(_) if selected.0.is_empty() => Intent::OpenNode(None),
                     None if selected.0.is_empty() && (captions.holds_view() || is_in_hall) => Intent::Home,
                     _ => Intent::Select(None),
                 }));
             }
             PageMessage::Escape => {
-                let reported = simulation.intake.is_shown();
+                let reported = simulation.imports.is_shown();
                 // A lab's step may depend on its view.
                 let closes_details = page.0.open_tab().is_some() && *lesson.get() != Lesson::Lab;
                 let steps = match location.0.parent() {
@@ -239,10 +245,10 @@ fn draw(
     mut set: Local<SetUp>,
     (mut warm, mut split): (Local<bool>, ResMut<Split>),
     (mut page_ui, terminal): (Local<PageUi>, Res<Terminal>),
-    (look, around, orbit, sight): (Res<Look>, Res<CurrentSurroundings>, Res<Orbit>, Res<Sight>),
+    (look, around, orbit, projection): (Res<Look>, Res<CurrentSurroundings>, Res<Orbit>, Res<Projection>),
     (shown, page, simulation, scene): (Res<Shown>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
     (captions, mut drawn_caption): (Res<Captions>, ResMut<Drawn>),
-    (mut intents, studio): (ResMut<PanelIntents>, Option<Res<Studio>>),
+    (mut intents, capture): (ResMut<PanelIntents>, Option<Res<Capture>>),
     (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::platform::redraw::RedrawState>),
     (presenter, browser, mut scripting): (Res<Presenter>, Res<Browser>, ResMut<Scripting>),
 ) -> Result {
@@ -257,11 +263,11 @@ fn draw(
     }
     let Some(view) = &shown.page else { return Ok(()) };
     let mut stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
-    if studio.is_some() {
+    if capture.is_some() {
         stage.around.controls = Controls::None;
     }
-    let cluster = (&*simulation, &scene.0, &*sight);
-    if studio.as_ref().is_some_and(|studio| !studio.has_captions()) {
+    let cluster = (&*simulation, &scene.0, &*projection);
+    if capture.as_ref().is_some_and(|capture| !capture.has_captions()) {
         let free = split.lay_out((ctx, view, ctx.content_rect()), cluster, stage, &mut intents.0);
         free_rect.set_if_neq(FreeRect(Some(on_canvas(free))));
         return Ok(());
@@ -272,7 +278,7 @@ fn draw(
         return Ok(());
     }
     if let Some(investigation) = view.lab.as_ref().and_then(|lab| lab.investigation.as_ref()) {
-        page_ui.incident.follow(CluePlaces::of(investigation, &scene.0, &sight), &terminal.0);
+        page_ui.incident.follow(CluePlaces::of(investigation, &scene.0, &projection), &terminal.0);
     }
     // Labs and Details need the usual panels, which Present only enlarges.
     let drawn = if page.0.projector
@@ -295,8 +301,10 @@ fn draw(
         enlarge(&browser, how);
     }
     if let Some(direction) = page.0.pen {
-        let hosts: Vec<_> =
-            hosts(&scene.0).into_iter().filter_map(|(host, at)| Some((host, sight.on_page(at)?))).collect();
+        let hosts: Vec<_> = hosts(&scene.0)
+            .into_iter()
+            .filter_map(|(host, at)| Some((host, projection.on_page(at)?)))
+            .collect();
         let name = |side: &BTreeSet<Endpoint>| side_name(simulation.world().fleet(), side);
         let replaces = page.0.open_tab().is_none() && is_partitioned(simulation.world());
         pen_ui(ctx, free, &PenView { direction, replaces, hosts: &hosts, name: &name }, &mut intents.0);

@@ -5,9 +5,9 @@ use bevy_window::Window;
 use switchyard_panels::{Enlarge, Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
 
-use crate::app::{BeforeSimulate, InSight};
+use crate::app::{BeforeSimulate, PageVisible};
 use crate::driver::Simulation;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::input::intents::reactions::PlayRequested;
 use crate::output::panels::Page;
 use crate::output::scene::ReducedMotion;
@@ -21,11 +21,11 @@ pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
 
 pub(super) fn plugin(app: &mut App) {
     app.insert_resource(CurrentSurroundings::default())
-        .add_systems(PreStartup, follow)
-        .add_systems(First, follow);
+        .add_systems(PreStartup, apply_surroundings)
+        .add_systems(First, apply_surroundings);
     app.add_systems(
         Update,
-        hold_autoplay.in_set(BeforeSimulate::HoldAutoplay).run_if(not(resource_exists::<Studio>)),
+        hold_autoplay.in_set(BeforeSimulate::HoldAutoplay).run_if(not(resource_exists::<Capture>)),
     );
     app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
 }
@@ -37,12 +37,12 @@ pub(crate) fn enlarge(browser: &Browser, how: Enlarge) {
     });
 }
 
-fn follow(
+fn apply_surroundings(
     browser: Res<Browser>,
     mut around: ResMut<CurrentSurroundings>,
     mut look: ResMut<Look>,
     mut reduced: ResMut<ReducedMotion>,
-    mut seen: ResMut<InSight>,
+    mut seen: ResMut<PageVisible>,
     mut page: ResMut<Page>,
 ) {
     let now = browser.surroundings();

@@ -112,7 +112,7 @@ fn take_intents(
     if simulation.is_placeholder {
         return;
     }
-    let mut waits = simulation.intake.is_busy();
+    let mut waits = simulation.imports.is_busy();
     for intent in INTENTS.take() {
         // What follows a file, or the start of its run, is meant for that run.
         if waits && intent != Intent::Import(ImportIntent::Cancel) {
@@ -121,7 +121,7 @@ fn take_intents(
         }
         waits |= match intent {
             Intent::RunImported { fleet } => {
-                simulation.intake.import.source(fleet, 0).is_some_and(|source| !source.is_loaded())
+                simulation.imports.import.source(fleet, 0).is_some_and(|source| !source.is_loaded())
             }
             Intent::Import(_) => true,
             _ => false,
@@ -138,7 +138,7 @@ fn take_intents(
     if let Some(first) = [stop_at, seek].into_iter().flatten().flatten().min()
         && !std::mem::replace(&mut *scripted, true)
         && first < FIRST_MOMENT
-        && simulation.run == 0
+        && simulation.run_id == 0
         && simulation.world().interventions().is_empty()
     {
         simulation.rewind_to_start();
@@ -275,9 +275,9 @@ fn publish(
             .take(WAITING_TOLD)
             .map(|waiting| (waiting.job.0, waiting.reason.to_string()))
             .collect(),
-        import: simulation.intake.import.report(),
-        files: simulation.intake.import.rows(),
-        reading: simulation.intake.progress().map(|(share, _)| share),
+        import: simulation.imports.import.report(),
+        files: simulation.imports.import.rows(),
+        reading: simulation.imports.progress().map(|(share, _)| share),
         selected: selected.thing(),
         notice: &last_notice,
         frames: *frames,

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use bevy::prelude::*;
-use switchyard_panels::{Theme, UiColours};
+use switchyard_panels::{Theme, UiColors};
 
 use crate::platform::idle::request_frames;
 use crate::platform::redraw::RedrawState;
@@ -30,7 +30,7 @@ pub fn switchyard_colors(
     tint: &[f32],
     is_transparent: bool,
 ) {
-    UiColours::set_host_colors(Theme::from_dark_mode(is_dark), panels, accounts);
+    UiColors::set_host_colors(Theme::from_dark_mode(is_dark), panels, accounts);
     INBOX
         .set(Some(HostSurface { tint: tint.try_into().map_or(Vec3::ONE, Vec3::from_array), is_transparent }));
     request_frames();

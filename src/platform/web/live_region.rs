@@ -44,7 +44,7 @@ fn tell(
 ) {
     let Told { announcer, run, seen, jumping, compared } = &mut *told;
     let (world, now) = (simulation.world(), time.elapsed_secs_f64());
-    if run.replace(simulation.run) != Some(simulation.run) {
+    if run.replace(simulation.run_id) != Some(simulation.run_id) {
         announcer.new_run();
         (*jumping, *compared) = (true, None);
     }

@@ -23,7 +23,7 @@ pub(crate) enum OpenDialog {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_message::<OpenDialog>().add_systems(Update, open_dialogs.in_set(AppSystems::Decide));
+    app.add_message::<OpenDialog>().add_systems(Update, open_dialogs.in_set(AppSystems::ApplyIntents));
     app.add_plugins((
         exports::plugin,
         embed::plugin,

@@ -6,7 +6,7 @@ use switchyard_view::embed::Controls;
 use switchyard_view::page_scale::page_scale;
 
 use super::embed::CurrentSurroundings;
-use crate::features::export::Studio;
+use crate::features::export::Capture;
 use crate::output::panels::Page;
 use crate::platform::browser::Browser;
 
@@ -23,11 +23,11 @@ pub(super) fn plugin(app: &mut App) {
         move |window: Single<&mut Window>,
               page: Res<Page>,
               around: Res<CurrentSurroundings>,
-              studio: Option<Res<Studio>>| {
+              capture: Option<Res<Capture>>| {
             let is_shown_large = around.0.full_screen == Some(true) && around.0.controls != Controls::Full;
             let css_size = window.physical_size().as_vec2() / window.resolution.base_scale_factor();
-            let scale = match studio {
-                Some(studio) => css_size.x / studio.logical_width(),
+            let scale = match capture {
+                Some(capture) => css_size.x / capture.logical_width(),
                 None => page_scale(css_size.into(), size, page.0.projector || is_shown_large),
             };
             grow(window.into_inner(), scale);

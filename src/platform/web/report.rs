@@ -5,7 +5,7 @@ use std::cell::RefCell;
 
 use bevy::prelude::*;
 use switchyard_actions::events::sentence;
-use switchyard_actions::kept_run::KeptRun;
+use switchyard_actions::saved_run::SavedRun;
 use switchyard_engine::run_source::JobSource;
 
 use crate::app::AppSystems;
@@ -51,10 +51,10 @@ fn renew(
     let world = simulation.world();
     let json = |value: Result<String, serde_json::Error>| value.unwrap_or_else(|error| error.to_string());
     // Once per run, because a site with an initial state can be large.
-    if scenario.0 != Some(simulation.run) {
+    if scenario.0 != Some(simulation.run_id) {
         let full = simulation.source.full_scenario();
         let text = full.map_or_else(|error| error.to_string(), |full| json(serde_json::to_string(&full)));
-        *scenario = (Some(simulation.run), text);
+        *scenario = (Some(simulation.run_id), text);
     }
     let mut report = format!(
         "version {}\nscenario {}\ninterventions {}\nat {} ({} µs)\n",
@@ -76,12 +76,12 @@ fn renew(
     let run = match source.jobs {
         _ if simulation.is_covered() || simulation.is_derived() => String::new(),
         _ if plan.is_some() && source.from.is_none() => {
-            let mut run = KeptRun { plan, ..KeptRun::of(world, None) };
-            run.interventions.extend(simulation.time().upcoming().cloned());
+            let mut run = SavedRun { plan, ..SavedRun::of(world, None) };
+            run.interventions.extend(simulation.timeline().upcoming().cloned());
             json(serde_json::to_string(&run))
         }
         JobSource::Yard { nodes } if simulation.source.from.is_none() => {
-            json(serde_json::to_string(&KeptRun::of(world, nodes)))
+            json(serde_json::to_string(&SavedRun::of(world, nodes)))
         }
         _ => String::new(),
     };

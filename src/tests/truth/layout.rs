@@ -17,7 +17,7 @@ use switchyard_view::scene_state::Health;
 
 use super::Visit;
 use crate::driver::Simulation;
-use crate::output::camera::{OnPage, Orbit, Sight};
+use crate::output::camera::{OnPage, Orbit, Projection};
 use crate::output::scene::CurrentScene;
 use crate::platform::gui::{EguiContext, EguiOutput};
 
@@ -127,8 +127,8 @@ impl Visit {
 
     fn covered_subjects(&self, controls: &[Rect]) -> Vec<String> {
         let world = self.app.app.world();
-        let (scene, sight, orbit) =
-            (&world.resource::<CurrentScene>().0, world.resource::<Sight>(), world.resource::<Orbit>());
+        let (scene, projection, orbit) =
+            (&world.resource::<CurrentScene>().0, world.resource::<Projection>(), world.resource::<Orbit>());
         // On its way and in a close-up, the camera may put anything behind a panel.
         if orbit.is_zoomed()
             || orbit.now.target.distance(orbit.goal.target) > 0.01
@@ -154,7 +154,7 @@ impl Visit {
         let mut defects = Vec::new();
         for thing in dead.chain(scene.replicas.iter().map(|replica| Thing::Replica(replica.id))) {
             let corners =
-                bounds_of(scene, thing).unwrap().corners().map(|corner| sight.on_page(corner).unwrap());
+                bounds_of(scene, thing).unwrap().corners().map(|corner| projection.on_page(corner).unwrap());
             let mut seen = Rect::from_points(&corners);
             if matches!(thing, Thing::Replica(_)) {
                 // Its role is written next to its crown, above its front.

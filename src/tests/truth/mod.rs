@@ -65,9 +65,9 @@ impl Visit {
             assert_eq!(app.browser.contents().link_error, "");
             app.frame();
         }
-        let replays = [(); 2].map(|()| Replay::new(app.simulation().time()));
+        let replays = [(); 2].map(|()| Replay::new(app.simulation().timeline()));
         let mut visit = Visit {
-            run: app.simulation().run,
+            run: app.simulation().run_id,
             app,
             replays,
             terminal_asked: None,
@@ -161,8 +161,8 @@ impl Visit {
             && (!playback.playing || playback.pace <= switchyard_scene::cues::FAST)
             && self.terminal_asked.replace(moment) != Some(moment);
         let (resources, simulation) = (self.app.app.world(), self.app.simulation());
-        if std::mem::replace(&mut self.run, simulation.run) != simulation.run {
-            self.replays = [(); 2].map(|()| Replay::new(simulation.time()));
+        if std::mem::replace(&mut self.run, simulation.run_id) != simulation.run_id {
+            self.replays = [(); 2].map(|()| Replay::new(simulation.timeline()));
         }
         let actions = simulation.world().interventions();
         let earlier = actions.iter().take_while(|action| action.at < actions.last().unwrap().at).count();
@@ -173,7 +173,7 @@ impl Visit {
             // The name on the screen decides which run the numbers have to match.
             baseline: compared.map(|view| {
                 let kept = if view.label == "without your changes" { 0 } else { earlier };
-                self.replays[kept.min(1)].at(simulation.time(), &actions[..kept], view.difference.at)
+                self.replays[kept.min(1)].at(simulation.timeline(), &actions[..kept], view.difference.at)
             }),
             page: resources.resource::<Shown>().page.as_ref().unwrap(),
             caption: resources.resource::<Captions>().shown(),

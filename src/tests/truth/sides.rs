@@ -5,12 +5,12 @@ use bevy_window::Window;
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::compare::{LEFT, Pair, Side};
+use switchyard_actions::scenes::side_by_side::{LEFT, Pair, Side};
 use switchyard_actions::thing::Thing;
 use switchyard_model::stream;
 use switchyard_sim::{Agent, Command, JobState, World};
 use switchyard_view::layout::lane::lane_blocks;
-use switchyard_view::scenes::compare::SideOption;
+use switchyard_view::scenes::side_by_side::SideOption;
 
 use super::super::fake_browser::stall_workers;
 use super::Visit;
@@ -159,7 +159,7 @@ fn pointing_at_a_job_of_the_twin_labels_it_on_both_sides() {
     let world = visit.app.app.world_mut();
     let second = world.resource::<Split>().second.as_ref().unwrap();
     let block = lane_blocks(second.scene())[1];
-    let at = second.sight().point(block.pose.world(Vec3::Y * block.size.y / 2.0));
+    let at = second.projection().point(block.pose.world(Vec3::Y * block.size.y / 2.0));
     world.query::<&mut Window>().single_mut(world).unwrap().set_cursor_position(at);
     visit.wait(4);
     assert_eq!(visit.notes().matches(&format!("Job {} ", block.job)).count(), 2, "{}", visit.notes());
@@ -172,9 +172,9 @@ fn it_opens_on_the_current_run_and_a_script_changes_one_side() {
     stall_workers();
     let mut visit = Visit::open("v=1&nodes=8&t=5min");
     visit.press(Intent::Pause);
-    let (run, secs) = (visit.app.simulation().run, visit.secs());
+    let (run, secs) = (visit.app.simulation().run_id, visit.secs());
     visit.settle(Pair::play(&[Side::named("no-such-policy"), Side::current()]));
-    assert_eq!((visit.app.simulation().run, visit.scene().name), (run, None));
+    assert_eq!((visit.app.simulation().run_id, visit.scene().name), (run, None));
 
     visit.settle(Pair::play(&[Side::named("kueue"), Side::current()]));
     visit.settle(Intent::Do(Command::SetScript("fn priority(job) { -job.limit_minutes }".into())));

@@ -39,7 +39,7 @@ fn advice(visit: &mut Visit) -> Prediction {
 
 fn rerun(visit: &mut Visit, intents: Vec<Intent>) {
     visit.app.act(intents);
-    let start = Timeline::new(visit.app.simulation().time().history().at(SimTime::ZERO));
+    let start = Timeline::new(visit.app.simulation().timeline().history().at(SimTime::ZERO));
     visit.replays = [(); 2].map(|()| Replay::new(&start));
 }
 
@@ -78,7 +78,7 @@ fn the_halls_advice_holds_and_keeps_the_visitors_kill() {
     assert!(allows(predicted, after) && after < before, "{before} to {after}, not {predicted}");
     assert_eq!((visit.secs() as u64, &scene(&visit).numbered_nodes), (11_000, &pins));
     visit.press(Intent::Undo);
-    assert_eq!(visit.app.simulation().time().course(), []);
+    assert_eq!(visit.app.simulation().timeline().course(), []);
 }
 
 /// With these settings, a wait of two minutes makes the run miss a checkpoint just before its failure at 13:38.

@@ -17,7 +17,7 @@ use super::EVERY;
 use crate::driver::Simulation;
 use crate::input::pointer::Clicked;
 use crate::output::accessibility::Announce;
-use crate::output::camera::{InputCapture, Sight};
+use crate::output::camera::{InputCapture, Projection};
 use crate::output::scene::{CurrentScene, Hovered, Selected};
 
 /// Steers the tour that explains the scene.
@@ -45,7 +45,7 @@ impl Explanation {
 }
 
 pub(super) fn answer(
-    (simulation, scene, sight): (Res<Simulation>, Res<CurrentScene>, Res<Sight>),
+    (simulation, scene, projection): (Res<Simulation>, Res<CurrentScene>, Res<Projection>),
     time: Res<Time<Real>>,
     mut messages: MessageReader<TourMessage>,
     mut clicks: MessageReader<Clicked>,
@@ -76,7 +76,7 @@ pub(super) fn answer(
     }
     if let Some(click) = clicks.read().filter(|click| click.button == MouseButton::Left).last() {
         *tour = Tour::default();
-        *clicked = pick_detail(&scene.0, &sight.ray(click.at)).map(|(detail, at)| {
+        *clicked = pick_detail(&scene.0, &projection.ray(click.at)).map(|(detail, at)| {
             let caption = explain(detail, at);
             let secs = 1.5 * caption.reading_secs();
             (caption, secs)
@@ -85,7 +85,7 @@ pub(super) fn answer(
 }
 
 pub(super) fn hover(
-    (simulation, scene, sight): (Res<Simulation>, Res<CurrentScene>, Res<Sight>),
+    (simulation, scene, projection): (Res<Simulation>, Res<CurrentScene>, Res<Projection>),
     (hovered, selected): (Res<Hovered>, Res<Selected>),
     (captured, buttons): (Res<InputCapture>, Res<ButtonInput<MouseButton>>),
     window: Single<&Window>,
@@ -101,7 +101,7 @@ pub(super) fn hover(
         return;
     }
     *last = time.elapsed_secs_f64();
-    let detail = pick_detail(&scene.0, &sight.ray(at)).map(|(detail, _)| about_detail(detail));
+    let detail = pick_detail(&scene.0, &projection.ray(at)).map(|(detail, _)| about_detail(detail));
     // Keep showing a node's name and state while its icon is hovered.
     let thing =
         hovered.0.filter(|thing| detail.is_none() || matches!(thing, Thing::Node(_) | Thing::Slot(..)));
@@ -110,7 +110,7 @@ pub(super) fn hover(
         Some(HoverTag {
             title: view.title,
             state: view.headline,
-            team: team_of(simulation.world(), &scene.0, simulation.scene_builder.job_colours(), thing),
+            team: team_of(simulation.world(), &scene.0, simulation.scene_builder.job_colors(), thing),
             about: detail.unwrap_or(about_thing(thing)).1,
         })
     });

@@ -130,7 +130,7 @@ fn notice_interruptions(
     let selects = picks.read().count() > 0;
     let dismisses = moved_on.read().count() > 0;
     let now = Position {
-        course: (simulation.run, simulation.time().branch()),
+        course: (simulation.run_id, simulation.timeline().branch()),
         now: world.now(),
         interventions: world.interventions().len(),
         is_placeholder: simulation.is_placeholder,
@@ -191,7 +191,7 @@ fn narrate(
     let has_touch = window.width() < MIDDLE || browser.has_touch();
     let headline = match simulation.scene().filter(|scene| scene.covers_cluster()) {
         Some(scene) => Caption::new(Topic::Headline, scene.id.title(), ""),
-        None => headline(world, controls, simulation.scene_builder.job_colours().by, has_touch),
+        None => headline(world, controls, simulation.scene_builder.job_colors().by, has_touch),
     };
     captions.story = observed.story.as_ref().unwrap_or(&headline).clone();
     let is_selected = browser.is_caption_selected();
@@ -265,7 +265,7 @@ fn narrate(
     }
     if controls == Controls::None {
         wanted.offers.clear();
-    } else if !simulation.time().is_live()
+    } else if !simulation.timeline().is_live()
         && wanted.offers.len() < 3
         && labs.view().is_none()
         && wanted.topic != Topic::Baseline

@@ -3,7 +3,7 @@
 /** @typedef {{ moves: string[], time: number, hasEnded: boolean }} Attempt */
 /** @typedef {{ step: string, script: string, time: number, missed?: boolean }} Solution `missed` is unset until it is scored. */
 
-/** As in crates/classroom/src/hand_in.rs. */
+/** As in crates/classroom/src/submission.rs. */
 const MOST_ATTEMPTS = 50;
 
 /** As in crates/lessons/src/lab/adjustment.rs. */

@@ -1,4 +1,4 @@
-// Gets the frames of a picture or a clip from src/features/export/studio.rs.
+// Gets the frames of a picture or a clip from src/features/export/capture.rs.
 
 import { element, find } from '../elements.mjs';
 import { paintText } from '../text/paint.mjs';

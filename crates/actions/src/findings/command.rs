@@ -5,7 +5,7 @@ use switchyard_engine::what_if::{Change, Question};
 use switchyard_format::quoted;
 use switchyard_settings::table;
 
-use crate::scenes::compare::Side;
+use crate::scenes::side_by_side::Side;
 
 /// Whether two items of `--policies` are spellings of one policy, which a comparison can't list twice.
 pub(super) fn is_same_policy(subject: &Subject, names: [&str; 2]) -> bool {

@@ -9,7 +9,7 @@ use switchyard_scheduler::{NamedPolicy, Policy};
 
 use super::command::is_same_policy;
 use super::{Row, Verdict};
-use crate::scenes::compare::Side;
+use crate::scenes::side_by_side::Side;
 
 /// Each Kubernetes policy that spreads pods, and the same one with bin packing.
 const PACKING: [[&str; 2]; 3] = [

@@ -19,7 +19,7 @@ pub use self::command::plan;
 pub use self::levers::Group;
 pub use self::survey::{FEWEST_TO_SLICE, Survey};
 pub use self::waits::{SizeWaits, Waits};
-use crate::scenes::compare::Side;
+use crate::scenes::side_by_side::Side;
 
 /// What to find out. Each string is a [`Side`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -18,7 +18,7 @@ use switchyard_inputs::{Error, Session, refuse};
 use super::command::{self, is_same_policy, plan};
 use super::waits::{JobWaits, SizeRule};
 use super::{Findings, Question, Row, Verdict, Waits, levers};
-use crate::scenes::compare::{OTHER_WORKLOADS, Side};
+use crate::scenes::side_by_side::{OTHER_WORKLOADS, Side};
 
 /// With fewer jobs than this, hardly any would have to wait within a slice.
 pub const FEWEST_TO_SLICE: usize = 100;

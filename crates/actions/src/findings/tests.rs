@@ -4,7 +4,7 @@
 use switchyard_engine::verdict::Mismatch;
 
 use super::*;
-use crate::scenes::compare::examples::ExampleRun;
+use crate::scenes::side_by_side::examples::ExampleRun;
 
 fn example(name: &str) -> RunSource {
     ExampleRun::named(name).unwrap().source()

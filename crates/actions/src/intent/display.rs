@@ -18,7 +18,7 @@ use crate::thing::Thing;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
-pub enum Colouring {
+pub enum Coloring {
     /// The account that the job is charged to.
     #[default]
     Account,
@@ -48,34 +48,34 @@ pub enum Palette {
     Terms,
 }
 
-impl Colouring {
-    pub const ALL: [Colouring; 6] = [
-        Colouring::Account,
-        Colouring::Job,
-        Colouring::State,
-        Colouring::Utilisation,
-        Colouring::Wait,
-        Colouring::Term,
+impl Coloring {
+    pub const ALL: [Coloring; 6] = [
+        Coloring::Account,
+        Coloring::Job,
+        Coloring::State,
+        Coloring::Utilisation,
+        Coloring::Wait,
+        Coloring::Term,
     ];
 
     /// What the color stands for, in a word.
     pub const fn name(self) -> &'static str {
         match self {
-            Colouring::Account => "team",
-            Colouring::Job => "job",
-            Colouring::State => "state",
-            Colouring::Utilisation => "utilization",
-            Colouring::Wait => "wait time",
-            Colouring::Term => "Raft term",
+            Coloring::Account => "team",
+            Coloring::Job => "job",
+            Coloring::State => "state",
+            Coloring::Utilisation => "utilization",
+            Coloring::Wait => "wait time",
+            Coloring::Term => "Raft term",
         }
     }
 
     /// The palette that this coloring uses.
     pub const fn palette(self) -> Palette {
         match self {
-            Colouring::Account | Colouring::Job | Colouring::State => Palette::Kinds,
-            Colouring::Utilisation | Colouring::Wait => Palette::Steps,
-            Colouring::Term => Palette::Terms,
+            Coloring::Account | Coloring::Job | Coloring::State => Palette::Kinds,
+            Coloring::Utilisation | Coloring::Wait => Palette::Steps,
+            Coloring::Term => Palette::Terms,
         }
     }
 }

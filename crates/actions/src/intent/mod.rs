@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 pub use crate::raft_by_hand::RaftIntent;
 pub use crate::your_job::JobIntent;
-pub use display::{Colouring, FullPage, LaneOf, MenuPlace, Palette, Tab};
+pub use display::{Coloring, FullPage, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
     BoardIntent, CheckIntent, CompareIntent, Download, ExportIntent, File, InvestigateIntent, LabIntent,
     NowIntent, PlannerIntent, PresentIntent, ScriptIntent, TeachIntent,
@@ -30,9 +30,9 @@ use crate::baseline::Reference;
 use crate::entry::EntryId;
 use crate::events::EventFilter;
 use crate::job_table::TableIntent;
-use crate::kept_run::KeptRun;
 use crate::operations::{Check, Failure};
 use crate::queue::{Column, QueueFilter};
+use crate::saved_run::SavedRun;
 use crate::scenes::Scene;
 use crate::thing::Thing;
 use crate::timeline::StopCondition;
@@ -168,7 +168,7 @@ pub enum Intent {
     /// Glide to an object, or back to the whole cluster. This opens or closes a node as needed.
     LookAt(Option<Thing>),
     /// Choose what job colors represent.
-    ColourBy(Colouring),
+    ColourBy(Coloring),
     /// Select an object, or clear the selection.
     Select(Option<Thing>),
     /// Add an object to the selection, or remove it if it is already selected.
@@ -206,7 +206,7 @@ pub enum Intent {
         backfill: bool,
     },
     /// Restore a saved run by replaying it to where it stopped.
-    TakeUp(KeptRun),
+    TakeUp(SavedRun),
     /// Fit the whole cluster in view.
     Home,
     /// Move the camera to the selection.

@@ -3,7 +3,7 @@
 //! Commands use explicit IDs, so a replay doesn't depend on the current leader or selection.
 
 mod cut;
-mod lesson;
+mod example_partitions;
 mod power;
 mod repairs;
 mod victim;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use cut::partition;
 pub use cut::{side_of, usual_side};
-pub use lesson::is_partitioned;
+pub use example_partitions::is_partitioned;
 pub use power::{has_power, is_busy, power};
 use power::{kill_leader, power_of_all};
 pub use repairs::repairs;
@@ -112,13 +112,17 @@ fn action_of(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>,
         {
             return action_of(&Intent::CutSelected, now);
         }
-        Intent::PartitionDuringWrite if let Some((at, side)) = lesson::during_next_write(now.world) => {
+        Intent::PartitionDuringWrite
+            if let Some((at, side)) = example_partitions::during_next_write(now.world) =>
+        {
             Action::ApplyAt(at, vec![Command::Partition(side)])
         }
         Intent::PartitionNetwork | Intent::PartitionDuringWrite => {
             let heal = is_partitioned(now.world).then_some(Command::Heal);
             Action::Apply(
-                heal.into_iter().chain([Command::Partition(lesson::next_side(now.world))]).collect(),
+                heal.into_iter()
+                    .chain([Command::Partition(example_partitions::next_side(now.world))])
+                    .collect(),
             )
         }
         Intent::ToggleFailure(failure) => Action::Apply(failure.toggle(now.world)),

@@ -17,7 +17,6 @@
 //! and check its sentences in `src/tests/truth/`.
 
 mod cluster;
-pub mod compare;
 mod definition;
 mod forecast;
 mod hall;
@@ -30,6 +29,7 @@ mod quotas;
 pub mod raft;
 mod scheduler;
 mod session;
+pub mod side_by_side;
 
 use serde::{Deserialize, Serialize};
 use switchyard_engine::run_source::RunSource;
@@ -53,7 +53,7 @@ macro_rules! scene_list {
             Jobs => jobs,
             Quotas => quotas,
             Nvl72 => nvl72,
-            Compare => compare,
+            Compare => side_by_side,
             Forecast => forecast,
             Scheduler => scheduler,
             Operations => operations,

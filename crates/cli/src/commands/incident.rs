@@ -207,7 +207,7 @@ fn timeout(text: &str) -> Result<u64, &'static str> {
 
 pub(crate) fn run(args: &IncidentArgs) -> Result<Exit, Failure> {
     let page = match &args.command {
-        IncidentCommand::List(args) => incident_page::list(&incident::catalogue(&args.folder)?, args.json),
+        IncidentCommand::List(args) => incident_page::list(&incident::catalog(&args.folder)?, args.json),
         IncidentCommand::Show(args) => show_one(args)?,
         IncidentCommand::Run(args) => benchmark(args)?,
         IncidentCommand::Score(args) => score(args)?,
@@ -218,7 +218,7 @@ pub(crate) fn run(args: &IncidentArgs) -> Result<Exit, Failure> {
 }
 
 fn show_one(args: &ShowArgs) -> Result<String, Failure> {
-    let case = incident::named(&incident::catalogue(&args.folder)?, &args.incident, args.seed)?;
+    let case = incident::named(&incident::catalog(&args.folder)?, &args.incident, args.seed)?;
     let world = incident::run_to(case.world(), args.until.unwrap_or(case.reported_at()))?;
     Ok(incident_page::case(&case, &world, args))
 }
@@ -231,8 +231,8 @@ fn benchmark(args: &RunArgs) -> Result<String, Failure> {
         return Err(Failure::OnlyFiles { option: "--output" });
     }
     paths::check(&[], &[("--output", args.output.as_deref())])?;
-    let catalogue = incident::catalogue(&args.set.folder)?;
-    let incidents = incident::chosen(&catalogue, &args.set)?;
+    let catalog = incident::catalog(&args.set.folder)?;
+    let incidents = incident::chosen(&catalog, &args.set)?;
     let tasks = incident::tasks(&incidents, args.set.seeds);
     let given = tasks.iter().map(|task| answer(args, &incidents, *task)).collect::<Result<Vec<_>, _>>()?;
     if let Some(path) = &args.output {
@@ -263,16 +263,16 @@ fn answer(args: &RunArgs, incidents: &[&Incident], task: Task<'_>) -> Result<Opt
 }
 
 fn score(args: &ScoreArgs) -> Result<String, Failure> {
-    let catalogue = incident::catalogue(&args.set.folder)?;
-    let incidents = incident::chosen(&catalogue, &args.set)?;
+    let catalog = incident::catalog(&args.set.folder)?;
+    let incidents = incident::chosen(&catalog, &args.set)?;
     let tasks = incident::tasks(&incidents, args.set.seeds);
-    let given = args.answers.as_ref().map(|path| answers::read(path, &catalogue, &tasks)).transpose()?;
+    let given = args.answers.as_ref().map(|path| answers::read(path, &catalog, &tasks)).transpose()?;
     Ok(incident_scores::page(&incidents, given.as_ref().map(|given| (&*tasks, &**given)), args.json))
 }
 
 fn check(args: &SetArgs) -> Result<Exit, Failure> {
-    let (catalogue, mut exit) = (incident::catalogue(&args.folder)?, Exit::Ok);
-    for incident in incident::chosen(&catalogue, args)? {
+    let (catalog, mut exit) = (incident::catalog(&args.folder)?, Exit::Ok);
+    for incident in incident::chosen(&catalog, args)? {
         let mut line =
             format!("{}: passed with {}", incident.id, switchyard_format::counted(args.seeds, "seed"));
         for seed in 0..args.seeds {

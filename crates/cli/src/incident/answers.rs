@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use serde_json::{Map, Value, json};
-use switchyard_incident::{Answer, Catalogue};
+use switchyard_incident::{Answer, Catalog};
 
 use super::Task;
 use crate::failure::Failure;
@@ -31,7 +31,7 @@ pub(crate) fn write(tasks: &[Task<'_>], answers: &[Option<Answer>]) -> String {
 /// The answer to each task, where there is one.
 pub(crate) fn read(
     path: &Path,
-    catalogue: &Catalogue,
+    catalog: &Catalog,
     tasks: &[Task<'_>],
 ) -> Result<Vec<Option<Answer>>, Failure> {
     let names: Vec<_> = tasks.iter().map(|(incident, seed)| (incident.task(), *seed)).collect();
@@ -47,7 +47,7 @@ pub(crate) fn read(
             .remove("seed")
             .map_or(Some(0), |seed| seed.as_u64())
             .ok_or("seed must be a non-negative integer")?;
-        let incident = catalogue
+        let incident = catalog
             .all()
             .iter()
             .find(|incident| incident.task() == task)

@@ -7,7 +7,7 @@ use crate::commands::incident::FolderArgs;
 
 /// A console at the time an incident is reported.
 pub(super) fn console(id: &str) -> Console {
-    let case = super::named(&super::catalogue(&FolderArgs { from: None }).unwrap(), id, None).unwrap();
+    let case = super::named(&super::catalog(&FolderArgs { from: None }).unwrap(), id, None).unwrap();
     Console::new(super::run_to(case.world(), case.reported_at()).unwrap())
 }
 

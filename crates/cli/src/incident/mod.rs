@@ -12,7 +12,7 @@ pub(crate) mod walk;
 
 use std::path::{Path, PathBuf};
 
-use switchyard_incident::{BUILT_IN, Case, Catalogue, Incident};
+use switchyard_incident::{BUILT_IN, Case, Catalog, Incident};
 use switchyard_model::SimTime;
 use switchyard_sim::World;
 
@@ -27,23 +27,23 @@ pub(crate) const HOSTS: &str = "ctl (slurmctld), dbd (slurmdbd and its database)
 /// An incident with a seed.
 pub(crate) type Task<'a> = (&'a Incident, u64);
 
-pub(crate) fn catalogue(args: &FolderArgs) -> Result<Catalogue, Failure> {
-    let mut catalogue = Catalogue::default();
+pub(crate) fn catalog(args: &FolderArgs) -> Result<Catalog, Failure> {
+    let mut catalog = Catalog::default();
     let Some(path) = &args.from else {
         BUILT_IN
             .iter()
-            .try_for_each(|(name, text)| catalogue.add(name, text.as_bytes()))
+            .try_for_each(|(name, text)| catalog.add(name, text.as_bytes()))
             .map_err(Failure::Incident)?;
-        return Ok(catalogue);
+        return Ok(catalog);
     };
     for file in files_in(path)? {
         paths::check_found(&file)?;
-        catalogue.add(&open::name_of(&file), open::text_of(&file)?.as_bytes()).map_err(Failure::Incident)?;
+        catalog.add(&open::name_of(&file), open::text_of(&file)?.as_bytes()).map_err(Failure::Incident)?;
     }
-    if catalogue.all().is_empty() {
+    if catalog.all().is_empty() {
         return Err(Failure::Incident(format!("{} contains no incident files (*.json)", path.display())));
     }
-    Ok(catalogue)
+    Ok(catalog)
 }
 
 fn files_in(path: &Path) -> Result<Vec<PathBuf>, Failure> {
@@ -58,23 +58,23 @@ fn files_in(path: &Path) -> Result<Vec<PathBuf>, Failure> {
     Ok(files)
 }
 
-fn by_id<'a>(catalogue: &'a Catalogue, id: &str) -> Result<&'a Incident, Failure> {
-    catalogue.all().iter().find(|incident| incident.id.eq_ignore_ascii_case(id)).ok_or_else(|| {
-        let ids: Vec<&str> = catalogue.all().iter().map(|incident| &*incident.id).collect();
+fn by_id<'a>(catalog: &'a Catalog, id: &str) -> Result<&'a Incident, Failure> {
+    catalog.all().iter().find(|incident| incident.id.eq_ignore_ascii_case(id)).ok_or_else(|| {
+        let ids: Vec<&str> = catalog.all().iter().map(|incident| &*incident.id).collect();
         Failure::Question(format!("unknown incident \"{id}\"; the IDs are {}", ids.join(", ")))
     })
 }
 
 /// The runnable incidents that the arguments select.
-pub(crate) fn chosen<'a>(catalogue: &'a Catalogue, args: &SetArgs) -> Result<Vec<&'a Incident>, Failure> {
+pub(crate) fn chosen<'a>(catalog: &'a Catalog, args: &SetArgs) -> Result<Vec<&'a Incident>, Failure> {
     let mut ranges = Vec::new();
     for word in &args.only {
         let (first, last) = word.split_once("..").unwrap_or((word, word));
-        ranges.push(&by_id(catalogue, first)?.id..=&by_id(catalogue, last)?.id);
+        ranges.push(&by_id(catalog, first)?.id..=&by_id(catalog, last)?.id);
     }
     let is_chosen =
         |incident: &&Incident| ranges.is_empty() || ranges.iter().any(|range| range.contains(&&incident.id));
-    let chosen: Vec<_> = catalogue.runnable().filter(is_chosen).collect();
+    let chosen: Vec<_> = catalog.runnable().filter(is_chosen).collect();
     if chosen.is_empty() {
         return refuse!("none of the selected incidents can be run; see `switchyard incident list`");
     }
@@ -95,13 +95,13 @@ pub(crate) fn case_of((incident, seed): Task<'_>) -> Result<Case, Failure> {
 }
 
 /// Looks up a case by incident number or ID.
-pub(crate) fn named(catalogue: &Catalogue, name: &str, seed: Option<u64>) -> Result<Case, Failure> {
+pub(crate) fn named(catalog: &Catalog, name: &str, seed: Option<u64>) -> Result<Case, Failure> {
     match (name.parse(), seed) {
-        (Ok(ticket), None) => catalogue.case(ticket).map_err(Failure::Question),
+        (Ok(ticket), None) => catalog.case(ticket).map_err(Failure::Question),
         (Ok(_), Some(_)) => {
             refuse!("--seed can't be used with an incident number, which already determines the seed")
         }
-        (Err(()), _) => case_of((by_id(catalogue, name)?, seed.unwrap_or(0))),
+        (Err(()), _) => case_of((by_id(catalog, name)?, seed.unwrap_or(0))),
     }
 }
 

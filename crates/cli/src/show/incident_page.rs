@@ -1,14 +1,14 @@
 //! The list of incidents, and one case with or without its answer.
 
 use serde_json::{Value, json};
-use switchyard_incident::{Case, Catalogue, Component, Incident};
+use switchyard_incident::{Case, Catalog, Component, Incident};
 use switchyard_sim::World;
 use switchyard_terminal::PROMPT;
 
 use crate::commands::incident::ShowArgs;
 
-pub(crate) fn list(catalogue: &Catalogue, as_json: bool) -> String {
-    let all = catalogue.all().iter();
+pub(crate) fn list(catalog: &Catalog, as_json: bool) -> String {
+    let all = catalog.all().iter();
     if as_json {
         let object = |one: &Incident| {
             json!({

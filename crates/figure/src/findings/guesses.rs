@@ -1,7 +1,7 @@
 //! The score for giving every incident the same answer, as the set of incidents grows.
 
 use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
-use switchyard_incident::{Answer, BUILT_IN, Catalogue, Component, DEGENERATE_ABOVE, Score};
+use switchyard_incident::{Answer, BUILT_IN, Catalog, Component, DEGENERATE_ABOVE, Score};
 use switchyard_model::SimTime;
 use switchyard_settings::values::whole;
 
@@ -15,7 +15,7 @@ const FEWEST: usize = 2;
 const USUAL: usize = 5;
 
 pub(super) struct Guesses {
-    catalog: Catalogue,
+    catalog: Catalog,
     /// The set is this many incidents from the start of the catalog.
     count: usize,
     answer: Component,
@@ -24,7 +24,7 @@ pub(super) struct Guesses {
 
 impl Guesses {
     pub(super) fn new(attributes: &Attributes) -> Result<Guesses, FigureError> {
-        let mut catalog = Catalogue::default();
+        let mut catalog = Catalog::default();
         for (file, text) in BUILT_IN {
             catalog.add(file, text.as_bytes()).map_err(|problem| FigureError::new("figure", &problem))?;
         }

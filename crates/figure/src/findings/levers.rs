@@ -2,8 +2,8 @@
 
 use switchyard_actions::findings::{Findings, Question, Row, Survey, Verdict};
 use switchyard_actions::scenes::SceneSession;
-use switchyard_actions::scenes::compare::examples::ExampleRun;
-use switchyard_actions::scenes::compare::{Pair, Side};
+use switchyard_actions::scenes::side_by_side::examples::ExampleRun;
+use switchyard_actions::scenes::side_by_side::{Pair, Side};
 use switchyard_drawing::{Canvas, Color, Label, Rect, point};
 use switchyard_format::grouped;
 use switchyard_model::{SharedSort, SimTime};

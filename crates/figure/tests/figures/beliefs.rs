@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use switchyard_actions::operations::{Failure, started_since};
-use switchyard_actions::scenes::compare::Pair;
+use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_drawing::{Color, Geometry};
 use switchyard_figure::{Interactive, Size, figures_in, findings};
 use switchyard_link::{Files, Link, Opening};

@@ -1,7 +1,7 @@
 //! The website's incidents. They are all fetched together, so that network requests don't reveal which one is
 //! being played.
 
-use switchyard_incident::{Case, Catalogue, Incident, Score, Ticket};
+use switchyard_incident::{Case, Catalog, Incident, Score, Ticket};
 
 const FOLDER: &str = "incidents/";
 const INDEX: &str = "incidents/index.json";
@@ -9,7 +9,7 @@ const MOST_FILES: usize = 200;
 
 #[derive(Debug, Default)]
 pub struct Library {
-    pub(crate) catalogue: Catalogue,
+    pub(crate) catalog: Catalog,
     /// The paths that were requested but haven't arrived.
     awaited: Vec<String>,
     problem: Option<String>,
@@ -23,10 +23,10 @@ pub struct Library {
 impl Library {
     /// The first file to fetch, or `None` if everything is loaded or loading.
     pub fn want(&mut self) -> Option<String> {
-        if !self.awaited.is_empty() || self.problem.is_none() && !self.catalogue.all().is_empty() {
+        if !self.awaited.is_empty() || self.problem.is_none() && !self.catalog.all().is_empty() {
             return None;
         }
-        (self.catalogue, self.problem, self.awaited) = (Catalogue::default(), None, vec![INDEX.to_owned()]);
+        (self.catalog, self.problem, self.awaited) = (Catalog::default(), None, vec![INDEX.to_owned()]);
         Some(INDEX.to_owned())
     }
 
@@ -39,7 +39,7 @@ impl Library {
         self.awaited.retain(|awaited| awaited != path);
         let next = bytes.map_err(|why| format!("{path}: {why}")).and_then(|bytes| match path {
             INDEX => paths_in(&bytes),
-            _ => self.catalogue.add(path, &bytes).map(|()| Vec::new()),
+            _ => self.catalog.add(path, &bytes).map(|()| Vec::new()),
         });
         let next = next.map_err(|problem| self.problem = Some(problem)).unwrap_or_default();
         self.awaited.extend_from_slice(&next);
@@ -55,7 +55,7 @@ impl Library {
     /// if there is none nearby.
     pub fn unplayed(&self, seed: u64) -> Ticket {
         let is_new = |ticket: &Ticket| {
-            self.catalogue.find(*ticket).is_none_or(|incident| !self.played.contains(&incident.canary))
+            self.catalog.find(*ticket).is_none_or(|incident| !self.played.contains(&incident.canary))
         };
         (seed..seed + 200).map(Ticket::any).find(is_new).unwrap_or(Ticket::any(seed))
     }
@@ -70,7 +70,7 @@ impl Library {
             {
                 (Some(dropped), _) => Case::new(dropped, ticket.seed),
                 (None, Some(problem)) => Err(problem.clone()),
-                (None, None) => self.catalogue.case(ticket),
+                (None, None) => self.catalog.case(ticket),
             };
         self.played.extend(case.iter().map(|case| case.incident.canary.clone()));
         Some(case)

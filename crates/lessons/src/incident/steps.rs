@@ -80,7 +80,7 @@ impl Investigation {
         view.can_go_back = false;
         if let Some(answer) = self.answer().filter(|_| self.is_answered()) {
             let (incident, score) = (&self.case.incident, library.score);
-            let blind = best_constant(&library.catalogue.runnable().collect::<Vec<_>>()).1;
+            let blind = best_constant(&library.catalog.runnable().collect::<Vec<_>>()).1;
             let row = |label: &str, value: f64| vec![label.to_owned(), format!("{value:.2}")];
             view.rows = vec![
                 row("Your score (higher is better)", incident.credit(answer.component)),

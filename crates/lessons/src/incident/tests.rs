@@ -10,7 +10,7 @@ use crate::testing::{assert_fits, library, reported};
 
 #[test]
 fn the_terminal_accepts_the_command_of_every_button() {
-    let (case, _, world) = reported(&library().catalogue.all()[4]);
+    let (case, _, world) = reported(&library().catalog.all()[4]);
     let things = [
         Thing::Node(case.target.node),
         Thing::Job(case.target.job),
@@ -66,7 +66,7 @@ fn choices(view: &LabView) -> (Vec<&str>, Option<&Card>) {
 #[test]
 fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
     let mut library = library();
-    let (case, _, mut world) = reported(&library.catalogue.all()[0]);
+    let (case, _, mut world) = reported(&library.catalog.all()[0]);
     let mut game = Investigation::new(Arc::clone(&case));
     let mut press = |intent: LabIntent| {
         game.press(&intent, &world, &mut library.score);
@@ -113,7 +113,7 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
 #[test]
 fn a_repair_works_in_the_simulation_exactly_if_its_reply_says_so() {
     let mut mismatches = Vec::new();
-    for incident in library().catalogue.all() {
+    for incident in library().catalog.all() {
         let case = Case::new(incident, 7).unwrap();
         let mut broken = case.open_world().unwrap();
         broken.run_until(case.reported_at(), u64::MAX);
@@ -137,7 +137,7 @@ fn a_repair_works_in_the_simulation_exactly_if_its_reply_says_so() {
 #[test]
 fn every_step_of_every_incident_fits_the_page() {
     let library = library();
-    for incident in library.catalogue.all() {
+    for incident in library.catalog.all() {
         let case = Arc::new(Case::new(incident, 7).unwrap());
         let (world, mut game) = (case.healthy_world().unwrap(), Investigation::new(case));
         let distractors = (0..incident.distractors.len()).map(Some).chain([None]).map(Step::Distractors);
@@ -188,7 +188,7 @@ fn a_failed_fetch_is_reported_and_retried() {
 
 #[test]
 fn a_restored_investigation_keeps_its_answer_and_its_verdict() {
-    let (case, _, report) = reported(&library().catalogue.all()[0]);
+    let (case, _, report) = reported(&library().catalog.all()[0]);
     let mut game = Investigation::new(Arc::clone(&case));
     assert_eq!(game.progress(), None);
     game.enter("sinfo", &report);

@@ -39,7 +39,7 @@ allowed! {
     OpenTab(intent::Tab),
     CloseDetails,
     GanttBy(intent::LaneOf),
-    ColourBy(intent::Colouring),
+    ColourBy(intent::Coloring),
     TakePen(Option<intent::CutDirection>),
     OpenMenu,
     CloseBaseline,

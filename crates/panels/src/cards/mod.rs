@@ -12,7 +12,7 @@ use crate::control::{take_bottom, take_right, take_top};
 use crate::outbox::Outbox;
 use crate::page::area;
 use crate::panel_layout::METRICS_ROW_HEIGHT;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::paint_card;
 
 const COLUMN_WIDTH: f32 = 290.0;
@@ -88,7 +88,7 @@ pub(crate) fn cards_ui(
     places: CardPlaces,
     out: &mut Outbox,
 ) {
-    let colors = UiColours::of_context(ctx);
+    let colors = UiColors::of_context(ctx);
     let color = |number: u8| colors.job(palette, number);
     if let Some(column) = places.column {
         let mut rest = Rect::from_min_max(column.min + vec2(0.0, GAP), column.max - vec2(GAP, GAP + 4.0));

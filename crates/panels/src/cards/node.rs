@@ -8,7 +8,7 @@ use switchyard_view::cards::NodeCard;
 use crate::access::Accessible;
 use crate::control::{Look, paint_frame, paint_note, paint_text, take_left, take_top};
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{paint_swatch, strong_font};
 
 const TITLE: f32 = 28.0;
@@ -19,7 +19,7 @@ pub(super) fn height(card: &NodeCard) -> f32 {
 }
 
 pub(super) fn ui(ui: &Ui, mut rest: Rect, card: &NodeCard, color: &dyn Fn(u8) -> Color32, out: &mut Outbox) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     paint_text(
         ui,
         take_top(&mut rest, TITLE),

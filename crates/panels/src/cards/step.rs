@@ -8,7 +8,7 @@ use switchyard_view::cards::{StepCard, StepRow};
 use super::PADDING;
 use crate::access::Accessible;
 use crate::control::{paint_note, paint_text, take_left, take_right, take_top};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, paint_swatch, strong_font};
 
 const TITLE: f32 = 28.0;
@@ -42,7 +42,7 @@ pub(super) fn height(ctx: &Context, card: &StepCard, room: Rect) -> f32 {
 }
 
 pub(super) fn ui(ui: &Ui, whole: Rect, card: &StepCard, color: Color32) {
-    let (colors, mut rest) = (UiColours::of(ui), whole);
+    let (colors, mut rest) = (UiColors::of(ui), whole);
     let is_tall = whole.height() + MARGINS + 0.5 >= tall_height(card);
     paint_text(
         ui,
@@ -123,6 +123,6 @@ fn bar(ui: &Ui, rect: Rect, row: &StepRow, color: Color32) {
     if row.waiting > 0.0 {
         let width = (rect.width() * row.waiting - 1.0).max(1.0);
         let waiting = Rect::from_min_size(compute.right_top() + vec2(1.0, 0.0), vec2(width, rect.height()));
-        ui.painter().rect_filled(waiting, 2.0, UiColours::of(ui).text);
+        ui.painter().rect_filled(waiting, 2.0, UiColors::of(ui).text);
     }
 }

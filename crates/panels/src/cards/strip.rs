@@ -8,7 +8,7 @@ use switchyard_view::cards::{Segment, StripCard, draw_stretch};
 use crate::access::Accessible;
 use crate::control::{paint_note, paint_text, take_top, text_width};
 use crate::drawing;
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{medium_font, strong_font};
 
 pub(super) const HEIGHT: f32 = 102.0;
@@ -16,7 +16,7 @@ pub(super) const HEIGHT: f32 = 102.0;
 const ABOUT: &str = "Solid segments are work saved by a checkpoint, and the bright segments between them are checkpoint writes. Hatched segments are lost work: an interruption discards everything since the last checkpoint.";
 
 pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
-    let (colors, mut rest) = (UiColours::of(ui), whole);
+    let (colors, mut rest) = (UiColors::of(ui), whole);
     let top = take_top(&mut rest, 26.0);
     let title = paint_text(
         ui,
@@ -80,9 +80,9 @@ fn put(ui: &Ui, row: Rect, x: f32, text: &str, ink: Color32, taken: &mut Vec<Rec
 fn label_segment(ui: &Ui, rect: Rect, segment: &Segment, color: Color32) {
     let ink = match segment.kind {
         StretchKind::Saved => ink_on(color),
-        StretchKind::Unsaved => UiColours::of(ui).text,
+        StretchKind::Unsaved => UiColors::of(ui).text,
         StretchKind::Checkpoint | StretchKind::Restart | StretchKind::Lost => return,
-        _ => UiColours::of(ui).muted,
+        _ => UiColors::of(ui).muted,
     };
     if text_width(ui, &segment.label, medium_font(14.0)) + 8.0 <= rect.width() {
         paint_text(ui, rect, Align2::CENTER_CENTER, &segment.label, medium_font(14.0), ink);

@@ -17,7 +17,7 @@ use crate::access::Accessible;
 use crate::drawing;
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{copy_button, muted, rule, small, strong};
 
 /// Minimum width for showing the curves next to the table.
@@ -44,7 +44,7 @@ pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
         controls_ui(ui, view, out);
         ui.add_space(2.0);
         if let Some(omission) = view.omission {
-            ui.label(small(ui, omission).color(UiColours::of(ui).warn));
+            ui.label(small(ui, omission).color(UiColors::of(ui).warn));
         }
         match &view.stage {
             None => {}
@@ -57,7 +57,7 @@ pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
             }
             Some(Stage::Running { share, words }) => {
                 ui.label(strong(words, 16.0));
-                let bar = ProgressBar::new(*share).fill(UiColours::of(ui).info).desired_height(6.0);
+                let bar = ProgressBar::new(*share).fill(UiColors::of(ui).info).desired_height(6.0);
                 ui.add(bar.desired_width(ui.available_width().min(640.0)))
                     .named(|| "Runs completed".to_owned());
             }
@@ -76,7 +76,7 @@ fn finished_ui(ui: &mut Ui, finished: &Finished, bottom: f32, out: &mut Outbox) 
     ui.label(strong(&results.headline, 16.0)).heading();
     ui.label(small(ui, &results.scope));
     for caution in &results.cautions {
-        ui.label(small(ui, caution).color(UiColours::of(ui).warn));
+        ui.label(small(ui, caution).color(UiColors::of(ui).warn));
     }
     if ui.available_width() < WIDE {
         figures_ui(ui, finished, &mut shown, out);
@@ -156,7 +156,7 @@ fn command_ui(ui: &mut Ui, finished: &Finished) {
     copy_button(ui, Id::new("command copied"), "Copy command", &finished.command)
         .explained("Copy a command that gives the same results in a shell");
     // Beside the button, egui wraps a long command so that part of it lands outside the panel.
-    let command = RichText::new(&finished.command).monospace().color(UiColours::of(ui).muted);
+    let command = RichText::new(&finished.command).monospace().color(UiColors::of(ui).muted);
     ui.add(Label::new(command).selectable(true).wrap());
     for remark in &finished.remarks {
         ui.label(small(ui, remark));
@@ -164,6 +164,6 @@ fn command_ui(ui: &mut Ui, finished: &Finished) {
 }
 
 /// A variant's color, which matches the saved report.
-fn variant_colour(ui: &Ui, variant: usize) -> Color32 {
+fn variant_color(ui: &Ui, variant: usize) -> Color32 {
     drawing::color(ui, Color::Series(variant))
 }

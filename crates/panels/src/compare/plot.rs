@@ -7,11 +7,11 @@ use switchyard_drawing::{Axis, Color, Line, LineChart};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::compare::{Finished, Plot};
 
-use super::{Shown, variant_colour};
+use super::{Shown, variant_color};
 use crate::access::{self, Accessible};
 use crate::drawing;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::small;
 
 /// Number of slider steps for the keyboard and screen readers.
@@ -60,7 +60,7 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
         shown.share = plot.peak_near(chosen, share, 0.0).map_or(share, |(peak, _)| peak);
     }
 
-    let colours = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     axes.now_line(&mut canvas, shown.share);
     let mut open = response.clicked();
     if let Some(share) = response.hover_pos().map(|at| pointed(at).1) {
@@ -73,7 +73,7 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
         let label = format!("Open the scene at {} with", moment(at, SimTime::ZERO));
         ui.label(small(ui, &label)).reads(String::new);
         for (variant, name) in names.iter().enumerate() {
-            let edge = if variant == shown.variant { variant_colour(ui, variant) } else { colours.line };
+            let edge = if variant == shown.variant { variant_color(ui, variant) } else { colors.line };
             let button = variant_button(ui, variant, name).stroke(Stroke::new(1.0, edge));
             if ui.add(button).named(|| format!("{label} {name}")).clicked() {
                 (shown.variant, open) = (variant, true);
@@ -91,7 +91,7 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
 
 /// A button in the color of a variant's curve.
 pub(super) fn variant_button(ui: &Ui, variant: usize, words: &str) -> egui::Button<'static> {
-    egui::Button::new(RichText::new(words).color(variant_colour(ui, variant)))
+    egui::Button::new(RichText::new(words).color(variant_color(ui, variant)))
         .wrap_mode(egui::TextWrapMode::Truncate)
 }
 

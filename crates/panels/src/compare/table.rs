@@ -9,10 +9,10 @@ use egui::text::LayoutJob;
 use egui::{Align, Galley, Rect, Sense, Stroke, Ui, Vec2, pos2, vec2};
 use switchyard_view::compare::Table;
 
-use super::variant_colour;
+use super::variant_color;
 use crate::access::Accessible;
 use crate::control::SMALLEST_TEXT;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::medium_font;
 
 /// The room above and below a row's text, together.
@@ -31,7 +31,7 @@ pub(super) fn table_ui(ui: &mut Ui, table: &Table) {
     let widths: Vec<f32> = (0..table.rows.first().map_or(0, Vec::len)).map(width).collect();
     let indent = if table.better.is_empty() { 0.0 } else { 15.0 };
     let names = indent + widths.first().unwrap_or(&0.0);
-    let line = Stroke::new(1.0, UiColours::of(ui).line);
+    let line = Stroke::new(1.0, UiColors::of(ui).line);
     let spacing = std::mem::replace(&mut ui.spacing_mut().item_spacing.y, 0.0);
     for block in blocks(&widths, room - names) {
         let (filled, gaps) = (names + widths[block.clone()].iter().sum::<f32>(), block.len() as f32);
@@ -55,7 +55,7 @@ pub(super) fn table_ui(ui: &mut Ui, table: &Table) {
             painter.hline(rect.x_range(), rect.bottom(), line);
             if (1..=table.better.len()).contains(&place) {
                 let swatch = Rect::from_center_size(rect.left_center() + vec2(5.0, 0.0), Vec2::splat(9.0));
-                painter.rect_filled(swatch, 2.0, variant_colour(ui, place - 1));
+                painter.rect_filled(swatch, 2.0, variant_color(ui, place - 1));
             }
             let mut left = rect.left() + indent;
             for (column, cell) in shown() {
@@ -72,19 +72,19 @@ pub(super) fn table_ui(ui: &mut Ui, table: &Table) {
 
 /// The text of each cell, wrapped so that the names and any one other column fit side by side.
 fn laid_out(ui: &Ui, table: &Table) -> Vec<Vec<Arc<Galley>>> {
-    let (colours, most) = (UiColours::of(ui), ui.available_width() * 0.42);
+    let (colors, most) = (UiColors::of(ui), ui.available_width() * 0.42);
     let cell = |place: usize, column: usize, text: &String| {
-        let colour = match place.checked_sub(1).map(|variant| table.better.get(variant)) {
-            None => colours.muted,
-            Some(Some(Some(true))) if CHANGE.contains(&column) => colours.ok,
-            Some(Some(Some(false))) if CHANGE.contains(&column) => colours.bad,
-            Some(_) => colours.text,
+        let color = match place.checked_sub(1).map(|variant| table.better.get(variant)) {
+            None => colors.muted,
+            Some(Some(Some(true))) if CHANGE.contains(&column) => colors.ok,
+            Some(Some(Some(false))) if CHANGE.contains(&column) => colors.bad,
+            Some(_) => colors.text,
         };
         let width = if place == 0 && column > 0 { HEADING_WIDTH.min(most) } else { most };
         let halign = if column == 0 { Align::Min } else { Align::Max };
         ui.painter().layout_job(LayoutJob {
             halign,
-            ..LayoutJob::simple(text.clone(), medium_font(SMALLEST_TEXT), colour, width)
+            ..LayoutJob::simple(text.clone(), medium_font(SMALLEST_TEXT), color, width)
         })
     };
     let row = |(place, row): (usize, &Vec<String>)| {

@@ -8,7 +8,7 @@ use switchyard_drawing::{Canvas, Color, Swatch};
 
 use crate::control::SMALLEST_TEXT;
 use crate::fonts::{MEDIUM, STRONG};
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 use screen::Fonts;
 
 fn fonts() -> Fonts {
@@ -41,7 +41,7 @@ pub(crate) fn strip_chart<T>(
     let fonts = Fonts { smallest: SMALLEST_TEXT, ..fonts() };
     let mut canvas = screen::canvas(ui.painter(), rect, fonts.clone());
     let result = draw(&mut canvas);
-    let job = |number| UiColours::of(ui).job(palette, number);
+    let job = |number| UiColors::of(ui).job(palette, number);
     screen::paint(ui.painter(), canvas, &fonts, &|role| match role {
         Color::Account(number) => job(number),
         Color::OnAccount(number) => ink_on(job(number)),
@@ -63,7 +63,7 @@ pub(crate) fn color(ui: &Ui, role: Color) -> Color32 {
 }
 
 pub(crate) fn themed_color(theme: Theme, role: Color) -> Color32 {
-    let colors = UiColours::of_theme(theme);
+    let colors = UiColors::of_theme(theme);
     match role {
         Color::Ink => colors.text,
         Color::Muted => colors.muted,

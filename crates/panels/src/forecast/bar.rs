@@ -14,7 +14,7 @@ use crate::access::Accessible;
 use crate::control::{Control, Look, menu_with_width, take_left, take_right, take_top};
 use crate::focus::is_entered;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{intent_button, muted, search_field, segmented, strong, text_field};
 
 const GAP: f32 = 8.0;
@@ -191,7 +191,7 @@ fn change_ui(ui: &mut Ui, scene: &ForecastScene, out: &mut Outbox) {
     });
     ui.data_mut(|data| data.insert_temp(id, text));
     if let Some(problem) = &scene.forecast.problem {
-        ui.colored_label(UiColours::of(ui).bad, problem);
+        ui.colored_label(UiColors::of(ui).bad, problem);
     }
 }
 

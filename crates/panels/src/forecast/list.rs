@@ -10,7 +10,7 @@ use switchyard_view::now::{Answer, LiveCluster, NowView, Range, Row, Start, shif
 use crate::access::Accessible;
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{has_keys, small, strong_font};
 
 #[derive(Clone, Copy, PartialEq)]
@@ -100,7 +100,7 @@ impl<'a> List<'a> {
     }
 
     pub(super) fn head_ui(&self, ui: &mut Ui) {
-        let (row, colours) = (ui.allocate_space(vec2(ui.available_width(), 20.0)).1, UiColours::of(ui));
+        let (row, colors) = (ui.allocate_space(vec2(ui.available_width(), 20.0)).1, UiColors::of(ui));
         let font = FontId::proportional(14.0);
         for (place, cell) in self.cells(row) {
             let (column, name, about) = match COLUMNS[place] {
@@ -109,7 +109,7 @@ impl<'a> List<'a> {
                 }
                 (column, _, _, name, about) => (column, name, about),
             };
-            paint_text(ui, cell, name.to_owned(), font.clone(), colours.muted);
+            paint_text(ui, cell, name.to_owned(), font.clone(), colors.muted);
             ui.interact(cell, Id::new(about), Sense::hover()).on_hover_text(about);
             if column == Column::Bar {
                 ui.painter().text(
@@ -117,15 +117,15 @@ impl<'a> List<'a> {
                     Align2::RIGHT_CENTER,
                     format!("+{}", self.view.axis),
                     font.clone(),
-                    colours.muted,
+                    colors.muted,
                 );
             }
         }
-        ui.painter().hline(row.x_range(), row.bottom(), Stroke::new(1.0, colours.line));
+        ui.painter().hline(row.x_range(), row.bottom(), Stroke::new(1.0, colors.line));
     }
 
     pub(super) fn rows_ui(&self, ui: &mut Ui, out: &mut Outbox) {
-        let (rows, colours) = (&self.answer.rows, UiColours::of(ui));
+        let (rows, colors) = (&self.answer.rows, UiColors::of(ui));
         let height = if has_keys(ui) { 28.0 } else { 36.0 };
         let all = ui.allocate_space(vec2(ui.available_width(), height * rows.len() as f32)).1;
         for (place, row) in rows.iter().enumerate() {
@@ -140,7 +140,7 @@ impl<'a> List<'a> {
             if self.answer.job == Some(row.job) {
                 crate::control::paint_selection(ui, rect);
             } else if response.hovered() {
-                ui.painter().rect_filled(rect, 3, colours.panel_alt);
+                ui.painter().rect_filled(rect, 3, colors.panel_alt);
             }
             self.cells(rect).for_each(|(place, cell)| self.paint_cell(ui, cell, COLUMNS[place].0, row));
             if response
@@ -161,23 +161,23 @@ impl<'a> List<'a> {
     }
 
     fn paint_cell(&self, ui: &Ui, cell: Rect, column: Column, row: &Row) {
-        let (colours, beside) = (UiColours::of(ui), row.beside.first());
+        let (colors, beside) = (UiColors::of(ui), row.beside.first());
         let moved =
-            if beside.is_some_and(|(range, _)| *range != row.start) { colours.info } else { colours.muted };
-        let colour = match column {
-            Column::Place | Column::Why | Column::ByLimits => colours.muted,
+            if beside.is_some_and(|(range, _)| *range != row.start) { colors.info } else { colors.muted };
+        let color = match column {
+            Column::Place | Column::Why | Column::ByLimits => colors.muted,
             Column::WhatIf | Column::Shift => moved,
             Column::Bar => {
                 let (cell, apart) =
                     (cell.shrink2(vec2(4.0, 0.0)), vec2(0.0, if beside.is_some() { 3.5 } else { 0.0 }));
-                ui.painter().hline(cell.x_range(), cell.center().y, Stroke::new(1.0, colours.line));
-                self.paint_range(ui, cell.translate(-apart), &row.start, (colours.text, colours.text));
+                ui.painter().hline(cell.x_range(), cell.center().y, Stroke::new(1.0, colors.line));
+                self.paint_range(ui, cell.translate(-apart), &row.start, (colors.text, colors.text));
                 if let Some((range, _)) = beside {
-                    self.paint_range(ui, cell.translate(apart), range, (colours.info, colours.panel));
+                    self.paint_range(ui, cell.translate(apart), range, (colors.info, colors.panel));
                 }
                 return;
             }
-            _ => colours.text,
+            _ => colors.text,
         };
         let is_strong = matches!(column, Column::Job | Column::About | Column::WhatIf);
         paint_text(
@@ -185,28 +185,28 @@ impl<'a> List<'a> {
             cell,
             cell_text(self.live, column, row),
             if is_strong { strong_font(14.0) } else { FontId::proportional(14.0) },
-            colour,
+            color,
         );
     }
 
-    fn paint_range(&self, ui: &Ui, cell: Rect, range: &Range, (colour, fill): (Color32, Color32)) {
+    fn paint_range(&self, ui: &Ui, cell: Rect, range: &Range, (color, fill): (Color32, Color32)) {
         let share = |start: Start| start.at().map_or(1.0, |at| self.view.on_axis(at));
         let point = |start| pos2(cell.left() + share(start) * cell.width(), cell.center().y);
         ui.painter().line_segment(
             [point(range.earliest), point(range.latest)],
-            Stroke::new(3.0, colour.gamma_multiply(0.45)),
+            Stroke::new(3.0, color.gamma_multiply(0.45)),
         );
         if share(range.about) < 1.0 {
-            ui.painter().circle(point(range.about), 2.2, fill, Stroke::new(1.4, colour));
+            ui.painter().circle(point(range.about), 2.2, fill, Stroke::new(1.4, color));
         }
     }
 }
 
-fn paint_text(ui: &Ui, cell: Rect, text: String, font: FontId, colour: Color32) {
+fn paint_text(ui: &Ui, cell: Rect, text: String, font: FontId, color: Color32) {
     let wrap = TextWrapping::truncate_at_width(cell.width());
     let galley =
-        ui.painter().layout_job(LayoutJob { wrap, ..LayoutJob::simple_singleline(text, font, colour) });
-    ui.painter().galley(cell.left_center() - vec2(0.0, galley.size().y / 2.0), galley, colour);
+        ui.painter().layout_job(LayoutJob { wrap, ..LayoutJob::simple_singleline(text, font, color) });
+    ui.painter().galley(cell.left_center() - vec2(0.0, galley.size().y / 2.0), galley, color);
 }
 
 fn cell_text(live: &LiveCluster, column: Column, row: &Row) -> String {

@@ -15,7 +15,7 @@ pub(crate) use self::intro::intro;
 use crate::control::{take_bottom, take_right};
 use crate::html::{self, Element, group, text};
 use crate::scene_panel::block;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::medium_font;
 
 /// The room below the racks for the names of their partitions.
@@ -42,7 +42,7 @@ pub(crate) fn forecast_ui(ctx: &Context, scene: &ForecastScene, free: &mut Rect)
 
 /// Names a partition below its first and last rack, if those are in one row and fully within `free`.
 pub fn paint_partition(painter: &Painter, free: Rect, [first, last]: [Rect; 2], labels: &[String]) {
-    let (racks, colors) = (first.union(last), UiColours::of_context(painter.ctx()));
+    let (racks, colors) = (first.union(last), UiColors::of_context(painter.ctx()));
     let mut texts =
         labels.iter().map(|label| painter.layout_no_wrap(label.clone(), medium_font(14.0), colors.muted));
     let Some(text) = texts.find(|text| text.size().x <= racks.width()) else { return };

@@ -15,7 +15,7 @@ use crate::control::{Control, Look};
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{has_keys, medium_font};
 
 /// Width of the job ID column.
@@ -77,15 +77,15 @@ pub(super) fn lanes_ui(
 }
 
 fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: &Scale, selected: bool) {
-    let colours = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, selected, about(lane)));
     let all = ui.painter();
     if selected || response.hovered() || response.has_focus() {
-        all.rect_filled(rect, CornerRadius::ZERO, colours.raised);
+        all.rect_filled(rect, CornerRadius::ZERO, colors.raised);
     }
-    let colour = if lane.attempt == 0 { colours.muted } else { colours.text };
+    let color = if lane.attempt == 0 { colors.muted } else { colors.text };
     let name = pos2(scale.lanes.left() - 6.0, rect.center().y);
-    all.text(name, Align2::RIGHT_CENTER, &lane.name, medium_font(14.0), colour);
+    all.text(name, Align2::RIGHT_CENTER, &lane.name, medium_font(14.0), color);
     let painter = all.with_clip_rect(all.clip_rect().intersect(scale.lanes));
     for stretch in &lane.stretches {
         let (left, right) = (scale.x(stretch.hours.0), scale.x(stretch.hours.1));
@@ -93,34 +93,34 @@ fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: 
             pos2(left, rect.top() + 1.5),
             pos2(right.max(left + 1.5), rect.bottom() - 1.5),
         );
-        block(&painter, bar, stretch.kind, colours.account(lane.account), colours);
+        block(&painter, bar, stretch.kind, colors.account(lane.account), colors);
         if selected {
-            painter.rect_stroke(bar, CornerRadius::ZERO, Stroke::new(1.5, colours.text), StrokeKind::Inside);
+            painter.rect_stroke(bar, CornerRadius::ZERO, Stroke::new(1.5, colors.text), StrokeKind::Inside);
         }
         if lane.backfilled && matches!(stretch.kind, Kind::Ran | Kind::Runs) {
-            backfilled_mark(&painter, bar, colours);
+            backfilled_mark(&painter, bar, colors);
         }
     }
-    words(&painter, lane, rect, scale, colours);
+    words(&painter, lane, rect, scale, colors);
 }
 
 /// Draws the text that accompanies a row's bars.
-fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: &UiColours) {
+fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colors: &UiColors) {
     let middle = rect.center().y;
     // Text that doesn't fit ends in an ellipsis; the tooltip has all of it.
-    let write = |x: f32, align: Align2, words: &str, colour| {
+    let write = |x: f32, align: Align2, words: &str, color| {
         let room =
             if align == Align2::LEFT_CENTER { scale.lanes.right() - x } else { x - scale.lanes.left() };
-        let mut job = LayoutJob::simple_singleline(words.to_owned(), medium_font(14.0), colour);
+        let mut job = LayoutJob::simple_singleline(words.to_owned(), medium_font(14.0), color);
         job.wrap = TextWrapping::truncate_at_width(room);
         let words = painter.layout_job(job);
         if room >= 24.0 {
-            painter.galley(align.anchor_size(pos2(x, middle), words.size()).min, words, colour);
+            painter.galley(align.anchor_size(pos2(x, middle), words.size()).min, words, color);
         }
     };
     match lane.stretches.as_slice() {
         // The start time is unknown, so show the pending reason.
-        [] => write(scale.lanes.left() + 6.0, Align2::LEFT_CENTER, &lane.why, colours.muted),
+        [] => write(scale.lanes.left() + 6.0, Align2::LEFT_CENTER, &lane.why, colors.muted),
         [first, ..] if first.hours.0 > scale.window.1 => {
             // The time is rounded up to the minute, as in the job list.
             let at = time_of((first.hours.0 * 60.0).ceil() / 60.0, &(0.0..=1.0));
@@ -131,22 +131,22 @@ fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: 
                 line.map_or(edge, |x| x - 6.0),
                 Align2::RIGHT_CENTER,
                 &format!("expected at {at}"),
-                colours.muted,
+                colors.muted,
             );
         }
         [first, ..] if first.kind == Kind::Reserved => {
             let bar = scale.x(first.hours.0).max(scale.lanes.left());
             if scale.lanes.right() - bar > 66.0 {
-                write(bar + 6.0, Align2::LEFT_CENTER, "reserved", colours.text);
+                write(bar + 6.0, Align2::LEFT_CENTER, "reserved", colors.text);
             }
         }
         [first, ..] if lane.attempt > 1 => {
             let left = scale.x(first.hours.0).max(scale.lanes.left());
             let room = scale.x(first.hours.1) - left;
-            let colour = colours.account(lane.account);
-            let colour = if first.kind == Kind::Runs { ink_on(colour) } else { colours.text };
+            let color = colors.account(lane.account);
+            let color = if first.kind == Kind::Runs { ink_on(color) } else { colors.text };
             if room > 80.0 {
-                write(left + 14.0, Align2::LEFT_CENTER, &format!("attempt {}", lane.attempt), colour);
+                write(left + 14.0, Align2::LEFT_CENTER, &format!("attempt {}", lane.attempt), color);
             }
         }
         _ => {}

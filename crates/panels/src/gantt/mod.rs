@@ -16,9 +16,9 @@ use switchyard_view::gantt::{GanttView, Kind, Lanes};
 use crate::charts::{time_marks, time_of};
 use crate::control::{Control, Look, take_bottom, take_right};
 use crate::details::column_in;
-use crate::marks::paint_mark;
+use crate::icons::paint_mark;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, muted, segmented};
 
 /// Height of the time axis.
@@ -37,7 +37,7 @@ struct Scale {
 
 impl Scale {
     /// The lines for the present and for the start of the reservation.
-    fn paint_lines(&self, painter: &Painter, colors: &UiColours) {
+    fn paint_lines(&self, painter: &Painter, colors: &UiColors) {
         painter.vline(self.x(self.now), self.lanes.y_range(), Stroke::new(2.0, colors.accent));
         if let Some(at) = self.shadow {
             let line = [self.lanes.top(), self.lanes.bottom()].map(|y| pos2(self.x(at), y));
@@ -63,7 +63,7 @@ pub(crate) fn gantt_ui(ui: &mut Ui, view: &GanttView, selected: Option<Thing>, o
     {
         ui.label(muted(ui, &lanes.left_out));
     }
-    let (colors, mut rect) = (UiColours::of(ui), ui.available_rect_before_wrap());
+    let (colors, mut rect) = (UiColors::of(ui), ui.available_rect_before_wrap());
     let lines = if rect.width() >= 490.0 { 1.0 } else { 2.0 };
     let legend = (rect.height() >= 270.0).then(|| take_bottom(&mut rect, 8.0 + 20.0 * lines));
     let names = match &view.lanes {
@@ -100,7 +100,7 @@ pub(crate) fn tools_ui(ui: &mut Ui, mut row: Rect, view: &GanttView, can_reserve
 }
 
 fn legend_ui(ui: &mut Ui, view: &GanttView) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let job = |kind| Some((kind, colors.account(0)));
     let has_small_jobs = matches!(&view.lanes, Lanes::Nodes(lanes) if !lanes.shared.is_empty());
     let other = match has_small_jobs {
@@ -164,68 +164,68 @@ fn span_of(hours: (f64, f64)) -> String {
     format!("{} to {}", to(hours.0), to(hours.1))
 }
 
-fn block(painter: &Painter, rect: Rect, kind: Kind, colour: Color32, colours: &UiColours) {
+fn block(painter: &Painter, rect: Rect, kind: Kind, color: Color32, colors: &UiColors) {
     match kind {
         Kind::Ran => {
-            painter.rect_filled(rect, 3.0, colour.gamma_multiply(0.42));
+            painter.rect_filled(rect, 3.0, color.gamma_multiply(0.42));
         }
         Kind::Runs => {
-            painter.rect_filled(rect, 3.0, colour);
+            painter.rect_filled(rect, 3.0, color);
         }
         Kind::UntilLimit => {
-            painter.rect_filled(rect, 3.0, colour.gamma_multiply(0.22));
+            painter.rect_filled(rect, 3.0, color.gamma_multiply(0.22));
         }
         Kind::Planned => {
-            painter.rect_stroke(rect, CornerRadius::same(2), Stroke::new(1.2, colour), StrokeKind::Inside);
+            painter.rect_stroke(rect, CornerRadius::same(2), Stroke::new(1.2, color), StrokeKind::Inside);
         }
         Kind::Reserved => {
-            let edge = Stroke::new(1.8, colour.lerp_to_gamma(colours.text, 0.35));
-            let fill = colours.panel_alt.gamma_multiply(0.6);
+            let edge = Stroke::new(1.8, color.lerp_to_gamma(colors.text, 0.35));
+            let fill = colors.panel_alt.gamma_multiply(0.6);
             painter.rect(rect, CornerRadius::same(2), fill, edge, StrokeKind::Inside);
         }
     }
 }
 
 /// The double chevron at the start of a bar, where there is room for it.
-fn backfilled_mark(painter: &Painter, bar: Rect, colours: &UiColours) {
+fn backfilled_mark(painter: &Painter, bar: Rect, colors: &UiColors) {
     if bar.width() > 14.0 && bar.height() >= 4.0 {
         let side = bar.height().min(9.0);
         let corner = pos2(bar.left() + 2.0, bar.center().y - side / 2.0);
-        paint_mark(painter, Rect::from_min_size(corner, vec2(side, side)), Mark::Backfilled, colours);
+        paint_mark(painter, Rect::from_min_size(corner, vec2(side, side)), Mark::Backfilled, colors);
     }
 }
 
-fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colours: &UiColours) {
+fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colors: &UiColors) {
     let ((from, to), lanes) = (view.window, scale.lanes);
     let now = scale.x(view.now);
     let shadow = view.shadow.map(|(at, _)| (scale.x(at), at)).filter(|(x, _)| *x < lanes.right());
     let below = lanes.bottom() + 3.0;
     // Labels stay inside the chart, and one that would touch an earlier one is left out.
     let mut taken: Vec<Rangef> = Vec::new();
-    let mut write = |x: f32, words: String, colour, may_shift: bool| {
-        let words = painter.layout_no_wrap(words, medium_font(14.0), colour);
+    let mut write = |x: f32, words: String, color, may_shift: bool| {
+        let words = painter.layout_no_wrap(words, medium_font(14.0), color);
         let (width, centered) = (words.size().x, x - words.size().x / 2.0);
         let left = centered.min(lanes.right() - width).max(painter.clip_rect().left());
         let room = Rangef::new(left, left + width);
         let is_free = taken.iter().all(|other| !other.expand(8.0).intersects(room));
         if is_free && (may_shift || (left - centered).abs() < 0.5) {
-            painter.galley(pos2(left, below), words, colour);
+            painter.galley(pos2(left, below), words, color);
             taken.push(room);
         }
     };
     let range = 0.0..=(to - from);
-    write(now, format!("Now, {}", time_of(view.now, &(0.0..=1.0))), colours.leader_text, true);
+    write(now, format!("Now, {}", time_of(view.now, &(0.0..=1.0))), colors.leader_text, true);
     if let Some((x, at)) = shadow {
         // The time is rounded up to the minute, as in the scene and the queue.
         let at = (at * 60.0).ceil() / 60.0;
-        write(x, format!("Reserved from {}", time_of(at, &(0.0..=1.0))), colours.text, true);
+        write(x, format!("Reserved from {}", time_of(at, &(0.0..=1.0))), colors.text, true);
     }
     let step = time_step((to - from) * 3_600.0 / f64::from((lanes.width() / 90.0).max(2.0))) / 3_600.0;
     let mut at = (from / step).ceil() * step;
     while at < to {
         let x = scale.x(at);
-        painter.vline(x, lanes.y_range(), Stroke::new(1.0, colours.line));
-        write(x, time_of(at, &range), colours.muted, false);
+        painter.vline(x, lanes.y_range(), Stroke::new(1.0, colors.line));
+        write(x, time_of(at, &range), colors.muted, false);
         at += step;
     }
 }

@@ -9,9 +9,9 @@ use super::{Scale, backfilled_mark, block, span_of, told};
 use crate::access::Accessible;
 use crate::details::column_in;
 use crate::focus::KeyboardScroll;
-use crate::marks::paint_mark;
+use crate::icons::paint_mark;
 use crate::outbox::Outbox;
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{medium_font, paint_hatch, show_scroll_bars};
 
 /// Width of the rack name column.
@@ -29,7 +29,7 @@ struct Chart<'a> {
     view: &'a NodeLanes,
     scale: &'a Scale,
     painter: Painter,
-    colors: &'static UiColours,
+    colors: &'static UiColors,
     top: f32,
     lane: f32,
     /// The places of the labels and marks so far.
@@ -52,7 +52,7 @@ pub(super) fn lanes_ui(
     ScrollArea::vertical().auto_shrink(false).min_scrolled_height(0.0).show_with_keys(ui, |ui| {
         let (rect, response) =
             ui.allocate_exact_size(vec2(ui.available_width(), lane * view.nodes), Sense::CLICK);
-        let (painter, colors) = (ui.painter_at(scale.lanes), UiColours::of(ui));
+        let (painter, colors) = (ui.painter_at(scale.lanes), UiColors::of(ui));
         let mut chart = Chart { view, scale, painter, colors, top: rect.top(), lane, taken: Vec::new() };
         chart.paint_racks(ui.painter());
         chart.paint(selected);

@@ -1,7 +1,7 @@
 //! The header's menu. A phone's has Learn, Details and the cluster's settings in place of Present and Shortcuts.
 
 use egui::{Context, Theme, vec2};
-use switchyard_actions::intent::{Colouring, Intent, LabIntent};
+use switchyard_actions::intent::{Coloring, Intent, LabIntent};
 use switchyard_actions::words::capitalised;
 
 use super::{HeaderPlaces, details_intent, has_details, leaving_workspace};
@@ -42,7 +42,7 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
     );
     items.push(text("hr", ""));
     if has_cluster {
-        let colors = Colouring::ALL.map(|by| (by.name(), by == view.legend.by, Intent::ColourBy(by)));
+        let colors = Coloring::ALL.map(|by| (by.name(), by == view.legend.by, Intent::ColourBy(by)));
         items.push(submenu(ctx, "Color by", &colors));
     }
     let is_dark = ctx.theme() == Theme::Dark;

@@ -19,7 +19,7 @@ use crate::html::{self, Element, group, text};
 use crate::outbox::Outbox;
 use crate::page::area;
 use crate::terminal::{LineStyle, line_ui};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// On a narrower page, the picture and the clues are above the evidence instead of beside it.
 const SIDE_BY_SIDE: f32 = 600.0;
@@ -100,7 +100,7 @@ impl IncidentUi {
         room: Rect,
         out: &mut Outbox,
     ) -> Rect {
-        let (layout, colors) = (Layout::of(room, lab.chain.is_some()), UiColours::of_context(ctx));
+        let (layout, colors) = (Layout::of(room, lab.chain.is_some()), UiColors::of_context(ctx));
         area(ctx, "evidence", layout.main, Frame::NONE, |ui| {
             // The scene is drawn all over the canvas, so everything but the picture has to cover it.
             let (painter, picture) = (ctx.layer_painter(ui.layer_id()), layout.picture);
@@ -146,7 +146,7 @@ impl IncidentUi {
     }
 
     fn command_ui(&self, ui: &mut Ui, rect: Rect, out: &mut Outbox) {
-        let (colors, font) = (UiColours::of(ui), FontId::monospace(13.0));
+        let (colors, font) = (UiColors::of(ui), FontId::monospace(13.0));
         ui.painter().rect_stroke(rect, 8.0, Stroke::new(1.0, colors.line_strong), StrokeKind::Inside);
         let start = rect.left_center() + vec2(16.0, 0.0);
         let prompt = ui.painter().text(start, Align2::LEFT_CENTER, PROMPT, font.clone(), colors.muted);

@@ -6,7 +6,7 @@ use switchyard_view::inspector::limit::LimitView;
 use crate::access::Accessible;
 use crate::control::{Control, Look};
 use crate::focus::is_entered;
-use crate::marks::Icon;
+use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::widgets::{muted, small, text_field};
 

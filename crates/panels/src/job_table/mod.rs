@@ -11,7 +11,7 @@ use crate::control::{take_bottom, take_right, take_top};
 use crate::outbox::Outbox;
 use crate::page::{PageView, area};
 use crate::scene_layout::{StripRoom, seek_ui};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::{drawing, html};
 
 /// The rack and the table need this much room together.
@@ -27,7 +27,7 @@ pub(crate) fn areas(
     free: &mut Rect,
     out: &mut Outbox,
 ) -> Option<Rangef> {
-    let (strip, colors) = (view.scene.strip.as_ref()?, UiColours::of_context(ctx));
+    let (strip, colors) = (view.scene.strip.as_ref()?, UiColors::of_context(ctx));
     let has_rack = free.width() >= WITH_RACK.x && free.height() >= WITH_RACK.y;
     let (is_narrow, margin) = (free.width() < NARROW, if has_rack { 24.0 } else { 8.0 });
     let share = if table.solved.table.nodes > 6 {
@@ -73,7 +73,7 @@ pub(crate) fn areas(
         drawing::paint(ui, canvas);
         ui.interact(inner, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
         if room.is_interactive {
-            time_axis = seek_ui(ui, strip, plot.into(), view.tape.shown, out);
+            time_axis = seek_ui(ui, strip, plot.into(), view.timeline.shown, out);
         }
     });
     time_axis

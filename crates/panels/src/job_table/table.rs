@@ -8,7 +8,7 @@ use switchyard_actions::words::capitalised;
 use switchyard_view::scenes::TableView;
 
 use crate::html::{self, Element, group, text};
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 
 /// The name of the value that has the field being edited and its text, as in `B.nodes=5`.
 const TYPED: &str = "job-table-field";
@@ -96,7 +96,7 @@ pub(super) fn sheet(ui: &Ui, view: &TableView, is_interactive: bool, has_policie
 
 /// The first cell of a job's row, with its name in its color.
 pub(crate) fn job_heading(ui: &Ui, table: &JobTable, job: usize) -> Element {
-    let fill = UiColours::of(ui).account(color(job));
+    let fill = UiColors::of(ui).account(color(job));
     let chip =
         text("b", table.names.short(job)).set("--job", fill.to_hex()).set("--on-job", ink_on(fill).to_hex());
     group("th", [chip]).set("scope", "row").set("title", table.names.get(job))

@@ -10,11 +10,11 @@ use crate::access::Accessible;
 use crate::control::{paint_note, take_right};
 use crate::outbox::Outbox;
 use crate::table::{INSET, ROOMY, heading_row, paint_cell, row_button, rows_ui};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// A row for each group, underlined by its share of the demand. A click shows its jobs.
 pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, out: &mut Outbox) {
-    let (colors, is_roomy) = (UiColours::of(ui), ui.available_width() >= ROOMY);
+    let (colors, is_roomy) = (UiColors::of(ui), ui.available_width() >= ROOMY);
     let has_gpus = view.groups().iter().any(|group| group.tally.gpus > 0);
     let units = |tally: &Tally| if has_gpus { tally.gpus } else { tally.cpus };
     let total = view.groups().iter().map(|group| units(&group.tally)).sum::<u64>().max(1);

@@ -9,12 +9,12 @@ use switchyard_view::jobs::{OpenJob, Step, StepKind};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, take_left, text_width};
+use crate::icons::paint_mark;
 use crate::inspector::{actions_ui, fields_ui};
-use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::scene_layout::stepper_ui;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{rule, strong_font};
 
 pub(super) fn open_job_ui(ui: &mut Ui, page: &PageView, job: &OpenJob, color: Color32, out: &mut Outbox) {
@@ -68,7 +68,7 @@ pub(super) fn open_job_ui(ui: &mut Ui, page: &PageView, job: &OpenJob, color: Co
 }
 
 fn life_ui(ui: &mut Ui, life: &[Step], job_color: Color32) {
-    let (colors, time_font) = (UiColours::of(ui), FontId::proportional(14.0));
+    let (colors, time_font) = (UiColors::of(ui), FontId::proportional(14.0));
     let times =
         life.iter().map(|step| text_width(ui, &step.time, time_font.clone())).fold(0.0, f32::max).ceil();
     // A small card tightens the steps, so that the buttons below them stay in view.

@@ -22,7 +22,7 @@ use crate::page::PageView;
 use crate::table::{
     INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, row_button, row_height, rows_ui,
 };
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{paint_swatch, strong_font};
 
 /// Optional columns are left out if they would make the reasons narrower than this.
@@ -162,7 +162,7 @@ pub(super) fn list_ui(ui: &mut Ui, page: &PageView, view: &JobsView, out: &mut O
         let inside = UiBuilder::new().id(Id::new("open job")).max_rect(below.shrink2(vec2(INSET, 8.0)));
         let ui = &mut ui.new_child(inside);
         ui.shrink_clip_rect(below);
-        open_job_ui(ui, page, open, UiColours::of(ui).account(job.color), out);
+        open_job_ui(ui, page, open, UiColors::of(ui).account(job.color), out);
         let height = ui.min_rect().height().round() + 20.0;
         if (height - extra_height).abs() > 0.5 {
             ui.data_mut(|data| data.insert_temp(measured, height));
@@ -185,7 +185,7 @@ fn heading_ui(ui: &Ui, queue: &QueueView, field: Field, (cell, align): (Rect, Al
         let (at, tip) =
             (pos2(text.right() + 7.0, cell.center().y), if queue.sort.falls { 3.0 } else { -3.0 });
         let corners = vec![at + vec2(-4.0, -tip), at + vec2(4.0, -tip), at + vec2(0.0, tip)];
-        ui.painter().add(Shape::convex_polygon(corners, UiColours::of(ui).text, Stroke::NONE));
+        ui.painter().add(Shape::convex_polygon(corners, UiColors::of(ui).text, Stroke::NONE));
     }
     if button.explained(&format!("{}. Click to sort.", about.trim_end_matches('.'))).clicked() {
         out.push(Intent::SortQueue(column));
@@ -201,7 +201,7 @@ fn row_ui(
     is_open: bool,
 ) -> bool {
     let (colors, id, mut rest) =
-        (UiColours::of(ui), ui.id().with(job.spec.id.0), row.shrink2(vec2(INSET, 0.0)));
+        (UiColors::of(ui), ui.id().with(job.spec.id.0), row.shrink2(vec2(INSET, 0.0)));
     paint_divider(ui, rest);
     let (name, _) = take_cell(&mut rest, columns[0]);
     let response = row_button(ui, id, (row, name), &format!("Job {}", job.name), is_open);

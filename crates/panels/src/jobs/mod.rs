@@ -12,7 +12,7 @@ use switchyard_view::scenes::SceneControl;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, menu_choice, take_right};
-use crate::marks::Icon;
+use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::table::ROOMY;

@@ -6,7 +6,7 @@ use switchyard_lessons::lab::{LabView, Phrase};
 
 use crate::access::Accessible;
 use crate::html::{self, Element, group, text};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// From this height on, there is room for two rows of buttons.
 const TWO_ROWS: f32 = 80.0;
@@ -46,7 +46,7 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect) {
     if let Some(progress) = view.progress {
         let line =
             Rect::from_center_size(room.center_bottom() + vec2(0.0, 4.0), vec2(room.width().min(200.0), 3.0));
-        let colors = UiColours::of(ui);
+        let colors = UiColors::of(ui);
         ui.painter().rect_filled(line, 1.5, colors.line);
         ui.painter().rect_filled(line.with_max_x(line.left() + progress * line.width()), 1.5, colors.info);
         ui.interact(line, ui.id().with("progress"), Sense::hover())

@@ -4,9 +4,9 @@ use egui::Context;
 use switchyard_drawing::Rect;
 use switchyard_view::planner::Preview;
 
-use crate::colours::ACCOUNTS;
+use crate::colors::ACCOUNTS;
 use crate::html::{self, Element, group, path, text};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 /// Lengths are in the picture's own units. Whole numbers keep the paths of a large cluster short.
 const NODE_WIDTH: usize = 160;
@@ -23,9 +23,8 @@ pub(super) fn preview(ctx: &Context, preview: &Preview, totals: &str) -> Element
         .facts
         .iter()
         .map(|(value, what)| group("p", [text("b", value), text("span.muted", format!(" {what}"))]));
-    let picture = html::chart(ctx, "preview", &|canvas| {
-        vec![racks(preview, canvas.bounds, UiColours::of_context(ctx))]
-    });
+    let picture =
+        html::chart(ctx, "preview", &|canvas| vec![racks(preview, canvas.bounds, UiColors::of_context(ctx))]);
     let parts = [picture.described(&format!("Preview: {totals}.")), group("div.facts", facts)];
     group("div.preview", parts).set("data-key", "preview")
 }
@@ -34,7 +33,7 @@ fn rectangle(left: usize, top: usize, width: usize, height: usize) -> String {
     format!("M{left} {top}h{width}v{height}h-{width}z")
 }
 
-fn racks(preview: &Preview, room: Rect, colors: &UiColours) -> Element {
+fn racks(preview: &Preview, room: Rect, colors: &UiColors) -> Element {
     let (count, tallest) =
         (preview.racks.len().max(1), preview.racks.iter().map(Vec::len).max().unwrap_or(1));
     let (width, height) = (NODE_WIDTH + 2 * MARGIN, tallest * NODE_HEIGHT + 2 * MARGIN);

@@ -5,7 +5,7 @@ use switchyard_actions::operations::chain::{Service, ServiceId, Status};
 
 use super::Overlay;
 use crate::control::SMALLEST_TEXT;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
 /// A service, and where its parts are on the page.
@@ -16,7 +16,7 @@ pub struct ScreenService<'a> {
     pub display: Rect,
 }
 
-const fn color(status: Status, colors: &UiColours) -> Color32 {
+const fn color(status: Status, colors: &UiColors) -> Color32 {
     match status {
         Status::Normal => colors.muted,
         Status::Unaffected => colors.ok,
@@ -28,7 +28,7 @@ const fn color(status: Status, colors: &UiColours) -> Color32 {
 impl Overlay {
     /// Returns the text and place of each label that fits.
     pub fn chain(&mut self, services: &[ScreenService<'_>]) -> Vec<(String, Rect)> {
-        let (colors, dark) = (UiColours::of_context(self.painter.ctx()), UiColours::of_theme(Theme::Dark));
+        let (colors, dark) = (UiColors::of_context(self.painter.ctx()), UiColors::of_theme(Theme::Dark));
         let size =
             if self.free.width() >= 900.0 && self.free.height() >= 300.0 { 16.0 } else { SMALLEST_TEXT };
         let mut painted = Vec::new();

@@ -7,7 +7,7 @@ use switchyard_view::layout::pins::Pin;
 use super::Overlay;
 use crate::control::{Control, Look};
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::strong_font;
 
 const RADIUS: f32 = 11.0;
@@ -21,7 +21,7 @@ impl Overlay {
     pub fn pin(&mut self, pin: &Pin, age: f32, reserved: usize) -> Option<(String, Rect)> {
         let (painter, free) = (self.painter.clone(), self.free);
         let foot = Some(pos2(pin.at.x, pin.at.y)).filter(|foot| free.contains(*foot))?;
-        let colors = UiColours::of_context(painter.ctx());
+        let colors = UiColors::of_context(painter.ctx());
         let has_name = !pin.text.is_empty() && self.remaining > reserved;
         let name = if has_name { pin.text.clone() } else { String::new() };
         let text = painter.layout_no_wrap(name.clone(), strong_font(14.0), colors.text);

@@ -6,7 +6,7 @@ use switchyard_actions::names::Names;
 use switchyard_model::JobId;
 
 use super::Overlay;
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::strong_font;
 
 /// A node or a pending job, and where the camera sees it.
@@ -47,7 +47,7 @@ impl Overlay {
 
     fn chip(&mut self, square: Rect, job: JobId, names: &Names) -> Option<(String, Rect)> {
         let row = job.0 as usize - 1;
-        let (name, fill) = (names.short(row), UiColours::of_context(self.painter.ctx()).account(color(row)));
+        let (name, fill) = (names.short(row), UiColors::of_context(self.painter.ctx()).account(color(row)));
         let text = self.painter.layout_no_wrap(name.clone(), strong_font(14.0), ink_on(fill));
         let rect = Rect::from_center_size(square.center(), square.size().max(vec2(text.size().x + 4.0, 0.0)));
         // The chips of neighbors may touch, as long as their letters stay clear.
@@ -58,7 +58,7 @@ impl Overlay {
     }
 
     fn plain_name(&mut self, left: Pos2, name: &str) -> Option<(String, Rect)> {
-        let ink = UiColours::of_context(self.painter.ctx()).muted;
+        let ink = UiColors::of_context(self.painter.ctx()).muted;
         let text = self.painter.layout_no_wrap(name.to_owned(), FontId::proportional(14.0), ink);
         let rect = Align2::LEFT_CENTER.anchor_size(left, text.size());
         self.claim(rect.shrink2(vec2(0.0, 4.0)))?;

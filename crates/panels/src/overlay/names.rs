@@ -12,8 +12,8 @@ use switchyard_view::layout::labels::{LabelKind, Surface};
 use switchyard_view::scene_state::Health;
 
 use super::Overlay;
-use crate::marks::paint_mark;
-use crate::ui_colours::{UiColours, ink_on};
+use crate::icons::paint_mark;
+use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{medium_font, strong_font};
 
 /// Text at a point of the screen.
@@ -58,7 +58,7 @@ impl Overlay {
         for label in candidates {
             let counts = usize::from(label.kind == LabelKind::Circled);
             if counts <= self.remaining && self.has_room(label.rect) {
-                paint(&self.painter, &label, palette, UiColours::of_context(self.painter.ctx()));
+                paint(&self.painter, &label, palette, UiColors::of_context(self.painter.ctx()));
                 self.remaining -= counts;
                 self.labels.push(label.rect);
                 painted.push((label.text.text().to_owned(), label.rect));
@@ -70,7 +70,7 @@ impl Overlay {
     /// Paints the text that is part of an object. It can't move, so it goes first.
     pub fn inscriptions(&mut self, inscriptions: &[Inscription]) {
         let painter = self.painter.clone();
-        let colors = UiColours::of_theme(egui::Theme::Dark);
+        let colors = UiColors::of_theme(egui::Theme::Dark);
         for Inscription { at, size, text, ink } in inscriptions {
             let color = match ink {
                 Ink::Light => colors.text,
@@ -155,7 +155,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
     })
 }
 
-fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours) {
+fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors) {
     let Placed { kind, text, rect, target } = label;
     let mut corner = rect.center() - text.size() / 2.0;
     let frame = |radius, fill, line| {
@@ -174,7 +174,7 @@ fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours
             let foot = rect.right_bottom() + vec2(-6.0, 2.0);
             painter.line(
                 vec![foot, pos2(foot.x, target.y), target],
-                Stroke::new(1.2, UiColours::of_theme(egui::Theme::Dark).muted),
+                Stroke::new(1.2, UiColors::of_theme(egui::Theme::Dark).muted),
             );
         }
         LabelKind::Bracket if let Some(bottom) = *target => {
@@ -196,12 +196,12 @@ fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours
     }
     let ink = match kind {
         LabelKind::Leader => colors.leader_text,
-        LabelKind::OnPart(Surface::Plain) => UiColours::of_theme(egui::Theme::Dark).text,
+        LabelKind::OnPart(Surface::Plain) => UiColors::of_theme(egui::Theme::Dark).text,
         LabelKind::Minority => colors.bad,
         LabelKind::Circled => colors.info,
         LabelKind::OnPart(Surface::Silver) => Color32::BLACK,
         LabelKind::OnPart(Surface::Job(color)) => {
-            ink_on(UiColours::of_theme(egui::Theme::Dark).job(palette, *color))
+            ink_on(UiColors::of_theme(egui::Theme::Dark).job(palette, *color))
         }
         LabelKind::Replica | LabelKind::Majority | LabelKind::Head | LabelKind::Trouble(_) => colors.text,
         _ => colors.muted,

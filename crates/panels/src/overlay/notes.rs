@@ -7,7 +7,7 @@ use switchyard_view::scene_notes::{Priority, SceneNote};
 
 use super::Overlay;
 use super::placement::{Slot, Surroundings, covered, leader_line};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::strong_font;
 
 const PADDING: Vec2 = vec2(9.0, 4.0);
@@ -18,8 +18,7 @@ const ROOMY: Vec2 = vec2(600.0, 320.0);
 
 impl Overlay {
     pub fn arrow(&mut self, from: Rect, to: Rect, tone: Tone) {
-        let curve =
-            paint_arrow(&self.painter, from, to, UiColours::of_context(self.painter.ctx()).tone(tone));
+        let curve = paint_arrow(&self.painter, from, to, UiColors::of_context(self.painter.ctx()).tone(tone));
         let around = |share, size| Rect::from_center_size(curve.sample(share), Vec2::splat(size));
         // The label of a node whose job went back to the queue goes beside that arrow, where the floor is empty.
         if leads_down(from, to) {
@@ -31,7 +30,7 @@ impl Overlay {
     /// A straight arrow between two replicas in the ring. A note about `follower` goes beside the arrow.
     pub fn message_arrow(&mut self, [from, to]: [Pos2; 2], follower: Rect, tone: Tone) {
         let (start, end) = (from.lerp(to, 0.04), from.lerp(to, 0.96));
-        let color = UiColours::of_context(self.painter.ctx()).tone(tone);
+        let color = UiColors::of_context(self.painter.ctx()).tone(tone);
         paint_curve(&self.painter, [start, start, start.lerp(end, 0.5), end], color);
         let around = |share, size| Rect::from_center_size(from.lerp(to, share), Vec2::splat(size));
         self.arrows.push((follower, around(0.5, 4.0)));
@@ -43,7 +42,7 @@ impl Overlay {
         if self.remaining == 0 && *priority != Priority::Required || !self.free.intersects(subject) {
             return None;
         }
-        let (painter, colors) = (self.painter.clone(), UiColours::of_context(self.painter.ctx()));
+        let (painter, colors) = (self.painter.clone(), UiColors::of_context(self.painter.ctx()));
         let subject =
             self.arrows.iter().find(|(from, _)| *from == subject).map_or(subject, |(_, arrow)| *arrow);
         let width = (self.free.width() - 32.0).min(300.0);

@@ -19,8 +19,8 @@ use crate::outbox::Outbox;
 use crate::panel_layout::{Contents, LayoutKind, PanelLayout, places};
 use crate::raft_by_hand::stage_area;
 use crate::scene_layout::{StripRoom, add_job_area, column_ui, strip_area};
-use crate::tape::timeline_ui;
-use crate::ui_colours::UiColours;
+use crate::timeline::timeline_ui;
+use crate::ui_colors::UiColors;
 
 /// Below a slider's chart, the worksheet scrolls if it is higher than this.
 const BELOW_SLIDER: f32 = 110.0;
@@ -97,7 +97,7 @@ impl<'a> Parts<'a> {
             wide_control: view.scene.name.is_some(),
         };
         let layout = places(ctx.content_rect(), contents);
-        let backdrop = UiColours::of_context(ctx).backdrop;
+        let backdrop = UiColors::of_context(ctx).backdrop;
         let mut parts =
             Parts { ctx, view, caption, stage, contents, layout, has_verdict_strip, is_overview, backdrop };
         // The caption's height depends on its buttons, which depend on where Your changes fits.
@@ -280,7 +280,7 @@ impl<'a> Parts<'a> {
                 view.lab.as_ref().is_some_and(|lab| lab.board.is_some() || lab.investigation.is_some());
             timeline_ui(
                 ctx,
-                &view.tape,
+                &view.timeline,
                 inside.unwrap_or(edge),
                 !is_below_html && layout.kind == LayoutKind::Desktop,
                 out,

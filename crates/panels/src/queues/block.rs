@@ -9,7 +9,7 @@ use switchyard_view::queues::{Block, gpu_count};
 
 use super::Choice;
 use crate::control::{paint_note, paint_text, text_width};
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{medium_font, paint_dashed_rect, strong_font};
 
 /// Narrower blocks are merged with their neighbors.
@@ -28,7 +28,7 @@ pub(super) fn places(lane: Rect, unit: f32, blocks: &[Block]) -> impl Iterator<I
 
 /// The part of `place` from `borrowed_from` on is hatched. `lane` tells apart the blocks of a job that is drawn several times.
 pub(super) fn ui(ui: &Ui, lane: usize, place: Rect, block: &Block, borrowed_from: f32, choice: &mut Choice) {
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let (colors, painter) = (UiColors::of(ui), ui.painter());
     let rect = place.shrink2(vec2((place.width() / 14.0).clamp(0.0, 3.0), 0.0));
     let color = colors.account(block.color);
     let tint = |amount| colors.backdrop.lerp_to_gamma(color, amount);
@@ -143,7 +143,7 @@ pub(super) fn centered(ui: &Ui, rect: Rect, text: &str, color: Color32) {
 
 /// The box of a quota or a node, drawn around `inside`.
 pub(super) fn paint_box(ui: &Ui, inside: Rect, edge: Color32) {
-    let (colors, margin) = (UiColours::of(ui), (inside.height() / 10.0).clamp(3.0, 7.0));
+    let (colors, margin) = (UiColors::of(ui), (inside.height() / 10.0).clamp(3.0, 7.0));
     let fill = colors.backdrop.lerp_to_gamma(Color32::BLACK, if ui.visuals().dark_mode { 0.4 } else { 0.0 });
     let rect = inside.expand2(vec2(margin.min(4.0), margin));
     ui.painter().rect(

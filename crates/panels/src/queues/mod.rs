@@ -14,7 +14,7 @@ use switchyard_view::queues::{Block, QueuesView};
 use crate::control::take_right;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{intent_button, muted};
 
 /// From this width on, the reasoning is beside the chart instead of below it.
@@ -74,7 +74,7 @@ fn lay_out(ui: &mut Ui, view: &QueuesView, mut scene: Option<&mut Outbox>, is_sc
     }
     let mut choice = before;
     if let Some(warning) = &view.warning {
-        ui.colored_label(UiColours::of(ui).warn, warning);
+        ui.colored_label(UiColors::of(ui).warn, warning);
     }
     let mut room = ui.available_rect_before_wrap();
     if room.width() >= WIDE && !is_scrolled {

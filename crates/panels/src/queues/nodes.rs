@@ -8,13 +8,13 @@ use super::Choice;
 use super::block::{self, centered, label, note, paint_box, places};
 use crate::access::Accessible;
 use crate::control::{take_left, take_right, take_top, text_width, wrapped};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
 const NODE_GAP: f32 = 16.0;
 
 pub(super) fn ui(ui: &mut Ui, view: &QueuesView, row: &QueueRow, height: f32, choice: &mut Choice) {
-    let (colors, width) = (UiColours::of(ui), ui.available_width() - 8.0);
+    let (colors, width) = (UiColors::of(ui), ui.available_width() - 8.0);
     let bands = if view.has_quota { 3.0 } else { 2.0 };
     let band = ((height - 24.0) / bands).clamp(74.0, 510.0 / bands).floor();
     let (mut rest, response) = ui.allocate_exact_size(vec2(width, bands * band + 20.0), Sense::hover());
@@ -70,7 +70,7 @@ pub(super) fn ui(ui: &mut Ui, view: &QueuesView, row: &QueueRow, height: f32, ch
 }
 
 fn quota_ui(ui: &Ui, quota: Rect, row: &QueueRow, unit: f32, has_column: bool, choice: &mut Choice) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let inside = quota.with_max_x(quota.left() + row.quota as f32 * unit);
     paint_box(ui, inside, colors.text);
     paint_captions(
@@ -93,7 +93,7 @@ fn quota_ui(ui: &Ui, quota: Rect, row: &QueueRow, unit: f32, has_column: bool, c
 
 /// Text above the left and the right end of a box. The right end gets the first text that fits.
 fn paint_captions(ui: &Ui, inside: Rect, left: &str, right: &[String]) {
-    let (colors, is_large) = (UiColours::of(ui), inside.height() >= 50.0);
+    let (colors, is_large) = (UiColors::of(ui), inside.height() >= 50.0);
     let (y, font) = (inside.top() - if is_large { 22.0 } else { 14.0 }, medium_font(14.0));
     let end = label(ui, pos2(inside.left(), y), inside.width(), left, font.clone(), colors.text);
     if let Some(text) =
@@ -104,7 +104,7 @@ fn paint_captions(ui: &Ui, inside: Rect, left: &str, right: &[String]) {
 }
 
 fn node_ui(ui: &Ui, lane: usize, inside: Rect, node: &NodeRow, choice: &mut Choice) {
-    let (colors, unit) = (UiColours::of(ui), inside.width() / node.gpus.max(1.0) as f32);
+    let (colors, unit) = (UiColors::of(ui), inside.width() / node.gpus.max(1.0) as f32);
     paint_box(ui, inside, colors.line_strong);
     let idle = [gpu_count(node.idle), ((node.idle * 10.0).round() / 10.0).to_string()]
         .map(|amount| amount + " idle");
@@ -131,7 +131,7 @@ fn node_ui(ui: &Ui, lane: usize, inside: Rect, node: &NodeRow, choice: &mut Choi
 
 /// Each job that isn't running, with what it already has and the last step of the scheduler's reasoning.
 fn pending_ui(ui: &Ui, mut lane: Rect, view: &QueuesView, row: &QueueRow, unit: f32, choice: &mut Choice) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let admitted = row.holding.iter().filter(|job| job.state == JobState::Admitted);
     let jobs: Vec<&Block> = admitted.chain(&row.pending).collect();
     if jobs.is_empty() {
@@ -185,7 +185,7 @@ fn pending_ui(ui: &Ui, mut lane: Rect, view: &QueuesView, row: &QueueRow, unit: 
 }
 
 pub(super) fn meters_ui(ui: &Ui, mut column: Rect, meters: &[Meter]) {
-    let (colors, height) = (UiColours::of(ui), (column.height() / 3.0).min(160.0));
+    let (colors, height) = (UiColors::of(ui), (column.height() / 3.0).min(160.0));
     let is_large = height >= 120.0;
     column.min.x += 20.0;
     for meter in meters {

@@ -10,7 +10,7 @@ use crate::access::Accessible;
 use crate::control::wrapped;
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, muted, strong};
 
 const RECENT_DECISIONS: usize = 8;
@@ -19,7 +19,7 @@ const NUMBER_WIDTH: f32 = 46.0;
 
 /// Paints the card behind the reasoning, and returns its inside.
 pub(super) fn paint_card(ui: &Ui, rect: Rect) -> Rect {
-    ui.painter().rect_filled(rect, 8.0, UiColours::of(ui).panel);
+    ui.painter().rect_filled(rect, 8.0, UiColors::of(ui).panel);
     rect.shrink2(vec2(8.0, 12.0))
 }
 
@@ -69,12 +69,12 @@ pub(super) fn ui(ui: &mut Ui, view: &QueuesView, choice: &mut Choice, history: O
 
 fn heading(ui: &mut Ui, text: &str) {
     egui::Frame::new().inner_margin(egui::Margin { left: 10, right: 0, top: 0, bottom: 8 }).show(ui, |ui| {
-        ui.label(strong(text, 16.0).color(UiColours::of(ui).text)).heading();
+        ui.label(strong(text, 16.0).color(UiColors::of(ui).text)).heading();
     });
 }
 
 fn step_ui(ui: &mut Ui, number: usize, step: &Step, is_chosen: bool, padding: f32) -> egui::Response {
-    let (colors, width) = (UiColours::of(ui), ui.available_width());
+    let (colors, width) = (UiColors::of(ui), ui.available_width());
     let color = match step.kind {
         StepKind::Evict | StepKind::NoQuota | StepKind::NoRoom => colors.bad,
         StepKind::Start => colors.ok,

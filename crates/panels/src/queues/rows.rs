@@ -9,7 +9,7 @@ use super::Choice;
 use super::block::{self, LEAST_WIDTH, centered, label, note, paint_arrow, paint_box, paint_dashes, places};
 use crate::access::Accessible;
 use crate::control::{take_left, take_right, take_top, text_width};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
 /// With more rows than this, subtrees start out folded.
@@ -29,7 +29,7 @@ struct Columns {
 }
 
 pub(super) fn ui(ui: &mut Ui, rows: &[QueueRow], scheduler: Kind, height: f32, choice: &mut Choice) {
-    let (colors, width) = (UiColours::of(ui), ui.available_width() - 8.0);
+    let (colors, width) = (UiColors::of(ui), ui.available_width() - 8.0);
     let shown = visible(ui, rows);
     let bars = || shown.iter().filter(|(.., is_open)| !is_open).map(|(_, row, _)| row);
     let longest =
@@ -102,12 +102,12 @@ fn paint_fold_mark(ui: &Ui, name: Rect, row: &QueueRow, is_open: bool) {
     let corners = [vec2(-3.0, -5.0), vec2(5.0, 0.0), vec2(-3.0, 5.0)];
     let points = corners
         .map(|corner| dot_center(name, row) + if is_open { vec2(-corner.y, corner.x) } else { corner });
-    ui.painter().add(egui::Shape::convex_polygon(points.into(), UiColours::of(ui).muted, Stroke::NONE));
+    ui.painter().add(egui::Shape::convex_polygon(points.into(), UiColors::of(ui).muted, Stroke::NONE));
 }
 
 /// The dot and the name. Returns where the name starts and ends.
 fn paint_name(ui: &Ui, rect: Rect, row: &QueueRow, size: f32) -> (f32, f32) {
-    let (colors, dot) = (UiColours::of(ui), dot_center(rect, row));
+    let (colors, dot) = (UiColors::of(ui), dot_center(rect, row));
     if row.is_leaf {
         ui.painter().circle_filled(dot, size / 3.0, colors.account(row.color));
     }
@@ -133,7 +133,7 @@ fn bar_ui(
     columns: &Columns,
     choice: &mut Choice,
 ) -> Rect {
-    let (colors, unit) = (UiColours::of(ui), columns.unit);
+    let (colors, unit) = (UiColors::of(ui), columns.unit);
     let has_column = columns.name > 2.0 * INDENT;
     let has_captions = has_column && rect.height() >= 96.0;
     let mut name = if has_column { rect } else { inline_name(ui, take_top(&mut rect, 26.0), row) };
@@ -206,7 +206,7 @@ fn bar_ui(
 
 /// Unused quota that other queues have borrowed, at the right end of the box.
 fn paint_loans(ui: &Ui, quota: Rect, row: &QueueRow, unit: f32) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let mut left = quota.right() - row.lent.iter().map(|(_, gpus)| *gpus as f32 * unit).sum::<f32>();
     for &(color, gpus) in &row.lent {
         // One cell per GPU while they are large enough to label.
@@ -232,7 +232,7 @@ fn pending_ui(
     unit: f32,
     choice: &mut Choice,
 ) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let mut jobs: Vec<&Block> = row.pending.iter().collect();
     jobs.sort_by_key(|job| !job.is_next);
     jobs.splice(jobs.len()..jobs.len(), victims.iter().copied());

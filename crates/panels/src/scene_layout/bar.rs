@@ -11,10 +11,10 @@ use crate::access::Accessible;
 use crate::control::{
     Control, Look, menu, menu_item, paint_frame, take_bottom, take_left, take_right, take_top,
 };
-use crate::marks::Icon;
+use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::area;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 
 const GAP: f32 = 8.0;
 /// The gap on a small page.
@@ -153,7 +153,7 @@ fn partition_ui(ui: &Ui, button: &Button, mut cell: Rect, growth: f32, out: &mut
     paint_frame(ui, &ui.interact(cell, ui.id().with("partition"), Sense::hover()), Look::Raised);
     let arrow = take_right(&mut cell, ARROW_WIDTH);
     fitted(ui, button, Look::Plain, cell, growth).sends(ui, cell, button.intent.clone(), button.about, out);
-    ui.painter().vline(arrow.left(), arrow.y_range().shrink(10.0), (1.0, UiColours::of(ui).line_strong));
+    ui.painter().vline(arrow.left(), arrow.y_range().shrink(10.0), (1.0, UiColors::of(ui).line_strong));
     let arrow = Control::icon_only(NAME, Icon::Down, Look::Plain).show(ui, ui.id().with(NAME), arrow);
     menu(&arrow.on_hover_text(NAME), |ui| {
         let about = "Draw a line between hosts, or circle a group of them, to cut them off from the rest";

@@ -12,9 +12,9 @@ use crate::control::{
     text_width, wrapped,
 };
 use crate::focus::slider_key;
-use crate::marks::Icon;
+use crate::icons::Icon;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{SWITCH_SIZE, medium_font, paint_switch, segments_frame, strong_font, tooltip};
 
 /// With less room than this between its name and its value, a slider's track goes below them.
@@ -24,7 +24,7 @@ const NARROWEST_SEGMENT: f32 = 58.0;
 
 /// The knob shows what was asked for at once, although it only takes effect when it is committed.
 pub(super) fn switch_ui(ui: &Ui, view: &SwitchView, is_main: bool, rect: Rect, out: &mut Outbox) {
-    let (colors, on) = (UiColours::of(ui), view.asked.unwrap_or(view.on));
+    let (colors, on) = (UiColors::of(ui), view.asked.unwrap_or(view.on));
     let response = ui.interact(rect, ui.id().with("switch"), Sense::click());
     response.widget_info(|| WidgetInfo::selected(WidgetType::Checkbox, true, on, view.name));
     paint_frame(ui, &response, if is_main { Look::Gold } else { Look::Raised });
@@ -71,7 +71,7 @@ pub(super) fn stepped_to(
 
 /// A change is an action or a new run, so a drag only takes effect when it ends.
 pub(crate) fn slider_ui(ui: &Ui, choice: &Choice, rect: Rect, out: &mut Outbox) {
-    let (colors, painter, last) = (UiColours::of(ui), ui.painter(), choice.options.len() - 1);
+    let (colors, painter, last) = (UiColors::of(ui), ui.painter(), choice.options.len() - 1);
     background(ui, choice, rect);
     let mut rest = rect.shrink2(vec2(12.0, 0.0));
     let name_width = text_width(ui, choice.name, medium_font(15.0)) + if choice.is_main { 10.0 } else { 4.0 };
@@ -125,7 +125,7 @@ pub(crate) fn stepper_ui(ui: &Ui, choice: &Choice, mut rect: Rect, has_title: bo
     background(ui, choice, rect);
     let title_width = if has_title { text_width(ui, choice.name, medium_font(SMALLEST_TEXT)) } else { 0.0 };
     let beside_title = ((rect.width() - title_width) / 2.0).max(22.0);
-    let (colors, side) = (UiColours::of(ui), rect.height().min(0.27 * rect.width()).min(beside_title));
+    let (colors, side) = (UiColors::of(ui), rect.height().min(0.27 * rect.width()).min(beside_title));
     for (verb, icon, index, place) in [
         ("Decrease", Icon::Minus, choice.current.wrapping_sub(1), take_left(&mut rect, side)),
         ("Increase", Icon::Plus, choice.current + 1, take_right(&mut rect, side)),

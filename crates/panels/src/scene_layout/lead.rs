@@ -16,7 +16,7 @@ use crate::metric_charts::paint_sparkline;
 use crate::metrics::{LAB_HEIGHT, charts_ui, cost_ui, is_large_column, lab_ui};
 use crate::outbox::Outbox;
 use crate::page::PageView;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
 pub(super) const ROW_HEIGHT: f32 = 92.0;
@@ -54,7 +54,7 @@ pub(super) fn row_ui(ui: &Ui, lead: &Lead, mut row: Rect, is_interactive: bool, 
 
 /// The lead at the top, and the usual metrics and Your changes at the bottom.
 pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox) {
-    let (room, colors) = (ui.max_rect(), UiColours::of(ui));
+    let (room, colors) = (ui.max_rect(), UiColors::of(ui));
     let is_large = is_large_column(room);
     let mut rest = room.shrink2(if is_large { vec2(20.0, 12.0) } else { vec2(10.0, 8.0) });
     if view.metrics.changes.can_undo {
@@ -119,7 +119,7 @@ fn pair_column_ui(
     is_large: bool,
     out: &mut Outbox,
 ) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     rest.min.y = cost_ui(ui, &lead.number, rest, if is_large { 46.0 } else { 24.0 }) + 6.0;
     if let Some(chart) = &lead.chart {
         chart_ui(ui, &**chart, take_top(&mut rest, if is_large { 96.0 } else { 82.0 }));
@@ -167,7 +167,7 @@ fn parts_ui(ui: &Ui, lead: &Lead, rest: &mut Rect) {
         let row = take_top(rest, PART_HEIGHT);
         paint_legend(ui, row.with_min_y(row.center().y - 9.0), &[(*swatch, "")]);
         paint_note(ui, row.with_min_x(row.left() + 22.0), Align2::LEFT_CENTER, name);
-        paint_text(ui, row, Align2::RIGHT_CENTER, value, strong_font(14.0), UiColours::of(ui).text);
+        paint_text(ui, row, Align2::RIGHT_CENTER, value, strong_font(14.0), UiColors::of(ui).text);
         ui.interact(row, ui.id().with(name), Sense::hover()).reads(|| format!("{name}: {value}"));
     }
     if let Some(dots) = lead.dots {
@@ -186,7 +186,7 @@ fn chart_ui(ui: &Ui, chart: &dyn StripChart, rect: Rect) {
 fn advice_ui(ui: &Ui, lead: &Lead, rest: &mut Rect, size: f32, is_interactive: bool, out: &mut Outbox) {
     match &lead.prediction {
         Some(prediction) => prediction_ui(ui, prediction, rest, size, is_interactive, out),
-        None => paragraph_ui(ui, &lead.explanation, rest, FontId::proportional(size), UiColours::of(ui).text),
+        None => paragraph_ui(ui, &lead.explanation, rest, FontId::proportional(size), UiColors::of(ui).text),
     }
 }
 
@@ -215,7 +215,7 @@ fn prediction_ui(
     is_interactive: bool,
     out: &mut Outbox,
 ) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     let Some(place) = paint_paragraph(ui, &prediction.text, rest, medium_font(size), colors.info) else {
         return;
     };
@@ -234,7 +234,7 @@ fn prediction_ui(
 }
 
 fn paint_dots(ui: &Ui, (filled, all): (u64, u64), row: Rect) {
-    let (colors, pitch) = (UiColours::of(ui), (row.width() / all as f32).min(15.0));
+    let (colors, pitch) = (UiColors::of(ui), (row.width() / all as f32).min(15.0));
     for index in (0..all).take_while(|_| pitch >= 6.0) {
         let (fill, edge) =
             if index < filled { (colors.text, colors.text) } else { (Color32::TRANSPARENT, colors.bad) };
@@ -248,7 +248,7 @@ fn paint_dots(ui: &Ui, (filled, all): (u64, u64), row: Rect) {
 }
 
 fn metric_row_ui(ui: &Ui, metric: &Metric, row: Rect) {
-    let colors = UiColours::of(ui);
+    let colors = UiColors::of(ui);
     paint_text(ui, row, Align2::LEFT_CENTER, &metric.label, medium_font(14.0), colors.muted);
     paint_text(
         ui,
@@ -270,12 +270,12 @@ fn metric_row_ui(ui: &Ui, metric: &Metric, row: Rect) {
 
 /// Explains the colors, the outline and the heights in the scene. Pointing at a color names it.
 fn key_ui(ui: &Ui, legend: &LegendView, has_your_job: bool, mut rest: Rect) {
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let (colors, painter) = (UiColors::of(ui), ui.painter());
     let square = |row: &mut Rect| {
         Rect::from_center_size(take_left(row, 14.0).left_center() + vec2(5.0, 0.0), Vec2::splat(10.0))
     };
     let mut row = take_top(&mut rest, 22.0);
-    for (color, name) in &legend.colours {
+    for (color, name) in &legend.colors {
         let swatch = square(&mut row);
         painter.rect_filled(swatch, 2.0, colors.job(legend.by.palette(), *color));
         ui.interact(swatch.expand(2.0), ui.id().with(("key", name)), Sense::hover()).on_hover_text(&**name);

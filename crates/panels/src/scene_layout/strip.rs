@@ -4,7 +4,7 @@ use egui::{
     Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType,
     pos2, vec2,
 };
-use switchyard_actions::intent::{Colouring, Intent};
+use switchyard_actions::intent::{Coloring, Intent};
 use switchyard_actions::words::minute;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::scenes::{Choice, Strip, StripButton};
@@ -18,7 +18,7 @@ use crate::control::{paint_text, take_bottom, take_left, take_top};
 use crate::drawing;
 use crate::outbox::Outbox;
 use crate::page::{PageView, area};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
 /// The minimum height of a scene that has a strip.
@@ -71,7 +71,7 @@ pub(crate) fn strip_area(
     card.max.y -= 12.0;
     let mut time_axis = None;
     area(ctx, "strip", card, Frame::NONE, |ui| {
-        let colors = UiColours::of(ui);
+        let colors = UiColors::of(ui);
         ui.painter().rect(card, 9.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
         let Some(strip) = strip else {
             return backfill_gap::gap_ui(ui, view, card, room.is_interactive, out);
@@ -85,13 +85,13 @@ pub(crate) fn strip_area(
             steppers_ui(ui, steppers, &mut rest, is_narrow, out);
         }
         let places =
-            drawing::strip_chart(ui, rest, Colouring::Account.palette(), |canvas| strip.chart.draw(canvas));
+            drawing::strip_chart(ui, rest, Coloring::Account.palette(), |canvas| strip.chart.draw(canvas));
         ui.interact(rest, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
         if let Some(((row, stops), choice)) = places.handle.zip(steppers.last()) {
             handle_ui(ui, choice, row.into(), &stops, out);
         }
         if room.is_interactive && places.buttons.is_empty() {
-            time_axis = seek_ui(ui, strip, places.plot.into(), view.tape.shown, out);
+            time_axis = seek_ui(ui, strip, places.plot.into(), view.timeline.shown, out);
         } else if room.is_interactive {
             buttons_ui(ui, places.buttons, out);
             time_axis = strip.period.map(|_| Rect::from(places.plot).x_range());
@@ -106,7 +106,7 @@ fn buttons_ui(ui: &Ui, buttons: Vec<StripButton>, out: &mut Outbox) {
         let response = ui.interact(rect.into(), ui.id().with(("button", index)), Sense::click());
         response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_selected, &name));
         if response.hovered() {
-            ui.painter().rect_filled(response.rect, 6.0, UiColours::of(ui).text.gamma_multiply(0.06));
+            ui.painter().rect_filled(response.rect, 6.0, UiColors::of(ui).text.gamma_multiply(0.06));
         }
         if response.on_hover_cursor(CursorIcon::PointingHand).on_hover_text(name).clicked() && !is_selected {
             out.push(intent);
@@ -116,7 +116,7 @@ fn buttons_ui(ui: &Ui, buttons: Vec<StripButton>, out: &mut Outbox) {
 
 /// Draws the steppers, and removes the space that they use from `rest`.
 fn steppers_ui(ui: &Ui, steppers: &[Choice], rest: &mut Rect, is_narrow: bool, out: &mut Outbox) {
-    let (colors, count, has_names) = (UiColours::of(ui), steppers.len(), rest.width() >= 720.0);
+    let (colors, count, has_names) = (UiColors::of(ui), steppers.len(), rest.width() >= 720.0);
     let cells = if is_narrow {
         let row = take_bottom(rest, STEPPER_ROW);
         grid(row.with_min_y(row.top() + 4.0), count, count)
@@ -153,7 +153,7 @@ fn steppers_ui(ui: &Ui, steppers: &[Choice], rest: &mut Rect, is_narrow: bool, o
 
 /// The handle snaps to `stops`. It takes no focus, because its stepper does the same.
 fn handle_ui(ui: &Ui, choice: &Choice, row: Rect, stops: &[f64], out: &mut Outbox) {
-    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let (colors, painter) = (UiColors::of(ui), ui.painter());
     let place = |index: usize| {
         Rect::from_center_size(
             pos2((stops[index] as f32).min(row.right() - 6.0), row.center().y),

@@ -5,7 +5,7 @@ use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_actions::timeline::StopCondition;
-use switchyard_panels::UiColours;
+use switchyard_panels::UiColors;
 
 use crate::harness::{Open, SIZES, Shown, finished, page, set, yard};
 
@@ -23,8 +23,8 @@ fn texts(page: &Harness<'_, Shown>) -> Vec<(String, egui::Pos2)> {
 
 #[test]
 fn the_focus_ring_has_a_contrast_of_three_to_one() {
-    let luminance = |colour| {
-        let linear = egui::Rgba::from(colour);
+    let luminance = |color| {
+        let linear = egui::Rgba::from(color);
         0.2126 * linear.r() + 0.7152 * linear.g() + 0.0722 * linear.b() + 0.05
     };
     for light in [false, true] {
@@ -38,7 +38,7 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
             }
             _ => None,
         });
-        let ratio = luminance(ring.unwrap()) / luminance(UiColours::of_context(&page.ctx).panel);
+        let ratio = luminance(ring.unwrap()) / luminance(UiColors::of_context(&page.ctx).panel);
         assert!(ratio.max(1.0 / ratio) >= 3.0, "{ratio}");
     }
 }

@@ -8,18 +8,18 @@ use switchyard_actions::camera::Camera;
 
 pub use self::orbit::Orbit;
 pub use self::steering::{free_rect, plugin};
-use crate::layout::sight;
+use crate::layout::projection;
 
 /// The camera's projection for this frame.
 #[derive(Resource, Deref, Clone, Copy, PartialEq)]
-pub struct Sight(pub(crate) sight::Sight);
+pub struct Projection(pub(crate) projection::Projection);
 
 /// The part of the canvas that no panel covers, in logical pixels; the panels set it. Without panels it is the
 /// whole canvas.
 #[derive(Resource, Default, Clone, Copy, PartialEq)]
 pub struct FreeRect(pub Option<Rect>);
 
-/// The systems that move the camera and update [`Sight`].
+/// The systems that move the camera and update [`Projection`].
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Aiming;
 

@@ -6,13 +6,13 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 
 use super::orbit::{Orbit, advance};
-use super::{Aiming, FreeRect, LookAt, Sight};
+use super::{Aiming, FreeRect, LookAt, Projection};
 use crate::cues::Cues;
 use crate::hero::Hero;
 use crate::layout::hall::{camera_reach, rack_scale};
 use crate::layout::pick::view_of;
 use crate::layout::racks::FloorPlan;
-use crate::layout::{home, legacy_camera, sight};
+use crate::layout::{home, legacy_camera, projection};
 use crate::render::Picture;
 use crate::scene_state::SceneState;
 use crate::shapes::CurrentScene;
@@ -26,7 +26,7 @@ const CLOSING_DISTANCE: f32 = 2.5;
 
 pub fn plugin(app: &mut App) {
     let orbit = Orbit::default();
-    app.insert_resource(Sight(sight::Sight::new(&orbit.now, Vec2::ONE, Vec2::ZERO)));
+    app.insert_resource(Projection(projection::Projection::new(&orbit.now, Vec2::ONE, Vec2::ZERO)));
     app.insert_resource(orbit).insert_resource(FreeRect::default()).add_message::<LookAt>();
     app.add_systems(Update, (steer, advance, aim).chain().in_set(Aiming));
 }
@@ -112,7 +112,7 @@ fn steer(
 
     orbit.follow_plan(FloorPlan::of(scene));
     for request in requests.read() {
-        follow(orbit, *request, scene, &fitted);
+        handle_request(orbit, *request, scene, &fitted);
     }
     // Until the panels are there, it isn't known how much room they leave.
     if orbit.fitted == Some(fitted) || free.0.is_none() || scene.racks.is_empty() {
@@ -132,7 +132,7 @@ fn steer(
     }
 }
 
-fn follow(orbit: &mut Orbit, request: LookAt, scene: &SceneState, fitted: &Fitted) {
+fn handle_request(orbit: &mut Orbit, request: LookAt, scene: &SceneState, fitted: &Fitted) {
     match request {
         LookAt::Linked(camera) => take_link(orbit, camera, scene),
         LookAt::Home => {
@@ -182,12 +182,12 @@ fn aim(
     (orbit, scene, free): (Res<Orbit>, Res<CurrentScene>, Res<FreeRect>),
     cues: Res<Cues>,
     hero: Option<Res<Hero>>,
-    mut sight: ResMut<Sight>,
+    mut projection: ResMut<Projection>,
     mut picture: ResMut<Picture>,
 ) {
     let size = cues.canvas.max(Vec2::ONE);
     let view = View { yaw_deg: orbit.now.yaw_deg + hero.map_or(0.0, |hero| hero.sway_deg()), ..orbit.now };
-    sight.set_if_neq(Sight(sight::Sight::within(
+    projection.set_if_neq(Projection(projection::Projection::within(
         camera_reach(&scene.0),
         &view,
         size,

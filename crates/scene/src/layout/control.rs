@@ -2,8 +2,8 @@
 
 use glam::{Vec2, Vec3, vec2, vec3};
 
+use super::dimensions::{CROWN, REPLICA};
 use super::hall::Hall;
-use super::measures::{CROWN, REPLICA};
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::FloorPlan;

@@ -4,9 +4,9 @@ use glam::{Vec3, vec3};
 use switchyard_actions::thing::Thing;
 
 use super::control::TIMER;
+use super::dimensions::{CROWN, REPLICA};
 use super::hardware_labels::Callout;
 use super::labels::{Label, LabelKind};
-use super::measures::{CROWN, REPLICA};
 use super::racks::placed_racks;
 use crate::scene_state::{Health, Replica, Role, SceneState};
 use crate::staging::Formation;

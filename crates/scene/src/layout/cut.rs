@@ -3,7 +3,7 @@
 use glam::{Vec3, vec3};
 
 use super::control::formation;
-use super::measures::{RACK, REPLICA};
+use super::dimensions::{RACK, REPLICA};
 use super::pose::Pose;
 use super::racks::rack_places;
 use crate::scene_state::{Passes, Rack, SceneState};

@@ -5,8 +5,8 @@ use switchyard_actions::thing::Thing;
 
 use super::control::{CELL, TIMER, TIMER_RADIUS, cell_middle, links};
 use super::cut::walls;
+use super::dimensions::{CROWN, RACK, REPLICA};
 use super::lane::{self, Lane};
-use super::measures::{CROWN, RACK, REPLICA};
 use super::paths::{Way, cable, spine_plug};
 use super::pick::{Ray, pick};
 use super::racks::{PlacedRack, full_racks, spine_poses};

@@ -7,8 +7,8 @@ use switchyard_actions::thing::Thing;
 use switchyard_fabric::Part;
 use switchyard_model::NodeId;
 
+use super::dimensions::RACK;
 use super::face::Face;
-use super::measures::RACK;
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::node_face;

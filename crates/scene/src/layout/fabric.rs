@@ -2,9 +2,9 @@
 
 use glam::{Vec3, vec3};
 
+use super::dimensions::{RACK, RACK_RADIUS, RACK_SPACING};
 use super::face::RackShape;
 use super::hall::Hall;
-use super::measures::{RACK, RACK_RADIUS, RACK_SPACING};
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::rack_places;

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use glam::{Vec2, Vec3, vec2};
 
-use super::measures::RACK;
+use super::dimensions::RACK;
 use super::pick::Bounds;
 use super::pose::Pose;
 use crate::scene_hardware::{Build, MIG_SLOTS};

@@ -8,7 +8,7 @@ use std::ops::Range;
 use glam::{Vec2, Vec3, vec2, vec3};
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, RACKS_PER_POD};
 
-use super::measures::{RACK, RACK_SPACING};
+use super::dimensions::{RACK, RACK_SPACING};
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::RackPlace;

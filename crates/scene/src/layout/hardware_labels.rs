@@ -51,7 +51,7 @@ fn in_drawer(scene: &SceneState, drawer: &Drawer) -> Vec<Label> {
         on_part(at, drawer.pose.world(component.top() + Vec3::Z * reach * component.size.z), text, surface)
     };
     let surface =
-        |run: Option<Run>| run.filter(Run::is_lit).map_or(Surface::Plain, |run| Surface::Job(run.colour));
+        |run: Option<Run>| run.filter(Run::is_lit).map_or(Surface::Plain, |run| Surface::Job(run.color));
     let mut labels = Vec::new();
     for (index, slot) in node.slots.iter().enumerate() {
         if scene.has_gpus && instances.iter().all(|instance| usize::from(instance.slot) != index) {

@@ -6,17 +6,17 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
 
 use super::control::{formation, row_pose};
+use super::dimensions::{RACK, REPLICA, SPINE};
 use super::drawer::{Drawer, WIDTH};
 use super::fabric::SwitchRows;
 use super::hall::{Hall, camera_reach, rack_scale};
 use super::lane::{self, Lane};
-use super::measures::{RACK, REPLICA, SPINE};
 use super::nvl72;
 use super::parts::{boxes_of, rack_bounds};
 use super::pick::Bounds;
+use super::projection::{Projection, on_picture_plane};
 use super::racks::{FloorPlan, PlacedRack, placed_racks, spine_poses};
 use super::services::service_bounds;
-use super::sight::{Sight, on_picture_plane};
 use crate::scene_state::SceneState;
 use crate::staging::Formation;
 use crate::staging::Shot;
@@ -142,10 +142,12 @@ fn reaches_corner_button(scene: &SceneState, view: &View, free: Vec2, canvas_hei
     let [size, margin] = corner_button(free.x);
     // The last job reaches a little past the end of its lane.
     let corner = size + margin.max(Vec2::new(20.0, 10.0));
-    let sight = Sight::within(camera_reach(scene), view, free.with_y(canvas_height), free / 2.0);
+    let projection = Projection::within(camera_reach(scene), view, free.with_y(canvas_height), free / 2.0);
     let replica = scene.replicas.first().map(|_| row_pose(scene, 0.0).world(REPLICA * vec3(-0.5, 0.0, 0.5)));
-    let mut points =
-        replica.into_iter().chain([Lane::of(scene).pose(lane::LENGTH).at]).filter_map(|at| sight.point(at));
+    let mut points = replica
+        .into_iter()
+        .chain([Lane::of(scene).pose(lane::LENGTH).at])
+        .filter_map(|at| projection.point(at));
     points.any(|at| at.x < corner.x && at.y > free.y - corner.y)
 }
 
@@ -342,9 +344,9 @@ mod tests {
             let canvas = height + 200.0;
             let view = home(&scene, Vec2::new(width, height), canvas);
             prop_assume!(view.distance < DISTANCE.1);
-            let sight = Sight::within(camera_reach(&scene), &view, Vec2::new(width, canvas), Vec2::ZERO);
+            let projection = Projection::within(camera_reach(&scene), &view, Vec2::new(width, canvas), Vec2::ZERO);
             for point in cluster_points(&scene) {
-                let pixel = sight.point(point).unwrap_or(Vec2::MAX);
+                let pixel = projection.point(point).unwrap_or(Vec2::MAX);
                 prop_assert!(pixel.x.abs() <= width / 2.0 + 1.0 && pixel.y.abs() <= height / 2.0 + 1.0,
                     "{pixel} outside {width} x {height}");
             }

@@ -5,8 +5,8 @@ use glam::{Vec2, Vec3};
 use super::control::{CELL, TIMER, TIMER_RADIUS, cell_middle};
 use super::face::RELIEF;
 use super::pose::Pose;
+use super::projection::Projection;
 use super::racks::{RackDetail, face_pose, placed_racks};
-use super::sight::Sight;
 use crate::scene_state::{Health, Role, SceneState};
 
 /// Each size takes room in the font atlas, so text grows in steps.
@@ -43,24 +43,25 @@ impl Inscription {
 }
 
 /// Where a patch on an object's front is seen, and how wide. The width is negative from behind.
-fn seen(sight: &Sight, pose: &Pose, middle: Vec3, width: f32) -> Option<(Vec2, f32)> {
-    let [left, right] = [-0.5, 0.5].map(|side| sight.point(pose.world(middle + Vec3::X * side * width)));
+fn seen(projection: &Projection, pose: &Pose, middle: Vec3, width: f32) -> Option<(Vec2, f32)> {
+    let [left, right] = [-0.5, 0.5].map(|side| projection.point(pose.world(middle + Vec3::X * side * width)));
     let (at, across) = (left?.midpoint(right?), right?.x - left?.x);
     // From high above, the front is too flat to hold upright text.
-    (at.distance(sight.point(pose.world(middle + Vec3::Y * width))?) > 0.65 * across).then_some((at, across))
+    (at.distance(projection.point(pose.world(middle + Vec3::Y * width))?) > 0.65 * across)
+        .then_some((at, across))
 }
 
-pub fn inscriptions(scene: &SceneState, sight: &Sight) -> Vec<Inscription> {
+pub fn inscriptions(scene: &SceneState, projection: &Projection) -> Vec<Inscription> {
     let mut all = Vec::new();
     // An open node would hide the inscriptions.
     if scene.hardware.open.is_none() {
-        on_replicas(scene, sight, &mut all);
-        on_dead_nodes(scene, sight, &mut all);
+        on_replicas(scene, projection, &mut all);
+        on_dead_nodes(scene, projection, &mut all);
     }
     all
 }
 
-fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
+fn on_replicas(scene: &SceneState, projection: &Projection, all: &mut Vec<Inscription>) {
     let longest = scene.replicas.iter().map(|replica| replica.last_index).max().unwrap_or(0);
     for replica in &scene.replicas {
         let ink = match replica.role {
@@ -69,7 +70,7 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
             Role::Down => Ink::Fault,
             _ => Ink::Light,
         };
-        if let Some((at, width)) = seen(sight, &replica.pose, TIMER, 2.0 * TIMER_RADIUS) {
+        if let Some((at, width)) = seen(projection, &replica.pose, TIMER, 2.0 * TIMER_RADIUS) {
             all.extend(Inscription::new(
                 at,
                 (0.58 * width).max((1.3 * width).min(10.0)),
@@ -77,7 +78,7 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
                 ink,
             ));
         }
-        let log = seen(sight, &replica.pose, cell_middle(1).midpoint(cell_middle(2)), CELL.x);
+        let log = seen(projection, &replica.pose, cell_middle(1).midpoint(cell_middle(2)), CELL.x);
         if !scene.shows_log(replica) {
             let size = |width: f32| (0.75 * width).max((1.3 * width).min(12.0));
             all.extend(
@@ -98,7 +99,8 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
         }
         let newest = replica.last_index.min(scene.first_index + replica.log.len() as u64 - 1);
         for (cell, (index, entry)) in (scene.first_index..).zip(replica.log).enumerate() {
-            let Some((entry, (at, width))) = entry.zip(seen(sight, &replica.pose, cell_middle(cell), CELL.x))
+            let Some((entry, (at, width))) =
+                entry.zip(seen(projection, &replica.pose, cell_middle(cell), CELL.x))
             else {
                 continue;
             };
@@ -127,18 +129,18 @@ fn on_replicas(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
     }
 }
 
-fn on_dead_nodes(scene: &SceneState, sight: &Sight, all: &mut Vec<Inscription>) {
+fn on_dead_nodes(scene: &SceneState, projection: &Projection, all: &mut Vec<Inscription>) {
     for placed in placed_racks(scene) {
         for (place, node) in
             placed.rack.nodes.iter().enumerate().filter(|(_, node)| node.health == Health::Down)
         {
             let face = placed.shape.face(place);
-            if face.is_slim() || placed.detail(sight) != RackDetail::Hardware {
+            if face.is_slim() || placed.detail(projection) != RackDetail::Hardware {
                 continue;
             }
             let [_, patch] = face.countdown();
             let Some((at, width)) =
-                seen(sight, &face_pose(node, placed.place.pose), patch.point(RELIEF), patch.size.x)
+                seen(projection, &face_pose(node, placed.place.pose), patch.point(RELIEF), patch.size.x)
             else {
                 continue;
             };

@@ -5,15 +5,15 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::rack_name;
 use switchyard_model::{JobId, NodeId, RackId};
 
+use super::dimensions::RACK;
 use super::labels::*;
-use super::measures::RACK;
 use crate::layout::racks::rack_places;
 use crate::scene_builder::SceneBuilder;
 use crate::scene_state::{Health, Node, Rack, SceneState, Waiting};
 
 #[test]
 fn hidden_items_are_counted() {
-    let job = |id| Waiting { job: JobId(id), colour: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
+    let job = |id| Waiting { job: JobId(id), color: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
     let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
     let labels = labels(&scene);
     let drawn = labels.iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
@@ -23,7 +23,7 @@ fn hidden_items_are_counted() {
 
 #[test]
 fn a_job_that_is_wider_than_its_block_says_so() {
-    let job = |id, nodes| Waiting { job: JobId(id), colour: 0, nodes, slots_per_node: 8, limit_min: 60 };
+    let job = |id, nodes| Waiting { job: JobId(id), color: 0, nodes, slots_per_node: 8, limit_min: 60 };
     let scene = SceneState { queue: vec![job(1, 8), job(2, 100)], pending: 2, ..SceneState::default() };
     let texts: Vec<_> = labels(&scene).into_iter().map(|label| label.text).collect();
     assert_eq!(texts, ["1st", "2nd: 100 nodes"]);

@@ -8,11 +8,11 @@ use switchyard_sim::StallCause;
 
 use super::control::TIMER;
 use super::control_labels;
+use super::dimensions::RACK;
 use super::face::RELIEF;
 use super::hall::Hall;
 use super::hardware_labels::Callout;
 use super::lane::{self, Lane, lane_blocks};
-use super::measures::RACK;
 use super::nvl72;
 use super::pick::Bounds;
 use super::racks::{FloorPlan, PlacedRack, Showing, full_racks, placed_racks};

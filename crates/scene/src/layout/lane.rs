@@ -3,8 +3,8 @@
 use glam::{Vec2, Vec3, vec3};
 use switchyard_model::JobId;
 
+use super::dimensions::{RACK_RADIUS, SIGNAL};
 use super::hall::Hall;
-use super::measures::{RACK_RADIUS, SIGNAL};
 use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::FloorPlan;
@@ -83,7 +83,7 @@ impl Lane {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Block {
     pub job: JobId,
-    pub colour: u8,
+    pub color: u8,
     /// Whether another job has the spotlight.
     pub is_dimmed: bool,
     /// The distance from the front of the queue to its middle.
@@ -145,7 +145,7 @@ fn blocks(scene: &SceneState, jobs: &[Waiting], mut from: f32) -> Vec<Block> {
         from += size.x + gap;
         (from - gap <= LENGTH).then(|| Block {
             job: job.job,
-            colour: job.colour,
+            color: job.color,
             is_dimmed: scene.staging.spotlight.is_some_and(|lit| lit != job.job)
                 && scene.kept.as_ref().is_none_or(|kept| kept.job != job.job)
                 || scene.staging.selected_job.is_some_and(|selected| selected != job.job),

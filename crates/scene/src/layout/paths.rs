@@ -4,8 +4,8 @@ use glam::Vec3;
 use switchyard_sim::Endpoint;
 
 use super::control::{inner_edge, wire};
+use super::dimensions::{CABLE_SAG, REPLICA, SIGNAL, SPINE};
 use super::lane::Lane;
-use super::measures::{CABLE_SAG, REPLICA, SIGNAL, SPINE};
 use super::pose::Pose;
 use super::racks::node_face;
 use crate::scene_state::SceneState;

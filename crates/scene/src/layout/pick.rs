@@ -5,8 +5,8 @@ use switchyard_actions::thing::Thing;
 
 use super::chain;
 use super::control::replica_bounds;
+use super::dimensions::{SPINE, SPINES};
 use super::lane::{Lane, lane_blocks};
-use super::measures::{SPINE, SPINES};
 use super::parts::{hardware_bounds, pick_hardware, slots_of_job};
 use super::pose::Pose;
 use super::racks::spine_poses;
@@ -169,7 +169,7 @@ mod tests {
                 }],
                 traffic: 0.0,
             }],
-            queue: vec![Waiting { job: JobId(9), colour: 1, nodes: 2, slots_per_node: 4, limit_min: 60 }],
+            queue: vec![Waiting { job: JobId(9), color: 1, nodes: 2, slots_per_node: 4, limit_min: 60 }],
             spines: vec![0.0; SPINES],
             services: [ServiceKind::Storage, ServiceKind::Accounting]
                 .map(|kind| Service { kind, state: ServiceState::Up, queue: 0.0 })

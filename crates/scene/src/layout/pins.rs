@@ -4,8 +4,8 @@ use glam::Vec2;
 use switchyard_model::NodeId;
 
 use super::hall::Hall;
+use super::projection::Projection;
 use super::racks::{Showing, placed_racks};
-use super::sight::Sight;
 use crate::scene_state::{Health, Node, SceneState};
 
 /// Pins whose feet are closer than this, in logical pixels, would overlap.
@@ -30,7 +30,7 @@ fn has_failed(node: &Node) -> bool {
 /// The pins of a scene. A cluster that isn't in a hall has none, because its nodes are large enough to show their own state.
 ///
 /// Each of the `numbered` nodes has a pin of its own, even after its repair.
-pub fn pins(scene: &SceneState, sight: &Sight, numbered: &[NodeId]) -> Vec<Pin> {
+pub fn pins(scene: &SceneState, projection: &Projection, numbered: &[NodeId]) -> Vec<Pin> {
     let mut pins: Vec<Pin> = Vec::new();
     if Hall::of(scene.racks.len()).is_none() || scene.hardware.open.is_some() {
         return pins;
@@ -42,7 +42,8 @@ pub fn pins(scene: &SceneState, sight: &Sight, numbered: &[NodeId]) -> Vec<Pin> 
     let racks = placed_racks(scene);
     for (index, &node) in numbered.iter().enumerate().rev() {
         let at = scene.find_node(node).and_then(|(rack, place)| {
-            sight.point(racks.get(rack).filter(|placed| placed.showing != Showing::Hidden)?.node_front(place))
+            projection
+                .point(racks.get(rack).filter(|placed| placed.showing != Showing::Hidden)?.node_front(place))
         });
         let text = if index + 1 == numbered.len() { name(node) } else { String::new() };
         pins.extend(at.map(|at| Pin { at, nodes: vec![node], text, number: Some(index + 1) }));
@@ -55,7 +56,7 @@ pub fn pins(scene: &SceneState, sight: &Sight, numbered: &[NodeId]) -> Vec<Pin> 
             .enumerate()
             .filter(|(_, node)| has_failed(node) && !numbered.contains(&node.id))
         {
-            let Some(at) = sight.point(placed.node_front(place)) else { continue };
+            let Some(at) = projection.point(placed.node_front(place)) else { continue };
             match pins.iter_mut().find(|pin| pin.number.is_none() && (pin.at - at).abs().cmplt(APART).all()) {
                 Some(pin) => pin.nodes.push(node.id),
                 None => pins.push(Pin { at, nodes: vec![node.id], text: name(node.id), number: None }),
@@ -95,8 +96,9 @@ mod tests {
         };
         let scene = SceneState { racks: (0..racks).map(rack).collect(), ..SceneState::default() };
         let canvas = Vec2::new(1280.0, 720.0);
-        let sight = Sight::new(&home(&scene, Vec2::new(1000.0, 540.0), canvas.y), canvas, canvas / 2.0);
-        pins(&scene, &sight, &[]).into_iter().map(|pin| (pin.text, pin.nodes.len())).collect()
+        let projection =
+            Projection::new(&home(&scene, Vec2::new(1000.0, 540.0), canvas.y), canvas, canvas / 2.0);
+        pins(&scene, &projection, &[]).into_iter().map(|pin| (pin.text, pin.nodes.len())).collect()
     }
 
     #[test]

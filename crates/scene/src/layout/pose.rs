@@ -2,7 +2,7 @@
 
 use glam::{Quat, Vec3};
 
-use super::measures::CENTRE;
+use super::dimensions::CENTRE;
 
 /// A position, a rotation around the vertical axis and a scale.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -7,12 +7,12 @@ use glam::{Vec2, Vec3};
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_model::{CollectTree, NodeId};
 
+use super::dimensions::{RACK, RACK_ANGLE, RACK_RADIUS, SPINE_HEIGHT};
 use super::face::{Face, RackShape};
 use super::hall::Hall;
-use super::measures::{RACK, RACK_ANGLE, RACK_RADIUS, SPINE_HEIGHT};
 use super::nvl72;
 use super::pose::Pose;
-use super::sight::Sight;
+use super::projection::Projection;
 use crate::scene_state::{Health, Node, Rack, SceneState};
 
 /// A rack's place: its row from the front, its pod, and its pose.
@@ -118,13 +118,13 @@ pub fn face_pose(node: &Node, rack: Pose) -> Pose {
 }
 
 /// The pod that a click on `thing` zooms in on, because its rack is too small on screen for the click to mean one node.
-pub fn distant_pod(scene: &SceneState, sight: &Sight, thing: Thing) -> Option<u32> {
+pub fn distant_pod(scene: &SceneState, projection: &Projection, thing: Thing) -> Option<u32> {
     let rack = match thing {
         Thing::Rack(rack) | Thing::Leaf(rack) => rack.0 as usize,
         _ => scene.find_node(thing.node()?)?.0,
     };
     let placed = *placed_racks(scene).get(rack)?;
-    (scene.racks.len() > RACKS_PER_POD && placed.detail(sight) == RackDetail::Nodes)
+    (scene.racks.len() > RACKS_PER_POD && placed.detail(projection) == RackDetail::Nodes)
         .then_some(placed.place.pod as u32)
 }
 
@@ -134,13 +134,13 @@ impl PlacedRack<'_> {
         self.place.pose.world(self.shape.face(place).0.point(0.0))
     }
 
-    pub fn detail(&self, sight: &Sight) -> RackDetail {
+    pub fn detail(&self, projection: &Projection) -> RackDetail {
         let pose = &self.place.pose;
-        let width = sight.pixels_per_meter(pose.at) * pose.scale * self.shape.size.x;
+        let width = projection.pixels_per_meter(pose.at) * pose.scale * self.shape.size.x;
         let is_in_view = || {
-            let middle = sight.point(pose.world(Vec3::Y * self.shape.size.y / 2.0));
-            let reach = sight.canvas / 2.0 + width * Vec2::new(1.0, 2.0);
-            middle.is_some_and(|middle| (middle - sight.canvas / 2.0).abs().cmplt(reach).all())
+            let middle = projection.point(pose.world(Vec3::Y * self.shape.size.y / 2.0));
+            let reach = projection.canvas / 2.0 + width * Vec2::new(1.0, 2.0);
+            middle.is_some_and(|middle| (middle - projection.canvas / 2.0).abs().cmplt(reach).all())
         };
         match self.showing {
             Showing::Hidden => RackDetail::Hidden,

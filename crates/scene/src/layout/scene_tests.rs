@@ -10,8 +10,8 @@ use switchyard_fabric::Part;
 use switchyard_model::{JobId, NodeId, RackId};
 
 use super::hall::{Hall, camera_reach};
+use super::projection::Projection;
 use super::racks::placed_racks;
-use super::sight::Sight;
 use super::stepping::{Direction, step_node, step_part};
 use super::symbols::SymbolNames;
 use super::{home, labels, lane, parts, pick, services};
@@ -57,8 +57,8 @@ fn on_phone(mut scene: SceneState) -> SceneState {
     scene
 }
 
-fn sight(scene: &SceneState, (free, page): (Vec2, Vec2)) -> Sight {
-    Sight::within(camera_reach(scene), &home::home(scene, free, page.y), page, free / 2.0)
+fn projection(scene: &SceneState, (free, page): (Vec2, Vec2)) -> Projection {
+    Projection::within(camera_reach(scene), &home::home(scene, free, page.y), page, free / 2.0)
 }
 
 #[test]
@@ -70,11 +70,11 @@ fn the_racks_alone_fill_the_room_above_a_strip() {
         (nvl72(72), DESKTOP, vec2(0.55, 0.75)),
         (on_phone(nvl72(72)), PHONE, vec2(0.9, 0.6)),
     ] {
-        let sight = sight(&scene, screen);
+        let projection = projection(&scene, screen);
         let corners =
             placed_racks(&scene).into_iter().flat_map(|placed| parts::rack_bounds(&placed).corners());
         let (low, high) = corners
-            .map(|corner| sight.point(corner).unwrap() / screen.0)
+            .map(|corner| projection.point(corner).unwrap() / screen.0)
             .fold((Vec2::MAX, Vec2::MIN), |(low, high), at| (low.min(at), high.max(at)));
         assert!(
             low.min_element() >= 0.0 && high.max_element() <= 1.0 && (high - low).cmpge(least).all(),
@@ -86,11 +86,11 @@ fn the_racks_alone_fill_the_room_above_a_strip() {
 #[test]
 fn the_hall_recedes_and_its_nodes_can_be_picked() {
     let scene = racks_alone(2_048, 4, 8);
-    let sight = sight(&scene, DESKTOP);
+    let projection = projection(&scene, DESKTOP);
     let [near, far] = [0, 511].map(|rack| placed_racks(&scene)[rack].node_front(3));
-    assert!(sight.pixels_per_meter(near) > 1.5 * sight.pixels_per_meter(far));
-    let picked =
-        [near, far].map(|at| pick::pick(&scene, &sight.ray(sight.point(at).unwrap())).unwrap().0.node());
+    assert!(projection.pixels_per_meter(near) > 1.5 * projection.pixels_per_meter(far));
+    let picked = [near, far]
+        .map(|at| pick::pick(&scene, &projection.ray(projection.point(at).unwrap())).unwrap().0.node());
     assert_eq!(picked, [Some(NodeId(3)), Some(NodeId(2_047))]);
 }
 
@@ -120,13 +120,13 @@ fn a_partly_filled_nvl72_has_empty_bays() {
 #[test]
 fn nvl72_racks_are_named_and_the_spine_is_in_sight() {
     let scene = nvl72(32);
-    let (labels, sight) = (labels::labels(&scene), sight(&scene, DESKTOP));
+    let (labels, projection) = (labels::labels(&scene), projection(&scene, DESKTOP));
     let texts: Vec<_> = labels.iter().map(|label| label.text.lines().next().unwrap()).collect();
     assert_eq!(texts, ["R1 (NVL72)", "R2 (NVL72)", "Copper", "9 NVSwitch trays", "10 nodes", "8 nodes"]);
     let spine = labels[2].until.unwrap();
-    let (thing, distance) = pick::pick(&scene, &sight.ray(sight.point(spine).unwrap())).unwrap();
+    let (thing, distance) = pick::pick(&scene, &projection.ray(projection.point(spine).unwrap())).unwrap();
     assert_eq!(thing, Thing::Rack(RackId(1)));
-    assert!(spine.distance(sight.position) - distance < 0.1);
+    assert!(spine.distance(projection.position) - distance < 0.1);
 }
 
 #[test]
@@ -165,10 +165,10 @@ fn a_color_names_its_team() {
     let world = world(4, vec![job(1, "vision", 0, 900, 4), job(2, "climate", 5, 900, 4)], 30);
     let mut builder = SceneBuilder::for_world(&world);
     let scene = builder.scene(&world, false);
-    let team = |thing| team_of(&world, &scene, builder.job_colours(), thing);
-    let lit = scene.racks[0].nodes[0].slots[0].run.unwrap().colour;
+    let team = |thing| team_of(&world, &scene, builder.job_colors(), thing);
+    let lit = scene.racks[0].nodes[0].slots[0].run.unwrap().color;
     assert_eq!(team(Thing::Slot(NodeId(0), 0)), Some(("vision".to_owned(), Some(lit))));
-    assert_eq!(team(Thing::Job(JobId(2))), Some(("climate".to_owned(), Some(scene.queue[0].colour))));
+    assert_eq!(team(Thing::Job(JobId(2))), Some(("climate".to_owned(), Some(scene.queue[0].color))));
 }
 
 #[test]

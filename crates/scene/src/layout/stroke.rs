@@ -9,8 +9,8 @@ use glam::{Vec2, Vec3};
 use switchyard_model::CollectTree;
 use switchyard_sim::Endpoint;
 
+use super::dimensions::{REPLICA, SIGNAL};
 use super::lane::Lane;
-use super::measures::{REPLICA, SIGNAL};
 use super::racks::placed_racks;
 use crate::scene_state::SceneState;
 

@@ -33,7 +33,7 @@ const ROUTINE: [Symbol; 5] = [
     ("Dashed outline: being evicted", |_, slot| slot.run.is_some_and(|run| run.phase == Phase::Evicting)),
     ("Loading a model", |_, slot| slot.run.is_some_and(|run| matches!(run.phase, Phase::Loading(_)))),
     ("Serving a model", |_, slot| {
-        slot.run.is_some_and(|run| run.colour == INFERENCE && run.phase == Phase::Working)
+        slot.run.is_some_and(|run| run.color == INFERENCE && run.phase == Phase::Working)
     }),
     ("Outline: reserved for a pending job", |node, slot| node.reserved.or(slot.reserved).is_some()),
 ];

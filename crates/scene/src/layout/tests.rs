@@ -11,7 +11,7 @@ use switchyard_sim::{Endpoint, World};
 
 use super::control::{cell_middle, line_up};
 use super::paths::Way;
-use super::sight::Sight;
+use super::projection::Projection;
 use super::{cut, home, inscriptions, lane, legacy_camera, parts, pick, racks};
 use crate::scene_builder::SceneBuilder;
 use crate::scene_state::{Passes, SceneState};
@@ -29,8 +29,8 @@ fn scene() -> SceneState {
     SceneBuilder::for_world(&world).scene(&world, false)
 }
 
-fn sight(view: &View) -> Sight {
-    Sight::new(view, vec2(1_280.0, 720.0), FREE / 2.0)
+fn projection(view: &View) -> Projection {
+    Projection::new(view, vec2(1_280.0, 720.0), FREE / 2.0)
 }
 
 fn cut_off(scene: &mut SceneState, racks: u8, replicas: u8) {
@@ -47,13 +47,13 @@ fn cut_off(scene: &mut SceneState, racks: u8, replicas: u8) {
 #[test]
 fn the_racks_stand_upright_across_the_page_and_every_log_cell_is_numbered() {
     let scene = scene();
-    let sight = sight(&home::home(&scene, FREE, 720.0));
+    let projection = projection(&home::home(&scene, FREE, 720.0));
     let corners = parts::rack_bounds(&racks::placed_racks(&scene)[0])
         .corners()
-        .map(|corner| sight.point(corner).unwrap());
+        .map(|corner| projection.point(corner).unwrap());
     assert!((corners[0].x - corners[2].x).abs() < 0.01, "{corners:?}");
     assert!((900.0..960.0).contains(&(FREE.x - 2.0 * corners[0].x)), "{corners:?}");
-    let written = inscriptions::inscriptions(&scene, &sight);
+    let written = inscriptions::inscriptions(&scene, &projection);
     assert_eq!(written.iter().filter(|text| text.size >= 12.0).count(), 5 * 5);
 }
 
@@ -62,11 +62,11 @@ fn in_a_partition_the_cells_of_each_side_line_up() {
     let mut scene = scene();
     scene.staging.formation = Formation::Columns;
     cut_off(&mut scene, 0, 0b01010);
-    let sight = sight(&home::of_shot(&scene, Shot::Logs, FREE, 720.0));
+    let projection = projection(&home::of_shot(&scene, Shot::Logs, FREE, 720.0));
     let xs: Vec<i32> = scene
         .replicas
         .iter()
-        .map(|replica| sight.point(replica.pose.world(cell_middle(3))).unwrap().x as i32)
+        .map(|replica| projection.point(replica.pose.world(cell_middle(3))).unwrap().x as i32)
         .collect();
     assert_eq!(xs, [xs[0], xs[1], xs[0], xs[1], xs[0]]);
     let crosses = |from, to| {
@@ -113,7 +113,7 @@ fn a_stored_camera_looks_at_the_same_object() {
     ] {
         let (view, _) =
             legacy_camera::convert(&scene, View { target, yaw_deg: -8.0, pitch_deg: 27.0, distance: 8.0 });
-        let (hit, _) = pick::pick(&scene, &sight(&view).ray(FREE / 2.0)).unwrap();
+        let (hit, _) = pick::pick(&scene, &projection(&view).ray(FREE / 2.0)).unwrap();
         assert_eq!(hit.node().map_or(hit, Thing::Node), thing);
     }
 }

@@ -5,7 +5,7 @@
 use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
 
-use crate::camera::Sight;
+use crate::camera::Projection;
 use crate::layout::drawer::{Drawer, WIDTH};
 use crate::palette::MATERIAL_COUNT;
 
@@ -53,12 +53,12 @@ impl Dimming {
 
 impl Eye {
     /// The uniforms for a picture of `size` device pixels.
-    pub(super) fn new(sight: &Sight, rack_scale: f32, dimming: Dimming, size: UVec2) -> Self {
+    pub(super) fn new(projection: &Projection, rack_scale: f32, dimming: Dimming, size: UVec2) -> Self {
         Self {
-            clip_from_world: sight.clip_from_world().to_cols_array(),
-            position: sight.position.extend(rack_scale).to_array(),
-            right: (sight.turn * Vec3::X).extend(size.x as f32 / sight.canvas.x).to_array(),
-            up: (sight.turn * Vec3::Y).extend(0.0).to_array(),
+            clip_from_world: projection.clip_from_world().to_cols_array(),
+            position: projection.position.extend(rack_scale).to_array(),
+            right: (projection.turn * Vec3::X).extend(size.x as f32 / projection.canvas.x).to_array(),
+            up: (projection.turn * Vec3::Y).extend(0.0).to_array(),
             half_size: [size.x as f32 / 2.0, size.y as f32 / 2.0, 0.0, 0.0],
             dimming,
         }

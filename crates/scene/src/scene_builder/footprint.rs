@@ -6,7 +6,7 @@ use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_model::{JobSpec, NodeId, NodeShare, Placement, Shape};
 use switchyard_sim::World;
 
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 use crate::scene_state::{Run, Waiting};
 
 /// A pending job's size in the queue lane, as nodes and slots per node.
@@ -30,7 +30,7 @@ pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
 }
 
 /// A job as it stands in the lane.
-pub(super) fn waiting(world: &World, spec: &JobSpec, colour: u8) -> Waiting {
+pub(super) fn waiting(world: &World, spec: &JobSpec, color: u8) -> Waiting {
     let (nodes, slots_per_node) = footprint(world, spec);
     let limit_min = match world.is_model_replica(spec.id) {
         // Its time limit means nothing, and would make it tower over the queue.
@@ -38,7 +38,7 @@ pub(super) fn waiting(world: &World, spec: &JobSpec, colour: u8) -> Waiting {
         false => u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX),
     };
 
-    Waiting { job: spec.id, colour, nodes, slots_per_node, limit_min }
+    Waiting { job: spec.id, color, nodes, slots_per_node, limit_min }
 }
 
 /// The slots to which a starting job flies.
@@ -60,7 +60,7 @@ pub(super) fn slots_of(world: &World, placement: &Placement) -> Vec<(NodeId, u8)
 }
 
 /// See [`Node::cpu_jobs`](crate::scene_state::Node::cpu_jobs).
-pub(super) fn cpu_jobs(world: &World, id: NodeId, colors: &JobColours) -> Vec<(Run, u8)> {
+pub(super) fn cpu_jobs(world: &World, id: NodeId, colors: &JobColors) -> Vec<(Run, u8)> {
     let node = world.fleet().node(id).filter(|node| node.capacity.gpus > 0);
     let Some((node, agent)) = node.zip(world.agents().get(id.index())) else { return Vec::new() };
     let percent = |cpus: u32| (100 * u64::from(cpus) / u64::from(node.capacity.cpus.max(1))).min(100) as u8;

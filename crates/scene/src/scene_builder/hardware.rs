@@ -9,7 +9,7 @@ use switchyard_model::{CollectTree, JobId, NodeId};
 use switchyard_sim::World;
 
 use super::traffic::TrafficCache;
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 use crate::layout::hall::Hall;
 use crate::queries::job_of;
 use crate::scene_hardware::{
@@ -32,7 +32,7 @@ pub struct Subject {
 
 pub(super) fn hardware(
     world: &World,
-    colors: &JobColours,
+    colors: &JobColors,
     subject: Subject,
     cache: &mut TrafficCache,
 ) -> HardwareState {
@@ -72,11 +72,11 @@ fn build(hardware: &Hardware) -> Build {
     }
 }
 
-fn run_of(world: &World, colors: &JobColours, job: JobId) -> Option<Run> {
+fn run_of(world: &World, colors: &JobColors, job: JobId) -> Option<Run> {
     Some(Run::new(job, colors.of_job(world, job)?))
 }
 
-fn instances(world: &World, fabric: &Fabric, colors: &JobColours) -> Vec<Instance> {
+fn instances(world: &World, fabric: &Fabric, colors: &JobColors) -> Vec<Instance> {
     let mut all = Vec::new();
     if fabric.hardware().mig.is_empty() {
         return all;
@@ -105,7 +105,7 @@ fn instances(world: &World, fabric: &Fabric, colors: &JobColours) -> Vec<Instanc
 /// The traffic of the selected job, or of every job on the node if none of them is selected.
 fn open_node(
     world: &World,
-    colors: &JobColours,
+    colors: &JobColors,
     id: NodeId,
     selected: Option<Thing>,
     cache: &mut TrafficCache,
@@ -130,7 +130,7 @@ fn open_node(
     for job in jobs {
         let Some((traffic, run)) = cache.of(world, job).zip(run_of(world, colors, job)) else { continue };
         let light = |all: &mut [Option<u8>], index: u32| {
-            all.get_mut(index as usize).into_iter().for_each(|lit| *lit = Some(run.colour));
+            all.get_mut(index as usize).into_iter().for_each(|lit| *lit = Some(run.color));
         };
         for link in traffic.nvlinks.iter().filter(|link| link.node == id) {
             light(&mut open.link_traffic, link.gpu);

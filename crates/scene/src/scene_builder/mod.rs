@@ -12,7 +12,7 @@ use footprint::{footprint, slots_of};
 pub use hardware::Subject;
 use parted::{are_partitioned, passes, reference};
 use switchyard_actions::accounts::{Accounts, INFERENCE};
-use switchyard_actions::intent::Colouring;
+use switchyard_actions::intent::Coloring;
 use switchyard_actions::kubernetes::held_on;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, SLOTS_PER_NODE};
@@ -22,7 +22,7 @@ use switchyard_scheduler::Reservation;
 use switchyard_sim::{Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Stall, World};
 
 use crate::glow::Glow;
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 use crate::layout::control::line_up;
 use crate::layout::lane::lane_blocks;
 use crate::queries::{has_new_term, unaccepted};
@@ -52,7 +52,7 @@ pub struct SceneBuilder {
     /// The nodes to mark instead of the scheduler's reservation.
     pub awaited: Option<Reservation>,
     stalls: Vec<Stall>,
-    job_colours: JobColours,
+    job_colors: JobColors,
     traffic: traffic::TrafficCache,
     events_seen: u64,
     spotlight_seen: Option<JobId>,
@@ -63,39 +63,39 @@ pub struct SceneBuilder {
 impl SceneBuilder {
     /// Creates a builder for a new run with these jobs.
     pub fn new(jobs: &[Job]) -> Self {
-        SceneBuilder { job_colours: JobColours::for_jobs(jobs), ..SceneBuilder::default() }
+        SceneBuilder { job_colors: JobColors::for_jobs(jobs), ..SceneBuilder::default() }
     }
 
     /// Creates a builder for a new run, with its services if it has any.
     pub fn for_world(world: &World) -> Self {
-        SceneBuilder { job_colours: JobColours::for_world(world), ..SceneBuilder::default() }
+        SceneBuilder { job_colors: JobColors::for_world(world), ..SceneBuilder::default() }
     }
 
     pub const fn accounts(&self) -> &Accounts {
-        self.job_colours.accounts()
+        self.job_colors.accounts()
     }
 
     /// The current job coloring.
-    pub const fn job_colours(&self) -> &JobColours {
-        &self.job_colours
+    pub const fn job_colors(&self) -> &JobColors {
+        &self.job_colors
     }
 
     /// Sets what job colors represent.
-    pub fn colour_by(&mut self, by: Colouring) {
-        self.job_colours.by = by;
+    pub fn color_by(&mut self, by: Coloring) {
+        self.job_colors.by = by;
     }
 
     /// Gives one of the workload's jobs the color of a job that the visitor added.
     pub fn color_as_added(&mut self, world: &World, job: JobId) {
-        self.job_colours = JobColours::for_jobs(world.jobs());
-        self.job_colours.added = Some(job);
+        self.job_colors = JobColors::for_jobs(world.jobs());
+        self.job_colors.added = Some(job);
     }
 
     /// Gives the jobs the colors of their rows in Jobs by hand.
     pub fn color_by_row(&mut self, world: &World) {
         let mut accounts = Accounts::of(world.jobs());
         accounts.are_rows = true;
-        self.job_colours = JobColours::with_accounts(world.jobs(), accounts);
+        self.job_colors = JobColors::with_accounts(world.jobs(), accounts);
     }
 
     /// Builds the current scene state. Set `messages` when playback is slow enough to show individual messages.
@@ -122,9 +122,9 @@ impl SceneBuilder {
             stalls: self.stalls.clone(),
             leases: if self.staging.hides_leases { Vec::new() } else { control::leases(world) },
             names: world.names().clone(),
-            palette: self.job_colours.by.palette(),
+            palette: self.job_colors.by.palette(),
             racks: self.racks(world, awaited.as_ref().or(reservation), &apart),
-            hardware: hardware::hardware(world, &self.job_colours, self.subject, &mut self.traffic),
+            hardware: hardware::hardware(world, &self.job_colors, self.subject, &mut self.traffic),
             node_names: world.fleet().nodes().iter().map(|node| Arc::clone(&node.name)).collect(),
             replicas: control::replicas(world, staging, first_index, &apart),
             services,
@@ -198,7 +198,7 @@ impl SceneBuilder {
         let head = reservation.and_then(|reserved| {
             let record = world.cluster_state().job(reserved.job)?;
             let slots = usize::from(footprint(world, &record.spec).1);
-            Some((reserved, self.colour_of(world, record), slots))
+            Some((reserved, self.color_of(world, record), slots))
         });
         let mut last = None;
         let racks = world.fleet().racks().iter().zip(self.racks.lights());
@@ -212,9 +212,9 @@ impl SceneBuilder {
                     .map(|id| {
                         let mut slots = self.slots(world, *id, &mut last);
                         let kept = head.filter(|(reserved, ..)| reserved.nodes.contains(id));
-                        let reserved = kept.and_then(|(_, colour, count)| reserve(&mut slots, colour, count));
+                        let reserved = kept.and_then(|(_, color, count)| reserve(&mut slots, color, count));
                         let apart = apart(Endpoint::Node(*id));
-                        let cpu_jobs = footprint::cpu_jobs(world, *id, &self.job_colours);
+                        let cpu_jobs = footprint::cpu_jobs(world, *id, &self.job_colors);
                         Node { id: *id, health: health(world, *id), slots, cpu_jobs, reserved, apart }
                     })
                     .collect(),
@@ -241,15 +241,15 @@ impl SceneBuilder {
         for part in agent.running() {
             let known = last.filter(|run| run.job == part.job);
             let look = || {
-                let by_record = || self.job_colours.of_job(world, part.job);
-                let colour = self.job_colours.known(part.job).or_else(by_record)?;
+                let by_record = || self.job_colors.of_job(world, part.job);
+                let color = self.job_colors.known(part.job).or_else(by_record)?;
                 let is_stuck = self
                     .stalls
                     .binary_search_by_key(&(part.job, part.attempt), |stall| (stall.job, stall.attempt))
                     .is_ok();
                 let phase = if is_stuck { Phase::Stuck } else { phase(world, part.job, part.attempt) };
                 let communicates = world.fabric().is_some_and(|fabric| fabric.profile(part.job).is_some());
-                Some(Run { job: part.job, colour, phase, communicates })
+                Some(Run { job: part.job, color, phase, communicates })
             };
             let Some(run) = known.or_else(look) else { continue };
             *last = Some(run);
@@ -267,7 +267,7 @@ impl SceneBuilder {
         }
         for (job, pod) in held_on(world, id).filter(|_| agent.is_up()) {
             let run =
-                world.cluster_state().job(job).map(|record| Run::new(job, self.colour_of(world, record)));
+                world.cluster_state().job(job).map(|record| Run::new(job, self.color_of(world, record)));
             let cpus = if gpus { 0..0 } else { next_cpu..next_cpu + pod.cpus };
             next_cpu = cpus.end;
             for unit in pod.gpus.slots().chain(cpus) {
@@ -277,27 +277,27 @@ impl SceneBuilder {
             }
         }
         let busy = slots.iter().filter(|slot| slot.run.is_some()).count();
-        if let Some(colour) = self.job_colours.of_fill(busy, shown) {
+        if let Some(color) = self.job_colors.of_fill(busy, shown) {
             let runs = slots.iter_mut().filter_map(|slot| slot.run.as_mut());
-            runs.filter(|run| run.colour != INFERENCE).for_each(|run| run.colour = colour);
+            runs.filter(|run| run.color != INFERENCE).for_each(|run| run.color = color);
         }
         slots
     }
 
     /// A job's color index when it isn't drawn on a node.
-    pub fn colour_of(&self, world: &World, record: &JobRecord) -> u8 {
+    pub fn color_of(&self, world: &World, record: &JobRecord) -> u8 {
         let wants = || usize::from(footprint(world, &record.spec).1);
         let node = world.fleet().nodes().first().map_or(0, |node| node.capacity.gpus as usize);
         let fill = self
-            .job_colours
+            .job_colors
             .of_fill(wants(), if node == 0 { SLOTS_PER_NODE } else { node.min(SLOTS_PER_NODE) });
         fill.filter(|_| !world.is_model_replica(record.spec.id))
-            .unwrap_or_else(|| self.job_colours.in_world(world, record))
+            .unwrap_or_else(|| self.job_colors.in_world(world, record))
     }
 
     fn queue(&self, world: &World) -> Vec<Waiting> {
         let waiting =
-            |record: &JobRecord| footprint::waiting(world, &record.spec, self.colour_of(world, record));
+            |record: &JobRecord| footprint::waiting(world, &record.spec, self.color_of(world, record));
         let most = if self.staging.pane.is_some() { 2 * QUEUE_SHOWN } else { QUEUE_SHOWN };
         match world.plan() {
             Some(plan) => {
@@ -322,7 +322,7 @@ impl SceneBuilder {
                 break;
             }
             scene.queue.truncate(ahead);
-            scene.queue.push(footprint::waiting(world, &record.spec, self.colour_of(world, record)));
+            scene.queue.push(footprint::waiting(world, &record.spec, self.color_of(world, record)));
         }
         scene.scores = scores(world, &scene.queue);
     }
@@ -349,7 +349,7 @@ impl SceneBuilder {
 
     fn message(&self, world: &World, flight: &Flight, progress: f32) -> Message {
         let job = flight.job.and_then(|job| world.cluster_state().job(job));
-        let tint = job.map_or(Tint::Plain, |record| Tint::Job(self.colour_of(world, record)));
+        let tint = job.map_or(Tint::Plain, |record| Tint::Job(self.color_of(world, record)));
         Message { kind: kind(flight.kind), tint, from: flight.from, to: flight.to, progress }
     }
 
@@ -371,7 +371,7 @@ impl SceneBuilder {
         let first_kept = world.events_dropped();
         let skip = usize::try_from(self.events_seen.saturating_sub(first_kept)).unwrap_or(usize::MAX);
         self.events_seen = first_kept + world.events().len() as u64;
-        world.events().iter().skip(skip).for_each(|record| self.job_colours.hear(record));
+        world.events().iter().skip(skip).for_each(|record| self.job_colors.hear(record));
         let placed = world.events().iter().skip(skip).filter_map(|record| match record.event {
             Event::JobPlaced { job, .. } => world.cluster_state().job(job),
             _ => None,
@@ -391,7 +391,7 @@ impl SceneBuilder {
         }
         let started = |record: &&JobRecord| Animation::Started {
             job: record.spec.id,
-            colour: self.colour_of(world, record),
+            color: self.color_of(world, record),
             slots: slots_of(world, &record.placement),
         };
         placed.iter().map(started).collect()
@@ -415,13 +415,13 @@ fn phase(world: &World, job: JobId, attempt: u32) -> Phase {
 }
 
 /// Reserves `count` slots, free ones first. Returns the color instead if the whole node is reserved.
-fn reserve(slots: &mut [Slot], colour: u8, count: usize) -> Option<u8> {
+fn reserve(slots: &mut [Slot], color: u8, count: usize) -> Option<u8> {
     if count >= slots.len() {
-        return Some(colour);
+        return Some(color);
     }
     let mut places: Vec<&mut Slot> = slots.iter_mut().filter(|slot| slot.fault.is_none()).collect();
     places.shared_sort_by_key(|slot| slot.run.is_some());
-    places.into_iter().take(count).for_each(|slot| slot.reserved = Some(colour));
+    places.into_iter().take(count).for_each(|slot| slot.reserved = Some(color));
     None
 }
 

@@ -17,7 +17,7 @@ fn running_jobs_fill_their_slots_and_the_reservation_is_outlined() {
     let scene = scene_builder.scene(&world, false);
     let runs: Vec<_> =
         scene.racks.iter().flat_map(|rack| &rack.nodes).map(|node| node.slots[0].run).collect();
-    let run = |job, colour| Some(Run::new(JobId(job), colour));
+    let run = |job, color| Some(Run::new(JobId(job), color));
     assert_eq!(runs, [run(1, 0), run(1, 0), run(1, 0), run(3, 0)]);
     let waiting: Vec<_> = scene.queue.iter().map(|waiting| (waiting.job, waiting.nodes)).collect();
     assert_eq!(waiting, [(JobId(2), 2)]);

@@ -7,7 +7,7 @@ use bevy::prelude::*;
 use super::draw_list::{CachedZone, DrawList, Frame, Pen, ZoneCache};
 use super::{Animating, CurrentScene, ReducedMotion, approach, crown, ease_out};
 use crate::layout::control::{CELL, TIMER, TIMER_RADIUS, cell_middle, links};
-use crate::layout::measures::REPLICA;
+use crate::layout::dimensions::REPLICA;
 use crate::layout::pose::Pose;
 use crate::palette::MaterialId;
 use crate::render::Picture;

@@ -74,7 +74,7 @@ struct Block {
     scale: f32,
     to: Pose,
     goal: (NodeId, u8),
-    colour: u8,
+    color: u8,
     begin: f32,
     secs: f32,
     /// Whether this is its job's first cube, which leaves a trail.
@@ -104,7 +104,7 @@ fn take_off(
         && !scene.0.chain.nodes_have_old_key)
         .then(|| chain::bounds(&scene.0, ServiceId::Controller).pose.with_y(0.4));
     for animation in &scene.0.animations {
-        let Animation::Started { job, colour, slots } = animation else { continue };
+        let Animation::Started { job, color, slots } = animation else { continue };
         let is_spotlit = scene.0.staging.spotlight == Some(*job);
         if is_spotlit {
             *flights = Flights::default();
@@ -142,12 +142,12 @@ fn take_off(
                 scale: from.scale,
                 to,
                 goal: (node, slot),
-                colour: *colour,
+                color: *color,
                 secs: slower * FLIGHT,
                 begin: now + slower * i as f32 * APART.min(ALL_LEAVE / slots.len() as f32),
                 leads: i == 0,
             });
-            flights.awaited.insert((node, slot), *colour);
+            flights.awaited.insert((node, slot), *color);
         }
     }
 }
@@ -192,11 +192,11 @@ pub(super) fn fly(
         let frame =
             Frame::from(Pose { at, scale: (0.75 * block.scale).lerp(1.1 * block.to.scale, t), ..block.to });
         let tumbling = frame.turned(Quat::from_scaled_axis(Vec3::new(0.6, 1.2, 1.5) * (1.0 - t)));
-        draw_list.block(&tumbling, Vec3::splat(0.11), 0.013, MaterialId::Block(block.colour));
+        draw_list.block(&tumbling, Vec3::splat(0.11), 0.013, MaterialId::Block(block.color));
         if block.leads {
             let trail: Vec<Vec3> = (0..=20_u8).map(|step| block.way.at(t * f32::from(step) / 20.0)).collect();
-            draw_list.fading(&trail, Pen::new(MaterialId::Mark(block.colour), 2.6), (0.05, 1.0));
-            draw_list.halo(at, frame.length(0.4), MaterialId::Run(block.colour), 0.4);
+            draw_list.fading(&trail, Pen::new(MaterialId::Mark(block.color), 2.6), (0.05, 1.0));
+            draw_list.halo(at, frame.length(0.4), MaterialId::Run(block.color), 0.4);
         }
     }
     picture.print(&mut zone, &draw_list);

@@ -110,7 +110,7 @@ fn scale_of(scene: &SceneState, message: &Message) -> f32 {
 
 fn material(message: &Message) -> MaterialId {
     match message.tint {
-        Tint::Job(colour) => MaterialId::Block(colour),
+        Tint::Job(color) => MaterialId::Block(color),
         Tint::Plain => MaterialId::Message,
     }
 }

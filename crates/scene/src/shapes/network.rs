@@ -3,8 +3,8 @@
 use bevy::prelude::*;
 
 use super::draw_list::{DrawList, Frame, Pen, ZoneCache};
+use crate::layout::dimensions::SPINE;
 use crate::layout::face::RackShape;
-use crate::layout::measures::SPINE;
 use crate::layout::paths::{cable, spine_plug};
 use crate::layout::racks::{PlacedRack, RackPlace, full_racks, spine_poses};
 use crate::palette::MaterialId;

@@ -3,7 +3,7 @@
 use bevy::prelude::*;
 
 use super::draw_list::{DrawList, Frame, ZoneCache};
-use crate::layout::measures::{RACK, RACK_SPACING};
+use crate::layout::dimensions::{RACK, RACK_SPACING};
 use crate::layout::pose::Pose;
 use crate::layout::racks::{FloorPlan, RackPlace, has_far_racks, rack_places};
 use crate::palette::MaterialId;

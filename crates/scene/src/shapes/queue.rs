@@ -97,7 +97,7 @@ fn draw(
     }
     for block in &unsubmitted {
         let frame = Frame::from(block.pose);
-        draw_list.outline(&frame, block.size, Pen::new(MaterialId::Mark(block.colour), 2.0).dashed(0.08));
+        draw_list.outline(&frame, block.size, Pen::new(MaterialId::Mark(block.color), 2.0).dashed(0.08));
     }
     view.unsubmitted = unsubmitted;
     let before = std::mem::replace(&mut places.now, now);
@@ -128,16 +128,16 @@ fn draw_block(draw_list: &mut DrawList, frame: &Frame, block: &Block) {
             Vec3::new(GPU, block.size.y - PALLET, GPU),
             0.009,
             if block.is_dimmed {
-                MaterialId::DimmedBlock(block.colour)
+                MaterialId::DimmedBlock(block.color)
             } else {
-                MaterialId::Block(block.colour)
+                MaterialId::Block(block.color)
             },
         );
     }
     draw_list.reflections.push(frame.moved(Vec3::Z * 0.3).glow(
         block.size.xz(),
         0.14,
-        MaterialId::Run(block.colour),
+        MaterialId::Run(block.color),
         Opacity(0.0, 0.16),
     ));
 }

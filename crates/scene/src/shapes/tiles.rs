@@ -6,7 +6,7 @@ use switchyard_model::JobId;
 use super::draw_list::{DrawList, Frame, Opacity};
 use super::stall_wave::{StallWave, before_stall, spread};
 use super::{Animating, CurrentScene};
-use crate::camera::Sight;
+use crate::camera::Projection;
 use crate::layout::face::{Patch, RELIEF, RackShape};
 use crate::layout::pose::Pose;
 use crate::layout::racks::{PlacedRack, RackDetail, placed_racks};
@@ -36,11 +36,11 @@ struct Drawn {
 
 fn draw(
     scene: Res<CurrentScene>,
-    (sight, wave): (Res<Sight>, Res<StallWave>),
+    (projection, wave): (Res<Projection>, Res<StallWave>),
     mut picture: ResMut<Picture>,
     mut groups: Local<Vec<Group>>,
 ) {
-    if !scene.is_changed() && !sight.is_changed() && !wave.is_changed() {
+    if !scene.is_changed() && !projection.is_changed() && !wave.is_changed() {
         return;
     }
     let racks = placed_racks(&scene.0);
@@ -49,7 +49,7 @@ fn draw(
     groups.drain(kept..).for_each(|group| picture.remove(group.zone));
     groups.resize_with(count, Group::default);
     let look = |placed: &PlacedRack<'_>| {
-        (placed.place.pose, placed.shape, placed.detail(&sight), wave.ahead_at(placed.place.pose))
+        (placed.place.pose, placed.shape, placed.detail(&projection), wave.ahead_at(placed.place.pose))
     };
     let is_same = |(drawn, placed): (&Drawn, &PlacedRack<'_>)| {
         let has_tiles = matches!(drawn.look.2, RackDetail::Nodes | RackDetail::Gpus);
@@ -103,7 +103,7 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
         }
         for (run, span) in node.cpu_spans() {
             let band = face.0.part(Vec2::ZERO, Vec2::new(0.86, 0.3)).columns(span, 100);
-            draw_list.decal(&frame, &band, 1.5 * RELIEF, MaterialId::Run(run.colour));
+            draw_list.decal(&frame, &band, 1.5 * RELIEF, MaterialId::Run(run.color));
         }
         let outline = if node.health == Health::Suspect {
             Some(MaterialId::Warn)
@@ -123,7 +123,7 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
         draw_list.reflections.push(frame.moved(Vec3::Z * 1.4 * size.z).glow(
             Vec2::new(size.x, 0.9),
             0.35,
-            MaterialId::Run(run.colour),
+            MaterialId::Run(run.color),
             Opacity(0.24, 0.36),
         ));
         // From farther away, halos would blur the tiles into stripes.
@@ -131,7 +131,7 @@ fn rack(draw_list: &mut DrawList, Drawn { look: (pose, shape, detail, still_lit)
             draw_list.halos.push(frame.out_of(&front, 3.0 * RELIEF).glow(
                 front.size,
                 0.2,
-                MaterialId::Run(run.colour),
+                MaterialId::Run(run.color),
                 Opacity(0.2, 0.3),
             ));
         }
@@ -163,8 +163,8 @@ const fn health_material(health: Health) -> Option<MaterialId> {
 fn slot_material(slot: &Slot) -> MaterialId {
     match (slot.fault, slot.run, slot.held) {
         (Some(_), ..) => MaterialId::Bad,
-        (_, Some(run), _) if run.is_lit() => MaterialId::Run(run.colour),
-        (_, Some(held), _) | (_, _, Some(held)) => MaterialId::Mark(held.colour),
+        (_, Some(run), _) if run.is_lit() => MaterialId::Run(run.color),
+        (_, Some(held), _) | (_, _, Some(held)) => MaterialId::Mark(held.color),
         _ => MaterialId::GpuIdle,
     }
 }

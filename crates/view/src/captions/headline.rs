@@ -1,6 +1,6 @@
 //! The caption before anything has been done: it says what the page is.
 
-use switchyard_actions::intent::{Colouring, Intent};
+use switchyard_actions::intent::{Coloring, Intent};
 use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_actions::words::{counted, counted_are, node_name, unit};
@@ -22,7 +22,7 @@ fn is_at_snapshot(world: &World) -> bool {
 }
 
 /// `has_touch` is for pages that are probably used with a finger.
-pub fn headline(world: &World, controls: Controls, coloring: Colouring, has_touch: bool) -> Caption {
+pub fn headline(world: &World, controls: Controls, coloring: Coloring, has_touch: bool) -> Caption {
     let unit = unit(world.fleet());
     let key = format!("Lit tiles are {unit}s at work, colored by {}.", coloring.name());
     if world.environment().initial.is_some() {

@@ -19,7 +19,7 @@ use super::*;
 use crate::embed::Controls;
 use crate::layout::details::{outlines, pick_detail};
 use crate::layout::home::home;
-use crate::layout::sight::Sight;
+use crate::layout::projection::Projection;
 use crate::scene_builder::SceneBuilder;
 use crate::situation::Context;
 use crate::slow_motion::SlowMotion;
@@ -229,7 +229,7 @@ fn titles_of_the_four_actions_fit_in_sixty_characters() {
     let mut first = RunSource::yard(None, FIRST_SEED).world().unwrap();
     first.run_until(FIRST_MOMENT, u64::MAX);
     assert!(
-        headline(&first, Controls::Full, switchyard_actions::intent::Colouring::Account, false).title.len()
+        headline(&first, Controls::Full, switchyard_actions::intent::Coloring::Account, false).title.len()
             <= 60
     );
     for intent in [Intent::KillNode, Intent::KillLeader, Intent::PartitionNetwork, Intent::ToggleBackfill] {
@@ -349,11 +349,12 @@ fn every_kind_of_detail_can_be_pointed_at_and_is_on_the_tour() {
     pass(&mut world, 17);
     let scene = SceneBuilder::new(world.jobs()).scene(&world, true);
     let canvas = Vec2::new(800.0, 500.0);
-    let sight = Sight::new(&home(&scene, canvas, canvas.y), canvas, canvas / 2.0);
+    let projection = Projection::new(&home(&scene, canvas, canvas.y), canvas, canvas / 2.0);
     let all = outlines(&scene);
     let points = all.iter().flat_map(|outline| &outline.points);
-    let picked: Vec<_> =
-        points.filter_map(|at| Some(pick_detail(&scene, &sight.ray(sight.point(*at)?))?.0)).collect();
+    let picked: Vec<_> = points
+        .filter_map(|at| Some(pick_detail(&scene, &projection.ray(projection.point(*at)?))?.0))
+        .collect();
     let mut tour = Tour::default();
     let stops: Vec<Caption> = std::iter::from_fn(|| {
         tour.advance(&scene);

@@ -12,7 +12,7 @@ pub use self::node::{NodeCard, Tenant};
 pub use self::step::{StepCard, StepRow};
 pub use self::strip::{Segment, StripCard, draw_stretch, stretch_style};
 use crate::inspector::job_of;
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 use crate::scene_builder::Subject;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -24,7 +24,7 @@ pub struct Cards {
 
 impl Cards {
     /// `in_caption` is a job that the caption is about, whose progress is shown beside an open node.
-    pub fn of(world: &World, colors: &JobColours, subject: Subject, in_caption: Option<JobId>) -> Self {
+    pub fn of(world: &World, colors: &JobColors, subject: Subject, in_caption: Option<JobId>) -> Self {
         let open = subject.open.filter(|node| world.fleet().node(*node).is_some());
         let selected = subject.thing.filter(|thing| open.is_some() || matches!(thing, Thing::Job(_)));
         let job = selected.and_then(|thing| job_of(world, thing)).filter(|_| !world.has_hidden_faults());

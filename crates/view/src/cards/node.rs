@@ -6,7 +6,7 @@ use switchyard_actions::words::{counted, shows_gpus, thing_name};
 use switchyard_model::{JobId, NodeId, SharedSort};
 use switchyard_sim::World;
 
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeCard {
@@ -26,7 +26,7 @@ pub struct Tenant {
 }
 
 impl NodeCard {
-    pub(super) fn of(world: &World, colors: &JobColours, node: NodeId, selected: Option<JobId>) -> Self {
+    pub(super) fn of(world: &World, colors: &JobColors, node: NodeId, selected: Option<JobId>) -> Self {
         let (slots, has_gpus) = (Slots::of(world, node), shows_gpus(world.fleet(), node));
         let capacity = world.fleet().node(node).map(|node| node.capacity).unwrap_or_default();
         let title = match world

@@ -1,9 +1,7 @@
-//! Comparisons on the page: the full table in Metrics, and the surveys behind the strip of Side by side. Both have the numbers
-//! of `switchyard compare`.
+//! The full comparison in Metrics, which has the numbers of `switchyard compare`.
 //!
 //! [`CompareState`] lives in the page and [`Runner`] in a web worker; [`Request`] and [`Reply`] go between them.
 
-mod checker;
 mod command;
 
 mod results;
@@ -12,19 +10,16 @@ mod runner;
 mod sentences;
 mod setup;
 mod state;
-mod surveys;
 
 #[cfg(test)]
 mod tests;
 
 use std::sync::Arc;
 
-pub use checker::{Checked, Checker};
 pub use command::needs_files;
 pub use results::{Decision, Plot, Results, Table};
 pub use runner::{Reply, Request, Runner};
 pub use state::{CompareState, Effect};
-pub use surveys::{Answer, Surveyor, Surveys};
 use switchyard_actions::intent::{CompareIntent, Intent};
 
 #[derive(Debug, Default)]

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_actions::findings;
 use switchyard_actions::intent::{CompareIntent, Download, Intent};
-use switchyard_actions::scenes::compare::{LEFT, OTHER_WORKLOADS, Pair, RIGHT, Side};
+use switchyard_actions::scenes::side_by_side::{LEFT, OTHER_WORKLOADS, Pair, RIGHT, Side};
 use switchyard_actions::words::{counted, grouped};
 use switchyard_engine::compare::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
 use switchyard_engine::compare::{Compared, Plan, Subject};

@@ -138,7 +138,7 @@ fn the_scene_tells_serving_loading_and_evicting_apart() {
     let count = |world: &World, is_replica: bool, phase: Phase| {
         let scene = SceneBuilder::for_world(world).scene(world, false);
         let runs = scene.racks.iter().flat_map(|rack| &rack.nodes).filter_map(|node| node.slots[0].run);
-        runs.filter(|run| (run.colour == INFERENCE, run.phase) == (is_replica, phase)).count()
+        runs.filter(|run| (run.color == INFERENCE, run.phase) == (is_replica, phase)).count()
     };
     assert_eq!([count(&world, true, Phase::Working), count(&world, false, Phase::Evicting)], [1, 2]);
     // A little more than half of the five minutes.

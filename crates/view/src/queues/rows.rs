@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::accounts::{Accounts, COLOURS};
+use switchyard_actions::accounts::{Accounts, COLORS};
 use switchyard_actions::words::counted;
 use switchyard_model::JobId;
 use switchyard_queues::{JobState, JobStatus, QueueStatus};
@@ -206,7 +206,7 @@ pub(super) fn of(queues: &[QueueStatus], total_gpus: f64, accounts: &Accounts) -
 
 /// The palette's neighbors look alike, so consecutive numbers skip through it.
 pub(super) const fn distinct_color(index: usize) -> u8 {
-    [0, 2, 3, 6, 7, 5, 1, 4][index % COLOURS]
+    [0, 2, 3, 6, 7, 5, 1, 4][index % COLORS]
 }
 
 /// Schedulers don't record whose quota a borrower uses. The chart takes GPUs that no queue owns first, and then the same

@@ -1,6 +1,7 @@
 //! The replay check: how close a replay of the visitor's trace comes to the waits that the trace recorded.
 
 mod chart;
+mod checker;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -8,14 +9,13 @@ mod tests;
 use std::sync::Arc;
 
 pub use chart::{Chart, Miss, Outage, Period};
+pub use checker::{Checked, Checker};
 pub use state::{CheckState, Effect};
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::counted;
 use switchyard_engine::import::SizeQuestion;
 pub use switchyard_engine::recorded::{Calibrated, Fit, Gap, Missing, Row, Verdict};
 use switchyard_engine::run_source::RunSource;
-
-use crate::compare::Checked;
 
 #[derive(Clone, Debug)]
 pub struct CheckView {

@@ -10,8 +10,8 @@ use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_model::SimTime;
 use switchyard_workload::LimitModel;
 
+use super::Checked;
 use super::{Calibrated, CheckView, Results};
-use crate::compare::Checked;
 
 /// A side effect for the app to perform.
 #[derive(Debug)]

@@ -8,8 +8,8 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::JobState;
 
+use super::Checker;
 use super::*;
-use crate::compare::Checker;
 
 const DAY: u64 = 86_400;
 

@@ -4,7 +4,6 @@
 //! each scene's module, and explains how to add one.
 
 mod cluster;
-pub mod compare;
 mod controls;
 pub mod files;
 pub mod forecast;
@@ -18,6 +17,7 @@ mod panel;
 mod quotas;
 pub mod raft;
 mod scheduler;
+pub mod side_by_side;
 mod your_job;
 
 use std::sync::Arc;
@@ -38,14 +38,14 @@ pub use self::controls::{Button, ButtonIcon, Choice, Clicker, Menu, SceneControl
 pub use self::jobs::TableView;
 pub(crate) use self::own_caption::ending;
 pub use self::panel::ScenePanel;
+use self::side_by_side::Surveys;
 use crate::captions::{Caption, LabLink, Offer};
-use crate::compare::Surveys;
 use crate::cost::Cost;
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 use crate::now::NowView;
 use crate::situation::Situation;
 use crate::staging::Staging;
-use crate::tape::TapeView;
+use crate::timeline::TimelineView;
 
 /// A scene at one instant.
 #[derive(Clone, Debug, Default)]
@@ -63,7 +63,7 @@ pub struct SceneView {
     /// Takes the place of the metrics, the leading number and the strip.
     pub panel: Option<ScenePanel>,
     /// Set if the cluster is one of two that are compared.
-    pub sides: Option<Arc<compare::SidesView>>,
+    pub sides: Option<Arc<side_by_side::SidesView>>,
     pub lead: Option<Lead>,
     pub strip: Option<Strip>,
     /// An editable table of jobs, which is laid out together with the strip.
@@ -94,7 +94,7 @@ impl SceneView {
             return;
         }
         if let Some((left, right)) = &lab.sides {
-            self.sides = Some(Arc::new(compare::SidesView::named(run, [left, right])));
+            self.sides = Some(Arc::new(side_by_side::SidesView::named(run, [left, right])));
         }
         if lab.scene.is_some() {
             self.lead = None;
@@ -107,7 +107,7 @@ impl SceneView {
 #[derive(Clone, Debug)]
 pub struct Cover {
     pub clock: String,
-    pub tape: TapeView,
+    pub timeline: TimelineView,
     /// The keys that the help dialog lists, and what they do.
     pub shortcuts: &'static [(&'static str, &'static str)],
 }
@@ -223,7 +223,7 @@ pub struct Run<'a> {
     pub twin: Option<&'a Twin>,
     /// The moment that the run is hurrying to.
     pub goal: Option<SimTime>,
-    pub colors: &'a JobColours,
+    pub colors: &'a JobColors,
     /// What the forecast's worker has answered.
     pub forecast: Option<&'a Arc<NowView>>,
     /// What workers have found out about two sides.

@@ -5,7 +5,7 @@ use switchyard_model::{ReplicaId, SimTime};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Command, Endpoint, Event, Replica, World};
 
-use crate::tape::leader_changes;
+use crate::timeline::leader_changes;
 
 #[derive(Clone, Debug)]
 pub(crate) struct ControlPlane {

@@ -17,8 +17,8 @@ use self::texture_copies::TextureCopies;
 use super::quality::{Governor, Quality};
 use super::{Painting, Picture};
 use crate::driver::FrameCost;
-use crate::features::export::Studio;
-use crate::output::camera::Sight;
+use crate::features::export::Capture;
+use crate::output::camera::Projection;
 use crate::output::split::{Split, on_canvas};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::redraw::{RedrawState, is_awake};
@@ -89,15 +89,15 @@ fn restore(mut painters: NonSendMut<Painters>, mut redraw: ResMut<RedrawState>, 
 fn paint(
     painters: NonSendMut<Painters>,
     (mut picture, mut split): (ResMut<Picture>, ResMut<Split>),
-    sight: Res<Sight>,
-    (painted, studio): (Res<Painted>, Option<Res<Studio>>),
+    projection: Res<Projection>,
+    (painted, capture): (Res<Painted>, Option<Res<Capture>>),
     (redraw, time, cost): (Res<RedrawState>, Res<Time<Real>>, Res<FrameCost>),
     window: Single<&Window>,
     mut panels: Query<(&mut EguiRenderOutput, &EguiOutput)>,
 ) {
     let Painters { gl, renderers, textures, governor, pinned, .. } = painters.into_inner();
     for (mut output, _) in &mut panels {
-        textures.follow(&mut output.textures_delta);
+        textures.update(&mut output.textures_delta);
         if renderers.is_none() {
             output.textures_delta.clear();
         }
@@ -105,31 +105,31 @@ fn paint(
     let Some((scene, panel_painter)) = renderers else { return };
     // A still picture has no frame rate to keep up.
     let quality = pinned.unwrap_or_else(|| {
-        if redraw.is_moving() && studio.is_none() {
+        if redraw.is_moving() && capture.is_none() {
             governor.count(time.delta_secs_f64(), cost.elapsed_secs());
             governor.quality
         } else {
             Quality::Full
         }
     });
-    let wanted = studio.as_ref().map_or(window.physical_size(), |studio| studio.pixels());
+    let wanted = capture.as_ref().map_or(window.physical_size(), |capture| capture.pixels());
     // The window doesn't know its size at first, and resizing the canvas is slow.
     let size = if painted.is_shown() { gl.fit(wanted) } else { gl.size() };
-    if painted.is_shown() && !studio.as_ref().is_some_and(|studio| studio.is_settling()) {
+    if painted.is_shown() && !capture.as_ref().is_some_and(|capture| capture.is_settling()) {
         // Only the scene loses pixels, so that text stays sharp and the canvas keeps its size.
         let density = window.resolution.base_scale_factor() * size.x as f32 / wanted.x.max(1) as f32;
-        let share = if studio.is_some() { 1.0 } else { (quality.density() / density).min(1.0) };
-        let scene_size = Gl::scene_size((size.as_vec2() * share).ceil().as_uvec2());
+        let render_scale = if capture.is_some() { 1.0 } else { (quality.density() / density).min(1.0) };
+        let scene_size = Gl::scene_size((size.as_vec2() * render_scale).ceil().as_uvec2());
         surface::begin_scene(scene_size.x, scene_size.y);
         if let Split { second: Some(second), panes: Some([main, other]), .. } = &mut *split {
-            let other_sight = *second.sight();
+            let other_sight = *second.projection();
             let both = [
-                (&mut *picture, &*sight, on_canvas(main.half)),
+                (&mut *picture, &*projection, on_canvas(main.half)),
                 (second.picture(), &other_sight, on_canvas(other.half)),
             ];
             scene.paint_both(gl, both, scene_size, quality);
         } else {
-            scene.paint(gl, &mut picture, &sight, scene_size, quality);
+            scene.paint(gl, &mut picture, &projection, scene_size, quality);
         }
         surface::end_scene(quality as u8);
     }

@@ -11,7 +11,7 @@ pub(super) struct TextureCopies {
 
 impl TextureCopies {
     /// Notes a frame's changes, and adds all earlier ones to them if those are needed.
-    pub(super) fn follow(&mut self, changes: &mut TexturesDelta) {
+    pub(super) fn update(&mut self, changes: &mut TexturesDelta) {
         self.all.append(changes.clone());
         for id in self.all.free.drain() {
             self.all.set.remove(&id);

@@ -71,14 +71,14 @@ impl ServerHandler for Server {
 }
 
 pub(crate) fn run(args: &McpArgs) -> Result<Exit, Failure> {
-    let catalogue = incident::catalogue(&args.folder)?;
+    let catalog = incident::catalog(&args.folder)?;
     let (world, report) = match &args.incident {
         Some(name) => {
-            let case = incident::named(&catalogue, name, args.seed)?;
+            let case = incident::named(&catalog, name, args.seed)?;
             (incident::run_to(case.world(), case.reported_at())?, Some(case.incident.symptom))
         }
         None => {
-            let case = catalogue.case(Ticket::any(args.seed.unwrap_or(0))).map_err(Failure::Incident)?;
+            let case = catalog.case(Ticket::any(args.seed.unwrap_or(0))).map_err(Failure::Incident)?;
             (incident::run_to(case.healthy_world(), case.fault_at())?, None)
         }
     };

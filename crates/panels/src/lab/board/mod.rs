@@ -10,9 +10,9 @@ mod sheet;
 use egui::Ui;
 use switchyard_lessons::lab::{BoardContent, BoardView};
 
-use crate::colours::ACCOUNTS;
+use crate::colors::ACCOUNTS;
 use crate::html::{self, Element, group, text};
-use crate::ui_colours::{UiColours, ink_on};
+use crate::ui_colors::{UiColors, ink_on};
 
 pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
     let content = match &view.content {
@@ -32,7 +32,7 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
 
 /// Gives an element the color that the job with this index has in the scene, when that is colored by job.
 fn colored(ui: &Ui, element: Element, index: usize) -> Element {
-    let color = UiColours::of(ui).account(((index + 1) % ACCOUNTS) as u8);
+    let color = UiColors::of(ui).account(((index + 1) % ACCOUNTS) as u8);
     element.set("--job", color.to_hex()).set("--on-job", ink_on(color).to_hex())
 }
 

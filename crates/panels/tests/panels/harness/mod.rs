@@ -22,14 +22,14 @@ use switchyard_view::charts::ChartsView;
 use switchyard_view::daemons::DaemonReport;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::job_colors::JobColours;
+use switchyard_view::job_colors::JobColors;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::scenes::{Run, SceneViewer};
 use switchyard_view::situation::{Context, Situation};
-use switchyard_view::tape::TapeView;
+use switchyard_view::timeline::TimelineView;
 
 /// A desktop, a low window and a phone.
 pub(crate) const SIZES: [(f32, f32); 3] = [(1_280.0, 720.0), (800.0, 450.0), (390.0, 844.0)];
@@ -164,7 +164,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         goal: None,
         forecast: None,
         surveys: None,
-        colors: &JobColours::for_world(world),
+        colors: &JobColors::for_world(world),
     };
     let scene = SceneViewer::new(None).view(run, &now, story.as_ref(), true);
     let story = scene.caption.clone().or(story);
@@ -186,10 +186,10 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         state,
         bar: ActionBarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),
         metrics: MetricsView { cost, ..MetricsView::of(world, &now) },
-        tape: TapeView::of(time),
+        timeline: TimelineView::of(time),
         lab: None,
         diagram: None,
-        legend: SceneBuilder::new(world.jobs()).job_colours().legend(),
+        legend: SceneBuilder::new(world.jobs()).job_colors().legend(),
         selected: open.selected,
         tab: open.tab.map(tab_view),
         inspector,
@@ -207,7 +207,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     Screen {
         view,
         caption: caption.unwrap_or_else(|| {
-            headline(world, Controls::Full, switchyard_actions::intent::Colouring::Account, false)
+            headline(world, Controls::Full, switchyard_actions::intent::Coloring::Account, false)
         }),
     }
 }

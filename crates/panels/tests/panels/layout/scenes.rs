@@ -4,7 +4,7 @@ use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::RunSource;
-use switchyard_view::job_colors::JobColours;
+use switchyard_view::job_colors::JobColors;
 use switchyard_view::scenes::{Run, SceneViewer};
 use switchyard_view::situation::{Context, Situation};
 
@@ -30,7 +30,7 @@ fn every_scene_fits_every_page() {
         world.stop_checking();
         pass(&mut world, 60 * minutes);
         let (colors, now) =
-            (JobColours::for_world(&world), Situation::of(&world, Context::of(&source.scenario, None)));
+            (JobColors::for_world(&world), Situation::of(&world, Context::of(&source.scenario, None)));
         let (time, mut open) = (Timeline::new(world), SceneViewer::new(Some(scene)));
         let run = Run {
             twin: None,

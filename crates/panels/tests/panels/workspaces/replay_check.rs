@@ -6,7 +6,7 @@ use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
 use switchyard_panels::replay_check_ui;
-use switchyard_view::compare::Checker;
+use switchyard_view::replay_check::Checker;
 use switchyard_view::replay_check::{CheckState, CheckView};
 
 use super::assert_complete;

@@ -60,7 +60,7 @@ impl List {
     }
 
     /// Uploads the arena's changed ranges to the GPU.
-    pub(super) fn follow<T: Record + Zeroable>(&mut self, gl: &Gl, arena: &mut Arena<T>) {
+    pub(super) fn upload<T: Record + Zeroable>(&mut self, gl: &Gl, arena: &mut Arena<T>) {
         let changes = arena.take_changes();
         let (gl, items, size) = (&gl.context, arena.items(), size_of::<T>());
         self.count = items.len() as i32;

@@ -6,7 +6,7 @@ use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlProgram};
 
 use super::gl::Gl;
 use super::list::{List, Shape};
-use crate::camera::Sight;
+use crate::camera::Projection;
 use crate::palette::{Finish, MATERIAL_COUNT};
 use crate::render::picture::Picture;
 use crate::render::quality::Quality;
@@ -39,7 +39,7 @@ pub struct ScenePainter {
 struct Programs {
     block: WebGlProgram,
     mirrored_block: WebGlProgram,
-    corner: WebGlProgram,
+    triangle: WebGlProgram,
     curtain: WebGlProgram,
     line: WebGlProgram,
     glow: WebGlProgram,
@@ -72,15 +72,15 @@ impl Programs {
                 shader!("solid.vert", "block.vert"),
                 shader!("solid.frag"),
             )?,
-            corner: program("", shader!("solid.vert", "corner.vert"), shader!("solid.frag"))?,
+            triangle: program("", shader!("solid.vert", "corner.vert"), shader!("solid.frag"))?,
             curtain: program("", shader!("curtain.vert"), shader!("curtain.frag"))?,
             line: program("", shader!("line.vert"), shader!("line.frag"))?,
             glow: program("", shader!("glow.vert"), shader!("glow.frag"))?,
         };
-        let Self { block, mirrored_block, corner, curtain, line, glow } = &programs;
-        for program in [block, mirrored_block, corner, curtain, line, glow] {
+        let Self { block, mirrored_block, triangle, curtain, line, glow } = &programs;
+        for program in [block, mirrored_block, triangle, curtain, line, glow] {
             gl.check(program)?;
-            for (name, place) in [("Eye", EYE), ("Paints", MATERIALS)] {
+            for (name, place) in [("Eye", EYE), ("Materials", MATERIALS)] {
                 let index = gl.context.get_uniform_block_index(program, name);
                 if index != Context::INVALID_INDEX {
                     gl.context.uniform_block_binding(program, index, place);
@@ -106,14 +106,14 @@ impl Lists {
     }
 
     /// Uploads what changed since the last frame.
-    fn follow(&mut self, gl: &Gl, picture: &mut Picture) {
-        self.blocks.follow(gl, &mut picture.blocks);
-        self.triangles.follow(gl, &mut picture.triangles);
-        self.shadows.follow(gl, &mut picture.shadows);
-        self.reflections.follow(gl, &mut picture.reflections);
-        self.curtains.follow(gl, &mut picture.curtains);
-        self.segments.follow(gl, &mut picture.segments);
-        self.halos.follow(gl, &mut picture.halos);
+    fn upload(&mut self, gl: &Gl, picture: &mut Picture) {
+        self.blocks.upload(gl, &mut picture.blocks);
+        self.triangles.upload(gl, &mut picture.triangles);
+        self.shadows.upload(gl, &mut picture.shadows);
+        self.reflections.upload(gl, &mut picture.reflections);
+        self.curtains.upload(gl, &mut picture.curtains);
+        self.segments.upload(gl, &mut picture.segments);
+        self.halos.upload(gl, &mut picture.halos);
     }
 }
 
@@ -134,24 +134,31 @@ impl ScenePainter {
     }
 
     /// Renders the scene onto an empty canvas of this size.
-    pub fn paint(&mut self, gl: &Gl, picture: &mut Picture, sight: &Sight, size: UVec2, quality: Quality) {
-        self.paint_lists(0, gl, picture, sight, size, quality);
+    pub fn paint(
+        &mut self,
+        gl: &Gl,
+        picture: &mut Picture,
+        projection: &Projection,
+        size: UVec2,
+        quality: Quality,
+    ) {
+        self.paint_lists(0, gl, picture, projection, size, quality);
     }
 
     /// Renders two clusters, each within its own part of the canvas, which is in logical pixels.
     pub fn paint_both(
         &mut self,
         gl: &Gl,
-        both: [(&mut Picture, &Sight, Rect); 2],
+        both: [(&mut Picture, &Projection, Rect); 2],
         size: UVec2,
         quality: Quality,
     ) {
         gl.context.enable(Context::SCISSOR_TEST);
-        for (index, (picture, sight, part)) in both.into_iter().enumerate() {
+        for (index, (picture, projection, part)) in both.into_iter().enumerate() {
             let [min, max] =
-                [part.min, part.max].map(|at| (at / sight.canvas * size.as_vec2()).round().as_ivec2());
+                [part.min, part.max].map(|at| (at / projection.canvas * size.as_vec2()).round().as_ivec2());
             gl.context.scissor(min.x, size.y as i32 - max.y, max.x - min.x, max.y - min.y);
-            self.paint_lists(index, gl, picture, sight, size, quality);
+            self.paint_lists(index, gl, picture, projection, size, quality);
         }
         gl.context.disable(Context::SCISSOR_TEST);
     }
@@ -161,13 +168,13 @@ impl ScenePainter {
         index: usize,
         gl: &Gl,
         picture: &mut Picture,
-        sight: &Sight,
+        projection: &Projection,
         size: UVec2,
         quality: Quality,
     ) {
-        self.lists[index].follow(gl, picture);
+        self.lists[index].upload(gl, picture);
         self.materials.set(gl, &picture.materials);
-        self.lists[index].eye.set(gl, &Eye::new(sight, picture.rack_scale, picture.dimming, size));
+        self.lists[index].eye.set(gl, &Eye::new(projection, picture.rack_scale, picture.dimming, size));
         gl.context.viewport(0, 0, size.x as i32, size.y as i32);
         self.draw_passes(gl, &self.lists[index], picture.materials.background, quality);
     }
@@ -180,7 +187,7 @@ impl ScenePainter {
         };
         context.bind_buffer_base(Context::UNIFORM_BUFFER, EYE, Some(&lists.eye.buffer));
         context.enable(Context::DEPTH_TEST);
-        // The nearest point has the greatest depth.
+        // Reversed Z: the nearest point has the greatest depth.
         context.depth_func(Context::GEQUAL);
         context.clear_depth(0.0);
         context.clear_color(red, green, blue, alpha);
@@ -194,7 +201,7 @@ impl ScenePainter {
             context.clear(Context::DEPTH_BUFFER_BIT);
         }
         draw(&programs.block, &lists.blocks);
-        draw(&programs.corner, &lists.triangles);
+        draw(&programs.triangle, &lists.triangles);
 
         translucent(context);
         context.blend_func(Context::ONE, Context::ONE_MINUS_SRC_ALPHA);

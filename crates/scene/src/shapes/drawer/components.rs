@@ -56,7 +56,7 @@ pub(super) fn draw(draw_list: &mut DrawList, inside: &Inside) {
 }
 
 const fn sink_material(run: Run) -> MaterialId {
-    if run.is_lit() { MaterialId::Block(run.colour) } else { MaterialId::GpuIdle }
+    if run.is_lit() { MaterialId::Block(run.color) } else { MaterialId::GpuIdle }
 }
 
 fn socket(draw_list: &mut DrawList, inside: &Inside, gpu: &Component) {
@@ -98,7 +98,7 @@ fn whole_gpu(draw_list: &mut DrawList, inside: &Inside, index: usize, slot: &Slo
         .run
         .filter(|run| !run.is_lit())
         .or(slot.held)
-        .map(|held| held.colour)
+        .map(|held| held.color)
         .or(slot.reserved)
         .or(inside.node.reserved)
     {

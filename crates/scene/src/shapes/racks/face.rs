@@ -148,16 +148,16 @@ impl NodeFace<'_> {
         let is_awaited = self.rack.lights_reserved_nodes && self.node.kept_for().is_some();
         let is_dimmed =
             self.rack.is_dimmed || !is_awaited && self.rack.spotlight.is_some_and(|job| job != run.job);
-        if is_dimmed { MaterialId::Dimmed(run.colour) } else { MaterialId::Run(run.colour) }
+        if is_dimmed { MaterialId::Dimmed(run.color) } else { MaterialId::Run(run.color) }
     }
 
     fn busy(&self, draw_list: &mut DrawList, tile: &Patch, run: Run, fins: u8) {
         let (frame, material) = (&self.frame, self.material(run));
         let depth = RELIEF + if self.rack.lifted == Some(run.job) { LIFT } else { 0.0 };
         if !run.is_lit() {
-            return marks::paused(draw_list, frame, tile, run.colour);
+            return marks::paused(draw_list, frame, tile, run.color);
         }
-        if run.colour == INFERENCE {
+        if run.color == INFERENCE {
             marks::model_replica(draw_list, frame, tile, depth, run.phase);
         } else if self.rack.is_close && !self.face.is_slim() {
             draw_list.fin_plate(frame, &tile.shrunk(Vec2::splat(0.003)), depth - 0.012, material);
@@ -246,7 +246,7 @@ impl NodeFace<'_> {
                     FINS,
                 );
             }
-            (None, Some(held)) => marks::paused(draw_list, frame, tile, held.colour),
+            (None, Some(held)) => marks::paused(draw_list, frame, tile, held.color),
             (None, None) => {}
         }
         if let Some(color) = reserved {

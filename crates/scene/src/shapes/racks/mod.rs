@@ -18,7 +18,7 @@ use super::drawer::{Sliding, slide};
 use super::flights::{Flights, fly};
 use super::stall_wave::{StallWave, before_stall, spread};
 use super::{Animating, CurrentScene, Hovered, ReducedMotion, approach, ease_out};
-use crate::camera::Sight;
+use crate::camera::Projection;
 use crate::cues::{Cues, is_hectic};
 use crate::layout::face::RackShape;
 use crate::layout::pose::Pose;
@@ -155,7 +155,7 @@ struct SlotView {
 }
 
 fn draw(
-    (scene, sight, sliding): (Res<CurrentScene>, Res<Sight>, Res<Sliding>),
+    (scene, projection, sliding): (Res<CurrentScene>, Res<Projection>, Res<Sliding>),
     (hovered, flights, reduced): (Res<Hovered>, Res<Flights>, Res<ReducedMotion>),
     (time, cues, wave): (Res<Time<Real>>, Res<Cues>, Res<StallWave>),
     mut picture: ResMut<Picture>,
@@ -171,12 +171,12 @@ fn draw(
         bright: reduced.0 || time.elapsed_secs().fract() < BRIGHT,
     };
     let may_differ = before.replace(around) != Some(around) || scene.is_changed() || wave.is_changed();
-    if !may_differ && !sight.is_changed() && views.values().all(|view| view.is_at_rest) {
+    if !may_differ && !projection.is_changed() && views.values().all(|view| view.is_at_rest) {
         return;
     }
     let mut gone = std::mem::take(&mut *views);
     for placed in
-        placed_racks(&scene.0).into_iter().filter(|placed| placed.detail(&sight) == RackDetail::Hardware)
+        placed_racks(&scene.0).into_iter().filter(|placed| placed.detail(&projection) == RackDetail::Hardware)
     {
         let earlier = wave
             .ahead_at(placed.place.pose)
@@ -186,7 +186,7 @@ fn draw(
         let was_close = view.drawn.as_ref().map(|drawn| drawn.is_close);
         let moves = (may_differ || !view.is_at_rest)
             && view.step(placed.rack, &flights, if was_close.is_none() { f32::INFINITY } else { seconds });
-        let is_close = sight.pixels_per_meter(placed.place.pose.at) * placed.place.pose.scale
+        let is_close = projection.pixels_per_meter(placed.place.pose.at) * placed.place.pose.scale
             > if was_close == Some(true) { CLOSE.1 } else { CLOSE.0 };
         if moves || may_differ || was_close != Some(is_close) {
             let drawn = Drawn::of(&scene.0, &placed, around, is_close);

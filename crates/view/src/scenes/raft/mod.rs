@@ -20,7 +20,7 @@ use super::{Clicker, Cover, Run, SceneModel, SceneView};
 use crate::captions::{Caption, LabLink, Offer, Topic};
 use crate::scenes::own_caption::ending;
 use crate::situation::Situation;
-use crate::tape::{TapeMark, TapeView};
+use crate::timeline::{TimelineMark, TimelineView};
 
 /// How many of the latest steps Details lists.
 const LISTED_STEPS: usize = 60;
@@ -104,7 +104,7 @@ impl SceneModel for Raft {
             slide: Some(stage.clone()),
             cover: Some(Cover {
                 clock: format!("Step {}", stage.step),
-                tape: tape(session),
+                timeline: timeline(session),
                 shortcuts: &SHORTCUTS,
             }),
             presents_whole_caption: true,
@@ -140,7 +140,7 @@ fn caption(session: &Session, predicted: Option<&Outcome>) -> Caption {
     caption
 }
 
-fn tape(session: &Session) -> TapeView {
+fn timeline(session: &Session) -> TimelineView {
     let script = session.script();
     let end = (script.moves.len() + 1).next_multiple_of(50) as f32;
     let marks =
@@ -150,16 +150,16 @@ fn tape(session: &Session) -> TapeView {
                 Move::Kill(_) => Mark::Cross,
                 _ => return None,
             };
-            Some(TapeMark { at: number as f32 / end, mark, words: outcome.title.clone() })
+            Some(TimelineMark { at: number as f32 / end, mark, words: outcome.title.clone() })
         });
-    TapeView {
+    TimelineView {
         counts_steps: true,
         end_secs: end.into(),
         reached: script.moves.len() as f32 / end,
         shown: script.position as f32 / end,
         live: script.position == script.moves.len(),
         marks: marks.collect(),
-        ..TapeView::default()
+        ..TimelineView::default()
     }
 }
 

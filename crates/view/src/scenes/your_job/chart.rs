@@ -9,7 +9,7 @@ use switchyard_model::{Outcome, SimDuration, SimTime};
 
 use super::words::gap_minutes;
 use super::{GapEnd, Stage, Status};
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 use crate::scenes::{StripChart, StripPlaces};
 
 /// The height of the row of times.
@@ -46,7 +46,7 @@ enum Lane {
 }
 
 impl JobChart {
-    pub(super) fn of(status: &Status<'_>, colors: &JobColours) -> Self {
+    pub(super) fn of(status: &Status<'_>, colors: &JobColors) -> Self {
         let (now, job) = (status.world.now(), status.job);
         let start = match status.stage {
             Stage::Pending { expected_start, .. } => {
@@ -83,7 +83,7 @@ impl JobChart {
         }
     }
 
-    fn add_reservation(&mut self, status: &Status<'_>, gap: GapEnd, colors: &JobColours) {
+    fn add_reservation(&mut self, status: &Status<'_>, gap: GapEnd, colors: &JobColors) {
         let (world, names) = (status.world, status.world.names());
         let limit =
             world.cluster_state().job(gap.reserved_for).map_or(SimDuration::ZERO, |job| job.spec.limit);

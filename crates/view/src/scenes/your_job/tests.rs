@@ -9,7 +9,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_scheduler::Wording;
 
 use super::*;
-use crate::job_colors::JobColours;
+use crate::job_colors::JobColors;
 use crate::scenes::SceneViewer;
 use crate::situation::Context;
 
@@ -32,7 +32,7 @@ fn shown(source: &RunSource, world: &World) -> SceneView {
         goal: None,
         forecast: None,
         surveys: None,
-        colors: &JobColours::default(),
+        colors: &JobColors::default(),
     };
     SceneViewer::new(None).view(run, &Situation::of(world, Context::of(&source.scenario, None)), None, true)
 }

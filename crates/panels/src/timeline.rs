@@ -2,15 +2,15 @@
 
 use egui::{Context, CornerRadius, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
-use switchyard_view::tape::TapeView;
+use switchyard_view::timeline::TimelineView;
 
 use crate::access;
 use crate::control::SMALLEST_TEXT;
 use crate::focus::slider_key;
-use crate::marks::paint_mark;
+use crate::icons::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::area_at;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::strong_font;
 
 /// An arrow key moves by this fraction of the run.
@@ -23,7 +23,7 @@ const HISTORY: f32 = 34.0;
 const SNAP: f32 = 8.0;
 
 /// Draws the timeline along the middle of `line`. If it `expands`, hovering or focusing it shows its history above it.
-pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: bool, out: &mut Outbox) {
+pub(crate) fn timeline_ui(ctx: &Context, view: &TimelineView, line: Rect, expands: bool, out: &mut Outbox) {
     let memory = Id::new("timeline is expanded");
     let is_expanded =
         expands && !view.counts_steps && ctx.data(|data| data.get_temp(memory)).unwrap_or(false);
@@ -35,7 +35,7 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
         whole,
         Frame::NONE,
         |ui| {
-            let colors = UiColours::of(ui);
+            let colors = UiColors::of(ui);
             let track = line.shrink2(vec2(7.0, 0.0));
             let history = track.translate(vec2(0.0, -HISTORY)).with_max_y(line.top());
             if is_expanded {
@@ -54,7 +54,7 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
     );
 }
 
-fn paint_line(painter: &Painter, track: Rect, view: &TapeView, colors: &UiColours) {
+fn paint_line(painter: &Painter, track: Rect, view: &TimelineView, colors: &UiColors) {
     let at = |share: f32| track.lerp_inside(vec2(share, 0.5));
     let left = at(0.0) - vec2(7.0, 0.0);
     painter.line_segment([left, at(1.0) + vec2(7.0, 0.0)], Stroke::new(3.0, colors.line));
@@ -74,17 +74,17 @@ fn paint_line(painter: &Painter, track: Rect, view: &TapeView, colors: &UiColour
 }
 
 /// What the pointer, keys and screen readers do with the timeline.
-fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
-    let colours = UiColours::of(ui);
-    let response = ui.interact(tape, ui.id().with("tape"), Sense::click_and_drag());
+fn seek_ui(ui: &Ui, timeline: Rect, view: &TimelineView, out: &mut Outbox) -> Response {
+    let colors = UiColors::of(ui);
+    let response = ui.interact(timeline, ui.id().with("tape"), Sense::click_and_drag());
     response.widget_info(|| egui::WidgetInfo::slider(true, view.secs_at(view.shown), "Timeline"));
     let step = f64::from(view.shown / view.reached.max(f32::EPSILON) * STEPS);
     let spoken = || if view.live { "now".to_owned() } else { view.clock_at(view.shown) };
     if let Some(step) = access::slider(&response, step, 0.0..=f64::from(STEPS), spoken) {
         out.push(go_to(view, step as f32 / STEPS * view.reached));
     }
-    let share = |x: f32| (x - tape.left()) / tape.width();
-    let near = |at: f32| view.marks.iter().find(|mark| (mark.at - at).abs() * tape.width() < SNAP);
+    let share = |x: f32| (x - timeline.left()) / timeline.width();
+    let near = |at: f32| view.marks.iter().find(|mark| (mark.at - at).abs() * timeline.width() < SNAP);
     if let Some(pointer) =
         response.interact_pointer_pos().filter(|_| response.dragged() || response.clicked())
     {
@@ -96,7 +96,7 @@ fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
     keys(ui, &response, view, out);
     if let Some(pointer) = response.hover_pos() {
         let at = share(pointer.x);
-        ui.painter().vline(pointer.x, tape.y_range(), Stroke::new(1.0, colours.muted));
+        ui.painter().vline(pointer.x, timeline.y_range(), Stroke::new(1.0, colors.muted));
         response.clone().on_hover_ui_at_pointer(|ui| {
             ui.label(match near(at) {
                 Some(mark) => mark.words.clone(),
@@ -108,9 +108,9 @@ fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
 }
 
 /// Handles keys for the focused timeline. Arrows move by 1% of the run, Home goes to the start and End goes live.
-fn keys(ui: &Ui, tape: &Response, view: &TapeView, out: &mut Outbox) {
+fn keys(ui: &Ui, timeline: &Response, view: &TimelineView, out: &mut Outbox) {
     let step = if view.counts_steps { 1.0 / view.end_secs as f32 } else { view.reached / STEPS };
-    let to = match slider_key(ui, tape) {
+    let to = match slider_key(ui, timeline) {
         Some(Key::ArrowLeft) => view.shown - step,
         Some(Key::ArrowRight) => view.shown + step,
         Some(Key::Home) => 0.0,
@@ -120,7 +120,7 @@ fn keys(ui: &Ui, tape: &Response, view: &TapeView, out: &mut Outbox) {
     out.push(go_to(view, to));
 }
 
-fn go_to(view: &TapeView, to: f32) -> Intent {
+fn go_to(view: &TimelineView, to: f32) -> Intent {
     match to >= view.reached {
         true => Intent::GoLive,
         false => Intent::Seek { secs: view.secs_at(to) },
@@ -128,36 +128,35 @@ fn go_to(view: &TapeView, to: f32) -> Intent {
 }
 
 /// The terms of the leaders, and below them how many jobs started when.
-fn paint_history(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiColours) {
-    let x = |share: f32| tape.left() + share * tape.width();
-    let (top, below) = (tape.top(), tape.top() + BAND);
+fn paint_history(painter: &Painter, timeline: Rect, view: &TimelineView, colors: &UiColors) {
+    let x = |share: f32| timeline.left() + share * timeline.width();
+    let (top, below) = (timeline.top(), timeline.top() + BAND);
     let span =
         |from: f32, to: f32| Rect::from_min_max(pos2(x(from), top), pos2(x(to).max(x(from) + 1.0), below));
-    painter.rect_filled(span(0.0, 1.0), CornerRadius::same(2), colours.panel_alt);
+    painter.rect_filled(span(0.0, 1.0), CornerRadius::same(2), colors.panel_alt);
     for band in &view.bands {
         let rect = span(band.from, band.to);
         let Some(term) = band.term else {
             // There was no leader, so a red line replaces the band.
-            painter.hline(rect.x_range(), rect.center().y, Stroke::new(1.5, colours.bad));
+            painter.hline(rect.x_range(), rect.center().y, Stroke::new(1.5, colors.bad));
             continue;
         };
-        painter.rect_filled(rect, CornerRadius::ZERO, colours.term(term));
-        let name =
-            painter.layout_no_wrap(format!("term {term}"), strong_font(SMALLEST_TEXT), colours.on_term);
+        painter.rect_filled(rect, CornerRadius::ZERO, colors.term(term));
+        let name = painter.layout_no_wrap(format!("term {term}"), strong_font(SMALLEST_TEXT), colors.on_term);
         if name.size().x + 8.0 < rect.width() {
             let at = pos2(rect.left() + 4.0, rect.center().y - name.size().y / 2.0);
-            painter.galley(at, name, colours.on_term);
+            painter.galley(at, name, colors.on_term);
         }
     }
-    let part = tape.width() / view.starts.len().max(1) as f32;
+    let part = timeline.width() / view.starts.len().max(1) as f32;
     for (place, share) in view.starts.iter().enumerate().filter(|(_, share)| **share > 0.0) {
-        let left = tape.left() + place as f32 * part;
-        let height = 2.0 + share * (tape.bottom() - below - 5.0);
+        let left = timeline.left() + place as f32 * part;
+        let height = 2.0 + share * (timeline.bottom() - below - 5.0);
         let bar = Rect::from_min_size(pos2(left, below + 1.0), vec2((part - 1.0).max(1.0), height));
-        painter.rect_filled(bar, CornerRadius::ZERO, colours.line_strong);
+        painter.rect_filled(bar, CornerRadius::ZERO, colors.line_strong);
     }
     if let Some(left) = view.left {
-        let ends = [pos2(x(left), tape.top()), pos2(x(left), tape.bottom())];
-        painter.extend(egui::Shape::dashed_line(&ends, Stroke::new(1.0, colours.muted), 3.0, 3.0));
+        let ends = [pos2(x(left), timeline.top()), pos2(x(left), timeline.bottom())];
+        painter.extend(egui::Shape::dashed_line(&ends, Stroke::new(1.0, colors.muted), 3.0, 3.0));
     }
 }

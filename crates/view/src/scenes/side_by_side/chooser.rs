@@ -2,7 +2,7 @@
 
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::kubernetes::SCHEDULERS;
-use switchyard_actions::scenes::compare::{Pair, SETTINGS, Side};
+use switchyard_actions::scenes::side_by_side::{Pair, SETTINGS, Side};
 use switchyard_scheduler::Policy;
 
 use crate::scenes::Run;

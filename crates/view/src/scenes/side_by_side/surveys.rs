@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::findings::{Findings, Question, Survey};
-use switchyard_actions::scenes::compare::Pair;
+use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::Error;

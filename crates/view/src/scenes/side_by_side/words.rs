@@ -2,7 +2,7 @@
 
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::queue::Waiters;
-use switchyard_actions::scenes::compare::Pair;
+use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, counted_are, grouped, node_name, span};
 use switchyard_model::{JobId, SimDuration, SimTime};

@@ -10,9 +10,9 @@ use switchyard_actions::mark::Mark;
 use switchyard_sim::{Command, Endpoint};
 use switchyard_view::layout::stroke::{beyond, is_ring, parted};
 
-use crate::marks::mark_ui;
+use crate::icons::mark_ui;
 use crate::outbox::Outbox;
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::{card, close_button, toggle};
 
 /// Pixels between the points of a stroke.
@@ -57,9 +57,9 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
             }
             let side = parted(&points(&stroke), &hosts(view));
             if response.dragged() {
-                paint(ui.painter(), &stroke, view, &side, UiColours::of(ui));
+                paint(ui.painter(), &stroke, view, &side, UiColors::of(ui));
             } else {
-                paint_example(ui.painter(), free, UiColours::of(ui));
+                paint_example(ui.painter(), free, UiColors::of(ui));
             }
             if response.drag_stopped() && !side.is_empty() {
                 if view.replaces {
@@ -77,11 +77,11 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
 }
 
 /// A dashed arrow that shows the gesture.
-fn paint_example(painter: &Painter, free: Rect, colours: &UiColours) {
+fn paint_example(painter: &Painter, free: Rect, colors: &UiColors) {
     let [from, to] = [Vec2::new(0.39, 0.06), Vec2::new(0.42, 0.76)].map(|share| free.lerp_inside(share));
-    let (stroke, way) = (Stroke::new(3.0, colours.bad), (to - from).normalized());
+    let (stroke, way) = (Stroke::new(3.0, colors.bad), (to - from).normalized());
     painter.extend(Shape::dashed_line(&[from, to], stroke, 8.0, 7.0));
-    painter.circle(from, 8.0, colours.panel, stroke);
+    painter.circle(from, 8.0, colors.panel, stroke);
     painter.line(vec![to - 12.0 * way + 8.0 * way.rot90(), to, to - 12.0 * way - 8.0 * way.rot90()], stroke);
 }
 
@@ -113,7 +113,7 @@ fn paint(
     stroke: &[Pos2],
     view: &PenView<'_>,
     side: &BTreeSet<Endpoint>,
-    colours: &UiColours,
+    colors: &UiColors,
 ) {
     let points = points(stroke);
     if !is_ring(&points) {
@@ -122,13 +122,13 @@ fn paint(
         for (end, far) in ends.into_iter().filter_map(|(end, far)| end.zip(far)) {
             let way = (Pos2::new(far.x, far.y) - *end).normalized();
             let dashes =
-                Shape::dashed_line(&[*end, *end + way * FAR], Stroke::new(1.5, colours.bad), 6.0, 6.0);
+                Shape::dashed_line(&[*end, *end + way * FAR], Stroke::new(1.5, colors.bad), 6.0, 6.0);
             painter.extend(dashes);
         }
     }
-    painter.add(Shape::line(stroke.to_vec(), Stroke::new(3.0, colours.bad)));
+    painter.add(Shape::line(stroke.to_vec(), Stroke::new(3.0, colors.bad)));
     for (_, at) in view.hosts.iter().filter(|host| side.contains(&host.0)) {
-        painter.circle(*at, 5.0, colours.panel, Stroke::new(2.0, colours.bad));
+        painter.circle(*at, 5.0, colors.panel, Stroke::new(2.0, colors.bad));
     }
 }
 

@@ -8,13 +8,13 @@ use std::sync::Arc;
 use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::findings::{Findings, Group, Question, Row, Verdict, Waits};
 use switchyard_actions::intent::{CompareIntent, FullPage, Intent};
-use switchyard_actions::scenes::compare::{Pair, SideName, examples};
+use switchyard_actions::scenes::side_by_side::{Pair, SideName, examples};
 use switchyard_drawing::Color;
 
 use self::bars::{MeanWaits, duration};
 use self::strip::ResultStrip;
+use super::Surveys;
 use crate::captions::{LabLink, Offer, Tone, Topic};
-use crate::compare::Surveys;
 use crate::cost::Cost;
 use crate::scenes::{
     Button, ButtonIcon, Lead, LeadOfPair, Menu, Run, SceneControl, SceneView, Strip, StripChart,

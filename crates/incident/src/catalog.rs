@@ -57,9 +57,9 @@ impl FromStr for Ticket {
 
 /// Incidents in the order of their ids.
 #[derive(Clone, Debug, Default)]
-pub struct Catalogue(Vec<Incident>);
+pub struct Catalog(Vec<Incident>);
 
-impl Catalogue {
+impl Catalog {
     /// # Errors
     /// When the file is invalid, or duplicates another incident's ID or canary.
     pub fn add(&mut self, file: &str, bytes: &[u8]) -> Result<(), String> {

@@ -6,11 +6,11 @@
 use bevy::prelude::*;
 use switchyard_actions::camera::View;
 
-use crate::camera::{Orbit, Sight};
+use crate::camera::{Orbit, Projection};
 use crate::cues::Cues;
 use crate::layout::hall::{camera_reach, rack_scale};
 use crate::layout::home::home;
-use crate::layout::sight;
+use crate::layout::projection;
 use crate::render::Picture;
 use crate::scene_state::SceneState;
 use crate::shapes::{self, CurrentScene, ReducedMotion, Selected, Style};
@@ -26,7 +26,7 @@ impl SecondCluster {
         let mut app = App::empty();
         app.add_plugins(shapes::plugin)
             .insert_resource(Time::<Real>::default())
-            .insert_resource(*first.resource::<Sight>());
+            .insert_resource(*first.resource::<Projection>());
         SecondCluster { world: std::mem::take(app.world_mut()), whole: None }
     }
 
@@ -34,7 +34,7 @@ impl SecondCluster {
         &self.world.resource::<CurrentScene>().0
     }
 
-    pub fn sight(&self) -> &Sight {
+    pub fn projection(&self) -> &Projection {
         self.world.resource()
     }
 
@@ -62,12 +62,16 @@ impl SecondCluster {
             pitch_deg: orbit.now.pitch_deg + (whole.pitch_deg - orbit.whole.pitch_deg),
             distance: orbit.now.distance * (whole.distance / orbit.whole.distance),
         };
-        let sight =
-            Sight(sight::Sight::within(camera_reach(self.scene()), &view, cues.canvas, place.center()));
+        let projection = Projection(projection::Projection::within(
+            camera_reach(self.scene()),
+            &view,
+            cues.canvas,
+            place.center(),
+        ));
         self.picture().rack_scale = rack_scale(self.scene().racks.len());
 
         let world = &mut self.world;
-        world.resource_mut::<Sight>().set_if_neq(sight);
+        world.resource_mut::<Projection>().set_if_neq(projection);
         world.resource_mut::<Selected>().set_if_neq(Selected(first.resource::<Selected>().0.clone()));
         world.resource_mut::<ReducedMotion>().0 = first.resource::<ReducedMotion>().0;
         *world.resource_mut::<Cues>() = cues;

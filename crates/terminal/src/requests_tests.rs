@@ -6,8 +6,8 @@ use switchyard_actions::testing::pass;
 use switchyard_model::{JobId, Profile, SimDuration};
 use switchyard_sim::{Command, World};
 
+use super::hardware_tests::{cluster, enter};
 use super::tests::said;
-use super::tests_hardware::{cluster, enter};
 use super::{Session, answer};
 
 fn h100() -> World {

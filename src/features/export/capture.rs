@@ -1,4 +1,4 @@
-//! Draws the frames of an exported picture or clip, one at a time, as `web/shell/studio/` asks for them.
+//! Draws the frames of an exported picture or clip, one at a time, as `web/shell/capture/` asks for them.
 //!
 //! The app's clock moves by a fixed step for each frame and stands still in between, so a slow machine draws the same frames.
 
@@ -13,7 +13,7 @@ use switchyard_sim::Command as Action;
 use switchyard_view::embed::Controls;
 use switchyard_view::page::PageState;
 
-use crate::driver::{Retake, Simulation};
+use crate::driver::{ClipReplay, Simulation};
 use crate::features::baseline::Baseline;
 use crate::input::intents::reactions::MovedOn;
 use crate::output::panels::Page;
@@ -55,12 +55,12 @@ struct Settings {
 
 /// This resource exists only while a picture or a clip is being drawn.
 #[derive(Resource)]
-pub(crate) struct Studio {
+pub(crate) struct Capture {
     settings: Settings,
     frames: u32,
     is_frame_wanted: bool,
     is_waiting: bool,
-    retake: Option<Retake>,
+    clip: Option<ClipReplay>,
     has_acted: bool,
     /// The number of the run to restore afterward, along with `page` and `selection`.
     run: u64,
@@ -68,7 +68,7 @@ pub(crate) struct Studio {
     selection: Vec<Thing>,
 }
 
-impl Studio {
+impl Capture {
     pub(crate) const fn pixels(&self) -> UVec2 {
         UVec2::new(self.settings.width, self.settings.height)
     }
@@ -97,8 +97,8 @@ impl Studio {
     }
 }
 
-pub(crate) fn is_waiting(studio: Option<Res<Studio>>) -> bool {
-    studio.is_some_and(|studio| studio.is_waiting)
+pub(crate) fn is_waiting(capture: Option<Res<Capture>>) -> bool {
+    capture.is_some_and(|capture| capture.is_waiting)
 }
 
 /// Takes a [`Request`] as JSON.
@@ -112,16 +112,16 @@ pub fn switchyard_studio(json: &str) {
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(First, (receive, step.run_if(resource_exists::<Studio>)).chain().before(TimeSystems));
-    app.add_systems(Last, hand_over.after(Painting).run_if(resource_exists::<Studio>));
+    app.add_systems(First, (receive, step.run_if(resource_exists::<Capture>)).chain().before(TimeSystems));
+    app.add_systems(Last, hand_over.after(Painting).run_if(resource_exists::<Capture>));
 }
 
 fn receive(world: &mut World) {
     for request in INBOX.take() {
         match request {
             Request::Start(settings) => start(world, settings),
-            Request::Frame => match world.get_resource_mut::<Studio>() {
-                Some(mut studio) => studio.is_frame_wanted = true,
+            Request::Frame => match world.get_resource_mut::<Capture>() {
+                Some(mut capture) => capture.is_frame_wanted = true,
                 None => debug_assert!(false, "a frame was requested before the start"),
             },
             Request::Stop => stop(world),
@@ -131,26 +131,25 @@ fn receive(world: &mut World) {
 
 fn start(world: &mut World, settings: Settings) {
     let mut simulation = world.resource_mut::<Simulation>();
-    let (run, retake) =
-        (simulation.run, if settings.frame_ms > 0 { simulation.begin_retake() } else { None });
+    let (run, clip) = (simulation.run_id, if settings.frame_ms > 0 { simulation.begin_clip() } else { None });
     let (page, selection) = (world.resource::<Page>().0, world.resource::<Selected>().0.clone());
     let mut bare = PageState::default();
     bare.open_node = page.open_node;
-    if let Some(retake) = &retake {
+    if let Some(clip) = &clip {
         world.resource_mut::<Selected>().0.clear();
-        bare.open_node = match &retake.action.command {
+        bare.open_node = match &clip.action.command {
             Action::Inject(fault) => fault.part().and_then(|part| Thing::of_part(part).node()),
             _ => None,
         };
     }
     world.resource_mut::<Page>().0 = bare;
     world.write_message(MovedOn);
-    world.insert_resource(Studio {
+    world.insert_resource(Capture {
         settings,
         frames: 0,
         is_frame_wanted: false,
         is_waiting: true,
-        retake,
+        clip,
         has_acted: false,
         run,
         page,
@@ -159,13 +158,13 @@ fn start(world: &mut World, settings: Settings) {
 }
 
 fn stop(world: &mut World) {
-    let Some(studio) = world.remove_resource::<Studio>() else { return };
+    let Some(capture) = world.remove_resource::<Capture>() else { return };
     // A link or a host page may have replaced the run.
-    if world.resource::<Simulation>().run == studio.run {
-        world.resource_mut::<Page>().0 = studio.page;
-        world.resource_mut::<Selected>().0 = studio.selection;
-        if let Some(retake) = studio.retake {
-            world.resource_mut::<Simulation>().end_retake(retake);
+    if world.resource::<Simulation>().run_id == capture.run {
+        world.resource_mut::<Page>().0 = capture.page;
+        world.resource_mut::<Selected>().0 = capture.selection;
+        if let Some(clip) = capture.clip {
+            world.resource_mut::<Simulation>().end_clip(clip);
         }
     }
     let around = world.resource::<CurrentSurroundings>().0;
@@ -176,17 +175,17 @@ fn stop(world: &mut World) {
 }
 
 fn step(
-    mut studio: ResMut<Studio>,
+    mut capture: ResMut<Capture>,
     (baseline, time, mut clock): (Res<Baseline>, Res<Time<Real>>, ResMut<TimeUpdateStrategy>),
     (mut simulation, mut page, mut reduced): (ResMut<Simulation>, ResMut<Page>, ResMut<ReducedMotion>),
     mut moved_on: MessageWriter<MovedOn>,
 ) {
     // Captions quote the baseline, so it must not lag behind.
-    studio.is_waiting = !studio.is_frame_wanted || baseline.is_busy();
-    let (frame, is_settling) = (Duration::from_millis(studio.settings.frame_ms), studio.is_settling());
-    *clock = TimeUpdateStrategy::ManualDuration(match studio.is_waiting {
+    capture.is_waiting = !capture.is_frame_wanted || baseline.is_busy();
+    let (frame, is_settling) = (Duration::from_millis(capture.settings.frame_ms), capture.is_settling());
+    *clock = TimeUpdateStrategy::ManualDuration(match capture.is_waiting {
         true => Duration::ZERO,
-        false if studio.frames == 0 => {
+        false if capture.frames == 0 => {
             let start = (time.elapsed().as_secs() + 1).next_multiple_of(CLOCK_GRID_SECS);
             Duration::from_secs(start).saturating_sub(time.elapsed())
         }
@@ -194,25 +193,25 @@ fn step(
         false => frame,
     });
     (page.0.controls, reduced.0) = (Controls::None, is_settling);
-    if studio.is_waiting || is_settling || studio.retake.is_none() {
+    if capture.is_waiting || is_settling || capture.clip.is_none() {
         return;
     }
-    if studio.frames == SETTLING_FRAMES {
+    if capture.frames == SETTLING_FRAMES {
         simulation.playback.playing = true;
-    } else if !simulation.playback.playing && !std::mem::replace(&mut studio.has_acted, true) {
+    } else if !simulation.playback.playing && !std::mem::replace(&mut capture.has_acted, true) {
         simulation.play_consequences();
         moved_on.write(MovedOn);
     }
-    page.0.open_node.take_if(|_| frame * (studio.frames - SETTLING_FRAMES) >= CLOSE_UP);
+    page.0.open_node.take_if(|_| frame * (capture.frames - SETTLING_FRAMES) >= CLOSE_UP);
 }
 
-fn hand_over(mut studio: ResMut<Studio>, browser: Res<Browser>) {
-    if studio.is_waiting {
+fn hand_over(mut capture: ResMut<Capture>, browser: Res<Browser>) {
+    if capture.is_waiting {
         return;
     }
-    studio.frames += 1;
-    if studio.frames > SETTLING_FRAMES {
-        studio.is_frame_wanted = false;
+    capture.frames += 1;
+    if capture.frames > SETTLING_FRAMES {
+        capture.is_frame_wanted = false;
         browser.run(Command::FrameDrawn);
     }
 }

@@ -4,16 +4,18 @@ mod chooser;
 mod divergence;
 mod results;
 mod sides;
+mod surveys;
 mod words;
 
 use std::sync::Arc;
 
-use switchyard_actions::scenes::compare::Pair;
-use switchyard_actions::scenes::compare::examples::ExampleRun;
+use switchyard_actions::scenes::side_by_side::Pair;
+use switchyard_actions::scenes::side_by_side::examples::ExampleRun;
 
 pub use self::chooser::SideOption;
 use self::divergence::Search;
 pub use self::sides::{Counts, SideView, SidesView};
+pub use self::surveys::{Answer, Surveyor, Surveys};
 pub use self::words::{blocker_note, job_note};
 use super::{Button, Choice, Menu, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;

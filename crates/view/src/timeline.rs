@@ -31,7 +31,7 @@ pub struct Band {
 
 /// An event marker on the timeline.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TapeMark {
+pub struct TimelineMark {
     /// The position, as a fraction of the timeline.
     pub at: f32,
     pub mark: Mark,
@@ -40,7 +40,7 @@ pub struct TapeMark {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct TapeView {
+pub struct TimelineView {
     /// Whether each second stands for a step, as in Raft by hand.
     pub counts_steps: bool,
     /// The time at the left end, in simulated seconds.
@@ -60,7 +60,7 @@ pub struct TapeView {
     /// A histogram of job starts, normalized to a maximum of 1.
     pub starts: Vec<f32>,
     /// Markers for actions, failures and elections.
-    pub marks: Vec<TapeMark>,
+    pub marks: Vec<TimelineMark>,
     /// Where this branch forked from its parent, as a fraction of the timeline.
     pub left: Option<f32>,
     /// The names of all branches, in the order in which they began.
@@ -69,7 +69,7 @@ pub struct TapeView {
     pub branch: usize,
 }
 
-impl TapeView {
+impl TimelineView {
     pub fn of(time: &Timeline) -> Self {
         let newest = time.history().world();
         let from = axis_begin(newest.environment());
@@ -83,7 +83,7 @@ impl TapeView {
         let share =
             |at: SimTime| (at.max(begin).since(begin).as_micros() as f64 / length.as_micros() as f64) as f32;
         let (branches, branch) = time.branches();
-        let mut tape = TapeView {
+        let mut timeline = TimelineView {
             begin_secs: begin.as_secs_f64(),
             end_secs: end.as_micros() as f64 / 1e6,
             bands: bands(newest, share),
@@ -93,10 +93,10 @@ impl TapeView {
             branches: branches.iter().map(ToString::to_string).collect(),
             branch,
 
-            ..TapeView::default()
+            ..TimelineView::default()
         };
-        tape.follow(time);
-        tape
+        timeline.follow(time);
+        timeline
     }
 
     /// Updates only the time positions, which is cheaper than rebuilding the markers.
@@ -177,7 +177,11 @@ fn starts(world: &World, begin: SimTime, end: SimTime) -> Vec<f32> {
     parts.iter().map(|part| part / most).collect()
 }
 
-fn marks(world: &World, period: RangeInclusive<SimTime>, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
+fn marks(
+    world: &World,
+    period: RangeInclusive<SimTime>,
+    share: impl Fn(SimTime) -> f32,
+) -> Vec<TimelineMark> {
     let happened = world.landmarks().iter().filter_map(|record| {
         let mark = axis_mark(world, &record.event)?;
         Some((record.at, mark, sentence(world, &record.event)))
@@ -187,15 +191,17 @@ fn marks(world: &World, period: RangeInclusive<SimTime>, share: impl Fn(SimTime)
     let mut all: Vec<_> = happened.chain(broke).filter(|(at, ..)| period.contains(at)).collect();
     // Of marks at the same time, a violation comes first, and the heal before a new partition comes last.
     all.shared_sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken, *mark == Mark::Mended));
-    let mut marks: Vec<TapeMark> = Vec::new();
+    let mut marks: Vec<TimelineMark> = Vec::new();
     for (time, mark, words) in all {
         let at = share(time);
         let words = format!("{} {words}", clock(time));
         match marks.last_mut().filter(|last| at - last.at < CLOSE) {
-            Some(last) if mark == Mark::Broken && last.mark != mark => *last = TapeMark { at, mark, words },
+            Some(last) if mark == Mark::Broken && last.mark != mark => {
+                *last = TimelineMark { at, mark, words }
+            }
             Some(last) if last.words.lines().count() < 5 => last.words += &format!("\n{words}"),
             Some(_) => {}
-            None => marks.push(TapeMark { at, mark, words }),
+            None => marks.push(TimelineMark { at, mark, words }),
         }
     }
     marks
@@ -221,27 +227,27 @@ mod tests {
         let leader = time.world().leader().unwrap().0.id();
         time.apply(Command::CrashReplica(leader), "").unwrap();
         time.run_until(SimTime::from_secs(240), u64::MAX, 60.0);
-        let tape = TapeView::of(&time);
-        let terms: Vec<_> = tape.bands.iter().map(|band| band.term.is_some()).collect();
+        let timeline = TimelineView::of(&time);
+        let terms: Vec<_> = timeline.bands.iter().map(|band| band.term.is_some()).collect();
         assert_eq!(terms, [false, true, false, true]);
-        assert!((tape.reached - 240.0 / 300.0).abs() < 1e-6 && tape.live);
-        assert!(tape.bands.windows(2).all(|pair| (pair[0].to - pair[1].from).abs() < 1e-6));
-        assert!(tape.marks.iter().any(|mark| mark.words.contains("killed") || mark.mark == Mark::Cross));
+        assert!((timeline.reached - 240.0 / 300.0).abs() < 1e-6 && timeline.live);
+        assert!(timeline.bands.windows(2).all(|pair| (pair[0].to - pair[1].from).abs() < 1e-6));
+        assert!(timeline.marks.iter().any(|mark| mark.words.contains("killed") || mark.mark == Mark::Cross));
     }
 
     #[test]
     fn the_shown_moment_and_the_newest_one_are_both_there() {
         let mut time = timeline();
         time.seek(SimTime::from_secs(50));
-        let tape = TapeView::of(&time);
-        assert!(!tape.live && tape.shown < tape.reached);
-        assert_eq!(tape.behind, "2 min 30 s ago");
-        assert!((tape.secs_at(1.0) - 200.0).abs() < 1e-3, "nobody can go where the run has not been");
-        assert_eq!(tape.starts.iter().filter(|part| **part > 0.0).count(), 1);
+        let timeline = TimelineView::of(&time);
+        assert!(!timeline.live && timeline.shown < timeline.reached);
+        assert_eq!(timeline.behind, "2 min 30 s ago");
+        assert!((timeline.secs_at(1.0) - 200.0).abs() < 1e-3, "nobody can go where the run has not been");
+        assert_eq!(timeline.starts.iter().filter(|part| **part > 0.0).count(), 1);
         time.apply(Command::CrashReplica(ReplicaId(0)), "without A").unwrap();
-        let tape = TapeView::of(&time);
-        assert!((tape.left.unwrap() - 50.0 / 300.0).abs() < 1e-6);
-        assert_eq!((tape.branches.len(), tape.branch), (2, 1));
+        let timeline = TimelineView::of(&time);
+        assert!((timeline.left.unwrap() - 50.0 / 300.0).abs() < 1e-6);
+        assert_eq!((timeline.branches.len(), timeline.branch), (2, 1));
     }
 
     #[test]
@@ -255,8 +261,8 @@ mod tests {
 
     #[test]
     fn the_timeline_begins_at_a_snapshot() {
-        let tape = TapeView::of(&Timeline::new(switchyard_actions::testing::snapshot_world(36_000)));
-        assert_eq!(tape.clock_at(0.0), "day 1, 10:00:00");
-        assert!((tape.reached - 0.2).abs() < 1e-6 && (tape.secs_at(1.0) - 36_060.0).abs() < 1e-3);
+        let timeline = TimelineView::of(&Timeline::new(switchyard_actions::testing::snapshot_world(36_000)));
+        assert_eq!(timeline.clock_at(0.0), "day 1, 10:00:00");
+        assert!((timeline.reached - 0.2).abs() < 1e-6 && (timeline.secs_at(1.0) - 36_060.0).abs() < 1e-3);
     }
 }

@@ -10,7 +10,7 @@ use switchyard_workload::Workload;
 
 /// A saved run of a generated workload. Runs of imported traces aren't saved, because traces are private.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct KeptRun {
+pub struct SavedRun {
     pub seed: u64,
     /// Number of nodes, or `None` for the default cluster.
     pub nodes: Option<u32>,
@@ -30,10 +30,10 @@ pub struct KeptRun {
     pub plan: Option<Box<ClusterPlan>>,
 }
 
-impl KeptRun {
+impl SavedRun {
     /// Captures the current run. `nodes` is the cluster size, if it isn't the default.
     pub fn of(world: &World, nodes: Option<u32>) -> Self {
-        KeptRun {
+        SavedRun {
             seed: world.seed(),
             nodes,
             interventions: world.interventions().to_vec(),
@@ -65,7 +65,7 @@ mod tests {
     #[test]
     fn a_run_without_a_lease_uses_the_scenario_default() {
         let written = r#"{"seed":7,"nodes":null,"interventions":[],"at_micros":1,"paused":false}"#;
-        assert_eq!(serde_json::from_str::<KeptRun>(written).unwrap().scenario().0, Scenario::yard(7));
+        assert_eq!(serde_json::from_str::<SavedRun>(written).unwrap().scenario().0, Scenario::yard(7));
     }
 
     #[test]
@@ -75,8 +75,8 @@ mod tests {
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();
         world.run_until(SimTime::from_secs(400), u64::MAX);
-        let written = serde_json::to_string(&KeptRun::of(&world, None)).unwrap();
-        let kept: KeptRun = serde_json::from_str(&written).unwrap();
+        let written = serde_json::to_string(&SavedRun::of(&world, None)).unwrap();
+        let kept: SavedRun = serde_json::from_str(&written).unwrap();
         let (scenario, workload) = kept.scenario();
         let (mut again, _) = World::from_scenario(&scenario, workload).unwrap();
         again.run_until(SimTime::from_micros(kept.at_micros), u64::MAX);

@@ -5,7 +5,7 @@ use switchyard_actions::accounts::TRAINING;
 use switchyard_actions::mark::Mark;
 
 use crate::html::{Element, icon, path, text};
-use crate::ui_colours::UiColours;
+use crate::ui_colors::UiColors;
 use crate::widgets::paint_dashed_rect;
 
 /// A button icon.
@@ -45,25 +45,23 @@ pub(crate) enum Icon {
 /// Draws a 14 px icon inline with text.
 pub(crate) fn mark_ui(ui: &mut Ui, mark: Mark) -> Response {
     let (rect, response) = ui.allocate_exact_size(Vec2::splat(14.0), Sense::hover());
-    paint_mark(ui.painter(), rect, mark, UiColours::of(ui));
+    paint_mark(ui.painter(), rect, mark, UiColors::of(ui));
     response
 }
 
-pub(crate) fn mark_colour(mark: Mark, colours: &UiColours) -> Color32 {
+pub(crate) fn mark_color(mark: Mark, colors: &UiColors) -> Color32 {
     match mark {
-        Mark::Crown | Mark::Election => colours.accent,
-        Mark::Cross | Mark::Fence | Mark::Cut | Mark::Broken | Mark::MemoryError | Mark::OffBus => {
-            colours.bad
-        }
+        Mark::Crown | Mark::Election => colors.accent,
+        Mark::Cross | Mark::Fence | Mark::Cut | Mark::Broken | Mark::MemoryError | Mark::OffBus => colors.bad,
         Mark::Suspect
         | Mark::Draining
         | Mark::Drained
         | Mark::Requeued
         | Mark::HalfStarted
-        | Mark::Evicting => colours.warn,
-        Mark::Check | Mark::Mended => colours.ok,
-        Mark::Serving | Mark::Loading => colours.text,
-        Mark::Switch | Mark::Job | Mark::Backfilled => colours.muted,
+        | Mark::Evicting => colors.warn,
+        Mark::Check | Mark::Mended => colors.ok,
+        Mark::Serving | Mark::Loading => colors.text,
+        Mark::Switch | Mark::Job | Mark::Backfilled => colors.muted,
     }
 }
 
@@ -159,20 +157,20 @@ const fn parts(mark: Mark) -> &'static [Part] {
 }
 
 /// Paints a mark into a square.
-pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &UiColours) {
-    let colour = mark_colour(mark, colours);
-    let (pen, thin) = (Pen { painter, rect, stroke: Stroke::new(1.7, colour) }, Stroke::new(1.2, colour));
+pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colors: &UiColors) {
+    let color = mark_color(mark, colors);
+    let (pen, thin) = (Pen { painter, rect, stroke: Stroke::new(1.7, color) }, Stroke::new(1.2, color));
     for part in parts(mark) {
         match *part {
             Part::Line(points) => pen.line(points),
             Part::Closed(points) => pen.closed(points),
             Part::Fill(points) => pen.fill(points),
             Part::Dot(y, radius) => {
-                painter.circle_filled(pen.at(0.5, y), radius * rect.width(), colour);
+                painter.circle_filled(pen.at(0.5, y), radius * rect.width(), color);
             }
             Part::Ring(radius) => drop(painter.circle_stroke(rect.center(), radius * rect.width(), thin)),
             Part::DashedFrame => {
-                painter.rect_filled(rect.shrink(3.0), 0.0, colours.account(TRAINING).gamma_multiply(0.5));
+                painter.rect_filled(rect.shrink(3.0), 0.0, colors.account(TRAINING).gamma_multiply(0.5));
                 paint_dashed_rect(painter, rect.shrink(1.0), thin, 3.0, 2.0);
             }
         }
@@ -180,7 +178,7 @@ pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &Ui
 }
 
 /// A mark as an inline SVG icon, for use in HTML.
-pub(crate) fn mark_icon(mark: Mark, colours: &UiColours) -> Element {
+pub(crate) fn mark_icon(mark: Mark, colors: &UiColors) -> Element {
     let through = |tag, points: &[(f32, f32)]| {
         let points = Vec::from_iter(points.iter().map(|(x, y)| format!("{},{}", 14.0 * x, 14.0 * y)));
         text(tag, "").set("points", points.join(" "))
@@ -194,12 +192,12 @@ pub(crate) fn mark_icon(mark: Mark, colours: &UiColours) -> Element {
         Part::Ring(radius) => circle("circle", 0.5, radius),
         Part::DashedFrame => path("M1 1h12v12H1z").set("stroke-dasharray", "3 2"),
     });
-    icon(shapes).set("color", mark_colour(mark, colours).to_hex())
+    icon(shapes).set("color", mark_color(mark, colors).to_hex())
 }
 
 /// Paints an icon into a square.
-pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Color32) {
-    let pen = Pen { painter, rect, stroke: Stroke::new(1.6, colour) };
+pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, color: Color32) {
+    let pen = Pen { painter, rect, stroke: Stroke::new(1.6, color) };
     match icon {
         Icon::Play => pen.fill(&[(0.2, 0.08), (0.9, 0.5), (0.2, 0.92)]),
         Icon::Pause => {
@@ -215,7 +213,7 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.85, 0.15), (0.15, 0.85)]);
         }
         Icon::Ring => _ = painter.circle_stroke(rect.center(), 4.5, pen.stroke),
-        Icon::Dot => _ = painter.circle_filled(rect.center(), 5.5, colour),
+        Icon::Dot => _ = painter.circle_filled(rect.center(), 5.5, color),
         Icon::Ranking => {
             for (y, end) in [(0.18, 0.95), (0.5, 0.65), (0.82, 0.35)] {
                 pen.line(&[(0.05, y), (end, y)]);

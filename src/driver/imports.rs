@@ -70,7 +70,7 @@ pub(crate) enum Purpose {
 
 /// The files opened in this session, and the state of reading them.
 #[derive(Default)]
-pub(crate) struct Intake {
+pub(crate) struct Imports {
     pub(crate) import: FileList,
     /// The result of a [`Purpose::Link`] request.
     pub(crate) for_link: Option<Result<RunSource, String>>,
@@ -80,7 +80,7 @@ pub(crate) struct Intake {
     was_interrupted: bool,
 }
 
-impl Intake {
+impl Imports {
     /// Whether files are loading. Actions must wait, since they may be meant for the new run.
     pub(crate) fn is_busy(&self) -> bool {
         self.wanted.is_some() || self.import.is_busy() || OFFERED.with_borrow(|files| !files.is_empty())
@@ -212,47 +212,47 @@ pub(crate) fn take_files(
     mut out: Outputs,
     (time, mut redraw): (Res<Time<Real>>, ResMut<RedrawState>),
 ) {
-    let intake = &mut simulation.intake;
+    let imports = &mut simulation.imports;
     if let Some(file) = SNAPSHOT.take() {
-        intake.request(
+        imports.request(
             RunSource::snapshot(vec![file], FIRST_SEED),
             Purpose::Run(Start::Files { to_end: false, skips_ahead: false }),
         );
     }
-    if std::mem::take(&mut intake.was_interrupted) {
+    if std::mem::take(&mut imports.was_interrupted) {
         late.0 = None;
     }
-    if !intake.is_busy() {
-        return free_memory(intake, &out.browser);
+    if !imports.is_busy() {
+        return free_memory(imports, &out.browser);
     }
     redraw.wake();
     let budget = (time.delta_secs_f64() / 2.0).clamp(BUDGET_SECS.0, BUDGET_SECS.1);
     let deadline = Instant::now() + Duration::from_secs_f64(budget);
     let can_build =
-        |intake: &Intake| matches!(&intake.wanted, Some((source, Purpose::Run(_))) if source.is_loaded());
-    if !can_build(intake) {
-        if let Some(answer) = intake.read(&out.browser, deadline) {
-            return hand_on(intake, answer.map_err(|error| error.to_string()), &mut out);
+        |imports: &Imports| matches!(&imports.wanted, Some((source, Purpose::Run(_))) if source.is_loaded());
+    if !can_build(imports) {
+        if let Some(answer) = imports.read(&out.browser, deadline) {
+            return hand_on(imports, answer.map_err(|error| error.to_string()), &mut out);
         }
-        if let Some(file) = announce(intake, &mut out) {
+        if let Some(file) = announce(imports, &mut out) {
             return set_demand(&mut simulation, &file, &mut out);
         }
     }
-    if can_build(intake)
-        && let Some(world) = intake.build(&mut late.0, deadline).transpose()
-        && let Some((source, Purpose::Run(start))) = intake.wanted.take()
+    if can_build(imports)
+        && let Some(world) = imports.build(&mut late.0, deadline).transpose()
+        && let Some((source, Purpose::Run(start))) = imports.wanted.take()
     {
         match world {
             Ok(world) => show(&mut simulation, source, world, start, &mut out),
-            Err(why) => refuse(intake, why, &mut out),
+            Err(why) => refuse(imports, why, &mut out),
         }
     }
 }
 
-fn free_memory(intake: &mut Intake, browser: &Browser) {
-    intake.reading.words.clear();
-    if intake.import.view().is_none() {
-        intake.reading = Reading::default();
+fn free_memory(imports: &mut Imports, browser: &Browser) {
+    imports.reading.words.clear();
+    if imports.import.view().is_none() {
+        imports.reading = Reading::default();
     }
     STORED.with_borrow_mut(|all| {
         all.extract_if(.., |id| Arc::strong_count(id) == 1)
@@ -260,11 +260,11 @@ fn free_memory(intake: &mut Intake, browser: &Browser) {
     });
 }
 
-fn hand_on(intake: &mut Intake, answer: Result<Answer, String>, out: &mut Outputs) {
-    let Some((_, purpose)) = intake.wanted.take() else { return };
+fn hand_on(imports: &mut Imports, answer: Result<Answer, String>, out: &mut Outputs) {
+    let Some((_, purpose)) = imports.wanted.take() else { return };
     match (purpose, answer) {
-        (Purpose::Link, Ok(Answer::Prepared(source))) => intake.for_link = Some(Ok(*source)),
-        (Purpose::Link, Err(why)) => intake.for_link = Some(Err(why)),
+        (Purpose::Link, Ok(Answer::Prepared(source))) => imports.for_link = Some(Ok(*source)),
+        (Purpose::Link, Err(why)) => imports.for_link = Some(Err(why)),
         (Purpose::Export(name), Ok(Answer::Exported(bytes))) => {
             out.browser.run(Command::Save { name: &name, mime: "application/json", bytes: &bytes });
         }
@@ -274,15 +274,15 @@ fn hand_on(intake: &mut Intake, answer: Result<Answer, String>, out: &mut Output
                 out.tell(why);
             }
         }
-        (purpose, Ok(Answer::Prepared(source))) => intake.wanted = Some((*source, purpose)),
-        (_, Err(why)) => refuse(intake, why, out),
+        (purpose, Ok(Answer::Prepared(source))) => imports.wanted = Some((*source, purpose)),
+        (_, Err(why)) => refuse(imports, why, out),
         (_, Ok(_)) => {}
     }
 }
 
-fn refuse(intake: &mut Intake, why: String, out: &mut Outputs) {
+fn refuse(imports: &mut Imports, why: String, out: &mut Outputs) {
     let words = IntentError::CannotRun(why).to_string();
-    intake.import.show_problem(&words);
+    imports.import.show_problem(&words);
     out.tell(words);
 }
 
@@ -290,14 +290,14 @@ fn refuse(intake: &mut Intake, why: String, out: &mut Outputs) {
 type DroppedDemand = (InputFile, Result<Demand, String>);
 
 /// Once all new files are read: tells of them, and plays a scenario or a lab among them. Returns a demand curve.
-fn announce(intake: &mut Intake, out: &mut Outputs) -> Option<DroppedDemand> {
-    let (news, play) = intake.import.finish()?;
+fn announce(imports: &mut Imports, out: &mut Outputs) -> Option<DroppedDemand> {
+    let (news, play) = imports.import.finish()?;
     if !news.is_empty() {
         out.tell(news);
     }
     match play? {
         Play::Lab(file) => drop(out.labs.write(DroppedLab(file))),
-        Play::Scenario(source) => intake.request(*source, Purpose::Run(Start::Scenario)),
+        Play::Scenario(source) => imports.request(*source, Purpose::Run(Start::Scenario)),
         Play::Demand(file, demand) => return Some((file, demand)),
     }
     None

@@ -40,7 +40,7 @@ pub(super) fn on_picture_plane(view: &View, reach: f32, points: &[Vec3]) -> impl
 
 /// A camera and its projection onto the canvas.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Sight {
+pub struct Projection {
     /// The camera's position.
     pub position: Vec3,
     /// The camera's rotation, relative to looking along -z.
@@ -55,7 +55,7 @@ pub struct Sight {
     near: f32,
 }
 
-impl Sight {
+impl Projection {
     /// Projects the view's target onto the canvas point `target`. `canvas` and `target` are in logical pixels.
     pub fn new(view: &View, canvas: Vec2, target: Vec2) -> Self {
         Self::within(f32::INFINITY, view, canvas, target)
@@ -118,23 +118,27 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
-    fn sight() -> (View, Sight) {
+    fn projection() -> (View, Projection) {
         let view = View { target: Vec3::new(1.0, 0.5, -2.0), yaw_deg: 20.0, pitch_deg: 30.0, distance: 25.0 };
-        (view, Sight::new(&view, Vec2::new(1280.0, 720.0), Vec2::new(700.0, 300.0)))
+        (view, Projection::new(&view, Vec2::new(1280.0, 720.0), Vec2::new(700.0, 300.0)))
     }
 
     #[test]
     fn the_target_projects_to_the_requested_point() {
-        let (view, sight) = sight();
-        assert!(sight.point(view.target).unwrap().distance(Vec2::new(700.0, 300.0)) < 0.01);
-        assert_eq!(sight.point(view.eye() * 2.0 - view.target), None, "what lies behind the eye is not seen");
+        let (view, projection) = projection();
+        assert!(projection.point(view.target).unwrap().distance(Vec2::new(700.0, 300.0)) < 0.01);
+        assert_eq!(
+            projection.point(view.eye() * 2.0 - view.target),
+            None,
+            "what lies behind the eye is not seen"
+        );
     }
 
     #[test]
     fn a_screen_ray_passes_through_the_point_projected_there() {
-        let (_, sight) = sight();
+        let (_, projection) = projection();
         for place in [Vec3::ZERO, Vec3::new(-6.0, 2.0, -3.0), Vec3::new(4.0, 0.0, 4.0)] {
-            let ray = sight.ray(sight.point(place).unwrap());
+            let ray = projection.ray(projection.point(place).unwrap());
             let along = (place - ray.origin).dot(ray.direction);
             assert!((ray.origin + ray.direction * along).distance(place) < 0.001, "{place}");
         }

@@ -1,4 +1,4 @@
-//! Colors for panels, text and icons. Job and term colors are in `colours.rs`.
+//! Colors for panels, text and icons. Job and term colors are in `colors.rs`.
 
 use std::cell::Cell;
 
@@ -7,13 +7,13 @@ use switchyard_actions::accounts::{ADDED, INFERENCE};
 use switchyard_actions::intent::Palette;
 use switchyard_view::captions::Tone;
 
-use crate::colours::{self, palette};
+use crate::colors::{self, palette};
 
 /// A theme's UI colors.
 #[derive(Debug, PartialEq, Eq)]
-pub struct UiColours {
+pub struct UiColors {
     theme: Theme,
-    accounts: [u32; colours::ACCOUNTS],
+    accounts: [u32; colors::ACCOUNTS],
     /// Behind the caption: the color that the scene fades to.
     pub backdrop: Color32,
     pub panel: Color32,
@@ -60,16 +60,16 @@ const fn rgb(hex: u32) -> Color32 {
 /// The fill of the suggested button, in both themes.
 pub(crate) const GOLD: Color32 = rgb(palette::ACCENT.dark);
 
-static DARK: UiColours = themed(true);
-static LIGHT: UiColours = themed(false);
+static DARK: UiColors = themed(true);
+static LIGHT: UiColors = themed(false);
 
 thread_local! {
     /// Both themes as the host page has changed them, with the dark one first.
-    static CURRENT: Cell<[&'static UiColours; 2]> = const { Cell::new([&DARK, &LIGHT]) };
+    static CURRENT: Cell<[&'static UiColors; 2]> = const { Cell::new([&DARK, &LIGHT]) };
 }
 
-const fn themed(is_dark: bool) -> UiColours {
-    UiColours {
+const fn themed(is_dark: bool) -> UiColors {
+    UiColors {
         theme: if is_dark { Theme::Dark } else { Theme::Light },
         accounts: palette::ACCOUNTS,
         backdrop: rgb(palette::BACKGROUND.rgb(is_dark)),
@@ -108,8 +108,8 @@ pub(crate) fn ink_on(color: Color32) -> Color32 {
     if color.intensity() > 0.53 { Color32::BLACK } else { Color32::WHITE }
 }
 
-impl UiColours {
-    pub fn of_theme(theme: Theme) -> &'static UiColours {
+impl UiColors {
+    pub fn of_theme(theme: Theme) -> &'static UiColors {
         CURRENT.get()[usize::from(theme == Theme::Light)]
     }
 
@@ -119,7 +119,7 @@ impl UiColours {
         for colors in &mut both {
             colors.accounts = accounts.try_into().unwrap_or(palette::ACCOUNTS);
         }
-        let UiColours {
+        let UiColors {
             backdrop,
             panel,
             panel_alt,
@@ -156,12 +156,12 @@ impl UiColours {
     }
 
     /// The colors of the current theme.
-    pub fn of(ui: &egui::Ui) -> &'static UiColours {
+    pub fn of(ui: &egui::Ui) -> &'static UiColors {
         Self::of_theme(Theme::from_dark_mode(ui.visuals().dark_mode))
     }
 
     /// Like `of`, for use without a `Ui`.
-    pub fn of_context(ctx: &egui::Context) -> &'static UiColours {
+    pub fn of_context(ctx: &egui::Context) -> &'static UiColors {
         Self::of_theme(ctx.theme())
     }
 
@@ -183,12 +183,12 @@ impl UiColours {
         if number == INFERENCE || number == ADDED {
             return self.text;
         }
-        rgb(self.jobs(palette)[usize::from(number) % colours::ACCOUNTS])
+        rgb(self.jobs(palette)[usize::from(number) % colors::ACCOUNTS])
     }
 
     /// A host page only changes the colors that tell jobs apart, and not those of a scale.
-    pub fn jobs(&self, palette: Palette) -> [u32; colours::ACCOUNTS] {
-        if palette == Palette::Kinds { self.accounts } else { colours::jobs(palette) }
+    pub fn jobs(&self, palette: Palette) -> [u32; colors::ACCOUNTS] {
+        if palette == Palette::Kinds { self.accounts } else { colors::jobs(palette) }
     }
 
     pub fn term(&self, term: u64) -> Color32 {

@@ -4,12 +4,12 @@ use std::cmp::Ordering;
 
 use switchyard_actions::findings::{Findings, Waits};
 use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::compare::{Pair, RIGHT, SideName};
+use switchyard_actions::scenes::side_by_side::{Pair, RIGHT, SideName};
 use switchyard_drawing::{Align, Canvas, Color, Rect, point, signed_percent};
 use switchyard_format::{capital, uncapitalized};
 
 use super::bars::{draw_sizes, durations};
-use crate::compare::Answer;
+use crate::scenes::side_by_side::Answer;
 use crate::scenes::{StripButton, StripChart, StripPlaces};
 
 /// From this width on, the job sizes have a chart instead of a sentence.
