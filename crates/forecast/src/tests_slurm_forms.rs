@@ -171,6 +171,7 @@ fn a_queue_may_have_been_saved_by_a_spreadsheet() {
         table("\t", ["9 000", "'300", "7,100"]),
         plain.replace("7:00:00", "7:00:00 AM").replace("2026-03-10T", "10 Mar 2026 "),
         plain.replace('_', " "),
+        plain.replace("PRIORITY", "Priority"),
         plain.replace("dan", "\"Dan, \"\"D\"\"\""),
         plain.lines().flat_map(|line| ["\"", line, "\"\n"]).collect(),
         format!("sep=,\nOur queue,,,\n,,,\n{plain},,,,,,,,,,\nTotal,,,,,,,4,64,,\n"),
@@ -186,6 +187,7 @@ fn a_cell_that_cannot_be_read_is_named() {
     for (saved, column, cell) in [
         (with(",", "1.200"), "PRIORITY", "1.200"),
         (with(";", "7.000"), "PRIORITY", "7.000"),
+        (with(",", "7.000"), "PRIORITY", "7.000"),
         (with(",", "#####"), "PRIORITY", "#####"),
         (changed("7:00:00", "0.2916"), "TIME_LIMIT", "0.2916"),
         (changed("7:00:00,1", "7:00:00,4-Feb"), "NODES", "4-Feb"),
@@ -199,6 +201,7 @@ fn a_cell_that_cannot_be_read_is_named() {
     }
     assert!(forecast(&with(" ", "1.5"), None).1.contains("for PRIORITY, found \"1.5\""));
     assert!(forecast(&with(",", "7,000"), None).1.contains("One job can't be read"));
+    assert!(forecast(&changed("dan", "\"Dan\nD\""), None).1.contains("remove the line breaks"));
 }
 
 #[test]

@@ -38,6 +38,10 @@ impl Unreadable {
 /// The value of a cell in the column with this key.
 pub(super) fn plain<'a>(key: &str, text: &'a str, separator: u8) -> Result<Cow<'a, str>, Unreadable> {
     let whole = || match (number::whole(text, separator), number::readings(text)) {
+        // Priorities are often in the thousands, so `7.000` is ambiguous even between commas.
+        (_, [Some(point), Some(comma)]) if key == "Priority" && text.contains('.') && comma > point => {
+            Err(Unreadable::AmbiguousNumber(point, comma))
+        }
         (Some(number), _) => Ok(number.to_string().into()),
         (None, [Some(point), Some(comma)]) if point > 0.0 && point.to_bits() != comma.to_bits() => {
             Err(Unreadable::AmbiguousNumber(point, comma))

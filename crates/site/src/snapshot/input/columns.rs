@@ -143,7 +143,9 @@ impl Header {
         let column = |&(heading, span): &Heading<'_>| {
             let known = || keys.split(' ').filter_map(|pair| pair.split_once('='));
             let joined = heading.replace(' ', "_");
-            let whole = known().find(|(name, _)| *name == joined);
+            // Someone may have retyped `PRIORITY` as `Priority`, unless the table has both.
+            let is_retyped = |name: &str| name.eq_ignore_ascii_case(&joined) && !has(name);
+            let whole = known().find(|(name, _)| *name == joined || is_retyped(name));
             let found =
                 whole.or_else(|| known().find(|(name, _)| heading.len() > 2 && name.starts_with(heading)));
             let key = if keys.is_empty() { heading } else { found.unwrap_or_default().1 };

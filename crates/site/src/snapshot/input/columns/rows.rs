@@ -35,9 +35,13 @@ impl Header {
         }
         let fits = fields.is_some();
         let Some(fields) = fields.or_else(|| self.cells(&unwrapped(line))) else {
+            let advice = if self.is_spreadsheet() && line.matches('"').count() % 2 == 1 {
+                "remove the line breaks from its quoted cells"
+            } else {
+                "export the file again with wider columns, \"|\" separators or --json"
+            };
             let problem = format!(
-                "this row doesn't line up with the header; export the file again with wider columns, \"|\" \
-                 separators or --json; found \"{}\"",
+                "this row doesn't line up with the header; {advice}; found \"{}\"",
                 shown(line.trim())
             );
             return self.reject(&problem, record, input);
