@@ -236,7 +236,12 @@ impl<'a> Comparison<'a> {
 
     /// Whether any job had to wait under any policy.
     pub fn any_waited(&self) -> bool {
+        // A job that only some of the policies start waits forever under the others.
+        let starts_differ = |pair: &[Vec<Trial>]| {
+            pair[0].iter().zip(&pair[1]).any(|(one, other)| one.terms.unstarted != other.terms.unstarted)
+        };
         self.trials.iter().flatten().any(|trial| trial.summary.jobs > 0 && trial.summary.max_wait_secs > 0.0)
+            || self.trials.windows(2).any(starts_differ)
     }
 
     /// A warning if the workloads are too few or too light to support a conclusion.

@@ -250,9 +250,10 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     let is_within_noise = stopped(&baseline) == 0
         && reliability.checkpoint != Some(*interval)
         && Bar::of(metric, &baseline, runs).is_noise;
+    // A baseline that was given up on loses to any interval that finishes.
+    let is_refused = answer.mismatch.is_some() && stopped(&baseline) == 0;
     let finding = match metric {
-        // A baseline that was given up on loses to any interval that finishes.
-        _ if answer.mismatch.is_some() && stopped(&baseline) == 0 => {
+        _ if is_refused => {
             detail = format!("For reference, a checkpoint every {interval} did best. {young}");
             "No interval can be recommended.".to_owned()
         }
@@ -287,7 +288,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             key: ReleasedKey::of(metric).key.to_owned(),
             metric,
             points: tried.iter().map(point).collect(),
-            chosen: Some(best).filter(|_| !writes || without.is_none()),
+            chosen: Some(best).filter(|_| !is_refused && (!writes || without.is_none())),
             target: None,
         }),
         ..answer

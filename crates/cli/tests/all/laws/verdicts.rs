@@ -108,7 +108,8 @@ fn jobs_that_arrive_after_the_stop_time_count_as_not_started() {
 fn no_checkpoint_interval_wins_if_other_jobs_finish() {
     let mut case = one_team("checkpoint-search");
     case.set("checkpoint", "5min").set("checkpoint-write", "1min").set("stop-after", "68min");
-    let answer = case.ask("checkpoint=best").unwrap();
+    let answer = case.set("policy", "easy").ask("checkpoint=best").unwrap();
+    assert!(answer["curve"].is_object() && answer["curve"]["chosen"].is_null());
     assert_eq!(answer["mismatch"], "finished_jobs");
     assert!(answer["headline"].as_str().unwrap().starts_with("No interval can be recommended."), "{answer}");
 }
