@@ -5,11 +5,10 @@ use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, Progress, World};
 
 use super::{Difference, split_last_act};
+use crate::timeline::Budget;
 
 /// Events per request. This takes under a second, so progress is visible and newer requests don't wait long.
 const SLICE: u64 = 400_000;
-/// Maximum number of checkpoints, not counting the initial state.
-const CHECKPOINTS: usize = 10;
 
 /// A request for the effect of the last action up to a given time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -102,7 +101,7 @@ impl Replayer {
         let nearest = usable.max_by_key(|checkpoint| (checkpoint.world.now(), checkpoint.world.steps()));
         let mut next = nearest.unwrap_or(&self.start).clone();
         let progress = next.advance(acts, at);
-        if self.checkpoints.len() == CHECKPOINTS {
+        if self.checkpoints.len() == Budget::of(&self.start.world).baseline_copies {
             self.checkpoints.remove(0);
         }
         self.checkpoints.push(next.clone());

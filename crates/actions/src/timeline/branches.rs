@@ -8,8 +8,7 @@ use std::sync::Arc;
 use switchyard_model::SimTime;
 use switchyard_sim::{History, Intervention, World};
 
-/// The most branches that keep their worlds, including the first and the current one.
-const MAX_LOADED: usize = 5;
+use super::Budget;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Branches {
@@ -79,7 +78,7 @@ impl Branches {
         self.switches += 1;
         self.all[self.loaded[history.current()]].last_used = self.switches;
         let oldest = (1..self.loaded.len()).min_by_key(|&index| self.all[self.loaded[index]].last_used);
-        if let Some(index) = oldest.filter(|_| self.loaded.len() > MAX_LOADED) {
+        if let Some(index) = oldest.filter(|_| self.loaded.len() > Budget::of(history.world()).branches) {
             let world = history.branches()[index].world();
             self.all[self.loaded.remove(index)].unloaded =
                 Some((world.interventions().to_vec(), world.now()));
@@ -129,7 +128,7 @@ mod tests {
                     expected.branch("", past, Command::SetBackfill(step % 2 == 0)).unwrap();
                 }
                 prop_assert_eq!(time.branch(), expected.current());
-                prop_assert!(time.history().branches().len() <= MAX_LOADED);
+                prop_assert!(time.history().branches().len() <= Budget::of(time.world()).branches);
             }
         }
     }

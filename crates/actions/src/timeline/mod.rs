@@ -1,6 +1,7 @@
 //! The user's position in time: either live, or replaying the past.
 
 mod branches;
+mod budget;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -9,17 +10,15 @@ use switchyard_model::{Price, SharedSort, SimDuration, SimTime};
 use switchyard_sim::{Command, CommandError, Event, History, Intervention, Progress, Record, World};
 
 use self::branches::Branches;
+pub(crate) use self::budget::Budget;
+use self::budget::{USUAL_NODES, is_large};
 use crate::message::last_word;
 
 /// The lowest and the highest memory limit that a script can set for a run's history, in MB.
-pub(crate) const BOUNDS: [u32; 2] = [32, 512];
-/// The highest default memory limit, in MB.
-const MAX_DEFAULT_BOUND: usize = 256;
+pub const BOUNDS: [u32; 2] = [32, 512];
 
 /// Wall-clock seconds between checkpoints at high speeds.
 const COPY_SECS: f64 = 0.25;
-/// On a cluster with more nodes than this, checkpoints are proportionally further apart.
-const USUAL_NODES: f64 = 256.0;
 /// Minimum simulated time between checkpoints.
 const CLOSEST: SimDuration = SimDuration::from_secs(60);
 /// Far from its target, a seek spaces checkpoints as playback at this speed would. This only thins them out on large clusters.
@@ -108,7 +107,7 @@ impl Timeline {
     /// Starts a timeline at the world's current time.
     pub fn new(world: World) -> Self {
         let mut history = History::new("original run", world, CLOSEST, usize::MAX);
-        history.keep_within(default_bound(history.world()) * 1_000_000);
+        history.keep_within(Budget::of(history.world()).history_mb * 1_000_000);
         let mut branches = Branches::default();
         branches.add_current(&mut history);
         Timeline { history, branches, past: None, bound: None, upcoming: VecDeque::new() }
@@ -187,6 +186,11 @@ impl Timeline {
         self.past = (time < self.history.world().now()).then(|| self.history.again(time));
     }
 
+    /// Whether a [seek](Self::seek) to this time can take too long for one frame, and should [approach](Self::approach) it.
+    pub fn is_slow_to_seek(&self, time: SimTime) -> bool {
+        is_large(self.history.world()) && time < self.history.world().now()
+    }
+
     /// Switches to the end of another branch.
     pub fn switch_to(&mut self, branch: usize) {
         if self.branches.switch_to(&mut self.history, branch) {
@@ -205,7 +209,7 @@ impl Timeline {
             self.past = None;
         }
         // A copy of a large cluster takes most of a frame.
-        let size = (self.history.world().agents().len() as f64 / USUAL_NODES).max(1.0);
+        let size = (self.history.world().agents().len() as f64 / USUAL_NODES as f64).max(1.0);
         let apart = SimDuration::from_micros((speed * COPY_SECS * size * 1e6) as u64);
         self.history.space_copies(apart.max(CLOSEST));
         while let Some(next) = self.upcoming.front().filter(|next| next.at <= until) {
@@ -358,13 +362,6 @@ impl Timeline {
     pub fn world_of(&self, branch: usize) -> Option<&World> {
         self.branches.world(&self.history, branch)
     }
-}
-
-/// The memory limit for a run's history, in MB. A run that is slower to replay gets more, so that its seeks stay short.
-fn default_bound(world: &World) -> usize {
-    let mb = (28 + world.agents().len() / 2 + world.jobs().len() / 500).max(40);
-    let factor = if world.policy().discipline.queue_kind().is_some() { 2 } else { 1 };
-    (factor * mb).min(MAX_DEFAULT_BOUND)
 }
 
 /// Whether so many messages are in flight or held that checkpoints would exhaust memory.
