@@ -1,28 +1,39 @@
-//! The app's plugins and the order of systems in a frame.
+//! A frame, from a click to the picture.
+//!
+//! 1. [`input`] turns keys, clicks and calls from scripts into intents. Each intent becomes one command, with one owner.
+//! 2. [`navigation`] owns where the visitor is, and [`driver`] owns the run and advances it.
+//! 3. [`views`] derives plain data from the world, and chooses the caption.
+//! 4. [`output`] draws that data. A panel never changes anything: it returns intents for the next frame.
+//!
+//! [`features`] such as labs take part in several of these stages, and [`platform`] connects all of them to the browser.
 
 use bevy::prelude::*;
 
 use crate::features::export;
 use crate::{driver, features, input, navigation, output, platform, views};
 
-/// The system sets of a frame, in order.
+/// The stages of a frame, in order.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum AppSystems {
-    /// Turns device input into intents.
+    /// Devices, panels and scripts send intents.
     Input,
-    /// Labs and slides send intents of their own.
+    /// Those intents are carried out, in their order.
+    ApplyInput,
+    /// Labs, slides and scheduler scripts take their turn, and send intents of their own.
     RunLessons,
-    /// Resolves intents into actions.
+    /// The remaining intents are carried out.
     ApplyIntents,
-    /// Actions are applied, and the world advances within its budget.
+    /// The world advances within its budget.
     Simulate,
-    /// Updates the views and the scene from the world.
+    /// Features catch up with the world, and with their workers.
+    Gather,
+    /// The situation, the page's views and the scene's shapes are derived from all that.
     UpdateViews,
     /// The caption is chosen.
     Narrate,
-    /// Camera, labels, panels.
+    /// The camera moves. The panels and the scene are painted after `Update`.
     Draw,
-    /// Updates the link, the host page and the live region.
+    /// The link, the history, the host page and screen readers are told what has changed.
     Publish,
 }
 
@@ -60,9 +71,11 @@ pub(crate) fn plugin(app: &mut App) {
         Update,
         (
             AppSystems::Input,
+            AppSystems::ApplyInput,
             AppSystems::RunLessons,
             AppSystems::ApplyIntents,
             AppSystems::Simulate,
+            AppSystems::Gather,
             AppSystems::UpdateViews,
             AppSystems::Narrate,
             AppSystems::Draw,

@@ -13,7 +13,8 @@ interface Window {
     switchyard_link(): string;
     switchyard_open_link(fragment: string): string | undefined;
     /** Internal: between src/navigation/link and web/shell/history.mjs. */
-    switchyard_navigate(fragment: string, isSameRun: boolean): string | undefined;
+    switchyard_navigate(fragment: string): string | undefined;
+    switchyard_revisit(fragment: string, entry: number): string | undefined;
     /** Internal: for web/shell/script/chart.mjs. */
     switchyard_chart(request: string): string;
     /** Internal: for web/shell/hero/page.mjs and web/shell/studio/. */

@@ -23,7 +23,6 @@ use super::reading::Reading;
 use super::{Notice, Simulation};
 use crate::features::labs::DroppedLab;
 use crate::input::intents::IntentMessage;
-use crate::output::scene::Selected;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::clock::Instant;
 use crate::platform::idle::request_frames;
@@ -84,6 +83,10 @@ impl Imports {
     /// Whether files are loading. Actions must wait, since they may be meant for the new run.
     pub(crate) fn is_busy(&self) -> bool {
         self.wanted.is_some() || self.import.is_busy() || OFFERED.with_borrow(|files| !files.is_empty())
+    }
+
+    pub(crate) const fn is_starting_run(&self) -> bool {
+        matches!(self.wanted, Some((_, Purpose::Run(_))))
     }
 
     /// Whether a link's files are being read, or their result hasn't been collected yet.
@@ -189,7 +192,6 @@ impl Imports {
 #[derive(SystemParam)]
 pub(crate) struct Outputs<'w> {
     browser: Res<'w, Browser>,
-    selected: ResMut<'w, Selected>,
     notices: MessageWriter<'w, Notice>,
     intents: MessageWriter<'w, IntentMessage>,
     labs: MessageWriter<'w, DroppedLab>,
@@ -310,7 +312,7 @@ fn set_demand(simulation: &mut Simulation, (file, demand): &DroppedDemand, out: 
     });
     match changed {
         Ok((next, news)) => {
-            new_run::replace(simulation, Simulation { has_dropped_demand: true, ..next }, &mut out.selected);
+            simulation.replace(Simulation { has_dropped_demand: true, ..next });
             out.intents.write(IntentMessage(Intent::OpenTab(Tab::Inference)));
             out.tell(news);
         }
@@ -331,5 +333,5 @@ fn show(simulation: &mut Simulation, source: RunSource, world: SimWorld, start: 
     };
     out.intents.write_batch(then.into_iter().map(IntentMessage));
     let next = Simulation::started(source, world, start).in_implied_scene();
-    new_run::replace(simulation, next, &mut out.selected);
+    simulation.replace(next);
 }

@@ -1,9 +1,8 @@
-//! Drives the simulation: advances it within the frame's budget, carries out intents, starts new runs.
+//! Drives the simulation: advances it within the frame's budget, carries out commands, and starts new runs.
 
 mod budget;
 mod check_cost;
 mod clip_replay;
-mod decide;
 mod detour;
 mod discarded;
 mod frame;
@@ -13,10 +12,12 @@ mod new_run;
 mod outage;
 mod playback;
 mod reading;
+mod run;
 mod scene_update;
 mod scenes;
 mod start_over;
 mod swap;
+mod transport;
 mod twin;
 
 use bevy::prelude::*;
@@ -25,11 +26,13 @@ pub(crate) use clip_replay::ClipReplay;
 pub(crate) use frame::FrameCost;
 pub(crate) use imports::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
+pub(crate) use new_run::start_requested_run;
 pub(crate) use playback::Playback;
 pub(crate) use reading::Reading;
+pub(crate) use run::change_run;
 use switchyard_actions::baseline::{Swap, undo};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::location::Navigate;
 use switchyard_actions::scenes::{OpenScene, Worlds};
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::twin::Twin;
@@ -39,12 +42,13 @@ use switchyard_model::SimTime;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
+pub(crate) use transport::control_playback;
 
 use crate::app::{AppSystems, InputSource};
 use crate::navigation::modes::LinkState;
 use crate::platform::browser::{Browser, Command};
 
-/// Starts another run, before this frame's intents are carried out.
+/// Starts another run, before the next intents are carried out.
 #[derive(Message, Clone, Debug)]
 pub(crate) struct StartRun {
     pub(crate) source: RunSource,
@@ -53,10 +57,6 @@ pub(crate) struct StartRun {
     /// Whether to pause on reaching `at`.
     pub(crate) paused: bool,
 }
-
-/// An intent that concerns the world, playback, the selection, the camera or the visitor's files.
-#[derive(Message)]
-pub(crate) struct DriverMessage(pub(crate) Intent);
 
 /// A message for the user about a rejected intent or a result.
 #[derive(Message, Clone, Debug, PartialEq)]
@@ -95,8 +95,8 @@ pub(crate) struct Simulation {
     late_start: Option<SimTime>,
     /// The visitor's moment, if this run repeats another with changed settings.
     catches_up_to: Option<SimTime>,
-    /// Whether the visitor has just started a trace with recorded waits, so that the replay check should open.
-    pub(crate) wants_check: bool,
+    /// What the page opens along with this run, such as the forecast of a snapshot.
+    pub(crate) opens_with: Option<Navigate>,
     /// The most recent swap between the run and its baseline.
     swap: Option<Swap>,
     /// The summary of the run that this one repeats.
@@ -142,7 +142,7 @@ impl Simulation {
             is_scenario_file: false,
             late_start: None,
             catches_up_to: None,
-            wants_check: false,
+            opens_with: None,
             swap: None,
             parked: None,
             source,
@@ -177,7 +177,7 @@ impl Simulation {
         if self.world().interventions().iter().any(|done| done.at == at && done.command == *command) {
             return Ok(());
         }
-        let name = decide::branch_name(self.world(), command);
+        let name = run::branch_name(self.world(), command);
         self.timeline.apply(command.clone(), &name).map_err(|refusal| Notice(refusal.to_string()))
     }
 
@@ -222,13 +222,10 @@ pub(crate) fn plugin(app: &mut App) {
             return;
         }
     };
-    app.add_message::<DriverMessage>().add_message::<Notice>().add_message::<StartRun>();
+    app.add_message::<Notice>().add_message::<StartRun>();
     app.init_non_send::<imports::Late>();
     app.add_systems(Update, imports::take_files.in_set(InputSource::Files));
-    app.add_systems(
-        Update,
-        (discarded::free_some, new_run::start, decide::decide).chain().in_set(AppSystems::ApplyIntents),
-    );
+    app.add_systems(First, discarded::free_some);
     app.insert_resource(CheckCost::default());
     app.add_plugins(frame::plugin);
     app.add_systems(
@@ -238,6 +235,7 @@ pub(crate) fn plugin(app: &mut App) {
             twin::keep_level,
             scenes::play_steps,
             start_over::start_over,
+            crate::navigation::follow_run,
             check_cost::measure,
             scene_update::update_scene,
         )

@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::baseline::visitor_acts;
-use switchyard_actions::intent::{FleetChoice, Intent};
+use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::kubernetes;
+use switchyard_actions::location::Navigate;
+use switchyard_actions::page_command::NewRun;
 use switchyard_actions::saved_run::SavedRun;
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
@@ -23,11 +25,7 @@ use switchyard_sim::{Command, ExtendedCommand, WorkloadSource, World as SimWorld
 use switchyard_view::summary::RunSummary;
 
 use super::{Notice, Purpose, Simulation, StartRun};
-use crate::output::panels::Page;
-use crate::output::scene::Selected;
-
-/// The inference example opens shortly before its demand begins to rise.
-const DAWN: SimTime = SimTime::from_secs(5 * 3_600);
+use crate::navigation::Page;
 
 /// The initial run, advanced so that the first frame already shows a queue.
 pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
@@ -66,7 +64,7 @@ impl Simulation {
                 next.playback.playing = !next.source.is_snapshot();
                 let opening = (skips_ahead && next.playback.playing).then(|| next.moments().opening);
                 next.late_start = opening.filter(|at| *at > SimTime::ZERO);
-                next.wants_check = skips_ahead && next.source.has_recorded_waits();
+                next.opens_with = Some(Navigate::FilesStarted { is_by_visitor: skips_ahead });
             }
             Start::Scenario => {
                 next.is_scenario_file = true;
@@ -107,8 +105,8 @@ impl Simulation {
     }
 
     /// Switches to a link's run, and returns its lab session, if any.
-    pub(crate) fn take_link(&mut self, opening: Opening, selected: &mut Selected) -> Option<Session> {
-        let ((speed, playing, stop_at), selection) = (opening.playback(), opening.selection());
+    pub(crate) fn take_link(&mut self, opening: Opening) -> Option<Session> {
+        let (speed, playing, stop_at) = opening.playback();
         let scene = opening.scene();
         let mut next = Simulation::of(opening.source, opening.time).in_scene(scene);
         next.twin = opening.twin;
@@ -121,84 +119,92 @@ impl Simulation {
             next.playback.end = scenario_file::end(&next.source.scenario, next.world());
         }
         (next.playback.playing, next.playback.stop_at) = (playing, stop_at);
-        replace(self, next, selected);
+        self.replace(next);
         self.playback.set_speed(speed);
         self.playback.resume_slow_motion(self.timeline.world());
-        selected.0 = selection;
         opening.session
     }
 }
 
-pub(super) fn start(
-    mut requests: MessageReader<StartRun>,
-    mut simulation: ResMut<Simulation>,
-    mut selected: ResMut<Selected>,
-    mut notices: MessageWriter<Notice>,
-    page: Res<Page>,
+/// Starts the run of the last [`StartRun`] message.
+pub(crate) fn start_requested_run(world: &mut World) {
+    let request = world.resource_mut::<Messages<StartRun>>().drain().last();
+    let page = world.resource::<Page>();
+    let is_behind_dialog = page.workspace().is_some() || page.page().is_some();
+    let mut notices = Vec::new();
+    start(&mut world.resource_mut(), request, is_behind_dialog, &mut notices);
+    world.write_message_batch(notices);
+}
+
+fn start(
+    simulation: &mut Simulation,
+    request: Option<StartRun>,
+    is_behind_dialog: bool,
+    notices: &mut Vec<Notice>,
 ) {
     // The run skips ahead once the scene is in sight, unless another run is wanted by then.
-    if !requests.is_empty() {
+    if request.is_some() {
         simulation.late_start = None;
     }
-    let is_behind_dialog = simulation.wants_check || page.0.replay_check || page.0.new_cluster;
+    let is_behind_dialog = is_behind_dialog || simulation.opens_with.is_some();
     let late = simulation.late_start.take_if(|_| !is_behind_dialog).map(|at| {
         let time = moment(at, SimTime::ZERO);
-        notices.write(Notice(format!("Skipping ahead to {time}, when the cluster is busy.")));
+        notices.push(Notice(format!("Skipping ahead to {time}, when the cluster is busy.")));
         let mut source = simulation.source.clone();
         source.from = Some(at);
         StartRun { source, at, paused: !simulation.playback.playing }
     });
-    let Some(&StartRun { ref source, at, paused }) = requests.read().last().or(late.as_ref()) else { return };
-    let mut source = source.clone();
+    let is_late = late.is_some();
+    let Some(StartRun { mut source, at, paused }) = request.or(late) else { return };
     // A planned cluster's jobs are fitted to its policy, which the request may have changed.
-    source.prepared.take_if(|_| source.planned.is_some() && late.is_none());
+    source.prepared.take_if(|_| source.planned.is_some() && !is_late);
     if (source.from.is_some() || !source.is_loaded()) && source.files().next().is_some() {
         return simulation.imports.request(source, Purpose::Run(Start::At { at, paused }));
     }
     match Simulation::new(source) {
-        Ok(next) => replace(&mut simulation, next.in_implied_scene().opening_at(at, paused), &mut selected),
-        Err(error) => drop(notices.write(Notice(error.to_string()))),
+        Ok(next) => simulation.replace(next.in_implied_scene().opening_at(at, paused)),
+        Err(error) => notices.push(Notice(error.to_string())),
     }
 }
 
-/// The run that an intent asks for, if it asks for one.
-pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<Simulation>, IntentError> {
-    Ok(Some(match intent {
-        Intent::NewRun { seed, nodes } => Simulation::new(RunSource::yard(*nodes, *seed))?,
-        Intent::SameJobsOn { seed, nodes } => {
+#[deny(clippy::wildcard_enum_match_arm)]
+pub(super) fn requested(run: &NewRun, current: &Simulation) -> Result<Simulation, IntentError> {
+    Ok(match run {
+        NewRun::Default { seed, nodes } => Simulation::new(RunSource::yard(*nodes, *seed))?,
+        NewRun::SameJobsOn { seed, nodes } => {
             Simulation::new(RunSource::new(same_jobs_on(*nodes, *seed), JobSource::Scenario))?
         }
-        Intent::Llama3Cluster => generated(Scene::Llama3)?.opening_at(FIRST_MOMENT, false),
-        Intent::InferenceExample => generated(Scene::Inference)?.opening_at(DAWN, false),
-        Intent::EditService(edit) => {
+        NewRun::Scene { scene, at, .. } => generated(*scene)?.opening_at(*at, false),
+        NewRun::EditService(edit) => {
             rerun(current, current.source.with_service_edit(edit).map_err(IntentError::CannotRun)?)?
         }
-        Intent::EditSetting { key, value } => {
-            rerun(current, edited(&current.source, key, value).map_err(IntentError::CannotRun)?)?
-        }
-        Intent::TakeUp(run) => kept(run)?.in_implied_scene(),
-        Intent::RunAgain { seed, .. } if current.is_derived() => {
+        NewRun::Saved(run) => kept(run)?.in_implied_scene(),
+        NewRun::Again { seed, .. } if current.is_derived() => {
             current.restarted(source_again(current, *seed))?.in_scene_of(current)
         }
-        Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?.in_scene_of(current),
-        Intent::SameStartAgain => {
-            let playback = &current.playback;
-            let has_ended = playback.ended || playback.end == Some(current.world().now());
-            // A paused run that has just restarted plays until it is back at its opening time.
-            let paused = !playback.playing && !has_ended || playback.stop_at == Some(current.opened_at);
-            let source = source_again(current, current.source.scenario.seed);
-            let next = if current.is_scenario_file {
-                scenario_file(current.source.clone())?
-            } else if current.world().began() > SimTime::ZERO && !current.is_derived() {
-                // Reuse the initial state, since replaying up to a late start can be slow.
-                Simulation::of(source, Timeline::new(current.timeline.history().at(SimTime::ZERO)))
-            } else {
-                current.restarted(source)?
-            };
-            next.in_scene_of(current).opening_at(current.opened_at, paused)
-        }
-        _ => return Ok(None),
-    }))
+        NewRun::Again { seed, backfill } => again(current, *seed, *backfill)?.in_scene_of(current),
+    })
+}
+
+pub(super) fn with_setting(current: &Simulation, key: &str, value: &str) -> Result<Simulation, IntentError> {
+    rerun(current, edited(&current.source, key, value).map_err(IntentError::CannotRun)?)
+}
+
+pub(super) fn restart(current: &Simulation) -> Result<Simulation, IntentError> {
+    let playback = &current.playback;
+    let has_ended = playback.ended || playback.end == Some(current.world().now());
+    // A paused run that has just restarted plays until it is back at its opening time.
+    let paused = !playback.playing && !has_ended || playback.stop_at == Some(current.opened_at);
+    let source = source_again(current, current.source.scenario.seed);
+    let next = if current.is_scenario_file {
+        scenario_file(current.source.clone())?
+    } else if current.world().began() > SimTime::ZERO && !current.is_derived() {
+        // Reuse the initial state, since replaying up to a late start can be slow.
+        Simulation::of(source, Timeline::new(current.timeline.history().at(SimTime::ZERO)))
+    } else {
+        current.restarted(source)?
+    };
+    Ok(next.in_scene_of(current).opening_at(current.opened_at, paused))
 }
 
 fn generated(scene: Scene) -> Result<Simulation, IntentError> {
@@ -208,26 +214,27 @@ fn generated(scene: Scene) -> Result<Simulation, IntentError> {
     Ok(Simulation::new(source)?.in_scene(scene.open()))
 }
 
-/// Replaces the current run, keeping the user's settings and files.
-pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: &mut Selected) {
-    current.end_detour();
-    next.run_id = current.run_id + 1;
-    next.playback.set_speed(current.playback.speed);
-    next.imports = std::mem::take(&mut current.imports);
-    next.imports.interrupt();
-    next.imports.import.run_began();
-    next.is_linked |= current.is_linked
-        && !matches!(next.source.jobs, JobSource::Yard { .. })
-        && next.source.scenario.name == current.source.scenario.name;
-    let keeps_demand =
-        |new: &Service| current.source.scenario.services().iter().any(|old| old.demand == new.demand);
-    next.has_dropped_demand |=
-        current.has_dropped_demand && next.source.scenario.services().iter().any(keeps_demand);
-    next.scene_builder.color_by(current.scene_builder.job_colors().by);
-    next.timeline.inherit_bound(&current.timeline);
-    let old = std::mem::replace(current, next);
-    current.discard(old);
-    selected.0.clear();
+impl Simulation {
+    /// Replaces this run, keeping the user's settings and files.
+    pub(super) fn replace(&mut self, mut next: Simulation) {
+        self.end_detour();
+        next.run_id = self.run_id + 1;
+        next.playback.set_speed(self.playback.speed);
+        next.imports = std::mem::take(&mut self.imports);
+        next.imports.interrupt();
+        next.imports.import.run_began();
+        next.is_linked |= self.is_linked
+            && !matches!(next.source.jobs, JobSource::Yard { .. })
+            && next.source.scenario.name == self.source.scenario.name;
+        let keeps_demand =
+            |new: &Service| self.source.scenario.services().iter().any(|old| old.demand == new.demand);
+        next.has_dropped_demand |=
+            self.has_dropped_demand && next.source.scenario.services().iter().any(keeps_demand);
+        next.scene_builder.color_by(self.scene_builder.job_colors().by);
+        next.timeline.inherit_bound(&self.timeline);
+        let old = std::mem::replace(self, next);
+        self.discard(old);
+    }
 }
 
 /// Runs a changed source with the visitor's actions, and heads for the moment that is shown.
@@ -328,7 +335,6 @@ pub(super) fn imported(
     current: &mut Simulation,
     fleet: FleetChoice,
     start: Start,
-    selected: &mut Selected,
 ) -> Result<(), IntentError> {
     let source =
         current.imports.import.source(fleet, current.world().seed()).ok_or(IntentError::NothingImported)?;
@@ -338,7 +344,7 @@ pub(super) fn imported(
     }
     let world = source.loaded_world().map_err(|error| IntentError::CannotRun(error.to_string()));
     let world = world.inspect_err(|error| current.imports.import.show_problem(&error.to_string()))?;
-    replace(current, Simulation::started(source, world, start), selected);
+    current.replace(Simulation::started(source, world, start));
     Ok(())
 }
 

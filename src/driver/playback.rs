@@ -14,8 +14,7 @@ use super::frame::FrameCost;
 use super::{MemoryWatch, Notice, Simulation};
 use crate::app::PageVisible;
 use crate::features::export::Capture;
-use crate::navigation::modes::Lesson;
-use crate::output::panels::Page;
+use crate::navigation::Page;
 use crate::platform::clock::Instant;
 
 /// The number of events between checks of the wall clock. Evictions can cause several long scheduling passes within a few events.
@@ -61,6 +60,8 @@ pub(crate) struct Playback {
     pub(crate) seek: Option<SimTime>,
     /// The target of a backward or forward seek, which proceeds even while paused.
     pub(crate) goal: Option<SimTime>,
+    /// The target of a seek that is spread over several frames. Unlike other goals, it is reached before the next action.
+    pub(super) slow_seek: Option<SimTime>,
     /// The active slow-motion sequence, if any.
     slow: Option<SlowMotion>,
     /// A period with its own speed, such as the wait for a lease to expire, which then takes `LEASE_SECS`.
@@ -89,6 +90,7 @@ impl Default for Playback {
             end: None,
             seek: None,
             goal: None,
+            slow_seek: None,
             slow: None,
             paced_wait: None,
             reading: None,
@@ -134,7 +136,7 @@ impl Playback {
 
     pub(super) fn go_to(&mut self, at: SimTime) {
         self.resume_normally();
-        self.goal = Some(at);
+        (self.goal, self.slow_seek) = (Some(at), None);
     }
 
     /// Starts slow motion until a leader is elected. Returns whether it started.
@@ -206,10 +208,11 @@ pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
     page: Res<Page>,
     time: Res<Time<Real>>,
-    (seen, lesson): (Res<PageVisible>, Res<State<Lesson>>),
+    seen: Res<PageVisible>,
     (mut cost, capture): (ResMut<FrameCost>, Option<Res<Capture>>),
     mut notices: MessageWriter<Notice>,
 ) {
+    simulation.playback.searching_since = None;
     let (real_secs, memory) = (time.delta_secs_f64(), MemoryWatch::new());
     let is_guarded = simulation.is_linked || simulation.playback.goal.is_some();
     let is_too_much = |world: &World| is_guarded && (memory.is_exceeded() || is_flooded(world));
@@ -242,7 +245,7 @@ pub(crate) fn advance(
         return cost.simulated(began.elapsed().as_secs_f64());
     }
     // While the scene is hidden, advance only to finish a seek.
-    if (!seen.0 || page.0.holds_run())
+    if (!seen.0 || page.holds_run())
         && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now())
     {
         return;
@@ -256,7 +259,7 @@ pub(crate) fn advance(
     let until = playback.target(line.world(), real_secs);
     // Replay a link's actions with the slow motion that the sender saw. Labs request it explicitly.
     let fault = next_fault(line)
-        .filter(|at| *at <= until && *is_linked && playback.seek.is_none() && !lesson.is_active());
+        .filter(|at| *at <= until && *is_linked && playback.seek.is_none() && !page.is_in_lesson());
     let until = fault.unwrap_or(until);
     let speed = playback.pace;
     let budget = share * cost.budget(playback.seek.is_some());
@@ -295,7 +298,7 @@ pub(crate) fn advance(
     }
     playback.playing &= !(before < world.now() && playback.end == Some(world.now()));
     // Labs pause on their own, and a scenario may schedule actions after its last job.
-    let has_goal = lesson.is_active() || world.now() < source.scenario.last_moment();
+    let has_goal = page.is_in_lesson() || world.now() < source.scenario.last_moment();
     if !playback.ended && !has_goal && !world.jobs().is_empty() && world.is_done() && is_twin_done {
         playback.ended = true;
         playback.playing = false;

@@ -18,8 +18,8 @@ use crate::features::export::Capture;
 use crate::features::files::Files;
 use crate::features::hero::Hero;
 use crate::features::labs::Labs;
+use crate::navigation::Page;
 use crate::output::camera::{FreeRect, Orbit, Projection};
-use crate::output::panels::Page;
 use crate::output::render::SLOW_FRAME_SECS;
 use crate::output::scene::{CurrentScene, Hovered, ReducedMotion, Selected};
 use crate::output::split::Split;
@@ -78,9 +78,9 @@ pub(super) fn update_scene(
     let focus = &captions.shown().focus;
     let pointed_at =
         focus.subjects.iter().copied().find(|thing| thing.part().is_some() && thing.node().is_none());
-    let thing = examined(world, &page.0, selected.thing(), labs.view().is_some());
+    let thing = examined(world, &page);
     let subject =
-        Subject { open: page.0.open_node, thing: thing.or(pointed_at).filter(|_| split.panes.is_none()) };
+        Subject { open: page.open_node(), thing: thing.or(pointed_at).filter(|_| split.panes.is_none()) };
     let things: Vec<_> = selected.thing().into_iter().chain(orbit.framed()).collect();
     let staging = Attention {
         focus,
@@ -88,8 +88,8 @@ pub(super) fn update_scene(
         shows_log: captions.shows_log,
         lab: labs.view(),
         hides_scheduler: observed.scene.hides_scheduler,
-        has_details: page.0.open_tab().is_some(),
-        is_operating: page.0.open_tab() == Some(Tab::Terminal),
+        has_details: page.details().is_some(),
+        is_operating: page.details() == Some(Tab::Terminal),
         chain: observed.scene.chain,
         topic: captions.shown().topic,
         // A hero looks the same at every size, so that one still picture matches it.

@@ -1,8 +1,8 @@
-//! Keeps the open scene with its run, offers it each intent, and plays its steps.
+//! Keeps the open scene with its run, offers it each command, and plays its steps.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::page_command::PageCommand;
 use switchyard_actions::scenes::{
     Driver, JobPalette, OpenScene, Response, Scene, SceneRun, SceneSession, Steps, Worlds,
 };
@@ -12,7 +12,6 @@ use switchyard_model::SimTime;
 use switchyard_sim::{Command, DecodedCommand, World as SimWorld};
 
 use super::{Notice, Simulation, new_run};
-use crate::output::scene::Selected;
 
 impl Simulation {
     pub(crate) const fn scene(&self) -> Option<&OpenScene> {
@@ -60,17 +59,17 @@ impl Simulation {
         self.in_scene(scene)
     }
 
-    /// Lets the open scene carry out an intent, if that has a meaning of its own there.
-    pub(super) fn offer_to_scene(&mut self, intent: &Intent, selected: &mut ResMut<Selected>) -> Response {
+    /// Lets the open scene carry out a command, if that has a meaning of its own there.
+    pub(crate) fn offer_to_scene(&mut self, command: &PageCommand) -> Response {
         // The scene is set aside meanwhile, because it may replace this run.
         let entered = Scene::ALL.into_iter().find_map(|scene| match scene.definition().run {
-            SceneRun::Derived { enter } if self.scene().is_none_or(|open| open.id != scene) => enter(intent),
+            SceneRun::Derived { enter } if self.scene().is_none_or(|open| open.id != scene) => enter(command),
             _ => None,
         });
         let (run, is_entering) = (self.run_id, entered.is_some());
         let Some(mut scene) = entered.or_else(|| self.scene.take()) else { return Response::Ignored };
-        let mut driver = PageDriver { id: scene.id, simulation: self, selected: selected.reborrow() };
-        let response = scene.session.as_mut().map(|session| session.handle(intent, &mut driver));
+        let mut driver = PageDriver { id: scene.id, simulation: self };
+        let response = scene.session.as_mut().map(|session| session.handle(command, &mut driver));
         // A scene that refused to open leaves the visitor where they were.
         if !is_entering || self.run_id != run {
             self.scene = Some(scene);
@@ -82,14 +81,13 @@ impl Simulation {
 struct PageDriver<'a> {
     id: Scene,
     simulation: &'a mut Simulation,
-    selected: Mut<'a, Selected>,
 }
 
 impl PageDriver<'_> {
     fn replace(&mut self, next: Simulation) {
         // `offer_to_scene` puts the session back.
         let next = next.in_scene(Some(OpenScene { id: self.id, session: None }));
-        new_run::replace(self.simulation, next, &mut self.selected);
+        self.simulation.replace(next);
     }
 }
 

@@ -4,16 +4,14 @@ use bevy::prelude::*;
 use switchyard_link::Camera;
 
 use super::{Simulation, new_run};
-use crate::input::intents::reactions::Interacted;
+use crate::input::reactions::Interacted;
 use crate::navigation::modes::LinkState;
 use crate::output::camera::Orbit;
-use crate::output::scene::Selected;
 use crate::platform::web::embed::CurrentSurroundings;
 use crate::platform::web::exports::is_scripted;
 
 pub(super) fn start_over(
     mut simulation: ResMut<Simulation>,
-    mut selected: ResMut<Selected>,
     mut interactions: MessageReader<Interacted>,
     around: Res<CurrentSurroundings>,
     link: Res<State<LinkState>>,
@@ -34,6 +32,6 @@ pub(super) fn start_over(
         && !has_moved_camera
         && let Ok(next) = new_run::first(false)
     {
-        new_run::replace(&mut simulation, next, &mut selected);
+        simulation.replace(next);
     }
 }

@@ -13,13 +13,11 @@ use switchyard_sim::Intervention;
 use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation};
 use crate::features::hero::Hero;
-use crate::navigation::modes::Lesson;
+use crate::navigation::Page;
 use crate::platform::browser::Browser;
 use crate::platform::redraw::RedrawState;
 use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
-use crate::views::open_scene::{self, SceneSlot};
-use crate::views::situation::{Observed, observe};
 
 /// Seconds between requests during playback. Faster updates would be unreadable.
 const EVERY: f64 = 0.25;
@@ -152,30 +150,20 @@ impl Baseline {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(Baseline::default())
-        .insert_resource(Observed::default())
-        .init_non_send::<SceneSlot>()
-        .add_message::<BaselineMessage>();
-    app.add_systems(
-        Update,
-        (update, crate::features::files::update, open_scene::advance, observe)
-            .chain()
-            .after(AppSystems::Simulate)
-            .before(AppSystems::UpdateViews)
-            .run_if(not(resource_exists::<Hero>)),
-    );
+    app.insert_resource(Baseline::default()).add_message::<BaselineMessage>();
+    app.add_systems(Update, update.in_set(AppSystems::Gather).run_if(not(resource_exists::<Hero>)));
     app.add_systems(Update, publish.in_set(AppSystems::Publish));
 }
 
 fn update(
     mut baseline: ResMut<Baseline>,
     simulation: Res<Simulation>,
-    (time, browser, lesson): (Res<Time<Real>>, Res<Browser>, Res<State<Lesson>>),
+    (time, browser, page): (Res<Time<Real>>, Res<Browser>, Res<Page>),
     mut messages: MessageReader<BaselineMessage>,
     mut notices: MessageWriter<Notice>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    match baseline.update(&browser, &simulation, lesson.is_active(), time.elapsed_secs_f64()) {
+    match baseline.update(&browser, &simulation, page.is_in_lesson(), time.elapsed_secs_f64()) {
         Ok(true) => redraw.wake(),
         Ok(false) => {}
         Err(why) => {

@@ -2,19 +2,20 @@
 
 use bevy::prelude::*;
 use switchyard_actions::intent::TeachIntent;
+use switchyard_actions::location::LessonKind;
 use switchyard_lessons::lab::{Move, Session, Task};
 use switchyard_link::write_moves;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
+use crate::features::Routed;
 use crate::features::labs::Labs;
-use crate::input::intents::Routed;
-use crate::navigation::modes::Lesson;
+use crate::navigation::Page;
 use crate::platform::browser::{Browser, Command};
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_systems(Update, (open_dialogs, tell_shell).in_set(AppSystems::Publish));
-    app.add_systems(OnExit(Lesson::Lab), |browser: Res<Browser>| browser.run(Command::LeftLab));
+    app.add_message::<Routed<TeachIntent>>();
+    app.add_systems(Update, (open_dialogs, tell_shell, report_leaving).in_set(AppSystems::Publish));
 }
 
 /// The challenge of the current step. In an assignment, it starts with the student's best script from earlier attempts.
@@ -57,4 +58,11 @@ fn tell_shell(
     let lab_file = if simulation.source.scenario == lab.source().scenario { &lab.text } else { "" };
     let (step, is_finished) = (session.step_id(), labs.view().is_some_and(|view| view.is_last));
     browser.run(Command::RecordMoves { lab_file, moves: write_moves(&told.1), step, is_finished });
+}
+
+fn report_leaving(page: Res<Page>, browser: Res<Browser>, mut was_in_lab: Local<bool>) {
+    let is_in_lab = page.lesson() == Some(LessonKind::Lab);
+    if std::mem::replace(&mut *was_in_lab, is_in_lab) && !is_in_lab {
+        browser.run(Command::LeftLab);
+    }
 }

@@ -3,12 +3,14 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{Intent, PlannerIntent};
+use switchyard_actions::intent::PlannerIntent;
+use switchyard_actions::location::Navigate;
 use switchyard_engine::planned::Refusal;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_engine::what_if::Question;
 use switchyard_engine::what_if::parallel::{Answerer, Dispatcher, News, worker_count};
+use switchyard_link::Link;
 use switchyard_model::{Price, SimTime};
 use switchyard_panels::new_cluster_ui;
 use switchyard_view::announce::Topic;
@@ -16,12 +18,12 @@ use switchyard_view::planner::{Planner, PlannerView, Stage};
 
 use crate::app::AppSystems;
 use crate::driver::{Notice, Purpose, Simulation, StartRun};
+use crate::features::Routed;
 use crate::features::compare::Comparison;
-use crate::input::intents::Routed;
-use crate::navigation::modes::{NewClusterForm, SwitchState};
+use crate::navigation::{Navigator, Page, link};
 use crate::output::accessibility::Announce;
 use crate::output::camera::{Aiming, FreeRect, LookAt};
-use crate::output::panels::{Drawing, Page, PanelIntents};
+use crate::output::panels::{Drawing, PanelIntents};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::platform::redraw::RedrawState;
@@ -78,8 +80,8 @@ pub(crate) struct Planning {
     linked: Option<Question>,
     /// The replay and the calibration of the replay check that the visitor is coming from.
     checked: Option<(RunSource, Option<CalibrationChoice>)>,
-    /// The run that the form has paused.
-    paused: Option<u64>,
+    /// The link to the form, as of the last question that was asked.
+    link: Option<Link>,
 }
 
 struct Form {
@@ -94,6 +96,10 @@ struct Form {
 }
 
 impl Planning {
+    pub(crate) const fn link(&self) -> Option<&Link> {
+        self.link.as_ref()
+    }
+
     pub(crate) fn take_link(&mut self, question: Option<Question>) {
         self.linked = question;
     }
@@ -104,9 +110,9 @@ impl Planning {
 }
 
 #[derive(SystemParam)]
-struct Outputs<'w> {
+struct Outputs<'w, 's> {
     browser: Res<'w, Browser>,
-    page: ResMut<'w, Page>,
+    commands: Commands<'w, 's>,
     comparison: ResMut<'w, Comparison>,
     runs: MessageWriter<'w, StartRun>,
     look: MessageWriter<'w, LookAt>,
@@ -115,26 +121,16 @@ struct Outputs<'w> {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Routed<PlannerIntent>>();
     app.insert_resource(Planning::default());
-    app.add_systems(OnExit(NewClusterForm::Open), close);
-    let systems = (
-        update_mode,
-        update.run_if(in_state(NewClusterForm::Open)),
-        idle.run_if(in_state(NewClusterForm::Closed)),
-    );
+    let systems = (update.run_if(is_open), close.run_if(not(is_open)));
     // After the camera, which must get `LookAt::Home` in the frame that starts the new run.
     app.add_systems(Update, systems.chain().in_set(AppSystems::Draw).after(Aiming));
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
 }
 
-fn update_mode(page: Res<Page>, mut commands: Commands) {
-    commands.switch_to(if page.0.new_cluster { NewClusterForm::Open } else { NewClusterForm::Closed });
-}
-
-/// Discards intents, which would otherwise apply to a form that is opened later.
-fn idle(mut intents: ResMut<Messages<Routed<PlannerIntent>>>, mut extras: ResMut<StateExtras>) {
-    intents.clear();
-    extras.set("planner", || Value::Null);
+fn is_open(page: Res<Page>) -> bool {
+    page.has_builder()
 }
 
 fn update(
@@ -145,9 +141,6 @@ fn update(
     (time, mut redraw, mut extras): (Res<Time<Real>>, ResMut<RedrawState>, ResMut<StateExtras>),
 ) {
     let planning = planning.into_inner();
-    if simulation.playback.playing {
-        (planning.paused, simulation.playback.playing) = (Some(simulation.run_id), false);
-    }
     let (run, import) = (simulation.run_id, &simulation.imports.import);
     let price = simulation.source.scenario.price();
     let mut changed = planning.form.take_if(|form| form.run != run).is_some() || planning.view.is_none();
@@ -193,6 +186,7 @@ fn update(
     if planning.due.take_if(|due| *due <= now).is_some()
         && let Some((source, question)) = planner.work()
     {
+        planning.link = link::plan_link(&source, Some(question.clone()));
         planning.pool = Some(Pool::start(&out.browser, &source, &question, now));
     }
     if let Some(pool) = planning.pool.as_mut().filter(|_| planner.is_working()) {
@@ -237,16 +231,17 @@ fn take_news(news: News, has_answer: bool, planner: &mut Planner, out: &mut Outp
     }
 }
 
-fn close(mut planning: ResMut<Planning>, mut simulation: ResMut<Simulation>) {
-    planning.view = None;
-    planning.pool = None;
-    planning.due = None;
-    if let Some(form) = &mut planning.form {
-        form.answering = None;
-    }
-    if planning.paused.take() == Some(simulation.run_id) {
-        simulation.playback.playing = true;
-    }
+fn close(
+    mut planning: ResMut<Planning>,
+    mut intents: ResMut<Messages<Routed<PlannerIntent>>>,
+    mut extras: ResMut<StateExtras>,
+) {
+    // These would otherwise apply to a form that is opened later.
+    intents.clear();
+    extras.set("planner", || Value::Null);
+    let Planning { view, pool, due, link, form, .. } = &mut *planning;
+    (*view, *pool, *due, *link) = (None, None, None, None);
+    form.iter_mut().for_each(|form| form.answering = None);
 }
 
 fn handle_intent(
@@ -269,16 +264,11 @@ fn handle_intent(
             let at = if source.files().next().is_some() { SimTime::ZERO } else { FIRST_MOMENT };
             out.runs.write(StartRun { source, at, paused: false });
             out.look.write(LookAt::Home);
-            out.page.0.apply(&Intent::ShowNewCluster(false));
+            out.commands.navigate(Navigate::ShowBuilder(false));
         }
         PlannerIntent::CopyLink => {
             let source = planner.source().map_err(refused)?;
-            crate::navigation::link::share_plan(
-                &out.browser,
-                &source,
-                planner.question().ok(),
-                &planner.report(),
-            );
+            link::share_plan(&out.browser, &source, planner.question().ok(), &planner.report());
         }
         PlannerIntent::CopyCommand => {
             let command = planner.command().ok_or("Fix the errors in your settings and question first.")?;

@@ -1,20 +1,22 @@
 //! Runs Your files: opens it for each drop, loads the sample, and has a worker read the jobs for its preview.
 
+use std::cell::Cell;
 use std::sync::Arc;
 use std::time::Duration;
 
 use bevy::prelude::*;
 use switchyard_actions::intent::{FullPage, ImportIntent};
+use switchyard_actions::location::Navigate;
 use switchyard_engine::import::{Answer, Request};
+use switchyard_inputs::input_file::base_name;
 use switchyard_view::import::{Preview, PreviewCluster};
 use switchyard_view::scenes::files::FilesScene;
 
 use crate::app::AppSystems;
 use crate::driver::{Reading, Simulation, offer_file};
+use crate::features::hero::Hero;
 use crate::features::labs::fetch;
-use crate::output::camera::LookAt;
-use crate::output::panels::Page;
-use crate::output::scene::Selected;
+use crate::navigation::{Navigator, Page};
 use crate::platform::browser::Browser;
 use crate::platform::clock::Instant;
 use crate::platform::redraw::RedrawState;
@@ -25,8 +27,9 @@ pub(crate) const SAMPLE: [&str; 2] = ["sample/jobs.txt", "sample/slurm.conf"];
 /// How much of each frame goes into receiving the preview's jobs.
 const BUDGET: Duration = Duration::from_millis(8);
 
-#[derive(Message)]
-pub(crate) struct OpenSample;
+thread_local! {
+    static IS_FETCHING: Cell<bool> = const { Cell::new(false) };
+}
 
 #[derive(Resource, Default)]
 pub(crate) struct Files {
@@ -42,55 +45,69 @@ pub(crate) struct Files {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(Files::default()).add_message::<OpenSample>();
+    app.insert_resource(Files::default());
+    app.add_systems(Update, update.in_set(AppSystems::Gather).run_if(not(resource_exists::<Hero>)));
     app.add_systems(Update, load_sample.in_set(AppSystems::RunLessons));
 }
 
-fn load_sample(
-    mut requests: MessageReader<OpenSample>,
-    browser: Res<Browser>,
-    mut simulation: ResMut<Simulation>,
-    mut arrived: Local<[Option<Vec<u8>>; 2]>,
-) {
-    let is_requested = requests.read().count() > 0;
+/// Adds the sample to Your files, once it has arrived.
+pub(crate) fn fetch_sample(browser: &Browser) {
+    IS_FETCHING.set(true);
+    SAMPLE.into_iter().for_each(|path| fetch::request(browser, path));
+}
+
+/// Fetches the sample for a link, unless it would replace a file of the same name. Returns whether it did.
+pub(crate) fn fetch_missing_sample(browser: &Browser, simulation: &Simulation) -> bool {
+    let is_missing = |path| simulation.imports.import.rows().iter().all(|row| *row.name != *base_name(path));
+    let is_due = SAMPLE.into_iter().all(is_missing);
+    if is_due {
+        fetch_sample(browser);
+    }
+    is_due
+}
+
+pub(crate) fn is_fetching_sample() -> bool {
+    IS_FETCHING.get()
+}
+
+fn load_sample(mut simulation: ResMut<Simulation>, mut arrived: Local<[Option<Vec<u8>>; 2]>) {
     for (path, slot) in SAMPLE.into_iter().zip(arrived.iter_mut()) {
-        if is_requested {
-            fetch::request(&browser, path);
-        }
         match fetch::take(path) {
             Some(Ok(bytes)) => *slot = Some(bytes),
-            Some(Err(why)) => simulation
-                .imports
-                .import
-                .show_problem(&format!("The sample can't be opened: {}.", why.message)),
+            Some(Err(why)) => {
+                IS_FETCHING.set(false);
+                simulation
+                    .imports
+                    .import
+                    .show_problem(&format!("The sample can't be opened: {}.", why.message));
+            }
             None => {}
         }
     }
     if arrived.iter().all(Option::is_some) {
+        IS_FETCHING.set(false);
         for (path, bytes) in SAMPLE.into_iter().zip(arrived.iter_mut().filter_map(Option::take)) {
-            offer_file(switchyard_inputs::input_file::base_name(path), bytes);
+            offer_file(base_name(path), bytes);
         }
     }
 }
 
 /// Keeps the page and the file list in step. Navigation opens and closes the page, while drops and new runs do that to the list.
-pub(crate) fn update(
+fn update(
     mut files: ResMut<Files>,
-    (mut simulation, mut page, mut selected): (ResMut<Simulation>, ResMut<Page>, ResMut<Selected>),
+    (mut simulation, page, mut commands): (ResMut<Simulation>, Res<Page>, Commands),
     (browser, mut redraw): (Res<Browser>, ResMut<RedrawState>),
-    mut look: MessageWriter<LookAt>,
     mut extras: ResMut<StateExtras>,
 ) {
     let (imports, was_open) = (&mut simulation.imports, files.scene.is_some());
-    match (page.0.full_page == Some(FullPage::Files), imports.import.view().is_some()) {
-        (true, false) if was_open => page.0.full_page = None,
+    match (page.page() == Some(FullPage::Files), imports.import.view().is_some()) {
+        (true, false) if was_open => commands.navigate(Navigate::ShowPage(None)),
         (true, false) => imports.apply(&browser, &ImportIntent::Show),
         // The files are still read after the visitor leaves, because a link may need them.
         (false, true) if was_open => imports.import.close(),
-        (false, true) => (page.0.full_page, page.0.is_opened_by_file) = (Some(FullPage::Files), true),
+        (false, true) => commands.navigate(Navigate::FilesArrived),
         _ => {}
     }
-    page.0.is_opened_by_file &= page.0.full_page == Some(FullPage::Files);
     let list = imports.import.view();
     let wanted = (list.is_some() && !imports.import.is_busy()).then(|| imports.import.revision());
     let mut preview = None;
@@ -115,10 +132,7 @@ pub(crate) fn update(
     extras.set("reading_preview", || files.reading.is_under_way().into());
     if let Some((preview, cluster)) = preview {
         files.preview = Some((Arc::new(preview), cluster));
-        // These refer to the run's cluster.
-        selected.0.clear();
-        page.0.open_node = None;
-        look.write(LookAt::Home);
+        commands.navigate(Navigate::ClearFocus);
     }
     let scene = list.map(|list| FilesScene {
         list,

@@ -4,8 +4,10 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{NowIntent, Tab};
+use switchyard_actions::intent::NowIntent;
+use switchyard_actions::location::{Navigate, Tool};
 use switchyard_actions::thing::Thing;
+use switchyard_link::ForecastQuestion;
 use switchyard_view::announce::Topic;
 use switchyard_view::layout::pick::bounds_of;
 use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, SCRIPT, SCRIPT_NAME};
@@ -13,14 +15,16 @@ use switchyard_view::scenes::ScenePanel;
 
 use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation, open_snapshot};
+use crate::features::Routed;
 use crate::features::labs::fetch;
-use crate::input::intents::Routed;
-use crate::input::intents::reactions::Picked;
+use crate::input::reactions::Picked;
+use crate::navigation::link::has_own_files;
 use crate::navigation::modes::{Forecasting, SwitchState};
+use crate::navigation::{Navigator, Page};
 use crate::output::accessibility::Announce;
 use crate::output::camera::{FreeRect, OnPage, Projection};
-use crate::output::panels::{Drawing, Page};
-use crate::output::scene::{CurrentScene, Selected};
+use crate::output::panels::Drawing;
+use crate::output::scene::CurrentScene;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::platform::redraw::RedrawState;
@@ -40,6 +44,20 @@ pub(crate) struct Forecast {
     /// The scene's run, branch and action count, and whether its time has advanced.
     followed: Option<(u64, usize, usize, bool)>,
     selected: Option<Thing>,
+    /// The question of a link that has just opened.
+    linked: Option<ForecastQuestion>,
+}
+
+impl Forecast {
+    /// The question for a link. The search may name a real user, so only the sample's is included.
+    pub(crate) fn question(&self, is_sample: bool) -> ForecastQuestion {
+        let find = if is_sample { self.view.find.clone() } else { String::new() };
+        ForecastQuestion { find, changes: self.view.changes.clone() }
+    }
+
+    pub(crate) fn take_link(&mut self, question: ForecastQuestion) {
+        *self = Forecast { linked: Some(question), ..default() };
+    }
 }
 
 /// The forecast's intents that work without a snapshot.
@@ -50,6 +68,7 @@ pub(crate) enum ForecastFile {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Routed<NowIntent>>();
     app.insert_resource(Forecast::default()).add_message::<ForecastFile>();
     app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Forecast>| *now = Forecast::default());
     app.add_systems(
@@ -98,21 +117,21 @@ fn handle_files(
 fn follow_snapshot(
     mut now: ResMut<Forecast>,
     (simulation, browser): (Res<Simulation>, Res<Browser>),
-    (mut page, mut run): (ResMut<Page>, Local<u64>),
     mut commands: Commands,
 ) {
-    let is_new_run = std::mem::replace(&mut *run, simulation.run_id) != simulation.run_id;
     let Some(live) = simulation.source.live() else {
-        if is_new_run && page.0.scene_tab == Some(Tab::Now) {
-            page.0.scene_tab = None;
-        }
+        now.linked = None;
         commands.switch_to(Forecasting::Off);
         return;
     };
     if now.state.live().is_none_or(|known| !Arc::ptr_eq(known, live)) {
         let worker = Some(Worker::start(&browser, &simulation.source));
-        *now = Forecast { state: NowState::new(Some(Arc::clone(live))), worker, ..default() };
-        page.0.set_dock(Some(Some(Tab::Now)));
+        *now = Forecast {
+            state: NowState::new(Some(Arc::clone(live))),
+            worker,
+            linked: now.linked.take(),
+            ..default()
+        };
         commands.switch_to(Forecasting::On);
     }
 }
@@ -125,7 +144,7 @@ fn idle(mut intents: ResMut<Messages<Routed<NowIntent>>>, mut extras: ResMut<Sta
 
 fn update(
     now: ResMut<Forecast>,
-    (simulation, page, mut selected): (Res<Simulation>, Res<Page>, ResMut<Selected>),
+    (simulation, page, mut commands): (Res<Simulation>, Res<Page>, Commands),
     (mut intents, mut picks): (MessageReader<Routed<NowIntent>>, MessageReader<Picked>),
     mut announcements: MessageWriter<Announce>,
     mut redraw: ResMut<RedrawState>,
@@ -143,16 +162,22 @@ fn update(
         now.state.follow_scene(world.interventions(), has_moved);
     }
     changed |= now.state.set_price(world.price());
-    let mut selects = std::mem::replace(&mut now.selected, selected.thing()) != selected.thing();
-    selects |= picks.read().filter(|pick| **pick == Picked::Only).count() > 0;
+    let mut selects = std::mem::replace(&mut now.selected, page.selected()) != page.selected();
+    selects |= picks.read().filter(|pick| pick.replaces_selection).count() > 0;
     let mut news = None;
+    if let Some(ForecastQuestion { find, changes }) = now.linked.take() {
+        now.has_subject |= !find.is_empty();
+        for intent in changes.into_iter().map(NowIntent::Try).chain([NowIntent::Find(find)]) {
+            news = now.state.apply(&intent).or(news);
+        }
+    }
     for Routed(intent) in intents.read() {
         news = now.state.apply(intent);
         changed = true;
         // The search decides which job the answer is about.
         if matches!(intent, NowIntent::Find(_)) && !selects {
             (now.selected, now.has_subject) = (None, true);
-            selected.0.clear();
+            commands.navigate(Navigate::Preselect(None));
         }
     }
     match now.selected {
@@ -167,17 +192,17 @@ fn update(
     now.has_subject |= selects;
     if changed
         && !now.has_subject
-        && page.0.shows(Tab::Now)
+        && page.shows(Tool::Forecast)
         && let Some(first) = now.state.view().answer.and_then(|answer| answer.first_pending_job())
     {
         (now.selected, now.has_subject) = (Some(Thing::Job(first)), true);
-        selected.0 = vec![Thing::Job(first)];
+        commands.navigate(Navigate::Preselect(now.selected));
         now.state.select(Some(first));
     }
     announcements.write_batch(news.map(|words| Announce(Topic::Answer, words)));
     if changed || selects {
         now.state.request().into_iter().for_each(|question| worker.send(question));
-        now.view = Arc::new(now.state.view());
+        now.view = Arc::new(NowView { is_sample: !has_own_files(), ..now.state.view() });
         now.revision += 1;
         redraw.wake();
     }

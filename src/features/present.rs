@@ -3,6 +3,7 @@
 use bevy::input::keyboard::{Key, KeyboardInput};
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
+use switchyard_actions::location::Navigate;
 use switchyard_actions::pace;
 use switchyard_lessons::lab::LabView;
 use switchyard_link::Presentation;
@@ -13,11 +14,11 @@ use switchyard_view::present::{DEMONSTRATIONS, Demonstration, PresentView, Slide
 
 use crate::app::{AppSystems, BeforeSimulate, InputSource};
 use crate::driver::{Notice, Simulation};
+use crate::features::Routed;
 use crate::features::labs::Labs;
-use crate::input::intents::{IntentMessage, Routed};
-use crate::navigation::modes::{Lesson, Presenting, SwitchState};
+use crate::input::intents::IntentMessage;
+use crate::navigation::{Navigator, Page};
 use crate::output::accessibility::Announce;
-use crate::output::panels::Page;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::EguiContext;
 use crate::views::situation::Observed;
@@ -35,7 +36,7 @@ pub(crate) struct Presenter {
     wanted_slide: Option<usize>,
     /// The demonstration that Next starts.
     next: usize,
-    /// The number of interventions before this frame's intents were carried out.
+    /// The number of interventions before the latest intents were carried out.
     actions_before: usize,
     /// The demonstration that starts in this frame.
     starting: Option<usize>,
@@ -72,7 +73,7 @@ impl Presenter {
         self.requested.is_some()
     }
 
-    pub(crate) fn presentation(&self) -> Presentation {
+    fn presentation(&self) -> Presentation {
         self.talk
             .as_ref()
             .and_then(|talk| talk.demonstration)
@@ -139,34 +140,27 @@ impl Presenter {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Routed<PresentIntent>>();
     app.insert_resource(Presenter::default());
     app.add_systems(Update, read_clicker.in_set(InputSource::Clicker));
-    app.add_systems(PreUpdate, update_mode);
-
-    app.add_systems(OnEnter(Presenting::On), close_details);
-    app.add_systems(OnExit(Presenting::On), end_talk);
+    app.add_systems(PreUpdate, count_actions);
     app.add_systems(
         Update,
         (
-            (approach_slide, steer).chain().in_set(AppSystems::RunLessons),
+            (start_or_end_slides, approach_slide, steer).chain().in_set(AppSystems::RunLessons),
             start_or_end_slides.in_set(BeforeSimulate::FollowSlides),
         )
-            .run_if(in_state(Presenting::On)),
+            .run_if(is_presenting),
     );
+    app.add_systems(Update, end_talk.in_set(BeforeSimulate::FollowSlides).run_if(not(is_presenting)));
 }
 
-fn update_mode(page: Res<Page>, lesson: Res<State<Lesson>>, mut commands: Commands) {
-    commands.switch_to(if page.0.projector && !lesson.is_active() {
-        Presenting::On
-    } else {
-        Presenting::Off
-    });
+fn is_presenting(page: Res<Page>) -> bool {
+    page.presentation().is_some()
 }
 
-fn close_details(mut page: ResMut<Page>) {
-    if page.0.open_tab().is_some() {
-        page.0.set_dock(Some(None));
-    }
+fn count_actions(mut presenter: ResMut<Presenter>, simulation: Res<Simulation>) {
+    presenter.actions_before = simulation.world().interventions().len();
 }
 
 fn end_talk(mut presenter: ResMut<Presenter>, mut simulation: ResMut<Simulation>) {
@@ -181,7 +175,8 @@ fn read_clicker(
     mut context: Single<&mut EguiContext>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
-    for input in keyboard.read().filter(|input| page.0.projector && input.state.is_pressed() && !input.repeat)
+    for input in
+        keyboard.read().filter(|input| page.has_slides() && input.state.is_pressed() && !input.repeat)
     {
         let is_forward = match input.logical_key {
             Key::PageDown | Key::ArrowRight | Key::ArrowDown => true,
@@ -189,7 +184,7 @@ fn read_clicker(
             _ => continue,
         };
         let ctx = context.get_mut();
-        if page.0.is_blank || ctx.text_edit_focused() || crate::input::keys::has_dialog(ctx, &page.0) {
+        if page.is_blank() || ctx.text_edit_focused() || crate::input::keys::has_dialog(ctx, &page) {
             continue;
         }
         let intent = match (labs.view(), is_forward) {
@@ -237,7 +232,6 @@ fn steer(
     mut notices: MessageWriter<Notice>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
-    presenter.starting = None;
     let requested = presenter.requested.take();
     if requested.is_some() {
         presenter.finish(&mut simulation);
@@ -284,6 +278,7 @@ fn start_or_end_slides(
     mut presenter: ResMut<Presenter>,
     mut simulation: ResMut<Simulation>,
     (mut announce, mut notices): (MessageWriter<Announce>, MessageWriter<Notice>),
+    (page, mut commands): (Res<Page>, Commands),
 ) {
     let (world, playback) = (simulation.world(), &simulation.playback);
     let actions = world.interventions();
@@ -308,6 +303,10 @@ fn start_or_end_slides(
             }
             None => {}
         }
+    }
+    presenter.starting = None;
+    if !presenter.has_request() && page.presentation() != Some(presenter.presentation()) {
+        commands.navigate(Navigate::Presenting(Some(presenter.presentation())));
     }
     let Presenter { talk, announced, .. } = &mut *presenter;
     let sentence = talk.as_ref().map_or("", |talk| &talk.slides.current().caption.title);

@@ -3,7 +3,8 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{CheckIntent, Intent};
+use switchyard_actions::intent::CheckIntent;
+use switchyard_actions::location::{Navigate, Workspace};
 use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_panels::replay_check_ui;
 use switchyard_view::announce::Topic;
@@ -12,12 +13,13 @@ use switchyard_view::replay_check::{CheckState, CheckView, Effect};
 
 use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation, StartRun};
+use crate::features::Routed;
 use crate::features::cluster_builder::Planning;
 use crate::features::compare::Comparison;
-use crate::input::intents::Routed;
+use crate::navigation::{Navigator, Page};
 use crate::output::accessibility::Announce;
 use crate::output::camera::FreeRect;
-use crate::output::panels::{Drawing, Page, PanelIntents};
+use crate::output::panels::{Drawing, PanelIntents};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::platform::redraw::RedrawState;
@@ -33,14 +35,12 @@ struct ReplayCheck {
     /// The view while it is open, with the number of the run that it is about.
     view: Option<(CheckView, u64)>,
     worker: Option<Worker<Checker>>,
-    /// The run that the view has paused.
-    paused: Option<u64>,
 }
 
 #[derive(SystemParam)]
-struct Outputs<'w> {
+struct Outputs<'w, 's> {
     browser: Res<'w, Browser>,
-    page: ResMut<'w, Page>,
+    commands: Commands<'w, 's>,
     planning: ResMut<'w, Planning>,
     comparison: ResMut<'w, Comparison>,
     runs: MessageWriter<'w, StartRun>,
@@ -49,46 +49,32 @@ struct Outputs<'w> {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Routed<CheckIntent>>();
     app.insert_resource(ReplayCheck::default());
-    // After the page has opened or closed it, and before New cluster, which takes over the pause when the visitor goes on to a what-if.
+    // This comes before the cluster builder, which takes over the calibration for a what-if.
     app.add_systems(Update, update.in_set(AppSystems::Narrate));
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
 }
 
 fn update(
     check: ResMut<ReplayCheck>,
-    mut simulation: ResMut<Simulation>,
+    (simulation, page): (Res<Simulation>, Res<Page>),
     mut intents: MessageReader<Routed<CheckIntent>>,
     mut out: Outputs,
     (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
 ) {
     let check = check.into_inner();
-    if simulation.wants_check {
-        simulation.wants_check = false;
-        out.page.0.apply(&Intent::ShowReplayCheck(true));
-    }
-    if out.page.0.replay_check && !simulation.source.has_recorded_waits() {
-        out.page.0.apply(&Intent::ShowReplayCheck(false));
-        if check.view.is_none() {
-            out.notices
-                .write(Notice("To check a replay, run a trace that has recorded start times.".to_owned()));
-        }
-    }
-    if !out.page.0.replay_check {
+    if page.workspace() != Some(Workspace::ReplayCheck) {
         intents.clear();
         extras.set("replay_check", || Value::Null);
         if check.view.take().is_some() {
-            if let Some(state) = check.state.as_ref().filter(|_| out.page.0.new_cluster) {
+            if let Some(state) = check.state.as_ref().filter(|_| page.has_builder()) {
                 out.planning.take_check(state.source().clone(), state.wanted());
             }
             check.worker = None;
             check.state.iter_mut().for_each(CheckState::interrupt);
-            simulation.playback.playing |= check.paused.take() == Some(simulation.run_id);
         }
         return;
-    }
-    if simulation.playback.playing {
-        (check.paused, simulation.playback.playing) = (Some(simulation.run_id), false);
     }
     if check.view.as_ref().is_none_or(|(_, run)| *run != simulation.run_id) {
         let size = simulation.imports.import.size_question_for(&simulation.source);
@@ -132,7 +118,7 @@ fn apply_effect(effect: Option<Effect>, out: &mut Outputs) {
         Some(Effect::Open { source, at, paused, notice }) => {
             out.runs.write(StartRun { source: *source, at, paused });
             out.notices.write(Notice(notice));
-            out.page.0.apply(&Intent::ShowReplayCheck(false));
+            out.commands.navigate(Navigate::ShowReplayCheck(false));
         }
         None => {}
     }

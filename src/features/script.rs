@@ -3,7 +3,8 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{ScriptIntent, Tab};
+use switchyard_actions::intent::ScriptIntent;
+use switchyard_actions::location::Tool;
 use switchyard_engine::compare::scoreboard::{CustomError, Scorer};
 use switchyard_lessons::lab::Session;
 use switchyard_panels::{EditorPlace, EditorRoom};
@@ -11,11 +12,12 @@ use switchyard_view::script::{Effect, ScriptState, Setting, sample};
 
 use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation};
+use crate::features::Routed;
 use crate::features::labs::Labs;
 use crate::features::script_replay::Following;
-use crate::input::intents::{IntentMessage, Routed};
+use crate::input::intents::IntentMessage;
+use crate::navigation::Page;
 use crate::navigation::modes::LinkState;
-use crate::output::panels::Page;
 use crate::output::scene::{CurrentScene, Selected};
 use crate::platform::browser::{Browser, Command};
 use crate::platform::gui::{EguiContext, EguiPostUpdateSet};
@@ -35,6 +37,7 @@ pub(crate) struct Scripting {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Routed<ScriptIntent>>();
     app.insert_resource(Scripting::default()).add_plugins(crate::features::script_replay::plugin);
     // Before the driver's turn, so that the cluster has a script in the same frame as the scoreboard.
     let update = update.after(crate::features::labs::Directing).run_if(in_state(LinkState::Idle));
@@ -44,21 +47,21 @@ pub(crate) fn plugin(app: &mut App) {
 
 fn update(
     mut scripting: ResMut<Scripting>,
-    (simulation, labs, mut page, browser): (Res<Simulation>, Res<Labs>, ResMut<Page>, Res<Browser>),
+    (simulation, labs, page, browser): (Res<Simulation>, Res<Labs>, Res<Page>, Res<Browser>),
     (mut following, mut notices): (NonSendMut<Following>, MessageWriter<Notice>),
     mut requests: MessageReader<Routed<ScriptIntent>>,
-    mut intents: MessageWriter<IntentMessage>,
+    (mut intents, mut commands): (MessageWriter<IntentMessage>, Commands),
     (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
 ) {
     let Scripting { state, worker, shown, .. } = &mut *scripting;
     extras.set("script", || if shown.is_some() { state.view() } else { Value::Null });
-    if simulation.is_placeholder || page.0.is_following || !labs.is_settled(simulation.run_id) {
+    if simulation.is_placeholder || page.is_in_replay() || !labs.is_settled(simulation.run_id) {
         return;
     }
     let session = labs.session(simulation.run_id);
     let task = session.and_then(|session| crate::features::classroom::task(session, &browser));
     let position = session.and_then(challenge_position).unwrap_or_default();
-    let is_open = page.0.shows(Tab::Script);
+    let is_open = page.shows(Tool::Script);
     let (run, source, world) = (simulation.run_id, &simulation.source, simulation.world());
     let setting = Setting { run, source, world, task: task.as_ref(), position, is_open };
     let mut effects = state.follow(setting);
@@ -83,7 +86,7 @@ fn update(
                 *worker = Some((port, true));
             }
             Effect::Follow(follow) => {
-                notices.write_batch(following.begin(*follow, &simulation, &mut page).err());
+                notices.write_batch(following.begin(*follow, &simulation, &mut commands).err());
             }
             Effect::Cancel => *worker = None,
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),

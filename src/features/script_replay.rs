@@ -1,10 +1,10 @@
 //! Takes the page into the replay that follows a script's longest-waiting job, and back to the script.
 //!
-//! The driver parks the visitor's timeline and shows another. Any intent that does more than watch brings the parked
-//! one back first, so links, labs and exports only see the visitor's run.
+//! The driver parks the visitor's timeline and shows another, until the location's tool is no longer the replay.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{Intent, ScriptIntent, Tab};
+use switchyard_actions::intent::{Intent, ScriptIntent};
+use switchyard_actions::location::{Navigate, Tool};
 use switchyard_sim::LateStart;
 use switchyard_view::captions::Caption;
 use switchyard_view::script::Follow;
@@ -12,8 +12,7 @@ use switchyard_view::script::Follow;
 use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation};
 use crate::input::intents::IntentMessage;
-use crate::output::panels::Page;
-use crate::output::scene::Selected;
+use crate::navigation::Navigator;
 use crate::platform::clock::Instant;
 use crate::platform::redraw::RedrawState;
 
@@ -36,12 +35,11 @@ impl Following {
         &mut self,
         follow: Follow,
         simulation: &Simulation,
-        page: &mut Page,
+        commands: &mut Commands,
     ) -> Result<(), Notice> {
         let loading = Some(follow.start(&simulation.source).map_err(refusal)?);
         self.0 = Some(Followed { follow, loading });
-        page.0.is_following = true;
-        page.0.set_dock(Some(None));
+        commands.navigate(Navigate::OpenTool(Tool::ScriptReplay));
         Ok(())
     }
 
@@ -63,32 +61,18 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, advance.before(crate::features::labs::Directing).in_set(AppSystems::RunLessons));
 }
 
-/// Returns to the visitor's own run if the intent is meant for that. Restart plays the replay again.
-pub(crate) fn intercept(world: &mut World, intent: Intent) -> Intent {
-    if Follow::allows(&intent) || !world.resource::<Page>().0.is_following {
-        return intent;
-    }
+/// Returns to the visitor's own run.
+pub(crate) fn end(world: &mut World) {
     world.non_send_mut::<Following>().0 = None;
     world.resource_mut::<Simulation>().end_detour();
-    world.resource_mut::<Selected>().0.clear();
-    let page = &mut world.resource_mut::<Page>().0;
-    (page.is_following, page.open_node) = (false, None);
-    page.set_dock(Some(Some(Tab::Script)));
-    match intent {
-        Intent::SameStartAgain => Intent::Script(ScriptIntent::Follow),
-        Intent::Dismiss | Intent::Escape if !page.help => Intent::Script(ScriptIntent::Edit),
-        other => other,
-    }
 }
 
 fn advance(
     mut following: NonSendMut<Following>,
-    (mut simulation, page, mut selected): (ResMut<Simulation>, Res<Page>, ResMut<Selected>),
+    (mut simulation, mut commands): (ResMut<Simulation>, Commands),
     (mut intents, mut notices): (MessageWriter<IntentMessage>, MessageWriter<Notice>),
     mut redraw: ResMut<RedrawState>,
 ) {
-    // A link or a dropped file has replaced the run.
-    following.0.take_if(|_| !page.0.is_following);
     let Some(Followed { follow, loading, .. }) = &mut following.0 else { return };
     let back = IntentMessage(Intent::Script(ScriptIntent::Edit));
     let Some(mut start) = loading.take() else { return };
@@ -108,9 +92,8 @@ fn advance(
     };
     match world {
         Ok(world) => {
-            selected.0.clear();
             simulation.begin_detour(world, follow.speed(), follow.end());
-            intents.write(IntentMessage(Intent::Home));
+            commands.navigate(Navigate::ClearFocus);
         }
         Err(error) => {
             intents.write(back);

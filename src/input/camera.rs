@@ -18,8 +18,8 @@ use switchyard_view::layout::pick::pick;
 use crate::app::AppSystems;
 use crate::input::intents::IntentMessage;
 use crate::input::keys::COMMAND_KEYS;
+use crate::navigation::Page;
 use crate::output::camera::{FreeRect, InputCapture, LookAt, Orbit, Projection};
-use crate::output::panels::Page;
 use crate::output::scene::{CurrentScene, Selected};
 use crate::output::split::Split;
 use crate::platform::idle::request_frames;
@@ -70,7 +70,7 @@ impl Screen<'_> {
 
     /// Zooms toward what is at this point, or else in the middle. Zooming all the way in on a node opens it.
     fn zoom(&mut self, orbit: &mut Orbit, factor: f32, at: Option<Vec2>) {
-        let is_open = self.page.0.open_node.is_some();
+        let is_open = self.page.open_node().is_some();
         // The rest of the gesture that opened the node would stop the camera on its way there.
         if is_open && factor < 1.0 && orbit.is_gliding() {
             return;
@@ -81,7 +81,7 @@ impl Screen<'_> {
         let hit = pick(&self.scene.0, &ray);
         let node = hit
             .and_then(|(thing, _)| thing.node())
-            .filter(|_| !is_open && second.is_none() && self.page.0.controls != Controls::None);
+            .filter(|_| !is_open && second.is_none() && self.page.options.controls != Controls::None);
         if node.is_some() && factor < 1.0 && orbit.goal.distance <= orbit.nearest {
             self.intents.write(IntentMessage(Intent::OpenNode(node)));
         }
@@ -206,7 +206,7 @@ fn keys(
     let yaw = axis(KeyCode::ArrowLeft, KeyCode::ArrowRight);
     let pitch = axis(KeyCode::ArrowDown, KeyCode::ArrowUp);
     // In Present, the arrow keys turn the slides.
-    if yaw.abs() + pitch.abs() > 0.0 && !screen.page.0.projector {
+    if yaw.abs() + pitch.abs() > 0.0 && !screen.page.has_slides() {
         orbit.turn(yaw * TURN_PER_S * seconds, pitch * TURN_PER_S * seconds * 0.7);
     }
     if let Some((_, zoom)) = *zoom_key {

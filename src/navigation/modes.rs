@@ -1,31 +1,8 @@
-//! The app's modes, as Bevy states. They are independent: a link can open during a lab, for example.
+//! The app's modes, as Bevy states. Unlike the location, they say which work is under way.
 
 use bevy::prelude::*;
 
-/// What guides the visitor through the run. Set by `labs`.
-#[derive(States, Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Lesson {
-    #[default]
-    None,
-    Lab,
-    Incident,
-}
-
-impl Lesson {
-    pub(crate) fn is_active(self) -> bool {
-        self != Lesson::None
-    }
-}
-
-/// Whether actions become slides, as they do in presentation mode outside a lesson. Set by `present`.
-#[derive(States, Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Presenting {
-    #[default]
-    Off,
-    On,
-}
-
-/// Whether the run is a snapshot of a real cluster, which has a forecast. Set by `now`.
+/// Whether the run is a snapshot of a real cluster, which has a forecast. Set by `forecast`.
 #[derive(States, Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) enum Forecasting {
     #[default]
@@ -41,21 +18,9 @@ pub(crate) enum LinkState {
     Opening,
 }
 
-/// Whether the New cluster form is open. Set by `planner`.
-#[derive(States, Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum NewClusterForm {
-    #[default]
-    Closed,
-    Open,
-}
-
 pub(crate) fn plugin(app: &mut App) {
     // `init_state` would add 16 systems for each state, mostly for state-scoped entities, and run them in every frame.
-    app.init_resource::<State<Lesson>>()
-        .init_resource::<State<Presenting>>()
-        .init_resource::<State<Forecasting>>()
-        .init_resource::<State<LinkState>>()
-        .init_resource::<State<NewClusterForm>>();
+    app.init_resource::<State<Forecasting>>().init_resource::<State<LinkState>>();
 }
 
 pub(crate) trait SwitchState {

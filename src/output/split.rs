@@ -84,7 +84,7 @@ impl Split {
         self.panes = None;
         self.bottom = view.scene.sides.as_ref().map(|_| SidesUi::bottom(ctx));
         let Some(sides) = &view.scene.sides else { return free };
-        let (page, options) = (&view.state, |side| SideOption::all(simulation.as_run(), side));
+        let (page, options) = (&view.location, |side| SideOption::all(simulation.as_run(), side));
         let ui = SidesUi {
             view: sides,
             is_zoomed: stage.is_zoomed,
@@ -92,9 +92,9 @@ impl Split {
             has_details: view.tab.is_some(),
         };
         // The inside of a node and the control plane need the whole room.
-        let needs_room = page.open_node.is_some()
-            || page.pen.is_some()
-            || page.open_tab().is_some_and(|tab| tab.parent() == Tab::Raft);
+        let needs_room = page.open_node().is_some()
+            || page.layers().pen.is_some()
+            || page.details().is_some_and(|tab| tab.parent() == Tab::Raft);
         let Some(twin) = simulation.twin().filter(|_| !needs_room) else { return ui.one(ctx, free, out) };
 
         let racks = scene.racks.len().max(twin.time().world().fleet().racks().len());

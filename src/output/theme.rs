@@ -7,6 +7,7 @@ use switchyard_scene::shapes::{CurrentScene, Drawing, Style};
 use crate::app::AppSystems;
 use crate::features::export::Capture;
 use crate::features::hero::Hero;
+use crate::platform::browser::{Browser, Command};
 use crate::platform::web::host_colors::HostSurface;
 
 /// The current theme.
@@ -16,6 +17,12 @@ pub(crate) struct Look(pub(crate) Theme);
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Look(Theme::Dark));
     app.add_systems(Update, style_scene.in_set(AppSystems::UpdateViews).before(Drawing));
+}
+
+pub(crate) fn toggle(world: &mut World) {
+    let is_light = world.resource::<Look>().0 == Theme::Dark;
+    world.resource_mut::<Look>().0 = if is_light { Theme::Light } else { Theme::Dark };
+    world.resource::<Browser>().run(Command::SetTheme { is_light });
 }
 
 fn style_scene(

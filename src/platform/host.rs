@@ -8,10 +8,10 @@ use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State as HostS
 use crate::app::AppSystems;
 use crate::driver::Simulation;
 use crate::input::intents::IntentMessage;
-use crate::input::intents::reactions::TimeJump;
+use crate::input::reactions::TimeJump;
+use crate::navigation::Page;
 use crate::navigation::link::{self, Opener};
 use crate::navigation::modes::LinkState;
-use crate::output::panels::Page;
 use crate::output::scene::Selected;
 use crate::platform::browser::{Browser, Command};
 
@@ -45,7 +45,7 @@ fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
 fn admit<'a>(line: &'a str, simulation: &Simulation) -> Result<Request<'a>, Refusal> {
     if let Some(steps) = simulation.steps()
         && let Some(Request::Act(intent)) = Request::read(line)
-        && let Some(result) = steps.dry_run(&intent)
+        && let Some(result) = steps.dry_run(&intent.clone().into())
     {
         return result.map(|()| Request::Act(intent)).map_err(|why| Refusal::new("refused", &why));
     }
@@ -73,7 +73,7 @@ fn take(
             Ok(Due::ThisFrame)
         }
         Request::Captions(on) => {
-            if on != page.0.captions() {
+            if on != page.options.captions() {
                 intents.write(IntentMessage(Intent::ToggleCaptions));
             }
             Ok(Due::ThisFrame)

@@ -8,7 +8,7 @@ use switchyard_view::layout::control::formation;
 use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation};
 use crate::features::export::Capture;
-use crate::input::intents::reactions::Interacted;
+use crate::input::reactions::Interacted;
 use crate::output::camera::{InputCapture, Projection};
 use crate::output::scene::CurrentScene;
 use crate::platform::gui::{EguiInput, EguiPostUpdateSet};

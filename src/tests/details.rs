@@ -22,9 +22,9 @@ fn a_selected_entry_has_the_headline_and_escape_leaves_it_before_closing_details
     let title = app.state()["captions"]["title"].to_string();
     assert!(title.contains(&format!("Entry {} is committed", entry.index)), "{title}");
     act(&mut app, Intent::Escape);
-    assert_eq!((app.page().entry(), app.page().open_tab()), (None, Some(Tab::Raft)));
+    assert_eq!((app.page().entry(), app.page().details()), (None, Some(Tab::Raft)));
     act(&mut app, Intent::Escape);
-    assert_eq!(app.page().open_tab(), None);
+    assert_eq!(app.page().details(), None);
 }
 
 #[test]

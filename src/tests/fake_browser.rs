@@ -22,8 +22,13 @@ pub(super) struct FakeBrowser(Mutex<Contents>);
 pub(super) struct Contents {
     /// The fragment in the address bar.
     pub(super) address: String,
-    /// The earlier entries of the history, oldest first.
-    pub(super) history: Vec<String>,
+    /// The earlier entries of the history, oldest first, each with its address and its number.
+    pub(super) history: Vec<(String, usize)>,
+    /// The later entries, nearest last.
+    forward: Vec<(String, usize)>,
+    /// The number of the current entry, and the one that the next address gets.
+    entry: [usize; 2],
+    pub(super) skips_entry: bool,
     pub(super) title: String,
     pub(super) link_error: String,
     pub(super) shared_links: Vec<String>,
@@ -36,7 +41,24 @@ pub(super) struct Contents {
     timeouts: Vec<Weak<Callback>>,
 }
 
+impl Contents {
+    /// Returns the entry that was current.
+    fn enter(&mut self, address: String) -> (String, usize) {
+        let next = self.entry[1];
+        (std::mem::replace(&mut self.address, address), std::mem::replace(&mut self.entry[0], next))
+    }
+}
+
 impl FakeBrowser {
+    /// Moves to the previous or the next entry, if there is one, and returns it.
+    pub(super) fn go(&self, is_back: bool) -> Option<(String, usize)> {
+        let Contents { history, forward, address, entry, .. } = &mut *self.contents();
+        let (from, to) = if is_back { (history, forward) } else { (forward, history) };
+        let next = from.pop()?;
+        to.push((std::mem::replace(address, next.0.clone()), std::mem::replace(&mut entry[0], next.1)));
+        Some(next)
+    }
+
     pub(super) fn contents(&self) -> MutexGuard<'_, Contents> {
         self.0.lock().unwrap()
     }
@@ -55,10 +77,13 @@ impl Platform for FakeBrowser {
         let mut contents = self.contents();
         match command {
             Command::Fail { kind, detail } => panic!("the app failed ({kind}): {detail}"),
-            Command::SetAddress(fragment) => contents.address = fragment.to_owned(),
+            Command::SetEntry(entry) => contents.entry[1] = entry,
+            Command::SkipEntry { .. } => contents.skips_entry = true,
+            Command::SetAddress(fragment) => _ = contents.enter(fragment.to_owned()),
             Command::PushAddress(fragment) => {
-                let before = std::mem::replace(&mut contents.address, fragment.to_owned());
-                contents.history.push(before);
+                let left = contents.enter(fragment.to_owned());
+                contents.history.push(left);
+                contents.forward.clear();
             }
             Command::SetTitle(title) => contents.title = title.to_owned(),
             Command::ShowLinkError(message) => contents.link_error = message.to_owned(),

@@ -51,7 +51,7 @@ fn a_released_link_opens_its_table_and_offers_to_play_its_first_two_policies() {
     let mut app = opened(&format!("{SMALL}&compare=easy,sjf,slurm&compare_limits=exact&tab=compare"));
     app.run_until(|state| state["compare"]["stage"] == "done");
     assert!(app.state()["compare"]["command"].as_str().unwrap().contains("--policies easy,sjf,slurm"));
-    assert_eq!(app.page().open_tab(), Some(Tab::Compare));
+    assert_eq!(app.page().details(), Some(Tab::Compare));
     assert!(app.state()["findings"].is_null());
     let watch = app.app.world().resource::<Comparison>().view().watch.clone();
     app.act([watch.unwrap()]);
@@ -77,5 +77,5 @@ fn a_what_if_answer_opens_with_its_change_on_the_right() {
     app.run_until(|state| state["planner"]["stage"] == "done");
     app.act([Intent::Planner(PlannerIntent::SideBySide)]);
     assert_eq!(sides(&mut app), ["current", "current with nodes=3"]);
-    assert!(!app.page().new_cluster);
+    assert!(!app.page().has_builder());
 }

@@ -83,7 +83,9 @@ fn escape_closes_the_help_then_the_selection_then_the_open_node() {
     let mut app = TestApp::paused();
     let node = NodeId(2);
     app.act([Intent::OpenNode(Some(node)), Intent::Select(Some(Thing::Node(node))), Intent::ToggleHelp]);
-    let open = |app: &TestApp| (app.page().help, !app.state()["selected"].is_null(), app.page().open_node);
+    let open = |app: &TestApp| {
+        (app.page().layers().help, !app.state()["selected"].is_null(), app.page().open_node())
+    };
     assert_eq!(open(&app), (true, true, Some(node)));
 
     for expected in [(false, true, Some(node)), (false, false, Some(node)), (false, false, None)] {
@@ -97,17 +99,16 @@ fn escape_closes_the_help_then_the_selection_then_the_open_node() {
 fn a_node_that_does_not_exist_is_not_opened() {
     let mut app = TestApp::paused();
     app.act([Intent::OpenNode(Some(NodeId(9_999)))]);
-    assert_eq!(app.page().open_node, None);
+    assert_eq!(app.page().open_node(), None);
     assert_ne!(app.state()["notice"], "");
 }
 
 #[test]
-fn a_terminal_command_changes_the_world_in_the_next_frame() {
+fn a_terminal_command_changes_the_world() {
     let mut app = TestApp::paused();
     let node = app.state()["nodes"][0]["name"].as_str().unwrap().to_owned();
     let line = format!("scontrol update nodename={node} state=drain reason=test");
     app.act([Intent::OpenTab(Tab::Terminal), Intent::Enter(line.into())]);
-    app.frame();
     assert_eq!(app.simulation().world().interventions().len(), 1);
 }
 

@@ -1,6 +1,7 @@
 //! Runs that come from a link or a dropped file.
 
 use switchyard_actions::intent::{FleetChoice, FullPage, Intent, Tab};
+use switchyard_actions::location::Tool;
 
 use super::TestApp;
 use super::fake_browser::FakeBrowser;
@@ -43,7 +44,7 @@ fn a_shared_link_restores_the_run() {
     assert_eq!(switchyard_open_link(&link), None);
     app.run_until(|state| state["opening"] == false);
     assert_eq!(app.state()["digest"], digest);
-    assert_eq!(app.page().open_tab(), Some(Tab::Raft));
+    assert_eq!(app.page().details(), Some(Tab::Raft));
 }
 
 #[test]
@@ -54,7 +55,7 @@ fn a_link_keeps_the_editor_behind_details() {
     app.act([Intent::CloseDetails]);
     assert_eq!(switchyard_open_link(&link), None);
     app.run_until(|state| state["opening"] == false);
-    assert_eq!((app.page().open_tab(), app.page().scene_tab), (Some(Tab::Events), Some(Tab::Script)));
+    assert_eq!((app.page().details(), app.page().tool()), (Some(Tab::Events), Some(Tool::Script)));
 }
 
 #[test]
@@ -78,7 +79,7 @@ fn your_files_previews_the_sample_beside_a_bad_file_and_leaves_the_run_alone() {
     let digest = app.state()["digest"].clone();
     offer_file("notes.txt", b"call the vendor".into());
     app.run_until(|state| state["captions"]["title"] == "This file can't be used.");
-    assert_eq!(app.page().full_page, Some(FullPage::Files));
+    assert_eq!(app.page().page(), Some(FullPage::Files));
 
     app.act([Intent::OpenSampleFiles]);
     assert!((0..super::MAX_FRAMES).any(|_| {
@@ -98,5 +99,5 @@ fn your_files_previews_the_sample_beside_a_bad_file_and_leaves_the_run_alone() {
     app.run_until(|state| state["import"].is_object());
     app.act([files.next_step().intent]);
     app.run_until(|state| state["replay_check"].is_object());
-    assert_eq!(app.page().full_page, None);
+    assert_eq!(app.page().page(), None);
 }

@@ -1,12 +1,14 @@
 //! What lets a page stay open: starting over at the end, and replacing a run cheaply.
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::page_command::PlaybackCommand;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimTime;
 
 use super::{FakeBrowser, TestApp};
-use crate::driver::Simulation;
+use crate::driver::{Simulation, control_playback};
 use crate::platform::web::exports::{switchyard_act, switchyard_seek, switchyard_state};
+use crate::views::captions::seeking::Seeking;
 
 /// Marks the run as ended, because really playing its two days would take too long. Returns whether it starts over.
 fn starts_over(app: &mut TestApp) -> bool {
@@ -82,4 +84,27 @@ fn a_rerun_that_reuses_its_jobs_equals_a_new_run() {
         assert_eq!(rerun.digest(), new.digest(), "{key}");
         assert!(rerun.jobs().iter().map(|job| &job.spec).eq(new.jobs().iter().map(|job| &job.spec)), "{key}");
     }
+}
+
+#[test]
+fn a_large_cluster_seeks_over_several_frames_and_shows_its_progress() {
+    super::in_new_tab("v=1&nodes=300&t=20min&paused=1", |app| {
+        // How far a frame gets depends on the machine, so this looks at the seek before its first one.
+        control_playback(app.app.world_mut(), PlaybackCommand::Seek { secs: 700.0 });
+        assert_eq!(app.simulation().world().now().as_micros(), 1_200_000_000);
+        let mut seeking = Seeking::default();
+        assert_eq!(seeking.caption(app.simulation(), 0.0), None);
+        assert_eq!(seeking.caption(app.simulation(), 1.0).unwrap().title, "Going to 00:11:40…");
+        app.settle();
+        assert_eq!(app.state()["now_micros"], 700_000_000);
+        assert_eq!(seeking.caption(app.simulation(), 2.0), None);
+    });
+}
+
+#[test]
+fn an_action_right_after_a_slow_seek_happens_at_its_target() {
+    super::in_new_tab("v=1&nodes=300&t=20min&paused=1", |app| {
+        app.act([Intent::Seek { secs: 700.0 }, Intent::PlayPause, Intent::PlayPause, Intent::KillNode]);
+        assert_eq!(app.simulation().world().interventions()[0].at.as_micros(), 700_000_000);
+    });
 }

@@ -13,6 +13,7 @@ mod links_and_files;
 mod long_visits;
 mod modes;
 mod navigation;
+mod navigation_laws;
 mod random_actions;
 mod recorded;
 mod scenes;
@@ -28,13 +29,14 @@ use bevy::time::TimeUpdateStrategy;
 use bevy_window::WindowPlugin;
 use serde_json::Value;
 use switchyard_actions::intent::Intent;
-use switchyard_view::page::PageState;
 
 use self::fake_browser::FakeBrowser;
 use crate::driver::Simulation;
-use crate::output::panels::Page;
+use crate::navigation::Page;
+use crate::navigation::link::switchyard_revisit;
 use crate::platform::browser::Browser;
 use crate::platform::web::exports::{switchyard_act, switchyard_state};
+use crate::views::page::Shown;
 
 const FRAME: Duration = Duration::from_millis(20);
 /// How long a test waits for a condition before it fails.
@@ -109,7 +111,64 @@ impl TestApp {
         self.app.world().resource()
     }
 
-    fn page(&self) -> PageState {
-        self.app.world().resource::<Page>().0
+    fn page(&self) -> &Page {
+        self.app.world().resource()
     }
+
+    /// Runs until links, labs, files and seeks are done.
+    #[track_caller]
+    fn settle(&mut self) {
+        for _ in 0..MAX_FRAMES {
+            (0..3).for_each(|_| self.frame());
+            let (state, Simulation { playback, imports, .. }) = (self.state(), self.simulation());
+            let is_seeking = playback.goal.is_some() || playback.playing && playback.seek.is_some();
+            if state["opening"] == false
+                && state["lab"]["ready"] != false
+                && !is_seeking
+                && !imports.is_busy()
+            {
+                return;
+            }
+        }
+        panic!("the page never comes to rest: {}", self.state());
+    }
+
+    /// Sends an intent, and waits for its effects.
+    fn press(&mut self, intent: Intent) -> &mut Self {
+        self.act([intent]);
+        self.settle();
+        self
+    }
+
+    /// Presses the browser's Back or Forward. Returns whether the page is still the one that is shown.
+    fn go(&mut self, is_back: bool) -> bool {
+        loop {
+            let Some((fragment, entry)) = self.browser.go(is_back) else { return false };
+            assert_eq!(switchyard_revisit(&fragment, entry), None);
+            self.settle();
+            if !std::mem::take(&mut self.browser.contents().skips_entry) {
+                return true;
+            }
+        }
+    }
+
+    fn breadcrumb(&self) -> String {
+        self.app.world().resource::<Shown>().page.as_ref().unwrap().breadcrumb.join(" / ")
+    }
+
+    fn digest(&self) -> String {
+        self.simulation().world().digest().to_string()
+    }
+}
+
+/// Runs a test with another app, such as the one after a reload.
+fn in_new_tab<T: Send>(address: &str, test: impl FnOnce(&mut TestApp) -> T + Send) -> T {
+    let visit = || {
+        let browser = FakeBrowser::default();
+        browser.contents().address = address.to_owned();
+        let mut app = TestApp::in_browser(browser);
+        app.settle();
+        test(&mut app)
+    };
+    std::thread::scope(|scope| scope.spawn(visit).join().unwrap())
 }

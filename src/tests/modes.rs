@@ -1,6 +1,7 @@
 //! Entering and leaving each mode.
 
 use switchyard_actions::intent::{Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent, Tab};
+use switchyard_actions::location::Tool;
 use switchyard_actions::thing::Thing;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
@@ -46,10 +47,10 @@ fn a_selection_in_a_lab_opens_details_unless_another_tab_follows() {
     let mut app = in_lab();
     let select = Intent::Select(Some(Thing::Node(NodeId(0))));
     app.act([select.clone(), Intent::OpenTab(Tab::Raft)]);
-    assert_eq!(app.page().open_tab(), Some(Tab::Raft));
+    assert_eq!(app.page().details(), Some(Tab::Raft));
 
     app.act([Intent::OpenTab(Tab::Raft), select]);
-    assert_eq!(app.page().open_tab(), Some(Tab::Selected));
+    assert_eq!(app.page().details(), Some(Tab::Selected));
 }
 
 #[test]
@@ -73,7 +74,7 @@ fn presenting_closes_details_and_turns_an_action_into_slides() {
     // Next arrives before the mode is on, so it must not start a demonstration later.
     app.act([Intent::OpenTab(Tab::Raft), Intent::Present(PresentIntent::Next), Intent::ToggleProjector]);
     app.frame();
-    assert_eq!(app.page().open_tab(), None);
+    assert_eq!(app.page().details(), None);
     assert!(!has_slides(&app));
 
     app.act([Intent::KillLeader]);
@@ -98,7 +99,7 @@ fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
     let mut app = TestApp::paused();
     app.act([Intent::Now(NowIntent::OpenExample)]);
     app.run_until(|state| state["now"].is_object());
-    assert!(app.page().shows(Tab::Now));
+    assert!(app.page().shows(Tool::Forecast));
     assert!(app.state()["selected"].to_string().contains("4661"), "it opens on the first pending job");
     assert_eq!(running_workers(), 1);
     app.run_until(|state| state["captions"]["title"] == "Job 4661 could start between 14:20 and 16:29.");

@@ -6,14 +6,10 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 
 use super::TestApp;
-use crate::navigation::location::Location;
+use crate::views::captions::Captions;
 
 fn breadcrumb_after(app: &mut TestApp, intent: Intent) -> String {
-    app.act([intent]);
-    app.run_until(|state| state["opening"] == false);
-    (0..3).for_each(|_| app.frame());
-    let crumbs = &app.app.world().resource::<Location>().0.crumbs;
-    Vec::from_iter(crumbs.iter().map(|crumb| crumb.label.as_str())).join(" / ")
+    app.press(intent).breadcrumb()
 }
 
 #[test]
@@ -26,14 +22,13 @@ fn escape_goes_up_one_level_at_a_time_and_then_closes_details() {
             "A small cluster / Rack R1 / Node n03 / GPU 0 on n03",
         ),
         (Intent::Escape, "A small cluster / Rack R1 / Node n03"),
-        (Intent::Escape, "A small cluster / Rack R1"),
         (Intent::Escape, "A small cluster"),
     ] {
         assert_eq!(breadcrumb_after(&mut app, intent), expected);
-        assert!(app.page().open_tab().is_some());
+        assert!(app.page().details().is_some());
     }
     breadcrumb_after(&mut app, Intent::Escape);
-    assert_eq!(app.page().open_tab(), None);
+    assert_eq!(app.page().details(), None);
 }
 
 #[test]
@@ -43,27 +38,47 @@ fn a_scripts_dismiss_leaves_a_node_in_one_step_and_keeps_details_open() {
     for _ in 0..2 {
         assert_eq!(breadcrumb_after(&mut app, Intent::Dismiss), "A small cluster");
     }
-    assert_eq!(app.page().open_tab(), Some(Tab::Events));
+    assert_eq!(app.page().details(), Some(Tab::Events));
 }
 
 #[test]
-fn the_logo_leads_home_and_keeps_the_first_scenes_run() {
+fn the_logo_returns_to_the_first_screens_run() {
     let mut app = TestApp::paused();
-    app.act([Intent::KillNode]);
-    for (intent, name, keeps_run) in [
-        (Intent::ShowPage(Some(FullPage::Glossary)), "Learn / Glossary", true),
-        (Intent::ShowPage(Some(FullPage::Files)), FullPage::Files.title(), true),
-        (Intent::ShowNewCluster(true), "A small cluster / Build a cluster", true),
-        (Intent::OpenScene(Scene::Compare), "Side by side", false),
-        (Intent::OpenScene(Scene::Raft), "Raft by hand", false),
-        (Intent::OpenScene(Scene::Scheduler), "Write a scheduler", false),
-        (Intent::Lab(LabIntent::Open("mig".to_owned())), "MIG", false),
+    let digest = app.press(Intent::KillNode).digest();
+    for (intent, name) in [
+        (Intent::ShowPage(Some(FullPage::Glossary)), "Learn / Glossary"),
+        (Intent::ShowPage(Some(FullPage::Files)), FullPage::Files.title()),
+        (Intent::ShowNewCluster(true), "A small cluster / Build a cluster"),
+        (Intent::OpenScene(Scene::Operations), "What really breaks"),
+        (Intent::OpenScene(Scene::Raft), "Raft by hand"),
+        (Intent::OpenScene(Scene::Scheduler), "Write a scheduler"),
+        (Intent::Lab(LabIntent::Open("mig".to_owned())), "MIG"),
     ] {
         let shown = breadcrumb_after(&mut app, intent);
         assert!(shown.starts_with(name), "{shown}");
         assert_eq!(breadcrumb_after(&mut app, Intent::GoHome), "A small cluster", "from {name}");
-        assert_eq!(app.simulation().world().interventions().len(), usize::from(keeps_run), "from {name}");
+        assert_eq!(app.digest(), digest, "from {name}");
     }
+}
+
+#[test]
+fn undo_takes_back_a_restart_even_after_a_double_click_and_a_later_action() {
+    let mut app = TestApp::paused();
+    let digest = app.press(Intent::KillNode).digest();
+    app.press(Intent::SameStartAgain).press(Intent::SameStartAgain);
+    assert!(app.simulation().world().interventions().is_empty());
+    assert!(
+        app.app
+            .world()
+            .resource::<Captions>()
+            .shown()
+            .offers
+            .iter()
+            .any(|offer| offer.intent == Intent::Undo)
+    );
+    app.press(Intent::KillLeader).press(Intent::Undo).press(Intent::Undo);
+    assert_eq!(app.digest(), digest);
+    assert!(app.press(Intent::Undo).simulation().world().interventions().is_empty());
 }
 
 #[test]

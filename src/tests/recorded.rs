@@ -1,4 +1,4 @@
-//! Replays seeded sequences of intents, and compares the page with what an earlier commit made of them.
+//! Replays seeded sequences of intents, and compares the page with a recording.
 //!
 //! The sequences leave out Escape and the logo, which only have to obey the laws of navigation. If this test fails, change
 //! the page, because scripts rely on these results. `RECORD=1` rewrites the file.
@@ -16,7 +16,7 @@ use super::TestApp;
 use super::fake_browser::{FakeBrowser, stall_workers};
 use crate::navigation::link::{switchyard_link, switchyard_open_link};
 
-const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/compatibility/intents-a2f28865.txt");
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/compatibility/intents.txt");
 const STEPS: usize = 70;
 const LINK_KEYS: &str =
     "scene lab step incident i t paused speed tab behind sel open cam colour lanes events moves";
@@ -50,24 +50,12 @@ pub(super) const INTENTS: &str = r#"[
 {"take_pen": "both"}, {"show_submit_job": true}, {"show_page": "scenes"}, {"show_page": null}, {"lab": "next"}
 ]"#;
 
-fn settle(app: &mut TestApp) {
-    for _ in 0..super::MAX_FRAMES {
-        (0..3).for_each(|_| app.frame());
-        let (state, playback) = (app.state(), &app.simulation().playback);
-        let is_seeking = playback.goal.is_some() || playback.playing && playback.seek.is_some();
-        if state["opening"] == false && state["lab"]["ready"] != false && !is_seeking {
-            return;
-        }
-    }
-    panic!("the page never comes to rest: {}", app.state());
-}
-
 fn observe(app: &TestApp) -> BTreeMap<&'static str, String> {
     let (link, state) = (switchyard_link(), app.state());
     let value = |key| link.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='));
     let mut seen: BTreeMap<_, _> =
         LINK_KEYS.split(' ').map(|key| (key, value(key).unwrap_or("-").to_owned())).collect();
-    seen.insert("digest", app.simulation().world().digest().to_string());
+    seen.insert("digest", app.digest());
     seen.insert("playing", state["playing"].to_string());
     seen
 }
@@ -78,7 +66,7 @@ fn record(start: &str, controls: Controls) -> String {
     browser.contents().controls = controls;
     let mut app = TestApp::in_browser(browser);
     assert_eq!(switchyard_open_link(&format!("v=1&{start}&paused=1")), None);
-    settle(&mut app);
+    app.settle();
     stall_workers();
     let intents: Vec<Value> = serde_json::from_str(INTENTS).unwrap();
     let (mut random, mut before, mut lines) = (stream(1, start), observe(&app), format!("# {start}\n"));
@@ -90,7 +78,7 @@ fn record(start: &str, controls: Controls) -> String {
             continue;
         }
         app.act([intent]);
-        settle(&mut app);
+        app.settle();
         let after = observe(&app);
         let changes = after.iter().filter(|(key, value)| before[*key] != **value);
         writeln!(lines, "{json}{}", String::from_iter(changes.map(|(key, value)| format!(" {key}={value}"))))

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use switchyard_actions::intent::{Intent, RaftIntent, Tab};
+use switchyard_actions::intent::{FullPage, Intent, RaftIntent, Tab};
 use switchyard_actions::scenes::{Picture, Scene, SceneRun};
 use switchyard_view::scenes::{SceneControl, SceneView};
 
@@ -16,7 +16,7 @@ fn open(app: &mut TestApp, link: &str) {
 }
 
 fn current(app: &TestApp) -> Option<Scene> {
-    app.page().scene(app.simulation().scene().map(|scene| scene.id))
+    app.page().scene()
 }
 
 fn view(app: &TestApp) -> &SceneView {
@@ -70,29 +70,36 @@ fn every_scene_can_be_opened_linked_left_and_reopened() {
 }
 
 #[test]
-fn a_scene_for_any_run_opens_by_its_name_and_by_its_tab() {
-    let mut app = TestApp::paused();
-    for scene in Scene::ALL {
-        let SceneRun::Any { tab, .. } = scene.definition().run else { continue };
-        let shown = |app: &mut TestApp| {
-            app.frame();
-            (current(app), view(app).panel.is_some(), app.page().open_tab())
-        };
-        open(&mut app, &format!("{}&t=0&paused=1", scene.link()));
-        assert_eq!(shown(&mut app), (Some(scene), true, None));
-        open(&mut app, "v=1&nodes=4&t=0&paused=1");
-        assert_eq!(shown(&mut app), (None, false, None));
+fn the_script_editor_opens_by_its_name_and_on_any_run_by_its_tab() {
+    let (mut app, scene) = (TestApp::paused(), Scene::Scheduler);
+    let shown = |app: &mut TestApp| {
+        app.frame();
+        (current(app), view(app).panel.is_some(), app.page().details())
+    };
+    open(&mut app, &format!("{}&t=0&paused=1", scene.link()));
+    assert_eq!(shown(&mut app), (Some(scene), true, None));
+    open(&mut app, "v=1&nodes=4&t=0&paused=1");
+    assert_eq!(shown(&mut app), (None, false, None));
 
-        app.act([Intent::OpenTab(tab), Intent::OpenTab(Tab::Raft)]);
-        assert_eq!(shown(&mut app), (Some(scene), false, Some(Tab::Raft)));
-        app.act([Intent::ToggleDock]);
-        let link = switchyard_link();
-        app.act([Intent::CloseDetails]);
-        assert_eq!(shown(&mut app), (None, false, None));
-        open(&mut app, &link);
-        assert_eq!(shown(&mut app), (Some(scene), true, None));
-        assert_eq!(app.simulation().world().fleet().nodes().len(), 4);
-    }
+    app.act([Intent::OpenTab(Tab::Script), Intent::OpenTab(Tab::Raft)]);
+    assert_eq!(shown(&mut app), (Some(scene), false, Some(Tab::Raft)));
+    app.act([Intent::ToggleDock]);
+    let link = switchyard_link();
+    app.act([Intent::CloseDetails]);
+    assert_eq!(shown(&mut app), (None, false, None));
+    open(&mut app, &link);
+    assert_eq!(shown(&mut app), (Some(scene), true, None));
+    assert_eq!(app.simulation().world().fleet().nodes().len(), 4);
+}
+
+#[test]
+fn the_forecasts_tab_keeps_a_run_without_a_snapshot_and_asks_for_one() {
+    let mut app = TestApp::paused();
+    open(&mut app, "v=1&nodes=4&t=0&paused=1&tab=now");
+    assert_eq!(
+        (app.page().page(), app.simulation().world().fleet().nodes().len()),
+        (Some(FullPage::Files), 4)
+    );
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Write a scheduler with its worker, links and labs.
 
-use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent, Tab};
+use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent};
+use switchyard_actions::location::Tool;
 
 use super::TestApp;
 use crate::navigation::link::switchyard_open_link;
@@ -27,7 +28,7 @@ fn a_link_carries_the_script_of_a_challenge() {
     let mut app = TestApp::paused();
     open(&mut app, "v=1&lab=own-scheduler&step=mean-wait");
     app.run_until(|state| state["script"]["footer"]["title"] == "Challenge:");
-    assert!(app.page().shows(Tab::Script));
+    assert!(app.page().shows(Tool::Script));
     run(&mut app, SHORTEST);
     assert_eq!(app.state()["script"]["footer"]["is_met"], true);
     app.act([Intent::Play]);

@@ -8,7 +8,7 @@ use switchyard_view::inference::Outlook;
 
 use super::start_times::ForecastSteps;
 use crate::driver::Simulation;
-use crate::output::panels::Page;
+use crate::navigation::Page;
 use crate::platform::clock::Instant;
 use crate::platform::redraw::RedrawState;
 
@@ -28,7 +28,7 @@ pub(super) fn advance(
 ) {
     outlook.0.take_if(|(run, _)| *run != simulation.run_id);
     let newest = simulation.timeline().history().world();
-    if page.0.open_tab() != Some(Tab::Inference) || newest.services().is_none() {
+    if page.details() != Some(Tab::Inference) || newest.services().is_none() {
         return;
     }
     let (began, playback) = (Instant::now(), &simulation.playback);

@@ -11,21 +11,17 @@ use bevy::prelude::*;
 
 use crate::app::AppSystems;
 use crate::features::hero::Hero;
-use crate::output::panels::carry_out;
 
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(start_times::ForecastSteps::default()).insert_resource(page::Shown::default());
-    app.init_non_send::<inference::DayOutlook>();
+    app.insert_resource(situation::Observed::default()).init_non_send::<open_scene::SceneSlot>();
+    app.insert_resource(start_times::ForecastSteps::default()).init_non_send::<inference::DayOutlook>();
+    app.insert_resource(page::Shown::default()).add_plugins(captions::plugin);
+    // A hero shows no text.
     app.add_systems(
         Update,
-        (
-            carry_out,
-            start_times::advance,
-            inference::advance,
-            page::refresh.run_if(not(resource_exists::<Hero>)),
-        )
+        (open_scene::advance, situation::observe, start_times::advance, inference::advance, page::refresh)
             .chain()
-            .in_set(AppSystems::UpdateViews),
+            .in_set(AppSystems::UpdateViews)
+            .run_if(not(resource_exists::<Hero>)),
     );
-    app.add_plugins(captions::plugin);
 }

@@ -1,15 +1,15 @@
 //! Keeps the viewer of the open scene, and works on its predictions in each frame.
 
 use std::time::Duration;
+use switchyard_actions::location::Tool;
 
 use bevy::prelude::*;
-use switchyard_actions::scenes::Scene;
+use switchyard_actions::scenes::SceneRun;
 use switchyard_view::scenes::{Run, SceneViewer};
 
 use crate::driver::{FrameCost, Simulation};
 use crate::features::labs::Labs;
-use crate::navigation::modes::Lesson;
-use crate::output::panels::Page;
+use crate::navigation::Page;
 use crate::platform::clock::Instant;
 use crate::platform::redraw::RedrawState;
 
@@ -49,21 +49,21 @@ impl Simulation {
 }
 
 pub(crate) fn advance(
-    (simulation, lesson, time): (Res<Simulation>, Res<State<Lesson>>, Res<Time<Real>>),
+    (simulation, time): (Res<Simulation>, Res<Time<Real>>),
     (cost, page, labs): (Res<FrameCost>, Res<Page>, Res<Labs>),
     mut slot: NonSendMut<SceneSlot>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    let is_guided = lesson.is_active() || simulation.is_on_detour();
+    let is_guided = page.is_in_lesson() || simulation.is_on_detour();
     // A lab or a detour has its own captions for the cluster, and a lab names the scene that it wants.
     let scene = simulation.scene().filter(|scene| !is_guided || scene.covers_cluster()).map(|scene| scene.id);
     let scene = labs.view().and_then(|lab| lab.scene).or(scene);
     // A scene that also has a run of its own stays beside Details, but not in a lab.
-    let is_shown = |tab| match Scene::of_tab(tab).and_then(|scene| scene.definition().also_opens_as) {
-        Some(_) => !is_guided,
-        None => page.0.shows(tab),
+    let is_shown = |tool: &Tool| match tool.scene().definition().run {
+        SceneRun::Any { .. } => page.shows(*tool) && !page.is_in_replay(),
+        _ => !is_guided,
     };
-    let scene = if page.0.scene_tab.is_some_and(is_shown) { page.0.scene(scene) } else { scene };
+    let scene = page.tool().filter(is_shown).map(Tool::scene).or(scene);
     if slot.viewer.scene != scene {
         slot.viewer = SceneViewer::new(scene);
     }

@@ -4,11 +4,13 @@ use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_actions::commands::attributed;
 use switchyard_actions::intent::{Coloring, Tab};
+use switchyard_actions::location::Location;
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{PageView, TabView};
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::backfill_gap::BackfillGap;
+use switchyard_view::breadcrumb::breadcrumb;
 use switchyard_view::captions::Topic;
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
@@ -21,7 +23,7 @@ use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::{LegendView, marks_of};
 use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
-use switchyard_view::page::PageState;
+use switchyard_view::options::ViewOptions;
 use switchyard_view::scene_builder::Subject;
 use switchyard_view::situation::Situation;
 use switchyard_view::staging::examined;
@@ -34,8 +36,9 @@ use crate::features::baseline::Baseline;
 use crate::features::compare::Comparison;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
-use crate::output::panels::{Page, Terminal};
-use crate::output::scene::{CurrentScene, Selected};
+use crate::features::terminal::Terminal;
+use crate::navigation::Page;
+use crate::output::scene::CurrentScene;
 use crate::platform::browser::Browser;
 use crate::views::captions::Captions;
 use crate::views::situation::{EVERY, Observed};
@@ -51,8 +54,8 @@ pub(crate) struct Shown {
 #[derive(Clone, PartialEq)]
 struct Made {
     forecast_steps: u64,
-    page: PageState,
-    selected: Vec<Thing>,
+    location: Location,
+    options: ViewOptions,
     colors: Coloring,
     is_playing: bool,
     /// The terminal's change counter.
@@ -68,7 +71,6 @@ pub(super) struct PageSources<'w> {
     captions: Res<'w, Captions>,
     scene: Res<'w, CurrentScene>,
     page: Res<'w, Page>,
-    selected: Res<'w, Selected>,
     baseline: Res<'w, Baseline>,
     labs: Res<'w, Labs>,
     presenter: Res<'w, Presenter>,
@@ -91,12 +93,12 @@ pub(super) fn refresh(
     time: Res<Time<Real>>,
     mut shown: ResMut<Shown>,
 ) {
-    let PageSources { simulation, observed, page, selected, details, .. } = &sources;
+    let PageSources { simulation, observed, page, details, .. } = &sources;
     let Some(situation) = &observed.situation else { return };
     let now = Made {
         forecast_steps: forecast.0,
-        page: page.0,
-        selected: selected.0.clone(),
+        location: Location::clone(page),
+        options: page.options,
         colors: simulation.scene_builder.job_colors().by,
         is_playing: simulation.playback.playing,
         typed: details.terminal.0.changes(),
@@ -136,27 +138,25 @@ impl PageSources<'_> {
 
     /// Builds the costly views. `update_live_parts` fills in the rest.
     fn build(&self, situation: &Situation, earlier_tab: Option<&TabView>) -> PageView {
-        let PageSources { simulation, scene, page, selected, baseline, browser, .. } = self;
+        let PageSources { simulation, scene, page, baseline, browser, .. } = self;
         let Observed { story, scene: scene_view, .. } = &*self.observed;
         let world = simulation.world();
-        let open = page.0.open_tab().filter(|_| scene_view.cover.is_none() && scene_view.panel.is_none());
+        let open = page.details().filter(|_| scene_view.cover.is_none() && scene_view.panel.is_none());
         let accounts = simulation.scene_builder.accounts();
-        let inspector = InspectorView::of_selection(world, accounts, &selected.0);
-        let subject = Subject {
-            open: page.0.open_node,
-            thing: examined(world, &page.0, selected.thing(), self.labs.view().is_some()),
-        };
+        let inspector = InspectorView::of_selection(world, accounts, page.selection());
+        let subject = Subject { open: page.open_node(), thing: examined(world, page) };
         let mut subjects =
             story.iter().filter(|story| !story.focus.shows_gap).flat_map(|story| &story.focus.subjects);
         let in_caption =
             subjects.find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
         let mut bar = ActionBarView::of(world, self.pace());
-        if page.0.settings {
+        if page.layers().settings {
             bar.daemons.trials = trials(world);
         }
         PageView {
-            state: page.0,
-            breadcrumb: default(),
+            location: Location::clone(page),
+            options: page.options,
+            breadcrumb: breadcrumb(page, world, &scene.0),
             scene: scene_view.clone(),
             bar,
             metrics: MetricsView {
@@ -180,12 +180,12 @@ impl PageSources<'_> {
             },
             lab: None,
             diagram: None,
-            form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
+            form: page.layers().form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
             legend: LegendView {
                 marks: marks_of(&scene.0),
                 ..simulation.scene_builder.job_colors().legend()
             },
-            selected: selected.thing(),
+            selected: page.selected(),
             tab: open.map(|tab| self.build_tab(tab, inspector.as_ref(), earlier_tab)),
             gap: situation.gap.as_ref().and_then(|gap| {
                 BackfillGap::of(world, gap, &|job| simulation.scene_builder.color_of(world, job))
@@ -193,7 +193,7 @@ impl PageSources<'_> {
             inspector,
             cards: Cards::of(world, simulation.scene_builder.job_colors(), subject, in_caption),
             loading: None,
-            menu: page.0.menu.map(|place| MenuView::of(world, place)),
+            menu: page.layers().menu.map(|place| MenuView::of(world, place)),
         }
     }
 
@@ -217,7 +217,15 @@ impl PageSources<'_> {
                     .filter(|_| is_followed)
                     .and_then(|job| InspectorView::of(world, accounts, Thing::Job(job)));
                 let inspector = inspector.or(yours.as_ref());
-                TabView::of(tab, time, accounts, &page.0, &details.terminal.0, inspector, earlier)
+                TabView::of(
+                    tab,
+                    time,
+                    accounts,
+                    (page, &page.options),
+                    &details.terminal.0,
+                    inspector,
+                    earlier,
+                )
             }
         };
         if let TabView::Events(events) = &mut view {

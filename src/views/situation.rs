@@ -22,7 +22,7 @@ use crate::features::compare::Surveying;
 use crate::features::files::Files;
 use crate::features::forecast::Forecast;
 use crate::features::labs::Labs;
-use crate::navigation::modes::Lesson;
+use crate::navigation::Page;
 use crate::views::captions::Captions;
 use crate::views::open_scene::SceneSlot;
 
@@ -59,7 +59,7 @@ pub(crate) struct Inputs {
 }
 
 pub(crate) fn observe(
-    (simulation, baseline, lesson): (Res<Simulation>, Res<Baseline>, Res<State<Lesson>>),
+    (simulation, baseline, page): (Res<Simulation>, Res<Baseline>, Res<Page>),
     (time, captions, mut slot): (Res<Time<Real>>, Res<Captions>, NonSendMut<SceneSlot>),
     (files, forecast, surveying): (Res<Files>, Res<Forecast>, Res<Surveying>),
     (labs, mut lab_sides): (Res<Labs>, Local<Option<(String, String)>>),
@@ -83,8 +83,8 @@ pub(crate) fn observe(
         leaders_term: world.leader().map(|(_, term)| term),
         comparison: baseline.map(|view| (view.since, view.swapped)),
         is_twin_behind: simulation.twin().map(|_| simulation.is_twin_behind()),
-        is_lab: lesson.is_active(),
-        may_follow: !lesson.is_active() && !captions.has_looked_away,
+        is_lab: page.is_in_lesson(),
+        may_follow: !page.is_in_lesson() && !captions.has_looked_away,
         price: world.price(),
     };
     let sides = labs.view().and_then(|lab| lab.sides.as_ref());

@@ -24,7 +24,7 @@ const ESSENTIALS = {
   quotas: [/^Reclaim/, /^The lender's wait/],
   nvl72: [/Two racks/, /^Time to finish/],
   compare: [/^Kill a node on both/, /^Mean wait/],
-  forecast: [/^Open the sample/, /^Choose files/],
+  forecast: [/^Try resuming/, /^Likely start/],
   scheduler: [/^Run/, /^Mean wait/],
   operations: [/^Stall/, /^Started so far/],
 };
@@ -65,6 +65,8 @@ test('every scene keeps its result and its main control, and lets a swipe scroll
         yard.state = `scene=${name}`;
         return yard.getState();
       }, name);
+      // A worker has to find the remedy first.
+      if (name === 'forecast') await figure.untilText(/Try resuming/);
       for (const viewport of [COLUMN, PHONE]) {
         await page.setViewportSize(viewport);
         await figure.settle();

@@ -38,7 +38,7 @@ test('Back leads out of a node, from a lab to Learn, and on to the run as it was
   const { digest } = await visited.runTo(960);
   await visited.act({ open_node: 2 });
   await at(/Node n03$/);
-  for (const [by, level] of /** @type {const} */ ([[-1, /Rack R1$/], [-1, /cluster$/], [1, /Rack R1$/]])) {
+  for (const [by, level] of /** @type {const} */ ([[-1, /cluster$/], [-1, /Node n03$/], [2, /Node n03$/]])) {
     await go(visited, by);
     await at(level);
   }
@@ -75,7 +75,7 @@ test('Scenes opens from its address, and Details offers only the views of the ch
   await arrive(visited, 'Write a scheduler', /scene=scheduler/);
   await visited.locate('Run your scheduler');
   await visited.act({ open_tab: 'now' });
-  await visited.untilText(/Take a snapshot/, 'Forecast');
+  await arrive(visited, 'Your files', /page=files/);
   assertNoErrors(visited);
 });
 
@@ -102,6 +102,25 @@ test('Back returns to a forecast, and time stands still behind a page', FULL, as
   await arrive(visited, 'Backfill', /lab=backfill/);
   await go(visited, -1);
   await visited.locate(/^Find a job/);
+  assertNoErrors(visited);
+});
+
+test("a reload restores the sample's what-if, and the logo leads back to the first run", async (t) => {
+  const visited = await visitReady(t);
+  await visited.act('pause');
+  await visited.act('kill_node');
+  const { digest } = await visited.runTo(900);
+  await visited.key('9');
+  await visited.press('Try resuming the nodes');
+  await arrive(visited, 'When will my job start?', /z=.*tab=now/);
+  await visited.press('Switchyard');
+  assert.equal((await arrive(visited, HOME, /crash_node/)).digest, digest);
+
+  await go(visited, -1);
+  await arrive(visited, 'When will my job start?', /z=.*tab=now/);
+  await visited.page.reload();
+  await visited.ready();
+  await visited.untilText(/Likely start\n14:51/, 'Forecast');
   assertNoErrors(visited);
 });
 

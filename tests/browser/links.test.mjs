@@ -30,7 +30,7 @@ test('the address is clean until the visitor acts, follows without history, and 
   for (const intent of ['pause', { open_tab: 'queue' }, { select: { rack: 2 } }, 'frame']) await visited.act(intent);
   await page.waitForFunction(() => /paused=1&tab=queue&sel=rack:2&cam=/.test(location.hash));
   const [before, link] = [await visited.state(), await linkOf(visited)];
-  assert.equal(await page.evaluate(() => history.length), entries + 1, 'only zooming in on the rack adds an entry');
+  assert.equal(await page.evaluate(() => history.length), entries + 2, 'only selecting the rack and zooming in on it add entries');
 
   await page.reload();
   await visited.ready();

@@ -28,10 +28,12 @@ test('page and command give the same times for the example, with a drain from th
   const visited = await visitReady(t);
   await visited.act('pause');
   await visited.key('9');
+  await visited.press('Use your own snapshot');
+  await visited.press('Take a snapshot');
   const [download] = await Promise.all([visited.page.waitForEvent('download'), visited.press('Save the script')]);
   assert.equal(await readFile(await download.path(), 'utf8'), await now('--script'));
 
-  await visited.press('Open the sample');
+  await visited.key('Escape');
   const { sentence, what_ifs: [drained] } = JSON.parse(await printed);
   await visited.untilCaption(/^Job 4661 could start between \S+ and 16:29/);
   await visited.press('Try resuming the nodes');

@@ -13,7 +13,7 @@ const CARDS = {
   progress: { title: 'Starting the simulation', about: 'Fast-forwarding to the moment at which it opens.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
   trace: {
     title: 'This link needs a trace file',
-    about: 'The link contains the sender’s actions, but not their trace. Open your own copy of the trace to continue. It stays in this browser.',
+    about: 'Links don’t contain traces or cluster files. Open the same files to continue. They stay in this browser.',
     buttons: { pick: 'Choose file', cancel: 'Cancel' },
   },
 };

@@ -17,6 +17,10 @@ pub enum IntentError {
     NoNodeIsUp,
     #[error("There is nothing to undo.")]
     NothingToUndo,
+    #[error("Undo isn't available in a lab. Use Back or Restart instead.")]
+    NoUndoInLab,
+    #[error("To check a replay, run a trace that has recorded start times.")]
+    NoRecordedWaits,
     #[error("There is nothing to repair.")]
     NothingToRepair,
     #[error("There is no outage to replay. Lose the metrics first.")]

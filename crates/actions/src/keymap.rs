@@ -1,6 +1,8 @@
 //! The table of keyboard shortcuts, used for input handling, tooltips and the help page.
 
 use crate::intent::{CutDirection, Intent, LabIntent, Tab};
+use crate::page_command::PageCommand;
+use crate::scenes::Scene;
 use crate::timeline::StopCondition;
 
 /// A logical key, independent of its position on the keyboard.
@@ -65,11 +67,11 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('6'), Intent::OpenTab(Tab::Events), "Events"),
     row(Key::Char('7'), Intent::OpenTab(Tab::Invariants), "Invariants"),
     row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Full comparison"),
-    row(Key::Char('9'), Intent::OpenTab(Tab::Now), "When will my job start?"),
+    row(Key::Char('9'), Intent::OpenScene(Scene::Forecast), "When will my job start?"),
     row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "What really breaks"),
     row(Key::Char('d'), Intent::ToggleDock, "Open or close Details"),
     row(Key::Char('?'), Intent::ToggleHelp, "Show these shortcuts"),
-    row(Key::Escape, Intent::Escape, "Close a menu, go up one level, or close Details"),
+    row(Key::Escape, Intent::EscapeKey, "Close a menu, go up one level, or leave the scene"),
 ];
 
 /// Help text for the camera's keyboard, pointer and touch controls. The scene handles this input itself.
@@ -121,6 +123,11 @@ pub fn intent_of(key: Key) -> Option<Intent> {
 /// The label of the key for this intent.
 pub fn key_for(intent: &Intent) -> Option<String> {
     key_of(intent).map(Key::label)
+}
+
+/// The label of the key that sends this command.
+pub fn key_for_command(command: &PageCommand) -> Option<String> {
+    ROWS.iter().find(|row| PageCommand::from(row.intent.clone()) == *command).map(|row| row.key.label())
 }
 
 /// The key for this intent.

@@ -1,7 +1,8 @@
 //! What an operator can ask of a running world, and the words that describe it. The page, the terminal, labs and the command line share both.
 //!
-//! A request is an [`Intent`](intent::Intent). [`resolve`](resolve::resolve) turns it into commands for the world or into a change
-//! of playback on the [`Timeline`](timeline::Timeline). [`events`] and [`words`] say what happened.
+//! A request is an [`Intent`](intent::Intent), which the page converts into a [`PageCommand`](page_command::PageCommand). That
+//! changes the visitor's [`Location`](location::Location), the playback of the [`Timeline`](timeline::Timeline), or, through
+//! [`resolve`](mod@resolve), the world. [`events`] and [`words`] say what happened.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 pub mod accounts;
@@ -20,19 +21,20 @@ pub mod intent_error;
 pub mod job_table;
 pub mod keymap;
 pub mod kubernetes;
+pub mod location;
 pub mod mark;
 pub mod message;
 pub mod names;
 pub mod operations;
 pub mod pace;
-pub mod saved_run;
-
+pub mod page_command;
 pub mod policy;
 pub mod queue;
 pub mod quorum;
 pub mod raft_by_hand;
 pub mod requests;
 pub mod resolve;
+pub mod saved_run;
 pub mod scenes;
 pub mod selection;
 

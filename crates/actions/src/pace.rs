@@ -1,5 +1,7 @@
 //! Playback speed: its range, its presets and the slider's scale.
 
+use crate::intent_error::IntentError;
+
 /// The slowest speed, in simulated seconds per second: a message takes two to three seconds.
 pub const SLOWEST: f64 = 0.001;
 /// The fastest speed: ten hours per second, if the computer can keep up.
@@ -58,6 +60,14 @@ pub fn words(speed: f64) -> String {
     let rest = rest.trim_end_matches('0');
     let whole = crate::words::grouped(whole.parse().unwrap_or(0));
     if rest.is_empty() { format!("{whole}×") } else { format!("{whole}.{rest}×") }
+}
+
+/// A speed that a script or a host page has asked for, within the valid range.
+///
+/// # Errors
+/// If it isn't positive.
+pub fn checked(speed: f64) -> Result<f64, IntentError> {
+    if speed > 0.0 { Ok(clamp(speed)) } else { Err(IntentError::Speed { found: speed }) }
 }
 
 #[cfg(test)]

@@ -16,9 +16,9 @@ mod packing;
 mod parts;
 #[cfg(test)]
 mod plan_tests;
-mod presentation;
 mod read;
 mod released;
+mod samples;
 #[cfg(test)]
 mod scene_tests;
 mod share;
@@ -36,20 +36,21 @@ pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};
 pub use packing::{deflate, inflate_up_to};
 pub use parts::{pack, read_moves, unpack, write_moves};
-pub use presentation::Presentation;
 pub use released::implied_scene;
+pub use samples::SAMPLE_SNAPSHOT;
 pub use share::report;
 pub use simple::SimpleLink;
 use switchyard_actions::baseline::{Swap, visitor_acts};
 pub use switchyard_actions::camera::Camera;
-use switchyard_actions::events::EventFilter;
-use switchyard_actions::intent::{Coloring, FullPage, Intent, LaneOf, Tab};
-use switchyard_actions::thing::Thing;
+use switchyard_actions::intent::{FullPage, Intent};
+pub use switchyard_actions::location::{Display, Presentation};
+use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::compare::Compared;
 use switchyard_engine::what_if::Question;
+use switchyard_forecast::Change;
 use switchyard_lessons::lab::{Move, Session};
-use switchyard_model::{NodeId, SimTime};
+use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, Scenario};
 pub use write::Writer;
 
@@ -77,6 +78,7 @@ pub struct Link {
     pub compared: Option<Compared>,
     /// The New cluster form opens with this question.
     pub what_if: Option<Question>,
+    pub forecast: ForecastQuestion,
     /// A link to a page says nothing else, and leaves the run behind the page alone.
     pub page: Option<FullPage>,
     pub present: Option<Presentation>,
@@ -93,41 +95,12 @@ pub struct Moment {
     pub end: Option<SimTime>,
 }
 
-/// How the run is shown.
+/// What the visitor has asked of a snapshot's forecast.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Display {
-    /// `Some(None)` collapses the dock.
-    pub tab: Option<Option<Tab>>,
-    /// The tab name of the scene that comes back when `tab` is closed.
-    pub behind: Option<Tab>,
-    pub selection: Option<Vec<Thing>>,
-    /// The node that is pulled out of its rack.
-    pub open: Option<NodeId>,
-    pub camera: Option<Camera>,
-    pub colors: Option<Coloring>,
-    pub lanes: Option<LaneOf>,
-    pub events: Option<EventFilter>,
-}
-
-impl Display {
-    pub const COLORS: Coloring = Coloring::Account;
-    pub const LANES: LaneOf = LaneOf::Node;
-    pub const EVENTS: EventFilter = EventFilter::All;
-
-    /// Applies a lab's display intent, unless that setting already has a value. Returns whether it is a
-    /// display intent.
-    fn fill(&mut self, intent: &Intent) -> bool {
-        match *intent {
-            Intent::OpenTab(tab) => self.tab = self.tab.or(Some(Some(tab))),
-            Intent::Select(thing) => drop(self.selection.get_or_insert_with(|| thing.into_iter().collect())),
-            Intent::Home => self.camera = self.camera.or(Some(Camera::Home)),
-            Intent::Show(thing) => self.camera = self.camera.or(Some(Camera::On(thing))),
-            Intent::ColourBy(by) => self.colors = self.colors.or(Some(by)),
-            Intent::GanttBy(lanes) => self.lanes = self.lanes.or(Some(lanes)),
-            _ => return false,
-        }
-        true
-    }
+pub struct ForecastQuestion {
+    /// The search for a job, a user or a name.
+    pub find: String,
+    pub changes: Vec<Change>,
 }
 
 impl Link {
@@ -159,12 +132,14 @@ impl Link {
         self.paused = (playing != (lab.is_none() || run.is_some())).then_some(!playing);
         // Keep a default value if the lab could override it.
         let chooses = |kind: fn(&Intent) -> bool| lab.is_some_and(|lab| lab.lab().intents().any(kind));
-        let Display { selection, camera, colors, lanes, events, .. } = &mut self.display;
+        let Display { selection, camera, colors, lanes, events, jobs, sort, .. } = &mut self.display;
         selection.take_if(|all| all.is_empty() && !chooses(|one| matches!(one, Intent::Select(Some(_)))));
         camera.take_if(|camera| *camera == Camera::Home && !chooses(|one| matches!(one, Intent::Show(_))));
         colors.take_if(|by| *by == Display::COLORS && !chooses(|one| matches!(one, Intent::ColourBy(_))));
         lanes.take_if(|lanes| *lanes == Display::LANES && !chooses(|one| matches!(one, Intent::GanttBy(_))));
         events.take_if(|events| *events == Display::EVENTS);
+        jobs.take_if(|jobs| *jobs == QueueFilter::default());
+        sort.take_if(|sort| *sort == (Column::default(), false));
         self.questions = lab.is_some();
         let Some(lab) = lab else {
             self.acts.take_if(|acts| acts.is_empty());

@@ -46,6 +46,7 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
         Base::Scenario(scenario) => check_scenario(scenario, &mut commands)?,
         Base::LabFile(lab) => check_lab(lab, &mut commands)?,
     };
+    require(link.forecast.changes.len() <= 100, "more than 100 changes to a forecast")?;
     check_commands(&commands, nodes)
 }
 

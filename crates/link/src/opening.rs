@@ -6,9 +6,7 @@ use std::sync::Arc;
 
 use switchyard_actions::baseline::{Swap, visitor_acts};
 use switchyard_actions::intent::Intent;
-use switchyard_actions::resolve::known;
 use switchyard_actions::scenes::{OpenScene, Worlds};
-use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::{Timeline, is_flooded};
 use switchyard_actions::twin::Twin;
 use switchyard_actions::words::span;
@@ -18,7 +16,7 @@ use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, LateStart};
 
-use super::{Files, Link, LinkError, SPEED, implied_scene};
+use super::{Camera, Display, Files, Link, LinkError, SPEED, implied_scene};
 
 const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages in flight");
 
@@ -171,10 +169,10 @@ impl Opening {
         let Retrace { mut session, earlier_intents, .. } = retrace;
         let (display, last) = (&mut self.link.display, session.outbox());
         for intent in earlier_intents.iter().chain(last.iter()).rev() {
-            display.fill(intent);
+            fill(display, intent);
         }
         // Drop `RunTo` as well, since the link sets the time.
-        last.retain(|intent| !display.fill(intent) && !matches!(intent, Intent::RunTo(_)));
+        last.retain(|intent| !fill(display, intent) && !matches!(intent, Intent::RunTo(_)));
         self.plan(&visitor_acts(session.world(), &self.source.scenario), session.world().now());
         self.session = self.link.questions.then_some(session);
     }
@@ -222,10 +220,18 @@ impl Opening {
             _ => implied_scene(&self.source),
         }
     }
+}
 
-    /// The link's selected objects that exist in the run.
-    pub fn selection(&self) -> Vec<Thing> {
-        let things = self.link.display.selection.iter().flatten();
-        things.filter_map(|thing| known(self.time.world(), *thing).ok()).collect()
+/// Applies a lab's display intent, unless that setting already has a value. Returns whether it is a display intent.
+fn fill(display: &mut Display, intent: &Intent) -> bool {
+    match *intent {
+        Intent::OpenTab(tab) => display.tab = display.tab.or(Some(Some(tab))),
+        Intent::Select(thing) => drop(display.selection.get_or_insert_with(|| thing.into_iter().collect())),
+        Intent::Home => display.camera = display.camera.or(Some(Camera::Home)),
+        Intent::Show(thing) => display.camera = display.camera.or(Some(Camera::On(thing))),
+        Intent::ColourBy(by) => display.colors = display.colors.or(Some(by)),
+        Intent::GanttBy(lanes) => display.lanes = display.lanes.or(Some(lanes)),
+        _ => return false,
     }
+    true
 }

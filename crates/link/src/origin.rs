@@ -188,7 +188,7 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
     let file =
         files.traces.iter().rfind(|file| file.checksums.contains(trace)).cloned().ok_or(match files.traces {
             [] => "To see the same run, drop the same trace here or browse for it.",
-            _ => "This is a different trace. Drop the same file that the sender used.",
+            _ => "This is a different trace. Drop the same file that this run used.",
         });
     Ok(with_defaults(match machines {
         Machines::Derived => RunSource::imported(file?, FleetChoice::Derived, None, SEED),
@@ -205,7 +205,7 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
         Machines::Yard => RunSource::imported(file?, FleetChoice::Yard, None, SEED),
         Machines::SlurmConf(wanted) => {
             let site = lone_site(files, wanted)
-                .ok_or("The trace matches. Now drop the slurm.conf that the sender used.");
+                .ok_or("The trace matches. Now drop the slurm.conf that this run used.");
             let mut source = RunSource::imported(file?, FleetChoice::Described, Some(site?), SEED);
             source.scenario.policies.iter_mut().for_each(|policy| policy.preempt = None);
             RunSource::new(source.scenario, source.jobs)
@@ -213,23 +213,23 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
         Machines::Site(wanted) => {
             let all = files.site.filter(|site| joint_checksum(&site.files) == wanted);
             let site = all.or_else(|| lone_site(files, wanted));
-            let site = site.ok_or("The trace matches. Now drop the slurm.conf that the sender used, along with its related files.");
+            let site = site.ok_or("The trace matches. Now drop the slurm.conf that this run used, along with its related files.");
             RunSource::imported(file?, FleetChoice::Described, Some(site?), SEED)
         }
         Machines::Scenario(wanted) => {
             let (file, scenario) =
                 (file?, files.scenario.filter(|(file, _)| file.checksums.contains(wanted)));
             let (_, scenario) =
-                scenario.ok_or("The trace matches. Now drop the scenario file that the sender used.")?;
+                scenario.ok_or("The trace matches. Now drop the scenario file that this run used.")?;
             return Ok(RunSource::new(scenario.clone(), JobSource::File(file)));
         }
         Machines::Snapshot => {
             let source = files
                 .snapshot
-                .ok_or("Drop the same snapshot here, along with any other files that the sender used.")?;
+                .ok_or("Drop the same snapshot here, along with any other files that this run used.")?;
             if snapshot_checksum(source) != Some(trace) {
                 return Err(
-                    "This is a different snapshot, or the sender used additional files, such as a slurm.conf or a job history.",
+                    "This is a different snapshot, or this run used additional files, such as a slurm.conf or a job history.",
                 );
             }
             RunSource { scenario: Scenario { seed: SEED, ..source.scenario.clone() }, ..source.clone() }
@@ -297,7 +297,7 @@ impl Origin {
         if let Some(wanted) = self.queues {
             let queues = files.import.and_then(Import::queues).filter(|queues| queues.checksum() == wanted);
             source = queues
-                .ok_or("The trace matches. Now drop the queue manifests that the sender used.")?
+                .ok_or("The trace matches. Now drop the queue manifests that this run used.")?
                 .applied_to(source);
         }
         if source.clock != self.clock {

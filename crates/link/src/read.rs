@@ -3,6 +3,7 @@
 
 use std::sync::{Arc, LazyLock};
 
+use switchyard_actions::entry::EntryId;
 use switchyard_actions::pace;
 use switchyard_actions::scenes::{Scene, SceneKeys, SceneRun};
 use switchyard_engine::compare::Plan;
@@ -20,7 +21,10 @@ use super::origin::NODES;
 use super::packing::{Pairs, inflate, pairs, repaired_pairs};
 use super::released::is_shorthand;
 use super::values::{act, camera, items, lab_move, moment, number, seconds, value_of, whole};
-use super::{Base, Compared, Display, Link, LinkError, Machines, Moment, Origin, Presentation, limits};
+use super::{
+    Base, Compared, Display, ForecastQuestion, Link, LinkError, Machines, Moment, Origin, Presentation,
+    limits,
+};
 
 const SECONDS: &str = "seconds or a duration, such as 90.5 or 2h";
 const WHOLE: &str = "a whole number";
@@ -203,6 +207,15 @@ impl Keys {
             behind: self.text("behind").and_then(value_of),
             selection: self.text("sel").map(things),
             open: self.text("open").and_then(value_of),
+            entry: self.text("entry").and_then(|text| {
+                let (index, term) = text.split_once(',')?;
+                Some(EntryId { index: index.parse().ok()?, term: term.parse().ok()? })
+            }),
+            has_replay_check: self.text("check") == Some("1"),
+            jobs: self.text("jobs_filter").and_then(value_of),
+            sort: self
+                .text("jobs_sort")
+                .and_then(|text| Some((value_of(text.trim_start_matches('-'))?, text.starts_with('-')))),
             camera: self.text("cam").and_then(camera),
             colors: self.text("colour").and_then(value_of),
             lanes: self.text("lanes").and_then(value_of),
@@ -217,6 +230,14 @@ impl Keys {
         let question =
             setting.map_or_else(|| text.to_owned(), |setting| with_plus_signs(setting, text)).parse();
         question.map(Some).map_err(|_| LinkError::value("what_if", text, "a question, such as nodes:40"))
+    }
+
+    fn forecast(&self) -> Result<ForecastQuestion, LinkError> {
+        let changes = self.get("forecast_changes", r#"a list, such as [["drain","n1"]]"#, |text| {
+            serde_json::from_str(text).ok()
+        })?;
+        let find = self.text("forecast_find").unwrap_or_default().to_owned();
+        Ok(ForecastQuestion { find, changes: changes.unwrap_or_default() })
     }
 
     fn calibration(&self) -> Result<Option<CalibrationChoice>, LinkError> {
@@ -326,6 +347,7 @@ impl Link {
             display: keys.display(),
             compared: keys.compared()?,
             what_if: keys.question()?,
+            forecast: keys.forecast()?,
             page: None,
             present,
             slide: keys.get("slide", "a slide number, starting at 1", |text| {

@@ -14,7 +14,9 @@ impl Origin {
     /// Tells the sender what the link contains.
     pub fn about(&self) -> &'static str {
         match &self.base {
-            Base::Yard(_) | Base::Scene | Base::Plan(_) if !self.base.needs_files() => {
+            Base::Yard(_) | Base::Scene | Base::Plan(_) | Base::Trace(..)
+                if !self.base.needs_files() || self.is_sample() =>
+            {
                 "The link opens this run as it was when you pressed Share, including all your changes."
             }
             Base::Lab(_) => {
@@ -36,6 +38,10 @@ impl Origin {
             {
                 "Your trace stays private. The link contains only its checksum and your changes, including any drain \
                  reasons you typed. It has no file names, users or accounts. The recipient needs the same file."
+            }
+            Base::Trace(_, Machines::Snapshot) => {
+                "Your snapshot stays private. The link contains only its checksum and your changes, including the \
+                 names of the jobs and nodes in them. The recipient needs the same files."
             }
             _ => {
                 "Your job and cluster files stay private. The link contains only their checksums and your changes, \

@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 use proptest::prelude::*;
-use switchyard_actions::intent::FleetChoice;
+use switchyard_actions::intent::{Coloring, FleetChoice};
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::Import;

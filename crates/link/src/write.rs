@@ -8,6 +8,11 @@
 //!   a challenge, `t90` wait until, `e` end of step, `r` restart, or an intervention.
 //! - **`from`, `from_limits`:** The start time and limit model of a run opened from the results of Run all jobs.
 //! - **`compare_yard`:** 1 if only the comparison uses the built-in workload.
+//! - **`check`:** 1 opens the replay check. With `what_if`, it opens What if.
+//! - **`forecast_changes`:** The forecast's what-if, as JSON such as `[["drain","gpu[01-04]"]]`.
+//! - **`forecast_find`:** The forecast's search. The page writes it only for the sample.
+//! - **`entry`:** The index and term of the selected entry in the Raft log.
+//! - **`jobs_filter`, `jobs_sort`:** The job list's filter and sort column. A leading `-` sorts in descending order.
 //! - **`lease`:** The node lease in seconds, if not 300 or the file's.
 //! - **`scenario`, `lab_file`:** File contents.
 //! - **`trace`, `trace_conf`, `trace_scenario`, `trace_snapshot`, `trace_queues`:** File checksums.
@@ -29,7 +34,7 @@ use super::limits::{self, MOST_CHARS, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, T
 use super::origin::NODES;
 use super::packing::deflate;
 use super::values::{act_text, camera_text, is_plain, moment_text, move_text, text_of};
-use super::{Base, Compared, Link, LinkError, Machines};
+use super::{Base, Compared, ForecastQuestion, Link, LinkError, Machines};
 
 /// A longer value is compressed.
 const READABLE_CHARS: usize = 200;
@@ -142,10 +147,21 @@ impl Parts {
             parts.number("results", (!has_results).then_some(0));
         }
         parts.put("what_if", link.what_if.as_ref().map(Question::for_link));
+        let ForecastQuestion { find, changes } = &link.forecast;
+        parts.put("forecast_find", (!find.is_empty()).then(|| find.clone()));
+        parts.put("forecast_changes", serde_json::to_string(changes).ok().filter(|_| !changes.is_empty()));
+        parts.number("check", display.has_replay_check.then_some(1));
         parts.list("tab", display.tab.map(|tab| tab.iter().map(text_of).collect()));
         parts.put("behind", display.behind.as_ref().map(text_of));
         parts.put("lanes", display.lanes.as_ref().map(text_of));
         parts.put("events", display.events.as_ref().map(text_of));
+        parts.put("jobs_filter", display.jobs.as_ref().map(text_of));
+        let sign = |is_descending| if is_descending { "-" } else { "" };
+        parts.put(
+            "jobs_sort",
+            display.sort.map(|(by, is_descending)| sign(is_descending).to_owned() + &text_of(&by)),
+        );
+        parts.put("entry", display.entry.map(|entry| format!("{},{}", entry.index, entry.term)));
         parts.put("colour", display.colors.as_ref().map(text_of));
         parts.list(
             "sel",

@@ -74,7 +74,7 @@ pub(crate) fn action_bar_ui(
         None => row.shrink2(vec2(GAP, 0.0)),
     };
     match &view.lab {
-        _ if view.state.is_following => crate::script::way_back_ui(ui, center),
+        _ if view.location.is_in_replay() => crate::script::way_back_ui(ui, center),
         Some(lab) if lab.is_hands_on() => controls_ui(ui, &view.scene, center, false, out),
         Some(lab) => steps_ui(ui, lab, center),
         None if let Some(ScenePanel::Forecast(forecast)) = &view.scene.panel => {

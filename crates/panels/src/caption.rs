@@ -40,11 +40,11 @@ const fn button_height(kind: LayoutKind) -> f32 {
 
 /// A lab aims the camera by itself, so only an open node counts there.
 fn offers_zoom_out(view: &PageView) -> bool {
-    let is_close_up = view.breadcrumb.is_close_up || view.cards.step.is_some();
+    let is_close_up = view.location.is_close_up() || view.cards.step.is_some();
     let is_covered = view.lab.as_ref().is_some_and(|lab| lab.quiz.is_some());
-    view.state.controls == Controls::Minimal
+    view.options.controls == Controls::Minimal
         && !is_covered
-        && (view.state.open_node.is_some() || is_close_up && view.lab.is_none())
+        && (view.location.open_node().is_some() || is_close_up && view.lab.is_none())
 }
 
 pub(crate) fn caption_room(ctx: &Context, view: &PageView, band: Rect, layout: &PanelLayout) -> CaptionRoom {
@@ -71,7 +71,7 @@ pub(crate) fn caption_room(ctx: &Context, view: &PageView, band: Rect, layout: &
 /// scene doesn't move with each sentence.
 pub(crate) fn caption_height(ctx: &Context, view: &PageView, caption: &Caption) -> f32 {
     let page = ctx.content_rect();
-    let kind = LayoutKind::of(page, view.state.controls);
+    let kind = LayoutKind::of(page, view.options.controls);
     if kind == LayoutKind::Desktop {
         return 0.0;
     }
@@ -80,7 +80,7 @@ pub(crate) fn caption_height(ctx: &Context, view: &PageView, caption: &Caption) 
         if text.is_empty() { 0.0 } else { galley.rows.len() as f32 }
     };
     let (width, font) = (page.width() - 40.0, FontId::proportional(SMALLEST_TEXT));
-    let has_link = caption.lab.is_some() && view.state.controls == Controls::Full;
+    let has_link = caption.lab.is_some() && view.options.controls == Controls::Full;
     let buttons = caption.offers.len() + usize::from(offers_zoom_out(view));
     let body = if !is_stacked(kind, page.width()) {
         let taken = 120.0 * (buttons + usize::from(has_link)) as f32;
@@ -90,9 +90,9 @@ pub(crate) fn caption_height(ctx: &Context, view: &PageView, caption: &Caption) 
     } else {
         17.5 * lines(&format!("{} {}", caption.body, if has_link { LAB_LINK } else { "" }), font, width)
     };
-    let margins = if view.state.controls == Controls::Full { 6.0 } else { 14.0 };
+    let margins = if view.options.controls == Controls::Full { 6.0 } else { 14.0 };
     let needed = 22.0 * lines(&caption.title, strong_font(18.0), width) + body + margins;
-    let story = Id::new((&view.breadcrumb.run_name, view.lab.as_ref().map(|lab| &lab.step), width as u32));
+    let story = Id::new((view.location.run_name(), view.lab.as_ref().map(|lab| &lab.step), width as u32));
     ctx.data_mut(|data| {
         let kept = data.get_temp_mut_or(Id::new("caption height"), (story, needed));
         let continues = kept.0 == story && caption.topic != Topic::Headline;

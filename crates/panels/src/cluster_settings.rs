@@ -20,7 +20,7 @@ const TITLE: &str = "Cluster settings";
 const CLOSE: Intent = Intent::ShowPolicies(false);
 
 pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
-    let is_desktop = LayoutKind::of(ctx.content_rect(), view.state.controls) == LayoutKind::Desktop;
+    let is_desktop = LayoutKind::of(ctx.content_rect(), view.options.controls) == LayoutKind::Desktop;
     let mut parts = Vec::new();
     let mut links = view.scene.size.as_ref().map(|menu| menu.items.clone()).unwrap_or_default();
     if view.scene.cover.is_none() {
@@ -30,7 +30,7 @@ pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
         let of_side = view.scene.sides.as_ref().and_then(|sides| sides.limits.as_ref());
         parts.extend(scheduler(ctx, &view.bar.policy, of_side.unwrap_or(&view.bar.policy.limits)));
         parts.extend(daemons(&view.bar.daemons));
-        let can_leave = view.state.controls == Controls::Full && view.lab.is_none();
+        let can_leave = view.options.controls == Controls::Full && view.lab.is_none();
         let others = [
             (!is_desktop, "Draw a partition", Intent::TakePen(Some(CutDirection::Both))),
             (view.bar.can_check, "Replay check", Intent::ShowReplayCheck(true)),

@@ -1,7 +1,7 @@
 //! Your files: a card for each file, beside the cluster that they describe. `web/scene-panels.css` styles it.
 
 use egui::{Context, Frame, Rect};
-use switchyard_actions::intent::{ImportIntent, Intent, NowIntent, Tab};
+use switchyard_actions::intent::{ImportIntent, Intent, NowIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{counted, grouped};
 use switchyard_engine::import::SizeQuestion;
@@ -15,6 +15,7 @@ use crate::outbox::Outbox;
 use crate::page::area;
 use crate::real_size::RealSize;
 use crate::scene_panel::{block, command};
+use crate::snapshot_help;
 use crate::ui_colors::UiColors;
 
 const SACCT: &str =
@@ -27,7 +28,7 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
     let problems =
         list.problems.iter().map(|problem| text("p.tile.padded.error", problem).set("role", "alert"));
     if list.rows.is_empty() {
-        return block(ctx, "files", *free, group("div.invitation", problems).with(invitation()));
+        return block(ctx, "files", *free, group("div.invitation", problems).with(invitation(ctx)));
     }
     let size = free.size();
     let is_beside = size.x >= 600.0;
@@ -94,7 +95,7 @@ fn preview_ui(ctx: &Context, files: &FilesScene, free: &mut Rect) {
     area(ctx, "diagram", room, frame, |ui| html::show(ui, "preview", room, content));
 }
 
-fn invitation() -> [Element; 3] {
+fn invitation(ctx: &Context) -> Vec<Element> {
     let drop = [
         text("h3", "Drop files anywhere on this page"),
         text(
@@ -116,10 +117,9 @@ fn invitation() -> [Element; 3] {
         ),
         group("div.inline", [text("button", "Try a sample history").sends(&Intent::OpenSampleFiles)]),
     ];
-    let snapshots = [
-        text("button", "Try a sample snapshot").sends(&Intent::Now(NowIntent::OpenExample)),
-        text("button.quiet", "Take a snapshot").sends(&Intent::OpenTab(Tab::Now)),
-    ];
+    let (help, shows_help) = text("button.quiet.menu", "Take a snapshot").disclosure(ctx, "snapshot help");
+    let snapshots =
+        [text("button", "Try a sample snapshot").sends(&Intent::Now(NowIntent::OpenExample)), help];
     let forecast = [
         text("h3", "Forecast your queue"),
         text(
@@ -129,7 +129,12 @@ fn invitation() -> [Element; 3] {
         html::picture("forecast"),
         group("div.inline", snapshots),
     ];
-    [group("div.drop", drop), group("div.tile.padded", replay), group("div.tile.padded", forecast)]
+    let mut tiles = vec![replay.into(), forecast.into()];
+    if shows_help {
+        tiles.extend([snapshot_help::slurm(), snapshot_help::kubernetes()]);
+    }
+    let tiles = tiles.into_iter().map(|parts| group("div.tile.padded", parts));
+    std::iter::once(group("div.drop", drop)).chain(tiles).collect()
 }
 
 fn button(label: &str, intent: ImportIntent) -> Element {

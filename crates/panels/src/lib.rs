@@ -70,6 +70,7 @@ mod setup;
 mod side_panel_tests;
 mod sides;
 mod slide_figure;
+mod snapshot_help;
 mod speed;
 mod style;
 pub mod system_text;

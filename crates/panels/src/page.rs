@@ -9,11 +9,11 @@ use egui::{
 };
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::Tab;
+use switchyard_actions::location::Location;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::backfill_gap::BackfillGap;
-use switchyard_view::breadcrumb::Breadcrumb;
 use switchyard_view::captions::Caption;
 use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
@@ -24,7 +24,7 @@ use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::LegendView;
 use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
-use switchyard_view::page::PageState;
+use switchyard_view::options::ViewOptions;
 use switchyard_view::scenes::SceneView;
 use switchyard_view::timeline::TimelineView;
 
@@ -51,8 +51,10 @@ use crate::widgets::{paint_card, show_scroll_bars};
 /// Everything that the page shows, except for the caption.
 #[derive(Debug)]
 pub struct PageView {
-    pub state: PageState,
-    pub breadcrumb: Breadcrumb,
+    pub location: Location,
+    pub options: ViewOptions,
+    /// The names of the location's levels.
+    pub breadcrumb: Vec<String>,
     pub scene: SceneView,
     pub bar: ActionBarView,
     pub metrics: MetricsView,
@@ -219,13 +221,13 @@ impl PageUi {
 /// Draws the dialogs on top of all panels.
 pub(crate) fn dialogs_ui(ctx: &Context, view: &PageView, out: &mut Outbox) {
     crate::header::main_menu_ui(ctx, view);
-    if view.state.settings {
+    if view.location.layers().settings {
         crate::cluster_settings::cluster_settings_ui(ctx, view);
     }
-    if view.state.legend {
+    if view.location.layers().legend {
         crate::legend::legend_ui(ctx, &view.legend);
     }
-    if view.state.help {
+    if view.location.layers().help {
         match &view.scene.cover {
             Some(cover) => shortcuts_ui(ctx, cover.shortcuts),
             None => help_ui(ctx),

@@ -54,7 +54,7 @@ impl PageUi {
                 ctx,
                 replicas,
                 free.with_min_y(free.top() + 6.0),
-                &view.state,
+                &view.location,
                 true,
             );
         }
@@ -118,7 +118,7 @@ pub fn blank_ui(ctx: &Context, out: &mut Outbox) {
 }
 
 fn sentence_ui(ui: &Ui, view: &PageView, caption: &Caption, is_narrow: bool) {
-    let (is_whole, is_close_up) = (view.scene.presents_whole_caption, view.breadcrumb.is_close_up);
+    let (is_whole, is_close_up) = (view.scene.presents_whole_caption, view.location.is_close_up());
     let band = ui.max_rect();
     let (middle, side) = (band.top() + 22.0, if is_narrow { 12.0 } else { 24.0 });
     // A slide's supporting line is its subject. That of other captions is too long for the back row.
@@ -141,10 +141,10 @@ fn sentence_ui(ui: &Ui, view: &PageView, caption: &Caption, is_narrow: bool) {
 
 /// The slide's subject shares this row, so only a wide page also names the scene.
 fn breadcrumb(view: &PageView, is_wide: bool) -> html::Element {
-    if view.state.controls != Controls::Full {
+    if view.options.controls != Controls::Full {
         return text("div.breadcrumb", "");
     }
-    let scene = is_wide.then(|| text("button", &view.breadcrumb.run_name).sends(&Intent::ToggleProjector));
+    let scene = is_wide.then(|| text("button", view.location.run_name()).sends(&Intent::ToggleProjector));
     let here = text("button", "Present").sends(&Intent::Home).set("aria-current", "location");
     group("nav.breadcrumb", [home_link()])
         .with(scene.into_iter().chain([here]).map(|link| group("span", [link])))

@@ -56,7 +56,7 @@ pub(crate) fn tools_ui(ui: &Ui, mut row: Rect, page: &PageView, shows_invariants
     }
     let about = "Run until the next Raft message other than a heartbeat, then pause";
     if next.sends(ui, next_place, Intent::RunTo(StopCondition::Word), about, out).clicked() {
-        out.extend(page.state.entry().map(|_| Intent::SelectEntry(None)));
+        out.extend(page.location.entry().map(|_| Intent::SelectEntry(None)));
     }
 }
 

@@ -2,9 +2,9 @@
 
 use egui::{Context, Frame, Rect, Ui, vec2};
 use switchyard_actions::intent::{Intent, RaftIntent};
+use switchyard_actions::location::Location;
 use switchyard_actions::raft_by_hand::{Logs, Move, Selection, violation_title};
 use switchyard_actions::words::capitalised;
-use switchyard_view::page::PageState;
 use switchyard_view::scenes::StripChart;
 use switchyard_view::scenes::raft::{Card, RaftStage, Target};
 
@@ -25,18 +25,19 @@ pub(crate) fn stage_area(
     ctx: &Context,
     stage: &RaftStage,
     room: Rect,
-    state: &PageState,
+    location: &Location,
     is_interactive: bool,
 ) -> Rect {
     let veil =
         UiColors::of_context(ctx).backdrop.gamma_multiply(if room.width() < WIDE { 1.0 } else { 0.95 });
     area(ctx, "diagram", room, Frame::new().fill(veil), |ui| {
-        let side = if state.open_tab().is_some() {
+        let side = if location.details().is_some() {
             Some(history(stage))
         } else {
             column(stage, room, is_interactive).map(|column| {
                 column.with(
-                    (is_interactive && !state.projector).then(|| crate::metrics::lab_link(RaftStage::LAB)),
+                    (is_interactive && !location.has_slides())
+                        .then(|| crate::metrics::lab_link(RaftStage::LAB)),
                 )
             })
         };
@@ -47,7 +48,7 @@ pub(crate) fn stage_area(
             room.with_max_y(room.bottom() - 9.0),
             replicas(ui, stage, is_interactive)
                 .with(side)
-                .set_some("data-presenting", state.projector.then_some("")),
+                .set_some("data-presenting", location.has_slides().then_some("")),
         );
     });
     if let Some(initial) = &stage.editor {

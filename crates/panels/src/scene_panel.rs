@@ -1,7 +1,7 @@
 //! Draws the scenes that lay out the middle of the page themselves: Your files, the forecast and the script editor.
 
 use egui::{Align2, Context, FontId, Frame, Rect, Sense, Ui, vec2};
-use switchyard_actions::intent::{Intent, NowIntent};
+use switchyard_actions::intent::Intent;
 use switchyard_view::captions::Offer;
 use switchyard_view::scenes::ScenePanel;
 use switchyard_view::scenes::files::OtherWay;
@@ -38,11 +38,6 @@ pub(crate) fn scene_panel_ui(
         ScenePanel::Files(files) => {
             bar_ui(ctx, &files.next_step(), &files.other_ways(), exit(Intent::CloseImport), free, out);
             crate::files::files_ui(ctx, files, free, out);
-        }
-        ScenePanel::SnapshotHelp => {
-            let sample = Offer::main("Open the sample", Intent::Now(NowIntent::OpenExample));
-            bar_ui(ctx, &sample, &[], exit(Intent::CloseDetails), free, out);
-            block(ctx, "forecast", *free, crate::forecast::intro());
         }
         ScenePanel::Forecast(forecast) => crate::forecast::forecast_ui(ctx, forecast, free),
         ScenePanel::Editor => return Some(crate::script::editor_ui(ctx, view, layout.details, free, out)),

@@ -72,7 +72,7 @@ pub(crate) fn editor_ui(
     out: &mut Outbox,
 ) -> EditorRoom {
     let (size, frame) = (free.size(), Frame::new().fill(UiColors::of_context(ctx).backdrop));
-    let has_bar = view.lab.is_none() && view.state.controls != switchyard_view::embed::Controls::None;
+    let has_bar = view.lab.is_none() && view.options.controls != switchyard_view::embed::Controls::None;
     let mut room = EditorRoom { rect: docked.unwrap_or(*free), corner: None, has_bar };
     let mut covered = room.rect;
     if docked.is_none() && !view.shows_attempts() {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::EventsView;
 use switchyard_actions::intent::{Intent, JobIntent, Tab};
+use switchyard_actions::location::Location;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_sim::World;
@@ -17,7 +18,7 @@ use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::jobs::JobsView;
-use switchyard_view::page::PageState;
+use switchyard_view::options::ViewOptions;
 use switchyard_view::queues::QueuesView;
 use switchyard_view::raft::LogTable;
 
@@ -57,7 +58,7 @@ impl TabView {
         tab: Tab,
         time: &Timeline,
         accounts: &Accounts,
-        page: &PageState,
+        (location, options): (&Location, &ViewOptions),
         terminal: &Session,
         inspector: Option<&InspectorView>,
         before: Option<&TabView>,
@@ -70,11 +71,11 @@ impl TabView {
         };
         match tab {
             Tab::Charts => TabView::Charts(ChartsView::of(world, time.history().world())),
-            Tab::Gantt => TabView::Gantt(GanttView::of(world, accounts, page.lanes)),
+            Tab::Gantt => TabView::Gantt(GanttView::of(world, accounts, options.lanes)),
             Tab::Selected if !inspector.is_some_and(is_listed) => TabView::Selected(inspector.cloned()),
             Tab::Queue | Tab::Selected => {
                 let before = if let Some(TabView::Jobs(view)) = before { Some(view) } else { None };
-                TabView::Jobs(JobsView::of(world, accounts, page, inspector, before))
+                TabView::Jobs(JobsView::of(world, accounts, tab, options, inspector, before))
             }
             Tab::Queues => TabView::Queues {
                 view: QueuesView::of(world, accounts),
@@ -83,9 +84,9 @@ impl TabView {
             Tab::Inference => {
                 TabView::Inference(InferenceView::of(world, time.history().world(), None).map(Box::new))
             }
-            Tab::Raft => TabView::Raft(LogTable::of(world, page.entry(), page.message)),
+            Tab::Raft => TabView::Raft(LogTable::of(world, location.entry(), options.message)),
             Tab::Terminal => TabView::Terminal(terminal.view()),
-            Tab::Events => TabView::Events(EventsView::of(world, page.filter)),
+            Tab::Events => TabView::Events(EventsView::of(world, options.filter)),
             Tab::Invariants => TabView::Invariants(InvariantsView::of(world)),
             Tab::Compare => TabView::Compare(Arc::default()),
             Tab::Policy | Tab::Automation | Tab::Now | Tab::Script => {

@@ -118,7 +118,7 @@ pub(crate) fn close_button(ui: &mut Ui, name: &str) -> Response {
 
 pub(crate) fn close_button_at(ui: &Ui, rect: Rect, name: &str) -> Response {
     let button = Control::icon_only(name, Icon::Close, Look::Quiet).show(ui, ui.unique_id().with(name), rect);
-    button.on_hover_text(tooltip(name, &Intent::Escape)).shortcut(&Intent::Escape)
+    button.on_hover_text(tooltip(name, &Intent::EscapeKey)).shortcut(&Intent::EscapeKey)
 }
 
 pub(crate) fn paint_swatch(ui: &Ui, rect: Rect, radius: u8, color: Color32) {

@@ -11,7 +11,7 @@ use std::time::Instant;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::{EventFilter, EventsView};
-use switchyard_actions::intent::LaneOf;
+use switchyard_actions::intent::{LaneOf, Tab};
 use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
@@ -24,7 +24,7 @@ use switchyard_view::gantt::{GanttView, Lanes};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::jobs::{JobsView, Search};
 use switchyard_view::metrics::MetricsView;
-use switchyard_view::page::PageState;
+use switchyard_view::options::ViewOptions;
 use switchyard_view::queue_table::{QueueView, Sort};
 use switchyard_view::raft::LogTable;
 use switchyard_view::scene_builder::SceneBuilder;
@@ -60,10 +60,9 @@ fn measure(world: World) {
     time("queue", || queue(Sort::default()));
     time("queue by limit", || queue(Sort::default().after(Column::Limit)));
     for (name, search) in [("jobs", ""), ("jobs, with a new search", "vision")] {
-        let mut page = PageState::default();
-        page.search = Search::new(search);
+        let options = ViewOptions { search: Search::new(search), ..ViewOptions::default() };
         time(name, || {
-            let view = JobsView::of(&world, &accounts, &page, None, None);
+            let view = JobsView::of(&world, &accounts, Tab::Queue, &options, None, None);
             (0..ROWS).for_each(|row| drop(black_box(view.row(row))));
         });
     }

@@ -77,7 +77,7 @@ fn lost_work_adds_up_over_the_run() {
 fn a_partition_strands_an_entry_and_healing_replaces_it_in_the_same_cell() {
     for seed in 1..8 {
         let mut world = yard(seed, 600);
-        let situation = IntentContext { world: &world, selection: &[], playing: true, speed: 60.0 };
+        let situation = IntentContext { world: &world, selection: &[] };
         let Ok(Some(Action::ApplyAt(at, commands))) = resolve(&Intent::PartitionDuringWrite, &situation)
         else {
             panic!()

@@ -107,7 +107,7 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
 #[test]
 fn before_the_answer_one_may_look_and_submit_a_test_job() {
     let (_, _, world) = reported(&incidents()[0]);
-    let now = IntentContext { world: &world, selection: &[], playing: true, speed: 1.0 };
+    let now = IntentContext { world: &world, selection: &[] };
     for intent in [Intent::KillLeader, Intent::Do(Command::ThawDatabase), Intent::Restart(Thing::Accounting)]
     {
         assert_eq!(resolve(&intent, &now), Err(switchyard_actions::intent_error::IntentError::OnlyLooking));

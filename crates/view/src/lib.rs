@@ -1,7 +1,6 @@
 //! What the page shows, as plain data: views, captions and layout, without Bevy or egui.
 //!
-//! Each view is made from the world by a plain function, one file each. [`PageState`](page::PageState) applies the intents that
-//! concern only the page, such as opening a tab.
+//! Each view is made from the world by a plain function, one file each.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 pub mod action_bar;
@@ -37,7 +36,7 @@ pub mod ledger;
 pub mod menu;
 pub mod metrics;
 pub mod now;
-pub mod page;
+pub mod options;
 pub mod page_scale;
 pub mod planner;
 pub mod present;

@@ -81,7 +81,7 @@ impl MenuView {
 
 /// Whether an intent would succeed, tested on a copy of the world.
 fn works(world: &World, intent: &Intent) -> bool {
-    let now = IntentContext { world, selection: &[], playing: true, speed: 1.0 };
+    let now = IntentContext { world, selection: &[] };
     match resolve(intent, &now) {
         Ok(Some(Action::Apply(commands))) => {
             let mut copy = world.clone();

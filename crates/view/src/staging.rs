@@ -1,6 +1,7 @@
 //! Decides which parts of the scene are on show, and how the replicas are arranged.
 
 use glam::Vec2;
+use switchyard_actions::location::Location;
 use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{LabView, ScenePart};
@@ -8,7 +9,6 @@ pub use switchyard_scene::staging::{Formation, Pane, Staging};
 use switchyard_sim::World;
 
 use crate::captions::{Anchor, Focus, Shot, Topic};
-use crate::page::PageState;
 
 /// In a narrower scene, a row of five replicas has no room for log indexes.
 const NARROW: f32 = 590.0;
@@ -138,7 +138,7 @@ impl Attention<'_> {
 
 /// The selection, if it should bring up its cards and its network traffic. Details describes a job by itself and leaves
 /// little room, so next to it they only appear for a job that a faulty part slows down, or in a lab.
-pub fn examined(world: &World, page: &PageState, selected: Option<Thing>, is_lab: bool) -> Option<Thing> {
+pub fn examined(world: &World, at: &Location) -> Option<Thing> {
     let is_slowed = |job| {
         !world.has_hidden_faults()
             && !world.operations().active().is_empty()
@@ -147,8 +147,10 @@ pub fn examined(world: &World, page: &PageState, selected: Option<Thing>, is_lab
                 .and_then(|fabric| fabric.traffic(job))
                 .is_some_and(|traffic| traffic.now.total() > traffic.repaired.total())
     };
-    selected.filter(|thing| match *thing {
-        Thing::Job(job) if page.open_tab().is_some() && page.open_node.is_none() && !is_lab => is_slowed(job),
+    at.selected().filter(|thing| match *thing {
+        Thing::Job(job) if at.details().is_some() && at.open_node().is_none() && !at.is_in_lesson() => {
+            is_slowed(job)
+        }
         _ => true,
     })
 }

@@ -8,7 +8,7 @@ use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent, Tab};
-use switchyard_actions::scenes::Scene;
+use switchyard_actions::location::Navigate;
 use switchyard_actions::scenes::side_by_side::{Pair, Side};
 use switchyard_actions::thing::Thing;
 use switchyard_engine::compare::{Compared, Subject};
@@ -20,10 +20,10 @@ use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request
 pub(crate) use self::surveys::Surveying;
 use crate::app::{AppSystems, InputSource};
 use crate::driver::{Notice, Simulation, StartRun};
-use crate::features::labs::Labs;
-use crate::input::intents::{IntentMessage, Routed};
+use crate::features::Routed;
+use crate::input::intents::IntentMessage;
+use crate::navigation::{Page, navigate};
 use crate::output::accessibility::Announce;
-use crate::output::panels::Page;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::redraw::RedrawState;
 use crate::platform::web::StateExtras;
@@ -55,16 +55,11 @@ fn pair_of(simulation: &Simulation) -> Option<&Pair> {
     simulation.scene()?.session_as()
 }
 
-/// The intents that open Side by side on the visitor's own files, which its card would otherwise replace with an example.
-pub(crate) fn way_in(world: &World, intent: &Intent) -> Option<Vec<Intent>> {
-    let simulation = world.resource::<Simulation>();
-    let keeps_files = matches!(intent, Intent::OpenScene(Scene::Compare))
-        && simulation.source.needs_readers()
-        && pair_of(simulation).is_none()
-        && world.resource::<Labs>().title().is_none();
-    keeps_files.then(|| {
-        vec![Intent::ShowPage(None), Intent::CloseDetails, Pair::play(&Pair::usual_sides(&simulation.source))]
-    })
+pub(super) fn request(world: &mut World, intent: CompareIntent) {
+    if intent == CompareIntent::ToEnd {
+        navigate(world, Navigate::OpenDetails(Tab::Compare));
+    }
+    world.write_message(Routed(intent));
 }
 
 #[derive(SystemParam)]
@@ -145,6 +140,7 @@ impl Comparison {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Routed<CompareIntent>>();
     app.insert_resource(Comparison::default()).insert_resource(Surveying::default());
     // Update after the driver, because "To the end" in the import report refers to the run that the same click starts.
     app.add_systems(
@@ -171,7 +167,7 @@ fn send_intents(
 
 fn update(
     mut comparison: ResMut<Comparison>,
-    (simulation, page, labs): (Res<Simulation>, Res<Page>, Res<Labs>),
+    (simulation, page): (Res<Simulation>, Res<Page>),
     mut intents: MessageReader<Routed<CompareIntent>>,
     mut out: Outputs,
     mut redraw: ResMut<RedrawState>,
@@ -186,7 +182,7 @@ fn update(
     let repriced = comparison.state.set_price(simulation.source.scenario.price());
     comparison.apply_effect(repriced, &mut out);
     // Details may be about to close in the frame that starts a run.
-    let is_due = !changed && page.0.open_tab() == Some(Tab::Compare) && comparison.state.awaits_first_run();
+    let is_due = !changed && page.details() == Some(Tab::Compare) && comparison.state.awaits_first_run();
     for intent in
         is_due.then_some(&CompareIntent::Run).into_iter().chain(intents.read().map(|routed| &routed.0))
     {
@@ -209,7 +205,7 @@ fn update(
         comparison.apply_effect(effect, &mut out);
         changed = true;
     }
-    let is_in_lab = labs.title().is_some();
+    let is_in_lab = page.is_in_lesson();
     changed |= std::mem::replace(&mut comparison.is_in_lab, is_in_lab) != is_in_lab;
     if changed {
         if !comparison.state.needs_worker() {

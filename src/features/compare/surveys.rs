@@ -11,7 +11,7 @@ use switchyard_view::scenes::side_by_side::{Surveyor, Surveys};
 
 use super::{Outputs, pair_of};
 use crate::driver::{Notice, Simulation};
-use crate::input::intents::Routed;
+use crate::features::Routed;
 use crate::output::accessibility::Announce;
 use crate::platform::browser::Command;
 use crate::platform::redraw::RedrawState;

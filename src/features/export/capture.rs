@@ -1,9 +1,10 @@
-//! Draws the frames of an exported picture or clip, one at a time, as `web/shell/capture/` asks for them.
+//! Draws the frames of an exported picture or clip, one at a time, as `web/shell/studio/` asks for them.
 //!
 //! The app's clock moves by a fixed step for each frame and stands still in between, so a slow machine draws the same frames.
 
 use std::cell::RefCell;
 use std::time::Duration;
+use switchyard_actions::location::{Location, Navigate};
 
 use bevy::prelude::*;
 use bevy::time::{TimeSystems, TimeUpdateStrategy};
@@ -11,14 +12,14 @@ use serde::Deserialize;
 use switchyard_actions::thing::Thing;
 use switchyard_sim::Command as Action;
 use switchyard_view::embed::Controls;
-use switchyard_view::page::PageState;
+use switchyard_view::options::ViewOptions;
 
 use crate::driver::{ClipReplay, Simulation};
 use crate::features::baseline::Baseline;
-use crate::input::intents::reactions::MovedOn;
-use crate::output::panels::Page;
+use crate::input::reactions::MovedOn;
+use crate::navigation::{Navigator, Page, navigate};
 use crate::output::render::Painting;
-use crate::output::scene::{ReducedMotion, Selected};
+use crate::output::scene::ReducedMotion;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::idle::request_frames;
 use crate::platform::redraw::RedrawState;
@@ -62,10 +63,10 @@ pub(crate) struct Capture {
     is_waiting: bool,
     clip: Option<ClipReplay>,
     has_acted: bool,
-    /// The number of the run to restore afterward, along with `page` and `selection`.
+    /// The number of the run to restore afterward, along with its location and options.
     run: u64,
-    page: PageState,
-    selection: Vec<Thing>,
+    location: Location,
+    options: ViewOptions,
 }
 
 impl Capture {
@@ -132,17 +133,16 @@ fn receive(world: &mut World) {
 fn start(world: &mut World, settings: Settings) {
     let mut simulation = world.resource_mut::<Simulation>();
     let (run, clip) = (simulation.run_id, if settings.frame_ms > 0 { simulation.begin_clip() } else { None });
-    let (page, selection) = (world.resource::<Page>().0, world.resource::<Selected>().0.clone());
-    let mut bare = PageState::default();
-    bare.open_node = page.open_node;
-    if let Some(clip) = &clip {
-        world.resource_mut::<Selected>().0.clear();
-        bare.open_node = match &clip.action.command {
-            Action::Inject(fault) => fault.part().and_then(|part| Thing::of_part(part).node()),
-            _ => None,
-        };
-    }
-    world.resource_mut::<Page>().0 = bare;
+    let mut page = world.resource_mut::<Page>();
+    let (location, options) = (Location::clone(&page), std::mem::take(&mut page.options));
+    let bare = match clip.as_ref().map(|clip| &clip.action.command) {
+        None => location.bare(location.open_node(), location.selection()),
+        Some(Action::Inject(fault)) => {
+            location.bare(fault.part().and_then(|part| Thing::of_part(part).node()), &[])
+        }
+        Some(_) => location.bare(None, &[]),
+    };
+    navigate(world, Navigate::Swap(Box::new(bare)));
     world.write_message(MovedOn);
     world.insert_resource(Capture {
         settings,
@@ -152,8 +152,8 @@ fn start(world: &mut World, settings: Settings) {
         clip,
         has_acted: false,
         run,
-        page,
-        selection,
+        location,
+        options,
     });
 }
 
@@ -161,14 +161,14 @@ fn stop(world: &mut World) {
     let Some(capture) = world.remove_resource::<Capture>() else { return };
     // A link or a host page may have replaced the run.
     if world.resource::<Simulation>().run_id == capture.run {
-        world.resource_mut::<Page>().0 = capture.page;
-        world.resource_mut::<Selected>().0 = capture.selection;
+        navigate(world, Navigate::Swap(Box::new(capture.location)));
+        world.resource_mut::<Page>().options = capture.options;
         if let Some(clip) = capture.clip {
             world.resource_mut::<Simulation>().end_clip(clip);
         }
     }
     let around = world.resource::<CurrentSurroundings>().0;
-    world.resource_mut::<Page>().0.controls = around.controls;
+    world.resource_mut::<Page>().options.controls = around.controls;
     world.resource_mut::<ReducedMotion>().0 = around.reduced_motion;
     world.insert_resource(TimeUpdateStrategy::Automatic);
     world.resource_mut::<RedrawState>().wake();
@@ -178,7 +178,7 @@ fn step(
     mut capture: ResMut<Capture>,
     (baseline, time, mut clock): (Res<Baseline>, Res<Time<Real>>, ResMut<TimeUpdateStrategy>),
     (mut simulation, mut page, mut reduced): (ResMut<Simulation>, ResMut<Page>, ResMut<ReducedMotion>),
-    mut moved_on: MessageWriter<MovedOn>,
+    (mut moved_on, mut commands): (MessageWriter<MovedOn>, Commands),
 ) {
     // Captions quote the baseline, so it must not lag behind.
     capture.is_waiting = !capture.is_frame_wanted || baseline.is_busy();
@@ -192,7 +192,7 @@ fn step(
         false if is_settling => Duration::from_secs(1),
         false => frame,
     });
-    (page.0.controls, reduced.0) = (Controls::None, is_settling);
+    (page.options.controls, reduced.0) = (Controls::None, is_settling);
     if capture.is_waiting || is_settling || capture.clip.is_none() {
         return;
     }
@@ -202,7 +202,9 @@ fn step(
         simulation.play_consequences();
         moved_on.write(MovedOn);
     }
-    page.0.open_node.take_if(|_| frame * (capture.frames - SETTLING_FRAMES) >= CLOSE_UP);
+    if page.open_node().is_some() && frame * (capture.frames - SETTLING_FRAMES) >= CLOSE_UP {
+        commands.navigate(Navigate::Swap(Box::new(page.bare(None, &[]))));
+    }
 }
 
 fn hand_over(mut capture: ResMut<Capture>, browser: Res<Browser>) {

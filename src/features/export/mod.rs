@@ -14,9 +14,9 @@ use switchyard_view::export::Export;
 pub(crate) use self::capture::{Capture, is_waiting};
 use crate::app::AppSystems;
 use crate::driver::{Notice, Purpose, Simulation};
+use crate::features::Routed;
 use crate::features::baseline::Baseline;
-use crate::input::intents::Routed;
-use crate::navigation::modes::Lesson;
+use crate::navigation::Page;
 use crate::output::camera::FreeRect;
 use crate::output::panels::Drawing;
 use crate::output::render::Painting;
@@ -39,13 +39,11 @@ struct Dialog {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Routed<ExportIntent>>();
     app.insert_resource(Dialog::default()).add_plugins(capture::plugin);
     app.add_systems(
         Update,
-        handle_intents
-            .after(AppSystems::Simulate)
-            .before(AppSystems::UpdateViews)
-            .run_if(not(resource_exists::<Capture>)),
+        handle_intents.in_set(AppSystems::Gather).run_if(not(resource_exists::<Capture>)),
     );
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing).run_if(not(resource_exists::<Capture>)));
     app.add_systems(Last, save_scene.after(Painting).run_if(is_awake));
@@ -54,7 +52,7 @@ pub(crate) fn plugin(app: &mut App) {
 fn handle_intents(
     dialog: ResMut<Dialog>,
     mut simulation: ResMut<Simulation>,
-    (baseline, browser, lesson): (Res<Baseline>, Res<Browser>, Res<State<Lesson>>),
+    (baseline, browser, page): (Res<Baseline>, Res<Browser>, Res<Page>),
     (observed, look): (Res<Observed>, Res<Look>),
     mut intents: MessageReader<Routed<ExportIntent>>,
     mut notices: MessageWriter<Notice>,
@@ -74,11 +72,7 @@ fn handle_intents(
                 (dialog.export, dialog.made_of) = (Some(export(&simulation)), shown);
                 dialog.was_playing = std::mem::take(&mut simulation.playback.playing);
             }
-            (ExportIntent::Close, Some(_)) => {
-                dialog.export = None;
-                simulation.playback.playing |= dialog.was_playing;
-            }
-            (ExportIntent::Clip, Some(_)) if !has_clip(&simulation, *lesson.get()) => {}
+            (ExportIntent::Clip, Some(_)) if !has_clip(&simulation, &page) => {}
             (ExportIntent::Picture | ExportIntent::Clip, Some(export)) => {
                 let name = export.name(File::Scenario);
                 browser.run(Command::OpenStudio {
@@ -110,6 +104,9 @@ fn handle_intents(
             _ => {}
         }
     }
+    if dialog.export.take_if(|_| !page.layers().export).is_some() {
+        simulation.playback.playing |= dialog.was_playing;
+    }
 }
 
 /// Saves the scenario of a loaded run that hasn't started, and its jobs if they are a separate file.
@@ -124,22 +121,17 @@ pub(crate) fn save_scenario(browser: &Browser, source: &RunSource) -> Result<(),
 }
 
 /// A lab controls its own time, so it can't be rewound for a clip.
-fn has_clip(simulation: &Simulation, lesson: Lesson) -> bool {
-    !lesson.is_active() && !simulation.world().interventions().is_empty()
+fn has_clip(simulation: &Simulation, page: &Page) -> bool {
+    !page.is_in_lesson() && !simulation.world().interventions().is_empty()
 }
 
 fn draw(
     mut contexts: EguiContexts,
-    (simulation, lesson): (Res<Simulation>, Res<State<Lesson>>),
+    (simulation, page): (Res<Simulation>, Res<Page>),
     (dialog, baseline, free): (Res<Dialog>, Res<Baseline>, Res<FreeRect>),
 ) -> Result {
     if let (Some(export), Some(_)) = (&dialog.export, free.0) {
-        export_ui(
-            contexts.ctx_mut()?,
-            export,
-            baseline.view().is_some(),
-            has_clip(&simulation, *lesson.get()),
-        );
+        export_ui(contexts.ctx_mut()?, export, baseline.view().is_some(), has_clip(&simulation, &page));
     }
     Ok(())
 }

@@ -13,9 +13,9 @@ use switchyard_link::Display;
 
 use super::{DroppedLab, LabMessage, Labs, fetch};
 use crate::driver::{Playback, Simulation, StartRun};
+use crate::navigation::Page;
 use crate::navigation::link::Opener;
 use crate::output::camera::LookAt;
-use crate::output::panels::Page;
 use crate::platform::browser::{Browser, Command, Saved};
 use crate::platform::redraw::RedrawState;
 
@@ -39,11 +39,7 @@ pub(super) fn take_input(
     mut opener: NonSendMut<Opener>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run_id)).is_some()
-        || labs.investigation.take_if(|(_, run)| *run != simulation.run_id).is_some()
-    {
-        simulation.playback.set_speed(Playback::default().speed);
-    }
+    labs.follow_run(&mut simulation);
     for (path, bytes) in fetch::arrived() {
         labs.receive(&path, bytes);
         redraw.wake();
@@ -66,10 +62,9 @@ pub(super) fn take_input(
         }
     }
     let labs = &mut *labs;
-    let may_ask = !std::mem::take(&mut labs.is_restart_scripted);
     for message in messages.read() {
         labs.is_confirming = matches!(message, LabMessage::Restart)
-            && may_ask
+            && !std::mem::take(&mut labs.is_restart_scripted)
             && !labs.is_confirming
             && labs.must_confirm_restart();
         match (message, &mut labs.current) {
@@ -80,7 +75,7 @@ pub(super) fn take_input(
             (LabMessage::Intent(LabIntent::Open(name)), _) => {
                 // Only Learn resumes a lab. A script that opens one expects its first step.
                 let place = browser.saved_place(Saved::Lab, name);
-                let resumes = page.0.full_page.is_some_and(FullPage::lists_labs) && !place.is_empty();
+                let resumes = page.page().is_some_and(FullPage::lists_labs) && !place.is_empty();
                 if !resumes || opener.open(&place).is_err() {
                     labs.open(name);
                 }

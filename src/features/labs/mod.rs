@@ -5,6 +5,7 @@ mod input;
 mod resume;
 
 use std::sync::Arc;
+use switchyard_actions::location::{Lesson, LessonKind, Navigate};
 
 use bevy::prelude::*;
 use serde_json::json;
@@ -19,12 +20,11 @@ use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
 
 use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation, StartRun};
+use crate::driver::{Notice, Playback, Simulation, StartRun};
 use crate::features::script::Scripting;
 use crate::input::intents::IntentMessage;
-use crate::navigation::modes::{Lesson, SwitchState};
+use crate::navigation::{Navigator, Page};
 use crate::output::accessibility::Announce;
-use crate::output::panels::Page;
 use crate::platform::browser::{Browser, Command, Download, LoadError, Saved};
 use crate::platform::redraw::RedrawState;
 use crate::platform::web::StateExtras;
@@ -124,12 +124,29 @@ impl Labs {
         LearnView { list: &self.list, glossary: &self.glossary, is_loading, problem: self.problem.as_deref() }
     }
 
-    /// The title of the lab or the incident that is being played.
-    pub(crate) fn title(&self) -> Option<String> {
-        match &self.investigation {
-            Some((investigation, _)) => Some(format!("Incident {}", investigation.case.ticket)),
-            None => Some(self.view.as_ref()?.title.clone()),
+    /// The lab or the incident that is being played.
+    fn lesson(&self) -> Option<Lesson> {
+        Some(match &self.investigation {
+            Some((own, _)) => {
+                Lesson { kind: LessonKind::Incident, title: format!("Incident {}", own.case.ticket).into() }
+            }
+            None => Lesson { kind: LessonKind::Lab, title: self.view.as_ref()?.title.as_str().into() },
+        })
+    }
+
+    /// Ends the lesson if another run has replaced its own.
+    fn follow_run(&mut self, simulation: &mut Simulation) {
+        let is_other = |run: u64| run != simulation.run_id;
+        if self.current.take_if(|current| current.run.is_some_and(is_other)).is_some()
+            || self.investigation.take_if(|(_, run)| is_other(*run)).is_some()
+        {
+            simulation.playback.set_speed(Playback::default().speed);
         }
+    }
+
+    /// Stops waiting for the lab that is being fetched.
+    pub(crate) fn cancel_loading(&mut self) {
+        self.wanted = None;
     }
 
     /// The most recently opened lab and its link base. Its runs may continue after its card is closed.
@@ -275,7 +292,7 @@ pub(crate) fn plugin(app: &mut App) {
         Update,
         (input::take_input, direct).chain().in_set(Directing).in_set(AppSystems::RunLessons),
     );
-    app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::UpdateViews));
+    app.add_systems(Update, (end_replaced_lesson, show, report_lesson).chain().in_set(AppSystems::Gather));
     app.add_systems(Update, (resume::save_lab, resume::save_incident).in_set(AppSystems::Publish));
     app.add_systems(Update, follow_page.in_set(AppSystems::Narrate));
 }
@@ -334,14 +351,24 @@ fn direct(
                 }
             }
             Effect::Notice(words) => drop(notices.write(Notice(words))),
-            Effect::Send(Intent::OpenTab(_)) if page.0.controls == Controls::None => {}
+            Effect::Send(Intent::OpenTab(_)) if page.options.controls == Controls::None => {}
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
         }
     }
 }
 
+fn end_replaced_lesson(mut labs: ResMut<Labs>, mut simulation: ResMut<Simulation>) {
+    labs.follow_run(&mut simulation);
+}
+
+fn report_lesson(labs: Res<Labs>, page: Res<Page>, mut commands: Commands) {
+    let lesson = labs.lesson();
+    if lesson != page.place().lesson {
+        commands.navigate(Navigate::LessonChanged(lesson));
+    }
+}
+
 fn show(
-    mut commands: Commands,
     browser: Res<Browser>,
     mut labs: ResMut<Labs>,
     (simulation, scripting, page): (Res<Simulation>, Res<Scripting>, Res<Page>),
@@ -402,18 +429,13 @@ fn show(
         view
     });
     let mut view =
-        view.or(investigation.as_ref().map(|(own, _)| match (page.0.open_tab(), page.0.controls) {
+        view.or(investigation.as_ref().map(|(own, _)| match (page.details(), page.options.controls) {
             (Some(_), _) | (_, Controls::None) => own.details_view(simulation.world(), incidents),
             _ => own.view(simulation.world()),
         }));
     if let Some(view) = view.as_mut().filter(|_| *is_confirming) {
         view.ask_before_restart();
     }
-    commands.switch_to(match (&current, &investigation) {
-        (Some(_), _) => Lesson::Lab,
-        (None, Some(_)) => Lesson::Incident,
-        (None, None) => Lesson::None,
-    });
     extras.set("incident", || {
         let state = |((own, _), view): (&(Investigation, u64), &LabView)| {
             json!({ "number": own.case.ticket.to_string(), "step": view.step, "ready": own.is_ready() })
@@ -435,12 +457,12 @@ fn show(
 }
 
 /// Opens or closes Learn as a lab requires, and loads its contents when it opens.
-fn follow_page(mut labs: ResMut<Labs>, mut page: ResMut<Page>, mut was_open: Local<bool>) {
+fn follow_page(mut labs: ResMut<Labs>, page: Res<Page>, mut commands: Commands, mut was_open: Local<bool>) {
     let request = labs.wants_list.take();
     if let Some(opens) = request {
-        page.0.full_page = opens.then_some(FullPage::Learn);
+        commands.navigate(Navigate::ShowPage(opens.then_some(FullPage::Learn)));
     }
-    let is_open = page.0.full_page.is_some_and(FullPage::lists_labs);
+    let is_open = request.unwrap_or(page.page().is_some_and(FullPage::lists_labs));
     match (std::mem::replace(&mut *was_open, is_open), is_open, request) {
         (false, true, None) => labs.load_list(),
         (true, false, _) => labs.wanted = None,

@@ -2,10 +2,11 @@
 
 use std::cell::RefCell;
 
+use switchyard_actions::intent::FullPage;
+use switchyard_actions::location::{Location, Presentation};
 use switchyard_link::{Link, Moment};
 
 use super::current;
-use super::history::Place;
 use crate::platform::browser::{Browser, Command, Timeout};
 
 const SETTLED_MS: u32 = 400;
@@ -22,9 +23,34 @@ struct Address {
     latest: Option<Timeout>,
 }
 
+/// What the address has besides the run, or in its place.
+#[derive(Clone, Copy, Default)]
+struct Overlay {
+    page: Option<FullPage>,
+    presentation: Option<Presentation>,
+}
+
+impl Overlay {
+    /// `run` is the link of the run, which is empty if that must stay out of the address bar.
+    fn address(&self, run: String) -> String {
+        match (self.page, self.presentation) {
+            (Some(page), _) => page.link().to_owned(),
+            (None, Some(presentation)) => {
+                format!("{}&present={}", if run.is_empty() { "v=1" } else { &run }, presentation.name())
+            }
+            (None, None) => run,
+        }
+    }
+
+    /// The address of a demonstration keeps the moment before it, so that opening it plays the demonstration again.
+    const fn follows_run(&self) -> bool {
+        self.page.is_none() && !matches!(self.presentation, Some(Presentation::Demonstration(_)))
+    }
+}
+
 thread_local! {
     static ADDRESS: RefCell<Address> = RefCell::default();
-    static PLACE: RefCell<Place> = RefCell::default();
+    static OVERLAY: RefCell<Overlay> = RefCell::default();
 }
 
 /// Leaves the URL alone until the next change, because another link is opening.
@@ -44,39 +70,50 @@ pub(super) fn restore(browser: &Browser) {
 }
 
 /// Brings the current history entry up to date before it is left, so that Back returns to this moment.
-pub(super) fn save(browser: &Browser) {
-    if PLACE.with_borrow(Place::follows_run) {
+pub(crate) fn save(browser: &Browser) {
+    if OVERLAY.with_borrow(Overlay::follows_run) {
         write(browser);
     }
 }
 
-/// Updates the address bar for a new place. `given` is the link that led to the place, as it was spelled.
-pub(super) fn move_to(browser: &Browser, place: Place, given: Option<String>, adds_entry: bool) {
-    PLACE.set(place);
+/// Updates the address bar for a location. `given` is the link that led there, as it was spelled.
+pub(crate) fn move_to(
+    browser: &Browser,
+    at: &Location,
+    given: Option<String>,
+    adds_entry: bool,
+    has_moved: bool,
+) {
+    OVERLAY.set(Overlay { page: at.page(), presentation: at.presentation() });
     match (given, adds_entry) {
         (Some(text), true) => browser.run(Command::PushAddress(&text)),
         (Some(text), false) => browser.run(Command::SetAddress(&text)),
-        (None, true) => push(browser),
+        (None, true) => publish(browser, Command::PushAddress(&fragment())),
+        (None, false) if has_moved => publish(browser, Command::SetAddress(&fragment())),
         (None, false) => {}
     }
 }
 
 pub(super) fn push(browser: &Browser) {
+    publish(browser, Command::PushAddress(&fragment()));
+}
+
+fn publish(browser: &Browser, command: Command<'_>) {
     mark_stale();
-    browser.run(Command::PushAddress(&fragment()));
-    // The pushed address is the link of the last frame, whose run a lab may just have replaced.
-    if PLACE.with_borrow(Place::follows_run) {
+    browser.run(command);
+    // That address has the link of the last frame, whose run may just have been replaced.
+    if OVERLAY.with_borrow(Overlay::follows_run) {
         ADDRESS.with_borrow_mut(|address| address.latest = Some(write_after(browser, 0)));
     }
 }
 
 fn fragment() -> String {
-    PLACE.with_borrow(|place| place.address(current::for_address()))
+    OVERLAY.with_borrow(|overlay| overlay.address(current::for_address()))
 }
 
 /// Tracks this frame's link. `touched` is whether the user caused the change.
 pub(super) fn follow(browser: &Browser, link: &Link, playing: bool, touched: bool) {
-    if !PLACE.with_borrow(Place::follows_run) {
+    if !OVERLAY.with_borrow(Overlay::follows_run) {
         return;
     }
     let now = Link { moment: if playing { Moment::default() } else { link.moment }, ..link.clone() };

@@ -5,35 +5,48 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::intent::Tab;
-
+use switchyard_actions::location::Workspace;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::Question;
 use switchyard_lessons::lab::Session;
-use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
+use switchyard_link::{Base, Camera, Display, Files, ForecastQuestion, Link, Origin, Writer, report};
 use switchyard_model::Price;
 
 use super::{Opener, Share, address};
 use crate::driver::Simulation;
+use crate::features::cluster_builder::Planning;
 use crate::features::compare::Comparison;
+use crate::features::forecast::Forecast;
 use crate::features::labs::Labs;
-use crate::input::intents::reactions::Interacted;
+use crate::input::reactions::Interacted;
+use crate::navigation::Page;
 use crate::navigation::modes::LinkState;
 use crate::output::camera::Orbit;
-use crate::output::panels::Page;
-use crate::output::scene::Selected;
 use crate::platform::browser::{Browser, Command};
 use crate::platform::web::StateExtras;
 
 const FILES_GONE: &str =
     "The files for this run have since been replaced. Drop them on the page again to get a link.";
 
+/// The link to a run that is or was on the page.
+#[derive(Clone)]
+pub(crate) struct RunLink {
+    pub(crate) link: Link,
+    pub(crate) run_id: u64,
+    /// Whether the link contains a demand curve from the visitor's file.
+    pub(crate) has_dropped_demand: bool,
+    /// See [`is_private`].
+    pub(crate) is_private: bool,
+}
+
 thread_local! {
-    static SHOWN: RefCell<Option<Link>> = const { RefCell::new(None) };
+    /// The link to the open form, which takes the run's place in the address.
+    static FORM: RefCell<Option<Link>> = const { RefCell::new(None) };
+    static SHOWN: RefCell<Option<RunLink>> = const { RefCell::new(None) };
     static WRITER: RefCell<Writer> = RefCell::default();
     /// The cached serialization of `SHOWN`.
     static TEXT: RefCell<Option<Result<String, String>>> = const { RefCell::new(None) };
     static PRIVATE: Cell<bool> = const { Cell::new(false) };
-    static HAS_DROPPED_DEMAND: Cell<bool> = const { Cell::new(false) };
 }
 
 fn written() -> Result<String, String> {
@@ -41,8 +54,16 @@ fn written() -> Result<String, String> {
 }
 
 fn write() -> Result<String, String> {
-    let link = SHOWN.with_borrow(Clone::clone).ok_or(FILES_GONE)?;
-    WRITER.with_borrow_mut(|writer| writer.write(&link)).map_err(|error| error.to_string())
+    write_link(&shown().ok_or(FILES_GONE)?.link)
+}
+
+fn write_link(link: &Link) -> Result<String, String> {
+    WRITER.with_borrow_mut(|writer| writer.write(link)).map_err(|error| error.to_string())
+}
+
+/// The link as of the last frame.
+pub(crate) fn shown() -> Option<RunLink> {
+    SHOWN.with_borrow(Clone::clone)
 }
 
 /// The current link's fragment, or an empty string if the run can't be encoded in a link.
@@ -55,23 +76,41 @@ pub(crate) fn is_private() -> bool {
     PRIVATE.get()
 }
 
-/// The fragment for the address bar. Browsers store and sync URLs, so only Share puts a user's file in a link.
-pub(super) fn for_address() -> String {
-    let has_file = SHOWN.with_borrow(|link| link.as_ref().is_some_and(|link| link.origin.base.is_file()));
-    if (has_file || HAS_DROPPED_DEMAND.get()) && is_private() { String::new() } else { fragment() }
+/// Like [`is_private`], except that the site's samples don't count.
+pub(crate) fn has_own_files() -> bool {
+    is_private() && !SHOWN.with_borrow(|shown| shown.as_ref().is_some_and(|run| run.link.origin.is_sample()))
 }
 
-/// Opens the Share dialog with a link to a cluster that hasn't been started.
+/// The fragment for the address bar. Browsers store and sync URLs, so only Share puts a user's file in a link, or the names
+/// of their jobs and nodes.
+pub(super) fn for_address() -> String {
+    let Some(RunLink { link, has_dropped_demand, .. }) = shown() else { return String::new() };
+    if (link.origin.base.is_file() || has_dropped_demand) && is_private() {
+        return String::new();
+    }
+    let forecast = if has_own_files() { ForecastQuestion::default() } else { link.forecast.clone() };
+    write_link(&FORM.with_borrow(Clone::clone).unwrap_or(Link { forecast, ..link })).unwrap_or_default()
+}
+
+/// The link to a cluster that hasn't been started, with its form open.
+pub(crate) fn plan_link(source: &RunSource, what_if: Option<Question>) -> Option<Link> {
+    let origin = Origin {
+        base: Base::Plan(Arc::new(source.plan()?)),
+        calibration: source.calibration.clone(),
+        ..default()
+    };
+    Some(Link { origin, what_if, ..default() })
+}
+
+/// Opens the Share dialog with such a link.
 pub(crate) fn share_plan(browser: &Browser, source: &RunSource, what_if: Option<Question>, report: &str) {
-    let Some(planned) = source.plan() else { return };
-    let origin =
-        Origin { base: Base::Plan(Arc::new(planned)), calibration: source.calibration.clone(), ..default() };
-    let about = if origin.base.needs_files() {
-        origin.about()
+    let Some(link) = plan_link(source, what_if) else { return };
+    let about = if link.origin.base.needs_files() && !link.origin.is_sample() {
+        link.origin.about()
     } else {
         "The link opens this form with your settings and your question."
     };
-    share(browser, &Link { origin, what_if, ..default() }, about, report);
+    share(browser, &link, about, report);
 }
 
 /// Opens the Share dialog with a link to a lab's current round.
@@ -95,11 +134,11 @@ fn share(browser: &Browser, link: &Link, about: &str, report: &str) {
     }
 }
 
-pub(super) fn set(link: Option<Link>) {
-    if SHOWN.with_borrow(|shown| *shown != link) {
+pub(super) fn set(run: Option<RunLink>) {
+    if SHOWN.with_borrow(|shown| shown.as_ref().map(|run| &run.link) != run.as_ref().map(|run| &run.link)) {
         TEXT.take();
     }
-    SHOWN.set(link);
+    SHOWN.set(run);
 }
 
 /// The expensive parts of the link, with their cache keys.
@@ -112,24 +151,19 @@ pub(super) struct Cache {
     camera: Option<Camera>,
 }
 
-pub(super) fn follow(
-    (simulation, browser): (Res<Simulation>, Res<Browser>),
-    (labs, comparison, orbit, selected): (Res<Labs>, Res<Comparison>, Res<Orbit>, Res<Selected>),
-    (mut page, mut opener, mut extras): (ResMut<Page>, NonSendMut<Opener>, ResMut<StateExtras>),
+pub(super) fn update(
+    (simulation, browser, page, orbit): (Res<Simulation>, Res<Browser>, Res<Page>, Res<Orbit>),
+    (labs, comparison, forecast, planning): (Res<Labs>, Res<Comparison>, Res<Forecast>, Res<Planning>),
+    (opener, mut extras): (NonSend<Opener>, ResMut<StateExtras>),
     (mut interactions, mut share_requests): (MessageReader<Interacted>, MessageReader<Share>),
     link_state: Res<State<LinkState>>,
     mut cache: Local<Cache>,
 ) {
     let is_opening = *link_state == LinkState::Opening;
     extras.set("opening", || is_opening.into());
-    // Set the tab last, since a new selection opens its own tab on a phone.
-    if let Some(tab) = opener.tab.take() {
-        page.0.scene_tab.take_if(|_| tab.is_none());
-        page.0.set_dock(Some(tab));
-    }
     let mut touched = interactions.read().count() > 0;
     let share_tab = share_requests.read().last().copied();
-    if simulation.is_placeholder || page.0.is_following {
+    if simulation.is_placeholder || page.is_in_replay() {
         return;
     }
     let (time, source, playback) = (simulation.timeline(), &simulation.source, &simulation.playback);
@@ -137,7 +171,6 @@ pub(super) fn follow(
     if cache.run.replace(run) != Some(run) {
         let origin =
             Origin::in_scene(simulation.scene(), source, Files::of(&simulation.imports.import, labs.last()));
-        HAS_DROPPED_DEMAND.set(simulation.has_dropped_demand);
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             _ if simulation.has_dropped_demand => true,
             Some(Base::Yard(_) | Base::Scene | Base::Lab(_) | Base::Incident(_)) => false,
@@ -164,23 +197,27 @@ pub(super) fn follow(
     touched |= cache.camera.replace(camera) != Some(camera);
     let mut link = cache.link.clone();
     if let Some(link) = &mut link {
-        link.display = Display {
-            tab: page.0.dock(),
-            behind: page.0.scene_tab.filter(|tab| page.0.dock() != Some(Some(*tab))),
-            selection: Some(selected.0.clone()),
-            open: page.0.open_node,
-            camera: Some(camera),
-            colors: Some(simulation.scene_builder.job_colors().by),
-            lanes: Some(page.0.lanes),
-            events: Some(page.0.filter),
-        };
-        link.compared = comparison.compared(page.0.dock() == Some(Some(Tab::Compare)));
+        let colors = Some(simulation.scene_builder.job_colors().by);
+        link.display = Display { camera: Some(camera), colors, ..page.options.add_to(page.to_display()) };
+        link.compared = comparison.compared(link.display.tab == Some(Some(Tab::Compare)));
+        link.forecast = forecast.question(link.origin.is_sample());
         link.finish(time, labs.session(simulation.run_id), playback.speed, playback.playing);
     }
+    let form = planning.link().filter(|_| page.has_builder()).map(|form| {
+        let has_replay_check = page.workspace() == Some(Workspace::WhatIf);
+        Link { display: Display { has_replay_check, ..default() }, ..form.clone() }
+    });
     if !is_opening {
-        address::follow(&browser, link.as_ref().unwrap_or(&Link::default()), playback.playing, touched);
+        address::follow(
+            &browser,
+            form.as_ref().or(link.as_ref()).unwrap_or(&Link::default()),
+            playback.playing,
+            touched,
+        );
     }
-    set(link);
+    FORM.set(form);
+    let (run_id, has_dropped_demand) = (simulation.run_id, simulation.has_dropped_demand);
+    set(link.map(|link| RunLink { link, run_id, has_dropped_demand, is_private: is_private() }));
     if let Some(tab) = share_tab {
         let scene = simulation.scene();
         let options = &serde_json::json!({

@@ -1,26 +1,35 @@
 //! Opens links, tracks the link to the current view and keeps the address bar in sync.
 #![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
 
-mod address;
+pub(super) mod address;
 mod current;
-mod history;
 mod open;
 mod pending;
+mod request;
 
 use std::cell::RefCell;
 
 use bevy::prelude::*;
-pub(crate) use current::{fragment, is_private, share_plan, share_round};
+pub(crate) use current::{
+    RunLink, fragment, has_own_files, is_private, plan_link, share_plan, share_round, shown,
+};
 pub(crate) use open::Opener;
+pub(crate) use request::{Arrival, Request};
 
+use super::modes::LinkState;
+use super::{History, Page};
 use crate::app::{AppSystems, BeforeSimulate};
-use crate::navigation::modes::LinkState;
+use crate::platform::browser::{Browser, Command};
 use crate::platform::idle::request_frames;
 
 thread_local! {
-    /// The link that a script has asked for since the last frame.
-    static INBOX: RefCell<Option<open::Request>> = const { RefCell::new(None) };
+    /// The link that a script or the browser has asked for since the last frame, and its history entry if that is known.
+    static INBOX: RefCell<Option<(Request, Option<usize>)>> = const { RefCell::new(None) };
 }
+
+/// The system that updates the current link.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Updating;
 
 /// Opens Share or export for what is shown, at this tab.
 #[derive(Message, Clone, Copy, PartialEq, Eq)]
@@ -35,16 +44,41 @@ pub(crate) fn plugin(app: &mut App) {
     let opening = (open::begin, open::work.run_if(in_state(LinkState::Opening))).chain();
     app.add_systems(OnExit(LinkState::Opening), open::finish);
     app.add_systems(Update, opening.in_set(BeforeSimulate::OpenLink));
-    app.add_systems(
-        Update,
-        (history::follow, history::follow_levels, current::follow).chain().in_set(AppSystems::Publish),
-    );
+    app.add_systems(Update, current::update.in_set(Updating).in_set(AppSystems::Publish));
 }
 
-fn receive(mut opener: NonSendMut<Opener>) {
-    if let Some(request) = INBOX.take() {
-        opener.start(request);
+fn receive(
+    mut opener: NonSendMut<Opener>,
+    mut history: ResMut<History>,
+    (page, browser): (Res<Page>, Res<Browser>),
+) {
+    match INBOX.take() {
+        None => {}
+        Some((request, None)) => opener.start(request),
+        Some((request, Some(entry))) => {
+            let is_back = history.is_before_current(entry);
+            if let Some(request) = history.revisit(entry, request, &page) {
+                opener.start(request);
+            } else if opener.is_opening() {
+                // The visitor has changed their mind while another entry was loading.
+                browser.run(Command::SetEntry(entry));
+                opener.cancel();
+            } else {
+                browser.run(Command::SetEntry(entry));
+                address::restore(&browser);
+                browser.run(Command::SkipEntry { is_back });
+            }
+        }
     }
+}
+
+fn request(fragment: &str, has_entry: bool, entry: Option<usize>) -> Option<String> {
+    request_frames();
+    let queue = |mut request: Request| {
+        request.arrival.has_entry = has_entry;
+        INBOX.set(Some((request, entry)));
+    };
+    Request::read(fragment).map(queue).err().map(|refusal| refusal.message)
 }
 
 /// The fragment that restores the current view, without `#`. Empty if the run can't be encoded in a link.
@@ -56,20 +90,17 @@ pub fn switchyard_link() -> String {
 /// Starts opening a link. Returns an error message if it is invalid.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_open_link(fragment: &str) -> Option<String> {
-    request_frames();
-    open::Request::read(fragment, open::Source::App)
-        .map(|request| INBOX.set(Some(request)))
-        .err()
-        .map(|refusal| refusal.message)
+    request(fragment, false, None)
 }
 
 /// The same for a link that is already in the address bar; for `web/shell/history.mjs`.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
-pub fn switchyard_navigate(fragment: &str, is_same_run: bool) -> Option<String> {
-    request_frames();
-    let source = if is_same_run { open::Source::SameRun } else { open::Source::History };
-    open::Request::read(fragment, source)
-        .map(|request| INBOX.set(Some(request)))
-        .err()
-        .map(|refusal| refusal.message)
+pub fn switchyard_navigate(fragment: &str) -> Option<String> {
+    request(fragment, true, None)
+}
+
+/// The same after Back or Forward, to an entry that was made since the page loaded.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
+pub fn switchyard_revisit(fragment: &str, entry: usize) -> Option<String> {
+    request(fragment, true, Some(entry))
 }

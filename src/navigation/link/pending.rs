@@ -10,12 +10,13 @@ use switchyard_engine::sizes::FIRST_SEED;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::Case;
 use switchyard_lessons::lab::Lab;
-use switchyard_link::{Base, Files, Link, LinkError, Machines, Opening};
+use switchyard_link::{Base, Files, Link, LinkError, Opening, SAMPLE_SNAPSHOT};
 use switchyard_view::import::ImportView;
 use switchyard_view::now::EXAMPLE;
 
 use super::address;
 use crate::driver::{MemoryWatch, Purpose, Simulation};
+use crate::features::files;
 use crate::features::labs::Labs;
 use crate::platform::browser::{Browser, LoadError};
 use crate::platform::clock::Instant;
@@ -28,10 +29,7 @@ const QUIET_SECS: f64 = 0.4;
 
 const QUIET_AT_START_SECS: f64 = 1.5;
 
-const NO_TRACE: &str = "This file is not a trace. Drop the same file that the sender used.";
-
-/// The forecast's example is named by its checksum, like any snapshot, but the site has that file.
-const EXAMPLE_BASE: Base = Base::Trace(0xa703_79e0, Machines::Snapshot);
+const NO_TRACE: &str = "This file is not a trace. Drop the same file that this run used.";
 
 pub(super) struct PendingLink {
     link: Link,
@@ -43,6 +41,8 @@ pub(super) struct PendingLink {
     missing: Option<(&'static str, u32)>,
     /// Whether the link's jobs have been requested from a worker.
     has_asked: bool,
+    /// Whether the sample history is on its way to Your files.
+    fetches_sample: bool,
     pub(super) opening: Option<Opening>,
     /// The current run number. Starting another run cancels the link.
     run: u64,
@@ -57,7 +57,12 @@ pub(super) enum Outcome {
 }
 
 impl PendingLink {
-    pub(super) fn new(link: Link, run: u64, labs: &mut Labs, browser: &Browser) -> PendingLink {
+    pub(super) fn new(
+        link: Link,
+        simulation: &Simulation,
+        labs: &mut Labs,
+        browser: &Browser,
+    ) -> PendingLink {
         let base = link.origin.base.clone();
         let lab = match &base {
             Base::LabFile(lab) => Some((base.clone(), Arc::clone(lab))),
@@ -71,13 +76,15 @@ impl PendingLink {
             labs.fetch(missing);
         }
         let example = Rc::new(OnceCell::new());
-        if base == EXAMPLE_BASE {
+        if base == SAMPLE_SNAPSHOT {
             let example = Rc::clone(&example);
             let source = |bytes: Vec<u8>| {
                 RunSource::snapshot(vec![InputFile::new("example.txt", &bytes[..])], FIRST_SEED)
             };
             browser.fetch(EXAMPLE, Box::new(move |bytes| drop(example.set(bytes.map(source)))));
         }
+        let fetches_sample =
+            link.origin.is_sample_history() && files::fetch_missing_sample(browser, simulation);
         let now = Instant::now();
         PendingLink {
             link,
@@ -87,7 +94,8 @@ impl PendingLink {
             missing: None,
             has_asked: false,
             opening: None,
-            run,
+            run: simulation.run_id,
+            fetches_sample,
             began: now,
             worked: now,
         }
@@ -114,10 +122,13 @@ impl PendingLink {
             return Ok(());
         }
         let example = match self.example.get() {
-            None if self.link.origin.base == EXAMPLE_BASE => return Ok(()),
+            None if self.link.origin.base == SAMPLE_SNAPSHOT => return Ok(()),
             Some(Err(why)) => return Err(format!("the example failed to load ({})", why.message).into()),
             arrived => arrived.and_then(|example| example.as_ref().ok()),
         };
+        if self.fetches_sample && files::is_fetching_sample() {
+            return Ok(());
+        }
         let imports = &mut simulation.imports;
         let revision = imports.import.revision();
         let has_files = self.link.origin.base.needs_files();
@@ -145,6 +156,7 @@ impl PendingLink {
                 // The link's card hides the import report, so it has to show read failures itself.
                 let is_unread = self.missing.is_some()
                     && matches!(imports.import.report(), Some(ImportView::Failed { .. }));
+                self.fetches_sample = false;
                 self.missing = Some((if is_unread { NO_TRACE } else { words }, revision));
             }
         }
@@ -214,7 +226,7 @@ impl PendingLink {
         let (share, words) = self.opening.as_ref().map_or_else(missing, Opening::progress);
         let quiet = if *holds_picture { QUIET_AT_START_SECS } else { QUIET_SECS };
         let kind = match (&self.opening, &self.link.origin.base) {
-            (None, base) if base.needs_files() && *base != EXAMPLE_BASE => "trace",
+            (None, base) if base.needs_files() && *base != SAMPLE_SNAPSHOT && !self.fetches_sample => "trace",
             _ if self.began.elapsed().as_secs_f64() < quiet => return String::new(),
             (None, _) => "fetch",
             (Some(opening), _) if opening.can_stop() => "progress",

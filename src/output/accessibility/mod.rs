@@ -14,7 +14,7 @@ use switchyard_view::announce::{Topic, describe_scene};
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
-use crate::input::intents::reactions::Interacted;
+use crate::input::reactions::Interacted;
 use crate::output::camera::FreeRect;
 use crate::output::scene::CurrentScene;
 use crate::platform::browser::{Browser, Command};

@@ -27,8 +27,9 @@ use crate::app::AppSystems;
 use crate::driver::Simulation;
 use crate::features::export::Capture;
 use crate::features::labs::Labs;
+use crate::navigation::Page;
 use crate::output::camera::{FreeRect, Projection};
-use crate::output::panels::{Drawing, Page};
+use crate::output::panels::Drawing;
 use crate::output::scene::{CurrentScene, Flights, Hovered, Ringed, Sliding, Subjects};
 use crate::output::split::Split;
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
@@ -69,7 +70,7 @@ fn draw(
     (mut drawn, mut hall): (ResMut<Drawn>, HallOverlay),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
-    let Some(free) = free.0.filter(|_| !simulation.is_covered() && page.0.full_page.is_none()) else {
+    let Some(free) = free.0.filter(|_| !simulation.is_covered() && page.page().is_none()) else {
         return Ok(());
     };
     // The caption has the reason for a job that is marked in any other way.
@@ -105,7 +106,7 @@ fn draw(
     }
     labeling.protect(&subjects.0);
     labeling.protect(&subject_bounds(scene, &Vec::from_iter(rings.0.iter().copied().map(Thing::Job))));
-    let is_scripted = lab.is_some() || page.0.projector;
+    let is_scripted = lab.is_some() || page.has_slides();
     drawn.caption(&mut labeling, focus, if is_scripted { Priority::Required } else { Priority::Normal });
 
     let mut obstacles = Vec::new();
@@ -127,8 +128,10 @@ fn draw(
             drawn.labels.extend(labeling.names(labels::circled_jobs(scene, &rings.0).as_slice()));
         }
         // Slides, exports and a host's figures choose their own notes.
-        let explains =
-            page.0.captions() && !is_scripted && capture.is_none() && page.0.controls != Controls::None;
+        let explains = page.options.captions()
+            && !is_scripted
+            && capture.is_none()
+            && page.options.controls != Controls::None;
         drawn.labels.extend(labeling.notes(&state_notes(&labeling, focus, explains && !is_on_replicas)));
         if explains && is_on_replicas {
             drawn.labels.extend(labeling.notes(scene_notes::fenced_nodes(scene).as_slice()));
@@ -137,7 +140,7 @@ fn draw(
         if explains && !is_on_replicas {
             drawn.symbol(&mut labeling, !is_calm, (time.elapsed_secs(), simulation.playback.playing));
         }
-        let has_room = (free.height() >= ROOMY || scene.staging.is_low) && page.0.open_tab().is_none();
+        let has_room = (free.height() >= ROOMY || scene.staging.is_low) && page.details().is_none();
         drawn.labels.extend(labeling.names(&names(scene, is_calm && has_room, is_on_replicas)));
     }
     if let Some(tag) = &explanation.hover {

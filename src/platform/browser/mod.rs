@@ -162,10 +162,12 @@ pub(crate) enum Command<'a> {
     SetAddress(&'a str),
     /// Adds a history entry with this fragment.
     PushAddress(&'a str),
-    /// Names the run that addresses describe from now on.
-    SetRun(u64),
-    /// Gives Back and Forward the intents that lead to each level of the breadcrumb, as JSON.
-    SetLevels(&'a str),
+    /// Numbers the history entry that the next address belongs to.
+    SetEntry(usize),
+    /// Repeats the Back or Forward that has just led to this entry.
+    SkipEntry {
+        is_back: bool,
+    },
     /// An empty title stands for the page's own.
     SetTitle(&'a str),
     /// Puts the index of a demonstration's slide in the address.

@@ -8,8 +8,8 @@ use switchyard_view::embed::Surroundings;
 use crate::app::{BeforeSimulate, PageVisible};
 use crate::driver::Simulation;
 use crate::features::export::Capture;
-use crate::input::intents::reactions::PlayRequested;
-use crate::output::panels::Page;
+use crate::input::reactions::PlayRequested;
+use crate::navigation::Page;
 use crate::output::scene::ReducedMotion;
 use crate::output::theme::Look;
 use crate::platform::browser::{Browser, Command};
@@ -52,7 +52,7 @@ fn apply_surroundings(
         look.0 = if now.light { Theme::Light } else { Theme::Dark };
     }
     (reduced.0, seen.0) = (now.reduced_motion, now.in_sight);
-    page.0.controls = now.controls;
+    page.options.controls = now.controls;
 }
 
 /// With reduced motion, keeps an embedded page paused until playback is requested.
@@ -80,7 +80,7 @@ fn tell_claims(
 ) {
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
     let lists = take_overflows(context.get_mut()).into_iter().map(|length| length * scale);
-    let claims = (lists.collect(), page.0.pen.is_some());
+    let claims = (lists.collect(), page.layers().pen.is_some());
     if *told != claims {
         *told = claims;
         browser.run(Command::ClaimInput { lists: &told.0, has_pen: told.1 });

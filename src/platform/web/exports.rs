@@ -126,7 +126,7 @@ fn take_intents(
             Intent::Import(_) => true,
             _ => false,
         };
-        labs.is_restart_scripted |= intent == Intent::SameStartAgain;
+        labs.is_restart_scripted |= intent == Intent::SameStartAgain && labs.view().is_some();
         intents.write(IntentMessage(intent));
     }
     if waits {

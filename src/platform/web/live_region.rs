@@ -11,10 +11,9 @@ use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation};
 use crate::features::baseline::Baseline;
 use crate::features::hero::Hero;
-use crate::input::intents::reactions::{Confirmation, TimeJump};
-use crate::navigation::modes::Lesson;
+use crate::input::reactions::{Confirmation, TimeJump};
+use crate::navigation::Page;
 use crate::output::accessibility::Announce;
-use crate::output::panels::Page;
 use crate::platform::browser::{Browser, Command};
 use crate::views::captions::{Captions, Jumping};
 
@@ -35,7 +34,7 @@ pub(crate) fn plugin(app: &mut App) {
 
 fn tell(
     mut told: Local<Told>,
-    (simulation, page, baseline, lesson): (Res<Simulation>, Res<Page>, Res<Baseline>, Res<State<Lesson>>),
+    (simulation, page, baseline): (Res<Simulation>, Res<Page>, Res<Baseline>),
     (time, to_goal, browser): (Res<Time<Real>>, Res<Jumping>, Res<Browser>),
     (mut jumps, mut confirmations): (MessageReader<TimeJump>, MessageReader<Confirmation>),
     captions: Res<Captions>,
@@ -58,8 +57,8 @@ fn tell(
     if !std::mem::replace(jumping, simulation.playback.seek.is_some()) && !to_goal.0 {
         // Skip captions during a lab, whose steps already describe each action.
         let planned = &simulation.source.scenario.interventions;
-        let news = before.news(world, planned, page.0.captions() && !lesson.is_active()).into_iter();
-        for (topic, text) in news.filter(|(topic, _)| *topic != Topic::Act || !lesson.is_active()) {
+        let news = before.news(world, planned, page.options.captions() && !page.is_in_lesson()).into_iter();
+        for (topic, text) in news.filter(|(topic, _)| *topic != Topic::Act || !page.is_in_lesson()) {
             announcer.offer(topic, &text, now);
         }
     }
@@ -70,14 +69,14 @@ fn tell(
         announcer.offer(*topic, text, now);
     }
     // A caption states the comparison itself.
-    if !page.0.captions()
+    if !page.options.captions()
         && let Some(view) = baseline.view().filter(|view| view.telling && *compared != Some(view.since))
     {
         *compared = Some(view.since);
         announcer.offer(Topic::Baseline, &view.sentence, now);
     }
     // A slide is announced while the run is still on its way there.
-    if !page.0.projector {
+    if !page.has_slides() {
         let caption = captions.shown();
         announcer.revise_caption(|| caption.topic.is_announced().then(|| caption.text()));
     }
@@ -101,8 +100,8 @@ fn answer(confirmation: Confirmation, simulation: &Simulation, page: &Page) -> O
         Confirmation::Speed => format!("Speed {}.", pace::words(playback.speed)),
         Confirmation::Restart => "Restarted with the same jobs.".to_owned(),
         Confirmation::Undo => format!("Undone. Back at {}.", clock(world.now())),
-        Confirmation::Captions => switch("Captions", page.0.captions()),
-        Confirmation::Presenting => switch("Presentation mode", page.0.projector),
+        Confirmation::Captions => switch("Captions", page.options.captions()),
+        Confirmation::Presenting => switch("Presentation mode", page.has_slides()),
         Confirmation::Selection(thing) => {
             let about = InspectorView::of(world, simulation.scene_builder.accounts(), thing)?;
             format!("{} {}", about.headline, about.detail)

@@ -7,7 +7,7 @@ use switchyard_view::page_scale::page_scale;
 
 use super::embed::CurrentSurroundings;
 use crate::features::export::Capture;
-use crate::output::panels::Page;
+use crate::navigation::Page;
 use crate::platform::browser::Browser;
 
 /// The default browser font size, in pixels.
@@ -28,7 +28,7 @@ pub(super) fn plugin(app: &mut App) {
             let css_size = window.physical_size().as_vec2() / window.resolution.base_scale_factor();
             let scale = match capture {
                 Some(capture) => css_size.x / capture.logical_width(),
-                None => page_scale(css_size.into(), size, page.0.projector || is_shown_large),
+                None => page_scale(css_size.into(), size, page.has_slides() || is_shown_large),
             };
             grow(window.into_inner(), scale);
         },

@@ -142,7 +142,7 @@ fn the_released_tab_keeps_its_run_and_a_check_changes_nothing() {
     visit.wait(3);
     assert_eq!(visit.app.app.world().resource::<CurrentScene>().0.chain.services.len(), 6);
     assert_eq!(
-        (visit.app.page().open_tab(), visit.app.simulation().world().digest()),
+        (visit.app.page().details(), visit.app.simulation().world().digest()),
         (Some(Tab::Terminal), digest)
     );
 }

@@ -1,10 +1,12 @@
 //! Chooses the one caption that the page shows.
 
 pub(crate) mod explain;
+pub(crate) mod seeking;
 
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{FullPage, Intent, Tab};
+use switchyard_actions::location::Tool;
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::{Diagram, LabView};
 use switchyard_model::SimTime;
@@ -26,10 +28,11 @@ use crate::features::labs::Labs;
 use crate::features::present::Presenter;
 use crate::features::script::Scripting;
 use crate::features::script_replay::Following;
-use crate::input::intents::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
+use crate::input::reactions::{Interacted, LookedAway, MovedOn, Picked, TimeJump};
+use crate::navigation::History;
+use crate::navigation::Page;
 use crate::output::accessibility::Announce;
 use crate::output::camera::Orbit;
-use crate::output::panels::Page;
 use crate::output::scene::{CurrentScene, Ringed, Selected};
 use crate::platform::browser::Browser;
 use crate::platform::redraw::RedrawState;
@@ -143,7 +146,7 @@ fn notice_interruptions(
     let acted = asked && now.interventions != before.interventions;
     if selects || now.course.0 != before.course.0 {
         captions.is_selection_newer =
-            !selected.0.is_empty() || page.0.open_node.is_some() || page.0.entry().is_some();
+            !selected.0.is_empty() || page.open_node().is_some() || page.entry().is_some();
     } else if acted {
         captions.is_selection_newer = false;
     }
@@ -172,8 +175,8 @@ fn narrate(
     (scene, baseline, labs): (Res<CurrentScene>, Res<Baseline>, Res<Labs>),
     (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
     (window, scripting, orbit, browser): (Single<&Window>, Res<Scripting>, Res<Orbit>, Res<Browser>),
-    following: NonSend<Following>,
-    (time, mut last): (Res<Time<Real>>, Local<f64>),
+    (following, history): (NonSend<Following>, Res<History>),
+    (time, mut last, mut seeking): (Res<Time<Real>>, Local<f64>, Local<seeking::Seeking>),
     mut captions: ResMut<Captions>,
     (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
     mut spoken: MessageWriter<Announce>,
@@ -183,7 +186,7 @@ fn narrate(
         return;
     }
     let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
-    let (world, playing, controls) = (simulation.world(), simulation.playback.playing, page.0.controls);
+    let (world, playing, controls) = (simulation.world(), simulation.playback.playing, page.options.controls);
     let started_there = baseline.view().map(|view| ringed(&scene.0, &view.started_there));
     let rings_changed = rings.set_if_neq(Ringed(started_there.unwrap_or_default()));
 
@@ -203,25 +206,30 @@ fn narrate(
     let details = shown.page.as_ref().and_then(|page| page.tab.as_ref());
     // A notice keeps repairs and Undo, so that several actions can be undone in a row.
     let undo = captions.story.offers.iter().filter(|offer| offer.reverts() && labs.view().is_none());
+    let undo_restart = || history.can_undo_restart(&simulation).then(|| Offer::new("Undo", Intent::Undo));
     let mut wanted = (captions.notice.as_ref())
-        .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
+        .map(|(notice, _)| Caption {
+            offers: undo.cloned().chain(undo_restart()).collect(),
+            ..notice.clone()
+        })
+        .or(seeking.caption(&simulation, now))
         .or_else(|| explanation.caption(&scene.0))
         .or_else(|| presenter.caption(world.now()))
         .or_else(|| following.caption(&simulation))
         .or_else(|| {
             let lab = labs.view().filter(|lab| lab.task.is_some())?;
-            scripting.state.challenge_caption(&lab.text, world, page.0.shows(Tab::Script))
+            scripting.state.challenge_caption(&lab.text, world, page.shows(Tool::Script))
         })
         .or_else(|| labs.view().map(|lab| lab_step(lab, world, playing)))
         .or_else(|| match details {
-            Some(TabView::Raft(log)) if captions.is_selection_newer || page.0.entry().is_none() => {
+            Some(TabView::Raft(log)) if captions.is_selection_newer || page.entry().is_none() => {
                 log.caption(world)
             }
             _ => None,
         })
         .or_else(|| {
             let is_described = observed.scene.panel.as_ref()?.describes(inspector.map(|view| view.thing));
-            observed.scene.caption.clone().filter(|_| is_described && page.0.open_node.is_none())
+            observed.scene.caption.clone().filter(|_| is_described && page.open_node().is_none())
         })
         .or_else(|| {
             let Thing::Job(job) = inspector.filter(|_| captions.is_selection_newer)?.thing else {
@@ -230,13 +238,17 @@ fn narrate(
             observed.scene.sides.as_ref()?.job_caption(simulation.as_run(), job)
         })
         .or_else(|| {
-            let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));
-            let inside = || Some(inside_node(world, page.0.open_node?, has_touch));
+            let selection = inspector.map(|view| Caption::of_selection(view, page.open_node()));
+            let inside = || Some(inside_node(world, page.open_node()?, has_touch));
             selection.or_else(inside).filter(|_| captions.is_selection_newer)
         })
-        .or_else(|| scripting.state.caption(world, page.0.shows(Tab::Script), playing))
+        .or_else(|| scripting.state.caption(world, page.shows(Tool::Script), playing))
         .unwrap_or_else(|| {
-            if page.0.captions() { captions.story.clone() } else { without_words(&captions.story, headline) }
+            if page.options.captions() {
+                captions.story.clone()
+            } else {
+                without_words(&captions.story, headline)
+            }
         });
     if wanted.topic.follows_run() {
         wanted.focus.shows_gap &= !captions.has_looked_away;
@@ -247,8 +259,8 @@ fn narrate(
     }
     captions.shows_log = details.is_some_and(|view| view.tab().parent() == Tab::Raft)
         && labs.view().is_none()
-        && page.0.open_node.is_none()
-        && page.0.pen.is_none()
+        && page.open_node().is_none()
+        && page.layers().pen.is_none()
         && wanted.topic != Topic::Explanation
         && !orbit.is_pinned();
     if captions.shows_log {
@@ -259,8 +271,8 @@ fn narrate(
     }
     wanted.focus.shows_gap |= captions.strip == Some(true);
     wanted.focus.hides_strip =
-        page.0.open_tab().is_some() || !captions.strip.unwrap_or(window.width() >= STRIP_OPENS_FROM);
-    if controls != Controls::Full || page.0.projector {
+        page.details().is_some() || !captions.strip.unwrap_or(window.width() >= STRIP_OPENS_FROM);
+    if controls != Controls::Full || page.has_slides() {
         wanted.offers.retain(|offer| !matches!(offer.intent, Intent::Share | Intent::OpenScene(_)));
     }
     if controls == Controls::None {
@@ -275,7 +287,7 @@ fn narrate(
     }
 
     // The cards of Your files say what the notices about them would.
-    if page.0.full_page == Some(FullPage::Files)
+    if page.page() == Some(FullPage::Files)
         && let Some(own) = &observed.scene.caption
     {
         wanted = own.clone();
@@ -290,7 +302,7 @@ fn narrate(
     } else if is_new {
         simulation.playback.make_time_to_read(caption.lifetime);
     }
-    let is_story = page.0.captions() && caption.topic.is_announced();
+    let is_story = page.options.captions() && caption.topic.is_announced();
     // A script's results and errors all have one topic.
     let is_news = is_new || caption.topic == Topic::Script;
     if is_news && is_story && caption.title != before.title && simulation.playback.seek.is_none() {

@@ -80,7 +80,6 @@ const PICTURES = {
   },
   'forecast.webp': async (visited) => {
     await visited.key('9');
-    await visited.press('Open the sample');
     await visited.untilText(/Try resuming/, 'Forecast');
   },
   'reclaim.webp': async (visited) => {

@@ -18,8 +18,14 @@ pub(super) const EXTENSION: &str = "--features=switchyard-python/extension";
 /// rather than packages, because other packages would give dependencies other features, and so compile them again.
 const SHORT_TARGETS: [&str; 3] = ["--bin=switchyard-app", "--test=all", "--test=raft"];
 /// The slowest modules of those targets, which the short check leaves to the gate.
-const SLOW_MODULES: [&str; 5] =
-    ["tests::truth::", "seed_lab_slurm::", "failover::laws::", "damaged_files::", "write::"];
+const SLOW_MODULES: [&str; 6] = [
+    "tests::truth::",
+    "tests::recorded::",
+    "seed_lab_slurm::",
+    "failover::laws::",
+    "damaged_files::",
+    "write::",
+];
 
 /// A compiled test executable.
 #[derive(Debug, PartialEq)]

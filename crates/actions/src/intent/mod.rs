@@ -2,9 +2,9 @@
 //!
 //! # Adding an action on the page
 //!
-//! Add the intent to this file, turn it into commands in `crates/actions/src/resolve/`, and route it in
-//! `src/input/intents/mod.rs` and `src/driver/decide.rs`. Side effects, such as ending the tour, are in
-//! `src/input/intents/reactions.rs`. Its button goes in `crates/view/src/scenes/controls.rs`, its key in
+//! Add the intent to this file, and convert it to a command in `crates/actions/src/page_command/`. The compiler then points
+//! to the command's owner. Side effects, such as ending the tour, are in `src/input/reactions.rs`.
+//! Its button goes in `crates/view/src/scenes/controls.rs`, its key in
 //! `crates/actions/src/keymap.rs`, its fact in `crates/view/src/situation/lead.rs`, and its caption in
 //! `crates/view/src/captions/story.rs`. To allow it in labs, edit
 //! `crates/lessons/src/lab/intents.rs`. Then regenerate the manual's tables.
@@ -84,7 +84,7 @@ pub enum Intent {
     PartitionNetwork,
     /// Like `PartitionNetwork`, but a partition of replicas isolates the leader just as it sends its next log entry.
     PartitionDuringWrite,
-    /// The run goes back to just before the visitor's last action, which stays available as a branch.
+    /// The run goes back to just before the visitor's last action, which stays available as a branch. It also takes back a restart.
     Undo,
     /// Open or close Build a cluster.
     ShowNewCluster(bool),
@@ -163,8 +163,10 @@ pub enum Intent {
     /// Open a page over the cluster, or return to the cluster.
     ShowPage(Option<FullPage>),
     OpenScene(Scene),
-    /// Go to the first scene. If that is open already, it keeps its run.
+    /// Return to the first screen's run, as it was left.
     GoHome,
+    /// Go to a level of the breadcrumb, counted from 0.
+    OpenLevel(usize),
     /// Glide to an object, or back to the whole cluster. This opens or closes a node as needed.
     LookAt(Option<Thing>),
     /// Choose what job colors represent.
@@ -283,8 +285,10 @@ pub enum Intent {
     OpenEssay,
     /// Dismiss the topmost item, such as the help, the import report or the selection.
     Dismiss,
-    /// Like `Dismiss`, but it goes up one level of the breadcrumb at a time, and then closes Details or the strip.
+    /// Like `Dismiss`, but it goes up one level at a time, then closes Details or the strip, and then leaves the scene.
     Escape,
+    /// Like `Escape`, but in a frame, it gives the keyboard back to the host page instead of closing what that page opened.
+    EscapeKey,
 }
 
 /// The directions in which a network partition blocks messages.

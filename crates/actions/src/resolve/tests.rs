@@ -8,7 +8,7 @@ use super::*;
 use crate::testing::{job, pass, world};
 
 fn at<'a>(world: &'a World, selection: &'a [Thing]) -> IntentContext<'a> {
-    IntentContext { world, selection, playing: true, speed: 60.0 }
+    IntentContext { world, selection }
 }
 
 fn resolve(intent: &Intent, now: &IntentContext<'_>) -> Result<Action, IntentError> {
@@ -145,6 +145,5 @@ fn external_input_is_validated() {
     insta::assert_snapshot!(selection::only(&world, Some(Thing::Node(NodeId(99)))).unwrap_err().to_string(), @"There is no such node in this run.");
     insta::assert_snapshot!(refused(Intent::Kill(Thing::Rack(RackId(9)))), @"There is no such rack in this run.");
     assert_eq!(super::resolve(&Intent::ToggleHelp, &at(&world, &[])), Ok(None));
-    let fast = resolve(&Intent::SetSpeed(1e9), &at(&world, &[])).unwrap();
-    assert_eq!(fast, Action::SetSpeed(36_000.0));
+    assert_eq!(pace::checked(1e9), Ok(36_000.0));
 }

@@ -1,11 +1,13 @@
 //! The fixed description of a scene.
 
+use switchyard_engine::run_source::RunSource;
 use switchyard_model::{JobId, SimTime};
 use switchyard_settings::Setting;
 use switchyard_settings::cluster_plan::ClusterPlan;
 
 use super::{KeyError, KeyLookup, OpenScene, Scene, SceneSession};
-use crate::intent::{Intent, Tab};
+use crate::intent::Intent;
+use crate::page_command::PageCommand;
 
 type ReadKeys = fn(KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError>;
 
@@ -18,13 +20,11 @@ pub struct Definition {
     pub about: &'static str,
     pub picture: Picture,
     pub run: SceneRun,
-    /// For a scene with its own run: the tab name that opens it on whichever run is open instead, except in a lab.
-    pub also_opens_as: Option<Tab>,
     /// Starts its session from the keys of a link. Every key must have a default. A scene whose whole state is in its
     /// run needs no session.
     pub session: Option<ReadKeys>,
-    /// The link that an intent stands for, if that opens this scene from anywhere.
-    pub link_for: fn(&Intent) -> Option<String>,
+    /// The intent that opens it on a run of the visitor's files, which its card would otherwise replace with an example.
+    pub open_on_files: fn(&RunSource) -> Option<Intent>,
     /// The defaults for the link keys that choose its time, speed, tab and camera. Stored links rely on them.
     pub display_keys: &'static str,
     /// The keys that its card adds, which may change between releases. Restart returns to their time.
@@ -45,9 +45,8 @@ impl Definition {
             about,
             picture: Picture::Drawing,
             run,
-            also_opens_as: None,
             session: None,
-            link_for: |_| None,
+            open_on_files: |_| None,
             display_keys: "",
             card_keys: "",
             palette: JobPalette::Standard,
@@ -63,13 +62,13 @@ pub enum SceneRun {
     /// The run that [`SceneSession::source`] builds, with at most 256 nodes. A link without a time opens at `opens_at`.
     Custom { opens_at: SimTime },
     /// The session derives its [worlds](SceneSession::worlds) from its own source if it has one, and otherwise from any run.
-    /// `enter` returns the scene if an intent opens it on the current run. The session then handles that intent.
-    Derived { enter: fn(&Intent) -> Option<OpenScene> },
+    /// `enter` returns the scene if a command opens it on the current run. The session then handles that command.
+    Derived { enter: fn(&PageCommand) -> Option<OpenScene> },
     /// The scene covers the cluster, which stands still behind it, and plays its own [`Steps`](super::Steps).
     Covered,
-    /// The scene works on whichever run is open, such as a lab or the visitor's own cluster. Its card starts the run of the
-    /// `default` scene. Links, keys and labs open it on any other run as `tab`.
-    Any { default: Scene, tab: Tab },
+    /// The scene works on whichever run is open, such as a lab or the visitor's own cluster. It is a
+    /// [`Tool`](crate::location::Tool), and its name in a link stands for the run of the `default` scene.
+    Any { default: Scene },
 }
 
 /// The picture on a scene's card.

@@ -6,8 +6,8 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 
 use super::{Definition, Driver, Exercise, JobPalette, OpenScene, Response, Scene, SceneRun, SceneSession};
-use crate::intent::Intent;
 use crate::job_table::{EXAMPLES, JobTable, Rule, TableIntent};
+use crate::page_command::{Act, PageCommand, RunCommand, SceneCommand};
 use crate::words::{capitalised, counted, listed};
 
 pub(super) static DEFINITION: Definition = Definition {
@@ -55,21 +55,22 @@ impl SceneSession for TableSession {
         self.table.entries()
     }
 
-    fn handle(&mut self, intent: &Intent, driver: &mut dyn Driver) -> Response {
-        let is_for_table = match intent {
+    fn handle(&mut self, command: &PageCommand, driver: &mut dyn Driver) -> Response {
+        let PageCommand::Run(command) = command else { return Response::Ignored };
+        let is_for_table = match command {
             // An action on the cluster is undone first.
-            Intent::Undo => driver.world().interventions().is_empty(),
-            Intent::JobTable(_)
-            | Intent::EditSetting { .. }
-            | Intent::SameStartAgain
-            | Intent::ToggleBackfill => true,
-            _ => is_fault_key(intent),
+            RunCommand::Undo => driver.world().interventions().is_empty(),
+            RunCommand::Scene(SceneCommand::JobTable(_))
+            | RunCommand::EditSetting { .. }
+            | RunCommand::Restart
+            | RunCommand::Act(Act::ToggleBackfill) => true,
+            _ => is_fault_key(command),
         };
         if !is_for_table {
             return Response::Ignored;
         }
         let result =
-            Editor { table: self.table.clone(), now: driver.now(), session: self, driver }.apply(intent);
+            Editor { table: self.table.clone(), now: driver.now(), session: self, driver }.apply(command);
         Response::Handled(result.unwrap_or_else(Some).map(|clause| format!("{}.", capitalised(&clause))))
     }
 
@@ -83,40 +84,38 @@ impl SceneSession for TableSession {
 }
 
 /// A fault would replace the table with the ordinary cluster, which one stray key must not do.
-const fn is_fault_key(intent: &Intent) -> bool {
+const fn is_fault_key(command: &RunCommand) -> bool {
     matches!(
-        intent,
-        Intent::KillNode
-            | Intent::KillServingNode
-            | Intent::KillLeader
-            | Intent::KillOrRestartSelected
-            | Intent::PartitionDuringWrite
+        command,
+        RunCommand::Act(
+            Act::KillNode { .. } | Act::KillLeader | Act::KillOrRestartSelected | Act::PartitionDuringWrite
+        )
     )
 }
 
-/// Carries out one intent.
+/// Carries out one command.
 struct Editor<'a> {
     driver: &'a mut dyn Driver,
     session: &'a mut TableSession,
-    /// The table as it was before the intent.
+    /// The table as it was before the command.
     table: JobTable,
     now: SimTime,
 }
 
 impl Editor<'_> {
     /// Both a remark and an error are clauses.
-    fn apply(&mut self, intent: &Intent) -> Result<Option<String>, String> {
-        if let Intent::JobTable(TableIntent::Type(field, text)) = intent {
+    fn apply(&mut self, command: &RunCommand) -> Result<Option<String>, String> {
+        if let RunCommand::Scene(SceneCommand::JobTable(TableIntent::Type(field, text))) = command {
             return self.type_in(field, text).map(|()| None);
         }
         let (remark, table) = (self.finish_typing(), self.table.clone());
-        match intent {
-            Intent::Undo => {
+        match command {
+            RunCommand::Undo => {
                 let (table, at) = self.session.earlier.pop().ok_or("there is nothing to undo")?;
                 self.show(&table, at)?;
             }
-            Intent::SameStartAgain => self.show(&table, SimTime::ZERO)?,
-            Intent::EditSetting { key, value } => {
+            RunCommand::Restart => self.show(&table, SimTime::ZERO)?,
+            RunCommand::EditSetting { key, value } => {
                 let edited = table.with(key, value)?;
                 self.change(&edited, self.now)?;
                 if self.table.rows.iter().any(|row| row.nodes > edited.nodes) {
@@ -126,20 +125,24 @@ impl Editor<'_> {
                     )));
                 }
             }
-            Intent::ToggleBackfill => self.change(
+            RunCommand::Act(Act::ToggleBackfill) => self.change(
                 &table.under(if table.rule == Rule::Backfill { Rule::Fcfs } else { Rule::Backfill }),
                 self.now,
             )?,
-            _ if is_fault_key(intent) => {
+            _ if is_fault_key(command) => {
                 return Err("this scene has no failures. Choose another one in Scenes".to_owned());
             }
-            Intent::JobTable(TableIntent::Add) => self.change(&table.with_another_job()?, self.now)?,
-            Intent::JobTable(TableIntent::Remove(row)) => self.change(&table.without(*row)?, self.now)?,
-            Intent::JobTable(TableIntent::Example(index)) => {
+            RunCommand::Scene(SceneCommand::JobTable(TableIntent::Add)) => {
+                self.change(&table.with_another_job()?, self.now)?;
+            }
+            RunCommand::Scene(SceneCommand::JobTable(TableIntent::Remove(row))) => {
+                self.change(&table.without(*row)?, self.now)?;
+            }
+            RunCommand::Scene(SceneCommand::JobTable(TableIntent::Example(index))) => {
                 let example = JobTable::from_keys(EXAMPLES.get(*index).ok_or("there is no such example")?.1)?;
                 self.change(&JobTable { hides_answers: table.hides_answers, ..example }, SimTime::ZERO)?;
             }
-            Intent::JobTable(TableIntent::Paste(field, text)) => {
+            RunCommand::Scene(SceneCommand::JobTable(TableIntent::Paste(field, text))) => {
                 let (table, columns) = table.with_pasted(field, text)?;
                 self.change(&table, SimTime::ZERO)?;
                 let columns: Vec<String> =
@@ -150,7 +153,9 @@ impl Editor<'_> {
                     counted(table.rows.len() as u64, "job")
                 )));
             }
-            Intent::JobTable(step @ (TableIntent::NextEvent | TableIntent::PreviousEvent)) => {
+            RunCommand::Scene(SceneCommand::JobTable(
+                step @ (TableIntent::NextEvent | TableIntent::PreviousEvent),
+            )) => {
                 let at = table.event_from(self.now, *step == TableIntent::NextEvent);
                 self.driver.pause();
                 self.driver.go_to(at.ok_or("every job has ended")?);

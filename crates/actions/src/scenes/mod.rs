@@ -5,7 +5,7 @@
 //! 1. Write its module. It has two halves with the same name, because the command opens links but doesn't compile the
 //!    page's views.
 //!    - In this folder, `DEFINITION` is a [`Definition`] of its names, its run and how it opens. If the scene has link
-//!      keys or intents of its own, implement [`SceneSession`] too. `Intent::EditSetting` reaches that with any key, so
+//!      keys or intents of its own, implement [`SceneSession`] too. `RunCommand::EditSetting` reaches that with any key, so
 //!      a new control needs no new intent.
 //!    - In `crates/view/src/scenes/`, `model` returns the `SceneModel` for its captions, camera, strip and controls.
 //! 2. Add a line to [`scene_list!`](crate::scene_list).
@@ -39,7 +39,6 @@ use switchyard_settings::table;
 pub use self::definition::{Definition, JobPalette, Picture, SceneRun};
 pub use self::open::{OpenScene, SceneKeys};
 pub use self::session::{Driver, Exercise, KeyError, KeyLookup, Response, SceneSession, Steps, Worlds};
-use crate::intent::Tab;
 
 /// Calls a macro with each scene's variant and module.
 #[macro_export]
@@ -109,7 +108,7 @@ impl Scene {
     pub fn plan(self) -> Option<ClusterPlan> {
         match self.definition().run {
             SceneRun::Generated { plan, .. } => Some(plan()),
-            SceneRun::Any { default, .. } => default.plan(),
+            SceneRun::Any { default } => default.plan(),
             SceneRun::Custom { .. } | SceneRun::Derived { .. } | SceneRun::Covered => None,
         }
     }
@@ -126,13 +125,5 @@ impl Scene {
             }
         }
         plan.entries().eq(given.plan.entries())
-    }
-
-    /// The scene that a tab's name stands for, if it isn't a view in Details.
-    pub fn of_tab(tab: Tab) -> Option<Scene> {
-        Self::ALL.into_iter().find(|scene| match scene.definition().run {
-            SceneRun::Any { tab: own, .. } => own == tab,
-            _ => scene.definition().also_opens_as == Some(tab),
-        })
     }
 }

@@ -15,6 +15,7 @@ use super::{
 };
 use crate::intent::Intent;
 use crate::intent_error::IntentError;
+use crate::page_command::{PageCommand, RunCommand};
 
 pub(super) static DEFINITION: Definition = Definition {
     session: Some(read),
@@ -107,8 +108,10 @@ impl SceneSession for RackJob {
         vec![(Self::NODES_KEY, self.nodes.to_string()), (Self::RACKS_KEY, self.racks.to_string())]
     }
 
-    fn handle(&mut self, intent: &Intent, driver: &mut dyn Driver) -> Response {
-        let Intent::EditSetting { key, value } = intent else { return Response::Ignored };
+    fn handle(&mut self, command: &PageCommand, driver: &mut dyn Driver) -> Response {
+        let PageCommand::Run(RunCommand::EditSetting { key, value }) = command else {
+            return Response::Ignored;
+        };
         let result = self.with(key, value).map_err(IntentError::CannotRun).and_then(|job| {
             driver.rerun(job.applied_to(driver.source().scenario.clone()))?;
             *self = job;

@@ -8,12 +8,11 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{DetailedJob, Scenario, WorkloadSource};
 
 use super::{Definition, Driver, Response, SceneRun, SceneSession};
-use crate::intent::{Intent, Tab};
+use crate::page_command::PageCommand;
 
 pub(super) static DEFINITION: Definition = Definition {
     session: Some(|_| Ok(Box::new(FixedRun))),
     display_keys: "speed=20",
-    also_opens_as: Some(Tab::Automation),
     ..Definition::new(
         "operations",
         "What really breaks",
@@ -69,7 +68,7 @@ impl SceneSession for FixedRun {
         Vec::new()
     }
 
-    fn handle(&mut self, _: &Intent, _: &mut dyn Driver) -> Response {
+    fn handle(&mut self, _: &PageCommand, _: &mut dyn Driver) -> Response {
         Response::Ignored
     }
 

@@ -5,24 +5,28 @@ use switchyard_sim::Endpoint;
 use super::{
     Definition, Driver, Exercise, KeyError, KeyLookup, Response, Scene, SceneRun, SceneSession, Steps,
 };
-use crate::intent::{Intent, RaftIntent};
+use crate::intent::RaftIntent;
+use crate::location::Navigate;
+use crate::page_command::{Act, PageCommand, PlaybackCommand, RunCommand, SceneCommand};
 use crate::raft_by_hand::{Example, Logs, Move, REPLICAS, Script, Selection, Session};
 use crate::thing::Thing;
 
 pub(super) static DEFINITION: Definition = Definition {
     session: Some(|keys| Ok(Box::new(read(keys)?))),
-    link_for: example_link,
     display_keys: "speed=1&paused=1",
     ..Definition::new("raft", "Raft by hand", "Deliver or drop every message.", SceneRun::Covered)
 };
 
 /// At a speed of 1×, a step stays for this many seconds.
 const STEP_SECS: f64 = 1.5;
+const NEEDS_CLUSTER: &str = "That needs a cluster. Choose one in Scenes.";
 
-/// The link that opens one of its examples.
-fn example_link(intent: &Intent) -> Option<String> {
-    let Intent::Raft(RaftIntent::Example(name)) = intent else { return None };
-    Some(format!("{}&example={name}", Scene::Raft.link()))
+impl SceneCommand {
+    /// The link that this command stands for, if it opens its scene from anywhere.
+    pub fn link(&self) -> Option<String> {
+        let SceneCommand::Raft(RaftIntent::Example(name)) = self else { return None };
+        Some(format!("{}&example={name}", Scene::Raft.link()))
+    }
 }
 
 /// Reads a session from the keys of a link.
@@ -73,8 +77,8 @@ impl SceneSession for Session {
         keys.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
     }
 
-    fn handle(&mut self, intent: &Intent, driver: &mut dyn Driver) -> Response {
-        let Some(result) = apply(intent, self) else { return Response::Ignored };
+    fn handle(&mut self, command: &PageCommand, driver: &mut dyn Driver) -> Response {
+        let Some(result) = apply(command, self) else { return Response::Ignored };
         // Otherwise the next step would replace the visitor's result before it has been read.
         driver.pause();
         Response::Handled(result.err())
@@ -106,6 +110,10 @@ impl Steps for Session {
         self.seek(position);
     }
 
+    fn has_selection(&self) -> bool {
+        self.selection.is_some()
+    }
+
     fn play_next(&mut self) -> Result<Option<f64>, String> {
         let was_scripted = self.is_scripted();
         self.apply(&RaftIntent::Next)?;
@@ -113,65 +121,62 @@ impl Steps for Session {
         Ok((was_scripted == self.is_scripted()).then_some(secs))
     }
 
-    fn dry_run(&self, intent: &Intent) -> Option<Result<(), String>> {
-        apply(intent, &mut self.clone())
+    fn dry_run(&self, command: &PageCommand) -> Option<Result<(), String>> {
+        apply(command, &mut self.clone())
     }
 }
 
-/// Returns `None` for an intent that means the same as in any other scene.
-fn apply(intent: &Intent, session: &mut Session) -> Option<Result<(), String>> {
+/// Returns `None` for a command that means the same as in any other scene.
+fn apply(command: &PageCommand, session: &mut Session) -> Option<Result<(), String>> {
+    use PageCommand::{Navigate as Go, Playback, Run};
+    Some(match command {
+        Run(RunCommand::Scene(SceneCommand::Raft(intent))) => session.apply(intent),
+        Run(RunCommand::Act(act)) => apply_act(act, session),
+        Run(RunCommand::Undo) => session.undo(),
+        Run(RunCommand::Restart) => session.restart(),
+        Playback(PlaybackCommand::RunTo(_)) => session.apply(&RaftIntent::Next),
+        Playback(PlaybackCommand::Seek { secs } | PlaybackCommand::GoTo { secs }) => {
+            session.seek(secs.round() as usize);
+            Ok(())
+        }
+        Playback(PlaybackCommand::GoLive) => {
+            session.seek(usize::MAX);
+            Ok(())
+        }
+        Go(Navigate::Select(_) | Navigate::OpenNode(_) | Navigate::ResetCamera | Navigate::LookAt(_)) => {
+            session.select(None);
+            Ok(())
+        }
+        Run(RunCommand::SwapBaseline) | Go(Navigate::FrameSelection) => Err(NEEDS_CLUSTER.to_owned()),
+        _ => return None,
+    })
+}
+
+fn apply_act(act: &Act, session: &mut Session) -> Result<(), String> {
     let selected = if let Some(Selection::Replica(peer)) = session.selection { Some(peer) } else { None };
-    Some(match intent {
-        Intent::Raft(intent) => session.apply(intent),
-        Intent::RunTo(_) => session.apply(&RaftIntent::Next),
-        Intent::Undo => session.undo(),
-        Intent::SameStartAgain => session.restart(),
-        Intent::Heal | Intent::RepairAll => session.make(Move::Heal),
-        Intent::PartitionNetwork | Intent::PartitionDuringWrite | Intent::CutSelected => {
+    match act {
+        Act::Heal | Act::RepairAll => session.make(Move::Heal),
+        Act::PartitionNetwork | Act::PartitionDuringWrite | Act::CutSelected => {
             session.make(Move::Partition(selected.map_or_else(|| minority(session), |peer| 1 << peer)))
         }
-        Intent::Kill(Thing::Replica(id)) => session.apply(&RaftIntent::Do(format!("kill:{}", id.letter()))),
-        Intent::Restart(Thing::Replica(id)) => {
+        Act::Kill(Thing::Replica(id)) => session.apply(&RaftIntent::Do(format!("kill:{}", id.letter()))),
+        Act::Restart(Thing::Replica(id)) => {
             session.apply(&RaftIntent::Do(format!("restart:{}", id.letter())))
         }
-        Intent::Partition(hosts) if let Some(side) = letters(hosts) => {
+        Act::Partition(hosts) if let Some(side) = letters(hosts) => {
             session.apply(&RaftIntent::Do(format!("partition:{side}")))
         }
-        Intent::KillLeader => match session.group().leader() {
+        Act::KillLeader => match session.group().leader() {
             Some(leader) => session.make(Move::Kill(leader)),
             None => Err("There is no leader to kill.".to_owned()),
         },
-        Intent::KillOrRestartSelected => match selected {
+        Act::KillOrRestartSelected => match selected {
             Some(peer) if session.group().member(peer).node.is_some() => session.make(Move::Kill(peer)),
             Some(peer) => session.make(Move::Restart(peer)),
             None => Err("Select a replica first.".to_owned()),
         },
-        Intent::Seek { secs } | Intent::GoTo { secs } => {
-            session.seek(secs.round() as usize);
-            Ok(())
-        }
-        Intent::GoLive => {
-            session.seek(usize::MAX);
-            Ok(())
-        }
-        Intent::Select(_) | Intent::OpenNode(_) | Intent::Home => {
-            session.select(None);
-            Ok(())
-        }
-        Intent::KillNode
-        | Intent::KillServingNode
-        | Intent::Kill(_)
-        | Intent::Restart(_)
-        | Intent::Partition(_)
-        | Intent::ToggleBackfill
-        | Intent::SetPolicy(_)
-        | Intent::Order(_)
-        | Intent::Do(_)
-        | Intent::YourJob(_)
-        | Intent::SwapBaseline
-        | Intent::Frame => Err("That needs a cluster. Choose one in Scenes.".to_owned()),
-        _ => return None,
-    })
+        _ => Err(NEEDS_CLUSTER.to_owned()),
+    }
 }
 
 /// `None` unless all the hosts are replicas.

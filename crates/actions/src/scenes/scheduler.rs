@@ -1,7 +1,6 @@
 //! Write a scheduler: a script editor beside the cluster that it schedules.
 
 use super::{Definition, Scene, SceneRun};
-use crate::intent::Tab;
 
 pub(super) static DEFINITION: Definition = Definition {
     display_keys: "tab=script",
@@ -9,6 +8,6 @@ pub(super) static DEFINITION: Definition = Definition {
         "scheduler",
         "Write a scheduler",
         "Change one line and try to beat Slurm.",
-        SceneRun::Any { default: Scene::Cluster, tab: Tab::Script },
+        SceneRun::Any { default: Scene::Cluster },
     )
 };

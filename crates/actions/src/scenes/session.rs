@@ -7,9 +7,9 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_sim::World;
 
-use crate::intent::Intent;
 use crate::intent_error::IntentError;
 use crate::job_table::JobTable;
+use crate::page_command::PageCommand;
 use crate::raft_by_hand::Script;
 
 /// Returns the value of a link's key.
@@ -38,8 +38,8 @@ pub trait SceneSession: Any + Debug + Send + Sync {
     /// The link keys that restore this state. They are a stored format.
     fn keys(&self) -> Vec<(&'static str, String)>;
 
-    /// Gets each intent about the run before the driver does.
-    fn handle(&mut self, intent: &Intent, driver: &mut dyn Driver) -> Response;
+    /// Gets each command before its owner does.
+    fn handle(&mut self, command: &PageCommand, driver: &mut dyn Driver) -> Response;
 
     /// The run, if it is [`Custom`](super::SceneRun::Custom).
     fn source(&self) -> Option<RunSource> {
@@ -85,10 +85,10 @@ impl From<World> for Worlds {
     }
 }
 
-/// What a scene did with an intent.
+/// What a scene did with a command.
 #[derive(Debug)]
 pub enum Response {
-    /// The intent means the same as in any other scene.
+    /// The command means the same as in any other scene.
     Ignored,
     /// The scene carried it out or refused it, and may have a sentence for the visitor.
     Handled(Option<String>),
@@ -114,10 +114,11 @@ pub trait Driver {
 pub trait Steps {
     fn position(&self) -> usize;
     fn seek_to(&mut self, position: usize);
+    fn has_selection(&self) -> bool;
     /// Plays the next step. Returns how many seconds it stays at a speed of 1×, or `None` to pause on it.
     fn play_next(&mut self) -> Result<Option<f64>, String>;
-    /// Tries an intent without changing anything. Returns `None` if the scene would ignore it.
-    fn dry_run(&self, intent: &Intent) -> Option<Result<(), String>>;
+    /// Tries a command without changing anything. Returns `None` if the scene would ignore it.
+    fn dry_run(&self, command: &PageCommand) -> Option<Result<(), String>>;
 }
 
 /// The starting point for one of the boards that a lab can have.

@@ -71,13 +71,13 @@ impl PlanFiles {
         let own = self.checksums();
         let differs = |wanted: Option<u32>, own| wanted.is_some() && wanted != own;
         if differs(wanted.site, own.site) {
-            return Err("Drop the slurm.conf that the sender used, along with its related files.");
+            return Err("Drop the slurm.conf that this run used, along with its related files.");
         } else if differs(wanted.snapshot, own.snapshot) {
-            return Err("Drop the kubectl dump or snapshot that the sender used.");
+            return Err("Drop the kubectl dump or snapshot that this run used.");
         } else if differs(wanted.trace, own.trace) {
-            return Err("Drop the trace that the sender used.");
+            return Err("Drop the trace that this run used.");
         } else if differs(wanted.queues, own.queues) {
-            return Err("Drop the queue manifests that the sender used.");
+            return Err("Drop the queue manifests that this run used.");
         }
         Ok(PlanFiles {
             site: wanted.site.and_then(|_| self.site.clone()),

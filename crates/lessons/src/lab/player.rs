@@ -215,7 +215,7 @@ impl Player {
 
     /// The commands for an intent, or `None` if the page handles it.
     pub(super) fn commands_of(&self, intent: &Intent) -> Result<Option<Vec<Command>>, String> {
-        let situation = IntentContext { world: &self.world, selection: &[], playing: false, speed: 1.0 };
+        let situation = IntentContext { world: &self.world, selection: &[] };
         Ok(match resolve(intent, &situation).map_err(|error| error.to_string())? {
             Some(Action::Apply(commands) | Action::ApplyAt(_, commands)) => Some(commands),
             _ => None,

@@ -4,9 +4,10 @@ use egui::Context;
 use switchyard_view::now::{Answer, TeamCost};
 use switchyard_view::scenes::forecast::ForecastScene;
 
-use super::{intro, with_code};
+use super::with_code;
 use crate::html::{self, Element, group, text};
 use crate::scene_panel::command;
+use crate::snapshot_help;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Section {
@@ -103,5 +104,5 @@ fn assumptions(scene: &ForecastScene, answer: &Answer) -> Vec<Element> {
         text("h3", "The same forecast on the command line"),
         command("Copy command", &scene.forecast.command),
     ]);
-    [parts, intro::slurm(), intro::kubernetes()].concat()
+    [parts, snapshot_help::slurm(), snapshot_help::kubernetes()].concat()
 }

@@ -2,7 +2,6 @@
 
 mod bar;
 mod card;
-mod intro;
 mod list;
 
 use egui::{Align2, Context, Painter, Rect, Stroke, pos2};
@@ -11,7 +10,6 @@ use switchyard_view::now::{Answer, NowView};
 use switchyard_view::scenes::forecast::{ForecastScene, try_label};
 
 pub(crate) use self::bar::controls_ui;
-pub(crate) use self::intro::intro;
 use crate::control::{take_bottom, take_right};
 use crate::html::{self, Element, group, text};
 use crate::scene_panel::block;

@@ -142,7 +142,7 @@ fn progress(list: &LabList) -> Element {
 }
 
 fn other_links(behind: &PageView) -> Element {
-    let is_presenting = behind.state.projector;
+    let is_presenting = behind.location.has_slides();
     let copy =
         behind.lab.as_ref().and_then(|lab| lab.step_number).map(|_| {
             leaves(text("button.quiet", "Copy and edit this lab"), Intent::Teach(TeachIntent::CopyLab))

@@ -5,7 +5,6 @@ mod scenes;
 
 use egui::Context;
 use switchyard_actions::intent::{FullPage, Intent};
-use switchyard_actions::scenes::Scene;
 
 pub use self::learn::LearnView;
 use crate::header::page_header;
@@ -17,7 +16,6 @@ pub struct FullPageView<'a> {
     pub page: FullPage,
     /// What the page covers.
     pub behind: &'a PageView,
-    pub scene: Option<Scene>,
     pub learn: LearnView<'a>,
 }
 
@@ -33,18 +31,17 @@ pub fn full_page_ui(ctx: &Context, view: FullPageView<'_>) {
     let Contents { title, subtitle, body, footer } = match view.page {
         FullPage::Learn => learn::course(view.learn, view.behind),
         FullPage::Glossary => learn::glossary(view.learn),
-        FullPage::Scenes => scenes::scenes(ctx, view.scene, view.behind),
+        FullPage::Scenes => scenes::scenes(ctx, view.behind.location.scene(), view.behind),
         // It has the frame of a scene.
         FullPage::Files => return,
     };
 
-    let close = Intent::ShowPage((view.page == FullPage::Glossary).then_some(FullPage::Learn));
-    let has_card = view.page == FullPage::Scenes && scenes::has_current_card(view.scene, view.behind);
+    let has_card =
+        view.page == FullPage::Scenes && scenes::has_current_card(view.behind.location.scene(), view.behind);
     let resume = (!has_card).then(|| {
-        text("button", format!("Resume {}", view.behind.breadcrumb.run_name)).sends(&Intent::ShowPage(None))
+        text("button", format!("Resume {}", view.behind.location.run_name())).sends(&Intent::ShowPage(None))
     });
-    let parts =
-        [page_header(ctx, view.behind, title, &close), group("div.subtitle", [subtitle]).with(resume), body];
+    let parts = [page_header(ctx, view.behind, title), group("div.subtitle", [subtitle]).with(resume), body];
     let page = group("div.page", parts)
         .with((!footer.is_empty()).then(|| group("div.footer", footer)))
         .set("data-key", view.page.link());

@@ -3,7 +3,6 @@
 use egui::{Color32, Context};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::scenes::Scene;
-use switchyard_view::breadcrumb::Crumb;
 use switchyard_view::embed::Controls;
 
 use crate::html::{Element, group, path, text};
@@ -25,10 +24,10 @@ pub(super) struct Folding {
 }
 
 impl Folding {
-    pub(super) fn of(ctx: &Context, crumbs: &[Crumb], room: f32) -> Self {
+    pub(super) fn of(ctx: &Context, crumbs: &[String], room: f32) -> Self {
         let widths = Vec::from_iter(crumbs.iter().map(|crumb| {
             let label = ctx.fonts_mut(|fonts| {
-                fonts.layout_no_wrap(crumb.label.clone(), medium_font(16.0), Color32::PLACEHOLDER)
+                fonts.layout_no_wrap(crumb.clone(), medium_font(16.0), Color32::PLACEHOLDER)
             });
             SEPARATOR + label.size().x.ceil()
         }));
@@ -59,23 +58,25 @@ pub(crate) fn home_link() -> Element {
 }
 
 pub(super) fn breadcrumb(ctx: &Context, view: &PageView, room: f32) -> Element {
-    let crumbs = &view.breadcrumb.crumbs;
+    let crumbs = &view.breadcrumb;
     let Folding { has_wordmark, folded, .. } = Folding::of(ctx, crumbs, room);
     let home = home_link().with(has_wordmark.then(|| text("b", "Switchyard").set("translate", "no")));
     let levels =
         crumbs.iter().enumerate().filter(|(index, _)| !(1..folded).contains(index)).map(|(index, crumb)| {
             let link = if index > 0 && index == folded {
-                text("button", "…").set("aria-label", &crumb.label).set("title", &crumb.label)
+                text("button", "…").set("aria-label", crumb).set("title", crumb)
             } else {
-                text("button", &crumb.label)
+                text("button", crumb)
             };
             let is_current = index + 1 == crumbs.len();
             group(
                 "span",
-                [link.sends_all(&crumb.intents).set_some("aria-current", is_current.then_some("location"))],
+                [link
+                    .sends(&Intent::OpenLevel(index))
+                    .set_some("aria-current", is_current.then_some("location"))],
             )
         });
-    group("nav.breadcrumb", (view.state.controls == Controls::Full).then_some(home))
+    group("nav.breadcrumb", (view.options.controls == Controls::Full).then_some(home))
         .with(levels)
         .set("aria-label", "Breadcrumb")
         .set("--room", format!("{room}px"))

@@ -4,7 +4,7 @@ use egui::{Context, Theme, vec2};
 use switchyard_actions::intent::{Coloring, Intent, LabIntent};
 use switchyard_actions::words::capitalised;
 
-use super::{HeaderPlaces, details_intent, has_details, leaving_workspace};
+use super::{HeaderPlaces, details_intent, has_details};
 use crate::html::{self, Element, group, text};
 use crate::page::PageView;
 use crate::panel_layout::LayoutKind;
@@ -19,13 +19,9 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
     }
     let places = HeaderPlaces::of(ctx);
     let has_cluster = view.scene.cover.is_none();
-    let in_scene = |intent| {
-        let close = view.state.full_page.map(|_| Intent::ShowPage(None));
-        Vec::from_iter(close.into_iter().chain(leaving_workspace(view, intent)))
-    };
     let mut items = Vec::new();
     if places.is_narrow {
-        items.push(item("Learn", &leaving_workspace(view, Intent::Lab(LabIntent::ShowList))));
+        items.push(item("Learn", &[Intent::Lab(LabIntent::ShowList)]));
         items.extend(has_details(view).then(|| item("Details", &[details_intent(view)])));
     }
     // A desktop has them in the action bar, unless a lab has taken their place.
@@ -33,12 +29,12 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
         items.push(item("Cluster settings", &[Intent::ShowPolicies(true)]));
     }
     items.push(item("Share or export", &[Intent::Share]));
-    if !places.is_narrow || view.state.projector {
-        let label = if view.state.projector { "Stop presenting" } else { "Present" };
-        items.push(item(label, &in_scene(Intent::ToggleProjector)));
+    if !places.is_narrow || view.location.has_slides() {
+        let label = if view.location.has_slides() { "Stop presenting" } else { "Present" };
+        items.push(item(label, &[Intent::ShowPage(None), Intent::ToggleProjector]));
     }
     items.extend(
-        (!view.state.new_cluster).then(|| item("Build a cluster", &in_scene(Intent::ShowNewCluster(true)))),
+        (!view.location.has_builder()).then(|| item("Build a cluster", &[Intent::ShowNewCluster(true)])),
     );
     items.push(text("hr", ""));
     if has_cluster {
@@ -53,7 +49,7 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
             "Theme",
             &[("dark", is_dark, Intent::ToggleTheme), ("light", !is_dark, Intent::ToggleTheme)],
         ),
-        captions.set("role", "switch").set("aria-checked", view.state.captions()),
+        captions.set("role", "switch").set("aria-checked", view.options.captions()),
         text("hr", ""),
     ]);
     items.extend(has_cluster.then(|| item("Legend", &[Intent::ShowLegend(true)])));

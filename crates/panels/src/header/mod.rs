@@ -54,7 +54,7 @@ impl HeaderPlaces {
 
     /// What the breadcrumb and the buttons leave to a desktop's headline.
     pub(crate) fn headline_range(self, ctx: &Context, view: &PageView) -> Rangef {
-        let width = breadcrumb::Folding::of(ctx, &view.breadcrumb.crumbs, self.breadcrumb_room()).width;
+        let width = breadcrumb::Folding::of(ctx, &view.breadcrumb, self.breadcrumb_room()).width;
         Rangef::new(self.row.left() + width + 20.0, self.buttons.left() - 8.0)
     }
 }
@@ -64,11 +64,11 @@ pub(crate) fn header_ui(ui: &Ui, view: &PageView) {
     html::show(ui, "header", places.row, masthead(ui.ctx(), view, places));
 }
 
-/// The header and headline of a page that covers the scene. Escape sends `close`.
-pub(crate) fn page_header(ctx: &Context, view: &PageView, headline: &str, close: &Intent) -> Element {
+/// The header and headline of a page that covers the scene.
+pub(crate) fn page_header(ctx: &Context, view: &PageView, headline: &str) -> Element {
     let places = HeaderPlaces::of(ctx);
     let (row, right) = (places.row, ctx.content_rect().right() - places.row.right());
-    let escape = text("span", "").sends(close).set("data-closes", "").set("hidden", "");
+    let escape = text("span", "").sends(&Intent::EscapeKey).set("data-closes", "").set("hidden", "");
     let tag = if places.kind == LayoutKind::Desktop { "div.page-header.one-row" } else { "div.page-header" };
     let range = places.headline_range(ctx, view);
     let headline = group("div.headline", [text("h2", headline)])
@@ -81,16 +81,16 @@ pub(crate) fn page_header(ctx: &Context, view: &PageView, headline: &str, close:
 
 fn masthead(ctx: &Context, view: &PageView, places: HeaderPlaces) -> Element {
     let mut parts = vec![breadcrumb::breadcrumb(ctx, view, places.breadcrumb_room())];
-    if view.state.controls != Controls::Full {
+    if view.options.controls != Controls::Full {
         return group("div.masthead", parts);
     }
     let button = |label, width: f32| text("button", label).set("--width", format!("{width}px"));
-    let scenes = leaving_workspace(view, Intent::ShowPage(Some(FullPage::Scenes)));
-    parts.push(button("Scenes", SCENES).sends_all(&scenes).set("title", "Choose another scene"));
+    let scenes = Intent::ShowPage(Some(FullPage::Scenes));
+    parts.push(button("Scenes", SCENES).sends(&scenes).set("title", "Choose another scene"));
     if !places.is_narrow {
         let learn = Intent::Lab(LabIntent::ShowList);
         let about = tooltip("Short guided labs, and incidents to diagnose", &learn);
-        parts.push(button("Learn", LEARN).sends_all(&leaving_workspace(view, learn)).set("title", about));
+        parts.push(button("Learn", LEARN).sends(&learn).set("title", about));
         let details =
             button("", DETAILS).with([icon([path("M1 2h12v10H1zM8.7 2v10")]), text("span", "Details")]);
         parts.push(if has_details(view) {
@@ -107,22 +107,17 @@ fn masthead(ctx: &Context, view: &PageView, places: HeaderPlaces) -> Element {
     group("div.masthead", parts)
 }
 
-/// Closes the form that fills the page, if there is one, so that it doesn't cover what `intent` opens.
-fn leaving_workspace(view: &PageView, intent: Intent) -> Vec<Intent> {
-    view.state.workspace().map(|(_, close)| close).into_iter().chain([intent]).collect()
-}
-
 fn has_details(view: &PageView) -> bool {
-    view.state.full_page.is_none() && view.state.workspace().is_none()
+    view.location.page().is_none() && view.location.workspace().is_none()
 }
 
 fn is_details_open(view: &PageView) -> bool {
-    view.state.open_tab().is_some() && !view.shows_attempts()
+    view.location.details().is_some() && !view.shows_attempts()
 }
 
 fn details_intent(view: &PageView) -> Intent {
     // The view that was open last is the script's, which would hide the scene.
-    if view.shows_attempts() || view.state.is_following && !is_details_open(view) {
+    if view.shows_attempts() || view.location.is_in_replay() && !is_details_open(view) {
         Intent::OpenTab(Tab::Queue)
     } else {
         Intent::ToggleDock

@@ -1,6 +1,7 @@
 //! A dialog that fills the page, and the parts that such dialogs share. `web/workspace.css` lays them out.
 
 use egui::Context;
+use switchyard_actions::location;
 
 use super::{Element, group, show_overlay, text, value};
 use crate::header::page_header;
@@ -20,8 +21,8 @@ pub(crate) struct Workspace<'a> {
 impl Workspace<'_> {
     /// `behind` is the page that it covers, which provides the header.
     pub(crate) fn show(self, ctx: &Context, behind: Option<&PageView>) {
-        let (title, close) = behind.and_then(|view| view.state.workspace()).unzip();
-        let header = behind.zip(close).map(|(view, close)| page_header(ctx, view, self.headline, &close));
+        let title = behind.and_then(|view| view.location.workspace()).map(location::Workspace::title);
+        let header = behind.filter(|_| title.is_some()).map(|view| page_header(ctx, view, self.headline));
         let parts = [group("div.panes.scroller", self.body), group("div.bottom", self.footer)];
         show_overlay(
             ctx,

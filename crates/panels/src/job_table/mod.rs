@@ -56,7 +56,7 @@ pub(crate) fn areas(
         area(ctx, "jobs", sheet, frame, |ui| {
             let place = card(sheet, if has_rack { 0.0 } else { margin });
             if place.height() >= 40.0 {
-                let has_policies = room.has_lead && !view.state.projector;
+                let has_policies = room.has_lead && !view.location.has_slides();
                 html::show(ui, "jobs", place, table::sheet(ui, table, room.is_interactive, has_policies));
             }
         });
@@ -67,7 +67,7 @@ pub(crate) fn areas(
         let inner = card.shrink2(if has_rack { vec2(12.0, 7.0) } else { vec2(6.0, 3.0) });
         let mut canvas = drawing::canvas(ui, inner);
         if has_rack {
-            canvas.font = if view.state.projector { 17.0 } else { 14.0 };
+            canvas.font = if view.location.has_slides() { 17.0 } else { 14.0 };
         }
         let plot = strip.chart.draw(&mut canvas).plot;
         drawing::paint(ui, canvas);

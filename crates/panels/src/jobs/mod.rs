@@ -61,7 +61,7 @@ pub(crate) fn tools_ui(
     let add_place = page.lab.is_none().then(|| take_spaced(&mut row, add.width(ui)));
     let chooser = |label| Control::new("Filter jobs", Look::Outlined).label(label).size(14.0).with_menu();
     let filter_place = take_spaced(&mut row, chooser(QueueFilter::Pending.name()).width(ui) - 8.0);
-    let mut intents = Vec::from_iter(search_ui(ui, row, &page.state.search));
+    let mut intents = Vec::from_iter(search_ui(ui, row, &page.options.search));
 
     let label = filter.map_or(Tab::Queues.name(), QueueFilter::name);
     let button = chooser(label).show(ui, ui.id().with("filter"), filter_place);
@@ -75,7 +75,7 @@ pub(crate) fn tools_ui(
             if choose(ui, way.name(), filter == Some(way)) {
                 intents.push(Intent::FilterQueue(way));
                 intents.extend(
-                    (way.groups() && !page.state.search.is_empty()).then(|| Intent::FindJobs("".into())),
+                    (way.groups() && !page.options.search.is_empty()).then(|| Intent::FindJobs("".into())),
                 );
             }
         }
@@ -86,7 +86,7 @@ pub(crate) fn tools_ui(
             rule(ui);
             for (column, label) in SORTS {
                 intents.extend(
-                    choose(ui, label, page.state.sort.by == column).then_some(Intent::SortQueue(column)),
+                    choose(ui, label, page.options.sort.by == column).then_some(Intent::SortQueue(column)),
                 );
             }
         }
@@ -97,7 +97,7 @@ pub(crate) fn tools_ui(
         .is_some_and(|place| add.show(ui, ui.id().with("add"), place).on_hover_text("Add a job").clicked())
     {
         intents.extend(page.selected.map(|_| Intent::Select(None)));
-        intents.extend(page.state.part.groups().then_some(Intent::FilterQueue(QueueFilter::All)));
+        intents.extend(page.options.part.groups().then_some(Intent::FilterQueue(QueueFilter::All)));
         // A scene with teams adds the job to one of their queues.
         let for_team = page.scene.controls.iter().find_map(|control| match control {
             SceneControl::Button(button)
@@ -117,7 +117,7 @@ pub(crate) fn tools_ui(
 
 /// Details may only be open for the selection's sake, and would then close with it.
 fn keep_list_open(page: &PageView, out: &mut Outbox) {
-    if page.state.open_tab() != Some(Tab::Queue) {
+    if page.location.details() != Some(Tab::Queue) {
         out.push(Intent::OpenTab(Tab::Queue));
     }
 }

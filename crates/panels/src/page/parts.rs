@@ -55,9 +55,9 @@ impl<'a> Parts<'a> {
         let worksheet = lab.filter(|lab| investigation.is_none() && has_worksheet(lab, has_verdict_strip));
         let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
         let board = lab.and_then(|lab| lab.board.as_ref());
-        let has_caption = controls != Controls::None || view.state.captions();
+        let has_caption = controls != Controls::None || view.options.captions();
         // A close-up needs the room and has its own cards, and an embed without a caption is only a picture.
-        let is_overview = has_caption && view.state.open_node.is_none() && view.scene.panel.is_none();
+        let is_overview = has_caption && view.location.open_node().is_none() && view.scene.panel.is_none();
         let lead = view.scene.lead.as_ref().filter(|_| is_overview);
         let contents = Contents {
             controls,
@@ -184,7 +184,7 @@ impl<'a> Parts<'a> {
             });
         }
         if let Some(replicas) = &view.scene.replicas {
-            *free = stage_area(ctx, replicas, *free, &view.state, self.is_interactive());
+            *free = stage_area(ctx, replicas, *free, &view.location, self.is_interactive());
         }
         let lab = view.lab.as_ref();
         let board = lab.and_then(|lab| lab.board.as_ref());
@@ -223,7 +223,7 @@ impl<'a> Parts<'a> {
         let are_hidden = self.contents.scene_panel
             || diagram
             || quiz
-            || self.view.scene.sides.is_some() && self.view.state.open_node.is_none()
+            || self.view.scene.sides.is_some() && self.view.location.open_node().is_none()
             || investigation
             || lead && self.view.selected.is_none();
         (!are_hidden).then_some(&self.view.cards)
@@ -303,8 +303,8 @@ impl<'a> Parts<'a> {
             && view.lab.is_none()
             && view.tab.is_none()
             && view.selected.is_none()
-            && view.state.pen.is_none()
-            && !view.state.is_following
+            && view.location.layers().pen.is_none()
+            && !view.location.is_in_replay()
         {
             add_job_area(ctx, free, out);
         }

@@ -37,7 +37,7 @@ fn labels(caption: &Caption) -> Vec<&str> {
 }
 
 fn press(world: &mut World, intent: &Intent) {
-    let now = IntentContext { world, selection: &[], playing: true, speed: 60.0 };
+    let now = IntentContext { world, selection: &[] };
     let Some(Action::Apply(commands)) = resolve(intent, &now).unwrap() else { unreachable!("{intent:?}") };
     commands.into_iter().for_each(|command| world.apply(command).unwrap());
 }
@@ -162,7 +162,7 @@ fn an_idle_node_costs_no_work_and_the_last_one_cannot_be_killed_twice() {
     let mut world = world(1, vec![job(1, "a", 900, 60, 1)], 30);
     press(&mut world, &Intent::KillNode);
     insta::assert_snapshot!(told(&world).title, @"Node n1 is down, so 8 GPUs are out of service.");
-    let now = IntentContext { world: &world, selection: &[], playing: true, speed: 60.0 };
+    let now = IntentContext { world: &world, selection: &[] };
     assert_eq!(
         resolve(&Intent::KillNode, &now),
         Err(switchyard_actions::intent_error::IntentError::NoNodeIsUp)

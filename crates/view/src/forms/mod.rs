@@ -6,16 +6,10 @@ mod reservation;
 pub use job::{JobDraft, JobForm, JobProblems, ProfileChoice, SizeUnit};
 pub use reservation::{ReservationDraft, ReservationForm, ReservationProblems};
 use switchyard_actions::intent::Intent;
+pub use switchyard_actions::location::FormKind;
 use switchyard_model::SimDuration;
 use switchyard_settings::duration::parse_time_limit;
 use switchyard_sim::World;
-
-/// Which form is open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FormKind {
-    Job,
-    Reservation,
-}
 
 /// What the open form needs to know about the cluster.
 #[derive(Clone, Debug, PartialEq)]

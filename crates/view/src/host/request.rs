@@ -94,7 +94,7 @@ fn dry_run(intent: &Intent, world: &World) -> Result<(), IntentError> {
     if let Intent::LookAt(Some(thing)) = intent {
         selection::visible(world, *thing)?;
     }
-    let situation = IntentContext { world, selection: &[], playing: false, speed: 1.0 };
+    let situation = IntentContext { world, selection: &[] };
     if let Some(Action::Apply(commands) | Action::ApplyAt(_, commands)) = resolve(intent, &situation)? {
         let mut copy = world.clone();
         for command in commands {

@@ -24,7 +24,7 @@ pub use self::search::Search;
 pub(crate) use self::stuck::Stuck;
 use crate::inference::running_jobs;
 use crate::inspector::InspectorView;
-use crate::page::PageState;
+use crate::options::ViewOptions;
 use crate::queue_table::{QueueRow, QueueView, Sort, compare_requests};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,26 +87,27 @@ impl JobsView {
     pub fn of(
         world: &World,
         accounts: &Accounts,
-        page: &PageState,
+        tab: Tab,
+        options: &ViewOptions,
         selection: Option<&InspectorView>,
         before: Option<&JobsView>,
     ) -> Self {
         // A group has no row for the job that the visitor asked about.
-        let needs_jobs = page.open_tab() == Some(Tab::Selected) || !page.search.is_empty();
-        let filter = if needs_jobs && page.part.groups() { QueueFilter::All } else { page.part };
-        let queue = QueueView::of(world, accounts, page.sort, filter, before.map(|view| &view.queue));
+        let needs_jobs = tab == Tab::Selected || !options.search.is_empty();
+        let filter = if needs_jobs && options.part.groups() { QueueFilter::All } else { options.part };
+        let queue = QueueView::of(world, accounts, options.sort, filter, before.map(|view| &view.queue));
         let reasons = Vec::from_iter(
             world
                 .stalls()
                 .filter_map(|stall| Some((stall.job, capitalised(&Stuck::of(world, stall)?.reason(world))))),
         );
-        let started = if filter == QueueFilter::All { started(world, page) } else { Vec::new() };
+        let started = if filter == QueueFilter::All { started(world, options) } else { Vec::new() };
         let (stuck, running) =
             started.into_iter().partition(|job| reasons.binary_search_by_key(job, |(job, _)| *job).is_ok());
-        let found = (!page.search.is_empty()).then(|| find(&queue, &page.search, before));
+        let found = (!options.search.is_empty()).then(|| find(&queue, &options.search, before));
         let mut view = JobsView {
             queue,
-            search: page.search,
+            search: options.search,
             open: None,
             yours: world.your_job(),
             pinned: Vec::new(),
@@ -115,7 +116,8 @@ impl JobsView {
             running,
             reasons,
         };
-        if let Some(record) = page.search.exact(world.names()).and_then(|job| world.cluster_state().job(job))
+        if let Some(record) =
+            options.search.exact(world.names()).and_then(|job| world.cluster_state().job(job))
         {
             view.include(record.spec.id);
         }
@@ -206,16 +208,16 @@ impl JobsView {
 }
 
 /// The running and stuck jobs that match the search. They are in the order of their starts, unless the list is sorted.
-fn started(world: &World, page: &PageState) -> Vec<JobId> {
-    let mut matches = page.search.matcher(world.names());
+fn started(world: &World, options: &ViewOptions) -> Vec<JobId> {
+    let mut matches = options.search.matcher(world.names());
     let mut records = Vec::from_iter(running_jobs(world).filter(|record| matches(&record.spec)));
-    let compare = |one: &JobRecord, other: &JobRecord| match page.sort.by {
+    let compare = |one: &JobRecord, other: &JobRecord| match options.sort.by {
         Column::Place | Column::Wait | Column::Start => one.started_at.cmp(&other.started_at),
         by => compare_requests(by, &one.spec, &other.spec),
     };
-    if page.sort != Sort::default() {
+    if options.sort != Sort::default() {
         records.shared_sort_by(
-            |one, other| if page.sort.falls { compare(other, one) } else { compare(one, other) },
+            |one, other| if options.sort.falls { compare(other, one) } else { compare(one, other) },
         );
     }
     records.into_iter().map(|record| record.spec.id).collect()

@@ -2,6 +2,8 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::location::Navigate;
+use switchyard_actions::page_command::{FeatureCommand, PageCommand};
 use switchyard_actions::testing::{job, pass, world};
 use switchyard_model::NodeId;
 use switchyard_sim::Command;
@@ -23,10 +25,16 @@ fn troubled() -> World {
 }
 
 fn view(world: &World, intents: &[Intent], selected: Option<u64>, before: Option<&JobsView>) -> JobsView {
-    let (accounts, mut page) = (Accounts::of(world.jobs()), PageState::default());
-    assert!(intents.iter().all(|intent| page.apply(intent)));
+    let (accounts, mut options, mut tab) = (Accounts::of(world.jobs()), ViewOptions::default(), Tab::Queue);
+    for intent in intents {
+        match intent.clone().into() {
+            PageCommand::Feature(FeatureCommand::View(command)) => options.apply(&command),
+            PageCommand::Navigate(Navigate::OpenDetails(view)) => tab = view,
+            other => unreachable!("{other:?}"),
+        }
+    }
     let selection = selected.and_then(|job| InspectorView::of(world, &accounts, Thing::Job(JobId(job))));
-    JobsView::of(world, &accounts, &page, selection.as_ref(), before)
+    JobsView::of(world, &accounts, tab, &options, selection.as_ref(), before)
 }
 
 fn ids(view: &JobsView) -> Vec<u64> {

@@ -57,6 +57,8 @@ pub const QUEUE_POLICIES: [(&str, &str); 4] =
 pub struct NowView {
     /// The cluster read from the snapshot, if there is one.
     pub live: Option<Arc<LiveCluster>>,
+    /// Whether that is the site's sample.
+    pub is_sample: bool,
     pub find: String,
     /// The changes made under What if.
     pub changes: Vec<Change>,

@@ -14,7 +14,7 @@ fn after(intents: &[Intent]) -> (World, Option<Slides>) {
     world.run_until(FIRST_MOMENT, u64::MAX);
     for intent in intents {
         world.run_until(world.now() + switchyard_model::SimDuration::from_secs(20), u64::MAX);
-        let situation = IntentContext { world: &world, selection: &[], playing: false, speed: 1.0 };
+        let situation = IntentContext { world: &world, selection: &[] };
         if let Some(Action::Apply(commands)) = resolve(intent, &situation).unwrap() {
             commands.into_iter().for_each(|command| world.apply(command).unwrap());
         }

@@ -12,8 +12,6 @@ use crate::staging::Staging;
 #[derive(Clone, Debug)]
 pub enum ScenePanel {
     Files(FilesScene),
-    /// Explains how to take a snapshot, while the forecast has none.
-    SnapshotHelp,
     Forecast(Arc<ForecastScene>),
     /// The script editor and its scores, which the browser draws.
     Editor,
@@ -22,7 +20,7 @@ pub enum ScenePanel {
 impl ScenePanel {
     /// Whether the run is out of sight, so that its playback controls, labels and captions don't apply.
     pub const fn hides_run(&self) -> bool {
-        matches!(self, ScenePanel::Files(_) | ScenePanel::SnapshotHelp)
+        matches!(self, ScenePanel::Files(_))
     }
 
     /// The nodes to highlight in the cluster, and the job that is waiting for them.
@@ -38,7 +36,7 @@ impl ScenePanel {
     /// Leaves out the parts of the cluster that the panel isn't about.
     pub fn adjust(&self, staging: Staging) -> Staging {
         match self {
-            ScenePanel::Files(_) | ScenePanel::SnapshotHelp => Staging {
+            ScenePanel::Files(_) => Staging {
                 hides_replicas: true,
                 hides_queue: staging.is_portrait,
                 stacks_racks: staging.is_portrait && staging.is_narrow,

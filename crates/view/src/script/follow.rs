@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::pace;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, shape, span};
@@ -49,43 +48,6 @@ impl Follow {
 
     pub fn end(&self) -> SimTime {
         self.longest.start + LAUNCH
-    }
-
-    /// Whether an intent only changes how the replay is watched. Any other one returns to the visitor's own run first.
-    pub const fn allows(intent: &Intent) -> bool {
-        if matches!(intent, Intent::OpenTab(Tab::Script | Tab::Now)) {
-            return false;
-        }
-        matches!(
-            intent,
-            Intent::PlayPause
-                | Intent::Play
-                | Intent::Pause
-                | Intent::RunTo(_)
-                | Intent::Seek { .. }
-                | Intent::GoLive
-                | Intent::SetSpeed(_)
-                | Intent::Faster
-                | Intent::Slower
-                | Intent::Select(_)
-                | Intent::SelectAlso(_)
-                | Intent::Home
-                | Intent::Frame
-                | Intent::Show(_)
-                | Intent::ShowPod(_)
-                | Intent::OpenNode(_)
-                | Intent::ColourBy(_)
-                | Intent::ToggleHelp
-                | Intent::ShowLegend(_)
-                | Intent::ToggleTheme
-                | Intent::OpenTab(_)
-                | Intent::ToggleDock
-                | Intent::CloseDetails
-                | Intent::GanttBy(_)
-                | Intent::SortQueue(_)
-                | Intent::FilterQueue(_)
-                | Intent::FilterEvents(_)
-        )
     }
 
     /// `progress` is from 0 to 1.

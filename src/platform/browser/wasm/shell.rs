@@ -148,10 +148,10 @@ extern "C" {
     pub(super) fn set_address(fragment: &str);
     #[wasm_bindgen(js_name = pushAddress)]
     pub(super) fn push_address(fragment: &str);
-    #[wasm_bindgen(js_name = setRun)]
-    pub(super) fn set_run(run: &str);
-    #[wasm_bindgen(js_name = setLevels)]
-    pub(super) fn set_levels(levels: &str);
+    #[wasm_bindgen(js_name = setEntry)]
+    pub(super) fn set_entry(index: usize);
+    #[wasm_bindgen(js_name = skipEntry)]
+    pub(super) fn skip_entry(is_back: bool);
     #[wasm_bindgen(js_name = setTitle)]
     pub(super) fn set_title(title: &str);
     #[wasm_bindgen(js_name = setSlide)]

@@ -25,10 +25,12 @@ use super::{
 };
 use crate::intent::Intent;
 use crate::intent_error::IntentError;
+use crate::page_command::{Act, PageCommand, RunCommand, SceneCommand};
 
 pub(super) static DEFINITION: Definition = Definition {
     session: Some(|keys| Ok(Box::new(Pair::read(keys)?))),
     card_keys: "t=185min&speed=300",
+    open_on_files: |source| source.needs_readers().then(|| Pair::play(&Pair::usual_sides(source))),
     ..Definition::new(
         "compare",
         "Side by side",
@@ -50,8 +52,8 @@ const RUN_KEYS: [&str; 5] = ["hardware", "trace", "lab", "lab_file", "scenario"]
 /// The key of the one intent that only moves the clock.
 const PAUSE_AT: &str = "pause_at";
 
-fn enter(intent: &Intent) -> Option<OpenScene> {
-    matches!(intent, Intent::SideBySide(..))
+fn enter(command: &PageCommand) -> Option<OpenScene> {
+    matches!(command, PageCommand::Run(RunCommand::Scene(SceneCommand::SideBySide(..))))
         .then(|| Pair::on_open_run([Side::current(), Side::current()]).into_scene())
 }
 
@@ -158,7 +160,7 @@ impl Pair {
 
     /// Returns whether the intent concerns the pair. A scheduler setting only changes the main side, because it would
     /// otherwise erase the difference between the two.
-    fn apply(&mut self, intent: &Intent, driver: &dyn Driver) -> Result<bool, String> {
+    fn apply(&mut self, command: &RunCommand, driver: &dyn Driver) -> Result<bool, String> {
         let main = &mut self.sides[self.main_side];
         let with_backfill = |side: &Side, is_on| {
             let plain = side.without("backfill");
@@ -170,12 +172,16 @@ impl Pair {
             true => Ok(Side::current()),
             false => PolicySpec::with_any_name(name).map(|policy| Side { policy, change: None }),
         };
-        match intent {
-            Intent::SideBySide(left, right) => self.sides = [left.parse()?, right.parse()?],
-            Intent::EditSetting { key, value } => self.set(key, value)?,
-            Intent::ToggleBackfill => *main = with_backfill(main, !driver.world().setting().backfill),
-            Intent::SetPolicy(name) => *main = with_policy(name)?,
-            Intent::Do(command) => match command.decode() {
+        match command {
+            RunCommand::Scene(SceneCommand::SideBySide(left, right)) => {
+                self.sides = [left.parse()?, right.parse()?];
+            }
+            RunCommand::EditSetting { key, value } => self.set(key, value)?,
+            RunCommand::Act(Act::ToggleBackfill) => {
+                *main = with_backfill(main, !driver.world().setting().backfill);
+            }
+            RunCommand::Act(Act::SetPolicy(name)) => *main = with_policy(name)?,
+            RunCommand::Act(Act::Do(command)) => match command.decode() {
                 DecodedCommand::Plain(Command::SetBackfill(is_on)) => *main = with_backfill(main, *is_on),
                 DecodedCommand::Plain(Command::SetPolicy(name)) => *main = with_policy(name)?,
                 DecodedCommand::Plain(Command::SetScript(text)) => {
@@ -222,8 +228,9 @@ impl SceneSession for Pair {
         keys
     }
 
-    fn handle(&mut self, intent: &Intent, driver: &mut dyn Driver) -> Response {
-        if let Intent::EditSetting { key, value } = intent
+    fn handle(&mut self, command: &PageCommand, driver: &mut dyn Driver) -> Response {
+        let PageCommand::Run(command) = command else { return Response::Ignored };
+        if let RunCommand::EditSetting { key, value } = command
             && let (PAUSE_AT, Ok(micros)) = (&**key, value.parse())
         {
             driver.pause();
@@ -231,9 +238,9 @@ impl SceneSession for Pair {
             return Response::Handled(None);
         }
         let mut next = self.clone();
-        let result = match next.apply(intent, driver) {
+        let result = match next.apply(command, driver) {
             Ok(false) => return Response::Ignored,
-            Ok(true) if next == *self && !matches!(intent, Intent::SideBySide(..)) => Ok(()),
+            Ok(true) if next == *self && !matches!(command, RunCommand::Scene(_)) => Ok(()),
             Ok(true) => self.switch_to(next, driver),
             Err(problem) => Err(IntentError::CannotRun(problem)),
         };

@@ -5,6 +5,7 @@ use egui_kittest::Harness;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::{Intent, LaneOf, Tab};
+use switchyard_actions::location::{Facts, Location, Navigate, transition};
 use switchyard_actions::pace::Pace;
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::thing::Thing;
@@ -25,7 +26,7 @@ use switchyard_view::inspector::InspectorView;
 use switchyard_view::job_colors::JobColors;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::metrics::MetricsView;
-use switchyard_view::page::PageState;
+use switchyard_view::options::ViewOptions;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::scenes::{Run, SceneViewer};
 use switchyard_view::situation::{Context, Situation};
@@ -139,22 +140,28 @@ pub(crate) fn until_entries(world: &mut World) -> u64 {
 pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Open) -> Screen {
     let world = time.world();
     let accounts = Accounts::of(world.jobs());
-    let mut state = PageState::default();
-    state.set_dock(Some(open.tab));
-    for intent in
-        [Intent::ReadMessage(open.message), Intent::GanttBy(open.lanes), Intent::FilterQueue(open.part)]
-    {
-        state.apply(&intent);
-    }
+    let source = RunSource::yard(None, 5);
+    let events = open.tab.map(Navigate::OpenDetails).into_iter().chain([Navigate::Preselect(open.selected)]);
+    let location =
+        events.fold(Location::home(), |at, event| transition(&at, event, &Facts::of_run(world, &source)).0);
+    let options =
+        ViewOptions { message: open.message, lanes: open.lanes, part: open.part, ..ViewOptions::default() };
     let inspector = open.selected.and_then(|thing| InspectorView::of(world, &accounts, thing));
     let tab_view = |tab| match (tab, baseline) {
         (Tab::Charts, Some(baseline)) => TabView::Charts(ChartsView::with_baseline(world, baseline)),
-        _ => TabView::of(tab, time, &accounts, &state, &Session::default(), inspector.as_ref(), None),
+        _ => TabView::of(
+            tab,
+            time,
+            &accounts,
+            (&location, &options),
+            &Session::default(),
+            inspector.as_ref(),
+            None,
+        ),
     };
     let story = story(world, Context::of(&Scenario::yard(5), baseline));
     let now = Situation::of(world, Context::of(&Scenario::yard(5), baseline));
     let cost = story.as_ref().and_then(|story| story.cost.clone());
-    let source = RunSource::yard(None, 5);
     let run = Run {
         twin: None,
         number: 0,
@@ -176,14 +183,9 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
             .as_ref()
             .and_then(|gap| switchyard_view::backfill_gap::BackfillGap::of(world, gap, &|_| 0)),
         cards: Cards::default(),
-        breadcrumb: switchyard_view::breadcrumb::Breadcrumb::of(
-            "A small cluster",
-            world,
-            &state,
-            open.selected,
-            None,
-        ),
-        state,
+        breadcrumb: switchyard_view::breadcrumb::breadcrumb(&location, world, &Default::default()),
+        location: location.clone(),
+        options,
         bar: ActionBarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),
         metrics: MetricsView { cost, ..MetricsView::of(world, &now) },
         timeline: TimelineView::of(time),
@@ -233,7 +235,7 @@ pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'s
     let draw = |ui: &mut egui::Ui, shown: &mut Shown| {
         let (ctx, Screen { view, caption }) = (ui.ctx().clone(), &shown.screen);
         let around = Surroundings {
-            controls: view.state.controls,
+            controls: view.options.controls,
             full_screen: Some(false),
             ..Surroundings::default()
         };

@@ -38,7 +38,7 @@ pub(crate) fn assert_laid_out(mut screens: Vec<(String, Screen)>) {
         page.set_size(size.into());
         for controls in [Controls::Full, Controls::Minimal] {
             for next in 0..=screens.len() {
-                page.state_mut().screen.view.state.controls = controls;
+                page.state_mut().screen.view.options.controls = controls;
                 // A worksheet or a table measures itself in one frame and takes its room in the next.
                 page.run_steps(3);
                 for defect in defects(&page) {
@@ -157,7 +157,7 @@ fn pointer_defects(page: &Page) -> Vec<String> {
         ctx.memory(|memory| memory.area_rect(layer.id).filter(|_| memory.areas().visible_last_frame(&layer)))
     };
     let mut defects = Vec::new();
-    let is_full = screen.view.state.controls == Controls::Full;
+    let is_full = screen.view.options.controls == Controls::Full;
     let required = [
         ("caption", true),
         ("actions", true),

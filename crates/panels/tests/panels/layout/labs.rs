@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::location::{Facts, Location, transition};
+use switchyard_actions::page_command::PageCommand;
 use switchyard_actions::timeline::Timeline;
 use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session, base_name};
 use switchyard_lessons::testing::{board_moves, editions};
 use switchyard_model::SimTime;
 use switchyard_view::captions::Caption;
 use switchyard_view::diagram::DiagramView;
-use switchyard_view::page::PageState;
 
 use crate::harness::{Open, Screen, screen, yard};
 
@@ -20,7 +21,7 @@ use crate::harness::{Open, Screen, screen, yard};
 struct Visit {
     session: Session,
     time: Timeline,
-    state: PageState,
+    location: Location,
     /// The time at which playback stops, while the step is playing.
     until: Option<SimTime>,
 }
@@ -36,7 +37,14 @@ impl Visit {
                     Effect::Play { until, .. } => self.until = Some(until),
                     Effect::Pause => self.until = None,
                     Effect::Send(Intent::Do(command)) => self.time.apply(command, "").unwrap(),
-                    Effect::Send(intent) => drop(self.state.apply(&intent)),
+                    Effect::Send(intent) => {
+                        if let PageCommand::Navigate(event) = intent.into() {
+                            let source = self.session.lab().source();
+                            self.location =
+                                transition(&self.location, event, &Facts::of_run(self.time.world(), &source))
+                                    .0;
+                        }
+                    }
                     Effect::Notice(_) => {}
                 }
             }
@@ -102,7 +110,7 @@ pub(crate) fn screens() -> Vec<(String, Screen)> {
         let lab = Arc::new(Lab::read(&file(&name)).unwrap());
         let mut missing: BTreeSet<_> = lab.step_ids().into_iter().collect();
         let session = Session::new(Arc::clone(&lab)).unwrap();
-        let first = Visit { session, time: before.clone(), state: PageState::default(), until: None };
+        let first = Visit { session, time: before.clone(), location: Location::default(), until: None };
         let (mut open, mut seen) = (vec![first], BTreeSet::new());
         while let Some(mut visit) = open.pop().filter(|_| !missing.is_empty()).map(Visit::settle) {
             let mut view = visit.view();
@@ -114,7 +122,7 @@ pub(crate) fn screens() -> Vec<(String, Screen)> {
                 list.place(base_name(&name), false, &mut view);
                 let name = format!("{name}/{}", view.step);
                 let mut shown =
-                    screen(&visit.time, None, Open { tab: visit.state.open_tab(), ..Open::default() });
+                    screen(&visit.time, None, Open { tab: visit.location.details(), ..Open::default() });
                 let world = visit.time.world();
                 shown.view.diagram = DiagramView::of(&view, world, &Accounts::of(world.jobs()));
                 (shown.caption, shown.view.lab) = (Caption::of_lab(&view), Some(view));

@@ -27,7 +27,7 @@ fn first_screen() -> World {
 }
 
 fn press(world: &mut World, intent: &Intent) {
-    let now = IntentContext { world, selection: &[], playing: true, speed: 60.0 };
+    let now = IntentContext { world, selection: &[] };
     let Some(Action::Apply(commands)) = resolve(intent, &now).unwrap() else { unreachable!("{intent:?}") };
     commands.into_iter().for_each(|command| world.apply(command).unwrap());
 }

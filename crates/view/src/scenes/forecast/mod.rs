@@ -18,7 +18,7 @@ pub use self::chart::StartChart;
 pub use self::partitions::PartitionSpan;
 pub use self::words::{Summary, try_label};
 use super::{Menu, Run, SceneModel, ScenePanel, SceneView};
-use crate::captions::{Caption, Note, Tone, Topic};
+use crate::captions::{Caption, Note, Offer, Tone};
 use crate::now::{LiveCluster, NowView};
 use crate::situation::Situation;
 
@@ -45,14 +45,7 @@ impl SceneModel for Forecast {
     fn view(&self, run: Run<'_>, _: &Situation, _: Option<&Caption>) -> SceneView {
         let (name, world) = (Some(Scene::Forecast.title()), run.world());
         let Some((forecast, live)) = run.forecast.and_then(|view| Some((view, view.live.as_ref()?))) else {
-            let body = "Drop a snapshot of your Slurm or Kubernetes cluster on this page, or try the sample.";
-            let caption = Caption::new(Topic::Headline, "Find out when a pending job will start.", body);
-            return SceneView {
-                name,
-                caption: Some(caption),
-                panel: Some(ScenePanel::SnapshotHelp),
-                ..SceneView::default()
-            };
+            return SceneView { name, ..SceneView::default() };
         };
         let blockers = forecast.row().and_then(|row| Blockers::of(run.time.history().start(), row));
         let mut caption = words::caption(forecast, live, blockers.as_ref());
@@ -68,6 +61,9 @@ impl SceneModel for Forecast {
                 .extend(nodes.last().map(|node| Note::at(Thing::Node(*node), Tone::Info, text)));
             caption.focus.subjects = nodes.iter().copied().map(Thing::Node).collect();
         }
+        if forecast.is_sample {
+            caption.offers.push(Offer::new("Use your own snapshot", Intent::ShowPage(Some(FullPage::Files))));
+        }
         let scene = ForecastScene {
             live: Arc::clone(live),
             forecast: Arc::clone(forecast),
@@ -77,7 +73,7 @@ impl SceneModel for Forecast {
             partitions: PartitionSpan::all(world),
         };
         let items = [
-            ("Open other files", Intent::ShowPage(Some(FullPage::Files))),
+            ("Open your own snapshot", Intent::ShowPage(Some(FullPage::Files))),
             ("Break this cluster", Intent::CloseDetails),
             ("Cluster settings", Intent::ShowPolicies(true)),
         ];

@@ -14,7 +14,7 @@ use crate::scenes::SceneViewer;
 use crate::situation::Context;
 
 fn press(world: &mut World, intent: &Intent) {
-    let context = IntentContext { world, selection: &[], playing: true, speed: 60.0 };
+    let context = IntentContext { world, selection: &[] };
     let Some(Action::Apply(commands)) = resolve(intent, &context).unwrap() else {
         unreachable!("{intent:?}")
     };

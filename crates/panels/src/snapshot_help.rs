@@ -4,23 +4,10 @@ use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_queues::Kind;
 use switchyard_view::now::{DUMP_COMMAND, ONE_LINE, dump_command};
 
-use crate::html::{Element, group, picture, text};
+use crate::html::{Element, group, text};
 use crate::scene_panel::command;
 
-/// The scene while it has no snapshot.
-pub(crate) fn intro() -> Element {
-    let drop = [
-        picture("forecast"),
-        text("h3", "Drop a snapshot anywhere on this page"),
-        text("button.outlined", "Choose files").sends(&Intent::OpenFilePicker),
-    ];
-    group(
-        "div.invitation",
-        [group("div.drop", drop), group("div.tile.padded", slurm()), group("div.tile.padded", kubernetes())],
-    )
-}
-
-pub(super) fn slurm() -> Vec<Element> {
+pub(crate) fn slurm() -> Vec<Element> {
     vec![
         text("h3", "Take a snapshot of Slurm"),
         text(
@@ -36,7 +23,7 @@ pub(super) fn slurm() -> Vec<Element> {
     ]
 }
 
-pub(super) fn kubernetes() -> Vec<Element> {
+pub(crate) fn kubernetes() -> Vec<Element> {
     let copy = |kind: Kind| {
         text("button", format!("Copy for {}", kind.project()))
             .set("data-copies", dump_command(kind))

@@ -1,4 +1,4 @@
-//! The presenter view as part of a link.
+//! What the presenter view shows, and its names in links.
 
 /// The demonstrations, in the order in which the presenter view offers them.
 const NAMES: [&str; 5] = ["election", "partition", "node-failure", "backfill", "quorums"];
@@ -12,7 +12,7 @@ pub enum Presentation {
 impl Presentation {
     pub const DEMONSTRATIONS: usize = NAMES.len();
 
-    pub(crate) fn read(name: &str) -> Option<Self> {
+    pub fn read(name: &str) -> Option<Self> {
         let index = NAMES.iter().position(|known| *known == name);
         index.map(Self::Demonstration).or((name == "menu").then_some(Self::Menu))
     }

@@ -1,0 +1,173 @@
+//! Carries out the commands that change the run or replace it.
+
+use bevy::prelude::*;
+use switchyard_actions::baseline::act_name;
+use switchyard_actions::intent::ImportIntent;
+use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::location::Navigate;
+use switchyard_actions::page_command::{Act, NewRun, RunCommand};
+use switchyard_actions::resolve::{Action, IntentContext, Pacing};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::clock;
+use switchyard_sim::{Command, Intervention, World as SimWorld};
+use switchyard_view::embed::Controls;
+
+use super::new_run::{self, Start};
+use super::{Notice, Simulation};
+use crate::features::baseline::BaselineMessage;
+use crate::input::reactions::TimeJump;
+use crate::navigation::link::Opener;
+use crate::navigation::{self, History, Page};
+use crate::output::camera::LookAt;
+use crate::platform::browser::Browser;
+
+pub(crate) fn change_run(world: &mut World, command: RunCommand) {
+    let notice = apply(world, command).unwrap_or_else(|error| Some(error.to_string()));
+    world.write_message_batch(notice.map(Notice));
+}
+
+/// Returns a sentence for the visitor, if the result needs one.
+#[deny(clippy::wildcard_enum_match_arm)]
+fn apply(world: &mut World, command: RunCommand) -> Result<Option<String>, IntentError> {
+    let browser = world.resource::<Browser>().clone();
+    let simulation = world.resource_mut::<Simulation>().into_inner();
+    match command {
+        RunCommand::Act(act) => return apply_act(world, &act),
+        RunCommand::Undo => {
+            let notice = simulation.undo_last_action()?;
+            world.write_message(TimeJump::Undo);
+            return Ok(Some(notice));
+        }
+        RunCommand::UndoRestart => {
+            let request = world.resource_mut::<History>().undo_restart().ok_or(IntentError::NothingToUndo)?;
+            world.non_send_mut::<Opener>().start(request);
+        }
+        RunCommand::SwapBaseline => {
+            simulation.swap_baseline()?;
+            world.write_message(TimeJump::SwapBaseline);
+            world.write_message(BaselineMessage::Swapped);
+        }
+        RunCommand::ReplayOutage => simulation.replay_outage()?,
+        RunCommand::SetPrice(price) => {
+            simulation.timeline.set_price(price);
+            simulation.source.scenario = simulation.source.scenario.clone().with_price(price);
+        }
+        RunCommand::Restart => return restart(world),
+        RunCommand::Start(run) => {
+            simulation.replace(new_run::requested(&run, simulation)?);
+            if let NewRun::Scene { speed, details, .. } = run {
+                simulation.playback.set_speed(speed);
+                simulation.opens_with = details.map(Navigate::OpenDetails);
+                world.write_message(LookAt::Home);
+            }
+        }
+        RunCommand::EditSetting { key, value } => {
+            simulation.replace(new_run::with_setting(simulation, &key, &value)?);
+        }
+        // Its scene isn't open, or that would have carried it out.
+        RunCommand::Scene(command) => {
+            let refusal = command.link().and_then(|link| world.non_send_mut::<Opener>().open(&link).err());
+            return Ok(refusal.map(|refusal| refusal.message));
+        }
+        RunCommand::RunImported(_) if !simulation.imports.import.is_on_offer() => {
+            return Err(IntentError::NothingImported);
+        }
+        RunCommand::RunImported(fleet) => {
+            new_run::imported(simulation, fleet, Start::Files { to_end: false, skips_ahead: false })?;
+        }
+        RunCommand::Import(ImportIntent::Run(fleet)) => {
+            new_run::imported(simulation, fleet, Start::Files { to_end: false, skips_ahead: true })?;
+        }
+        RunCommand::Import(ImportIntent::ToEnd(fleet)) => {
+            new_run::imported(simulation, fleet, Start::Files { to_end: true, skips_ahead: false })?;
+        }
+        RunCommand::Import(intent) => simulation.imports.apply(&browser, &intent),
+        RunCommand::CloseImport => simulation.imports.close(),
+    }
+    Ok(None)
+}
+
+fn restart(world: &mut World) -> Result<Option<String>, IntentError> {
+    let drops_actions =
+        world.resource_scope(|world, mut history: Mut<History>| history.remember_restart(world.resource()));
+    if !world.non_send_mut::<Opener>().restart_figure() {
+        let simulation = world.resource_mut::<Simulation>().into_inner();
+        simulation.replace(new_run::restart(simulation)?);
+    }
+    Ok(drops_actions.then(|| "The run has restarted without your changes.".to_owned()))
+}
+
+fn apply_act(world: &mut World, act: &Act) -> Result<Option<String>, IntentError> {
+    let page = world.resource::<Page>();
+    let (open_node, may_move_camera) =
+        (page.open_node(), !page.is_in_lesson() && page.options.controls != Controls::None);
+    // A click opens a node instead of selecting it, but it is still the one that the visitor means.
+    if matches!(act, Act::KillNode { .. } | Act::KillOrRestartSelected) && page.selection().is_empty() {
+        navigation::navigate(world, Navigate::Preselect(open_node.map(Thing::Node)));
+    }
+    let selection = world.resource::<Page>().selection();
+    let action = act.resolve(&IntentContext { world: world.resource::<Simulation>().world(), selection })?;
+    let mut simulation = world.resource_mut::<Simulation>();
+    let notice = simulation.apply_action(action);
+    simulation.pace(act.pacing());
+    if may_move_camera && act.needs_overview(open_node.is_some()) {
+        navigation::navigate(world, Navigate::RevealAction);
+    }
+    Ok(notice)
+}
+
+impl Simulation {
+    fn apply_action(&mut self, action: Action) -> Option<String> {
+        let (wait_until, commands) = match action {
+            Action::Apply(commands) => (None, commands),
+            Action::ApplyAt(at, commands) => (Some(at), commands),
+        };
+        // An action belongs to the visitor's moment, and not to whichever one the rerun is passing.
+        if let Some(at) = self.catches_up_to.filter(|_| self.is_catching_up() && self.timeline.is_live()) {
+            let earlier = self.timeline.upcoming().filter(|one| one.at <= at).cloned();
+            let added = commands.into_iter().map(|command| Intervention { at, command });
+            self.timeline.repeat(earlier.chain(added).collect());
+            return Some(format!("That takes effect when the simulation is back at {}.", clock(at)));
+        }
+        if let Some(at) = wait_until {
+            self.timeline.run_until(at, u64::MAX, self.playback.pace);
+        }
+        self.playback.paced_wait = None;
+        let mut refusal = None;
+        for command in commands {
+            let name = branch_name(self.world(), &command);
+            refusal = self.timeline.apply(command, &name).err().or(refusal);
+        }
+        refusal.map(|refusal| refusal.to_string())
+    }
+
+    fn pace(&mut self, pacing: Pacing) {
+        match pacing {
+            Pacing::Unchanged => {}
+            Pacing::Skip(time) => _ = self.timeline.run_until(self.world().now() + time, u64::MAX, 0.0),
+            Pacing::Election => _ = self.slow_down(),
+            Pacing::ElectionOrLease if self.slow_down() => {}
+            Pacing::Lease | Pacing::ElectionOrLease => self.playback.pace_the_lease(self.timeline.world()),
+            Pacing::Failure => self.pace_failure(),
+        }
+    }
+
+    fn undo_last_action(&mut self) -> Result<String, IntentError> {
+        // The run is still catching up after a change to its settings.
+        if self.timeline.upcoming().next().is_some() {
+            self.timeline.drop_last_upcoming();
+            return Ok("Your last action was undone.".to_owned());
+        }
+        if !self.undo() {
+            return Err(IntentError::NothingToUndo);
+        }
+        self.playback.resume_normally();
+        Ok(format!("Your last action was undone. The run went back to {}.", clock(self.world().now())))
+    }
+}
+
+/// The name of a timeline branch that starts with this command.
+pub(super) fn branch_name(world: &SimWorld, command: &Command) -> String {
+    let [name, _] = act_name(world.fleet(), &[Intervention { at: world.now(), command: command.clone() }]);
+    name
+}

@@ -1,0 +1,76 @@
+//! Carries out the commands that control playback.
+
+use bevy::prelude::*;
+use switchyard_actions::pace;
+use switchyard_actions::page_command::PlaybackCommand;
+use switchyard_actions::timeline::BOUNDS;
+use switchyard_model::{SimDuration, SimTime};
+
+use super::playback::run_to;
+use super::{Notice, Simulation};
+use crate::input::reactions::TimeJump;
+
+pub(crate) fn control_playback(world: &mut World, command: PlaybackCommand) {
+    let simulation = world.resource_mut::<Simulation>().into_inner();
+    let (mut jump, mut notice) = (None, None);
+    // A user's seek or pause cancels the host's seek.
+    let ends_goal = if command == PlaybackCommand::PlayPause {
+        simulation.playback.goal != simulation.playback.slow_seek
+    } else {
+        matches!(command, PlaybackCommand::Seek { .. } | PlaybackCommand::RunTo(_) | PlaybackCommand::GoLive)
+    };
+    simulation.playback.goal.take_if(|_| ends_goal);
+    let Simulation { playback, timeline, .. } = simulation;
+    #[deny(clippy::wildcard_enum_match_arm)]
+    match command {
+        PlaybackCommand::PlayPause => playback.playing ^= true,
+        PlaybackCommand::Play => playback.playing = true,
+        PlaybackCommand::Pause => playback.playing = false,
+        PlaybackCommand::SetSpeed(speed) => match pace::checked(speed) {
+            Ok(speed) => playback.set_speed(speed),
+            Err(error) => notice = Some(error.to_string()),
+        },
+        PlaybackCommand::Faster => playback.set_speed(pace::faster(playback.speed)),
+        PlaybackCommand::Slower => playback.set_speed(pace::slower(playback.speed)),
+        PlaybackCommand::BoundHistory { mb } => timeline.set_bound(mb.clamp(BOUNDS[0], BOUNDS[1])),
+        PlaybackCommand::GoToBusiest => simulation.go_to_busiest(),
+        PlaybackCommand::RunTo(condition) => {
+            (notice, jump) = (run_to(simulation, condition), Some(TimeJump::RunTo));
+        }
+        PlaybackCommand::Seek { secs } => {
+            // Round so that a time survives a round trip through seconds.
+            let at = SimTime::from_micros((secs.max(0.0) * 1e6).round() as u64);
+            if timeline.is_slow_to_seek(at) {
+                playback.go_to(at);
+                playback.slow_seek = Some(at);
+            } else {
+                timeline.seek(at);
+            }
+            (playback.ended, playback.seek, jump) = (false, None, Some(TimeJump::Seek));
+        }
+        PlaybackCommand::GoTo { secs } => {
+            simulation.go_to(SimTime::ZERO + SimDuration::from_secs_f64(secs).unwrap_or_default());
+            jump = Some(TimeJump::Seek);
+        }
+        PlaybackCommand::GoLive => {
+            timeline.go_live();
+            jump = Some(TimeJump::Seek);
+        }
+        PlaybackCommand::SwitchBranch(branch) => {
+            timeline.switch_to(branch);
+            jump = Some(TimeJump::SwitchBranch);
+        }
+    }
+    world.write_message_batch(jump);
+    world.write_message_batch(notice.map(Notice));
+}
+
+impl Simulation {
+    /// Completes a slow seek at once, because the next command has to apply at its target.
+    pub(crate) fn finish_seek(&mut self) {
+        let target = self.playback.slow_seek.take();
+        if let Some(at) = self.playback.goal.take_if(|goal| Some(*goal) == target) {
+            self.timeline.seek(at);
+        }
+    }
+}

@@ -1,0 +1,138 @@
+//! The laws of navigation that need the whole app. `crates/actions/src/location/laws.rs` has the others.
+
+use rand::seq::IndexedRandom as _;
+use switchyard_actions::intent::{FullPage, Intent, Tab};
+use switchyard_actions::location::{Location, Navigate, transition};
+use switchyard_actions::page_command::PageCommand;
+use switchyard_actions::scenes::Scene;
+use switchyard_model::stream;
+use switchyard_test_data::seeds;
+
+use super::fake_browser::stall_workers;
+use super::recorded::INTENTS;
+use super::{TestApp, in_new_tab};
+use crate::driver::offer_file;
+use crate::navigation::facts;
+use crate::navigation::link::{switchyard_link, switchyard_open_link};
+
+const START: &str = "v=1&nodes=8&t=120&paused=1";
+
+/// Seeded sequences of the intents that `is_allowed`. None of them loads another run.
+fn sequences(is_allowed: fn(&PageCommand) -> bool) -> impl Iterator<Item = Vec<Intent>> {
+    let mut intents: Vec<Intent> = serde_json::from_str(INTENTS).unwrap();
+    intents.extend([
+        Intent::Escape,
+        Intent::OpenLevel(0),
+        Intent::OpenLevel(1),
+        Intent::ShowPage(Some(FullPage::Glossary)),
+    ]);
+    intents.retain(|intent| *intent != Intent::SameStartAgain && is_allowed(&intent.clone().into()));
+    seeds(20).map(move |seed| {
+        let mut random = stream(seed, "navigation");
+        (0..25).map(|_| intents.choose(&mut random).unwrap().clone()).collect()
+    })
+}
+
+const fn navigates(command: &PageCommand) -> bool {
+    matches!(command, PageCommand::Navigate(_))
+}
+
+/// Restoring a location drops its layers.
+fn without_layers(app: &TestApp) -> Location {
+    let at = Location::clone(app.page());
+    transition(&at, Navigate::Restore(Box::new(at.clone())), &facts(app.app.world())).0
+}
+
+#[test]
+fn back_and_then_forward_restores_the_location() {
+    for mut sequence in sequences(navigates) {
+        sequence.insert(8, Intent::OpenScene(Scene::Jobs));
+        sequence.insert(16, Intent::GoHome);
+        in_new_tab(START, |app| {
+            stall_workers();
+            for intent in sequence {
+                let before = without_layers(app.press(intent.clone()));
+                if app.go(true) {
+                    assert!(app.go(false));
+                    assert_eq!(**app.page(), before, "after {intent:?}");
+                } else {
+                    // The visitor has left the site, and returns to it.
+                    while app.go(false) {}
+                }
+            }
+        });
+    }
+}
+
+#[test]
+fn navigation_and_failed_loads_leave_the_run_alone() {
+    for sequence in sequences(navigates) {
+        in_new_tab(START, |app| {
+            stall_workers();
+            let digest = app.digest();
+            for intent in sequence {
+                assert_eq!(app.press(intent.clone()).digest(), digest, "after {intent:?}");
+            }
+            let before = Location::clone(app.page());
+            assert_eq!(switchyard_open_link("v=1&lab=no-such-lab"), None);
+            app.settle();
+            assert_eq!((&**app.page(), app.digest()), (&before, digest));
+        });
+    }
+}
+
+#[test]
+fn commands_give_the_same_result_in_one_frame_or_in_several() {
+    // The camera reports where it has gone only at the end of a frame.
+    let is_synchronous = |command: &PageCommand| {
+        !matches!(
+            command,
+            PageCommand::Navigate(Navigate::Dismiss | Navigate::Escape { .. } | Navigate::OpenLevel(_))
+        )
+    };
+    for sequence in sequences(is_synchronous) {
+        let result = |per_frame: usize| {
+            in_new_tab(START, |app| {
+                stall_workers();
+                sequence.chunks(per_frame).for_each(|intents| app.act(intents.to_vec()));
+                (app.digest(), app.page().to_display(), app.page().page(), app.page().options)
+            })
+        };
+        assert_eq!(result(1), result(sequence.len()), "{sequence:?}");
+    }
+}
+
+#[test]
+fn a_link_restores_the_view() {
+    for sequence in sequences(|_| true) {
+        let link = in_new_tab(START, |app| {
+            stall_workers();
+            app.act(sequence);
+            let options = r#"[{"sort_queue": "wait"}, {"filter_queue": {"cause": "busy"}}]"#;
+            app.act(serde_json::from_str::<Vec<Intent>>(options).unwrap());
+            switchyard_link()
+        });
+        assert_eq!(in_new_tab(&link, |_| switchyard_link()), link);
+    }
+}
+
+#[test]
+fn a_private_scenario_never_reaches_the_address_but_back_returns_to_it() {
+    let scenario = r#"{"version": 1, "name": "secret", "seed": 1, "workload": {"jobs": [{"at": "0 s", "nodes": 1, "runs": "9 h", "limit": "9 h"}]}}"#;
+    for sequence in sequences(navigates) {
+        in_new_tab(START, |app| {
+            offer_file("own.json", scenario.into());
+            app.settle();
+            app.press(Intent::Pause).press(Intent::OpenTab(Tab::Queue));
+            stall_workers();
+            sequence.into_iter().for_each(|intent| app.act([intent]));
+            app.press(Intent::ShowPage(None)).press(Intent::OpenScene(Scene::Raft));
+            assert!(app.go(true));
+            assert_eq!(app.state()["scenario"], "secret");
+            app.browser.fire_timeouts();
+            let contents = app.browser.contents();
+            let mut addresses = contents.history.iter().map(|entry| &entry.0).chain([&contents.address]);
+            assert!(addresses.all(|address| !address.contains("z=")), "{:?}", contents.history);
+        });
+    }
+}
