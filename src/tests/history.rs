@@ -168,3 +168,12 @@ fn a_lab_that_opens_over_a_run_does_not_take_its_place_in_the_history() {
     assert!(app.go(true));
     assert_eq!((app.page().lesson(), app.digest()), (None, digest));
 }
+
+#[test]
+fn back_to_an_incident_does_not_start_its_clock() {
+    in_new_tab("v=1&incident=7&paused=1", |app| {
+        app.press(Intent::GoHome);
+        assert!(app.go(true));
+        assert!(app.page().is_in_lesson() && !app.simulation().playback.playing);
+    });
+}

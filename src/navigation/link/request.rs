@@ -2,7 +2,7 @@
 
 use switchyard_actions::camera::Camera;
 use switchyard_actions::location::Location;
-use switchyard_link::{Link, LinkError};
+use switchyard_link::{Base, Link, LinkError};
 use switchyard_view::host::Refusal;
 
 use super::{RunLink, address};
@@ -46,7 +46,11 @@ impl Request {
     }
 
     pub(crate) fn of_run(run: RunLink) -> Request {
-        let RunLink { link, has_dropped_demand, is_private, .. } = run;
+        let RunLink { mut link, has_dropped_demand, is_private, .. } = run;
+        // An incident's link has nothing but its number, and the visitor should get to read before time passes.
+        if matches!(link.origin.base, Base::Incident(_)) {
+            link.paused = Some(true);
+        }
         Request { has_dropped_demand, is_private, ..Request::of_link(link) }
     }
 
