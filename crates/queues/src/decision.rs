@@ -71,7 +71,7 @@ pub struct Step {
     /// The subject and predicate of `text`, if its subject is a job.
     #[serde(default)]
     parts: Option<(String, String)>,
-    /// See [`Step::cause_first`].
+    /// If a setting decided this step, the sentence that names it and the rest of the explanation.
     #[serde(default)]
     cause_first: Option<(String, String)>,
 }
@@ -88,11 +88,6 @@ impl Step {
         let rest = format!("{more} {} {}", self.text, self.detail).trim().to_owned();
         self.detail = format!("{} {cause}{more}", self.detail);
         self.cause_first = Some((cause, rest));
-    }
-
-    /// If a setting decided this step, the sentence that names it and the rest of the explanation.
-    pub fn cause_first(&self) -> Option<(String, String)> {
-        self.cause_first.clone()
     }
 
     /// A step whose text has `job` as its subject. `predicate` is the rest, such as "has quota."
@@ -141,6 +136,9 @@ impl Verdict {
             Some(Step { kind: StepKind::Start, .. }) => plain(StepKind::Start, "It can start now."),
             Some(Step { kind: StepKind::Evict, .. }) => {
                 plain(StepKind::Evict, "It can preempt other jobs to make room.")
+            }
+            Some(Step { kind, cause_first: Some((cause, rest)), .. }) => {
+                Verdict { kind: *kind, text: cause.clone(), detail: rest.clone() }
             }
             Some(step) => {
                 let text = match &step.parts {

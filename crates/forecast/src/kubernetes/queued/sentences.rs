@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_format::{NAMED, listed};
 use switchyard_model::{CollectTree, JobId, JobSpec, SimTime};
 use switchyard_queues::kai::Portion;
-use switchyard_queues::{Step, StepKind, Verdict};
+use switchyard_queues::{StepKind, Verdict};
 use switchyard_workload::kubernetes::QueuedJob;
 
 use super::QueuedCluster;
@@ -36,7 +36,7 @@ impl QueuedCluster<'_> {
         }
         let last = self.steps(job).last();
         let Verdict { text, detail, .. } = Verdict::of(&queued.job.name, last);
-        last.and_then(Step::cause_first).or(Some((text, detail)))
+        Some((text, detail))
     }
 
     /// Why a job is pending and the numbers behind that, as one string.
