@@ -36,15 +36,24 @@ fn run_queue(world: &mut World, is_before_lessons: bool) {
     driver::start_requested_run(world);
     navigation::follow_run(world);
     let mut awaits_lesson = false;
+    let sent = take_sent(world);
+    world.resource_mut::<Queue>().0.extend(sent);
     loop {
-        let sent: Vec<_> = world.resource_mut::<Messages<IntentMessage>>().drain().collect();
         let queue = &mut world.resource_mut::<Queue>().into_inner().0;
-        queue.extend(sent.into_iter().map(|IntentMessage(intent)| PageCommand::from(intent)));
         let is_due = |next: &mut PageCommand| !awaits_lesson || matches!(next, PageCommand::Feature(_));
         let Some(command) = queue.pop_front_if(is_due) else { return };
         reactions::notify(world, &command);
         awaits_lesson |= run(world, command) && is_before_lessons;
+        // What a command leads to, such as a terminal line's actions, comes before the commands that are still waiting.
+        for next in take_sent(world).into_iter().rev() {
+            world.resource_mut::<Queue>().0.push_front(next);
+        }
     }
+}
+
+fn take_sent(world: &mut World) -> Vec<PageCommand> {
+    let mut messages = world.resource_mut::<Messages<IntentMessage>>();
+    messages.drain().map(|IntentMessage(intent)| intent.into()).collect()
 }
 
 /// Carries out a command. Returns whether it is waiting for [`AppSystems::RunLessons`].
