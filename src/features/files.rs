@@ -17,13 +17,15 @@ use crate::driver::{Reading, Simulation, offer_file};
 use crate::features::hero::Hero;
 use crate::features::labs::fetch;
 use crate::navigation::{Navigator, Page};
-use crate::platform::browser::Browser;
+use crate::platform::browser::{Browser, Command, Saved};
 use crate::platform::clock::Instant;
 use crate::platform::redraw::RedrawState;
 use crate::platform::web::exports::StateExtras;
 
 /// The paths of the sample job history and its configuration on the website.
 pub(crate) const SAMPLE: [&str; 2] = ["sample/jobs.txt", "sample/slurm.conf"];
+/// The name under which the tab remembers that Your files shows the sample.
+const SAMPLE_KEY: &str = "sample";
 /// How much of each frame goes into receiving the preview's jobs.
 const BUDGET: Duration = Duration::from_millis(8);
 
@@ -102,7 +104,13 @@ fn update(
     let (imports, was_open) = (&mut simulation.imports, files.scene.is_some());
     match (page.page() == Some(FullPage::Files), imports.import.view().is_some()) {
         (true, false) if was_open => commands.navigate(Navigate::ShowPage(None)),
-        (true, false) => imports.apply(&browser, &ImportIntent::Show),
+        (true, false) => {
+            imports.apply(&browser, &ImportIntent::Show);
+            // This is only still set after a reload.
+            if !browser.saved_place(Saved::Tab, SAMPLE_KEY).is_empty() && imports.import.rows().is_empty() {
+                fetch_sample(&browser);
+            }
+        }
         // The files are still read after the visitor leaves, because a link may need them.
         (false, true) if was_open => imports.import.close(),
         (false, true) => commands.navigate(Navigate::FilesArrived),
@@ -140,6 +148,10 @@ fn update(
         preview: files.preview.as_ref().map(|(preview, _)| Arc::clone(preview)),
     });
     if files.scene != scene {
+        let shows_sample =
+            scene.is_some() && switchyard_link::Files::of(&imports.import, None).has_sample_history();
+        let text = if shows_sample { "1" } else { "" };
+        browser.run(Command::SavePlace { kind: Saved::Tab, name: SAMPLE_KEY, text });
         files.scene = scene;
         files.revision += 1;
         redraw.wake();

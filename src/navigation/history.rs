@@ -8,6 +8,7 @@ use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::camera::Camera;
 use switchyard_actions::location::{HistoryChange, LessonKind, Location, Presentation, Zoom, history_change};
 use switchyard_actions::scenes::Scene;
+use switchyard_link::Writer;
 use switchyard_view::present::DEMONSTRATIONS;
 
 use super::Page;
@@ -18,9 +19,12 @@ use crate::features::export::Capture;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
 use crate::output::camera::Orbit;
-use crate::platform::browser::{Browser, Command};
+use crate::platform::browser::{Browser, Command, Saved};
 
 const _: () = assert!(Presentation::DEMONSTRATIONS == DEMONSTRATIONS.len());
+
+/// The name under which the tab keeps the first screen's run.
+const HOME_KEY: &str = "home";
 
 /// An entry of the browser's history, which stores its index.
 #[derive(Clone)]
@@ -153,8 +157,12 @@ pub(super) fn go_home(world: &mut World) {
     let history = world.resource::<History>();
     let run = history.home.and_then(|visit| history.visits[visit].clone());
     let visit = history.home.filter(|_| run.is_some());
-    let Some(mut request) = run.map(Request::of_run).or_else(|| Request::read(&Scene::HOME.link()).ok())
-    else {
+    let before_reload = || {
+        let saved = world.resource::<Browser>().saved_place(Saved::Tab, HOME_KEY);
+        Request::read(&saved).ok().filter(|_| !saved.is_empty())
+    };
+    let first = || Request::read(&Scene::HOME.link()).ok();
+    let Some(mut request) = run.map(Request::of_run).or_else(before_reload).or_else(first) else {
         return debug_assert!(false, "the first scene has no valid link");
     };
     (request.returns_to, request.arrival.visit) = (Some((Location::home(), None)), visit);
@@ -189,6 +197,11 @@ fn update(
     let adds_entry = history.record(&page, orbit.for_link(), simulation.run_id, &arrival);
     if !has_arrived && *told == now {
         return;
+    }
+    if !page.is_home() && told.as_ref().is_some_and(|(at, _)| at.is_home()) {
+        let home = history.home.and_then(|visit| history.visits[visit].as_ref());
+        let text = home.filter(|run| !run.is_private).and_then(|run| Writer::default().write(&run.link).ok());
+        browser.run(Command::SavePlace { kind: Saved::Tab, name: HOME_KEY, text: &text.unwrap_or_default() });
     }
     let has_changed_screen =
         std::mem::replace(&mut *told, now).is_some_and(|(at, _)| !at.is_same_level(&page));

@@ -121,6 +121,18 @@ test("a reload restores the sample's what-if, and the logo leads back to the fir
   await visited.page.reload();
   await visited.ready();
   await visited.untilText(/Likely start\n14:51/, 'Forecast');
+  await visited.press('Switchyard');
+  assert.equal((await arrive(visited, HOME, /crash_node/)).digest, digest);
+  assertNoErrors(visited);
+});
+
+test('Your files still has the sample history after a reload', FULL, async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&page=files' });
+  await visited.press('Try a sample history');
+  await visited.locate(/^Replay 691/);
+  await visited.page.reload();
+  await visited.ready();
+  await visited.locate(/^Replay 691/);
   assertNoErrors(visited);
 });
 

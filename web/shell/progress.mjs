@@ -42,9 +42,9 @@ function save(stage, list) {
   }
 }
 
-/** @typedef {'lab' | 'incident'} Kind */
+/** @typedef {'lab' | 'incident' | 'tab'} Kind */
 
-/** A lab can be resumed on another day. An incident only has to survive a reload. @param {Kind} kind */
+/** A lab can be resumed on another day. The rest only has to survive a reload. @param {Kind} kind */
 const storageFor = (kind) => (kind === 'lab' ? localStorage : sessionStorage);
 
 /** @param {Kind} kind @returns {Record<string, unknown>} */

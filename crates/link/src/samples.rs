@@ -3,7 +3,7 @@
 use switchyard_actions::scenes::Scene;
 
 use super::packing::repaired_pairs;
-use super::{Base, Link, LinkError, Machines, Moment, Origin};
+use super::{Base, Files, Link, LinkError, Machines, Moment, Origin};
 
 pub const SAMPLE_SNAPSHOT: Base = Base::Trace(0xa703_79e0, Machines::Snapshot);
 /// The checksums of the sample job history and of its `slurm.conf`.
@@ -31,6 +31,13 @@ impl Origin {
 
     pub fn is_sample(&self) -> bool {
         self.base == SAMPLE_SNAPSHOT || self.is_sample_history()
+    }
+}
+
+impl Files<'_> {
+    /// Whether the only job history is the sample.
+    pub fn has_sample_history(&self) -> bool {
+        matches!(self.traces, [trace] if trace.checksums.contains(SAMPLE_HISTORY[0]))
     }
 }
 

@@ -44,6 +44,8 @@ impl From<String> for LoadError {
 pub(crate) enum Saved {
     Lab,
     Incident,
+    /// What the address doesn't contain, but a reload should keep.
+    Tab,
 }
 
 /// What the app needs from a browser. Everything that returns no result is a [`Command`].

@@ -79,6 +79,7 @@ const fn storage_name(kind: Saved) -> &'static str {
     match kind {
         Saved::Lab => "lab",
         Saved::Incident => "incident",
+        Saved::Tab => "tab",
     }
 }
 
