@@ -57,7 +57,7 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   const { page } = visited;
   await visited.untilText(/backfill had the largest effect/);
   await visited.press(/^Make limits exact: \+19%/);
-  await visited.untilText(/waits are longer with exact limits/);
+  await visited.untilText(/Mean wait, all workloads: 19% longer/);
   await visited.press('What matters most?');
   await visited.untilText(/Waits are longer in 10 of 11 workloads/);
   await visited.press('Copy command');
