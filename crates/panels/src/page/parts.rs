@@ -1,7 +1,7 @@
 //! Decides which parts the page has in this frame, and draws those that keep no state.
 
 use egui::{Color32, Context, Frame, Id, LayerId, Mesh, Rangef, Rect, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_lessons::lab::{BoardView, LabView};
 use switchyard_view::captions::{Caption, Shot, Topic};
 use switchyard_view::cards::Cards;
@@ -153,6 +153,9 @@ impl<'a> Parts<'a> {
         // Only an embed has neither the arrow on Partition the network nor the cluster's settings.
         if self.contents.controls == Controls::Full {
             caption.offers.retain(|offer| !matches!(offer.intent, Intent::TakePen(Some(_))));
+        } else {
+            // An embed has little room, and its author chose what it shows.
+            caption.offers.retain(|offer| offer.intent != Intent::ShowPage(Some(FullPage::Files)));
         }
         caption.offers.truncate(3);
         caption
