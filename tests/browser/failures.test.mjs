@@ -54,7 +54,7 @@ test('a panic gives a page with a report that can be copied', async (t) => {
   });
   const { title, report } = await failure(visited);
   assert.match(title, /internal error/);
-  for (const part of [/^Switchyard \d+\.\d+\.\d+/, /failure: panic/, /browser: .*Chrome/, /src\/scene\.rs:7:9/, /no such rack/, /seed 5/]) {
+  for (const part of [/^Switchyard \d+\.\d+\.\d+/, /failure: panic/, /browser: .*Chrome/, /src\/output\/scene\.rs:7:9/, /no such rack/, /seed 5/]) {
     assert.match(report, part);
   }
   await visited.page.click('#copy-report');
