@@ -151,7 +151,11 @@ impl Baseline {
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(Baseline::default()).add_message::<BaselineMessage>();
-    app.add_systems(Update, update.in_set(AppSystems::Gather).run_if(not(resource_exists::<Hero>)));
+    // This isn't part of `AppSystems::Gather`, because a clip skips all stages while it waits for the baseline.
+    app.add_systems(
+        Update,
+        update.after(AppSystems::Simulate).before(AppSystems::Gather).run_if(not(resource_exists::<Hero>)),
+    );
     app.add_systems(Update, publish.in_set(AppSystems::Publish));
 }
 
