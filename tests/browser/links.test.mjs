@@ -27,7 +27,11 @@ test('the address is clean until the visitor acts, follows without history, and 
   await visited.act({ kill: { node: 5 } });
   const first = await (await page.waitForFunction(() => location.hash.includes('crash_node:n5') && location.hash)).jsonValue();
   await page.waitForFunction((first) => location.hash !== first, first);
-  for (const intent of ['pause', { open_tab: 'queue' }, { select: { rack: 2 } }, 'frame']) await visited.act(intent);
+  for (const intent of ['pause', { open_tab: 'queue' }, { select: { rack: 2 } }, 'frame']) {
+    await visited.act(intent);
+    // Two moves within one frame would share a history entry.
+    await opened(visited);
+  }
   await page.waitForFunction(() => /paused=1&tab=queue&sel=rack:2&cam=/.test(location.hash));
   const [before, link] = [await visited.state(), await linkOf(visited)];
   assert.equal(await page.evaluate(() => history.length), entries + 2, 'only selecting the rack and zooming in on it add entries');
