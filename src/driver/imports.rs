@@ -30,10 +30,10 @@ use crate::platform::redraw::RedrawState;
 
 /// Bounds on the work per frame, in seconds. The budget is half of the previous frame's duration.
 const BUDGET_SECS: (f64, f64) = (0.012, 0.05);
+const SNAPSHOT_START: Start = Start::Files { to_end: false, skips_ahead: false };
 
 thread_local! {
     static OFFERED: RefCell<Vec<InputFile>> = const { RefCell::new(Vec::new()) };
-    static SNAPSHOT: RefCell<Option<InputFile>> = const { RefCell::new(None) };
     /// The IDs of the files that the JavaScript shell stores.
     static STORED: RefCell<Vec<Arc<u32>>> = const { RefCell::new(Vec::new()) };
 }
@@ -50,11 +50,6 @@ pub(crate) fn offer_stored(name: &str, size: u64, id: u32) {
     let id = Arc::new(id);
     STORED.with_borrow_mut(|stored| stored.push(Arc::clone(&id)));
     OFFERED.with_borrow_mut(|offered| offered.push(InputFile::stored(name, size, id)));
-}
-
-/// Opens a snapshot on its own, ignoring the user's other files.
-pub(crate) fn open_snapshot(name: &str, bytes: &[u8]) {
-    SNAPSHOT.set(Some(InputFile::new(name, bytes)));
 }
 
 /// What a run's files are read for.
@@ -189,6 +184,21 @@ impl Imports {
     }
 }
 
+impl Simulation {
+    /// Opens a snapshot on its own, ignoring the user's other files.
+    pub(crate) fn open_snapshot(&mut self, file: InputFile) {
+        self.imports.request(RunSource::snapshot(vec![file], FIRST_SEED), Purpose::Run(SNAPSHOT_START));
+    }
+
+    /// Opens the current snapshot again, without reading its file.
+    pub(crate) fn reopen_snapshot(&mut self) {
+        let Ok(world) = self.source.loaded_world() else {
+            return debug_assert!(false, "the current run's source can't be started");
+        };
+        self.replace(Simulation::started(self.source.clone(), world, SNAPSHOT_START).in_implied_scene());
+    }
+}
+
 #[derive(SystemParam)]
 pub(crate) struct Outputs<'w> {
     browser: Res<'w, Browser>,
@@ -215,12 +225,6 @@ pub(crate) fn take_files(
     (time, mut redraw): (Res<Time<Real>>, ResMut<RedrawState>),
 ) {
     let imports = &mut simulation.imports;
-    if let Some(file) = SNAPSHOT.take() {
-        imports.request(
-            RunSource::snapshot(vec![file], FIRST_SEED),
-            Purpose::Run(Start::Files { to_end: false, skips_ahead: false }),
-        );
-    }
     if std::mem::take(&mut imports.was_interrupted) {
         late.0 = None;
     }

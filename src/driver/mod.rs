@@ -24,7 +24,7 @@ use bevy::prelude::*;
 pub(crate) use check_cost::CheckCost;
 pub(crate) use clip_replay::ClipReplay;
 pub(crate) use frame::FrameCost;
-pub(crate) use imports::{Purpose, offer_file, offer_stored, open_snapshot};
+pub(crate) use imports::{Purpose, offer_file, offer_stored};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use new_run::start_requested_run;
 pub(crate) use playback::Playback;

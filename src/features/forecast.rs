@@ -7,18 +7,19 @@ use serde_json::{Value, json};
 use switchyard_actions::intent::NowIntent;
 use switchyard_actions::location::{Navigate, Tool};
 use switchyard_actions::thing::Thing;
-use switchyard_link::ForecastQuestion;
+use switchyard_inputs::input_file::InputFile;
+use switchyard_link::{ForecastQuestion, Origin, SAMPLE_SNAPSHOT};
 use switchyard_view::announce::Topic;
 use switchyard_view::layout::pick::bounds_of;
 use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, SCRIPT, SCRIPT_NAME};
 use switchyard_view::scenes::ScenePanel;
 
 use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation, open_snapshot};
+use crate::driver::{Notice, Simulation};
 use crate::features::Routed;
 use crate::features::labs::fetch;
 use crate::input::reactions::Picked;
-use crate::navigation::link::has_own_files;
+use crate::navigation::link::{self, has_own_files};
 use crate::navigation::modes::{Forecasting, SwitchState};
 use crate::navigation::{Navigator, Page};
 use crate::output::accessibility::Announce;
@@ -60,23 +61,16 @@ impl Forecast {
     }
 }
 
-/// The forecast's intents that work without a snapshot.
-#[derive(Message)]
-pub(crate) enum ForecastFile {
-    OpenExample,
-    SaveScript,
-}
-
 pub(crate) fn plugin(app: &mut App) {
     app.add_message::<Routed<NowIntent>>();
-    app.insert_resource(Forecast::default()).add_message::<ForecastFile>();
+    app.insert_resource(Forecast::default());
     app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Forecast>| *now = Forecast::default());
     app.add_systems(
         EguiPrimaryContextPass,
         label_partitions.after(Drawing).run_if(in_state(Forecasting::On)),
     );
     let systems = (
-        handle_files,
+        receive_sample,
         follow_snapshot,
         update.run_if(in_state(Forecasting::On)),
         idle.run_if(in_state(Forecasting::Off)),
@@ -84,32 +78,32 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, systems.chain().in_set(AppSystems::Simulate));
 }
 
-fn handle_files(
-    mut requests: MessageReader<ForecastFile>,
-    browser: Res<Browser>,
-    mut notices: MessageWriter<Notice>,
-    mut simulation: ResMut<Simulation>,
-) {
+/// Opens the sample snapshot. If that is already shown, it starts over at once: a script couldn't tell when another copy had
+/// arrived, so its next intents would be lost.
+pub(super) fn open_sample(world: &mut World) {
+    let run_id = world.resource::<Simulation>().run_id;
+    let sample = Origin { base: SAMPLE_SNAPSHOT, ..default() };
+    if link::shown().is_some_and(|run| run.run_id == run_id && run.link.origin == sample) {
+        world.resource_mut::<Simulation>().reopen_snapshot();
+        world.insert_resource(Forecast::default());
+    } else {
+        fetch::request(world.resource::<Browser>(), EXAMPLE);
+    }
+}
+
+pub(super) fn save_script(browser: &Browser) {
+    browser.run(Command::Save { name: SCRIPT_NAME, mime: "text/x-shellscript", bytes: SCRIPT.as_bytes() });
+}
+
+fn receive_sample(mut notices: MessageWriter<Notice>, mut simulation: ResMut<Simulation>) {
     match fetch::take(EXAMPLE) {
-        Some(Ok(bytes)) => open_snapshot("example.txt", &bytes),
+        Some(Ok(bytes)) => simulation.open_snapshot(InputFile::new("example.txt", &bytes[..])),
         Some(Err(why)) => {
             let problem = format!("The sample can't be opened: {}.", why.message);
             simulation.imports.import.show_problem(&problem);
             notices.write(Notice(problem));
         }
         None => {}
-    }
-    for request in requests.read() {
-        match request {
-            ForecastFile::OpenExample => fetch::request(&browser, EXAMPLE),
-            ForecastFile::SaveScript => {
-                browser.run(Command::Save {
-                    name: SCRIPT_NAME,
-                    mime: "text/x-shellscript",
-                    bytes: SCRIPT.as_bytes(),
-                });
-            }
-        }
     }
 }
 

@@ -22,7 +22,6 @@ use switchyard_actions::page_command::FeatureCommand;
 use switchyard_view::layout::pick::view_of;
 
 use self::baseline::BaselineMessage;
-use self::forecast::ForecastFile;
 use self::labs::LabMessage;
 use crate::driver::Simulation;
 use crate::navigation::link::Share;
@@ -56,8 +55,8 @@ pub(crate) fn run(world: &mut World, command: FeatureCommand) {
         FeatureCommand::Builder(intent) => send(world, Routed(intent)),
         FeatureCommand::ReplayCheck(intent) => send(world, Routed(intent)),
         FeatureCommand::Compare(intent) => compare::request(world, intent),
-        FeatureCommand::Forecast(NowIntent::OpenExample) => send(world, ForecastFile::OpenExample),
-        FeatureCommand::Forecast(NowIntent::SaveScript) => send(world, ForecastFile::SaveScript),
+        FeatureCommand::Forecast(NowIntent::OpenExample) => forecast::open_sample(world),
+        FeatureCommand::Forecast(NowIntent::SaveScript) => forecast::save_script(&browser),
         FeatureCommand::Forecast(intent) => send(world, Routed(intent)),
         FeatureCommand::Export(intent) => {
             if matches!(intent, ExportIntent::Open | ExportIntent::Close) {

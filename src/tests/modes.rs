@@ -2,13 +2,15 @@
 
 use switchyard_actions::intent::{Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent, Tab};
 use switchyard_actions::location::Tool;
+use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
+use switchyard_view::now::{Change, ChangeKind};
 use switchyard_view::present::PresentView;
 
-use super::TestApp;
 use super::fake_browser::{FakeBrowser, running_workers};
+use super::{TestApp, in_new_tab};
 use crate::features::present::Presenter;
 
 fn in_lab() -> TestApp {
@@ -109,6 +111,22 @@ fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
     app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);
     assert!(app.state()["now"].is_null());
     assert_eq!(running_workers(), 0);
+}
+
+#[test]
+fn opening_the_sample_again_starts_over_and_keeps_the_next_intent() {
+    in_new_tab(&Scene::Forecast.link(), |app| {
+        app.press(Intent::Now(NowIntent::Find("nobody".into())));
+        app.act(
+            [NowIntent::OpenExample, NowIntent::Try(Change(ChangeKind::Resume, "all".into()))]
+                .map(Intent::Now),
+        );
+        app.settle();
+        app.run_until(|state| state["now"]["done"] == true);
+        let state = app.state();
+        assert_eq!((&state["now"]["what_ifs"], &state["playing"]), (&1.into(), &false.into()));
+        assert_eq!(state["selected"]["job"], 4661);
+    });
 }
 
 #[test]
