@@ -18,17 +18,15 @@ use crate::widgets::medium_font;
 
 /// The room below the racks for the names of their partitions.
 const BRACKET_HEIGHT: f32 = 30.0;
+/// The room that the likely start, a remedy and its button need on a phone.
+const ANSWER_HEIGHT: f32 = 220.0;
 
 pub(crate) fn forecast_ui(ctx: &Context, scene: &ForecastScene, free: &mut Rect) {
     let size = free.size();
     let (answer, card) = (column(scene), card::card(ctx, scene));
     if size.x < 600.0 {
-        return block(
-            ctx,
-            "forecast",
-            take_bottom(free, (0.48 * size.y).round()),
-            group("div.cards", [answer, card]),
-        );
+        let height = (0.48 * size.y).max(ANSWER_HEIGHT).min(0.6 * size.y).round();
+        return block(ctx, "forecast", take_bottom(free, height), group("div.cards", [answer, card]));
     }
     block(ctx, "forecast", take_right(free, (0.2 * size.x).clamp(200.0, 320.0).round()), answer);
     let height = (0.45 * size.y).clamp(170.0, 320.0).min(0.7 * size.y).round();
