@@ -55,13 +55,20 @@ pub(crate) fn help_ui(ctx: &Context) {
     let sections =
         group("div.sections", sections.map(|(title, keys)| group("div", [text("h3", title), keys])));
     Dialog::new("help", "Shortcuts", Intent::ToggleHelp)
-        .show(ctx, vec![group("div.scroller", [sections]).set("tabindex", 0)]);
+        .show(ctx, vec![shortcuts_switch(), group("div.scroller", [sections]).set("tabindex", 0)]);
 }
 
 /// The help for a scene that has its own shortcuts, and no cluster to explain.
 pub(crate) fn shortcuts_ui(ctx: &Context, shortcuts: &[(&str, &str)]) {
     Dialog::new("shortcuts", "Shortcuts", Intent::ToggleHelp)
-        .show(ctx, vec![keys(shortcuts.iter().copied())]);
+        .show(ctx, vec![shortcuts_switch(), keys(shortcuts.iter().copied())]);
+}
+
+/// `web/shell/shortcuts.mjs` owns this setting, because the HTML parts of the page have shortcuts too.
+fn shortcuts_switch() -> Element {
+    text("button.shortcuts", "Use letters, digits and symbols as shortcuts")
+        .set("role", "switch")
+        .set("data-toggles-shortcuts", "")
 }
 
 fn keys<'a>(rows: impl Iterator<Item = (impl Into<String>, &'a str)>) -> Element {

@@ -1,5 +1,6 @@
 // The behavior of charts, dropdowns and fields that a description can't express. See crates/panels/src/html/.
 import { copy } from '../save.mjs';
+import { showShortcutSetting, toggleShortcuts } from '../shortcuts.mjs';
 
 /** Tells the app how much room each chart has. */
 const charts = new ResizeObserver((entries) => {
@@ -17,6 +18,7 @@ const charts = new ResizeObserver((entries) => {
 export function onAttribute(node, name) {
   if (name === 'data-measures') charts.observe(node);
   if (name === 'value' && node !== document.activeElement) showAppValue(node);
+  if (name === 'data-toggles-shortcuts') showShortcutSetting(node);
   // A new node isn't in the document yet.
   if (name === 'data-scrolls-into-view') queueMicrotask(() => scrollIntoView(node));
 }
@@ -51,6 +53,8 @@ export function watchWidgets(controls) {
     if (id) document.getElementById(id)?.focus();
     const command = target.closest('[data-copies]')?.getAttribute('data-copies');
     if (command) copy(command);
+    const setting = target.closest('[data-toggles-shortcuts]');
+    if (setting) toggleShortcuts(setting);
     const dropdown = target.closest('.dropdown');
     if (dropdown instanceof HTMLElement) onDropdownClick(dropdown);
   });

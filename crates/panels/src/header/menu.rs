@@ -53,7 +53,8 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
         text("hr", ""),
     ]);
     items.extend(has_cluster.then(|| item("Legend", &[Intent::ShowLegend(true)])));
-    items.extend((!places.is_narrow).then(|| item("Shortcuts", &[Intent::ToggleHelp])));
+    // A narrow page may be a desktop at high zoom, whose visitor has no other way to turn the shortcuts back on.
+    items.push(item("Shortcuts", &[Intent::ToggleHelp]));
     items.extend(view.has_manual.then(|| item("Manual", &[Intent::OpenManual])));
     let backdrop = text("div.backdrop", "").sets(IS_OPEN, false);
     let popup = html::popup(places.row.right_bottom() + vec2(-WIDTH, 6.0), backdrop, items);
