@@ -44,6 +44,8 @@ const MIN_RERUN_SECS: f64 = 0.001;
 pub(crate) struct Playback {
     /// False while paused.
     pub(crate) playing: bool,
+    /// Whether the run has been paused since the page opened, because the visitor prefers reduced motion.
+    pub(crate) awaits_play: bool,
     /// The requested speed, in simulated seconds per second.
     pub(crate) speed: f64,
     /// The speed achieved in recent frames.
@@ -82,6 +84,7 @@ impl Default for Playback {
     fn default() -> Self {
         Playback {
             playing: true,
+            awaits_play: false,
             speed: FIRST_SPEED,
             reached: 0.0,
             measured_pace: 0.0,

@@ -5,7 +5,8 @@ use bevy_window::Window;
 use switchyard_panels::{Enlarge, Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
 
-use crate::app::{BeforeSimulate, PageVisible};
+use super::exports::is_scripted;
+use crate::app::{BeforeSimulate, InputSource, PageVisible};
 use crate::driver::Simulation;
 use crate::features::export::Capture;
 use crate::input::reactions::PlayRequested;
@@ -27,6 +28,8 @@ pub(super) fn plugin(app: &mut App) {
         Update,
         hold_autoplay.in_set(BeforeSimulate::HoldAutoplay).run_if(not(resource_exists::<Capture>)),
     );
+    app.add_systems(Startup, pause_bare_visit);
+    app.add_systems(Update, end_initial_pause.in_set(InputSource::Scripts));
     app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
 }
 
@@ -53,6 +56,20 @@ fn apply_surroundings(
     }
     (reduced.0, seen.0) = (now.reduced_motion, now.in_sight);
     page.options.controls = now.controls;
+}
+
+/// With reduced motion, a visit without a link starts paused.
+fn pause_bare_visit(around: Res<CurrentSurroundings>, mut simulation: ResMut<Simulation>) {
+    if around.0.reduced_motion && !around.0.framed && !around.0.is_hero && !simulation.is_placeholder {
+        (simulation.playback.playing, simulation.playback.awaits_play) = (false, true);
+    }
+}
+
+/// A script expects the page to be playing, so this happens before its first intent is carried out.
+fn end_initial_pause(mut simulation: ResMut<Simulation>) {
+    if simulation.playback.awaits_play && (simulation.playback.playing || is_scripted()) {
+        (simulation.playback.playing, simulation.playback.awaits_play) = (true, false);
+    }
 }
 
 /// With reduced motion, keeps an embedded page paused until playback is requested.

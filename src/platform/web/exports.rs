@@ -34,7 +34,7 @@ thread_local! {
 /// Serializing the state is expensive, so it stops this many frames after the last request.
 const FRAMES_WATCHED: u32 = REQUESTED_FRAMES;
 
-/// Whether a script has ever read the state, or asked for a time.
+/// Whether a script has ever sent an intent, read the state or asked for a time.
 pub(crate) fn is_scripted() -> bool {
     IS_SCRIPTED.get()
 }
@@ -56,6 +56,7 @@ impl StateExtras {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_act(intent: &str) -> Option<String> {
     request_frames();
+    IS_SCRIPTED.set(true);
     match serde_json::from_str(intent) {
         Ok(intent) => {
             INTENTS.with_borrow_mut(|intents| intents.push(intent));

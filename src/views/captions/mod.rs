@@ -269,6 +269,9 @@ fn narrate(
     if let Some(details) = details {
         details.adjust_offers(&mut wanted);
     }
+    if simulation.playback.awaits_play && !playing && wanted.topic == Topic::Headline {
+        wanted.offers.insert(0, Offer::new("Play the simulation", Intent::Play));
+    }
     wanted.focus.shows_gap |= captions.strip == Some(true);
     wanted.focus.hides_strip =
         page.details().is_some() || !captions.strip.unwrap_or(window.width() >= STRIP_OPENS_FROM);
