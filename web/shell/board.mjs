@@ -148,7 +148,7 @@ function onPointerDown(down) {
 function copyOf(job) {
   const { left, top, width, height } = job.getBoundingClientRect();
   const ghost = Object.assign(document.createElement('div'), { className: 'dragged-job', textContent: job.querySelector('b')?.textContent });
-  ghost.style.cssText = `${job.style.cssText};left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
+  ghost.style.cssText = `${job.style.cssText};left:${left}px;top:${top + scrollY}px;width:${width}px;height:${height}px`;
   return ghost;
 }
 

@@ -18,6 +18,11 @@ export function claim(numbers, hasPen) {
   drawing = hasPen;
 }
 
+/** Whether the page is higher than its window. See web/page.css. */
+export function pageScrolls() {
+  return document.body.offsetHeight > innerHeight + 1;
+}
+
 export function isDrawing() {
   return drawing;
 }
@@ -28,7 +33,7 @@ export function isDrawing() {
  * @param {number} by
  */
 export function listScrolls(at, by) {
-  return by !== 0 && lists.some((list) => contains(list, at) && (by > 0 ? list.below : list.above) > 0);
+  return by !== 0 && lists.some((list) => contains(list, { x: at.x, y: at.y + scrollY }) && (by > 0 ? list.below : list.above) > 0);
 }
 
 /**

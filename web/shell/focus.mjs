@@ -1,5 +1,6 @@
 // The browser owns the focus. This tells egui when a painted control gets it, and moves it when a dialog, a lab or a step changes.
 
+import { pageScrolls } from './claims.mjs';
 import { element } from './elements.mjs';
 import { options } from './options.mjs';
 import { topDialog } from './regions.mjs';
@@ -61,6 +62,7 @@ export function keepFocus(update, paintedId) {
     place.focus({ preventScroll: options.framed || !place.closest('.text') });
     if (place !== painted) tellApp(place);
   }
+  if (dialog && dialog !== before.dialog && pageScrolls()) (dialog.querySelector('.dialog, .popup') ?? dialog).scrollIntoView({ block: 'nearest' });
   isUpdating = false;
 }
 

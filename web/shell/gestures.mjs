@@ -1,7 +1,7 @@
-// In a frame, the wheel and one finger scroll the host. The app's window library would take every event that reaches the
-// canvas, so these are stopped on their way there.
+// In a frame, the wheel and one finger scroll the host. At high zoom, the wheel scrolls the page itself. The app's window
+// library would take every event that reaches the canvas, so these are stopped on their way there.
 
-import { isDrawing, isOnScene, listScrolls } from './claims.mjs';
+import { isDrawing, isOnScene, listScrolls, pageScrolls } from './claims.mjs';
 import { make } from './make.mjs';
 import { options } from './options.mjs';
 import { IS_APPLE } from './platform.mjs';
@@ -37,7 +37,6 @@ function showHint(words) {
 export function shareGestures(canvas) {
   document.body.append(hint);
   watchInteraction();
-  shareWheel(canvas);
   shareTouch(canvas);
 }
 
@@ -51,12 +50,13 @@ function watchInteraction() {
 }
 
 /** @param {HTMLCanvasElement} canvas */
-function shareWheel(canvas) {
+export function shareWheel(canvas) {
   const modifier = IS_APPLE ? '\u2318' : 'Ctrl';
   let passedAt = -Infinity;
   addEventListener('wheel', (event) => {
     // A pinch on a touchpad comes as Ctrl + wheel.
     if (event.target !== canvas || document.fullscreenElement || event.ctrlKey || event.metaKey) return;
+    if (!options.framed && !pageScrolls()) return;
     const hostScrolls = !event.cancelable || performance.now() - passedAt < WHEEL_GAP_MS;
     const onList = listScrolls(event, event.deltaY);
     if (onList && (document.hasFocus() || options.slides) && !hostScrolls) return;

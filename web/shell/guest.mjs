@@ -1,7 +1,7 @@
 // What the app asks of its surroundings (src/platform/web/embed.rs): options, the visitor's preferences, and ways out of a frame.
 
 import { element } from './elements.mjs';
-import { shareGestures } from './gestures.mjs';
+import { shareGestures, shareWheel } from './gestures.mjs';
 import { applyHostColors, themeOfSurface } from './host-colors.mjs';
 import { tell } from './messages.mjs';
 import { notify } from './notice.mjs';
@@ -77,6 +77,7 @@ export function setUpEmbedding(canvas) {
   };
   followOptions(showOptions);
   light.addEventListener('change', showOptions);
+  shareWheel(canvas);
   if (!options.framed) return;
   root.dataset.framed = '';
   // bevy_egui adds a field with `autofocus`, which browsers follow or complain of.

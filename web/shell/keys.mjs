@@ -1,6 +1,6 @@
 // Keys and focus: what belongs to the browser or the page stays there, although the app's window library would take it.
 
-import { listScrolls } from './claims.mjs';
+import { listScrolls, pageScrolls } from './claims.mjs';
 import { focusFirstControl } from './focus.mjs';
 import { leave } from './guest.mjs';
 import { options } from './options.mjs';
@@ -67,7 +67,7 @@ export function keepBrowserKeys() {
     // The app still gets the key, because it may come from a presenter's clicker.
     if (event.type === 'keydown' && event.isTrusted && isInSight() && !isBrowserKey(event) && scrollText(event.key)) event.preventDefault();
     const isDown = event.type === 'keydown';
-    let isKept = options.framed && isHostKey(event);
+    let isKept = options.framed ? isHostKey(event) : event.key.startsWith('Page') && !event.defaultPrevented && pageScrolls() && isHostKey(event);
     if (isDown && event.key === 'Tab' && !isAppTab(event, last)) {
       const startsOver = event.target instanceof HTMLCanvasElement && !event.shiftKey && !options.framed && last !== 'Escape' && !isBrowserKey(event);
       isKept = !startsOver || focusFirstControl();
@@ -75,7 +75,7 @@ export function keepBrowserKeys() {
     }
     if (isDown && !isModifier(event.key)) [last, updatesDue] = [event.key, UPDATES_PER_KEY];
     // A presenter who has typed something can return to the deck with the clicker.
-    if (isKept && (event.key === 'Escape' || (options.slides && event.key.startsWith('Page')))) leave();
+    if (isKept && options.framed && (event.key === 'Escape' || (options.slides && event.key.startsWith('Page')))) leave();
     if (isKept || isBrowserKey(event)) event.stopImmediatePropagation();
   };
   addEventListener('keydown', filter, true);

@@ -2,6 +2,8 @@
 
 /** @param {CanvasRenderingContext2D} context with one unit for each CSS pixel of the page */
 export function paintText(context) {
+  // The boxes below are relative to the window.
+  context.translate(scrollX, scrollY);
   for (const block of document.querySelectorAll('section:not([role="dialog"]) > .text')) {
     const bounds = block.getBoundingClientRect();
     const scale = Number.parseFloat(getComputedStyle(block).scale) || 1;

@@ -65,5 +65,5 @@ function onDropdownClick(dropdown) {
   if (dropdown.matches(':focus-within')) dropdown.querySelector('button')?.focus();
   const { left, bottom, width } = dropdown.getBoundingClientRect();
   const scale = width / dropdown.offsetWidth;
-  for (const [name, length] of Object.entries({ x: left, y: bottom + 4, width })) dropdown.style.setProperty(`--${name}`, `${length / scale}px`);
+  for (const [name, length] of Object.entries({ x: left, y: bottom + scrollY + 4, width })) dropdown.style.setProperty(`--${name}`, `${length / scale}px`);
 }
