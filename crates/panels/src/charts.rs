@@ -60,11 +60,26 @@ fn plot_ui(
     if let Some(at) = response.interact_pointer_pos().filter(|_| response.clicked()) {
         out.push(Intent::Seek { secs: secs_at(at) });
     }
-    let response = response.picture(|| format!("Chart of {}: {}", chart.title, chart.now));
+    let response = response.picture(|| description(chart));
     if let Some(secs) = hovered {
         response.on_hover_text_at_pointer(readings(chart, secs / 3_600.0));
     }
     time_marks(ui, marks, frame, 2, x);
+}
+
+/// For screen readers: the value now, and where each curve starts, peaks and ends.
+fn description(chart: &Chart) -> String {
+    let courses = chart.curves.iter().filter_map(|curve| course(curve, chart.unit));
+    format!("Chart of {}: {}.{}", chart.title, chart.now, courses.collect::<String>())
+}
+
+fn course(Curve { name, points, .. }: &Curve, unit: &str) -> Option<String> {
+    let ([_, first], [_, last]) = (points.first()?, points.last()?);
+    let [at, peak] = points.iter().rev().max_by(|a, b| a[1].total_cmp(&b[1]))?;
+    let at = time_of(*at, &(0.0..=1.0));
+    Some(format!(
+        " {name} goes from {first:.0}{unit} to {last:.0}{unit}, and peaks at {peak:.0}{unit} at {at}."
+    ))
 }
 
 /// The time, and the value of each curve at that time.
@@ -103,4 +118,19 @@ pub(super) fn time_of(hours: f64, range: &RangeInclusive<f64>) -> String {
     let day = if day > 1 { format!("d{day} ") } else { String::new() };
     let span = range.end() - range.start();
     if span > 1.0 / 6.0 { format!("{day}{h:02}:{m:02}") } else { format!("{day}{h:02}:{m:02}:{s:02}") }
+}
+
+#[cfg(test)]
+mod tests {
+    use switchyard_view::charts::Shows;
+
+    use super::*;
+
+    #[test]
+    fn a_curve_is_described_by_its_ends_and_its_first_peak() {
+        let points = vec![[0.0, 10.0], [1.5, 90.0], [2.0, 90.0], [3.0, 40.4]];
+        let curve = Curve { name: "Utilization".to_owned(), shows: Shows::Busy, points };
+        let expected = " Utilization goes from 10% to 40%, and peaks at 90% at 01:30.";
+        assert_eq!(course(&curve, "%").as_deref(), Some(expected));
+    }
 }
