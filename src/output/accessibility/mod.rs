@@ -119,8 +119,15 @@ fn scene(simulation: &Simulation, observed: &Observed, chain: &Chain, free: Rect
     let lines =
         observed.situation.as_ref().map(|now| describe_scene(simulation.world(), now)).unwrap_or_default();
     let services = (!chain.services.is_empty()).then(|| chain.description());
-    scene.children = lines
+    let side = observed.scene.sides.as_ref().map(|view| {
+        format!(
+            "Two clusters run side by side. This describes one of them: {}.",
+            view.sides[view.main].name.full
+        )
+    });
+    scene.children = side
         .iter()
+        .chain(&lines)
         .chain(&services)
         .zip(1..)
         .map(|(line, id)| Item::new(id, "paragraph", line, rect))
