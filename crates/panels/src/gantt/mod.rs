@@ -173,7 +173,8 @@ fn block(painter: &Painter, rect: Rect, kind: Kind, color: Color32, colors: &UiC
             painter.rect_filled(rect, 3.0, color);
         }
         Kind::UntilLimit => {
-            painter.rect_filled(rect, 3.0, color.gamma_multiply(0.22));
+            // The fill alone has too little contrast.
+            painter.rect(rect, 3.0, color.gamma_multiply(0.22), Stroke::new(1.0, color), StrokeKind::Inside);
         }
         Kind::Planned => {
             painter.rect_stroke(rect, CornerRadius::same(2), Stroke::new(1.2, color), StrokeKind::Inside);
