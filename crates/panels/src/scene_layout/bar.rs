@@ -138,7 +138,8 @@ fn fitted(ui: &Ui, button: &Button, look: Look, cell: Rect, growth: f32) -> Cont
     } else if full.icon(None).size(14.0).width(ui) - 12.0 <= cell.width() {
         full.icon(None)
     } else {
-        full.icon(None).label(button.short)
+        // Voice control needs the name to be what the button shows.
+        Control::new(button.short, look)
     }
 }
 
