@@ -56,6 +56,9 @@ impl JobTable {
             }
             return Ok((self.checked()?, vec![column]));
         }
+        // Headings in another language are skipped, and the columns are read in their usual order.
+        let header = header.filter(|headings| headings.iter().any(|heading| column_named(heading).is_some()));
+        let has_header = header.is_some();
         let columns = match header {
             Some(header) if separator.is_some() => header.into_iter().map(column_named).collect(),
             Some(words) => columns_in_words(&words, &lines[0])?,

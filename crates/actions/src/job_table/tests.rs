@@ -122,6 +122,8 @@ fn pasted_rows_can_have_many_shapes() {
         ("Job,Note,Arrival,Burst\nP1,\"5,6,7\",0,9\nP2,\"a; b\",1,\"2,5\"", "P1,P2"),
         ("sep=;\rWeek 3;;;\rJob;Arrival;Priority;Burst\rP1;0;1,0;9\rP2;1;1.0;2,5\rTotal;1;2;11,5", "P1,P2"),
         ("\"P1,0,9\"\n\"P2,1,2.5\"", "P1,P2"),
+        ("Proceso,Llegada,Ráfaga\nP1,0,9\nP2,1,2.5", "P1,P2"),
+        ("进程\t到达时间\t运行时间\nP1\t0\t9\nP2\t1\t2.5", "P1,P2"),
         ("P1 0 9 1\nP2 1 2.5 1", "P1,P2"),
         ("same 0 9\nsame 1 2.5", "A,B"),
         ("R&D 0 9\n进程 1 2.5", "RD,进程"),
@@ -131,7 +133,7 @@ fn pasted_rows_can_have_many_shapes() {
     }
     assert_eq!(paste("", "A 0 8 10 20"), Ok(table("nodes=8&jobs=0:8:10:20")));
     assert_eq!(paste("B.arrival", "7\n8"), table("").with("B.arrival", "7").unwrap().with("C.arrival", "8"));
-    for text in ["", "hello", "a,b\n1,2", "0 9\n1", "0 9\n1 x", &"0 1\n".repeat(27)] {
+    for text in ["", "hello", "Job,Arrival\n1,2", "0 9\n1", "0 9\n1 x", &"0 1\n".repeat(27)] {
         assert!(table("").with_pasted("", text).is_err(), "{text}");
     }
 }
