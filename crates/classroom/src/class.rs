@@ -111,7 +111,12 @@ pub struct Bar {
 
 /// The form in which IDs and names are compared.
 pub(crate) fn folded(text: &str) -> String {
-    text.trim().to_lowercase()
+    // Chinese and Japanese input methods type the full-width forms of ASCII characters.
+    let narrow = |wide: char| match wide {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(wide) - 0xfee0).unwrap_or(wide),
+        _ => wide,
+    };
+    text.trim().chars().map(narrow).collect::<String>().to_lowercase()
 }
 
 fn grouped<'a, Key: Ord>(

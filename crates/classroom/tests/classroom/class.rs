@@ -132,6 +132,14 @@ fn exports_without_a_roster_keep_names_as_text() {
 }
 
 #[test]
+fn a_full_width_id_matches_the_roster() {
+    let class = class_of([hand_in("ｓ１００３", "李明", 1, work(&[RIGHT]))]);
+    let roster = "Student,ID,SIS User ID,SIS Login ID,Section\nLi Ming,11,S1003,li,A\n";
+    let export = class.export(Format::Canvas, Some(roster.as_bytes())).unwrap();
+    assert_eq!(lines(&export.csv).last().unwrap(), "Li Ming|11|S1003|li|A|1");
+}
+
+#[test]
 fn a_roster_is_filled_in_and_the_rest_is_listed() {
     let class = class();
     let canvas = "\u{feff}Student,ID,SIS User ID,SIS Login ID,Section,Quiz (7),Week 3 (81),Current Score\r\n,,,,,,Manual Posting,\r\n    \
