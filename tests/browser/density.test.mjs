@@ -170,4 +170,14 @@ test('on a 5K display, the panels get every pixel and only the scene is limited'
     window.switchyardShell.webgl.afterNextScene((gl) => resolve([gl.drawingBufferWidth, gl.getRenderbufferParameter(gl.RENDERBUFFER, gl.RENDERBUFFER_WIDTH)]));
   }));
   assert.deepEqual(widths, [5120, 3840]);
+  const isMultisampled = await visited.page.evaluate(() => document.querySelector('canvas')?.getContext('webgl2')?.getContextAttributes()?.antialias);
+  assert.equal(isMultisampled, false, 'only the scene needs samples');
+  // The canvas can't get its samples back, so the scene keeps its buffer in a smaller window.
+  await visited.page.setViewportSize({ width: 800, height: 400 });
+  await visited.settle();
+  await visited.page.waitForFunction(() => {
+    const gl = document.querySelector('canvas')?.getContext('webgl2');
+    return gl?.getRenderbufferParameter(gl.RENDERBUFFER, gl.RENDERBUFFER_WIDTH) === 1600;
+  });
+  await visited.assertSceneDrawn();
 });

@@ -5,8 +5,8 @@ import { options } from './options.mjs';
 import { SceneBuffer } from './scene-buffer.mjs';
 import { isInSight } from './sight.mjs';
 
-/** The longest edge of the canvas, as in `crates/scene/src/render/webgl/gl.rs`. */
-const MAX_CANVAS_EDGE = 6144;
+/** The longest edges of the canvas and of the scene, as in `crates/scene/src/render/webgl/gl.rs`. */
+const [MAX_CANVAS_EDGE, MAX_SCENE_EDGE] = [6144, 3840];
 /** The page asks for a lost context once a second while it is in view. After this many times, it offers to reload. */
 const RESTORE_ATTEMPTS = 10;
 
@@ -16,6 +16,7 @@ let restores = 0;
 /** @type {SceneBuffer | undefined} */
 let buffer;
 let isBuffered = false;
+let isMultisampled = true;
 /** @type {((gl: WebGL2RenderingContext, quality: number) => void)[]} */
 const listeners = [];
 
@@ -29,7 +30,9 @@ export function openWebGl2(canvas) {
     const [width, height] = [canvas.clientWidth, canvas.clientHeight].map((length) => Math.max(1, Math.round(length * devicePixelRatio)));
     const longest = Math.max(width, height);
     [canvas.width, canvas.height] = [width, height].map((pixels) => Math.max(1, Math.floor((pixels * Math.min(longest, MAX_CANVAS_EDGE)) / longest)));
-    context = canvas.getContext('webgl2', { antialias: true, powerPreference: options.hero ? 'low-power' : 'default' });
+    // On a larger screen, the scene has a multisampled buffer of its own, and the panels don't need one.
+    isMultisampled = longest <= MAX_SCENE_EDGE;
+    context = canvas.getContext('webgl2', { antialias: isMultisampled, powerPreference: options.hero ? 'low-power' : 'default' });
     recoverFromLoss(canvas);
   }
   return context !== null;
@@ -72,7 +75,7 @@ export function isContextLost() {
 
 /** For the app, before it draws the scene with this many pixels. @param {number} width @param {number} height */
 export function beginScene(width, height) {
-  isBuffered = width !== context?.canvas.width && !isContextLost();
+  isBuffered = (width !== context?.canvas.width || !isMultisampled) && !isContextLost();
   if (!context || !isBuffered) return;
   buffer ??= new SceneBuffer(context);
   buffer.bind(width, height);
