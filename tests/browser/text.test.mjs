@@ -81,6 +81,26 @@ test("a translator's text stays until the wording changes, and translated button
   assertNoErrors(visited);
 });
 
+test('a sentence stays translated while its numbers change', async (t) => {
+  const { page } = await visitReady(t, { hash: 'v=1&scene=cluster&paused=1' });
+  const seen = await page.evaluate(() => {
+    const region = { id: '1', role: 'region', name: 'Test', box: [0, 0, 300, 100], attributes: {}, children: [] };
+    return ['Wait: 9 of 20 min', 'Wait: 10 of 20 min', 'Wait: 11.5 of 21 min', 'Done in 21 min'].map((text) => {
+      const content = { tag: 'p.sample', attributes: [], text, children: [] };
+      window.switchyardShell.text.show(JSON.stringify({ scale: 1, names: ['sample'], changed: [{ name: 'sample', key: '', box: region.box, holes: [], content, region }] }));
+      const sentence = document.querySelector('.sample');
+      const shown = sentence.textContent;
+      // Like Chrome, wrap each new text in a font element.
+      const texts = document.createTreeWalker(sentence, NodeFilter.SHOW_TEXT);
+      const untranslated = [];
+      while (texts.nextNode()) if (!texts.currentNode.parentElement.closest('font, [translate="no"]')) untranslated.push(texts.currentNode);
+      for (const node of untranslated) node.replaceWith(Object.assign(document.createElement('font'), { textContent: node.textContent.toUpperCase() }));
+      return shown;
+    });
+  });
+  assert.deepEqual(seen, ['Wait: 9 of 20 min', 'Wait: 10 of 20 min', 'WAIT: 11.5 OF 21 MIN', 'Done in 21 min']);
+});
+
 test('other alphabets are laid out properly, and the browser draws them where text is painted', FULL, async (t) => {
   const visited = await visitReady(t, { settings: { reducedMotion: 'reduce' } });
   const { page } = visited;

@@ -1,6 +1,7 @@
 // Turns the elements of crates/panels/src/html/ into DOM nodes. An update is compared with the previous description and never
 // with the DOM, because a translator may have replaced any text there.
 
+import { make } from '../make.mjs';
 import { onAttribute } from './widgets.mjs';
 
 /** @typedef {{ tag: string, attributes: [string, string][], text: string, children: Description[] }} Description */
@@ -8,6 +9,7 @@ import { onAttribute } from './widgets.mjs';
 
 const SVG = 'http://www.w3.org/2000/svg';
 const SVG_TAGS = new Set(['svg', 'use', 'path', 'polyline', 'polygon', 'circle', 'rect', 'text', 'tspan']);
+const NUMBER = /(\d+(?:[.,:]\d+)*)/;
 
 /**
  * Returns `before` with its node updated, or a new node if the tag or the key differs.
@@ -81,7 +83,8 @@ function setAttributes(node, now, before) {
 function setText(node, now, before) {
   const text = node.firstChild;
   if (!(text instanceof Text) || text.nextSibling || text.data !== before) {
-    node.textContent = now;
+    // A translator has replaced the text, unless there was none.
+    if (!setNumbers(node, now, before)) node.textContent = now;
     return;
   }
   const shortest = Math.min(now.length, before.length);
@@ -89,6 +92,37 @@ function setText(node, now, before) {
   while (start < shortest && now[start] === before[start]) start += 1;
   while (start + end < shortest && now.at(-1 - end) === before.at(-1 - end)) end += 1;
   text.replaceData(start, before.length - start - end, now.slice(start, now.length - end));
+}
+
+/**
+ * If only numbers have changed, gives each its own element, so that the words around them stay translated from then on.
+ * Returns whether it has updated the text.
+ * @param {Element} node
+ * @param {string} now
+ * @param {string} before
+ */
+function setNumbers(node, now, before) {
+  // Words have even indexes, and numbers have odd ones.
+  const [parts, old] = [now, before].map((text) => text.split(NUMBER));
+  const hasSameWords = parts.length === old.length && parts.every((part, index) => index % 2 === 1 || part === old[index]);
+  if (!hasSameWords || !(node instanceof HTMLElement) || node.matches('option, textarea')) return false;
+  // A translator may have reordered or copied them.
+  const numbers = node.querySelectorAll('[data-number]');
+  if (numbers.length === Math.floor(parts.length / 2)) {
+    for (const number of numbers) number.textContent = parts[Number(number.getAttribute('data-number'))];
+    return true;
+  }
+  const pieces = parts.map((part, index) => {
+    if (index % 2 === 0) return part;
+    const number = make('bdi', { translate: false }, part);
+    number.dataset.number = `${index}`;
+    return number;
+  });
+  // One wrapper keeps the sentence together in a flexbox or a grid.
+  const sentence = make('span', {}, ...pieces);
+  sentence.style.all = 'unset';
+  node.replaceChildren(sentence);
+  return true;
 }
 
 /**
