@@ -90,7 +90,7 @@ test('the second essay asks before it shows, and its figures work in a blog colu
 
   await page.locator('#levers[inert]').waitFor();
   await page.getByRole('radio', { name: 'Exact time limits' }).check();
-  await page.getByText('No, it’s backfill.').waitFor();
+  await page.getByRole('status').getByText('No, it’s backfill.').waitFor();
   await press('Favor large jobs');
   await says('levers', 'rises by 33%');
   await page.getByRole('radio', { name: 'All 11' }).check();
@@ -115,4 +115,14 @@ test('the second essay asks before it shows, and its figures work in a blog colu
   await page.evaluate(AXE);
   assert.deepEqual(await page.evaluate(axeFindings), []);
   assert.deepEqual(errors, []);
+});
+
+test('both essays follow the default font size', FULL, async (t) => {
+  const { page } = await preparedTab(t, { settings: { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' } });
+  await (await page.context().newCDPSession(page)).send('Page.setFontSizes', { fontSizes: { standard: 32 } });
+  for (const path of ['essay/', 'essay/beliefs/']) {
+    await page.goto((await siteAddress()) + path);
+    const sizes = await page.evaluate(() => [getComputedStyle(document.body).fontSize, document.documentElement.scrollWidth <= innerWidth]);
+    assert.deepEqual(sizes, ['36px', true], path);
+  }
 });
