@@ -186,6 +186,16 @@ test('the still picture stays with reduced motion and with data saving', FULL, a
   }
 });
 
+test('the documented checkbox pauses the hero', FULL, async (t) => {
+  const { page, errors } = await visitHost(t, EXAMPLE);
+  await page.locator('.live').waitFor();
+  for (const isPaused of [true, false]) {
+    await page.getByLabel('Pause the animation').setChecked(isPaused);
+    await page.waitForFunction((isPaused) => document.querySelector('switch-yard')?.current?.playing === !isPaused, isPaused);
+  }
+  assert.deepEqual(errors, []);
+});
+
 test('an invalid color or target is reported by name, also after the app has loaded', FULL, async (t) => {
   const { page } = await visitHost(t, EXAMPLE.replace('#9468f5', 'blurple').replace('rack:2', 'shelf'));
   await page.locator('.live').waitFor();
