@@ -7,7 +7,7 @@ import { deferDrawing } from '../harness/drawing.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
-const ROUNDS = 7;
+const ROUNDS = 15;
 const LEVELS = [4, 3, 2, 1, 0];
 /** @type {[string, number, number][]} A name, the number of nodes, and the pixel density. */
 const SCENES = [['256 GPUs', 32, 1], ['256 GPUs, density 2', 32, 2], ['1,024 GPUs', 128, 1], ['16,384 GPUs', 2048, 1]];
@@ -28,7 +28,7 @@ console.log('| Scene | Full | No reflections | No halos | Density 1.5 | Lowest |
 for (const [name, nodes, deviceScaleFactor] of SCENES) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, deviceScaleFactor, colorScheme: 'dark', reducedMotion: 'reduce' });
   await context.addInitScript(allowSkippingTime);
-  const medians = [];
+  const pages = [];
   for (const level of LEVELS) {
     const page = await context.newPage();
     await page.addInitScript(deferDrawing, level);
@@ -37,11 +37,13 @@ for (const [name, nodes, deviceScaleFactor] of SCENES) {
     await visited.ready();
     await visited.until('a busy cluster', (state) => state.now_micros === 1200e6);
     await visited.settle();
-    const times = [];
-    for (let round = 0; round < ROUNDS; round += 1) times.push(await page.evaluate(timeDrawing));
-    medians.push(Math.round(times.sort((a, b) => a - b)[ROUNDS >> 1]));
-    await page.close();
+    pages.push({ page, times: /** @type {number[]} */ ([]) });
   }
+  // The levels take turns, so that a change in the machine's speed affects them all alike.
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const { page, times } of pages) times.push(await page.evaluate(timeDrawing));
+  }
+  const medians = pages.map(({ times }) => Math.round(times.sort((a, b) => a - b)[ROUNDS >> 1]));
   console.log(`| ${name} | ${medians.join(' | ')} |`);
   await context.close();
 }
