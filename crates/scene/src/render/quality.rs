@@ -31,6 +31,10 @@ impl Quality {
     pub const ALL: [Quality; 5] =
         [Self::Lowest, Self::LowDensity, Self::NoHalos, Self::NoReflections, Self::Full];
 
+    pub const fn has_chamfers(self) -> bool {
+        !matches!(self, Self::Lowest)
+    }
+
     /// The most device pixels that it draws for a CSS pixel, along each axis.
     pub const fn density(self) -> f32 {
         match self {

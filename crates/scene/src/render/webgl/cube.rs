@@ -1,4 +1,4 @@
-//! The chamfered mesh that all boxes share. Each vertex encodes how it moves with a box's size.
+//! The meshes that all boxes share. Each vertex encodes how it moves with a box's size.
 
 use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
@@ -24,7 +24,19 @@ impl CubeCorner {
 /// A vertex as its `side` and `inset`.
 type Point = ([i8; 3], [i8; 3]);
 
-/// All triangles of the box, three corners each.
+/// The triangles of a box without chamfers, which has about a third of the vertices.
+pub(super) fn plain_cube() -> Vec<CubeCorner> {
+    let mut out = Vec::new();
+    let quad = [(-1, 0), (1, 0), (1, 1), (-1, 1)];
+    for s in [-1, 1] {
+        face(&mut out, &quad.map(|(x, y)| ([x, y, s], [0; 3])));
+        face(&mut out, &quad.map(|(z, y)| ([s, y, z], [0; 3])));
+        face(&mut out, &quad.map(|(x, z)| ([x, s.max(0), 2 * z - 1], [0; 3])));
+    }
+    out
+}
+
+/// All triangles of the chamfered box, three corners each.
 pub(super) fn cube() -> Vec<CubeCorner> {
     let mut out = Vec::new();
     let quad = [(-1, -1), (1, -1), (1, 1), (-1, 1)];

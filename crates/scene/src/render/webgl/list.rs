@@ -1,11 +1,14 @@
 //! A GPU buffer that mirrors an arena by uploading only the changed ranges.
 
+use std::ops::Range;
+
 use bytemuck::Zeroable;
 use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlVertexArrayObject};
 
-use super::cube::{CubeCorner, cube};
+use super::cube::{CubeCorner, cube, plain_cube};
 use super::gl::Gl;
 use crate::render::arena::Arena;
+use crate::render::quality::Quality;
 use crate::render::record::Record;
 
 /// Number of vertices in a triangle strip that forms a quad.
@@ -26,8 +29,8 @@ pub(super) struct List {
     buffer: WebGlBuffer,
     array: WebGlVertexArrayObject,
     shape: Shape,
-    /// The number of vertices in one record's shape, unless that shape is a triangle.
-    corners: i32,
+    /// The vertices of the chamfered and the plain box, if the shape is a box.
+    boxes: [Range<i32>; 2],
     room: usize,
     count: i32,
 }
@@ -38,10 +41,12 @@ impl List {
         let context = &gl.context;
         let array = context.create_vertex_array().ok_or("the WebGL context was lost")?;
         context.bind_vertex_array(Some(&array));
-        let (mut first, mut corners) = (0, STRIP);
+        let (mut first, mut boxes) = (0, [0..0, 0..0]);
         if shape == Shape::Cube {
-            let cube = cube();
-            corners = cube.len() as i32;
+            let mut cube = cube();
+            let chamfered = cube.len() as i32;
+            cube.extend(plain_cube());
+            boxes = [0..chamfered, chamfered..cube.len() as i32];
             context.bind_buffer(Context::ARRAY_BUFFER, Some(&gl.buffer()?));
             context.buffer_data_with_u8_array(
                 Context::ARRAY_BUFFER,
@@ -56,7 +61,7 @@ impl List {
         context.buffer_data_with_i32(Context::ARRAY_BUFFER, size_of::<T>() as i32, Context::DYNAMIC_DRAW);
         gl.describe(first, T::FIELDS, shape != Shape::Triangle);
         context.bind_vertex_array(None);
-        Ok(Self { buffer, array, shape, corners, room: 0, count: 1 })
+        Ok(Self { buffer, array, shape, boxes, room: 0, count: 1 })
     }
 
     /// Uploads the arena's changed ranges to the GPU.
@@ -78,7 +83,7 @@ impl List {
     }
 
     /// Draws all records with the program in use.
-    pub(super) fn draw(&self, gl: &Gl) {
+    pub(super) fn draw(&self, gl: &Gl, quality: Quality) {
         if self.count == 0 {
             return;
         }
@@ -86,8 +91,11 @@ impl List {
         gl.bind_vertex_array(Some(&self.array));
         match self.shape {
             Shape::Triangle => gl.draw_arrays(Context::TRIANGLES, 0, 3 * self.count),
-            Shape::Cube => gl.draw_arrays_instanced(Context::TRIANGLES, 0, self.corners, self.count),
-            Shape::Strip => gl.draw_arrays_instanced(Context::TRIANGLE_STRIP, 0, self.corners, self.count),
+            Shape::Cube => {
+                let Range { start, end } = self.boxes[usize::from(!quality.has_chamfers())];
+                gl.draw_arrays_instanced(Context::TRIANGLES, start, end - start, self.count);
+            }
+            Shape::Strip => gl.draw_arrays_instanced(Context::TRIANGLE_STRIP, 0, STRIP, self.count),
         }
     }
 }

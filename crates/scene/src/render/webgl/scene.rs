@@ -183,7 +183,7 @@ impl ScenePainter {
         let (context, programs) = (&gl.context, &self.programs);
         let draw = |program, list: &List| {
             context.use_program(Some(program));
-            list.draw(gl);
+            list.draw(gl, quality);
         };
         context.bind_buffer_base(Context::UNIFORM_BUFFER, EYE, Some(&lists.eye.buffer));
         context.enable(Context::DEPTH_TEST);
