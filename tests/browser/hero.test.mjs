@@ -13,7 +13,7 @@ import { assertNoErrors } from './harness/visit.mjs';
 
 useBrowser();
 
-const [EXAMPLE] = documented('The hero', 'embed/choose.md');
+const [EXAMPLE, PAUSE] = documented('The hero', 'embed/choose.md');
 
 /** @param {import('playwright-core').Page} page */
 const untilStill = (page) => page.locator('switch-yard canvas[width]').waitFor();
@@ -187,7 +187,7 @@ test('the still picture stays with reduced motion and with data saving', FULL, a
 });
 
 test('the documented checkbox pauses the hero', FULL, async (t) => {
-  const { page, errors } = await visitHost(t, EXAMPLE);
+  const { page, errors } = await visitHost(t, EXAMPLE + PAUSE);
   await page.locator('.live').waitFor();
   for (const isPaused of [true, false]) {
     await page.getByLabel('Pause the animation').setChecked(isPaused);
