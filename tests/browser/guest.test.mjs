@@ -214,7 +214,7 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
     await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   };
   const { digest } = await figure.until('at rest', (state) => state.digest);
-  const starts = [[180, 260], await figure.locate('Kill the leader'), await figure.locate('Timeline')];
+  const starts = [[180, 260], await figure.locate('Kill leader'), await figure.locate('Timeline')];
   // The clock stands still, or a slow machine would make long presses of them.
   await figure.frame.evaluate(() => {
     const now = performance.now();

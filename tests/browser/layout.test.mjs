@@ -108,7 +108,9 @@ async function checkAllSizes(t, visited) {
       // A phone's bar keeps room for Your changes, which appears with the first action.
       const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region) && !part.name.startsWith('Your changes'));
       const names = permanent(first).map((part) => part.name);
-      for (const name of ['Kill a node', 'Kill the leader', 'Partition the network', 'Backfill', 'Play', 'Timeline', 'Menu']) assert.ok(names.includes(name), name);
+      for (const name of ['Kill (a )?node', 'Kill (the )?leader', 'Partition( the network)?', 'Backfill', 'Play', 'Timeline', 'Menu']) {
+        assert.match(names.join('\n'), new RegExp(`^${name}$`, 'm'));
+      }
       assert.ok([killed, details].every((all) => all.some((part) => ['Undo', 'Your changes (1)'].includes(part.name))));
       const states = Object.entries({ 'first screen': first, 'node killed': killed, 'Details open': details });
       assert.deepEqual(states.flatMap(([state, all]) => collisions(all, width, height).map((problem) => `${state}: ${problem}`)), []);

@@ -125,7 +125,7 @@ test('on a phone, the editor fills the screen while it is being typed in', FULL,
   const view = visited.page.locator('#script');
   await editorOf(visited).tap();
   assert.equal((await view.boundingBox())?.y, 0);
-  await visited.page.getByRole('button', { name: 'Run', exact: true }).tap();
+  await view.getByRole('button', { name: 'Run', exact: true }).tap();
   await visited.untilCaption(/Your mean wait/);
   assert.ok(((await view.boundingBox())?.y ?? 0) > 100);
   assertNoErrors(visited);
