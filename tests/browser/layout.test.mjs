@@ -88,9 +88,11 @@ async function untilBarFits(visited, width, height) {
  * @param {Visit} visited paused on the first screen
  */
 async function checkAllSizes(t, visited) {
-  for (const [width, height] of SIZES) {
-    await t.test(`${width} x ${height}`, async () => {
-      await visited.page.setViewportSize({ width, height });
+  for (const [width, windowHeight] of SIZES) {
+    await t.test(`${width} x ${windowHeight}`, async () => {
+      await visited.page.setViewportSize({ width, height: windowHeight });
+      // With large text, the page is higher than a small window.
+      const height = await visited.page.evaluate(() => document.body.offsetHeight);
       await untilBarFits(visited, width, height);
       await visited.untilCaption(/^Break this simulated GPU cluster/);
       const first = await parts(visited);
