@@ -231,7 +231,7 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
   const [top] = await figure.untilText(/^Job \d+$/m, 'Jobs panel');
   await swipe([...(await figure.locate(top)), 0, -30]);
   await eventually(figure, 'other rows', async () => !(await figure.text('Jobs panel')).split('\n').includes(top));
-  await figure.tapControl('Kill the leader');
+  await figure.tapControl('Kill leader');
   await figure.until('no leader', (state) => state.leader === null);
   const [x, y] = await figure.onPage(44, 160);
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
