@@ -88,13 +88,13 @@ test('a sentence stays translated while its numbers change', async (t) => {
     return ['Wait: 9 of 20 min', 'Wait: 10 of 20 min', 'Wait: 11.5 of 21 min', 'Done in 21 min'].map((text) => {
       const content = { tag: 'p.sample', attributes: [], text, children: [] };
       window.switchyardShell.text.show(JSON.stringify({ scale: 1, names: ['sample'], changed: [{ name: 'sample', key: '', box: region.box, holes: [], content, region }] }));
-      const sentence = document.querySelector('.sample');
-      const shown = sentence.textContent;
+      const shown = document.querySelector('.sample')?.textContent;
       // Like Chrome, wrap each new text in a font element.
-      const texts = document.createTreeWalker(sentence, NodeFilter.SHOW_TEXT);
-      const untranslated = [];
-      while (texts.nextNode()) if (!texts.currentNode.parentElement.closest('font, [translate="no"]')) untranslated.push(texts.currentNode);
-      for (const node of untranslated) node.replaceWith(Object.assign(document.createElement('font'), { textContent: node.textContent.toUpperCase() }));
+      for (const element of document.querySelectorAll(':is(.sample, .sample *):not(font, [translate="no"])')) {
+        for (const node of [...element.childNodes].filter((node) => node instanceof Text)) {
+          node.replaceWith(Object.assign(document.createElement('font'), { textContent: node.data.toUpperCase() }));
+        }
+      }
       return shown;
     });
   });
