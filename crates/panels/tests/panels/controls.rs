@@ -105,11 +105,11 @@ fn the_main_controls_are_there_at_every_width() {
     for width in [320.0, 390.0, 699.0, 700.0, 880.0, 1_100.0, 1_260.0] {
         let mut page = page(world.clone(), (width, 720.0), Open::default());
         let controls = [
-            ("Kill a node", Intent::KillNode),
-            ("Kill the leader", Intent::KillLeader),
-            ("Partition the network", Intent::PartitionDuringWrite),
-            ("Backfill", Intent::ToggleBackfill),
-            ("Play", Intent::PlayPause),
+            (["Kill a node", "Kill node"].as_slice(), Intent::KillNode),
+            (&["Kill the leader", "Kill leader"], Intent::KillLeader),
+            (&["Partition the network", "Partition"], Intent::PartitionDuringWrite),
+            (&["Backfill"], Intent::ToggleBackfill),
+            (&["Play"], Intent::PlayPause),
         ];
         if width < 600.0 {
             set(&page, "Menu", None);
@@ -118,7 +118,9 @@ fn the_main_controls_are_there_at_every_width() {
         assert_eq!(page.state().intents_of("Learn"), [Intent::Lab(LabIntent::ShowList)]);
         assert_eq!(page.state().intents_of("Details"), [Intent::ToggleDock]);
         let mut taken = vec![page.state().blocks.iter().find(|block| block.name == "header").unwrap().rect];
-        for (name, intent) in controls {
+        for (names, intent) in controls {
+            // A button that is shortened to fit is named by what it shows.
+            let name = names.iter().find(|name| page.query_by_label(name).is_some()).unwrap_or(&names[0]);
             let rect = page.get_by_label(name).rect();
             assert!(taken.iter().all(|other| !other.shrink(0.5).intersects(rect)), "{name} at {width}");
             taken.push(rect);
