@@ -2,11 +2,11 @@
 
 use bevy::camera::RenderTargetInfo;
 use bevy::prelude::*;
-use bevy::window::WindowEvent;
+use bevy::window::{CursorLeft, WindowEvent};
 pub(crate) use bevy_egui::{
     EguiContext, EguiContexts, EguiInput, EguiOutput, EguiPostUpdateSet, EguiPrimaryContextPass,
 };
-use bevy_egui::{EguiGlobalSettings, EguiInputSet, EguiPlugin};
+use bevy_egui::{EguiGlobalSettings, EguiInputSet, EguiPlugin, EguiPreUpdateSet};
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_plugins(EguiPlugin::default());
@@ -19,6 +19,21 @@ pub(crate) fn plugin(app: &mut App) {
     app.configure_sets(PreUpdate, EguiInputSet::FocusContext.run_if(on_message::<WindowEvent>));
     app.add_systems(PreStartup, spawn_camera);
     app.add_systems(First, fit_camera);
+    app.add_systems(
+        PreUpdate,
+        forget_pointer.after(EguiPreUpdateSet::ProcessInput).before(EguiPreUpdateSet::BeginPass),
+    );
+}
+
+/// `bevy_egui` doesn't say when the pointer moves from the canvas onto HTML, so the last widget would stay hovered.
+fn forget_pointer(
+    mut exits: MessageReader<CursorLeft>,
+    window: Single<&Window>,
+    mut input: Single<&mut EguiInput>,
+) {
+    if exits.read().count() > 0 && window.cursor_position().is_none() {
+        input.events.push(egui::Event::PointerGone);
+    }
 }
 
 /// Spawns the camera that `bevy_egui` attaches its context to. It renders nothing.

@@ -278,16 +278,8 @@ impl<'a> Parts<'a> {
             bar.top() - 8.0..=bar.top() + 8.0,
         );
         if !view.shows_attempts() && !view.lab.as_ref().is_some_and(LabView::hides_playback) {
-            // Over HTML, the canvas wouldn't notice the pointer leaving the expanded timeline.
-            let is_below_html =
-                view.lab.as_ref().is_some_and(|lab| lab.board.is_some() || lab.investigation.is_some());
-            timeline_ui(
-                ctx,
-                &view.timeline,
-                inside.unwrap_or(edge),
-                !is_below_html && layout.kind == LayoutKind::Desktop,
-                out,
-            );
+            let expands = layout.kind == LayoutKind::Desktop;
+            timeline_ui(ctx, &view.timeline, inside.unwrap_or(edge), expands, out);
         }
     }
 
