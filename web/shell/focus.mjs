@@ -62,8 +62,13 @@ export function keepFocus(update, paintedId) {
     place.focus({ preventScroll: options.framed || !place.closest('.text') });
     if (place !== painted) tellApp(place);
   }
-  if (dialog && dialog !== before.dialog && pageScrolls()) (dialog.querySelector('.dialog, .popup') ?? dialog).scrollIntoView({ block: 'nearest' });
+  if (dialog && dialog !== before.dialog && pageScrolls()) reveal(dialog.querySelector('.dialog, .popup') ?? dialog);
   isUpdating = false;
+}
+
+/** A dialog that is taller than the window is read from its top. @param {Element} dialog */
+function reveal(dialog) {
+  dialog.scrollIntoView({ block: dialog.getBoundingClientRect().height > innerHeight ? 'start' : 'nearest' });
 }
 
 /**
