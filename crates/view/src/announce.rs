@@ -48,6 +48,8 @@ pub struct Announcer {
     waiting: Vec<Waiting>,
     /// Recent announcements with their digits removed, and when they were made.
     told: Vec<(String, f64)>,
+    /// The explanations that have been spoken in this run, without their digits.
+    explained: Vec<String>,
     pause_until: f64,
     speaks_until: f64,
 }
@@ -81,6 +83,7 @@ impl Announcer {
     pub fn new_run(&mut self) {
         self.waiting.retain(|waiting| matches!(waiting.topic, Topic::Answer | Topic::Lab));
         self.told.clear();
+        self.explained.clear();
     }
 
     /// The next announcement, if one is due. Only responses to the user may interrupt the previous one.
@@ -92,11 +95,28 @@ impl Announcer {
         {
             return None;
         }
-        let text = self.waiting.remove(place).text;
+        let Waiting { topic, mut text, .. } = self.waiting.remove(place);
+        if topic == Topic::Caption {
+            text = self.without_old_explanations(&text);
+        }
         self.pause_until = now + PAUSE;
         self.speaks_until = now + text.split_whitespace().count() as f64 / WORDS_PER_SECOND;
         self.told.push((without_digits(&text), now));
         Some(text)
+    }
+
+    /// A caption's first sentence is its news. The others explain it, and each is spoken only once.
+    fn without_old_explanations(&mut self, caption: &str) -> String {
+        let mut sentences = caption.split_inclusive(". ");
+        let mut text = sentences.next().unwrap_or_default().to_owned();
+        for sentence in sentences {
+            let pattern = without_digits(sentence.trim_end());
+            if !self.explained.contains(&pattern) {
+                self.explained.push(pattern);
+                text += sentence;
+            }
+        }
+        text.trim_end().to_owned()
     }
 }
 

@@ -185,7 +185,7 @@ impl LabView {
         };
         let Some(before) = before.filter(is_same) else {
             return Some(self.reply.as_ref().map_or_else(
-                || self.text.clone(),
+                || self.without_repeated_ending(before).to_owned(),
                 |(answer, reply)| {
                     format!(
                         "{} {}: {}. {reply}",
@@ -199,6 +199,13 @@ impl LabView {
         let met = self.goals.iter().zip(&before.goals).find(|(now, then)| now.1 && !then.1);
         let note = self.note.as_ref().filter(|_| before.note.is_none());
         met.map(|((goal, _), _)| format!("Goal met: {goal}.")).or(note.map(|(words, _)| words.clone()))
+    }
+
+    /// Within a step, the text often ends with the same instruction after every move.
+    fn without_repeated_ending(&self, before: Option<&LabView>) -> &str {
+        let Some(before) = before.filter(|before| before.step == self.step) else { return &self.text };
+        let repeated = self.text.rsplit_once(". ").filter(|(_, last)| before.text.ends_with(last));
+        repeated.map_or(&self.text, |(news, _)| &self.text[..=news.len()])
     }
 }
 

@@ -174,3 +174,12 @@ fn a_lab_can_be_written_in_another_language() {
         Lab::read(text.replace("\"back\"", "\"Back\"").as_bytes()).unwrap_err().contains("unknown phrase")
     );
 }
+
+#[test]
+fn a_repeated_instruction_is_announced_only_once_in_a_step() {
+    let view = Page::of(Arc::new(Lab::read(documented_lab().as_bytes()).unwrap())).view();
+    let saying = |text: &str| LabView { text: text.to_owned(), progress: None, ..view.clone() };
+    let (first, second) = (saying("Job 5 fits. Drag another."), saying("Job 6 fits. Drag another."));
+    assert_eq!(first.news(None).unwrap(), "Job 5 fits. Drag another.");
+    assert_eq!(second.news(Some(&first)).unwrap(), "Job 6 fits.");
+}
