@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::scenes::side_by_side::{LEFT, Pair};
 use switchyard_actions::thing::Thing;
-use switchyard_panels::{Outbox, PageView, QueuePlace, SidePlaces, SidesUi, Stage};
+use switchyard_panels::{PageView, QueuePlace, SidePlaces, SidesUi, Stage};
 use switchyard_scene::second_cluster::SecondCluster;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::lane::{Block, Lane, lane_blocks};
@@ -79,7 +79,6 @@ impl Split {
         (ctx, view, free): (&egui::Context, &PageView, egui::Rect),
         (simulation, scene, projection): (&Simulation, &SceneState, &Projection),
         stage: Stage,
-        out: &mut Outbox,
     ) -> egui::Rect {
         self.panes = None;
         self.bottom = view.scene.sides.as_ref().map(|_| SidesUi::bottom(ctx));
@@ -95,7 +94,7 @@ impl Split {
         let needs_room = page.open_node().is_some()
             || page.layers().pen.is_some()
             || page.details().is_some_and(|tab| tab.parent() == Tab::Raft);
-        let Some(twin) = simulation.twin().filter(|_| !needs_room) else { return ui.one(ctx, free, out) };
+        let Some(twin) = simulation.twin().filter(|_| !needs_room) else { return ui.one(ctx, free) };
 
         let racks = scene.racks.len().max(twin.time().world().fleet().racks().len());
         let places = SidePlaces::of_both(ctx.content_rect(), free, racks);
@@ -105,7 +104,7 @@ impl Split {
             .map(|second| queue_place(second.scene(), second.projection()))
             .unwrap_or_default();
         let of_main = queue_place(scene, projection);
-        ui.both(ctx, &places, if sides.main == LEFT { [of_main, of_twin] } else { [of_twin, of_main] }, out);
+        ui.both(ctx, &places, if sides.main == LEFT { [of_main, of_twin] } else { [of_twin, of_main] });
         self.twin_side = 1 - sides.main;
         self.panes = Some([places[sides.main], places[self.twin_side]]);
         places[sides.main].scene

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
 
+use serde_json::Value;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_panels::system_text::TextImage;
@@ -38,6 +39,8 @@ pub(super) struct Contents {
     /// Whether this is a figure in a host page, for a visitor who prefers reduced motion.
     pub(super) is_still_figure: bool,
     pub(super) controls: Controls,
+    /// The blocks of HTML on the page, by name.
+    pub(super) blocks: BTreeMap<String, Value>,
     timeouts: Vec<Weak<Callback>>,
 }
 
@@ -84,6 +87,15 @@ impl Platform for FakeBrowser {
                 let left = contents.enter(fragment.to_owned());
                 contents.history.push(left);
                 contents.forward.clear();
+            }
+            Command::ShowText(update) => {
+                let update: Value = serde_json::from_str(update).unwrap();
+                for block in update["changed"].as_array().unwrap() {
+                    contents.blocks.insert(block["name"].as_str().unwrap().to_owned(), block.clone());
+                }
+                contents
+                    .blocks
+                    .retain(|name, _| update["names"].as_array().unwrap().iter().any(|shown| shown == name));
             }
             Command::SetTitle(title) => contents.title = title.to_owned(),
             Command::ShowLinkError(message) => contents.link_error = message.to_owned(),

@@ -89,7 +89,7 @@ test('with mouse and keys', async (t) => {
     await keyboard.type('k b');
     await figure.act('dismiss');
     await figure.act({ open_tab: 'queue' });
-    await figure.untilText(/^Job \d+$/m, 'Jobs panel');
+    await figure.untilText(/^Job \d+/m, 'Jobs panel');
     assert.equal(await page.inputValue('#before'), 'k b');
     const { playing, now_micros, backfill } = await figure.state();
     assert.deepEqual([playing, now_micros, backfill, await scrollOfHost(figure)], [false, 600e6, true, 0]);
@@ -149,7 +149,7 @@ test('with mouse and keys', async (t) => {
       while ((await focusOfHost(figure)) !== 'after') {
         await keyboard.press('Tab');
         await figure.frames(3);
-        stops.push(await frame.evaluate(() => document.activeElement?.closest('button')?.textContent));
+        stops.push(await frame.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.closest('button')?.textContent));
         assert.ok(stops.length < 60, `trapped among ${stops}`);
       }
       assert.match(stops.join(), new RegExp(control));
@@ -228,7 +228,7 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
   await swipe([180, 260, 0, -20], [180, 320, 0, 10]);
   await eventually(figure, 'a zoom', () => camera(figure));
   await figure.act({ open_tab: 'queue' });
-  const [top] = await figure.untilText(/^Job \d+$/m, 'Jobs panel');
+  const [top] = await figure.untilText(/^Job \d+/m, 'Jobs panel');
   await swipe([...(await figure.locate(top)), 0, -30]);
   await eventually(figure, 'other rows', async () => !(await figure.text('Jobs panel')).split('\n').includes(top));
   await figure.tapControl('Kill leader');

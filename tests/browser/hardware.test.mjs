@@ -81,7 +81,7 @@ test('a job with a slow NIC shows its traffic, its bottleneck and its time per s
   const state = await visited.until('the traffic', (now) => now.hardware.network?.job === 1);
   assert.equal(state.hardware.network?.flows, 32);
   await visited.untilNote(/Bottleneck: NIC 5 on n03/);
-  await visited.untilText(/Now, 4 nodes × 8 GPUs: 0\.599 s.*Best placement, 4 nodes × 8 GPUs: 0\.507 s/);
+  await visited.untilText(/Now, 4 nodes × 8 GPUs: 0\.599 s.*Best placement, 4 nodes × 8 GPUs: 0\.507 s/s);
   await visited.keepPicture('traffic');
   assertNoErrors(visited);
 });

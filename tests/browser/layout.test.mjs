@@ -20,6 +20,9 @@ const WORDLESS = ['Play', 'Step', 'Restart', 'Clock', 'More ways to partition', 
 /** Neighbors may share this many pixels, because their edges are rounded. */
 const ROUNDING = 1;
 
+/** The time lies under the clock's button, and counts as part of it. @param {Part} part */
+const isTime = ({ name }) => name.startsWith('Time ');
+
 /**
  * The controls and texts on screen, and the notes and labels in the scene. Rectangles are left, top, right and bottom in CSS pixels.
  * @param {Visit} visited
@@ -58,7 +61,7 @@ function collisions(all, width, height) {
   const rows = all.filter((part) => part.region === 'Details' && part.isControl);
   const isOnRow = (/** @type {Part} */ { region, isControl, rect: [left, top, right, bottom] }) =>
     region === 'Details' && !isControl && rows.some(({ rect: [l, t, r, b] }) => l <= left && t <= top && right <= r && bottom <= b);
-  const separate = all.filter((part) => !isOnRow(part));
+  const separate = all.filter((part) => !isOnRow(part) && !isTime(part));
   return separate.flatMap((part, place) => {
     const [left, top, right, bottom] = part.rect;
     const isOutside = Math.max(-left, -top, right - width, bottom - height) > ROUNDING;
@@ -108,7 +111,7 @@ async function checkAllSizes(t, visited) {
       await visited.act('dismiss');
 
       // A phone's bar keeps room for Your changes, which appears with the first action.
-      const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region) && !part.name.startsWith('Your changes'));
+      const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region) && !/^(Your|No) changes/.test(part.name));
       const names = permanent(first).map((part) => part.name);
       for (const name of ['Kill (a )?node', 'Kill (the )?leader', 'Partition( the network)?', 'Backfill', 'Play', 'Timeline', 'Menu']) {
         assert.match(names.join('\n'), new RegExp(`^${name}$`, 'm'));
@@ -131,7 +134,7 @@ test('with normal text', async (t) => {
     const controls = all.filter((part) => part.isControl).map((part) => part.name);
     assert.ok(controls.length <= 20, controls.join(' | '));
     // These prefixes are only spoken.
-    const texts = all.filter((part) => !WORDLESS.includes(part.name)).map((part) => part.name.replace(/^(Speed:|Cluster:|Time) /, ''));
+    const texts = all.filter((part) => !WORDLESS.includes(part.name) && !isTime(part)).map((part) => part.name.replace(/^(Speed|Cluster): /, ''));
     const words = texts.join(' ').split(/\s+/);
     for (const word of ['Break', 'Backfill', 'utilization:', 'Learn', 'queue']) assert.ok(words.includes(word), `${word} is counted`);
     assert.ok(words.length <= 68, `${words.length} words: ${words.join(' ')}`);

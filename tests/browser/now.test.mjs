@@ -51,7 +51,7 @@ test('page and command give the same times for the example, with a drain from th
   await visited.act({ enter: 'scontrol update nodename=gpu[01-04] state=drain reason=fans' });
   await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'gpu01,gpu02,gpu03,gpu04')), PANEL);
 
-  await visited.press('Pending jobs');
+  await visited.press(/pending job/i, 'Actions');
   await visited.press('Job 4661');
   await visited.until('the job is selected', (state) => JSON.stringify(state.selected).includes('4661'));
   assertNoErrors(visited);
@@ -77,7 +77,7 @@ test('a dropped Kueue dump says why a job is pending, and what reclaim would cos
   await visited.press('Turn on reclaim');
   await visited.untilText(exactly(reclaim.summary), PANEL);
   await visited.page.getByRole('row', { name: /^genomics 0 1 12\.0 / }).waitFor();
-  await visited.press('Pending jobs');
+  await visited.press(/pending job/i, 'Actions');
   await visited.press('Quotas');
   await visited.untilText(/the queues right after your changes/);
 

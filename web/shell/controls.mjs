@@ -9,6 +9,7 @@ import { topDialog } from './regions.mjs';
 const canvas = element('switchyard-canvas');
 const controls = element('controls');
 const CLIPBOARD_KEYS = new Set(['c', 'v', 'x']);
+const SLIDER_KEYS = new Set(['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'Home', 'End']);
 
 /**
  * Takes the painted regions, and the IDs of egui's focused and clicked widgets.
@@ -52,7 +53,9 @@ function forwardKey(event) {
   if (!(target instanceof HTMLElement) || event.isComposing || ['Unidentified', 'Process', 'Dead'].includes(key)) return;
   const [isDown, isCommand] = [type === 'keydown', ctrlKey || metaKey];
   if (isDown && !isCommand && key !== 'Shift') clearSelection();
-  const isNative = target.matches('.text :is(input, textarea)') || (target.matches('.text :is(button, a)') && (key === 'Enter' || key === ' '))
+  // The shortcuts still work after a drag has left the focus on a scene's slider.
+  const isTyping = target.matches('[data-releases]') ? SLIDER_KEYS.has(key) : target.matches('.text :is(input, textarea)');
+  const isNative = isTyping || (target.matches('.text :is(button, a)') && (key === 'Enter' || key === ' '))
     || (isCommand && key === 'a' && !target.matches('input'));
   // The app still gets the release, because it may have had the press before the focus moved.
   if (isNative && isDown) return;

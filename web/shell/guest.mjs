@@ -50,19 +50,24 @@ export function leave() {
   });
 }
 
-export function toggleFullScreen() {
+/** Handles the buttons that enlarge an embed. @param {Event} event */
+function onEnlargeClick({ target }) {
+  if (!(target instanceof Element)) return;
+  if (target.closest('[data-toggles-full-screen]')) toggleFullScreen();
+  if (target.closest('[data-opens-full-page]')) openFullPage();
+}
+
+function toggleFullScreen() {
   const change = document.fullscreenElement ? document.exitFullscreen() : root.requestFullscreen();
   change.catch(() => notify('The browser blocked full screen.'));
 }
 
 /** Opens what is shown in a new tab, with all controls. */
-export function openFullPage() {
-  queueMicrotask(() => {
-    const address = new URL(location.href);
-    address.search = options.theme === 'auto' ? '' : `theme=${options.theme}`;
-    address.hash = window.wasmBindings.switchyard_link();
-    if (!window.open(address)) notify('The browser blocked the new tab. Copy this URL instead:', address.href);
-  });
+function openFullPage() {
+  const address = new URL(location.href);
+  address.search = options.theme === 'auto' ? '' : `theme=${options.theme}`;
+  address.hash = window.wasmBindings.switchyard_link();
+  if (!window.open(address)) notify('The browser blocked the new tab. Copy this URL instead:', address.href);
 }
 
 /** @param {HTMLCanvasElement} canvas */
@@ -78,6 +83,7 @@ export function setUpEmbedding(canvas) {
   followOptions(showOptions);
   light.addEventListener('change', showOptions);
   shareWheel(canvas);
+  element('controls').addEventListener('click', onEnlargeClick);
   if (!options.framed) return;
   root.dataset.framed = '';
   // bevy_egui adds a field with `autofocus`, which browsers follow or complain of.

@@ -9,7 +9,7 @@ import { setChildren } from './text/render.mjs';
 /** @typedef {{ region: Item, node: HTMLElement }} Part */
 
 /** These blocks come after the painted controls of their region, and the others before. */
-const TRAILING = new Set(['status', 'exit', 'terminal', 'lab link']);
+const TRAILING = new Set(['diagram text', 'terminal', 'lab link']);
 
 const controls = element('controls');
 /** @type {Record<'html' | 'painted', Part[]>} */

@@ -1,4 +1,4 @@
-//! Playback speed: its range, its presets and the slider's scale.
+//! Playback speed: its range and its presets.
 
 use crate::intent_error::IntentError;
 
@@ -34,17 +34,6 @@ pub fn faster(speed: f64) -> f64 {
 /// The next step below `speed`.
 pub fn slower(speed: f64) -> f64 {
     STEPS.into_iter().rev().find(|step| *step < speed * 0.999).unwrap_or(SLOWEST)
-}
-
-/// The position of `speed` on the logarithmic slider, from 0 to 1.
-pub fn position(speed: f64) -> f64 {
-    libm::log(clamp(speed) / SLOWEST) / libm::log(FASTEST / SLOWEST)
-}
-
-/// The speed at a slider position, snapped to a preset if one is close.
-pub fn at(position: f64) -> f64 {
-    let speed = SLOWEST * libm::exp(position.clamp(0.0, 1.0) * libm::log(FASTEST / SLOWEST));
-    STEPS.into_iter().find(|step| (speed / step - 1.0).abs() < 0.12).unwrap_or(speed)
 }
 
 /// Formats a speed: `0.001×`, `1×`, `3,600×`.
@@ -83,16 +72,6 @@ mod tests {
         }
         assert!((faster(speed) - FASTEST).abs() < 1e-9);
         assert!((slower(45.0) - 30.0).abs() < 1e-9 && (slower(SLOWEST) - SLOWEST).abs() < 1e-9);
-    }
-
-    #[test]
-    fn the_slider_is_logarithmic_and_snaps_to_the_steps() {
-        assert!(position(SLOWEST).abs() < 1e-9 && (position(FASTEST) - 1.0).abs() < 1e-9);
-        assert!((position(6.0) - 0.5).abs() < 1e-9, "the middle is the geometric mean of 0.001 and 36,000");
-        for step in STEPS {
-            assert!((at(position(step)) - step).abs() < 1e-9);
-        }
-        assert!((at(position(6.0)) - 6.0).abs() < 1e-9);
     }
 
     #[test]

@@ -5,42 +5,28 @@ use switchyard_actions::intent::Intent;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::scenes::ScenePanel;
 
-use crate::access::Accessible;
 use crate::control::{Control, Look, take_left, take_right};
+use crate::html::Cells;
 use crate::icons::Icon;
 use crate::lab::{exit_ui, steps_ui, tools_ui};
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, PanelLayout};
 use crate::playback::Playback;
-use crate::scene_layout::{controls_ui, menu_button_ui};
+use crate::scene_layout::{add_menu, controls_ui};
 
 const GAP: f32 = 8.0;
 /// In less room than this, the cells of a row are closer together.
 const CRAMPED: f32 = 470.0;
 
-/// How an embed is enlarged. Only the browser can do either.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Enlarge {
-    ToggleFullScreen,
-    OpenFullPage,
-}
-
-/// What the bar leaves to the page.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct BarOutput {
-    /// Where the timeline goes, if that is not the bar's upper edge.
-    pub(crate) timeline: Option<Rect>,
-    pub(crate) enlarge: Option<Enlarge>,
-}
-
+/// Returns where the timeline goes, if that is not the bar's upper edge.
 pub(crate) fn action_bar_ui(
-    ui: &mut Ui,
+    ui: &Ui,
     view: &PageView,
     layout: &PanelLayout,
     around: Surroundings,
     out: &mut Outbox,
-) -> BarOutput {
+) -> Option<Rect> {
     let (bar, is_desktop) = (ui.max_rect(), layout.kind == LayoutKind::Desktop);
     let margin = if is_desktop { 24.0 } else { 8.0 };
     let inner = bar.shrink2(vec2(margin, 0.0));
@@ -54,7 +40,6 @@ pub(crate) fn action_bar_ui(
     let is_embed = around.controls == Controls::Minimal;
     let is_phone = layout.kind == LayoutKind::Phone;
     let transport = Playback::of(view, layout.kind);
-    // Lay everything out before adding widgets, so that Tab can reach the actions before the playback controls.
     let playback = take_left(&mut row, transport.width(bar.width()));
     let end = take_right(
         &mut row,
@@ -74,6 +59,11 @@ pub(crate) fn action_bar_ui(
         None => row.shrink2(vec2(GAP, 0.0)),
     };
     match &view.lab {
+        Some(lab) if lab.hides_playback() => tools_ui(ui, lab, playback),
+        _ if view.shows_attempts() => {}
+        _ => transport.ui(ui, playback, out),
+    }
+    match &view.lab {
         _ if view.location.is_in_replay() => crate::script::way_back_ui(ui, center),
         Some(lab) if lab.is_hands_on() => controls_ui(ui, &view.scene, center, false, out),
         Some(lab) => steps_ui(ui, lab, center),
@@ -82,33 +72,25 @@ pub(crate) fn action_bar_ui(
         }
         None => controls_ui(ui, &view.scene, center, is_phone && view.scene.name.is_none(), out),
     }
+    let mut cells = Cells::new(ui);
     match &view.lab {
-        Some(lab) if lab.hides_playback() => tools_ui(ui, lab, playback),
-        _ if view.shows_attempts() => {}
-        _ => transport.ui(ui, playback, out),
-    }
-    let mut output = BarOutput {
-        timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(2.0, 0.0))),
-        ..BarOutput::default()
-    };
-    match &view.lab {
-        _ if is_embed => output.enlarge = enlarge_ui(ui, end, around.full_screen),
+        _ if is_embed => add_enlarge(&mut cells, end, around.full_screen),
         Some(lab) => exit_ui(ui, lab, end),
         None if is_desktop && let Some(menu) = &view.scene.size => {
             let control = Control::new(&menu.label, Look::Quiet).with_menu();
-            menu_button_ui(ui, menu, Look::Quiet, at_right(ui, control, end), out);
+            add_menu(&mut cells, menu, Look::Quiet, at_right(ui, control, end));
         }
         None if is_desktop => {
-            let control = Control::new("Cluster", Look::Quiet).label(&view.bar.cluster).with_menu();
+            let name = format!("Cluster: {}", view.bar.cluster);
+            let control = Control::new(&name, Look::Quiet).label(&view.bar.cluster).with_menu();
             let about = "Choose the scheduler and its policy, and set up the daemons";
-            control
-                .sends(ui, at_right(ui, control, end), Intent::ShowPolicies(true), about, out)
-                .named(|| format!("Cluster: {}", view.bar.cluster));
+            cells.button(at_right(ui, control, end), control, &Intent::ShowPolicies(true), about);
         }
-        None if end.width() > 0.0 => crate::changes::menu_button_ui(ui, view, end, out),
+        None if end.width() > 0.0 => crate::changes::add_menu_button(&mut cells, view, end),
         None => {}
     }
-    output
+    cells.show("bar end");
+    layout.stacked_actions.map(|_| row.shrink2(vec2(2.0, 0.0)))
 }
 
 /// The place of a frameless control whose text ends at the bar's margin.
@@ -129,25 +111,16 @@ pub(crate) fn grid(room: Rect, count: usize, columns: usize) -> Vec<Rect> {
     (0..count).map(cell).collect()
 }
 
-/// `full_screen` is `None` if the host doesn't allow it.
-fn enlarge_ui(ui: &Ui, mut row: Rect, full_screen: Option<bool>) -> Option<Enlarge> {
-    let screen = full_screen.map(|is_full| {
-        let (name, icon) =
-            if is_full { ("Exit full screen", Icon::Close) } else { ("Full screen", Icon::Expand) };
-        (name, icon, Enlarge::ToggleFullScreen)
+/// The buttons that enlarge an embed, which `web/shell/guest.mjs` acts on. `full_screen` is `None` if the host doesn't allow it.
+fn add_enlarge(cells: &mut Cells<'_>, mut row: Rect, full_screen: Option<bool>) {
+    let screen = full_screen.map(|is_full| match is_full {
+        true => ("Exit full screen", Icon::Close, "data-toggles-full-screen"),
+        false => ("Full screen", Icon::Expand, "data-toggles-full-screen"),
     });
-    let mut pressed = None;
-    for (name, icon, how) in
-        screen.into_iter().chain([("Open in a new tab", Icon::NewTab, Enlarge::OpenFullPage)])
+    for (name, icon, attribute) in
+        screen.into_iter().chain([("Open in a new tab", Icon::NewTab, "data-opens-full-page")])
     {
-        let button = Control::icon_only(name, icon, Look::Quiet).show(
-            ui,
-            ui.id().with(how as u8),
-            take_left(&mut row, 36.0),
-        );
-        if button.on_hover_text(name).clicked() {
-            pressed = Some(how);
-        }
+        let button = Control::icon_only(name, icon, Look::Quiet).html();
+        cells.add(take_left(&mut row, 36.0), button.set("title", name).set(attribute, ""));
     }
-    pressed
 }

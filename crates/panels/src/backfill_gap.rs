@@ -9,29 +9,30 @@ use switchyard_drawing::{Align, Color};
 use switchyard_view::backfill_gap::BackfillGap;
 
 use crate::access::Accessible;
-use crate::control::take_right;
+use crate::control::{Control, Look, take_right};
 use crate::drawing;
-use crate::outbox::Outbox;
+use crate::html::Cells;
+use crate::icons::Icon;
 use crate::page::PageView;
-use crate::widgets::close_button_at;
 
 pub(crate) const HEIGHT: f32 = 100.0;
 const CLOSE_SIZE: f32 = 32.0;
 const NO_GAP: &str = "The scheduler isn't holding nodes for any job, so there is no gap to fill.";
 
-pub(crate) fn gap_ui(ui: &Ui, view: &PageView, card: Rect, can_close: bool, out: &mut Outbox) {
+pub(crate) fn gap_ui(ui: &Ui, view: &PageView, card: Rect, can_close: bool) {
+    let mut cells = Cells::new(ui);
     let mut rest = card.shrink2(vec2(if card.width() < 600.0 { 8.0 } else { 18.0 }, 6.0));
     if can_close {
         rest.max.x = card.right() - 2.0;
         let corner =
             take_right(&mut rest, CLOSE_SIZE).with_max_y(rest.top() + CLOSE_SIZE).translate(vec2(0.0, -4.0));
-        out.extend(
-            close_button_at(ui, corner, "Close the strip").clicked().then_some(Intent::ShowStrip(false)),
-        );
+        let close = Control::icon_only("Close the strip", Icon::Close, Look::Quiet).html();
+        let close = close.sends(&Intent::ShowStrip(false)).set("title", "Close the strip (Esc)");
+        cells.add(corner, close.set("data-key", "close"));
     }
     ui.interact(rest, ui.id().with("strip"), Sense::hover())
         .picture(|| view.gap.as_ref().map_or(NO_GAP.to_owned(), BackfillGap::description));
-    drawing::strip_chart(ui, rest, view.legend.by.palette(), |canvas| {
+    drawing::add_strip_chart(&mut cells, rest, view.legend.by.palette(), |canvas| {
         if let Some(gap) = &view.gap {
             gap.draw(canvas);
         } else {
@@ -44,4 +45,5 @@ pub(crate) fn gap_ui(ui: &Ui, view: &PageView, card: Rect, can_close: bool, out:
             );
         }
     });
+    cells.show("strip");
 }

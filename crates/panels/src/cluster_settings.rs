@@ -9,12 +9,11 @@ use switchyard_sim::Command;
 use switchyard_sim::operations::Mode;
 use switchyard_view::daemons::DaemonSettings;
 use switchyard_view::embed::Controls;
-use switchyard_view::scenes::Choice;
 
 use crate::html::{self, Element, group, text};
 use crate::page::PageView;
 use crate::panel_layout::LayoutKind;
-use crate::scene_layout::menu_sliders;
+use crate::scene_layout::{menu_sliders, stepper};
 
 const TITLE: &str = "Cluster settings";
 const CLOSE: Intent = Intent::ShowPolicies(false);
@@ -24,9 +23,9 @@ pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
     let mut parts = Vec::new();
     let mut links = view.scene.size.as_ref().map(|menu| menu.items.clone()).unwrap_or_default();
     if view.scene.cover.is_none() {
-        parts.extend(
-            menu_sliders(&view.scene.controls).filter(|_| !is_desktop && view.lab.is_none()).map(stepper),
-        );
+        // The action bar's sliders become two buttons here, so that each step is one action.
+        let sliders = menu_sliders(&view.scene.controls).filter(|_| !is_desktop && view.lab.is_none());
+        parts.extend(sliders.map(|choice| row(choice.name, stepper(choice, false))));
         let of_side = view.scene.sides.as_ref().and_then(|sides| sides.limits.as_ref());
         parts.extend(scheduler(ctx, &view.bar.policy, of_side.unwrap_or(&view.bar.policy.limits)));
         parts.extend(daemons(&view.bar.daemons));
@@ -134,18 +133,4 @@ fn daemons(view: &DaemonSettings) -> Vec<Element> {
         ]);
     }
     parts
-}
-
-/// A slider of the action bar as two buttons, so that each step is one action.
-fn stepper(choice: &Choice) -> Element {
-    let step = |sign, verb, index| {
-        let button = text("button", sign).set("aria-label", format!("{verb} {}", choice.name.to_lowercase()));
-        match choice.pick(index) {
-            Some(intent) => button.sends(&intent).repeats(),
-            None => button.set("aria-disabled", true),
-        }
-    };
-    let (less, more) =
-        (step("−", "Decrease", choice.current.wrapping_sub(1)), step("+", "Increase", choice.current + 1));
-    row(choice.name, group("div.stepper", [less, text("b", choice.value()), more]))
 }

@@ -1,17 +1,18 @@
-//! The page's buttons and text, drawn at fixed places so that nothing moves when words change.
+//! The page's buttons, as HTML or painted within Details, and helpers that lay out text at fixed places.
 
 use std::sync::Arc;
 
 use egui::text::LayoutJob;
 use egui::{
-    Align, Align2, Color32, FontId, Galley, Id, Layout, Popup, PopupCloseBehavior, Rect, Response, Sense,
-    Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
+    Align, Align2, Color32, Context, FontId, Galley, Id, Layout, Popup, PopupCloseBehavior, Rect, Response,
+    Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap::key_for;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
+use crate::html::{Element, group, text};
 use crate::icons::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
@@ -22,6 +23,7 @@ use crate::widgets::{has_keys, medium_font, muted, scroll_area, strong_font, too
 const ICON: f32 = 14.0;
 const ICON_GAP: f32 = 8.0;
 const PADDING: f32 = 12.0;
+const MENU_WIDTH: f32 = 244.0;
 /// No text on the page is smaller.
 pub(crate) const SMALLEST_TEXT: f32 = 14.0;
 
@@ -100,6 +102,40 @@ impl<'a> Control<'a> {
         (text_width(ui, self.label, self.font(self.size)) + self.decoration() + 2.0 * PADDING).ceil()
     }
 
+    /// The room that `width` leaves to the label.
+    fn label_room(&self, width: f32) -> f32 {
+        width - self.decoration() - 6.0
+    }
+
+    /// Makes the label smaller if it doesn't fit on one line of a button this wide.
+    pub(crate) fn shrunk(self, ui: &Ui, width: f32) -> Self {
+        let size = [self.size, self.size - 1.0, self.size - 2.0]
+            .into_iter()
+            .find(|size| text_width(ui, self.label, self.font(*size)) <= self.label_room(width))
+            .map_or(SMALLEST_TEXT, |size| size.max(SMALLEST_TEXT));
+        self.size(size)
+    }
+
+    pub(crate) fn html(self) -> Element {
+        // The look is an attribute and not part of the tag, so that a button keeps the focus when it turns gold.
+        let class = match self.look {
+            Look::Gold => "control gold",
+            Look::Raised => "control",
+            Look::Outlined => "control outlined",
+            Look::Plain | Look::Disabled => "control frameless",
+            Look::Quiet => "control quiet",
+            Look::Link => "control frameless blue",
+        };
+        group("button", self.icon.map(Icon::html))
+            .with((!self.label.is_empty()).then(|| text("span", self.label)))
+            .with(self.has_menu.then(|| Icon::Down.html().set("data-arrow", "")))
+            .set("class", class)
+            .length("--size", self.size)
+            .set_some("aria-label", (self.name != self.label).then_some(self.name))
+            .set_some("aria-pressed", self.is_selected)
+            .set_some("aria-disabled", (self.look == Look::Disabled).then_some(true))
+    }
+
     /// Adds the control to a flowing layout.
     pub(crate) fn add(self, ui: &mut Ui) -> Response {
         let size = vec2(self.width(ui).min(ui.max_rect().width()), ui.spacing().interact_size.y.max(30.0));
@@ -128,11 +164,8 @@ impl<'a> Control<'a> {
         if is_selected && self.look != Look::Gold {
             paint_selection(ui, rect);
         }
-        let room = rect.size() - vec2(self.decoration() + 6.0, -2.0);
-        let size = [self.size, self.size - 1.0, self.size - 2.0]
-            .into_iter()
-            .find(|size| text_width(ui, self.label, self.font(*size)) <= room.x)
-            .map_or(SMALLEST_TEXT, |size| size.max(SMALLEST_TEXT));
+        let (room, size) =
+            (vec2(self.label_room(rect.width()), rect.height() + 2.0), self.shrunk(ui, rect.width()).size);
         let text = wrapped(ui, self.label, self.font(size), ink, room, Align::Center);
         let mut left = rect.center().x - (text.size().x + self.decoration()) / 2.0;
         if let Some(icon) = self.icon {
@@ -201,6 +234,11 @@ pub(crate) fn paint_selection(ui: &Ui, rect: Rect) {
 
 pub(crate) fn text_width(ui: &Ui, text: &str, font: FontId) -> f32 {
     ui.painter().layout_no_wrap(text.to_owned(), font, Color32::PLACEHOLDER).size().x
+}
+
+/// The size of text that wraps at `width`.
+pub(crate) fn text_size(ctx: &Context, text: &str, font: FontId, width: f32) -> Vec2 {
+    ctx.fonts_mut(|fonts| fonts.layout(text.to_owned(), font, Color32::PLACEHOLDER, width.max(1.0))).size()
 }
 
 /// Text that wraps at the width of `room`, and ends in an ellipsis if it would be higher.
@@ -273,15 +311,11 @@ pub(crate) fn take_bottom(rest: &mut Rect, height: f32) -> Rect {
     row
 }
 
-/// A menu that opens from `button`; `add` returns its items.
+/// A painted menu that opens from `button`; `add` returns its items.
 pub(crate) fn menu(button: &Response, add: impl FnOnce(&mut Ui) -> Vec<Response>) {
-    menu_with_width(button, 244.0, add);
-}
-
-pub(crate) fn menu_with_width(button: &Response, width: f32, add: impl FnOnce(&mut Ui) -> Vec<Response>) {
     Popup::menu(button).gap(4.0).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
         let page = ui.ctx().content_rect();
-        ui.set_width(width.min(page.width() - 24.0));
+        ui.set_width(MENU_WIDTH.min(page.width() - 24.0));
         ui.spacing_mut().interact_size.y = ui.spacing().interact_size.y.max(32.0);
         ui.style_mut().text_styles.insert(egui::TextStyle::Button, medium_font(15.0));
         ui.spacing_mut().item_spacing.y = 1.0;

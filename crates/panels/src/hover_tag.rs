@@ -1,8 +1,10 @@
 //! The tooltip for the scene object under the pointer.
 
-use egui::{Context, FontId, Id, LayerId, Order, Rect, Stroke, StrokeKind, Vec2, vec2};
+use egui::{Color32, Context, FontId, Id, LayerId, Order, Rect, Stroke, Theme, Vec2, vec2};
 use switchyard_actions::intent::Palette;
 
+use crate::control::text_size;
+use crate::html::{group, place_over_scene, text};
 use crate::overlay::Surroundings;
 use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
@@ -32,17 +34,16 @@ pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag, (free, obstacles): (Rect, &[R
     let (team, color) =
         tag.team.as_ref().map_or((String::new(), None), |(name, color)| (format!("Team: {name}"), *color));
     let lines = [
-        (if tag.state.is_empty() { &*tag.title } else { &*tag.state }, strong_font(14.0), colors.text),
-        (&*team, medium_font(14.0), colors.text),
-        (tag.about, FontId::proportional(14.0), colors.muted),
+        (text("b", if tag.state.is_empty() { &tag.title } else { &tag.state }), strong_font(14.0)),
+        (text("p.team", team), medium_font(14.0)),
+        (text("p", tag.about), FontId::proportional(14.0)),
     ];
-    let lines = lines.into_iter().filter(|line| !line.0.is_empty());
-    let lines: Vec<_> =
-        lines.map(|(words, font, color)| painter.layout(words.to_owned(), font, color, WIDEST)).collect();
-    let text = lines.iter().fold(vec2(0.0, -BETWEEN), |all, line| {
-        vec2(all.x.max(line.size().x), all.y + BETWEEN + line.size().y)
+    let lines = Vec::from_iter(lines.into_iter().filter(|(line, _)| !line.text.is_empty()));
+    let size = lines.iter().fold(vec2(0.0, -BETWEEN), |all, (line, font)| {
+        let size = text_size(ctx, &line.text, font.clone(), WIDEST);
+        vec2(all.x.max(size.x), all.y + BETWEEN + size.y)
     });
-    let rect = Rect::from_min_size(pointer + OFFSET, text + 2.0 * MARGIN);
+    let rect = Rect::from_min_size(pointer + OFFSET, size + 2.0 * MARGIN);
     let rect = rect.translate((ctx.content_rect().max - rect.max).min(Vec2::ZERO));
     let around = Surroundings { within: free, subjects: obstacles, scenery: &[], labels: &[] };
     let clear = around.place(rect.size(), Rect::from_center_size(pointer, 2.0 * OFFSET), None);
@@ -53,20 +54,9 @@ pub fn hover_tag_ui(ctx: &Context, tag: &HoverTag, (free, obstacles): (Rect, &[R
         }
         None => rect,
     };
-    painter.rect(rect, 4.0, colors.panel, Stroke::new(1.0, colors.line_strong), StrokeKind::Inside);
-    let mut at = rect.min + MARGIN;
-    for (row, line) in lines.into_iter().enumerate() {
-        let height = line.size().y;
-        if let (1, Some(color)) = (row, color) {
-            let swatch =
-                Rect::from_center_size(at + vec2(line.size().x + 11.0, height / 2.0), Vec2::splat(10.0));
-            painter.rect_filled(
-                swatch,
-                2.0,
-                UiColors::of_theme(egui::Theme::Dark).job(Palette::Kinds, color),
-            );
-        }
-        painter.galley(at, line, colors.text);
-        at.y += height + BETWEEN;
-    }
+    let swatch = color
+        .map_or(Color32::TRANSPARENT, |color| UiColors::of_theme(Theme::Dark).job(Palette::Kinds, color));
+    let tooltip =
+        group("div.hover-tag", lines.into_iter().map(|(line, _)| line)).set("--color", swatch.to_hex());
+    place_over_scene(ctx, rect, tooltip.set("aria-hidden", true).set("data-key", "hover tag"));
 }

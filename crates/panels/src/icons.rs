@@ -65,7 +65,7 @@ pub(crate) fn mark_color(mark: Mark, colors: &UiColors) -> Color32 {
     }
 }
 
-/// A part of a mark, in a square from (0, 0) to (1, 1).
+/// A part of a mark or an icon, in a square from (0, 0) to (1, 1).
 #[derive(Clone, Copy)]
 enum Part {
     Line(&'static [(f32, f32)]),
@@ -73,12 +73,13 @@ enum Part {
     Fill(&'static [(f32, f32)]),
     /// A dot, given by its y coordinate and radius. It is centered horizontally.
     Dot(f32, f32),
-    Ring(f32),
+    /// A circle, given by its x coordinate and radius. It is centered vertically.
+    Ring(f32, f32),
     /// A dashed frame around a faded job.
     DashedFrame,
 }
 
-const fn parts(mark: Mark) -> &'static [Part] {
+const fn mark_parts(mark: Mark) -> &'static [Part] {
     use Part::{Closed, DashedFrame, Dot, Fill, Line, Ring};
     match mark {
         Mark::Crown => &[Fill(&[
@@ -141,7 +142,7 @@ const fn parts(mark: Mark) -> &'static [Part] {
         ],
         Mark::Serving => &[Dot(0.5, 0.44)],
         Mark::Loading => {
-            &[Ring(0.4), Fill(&[(0.53, 0.1), (0.78, 0.22), (0.9, 0.5), (0.78, 0.78), (0.53, 0.9)])]
+            &[Ring(0.5, 0.4), Fill(&[(0.53, 0.1), (0.78, 0.22), (0.9, 0.5), (0.78, 0.78), (0.53, 0.9)])]
         }
         Mark::Evicting => &[DashedFrame],
         Mark::OffBus => &[
@@ -156,127 +157,133 @@ const fn parts(mark: Mark) -> &'static [Part] {
     }
 }
 
-/// Paints a mark into a square.
-pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colors: &UiColors) {
-    let color = mark_color(mark, colors);
-    let (pen, thin) = (Pen { painter, rect, stroke: Stroke::new(1.7, color) }, Stroke::new(1.2, color));
-    for part in parts(mark) {
-        match *part {
-            Part::Line(points) => pen.line(points),
-            Part::Closed(points) => pen.closed(points),
-            Part::Fill(points) => pen.fill(points),
-            Part::Dot(y, radius) => {
-                painter.circle_filled(pen.at(0.5, y), radius * rect.width(), color);
-            }
-            Part::Ring(radius) => drop(painter.circle_stroke(rect.center(), radius * rect.width(), thin)),
-            Part::DashedFrame => {
-                painter.rect_filled(rect.shrink(3.0), 0.0, colors.account(TRAINING).gamma_multiply(0.5));
-                paint_dashed_rect(painter, rect.shrink(1.0), thin, 3.0, 2.0);
-            }
-        }
+const fn icon_parts(icon: Icon) -> &'static [Part] {
+    use Part::{Closed, Dot, Fill, Line, Ring};
+    match icon {
+        Icon::Play => &[Fill(&[(0.2, 0.08), (0.9, 0.5), (0.2, 0.92)])],
+        Icon::Pause => &[
+            Fill(&[(0.2, 0.1), (0.38, 0.1), (0.38, 0.9), (0.2, 0.9)]),
+            Fill(&[(0.62, 0.1), (0.8, 0.1), (0.8, 0.9), (0.62, 0.9)]),
+        ],
+        Icon::Step => &[
+            Fill(&[(0.1, 0.12), (0.66, 0.5), (0.1, 0.88)]),
+            Fill(&[(0.72, 0.12), (0.88, 0.12), (0.88, 0.88), (0.72, 0.88)]),
+        ],
+        Icon::Close => &[Line(&[(0.15, 0.15), (0.85, 0.85)]), Line(&[(0.85, 0.15), (0.15, 0.85)])],
+        Icon::Ring => &[Ring(0.5, 0.35)],
+        Icon::Dot => &[Dot(0.5, 0.39)],
+        Icon::Ranking => &[
+            Line(&[(0.05, 0.18), (0.95, 0.18)]),
+            Line(&[(0.05, 0.5), (0.65, 0.5)]),
+            Line(&[(0.05, 0.82), (0.35, 0.82)]),
+        ],
+        Icon::Lock => &[
+            Closed(&[(0.14, 0.44), (0.86, 0.44), (0.86, 0.94), (0.14, 0.94)]),
+            Line(&[(0.29, 0.44), (0.29, 0.2), (0.4, 0.07), (0.6, 0.07), (0.71, 0.2), (0.71, 0.44)]),
+        ],
+        Icon::Key => &[
+            Ring(0.2, 0.2),
+            Line(&[(0.42, 0.5), (1.0, 0.5), (1.0, 0.76)]),
+            Line(&[(0.76, 0.5), (0.76, 0.7)]),
+        ],
+        Icon::NoData => &[
+            Line(&[(0.0, 0.56), (0.15, 0.56), (0.3, 0.2), (0.5, 0.8), (0.6, 0.56)]),
+            Line(&[(0.8, 0.56), (1.0, 0.56)]),
+        ],
+        Icon::Minus => &[Line(&[(0.1, 0.5), (0.9, 0.5)])],
+        Icon::Plus => &[Line(&[(0.1, 0.5), (0.9, 0.5)]), Line(&[(0.5, 0.1), (0.5, 0.9)])],
+        Icon::Down => &[Line(&[(0.15, 0.35), (0.5, 0.7), (0.85, 0.35)])],
+        Icon::Crown => &[Closed(&[
+            (0.04, 0.22),
+            (0.3, 0.46),
+            (0.5, 0.14),
+            (0.7, 0.46),
+            (0.96, 0.22),
+            (0.85, 0.82),
+            (0.15, 0.82),
+        ])],
+        Icon::Partition => &[
+            Line(&[(-0.05, 0.5), (0.24, 0.5)]),
+            Line(&[(0.76, 0.5), (1.05, 0.5)]),
+            Line(&[(0.62, 0.05), (0.38, 0.95)]),
+        ],
+        Icon::Copy => &[
+            Closed(&[(0.32, 0.32), (0.94, 0.32), (0.94, 0.94), (0.32, 0.94)]),
+            Line(&[(0.06, 0.68), (0.06, 0.06), (0.68, 0.06)]),
+        ],
+        Icon::Check => &[Line(&[(0.08, 0.52), (0.38, 0.82), (0.92, 0.2)])],
+        Icon::Again => &[
+            Line(&[
+                (0.11, 0.32),
+                (0.23, 0.17),
+                (0.4, 0.08),
+                (0.59, 0.08),
+                (0.76, 0.16),
+                (0.88, 0.31),
+                (0.93, 0.49),
+                (0.89, 0.68),
+                (0.78, 0.83),
+                (0.61, 0.92),
+                (0.42, 0.92),
+                (0.24, 0.84),
+                (0.12, 0.7),
+            ]),
+            Line(&[(0.07, 0.03), (0.07, 0.36), (0.4, 0.36)]),
+        ],
+        Icon::Expand => &[
+            Line(&[(0.07, 0.36), (0.07, 0.07), (0.36, 0.07)]),
+            Line(&[(0.07, 0.64), (0.07, 0.93), (0.36, 0.93)]),
+            Line(&[(0.93, 0.36), (0.93, 0.07), (0.64, 0.07)]),
+            Line(&[(0.93, 0.64), (0.93, 0.93), (0.64, 0.93)]),
+        ],
+        Icon::NewTab => &[
+            Line(&[(0.38, 0.14), (0.07, 0.14), (0.07, 0.93), (0.86, 0.93), (0.86, 0.62)]),
+            Line(&[(0.58, 0.05), (0.95, 0.05), (0.95, 0.42)]),
+            Line(&[(0.95, 0.05), (0.45, 0.55)]),
+        ],
     }
 }
 
-/// A mark as an inline SVG icon, for use in HTML.
-pub(crate) fn mark_icon(mark: Mark, colors: &UiColors) -> Element {
-    let through = |tag, points: &[(f32, f32)]| {
-        let points = Vec::from_iter(points.iter().map(|(x, y)| format!("{},{}", 14.0 * x, 14.0 * y)));
-        text(tag, "").set("points", points.join(" "))
-    };
-    let circle = |tag, y: f32, r: f32| text(tag, "").set("cx", 7).set("cy", 14.0 * y).set("r", 14.0 * r);
-    let shapes = parts(mark).iter().map(|part| match *part {
-        Part::Line(points) => through("polyline", points),
-        Part::Closed(points) => through("polygon", points),
-        Part::Fill(points) => through("polygon.solid", points),
-        Part::Dot(y, radius) => circle("circle.solid", y, radius),
-        Part::Ring(radius) => circle("circle", 0.5, radius),
-        Part::DashedFrame => path("M1 1h12v12H1z").set("stroke-dasharray", "3 2"),
-    });
-    icon(shapes).set("color", mark_color(mark, colors).to_hex())
+/// Paints a mark into a square.
+pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colors: &UiColors) {
+    Pen { painter, rect, stroke: Stroke::new(1.7, mark_color(mark, colors)) }.draw(mark_parts(mark));
 }
 
 /// Paints an icon into a square.
 pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, color: Color32) {
-    let pen = Pen { painter, rect, stroke: Stroke::new(1.6, color) };
-    match icon {
-        Icon::Play => pen.fill(&[(0.2, 0.08), (0.9, 0.5), (0.2, 0.92)]),
-        Icon::Pause => {
-            pen.fill(&[(0.2, 0.1), (0.38, 0.1), (0.38, 0.9), (0.2, 0.9)]);
-            pen.fill(&[(0.62, 0.1), (0.8, 0.1), (0.8, 0.9), (0.62, 0.9)]);
-        }
-        Icon::Step => {
-            pen.fill(&[(0.1, 0.12), (0.66, 0.5), (0.1, 0.88)]);
-            pen.fill(&[(0.72, 0.12), (0.88, 0.12), (0.88, 0.88), (0.72, 0.88)]);
-        }
-        Icon::Close => {
-            pen.line(&[(0.15, 0.15), (0.85, 0.85)]);
-            pen.line(&[(0.85, 0.15), (0.15, 0.85)]);
-        }
-        Icon::Ring => _ = painter.circle_stroke(rect.center(), 4.5, pen.stroke),
-        Icon::Dot => _ = painter.circle_filled(rect.center(), 5.5, color),
-        Icon::Ranking => {
-            for (y, end) in [(0.18, 0.95), (0.5, 0.65), (0.82, 0.35)] {
-                pen.line(&[(0.05, y), (end, y)]);
-            }
-        }
-        Icon::Lock => {
-            pen.closed(&[(0.14, 0.44), (0.86, 0.44), (0.86, 0.94), (0.14, 0.94)]);
-            pen.line(&[(0.29, 0.44), (0.29, 0.2), (0.4, 0.07), (0.6, 0.07), (0.71, 0.2), (0.71, 0.44)]);
-        }
-        Icon::Key => {
-            painter.circle_stroke(pen.at(0.2, 0.5), 0.17 * rect.width(), pen.stroke);
-            pen.line(&[(0.42, 0.5), (1.0, 0.5), (1.0, 0.76)]);
-            pen.line(&[(0.76, 0.5), (0.76, 0.7)]);
-        }
-        Icon::NoData => {
-            pen.line(&[(0.0, 0.56), (0.15, 0.56), (0.3, 0.2), (0.5, 0.8), (0.6, 0.56)]);
-            pen.line(&[(0.8, 0.56), (1.0, 0.56)]);
-        }
-        Icon::Minus => pen.line(&[(0.1, 0.5), (0.9, 0.5)]),
-        Icon::Plus => {
-            pen.line(&[(0.1, 0.5), (0.9, 0.5)]);
-            pen.line(&[(0.5, 0.1), (0.5, 0.9)]);
-        }
-        Icon::Down => pen.line(&[(0.15, 0.35), (0.5, 0.7), (0.85, 0.35)]),
-        Icon::Crown => {
-            pen.closed(&[
-                (0.04, 0.22),
-                (0.3, 0.46),
-                (0.5, 0.14),
-                (0.7, 0.46),
-                (0.96, 0.22),
-                (0.85, 0.82),
-                (0.15, 0.82),
-            ]);
-        }
-        Icon::Partition => {
-            pen.line(&[(-0.05, 0.5), (0.24, 0.5)]);
-            pen.line(&[(0.76, 0.5), (1.05, 0.5)]);
-            pen.line(&[(0.62, 0.05), (0.38, 0.95)]);
-        }
-        Icon::Copy => {
-            pen.closed(&[(0.32, 0.32), (0.94, 0.32), (0.94, 0.94), (0.32, 0.94)]);
-            pen.line(&[(0.06, 0.68), (0.06, 0.06), (0.68, 0.06)]);
-        }
-        Icon::Check => pen.line(&[(0.08, 0.52), (0.38, 0.82), (0.92, 0.2)]),
-        Icon::Again => {
-            let arc = (0..=16_u8).map(|step| 0.43 * Vec2::angled(-2.7 + 0.335 * f32::from(step)));
-            pen.line(&arc.map(|at| (0.5 + at.x, 0.5 + at.y)).collect::<Vec<_>>());
-            pen.line(&[(0.07, 0.03), (0.07, 0.36), (0.4, 0.36)]);
-        }
-        Icon::Expand => {
-            for (x, inner_x) in [(0.07, 0.36), (0.93, 0.64)] {
-                for (y, inner_y) in [(0.07, 0.36), (0.93, 0.64)] {
-                    pen.line(&[(x, inner_y), (x, y), (inner_x, y)]);
-                }
-            }
-        }
-        Icon::NewTab => {
-            pen.line(&[(0.38, 0.14), (0.07, 0.14), (0.07, 0.93), (0.86, 0.93), (0.86, 0.62)]);
-            pen.line(&[(0.58, 0.05), (0.95, 0.05), (0.95, 0.42)]);
-            pen.line(&[(0.95, 0.05), (0.45, 0.55)]);
-        }
+    Pen { painter, rect, stroke: Stroke::new(1.6, color) }.draw(icon_parts(icon));
+}
+
+/// A mark as inline SVG.
+pub(crate) fn mark_icon(mark: Mark, colors: &UiColors) -> Element {
+    svg(mark_parts(mark)).set("color", mark_color(mark, colors).to_hex())
+}
+
+impl Icon {
+    /// The icon as inline SVG, in the color of the text.
+    pub(crate) fn html(self) -> Element {
+        svg(icon_parts(self))
     }
+}
+
+/// Every shape is a path, because exported pictures only draw those.
+fn svg(parts: &[Part]) -> Element {
+    let through = |points: &[(f32, f32)], end: &str| {
+        let points = Vec::from_iter(points.iter().map(|(x, y)| format!("{:.1} {:.1}", 14.0 * x, 14.0 * y)));
+        format!("M{}{end}", points.join(" "))
+    };
+    let circle = |x: f32, y: f32, radius: f32| {
+        let r = 14.0 * radius;
+        format!("M{} {}a{r} {r} 0 1 0 .01 0z", 14.0 * x, 14.0 * y - r)
+    };
+    icon(parts.iter().map(|part| match *part {
+        Part::Line(points) => path(&through(points, "")),
+        Part::Closed(points) => path(&through(points, "z")),
+        Part::Fill(points) => text("path.solid", "").set("d", through(points, "z")),
+        Part::Dot(y, radius) => text("path.solid", "").set("d", circle(0.5, y, radius)),
+        Part::Ring(x, radius) => path(&circle(x, 0.5, radius)),
+        Part::DashedFrame => path("M1 1h12v12H1z").set("stroke-dasharray", "3 2"),
+    }))
 }
 
 /// Draws in a square from (0, 0) to (1, 1).
@@ -288,20 +295,35 @@ struct Pen<'a> {
 }
 
 impl Pen<'_> {
+    fn draw(&self, parts: &[Part]) {
+        let &Pen { painter, rect, stroke: Stroke { color, .. } } = self;
+        let thin = Stroke::new(1.2, color);
+        for part in parts {
+            match *part {
+                Part::Line(points) => _ = painter.add(Shape::line(self.points(points), self.stroke)),
+                Part::Closed(points) => _ = painter.add(Shape::closed_line(self.points(points), self.stroke)),
+                Part::Fill(points) => self.fill(points),
+                Part::Dot(y, radius) => {
+                    _ = painter.circle_filled(self.at(0.5, y), radius * rect.width(), color);
+                }
+                Part::Ring(x, radius) => {
+                    _ = painter.circle_stroke(self.at(x, 0.5), radius * rect.width(), thin);
+                }
+                Part::DashedFrame => {
+                    let job = UiColors::of_context(painter.ctx()).account(TRAINING);
+                    painter.rect_filled(rect.shrink(3.0), 0.0, job.gamma_multiply(0.5));
+                    paint_dashed_rect(painter, rect.shrink(1.0), thin, 3.0, 2.0);
+                }
+            }
+        }
+    }
+
     fn at(&self, x: f32, y: f32) -> Pos2 {
         pos2(self.rect.left() + x * self.rect.width(), self.rect.top() + y * self.rect.height())
     }
 
     fn points(&self, points: &[(f32, f32)]) -> Vec<Pos2> {
         points.iter().map(|&(x, y)| self.at(x, y)).collect()
-    }
-
-    fn line(&self, points: &[(f32, f32)]) {
-        self.painter.add(Shape::line(self.points(points), self.stroke));
-    }
-
-    fn closed(&self, points: &[(f32, f32)]) {
-        self.painter.add(Shape::closed_line(self.points(points), self.stroke));
     }
 
     /// Fills a polygon as a triangle fan. Every vertex must be visible from the center.

@@ -16,11 +16,12 @@ use crate::drawing;
 use crate::icons::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
+use crate::painted_inputs::slider_ui;
 use crate::price::price_ui;
-use crate::scene_layout::{seek_ui, slider_ui};
+use crate::scene_layout::seek_ui;
 use crate::table::text_row;
 use crate::ui_colors::UiColors;
-use crate::widgets::{has_keys, muted};
+use crate::widgets::muted;
 
 /// The label and the tooltip of the button that opens the example.
 const EXAMPLE: (&str, &str) = (
@@ -56,7 +57,7 @@ pub(crate) fn inference_ui(
         let index = service_ui(ui, view);
         if let Some(service) = view.services().nth(index) {
             if can_restart && (index > 0 || !has_slider) {
-                let rect = allocate(ui, if has_keys(ui) { 36.0 } else { 44.0 });
+                let rect = allocate(ui, 44.0);
                 slider_ui(ui, &early_slider(service), rect, out);
             }
             chart_ui(ui, view, index, (room.y - OTHER_ROWS).clamp(150.0, 440.0), out);

@@ -1,13 +1,14 @@
 //! The small charts below the metrics.
 
-use egui::{Align2, Rect, Stroke, Ui, Vec2, pos2, vec2};
+use egui::{Align, Align2, FontId, Rect, Stroke, Ui, Vec2, pos2, vec2};
 use switchyard_drawing::{Area, Axis, Canvas, Color, Dots, Line, LineChart, Plot};
 use switchyard_view::captions::Tone;
 use switchyard_view::cost::CostChart;
 use switchyard_view::metrics::Sparkline;
 
-use crate::control::{paint_note, take_bottom, take_left, text_width};
+use crate::control::{take_bottom, take_left, take_right, text_width};
 use crate::drawing;
+use crate::html::{Cells, picture_text};
 use crate::icons::paint_mark;
 use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, paint_hatch, paint_label};
@@ -21,10 +22,12 @@ fn unit_plot(ui: &Ui, rect: Rect) -> (Canvas, Plot) {
     (drawing::canvas(ui, rect.expand(2.0 * AXIS)), Plot::new(rect.into(), axis.clone(), axis))
 }
 
-fn paint_times(ui: &Ui, row: Rect, begin: &str) {
-    let now = paint_note(ui, row, Align2::RIGHT_BOTTOM, "now");
-    if text_width(ui, begin, medium_font(14.0)) + 6.0 <= now.left() - row.left() {
-        paint_note(ui, row, Align2::LEFT_BOTTOM, begin);
+fn add_times(cells: &mut Cells<'_>, row: Rect, begin: &str) {
+    let (ui, font, mut row) = (cells.ui, FontId::proportional(14.0), row.with_min_y(row.bottom() - 18.0));
+    let label = |words, align| picture_text(words, &font, UiColors::of(ui).muted, align);
+    cells.label(take_right(&mut row, text_width(ui, "now", font.clone())), label("now", Align::Max));
+    if text_width(ui, begin, font.clone()) + 6.0 <= row.width() {
+        cells.label(row, label(begin, Align::Min));
     }
 }
 
@@ -36,11 +39,12 @@ pub(crate) fn paint_sparkline(ui: &Ui, rect: Rect, line: &Sparkline) {
 }
 
 /// A sparkline with as many of its labels and marks as fit in `rect`.
-pub(crate) fn paint_chart(ui: &Ui, mut rect: Rect, line: &Sparkline, has_time_axis: bool) {
+pub(crate) fn add_chart(cells: &mut Cells<'_>, mut rect: Rect, line: &Sparkline, has_time_axis: bool) {
+    let ui = cells.ui;
     let Some([low, high, begin]) = line.labels.as_ref().filter(|_| rect.height() >= 14.0) else { return };
     rect.max.x -= AXIS;
     if has_time_axis && rect.height() >= 34.0 + TIME_AXIS {
-        paint_times(ui, take_bottom(&mut rect, TIME_AXIS), begin);
+        add_times(cells, take_bottom(&mut rect, TIME_AXIS), begin);
     }
     paint_sparkline(ui, rect, line);
     if rect.height() < 30.0 {
@@ -64,7 +68,8 @@ pub(crate) fn paint_chart(ui: &Ui, mut rect: Rect, line: &Sparkline, has_time_ax
     }
 }
 
-pub(crate) fn paint_cost_chart(ui: &Ui, rect: Rect, chart: &CostChart, tone: Tone) {
+pub(crate) fn add_cost_chart(cells: &mut Cells<'_>, rect: Rect, chart: &CostChart, tone: Tone) {
+    let ui = cells.ui;
     match chart {
         CostChart::Total { points, begin } => {
             let has_time_axis = rect.height() >= 2.0 * TIME_AXIS;
@@ -79,29 +84,25 @@ pub(crate) fn paint_cost_chart(ui: &Ui, rect: Rect, chart: &CostChart, tone: Ton
             LineChart { areas: vec![Area::under(points, color, 0.14)], lines: vec![line] }
                 .draw(&mut canvas, &plot);
             if has_time_axis {
-                paint_times(ui, rect, begin);
+                add_times(cells, rect, begin);
             }
             drawing::paint(ui, canvas);
         }
         CostChart::Outage { before, after } if rect.height() >= 34.0 && rect.width() >= 190.0 => {
-            paint_outage(ui, rect, [*before, *after]);
+            add_outage(cells, rect, [*before, *after]);
         }
         CostChart::Outage { .. } => {}
     }
 }
 
-fn paint_outage(ui: &Ui, rect: Rect, leaders: [Option<char>; 2]) {
+fn add_outage(cells: &mut Cells<'_>, rect: Rect, leaders: [Option<char>; 2]) {
+    let ui = cells.ui;
     let (painter, colors, mut bar) = (ui.painter(), UiColors::of(ui), rect.with_max_y(rect.top() + 14.0));
     let [before, outage, after] =
         [0.29, 0.42, 0.29].map(|share| take_left(&mut bar, share * rect.width()).shrink2(vec2(1.0, 0.0)));
-    let label = |part: Rect, text: &str, color| {
-        painter.text(
-            part.center_bottom() + vec2(0.0, 2.0),
-            Align2::CENTER_TOP,
-            text,
-            medium_font(14.0),
-            color,
-        )
+    let mut label = |part: Rect, text: &str, color| {
+        let below = Rect::from_min_size(part.left_bottom() + vec2(0.0, 2.0), vec2(part.width(), 18.0));
+        cells.label(below, picture_text(text, &medium_font(14.0), color, Align::Center));
     };
     for (part, leader, verb) in [(before, leaders[0], "led"), (after, leaders[1], "leads")] {
         let Some(leader) = leader else { continue };

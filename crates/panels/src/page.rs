@@ -29,14 +29,13 @@ use switchyard_view::scenes::SceneView;
 use switchyard_view::timeline::TimelineView;
 
 use self::parts::Parts;
-use crate::action_bar::Enlarge;
 use crate::cards::cards_ui;
 use crate::details::details_ui;
 use crate::files::loading_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
 use crate::help::{help_ui, shortcuts_ui};
-use crate::html::measured_height;
+use crate::html::{cover_scene, measured_height};
 use crate::incident::IncidentUi;
 use crate::lab::worksheet_ui;
 use crate::menu::menu_ui;
@@ -108,8 +107,6 @@ pub struct Drawn {
 
     /// Whether a diagram is moving by itself, and so needs another frame.
     pub is_animated: bool,
-    /// The user's request to enlarge the page, if any.
-    pub enlarge: Option<Enlarge>,
 }
 
 /// What the page keeps from one frame to the next.
@@ -141,23 +138,23 @@ impl PageUi {
         parts.draw_caption();
         let is_animated = parts.draw_diagrams(&mut free, out);
         self.draw_lesson(&parts, &mut free, out);
-        let bar = parts.draw_bars(out);
+        let timeline = parts.draw_bars(out);
 
         let no_cards = Cards::default();
         let cards = parts.cards().unwrap_or(&no_cards);
         let card_places = parts.place_cards(cards, &mut free, &mut metrics);
         if let Some(place) = metrics {
-            parts.draw_metrics(place, free, out);
+            parts.draw_metrics(place, free);
         }
         self.draw_details(&parts, out);
         let editor = scene_panel_ui(ctx, view, &parts.layout, &mut free, out);
         let time_axis = parts.draw_strip(metrics, &mut free, out);
-        parts.draw_timeline(bar.timeline, time_axis, out);
-        parts.draw_add_job(free, out);
-        cards_ui(ctx, (cards, view.legend.by.palette()), card_places, out);
+        parts.draw_timeline(timeline, time_axis, out);
+        parts.draw_add_job(free);
+        cards_ui(ctx, (cards, view.legend.by.palette()), card_places);
         dialogs_ui(ctx, view, out);
 
-        Drawn { free, caption: parts.layout.caption, editor, is_animated, enlarge: bar.enlarge }
+        Drawn { free, caption: parts.layout.caption, editor, is_animated }
     }
 
     /// Draws a lab's worksheet, or an incident's cards.
@@ -278,6 +275,9 @@ pub(crate) fn area_at(ctx: &Context, layer: LayerId, rect: Rect, frame: Frame, a
         ui.set_clip_rect(rect);
         ui.set_min_size(rect.size());
         ui.painter().rect_filled(rect, 0.0, frame.fill);
+        if frame.fill.is_opaque() {
+            cover_scene(ctx, rect);
+        }
         add(&mut ui.new_child(egui::UiBuilder::new().max_rect(rect - frame.inner_margin)));
     });
 }

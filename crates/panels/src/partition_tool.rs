@@ -3,22 +3,24 @@
 use std::collections::BTreeSet;
 
 use egui::{
-    Area, Context, CursorIcon, Frame, Id, Margin, Order, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, Vec2,
+    Align2, Area, Context, CursorIcon, Frame, Id, Order, Painter, Pos2, Rect, Sense, Shape, Stroke, Vec2,
 };
 use switchyard_actions::intent::{CutDirection, Intent};
 use switchyard_actions::mark::Mark;
 use switchyard_sim::{Command, Endpoint};
 use switchyard_view::layout::stroke::{beyond, is_ring, parted};
 
-use crate::icons::mark_ui;
+use crate::html::{self, group, text};
+use crate::icons::mark_icon;
 use crate::outbox::Outbox;
+use crate::page::area;
 use crate::ui_colors::UiColors;
-use crate::widgets::{card, close_button, toggle};
 
 /// Pixels between the points of a stroke.
 const STEP: f32 = 4.0;
-/// Minimum width for showing the hint and its toggle on one line.
-const ONE_LINE: f32 = 540.0;
+const ONE_LINE: Vec2 = Vec2::new(520.0, 46.0);
+/// The most room that the hint takes.
+const HINT: Vec2 = Vec2::new(640.0, 100.0);
 /// A distance in pixels that reaches past the edge of the page.
 const FAR: f32 = 3_000.0;
 
@@ -73,7 +75,7 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
             drawn
         })
         .inner;
-    hint(ctx, free, view, (direction, side), out);
+    hint(ctx, free, view, direction, side);
 }
 
 /// A dashed arrow that shows the gesture.
@@ -137,46 +139,28 @@ fn hint(
     ctx: &Context,
     free: Rect,
     view: &PenView<'_>,
-    (direction, side): (CutDirection, Option<BTreeSet<Endpoint>>),
-    out: &mut Outbox,
+    direction: CutDirection,
+    side: Option<BTreeSet<Endpoint>>,
 ) {
-    // Place the hint over the queue, where it hides no hosts.
-    let at = free.center_bottom() - Vec2::new(0.0, 8.0);
-    let area = Area::new(Id::new("pen hint")).order(Order::Middle).pivot(egui::Align2::CENTER_BOTTOM);
-    area.fixed_pos(at).fade_in(false).show(ctx, |ui| {
-        Frame { inner_margin: Margin::symmetric(12, 6), ..card(ui) }.show(ui, |ui| {
-            ui.set_max_width(free.width() - 40.0);
-            let whom = |ui: &mut Ui| {
-                mark_ui(ui, Mark::Cut);
-                ui.label(match &side {
-                    Some(side) if !side.is_empty() => words(&(view.name)(side), direction),
-                    _ => "Drag a line between hosts, or circle a group of them.".to_owned(),
-                });
-            };
-            if free.width() >= ONE_LINE {
-                ui.horizontal(|ui| {
-                    whom(ui);
-                    switch(ui, (view.direction, direction), out);
-                });
-            } else {
-                ui.horizontal(whom);
-                ui.horizontal(|ui| switch(ui, (view.direction, direction), out));
-            }
-        });
-    });
-}
-
-/// Draws the one-way toggle and the button that closes the tool.
-fn switch(ui: &mut Ui, (chosen, now): (CutDirection, CutDirection), out: &mut Outbox) {
-    if toggle(ui, now == CutDirection::Out, "One way").clicked() {
-        out.push(Intent::TakePen(Some(other(chosen))));
-    }
-    ui.label("One way").on_hover_text(
-        "The isolated hosts can receive messages but can't send any. You can also hold Shift.",
-    );
-    if close_button(ui, "Cancel").clicked() {
-        out.push(Intent::TakePen(None));
-    }
+    let sentence = match side {
+        Some(side) if !side.is_empty() => words(&(view.name)(&side), direction),
+        _ => "Drag a line between hosts, or circle a group of them.".to_owned(),
+    };
+    let one_way = text("button", "One way")
+        .sends(&Intent::TakePen(Some(other(view.direction))))
+        .set("role", "switch")
+        .set("aria-checked", direction == CutDirection::Out)
+        .set("title", "The isolated hosts can receive messages but can't send any. You can also hold Shift.");
+    let cancel = text("button.close", "").sends(&Intent::TakePen(None)).set("aria-label", "Cancel");
+    let sentence = group("p", [mark_icon(Mark::Cut, UiColors::of_context(ctx)), text("span", sentence)]);
+    let card = group("div.pen-hint", [sentence, one_way, cancel.set("title", "Cancel (Esc)")]);
+    // The hint goes over the queue, where it hides no hosts.
+    let room = Align2::CENTER_BOTTOM
+        .align_size_within_rect(HINT.min(free.size() - Vec2::splat(16.0)), free.shrink(8.0));
+    // Labels avoid the area, which has the size of the hint in English.
+    let size = if room.width() >= ONE_LINE.x { ONE_LINE } else { Vec2::new(room.width(), 2.0 * ONE_LINE.y) };
+    let region = Align2::CENTER_BOTTOM.align_size_within_rect(size, room);
+    area(ctx, "pen hint", region, Frame::NONE, |ui| html::show(ui, "pen hint", room, card));
 }
 
 fn words(side: &str, direction: CutDirection) -> String {

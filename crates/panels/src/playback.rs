@@ -1,22 +1,19 @@
 //! The start of the action bar: Play, Step, Restart, the speed and the clock. What doesn't fit is in the clock's menu.
 
-use egui::{Rect, Response, Sense, Ui};
+use egui::{Rect, Ui};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::pace;
 use switchyard_actions::timeline::StopCondition;
 use switchyard_lessons::lab::LabView;
+use switchyard_view::scenes::Choice;
 
-use crate::access::Accessible;
-use crate::control::{
-    Control, Look, SMALLEST_TEXT, menu, menu_choice, menu_item, menu_with_width, take_left,
-};
-use crate::html::{self, text};
+use crate::control::{Control, Look, SMALLEST_TEXT, take_left};
+use crate::html::{self, Cells, Element, Menu, group, menu_choice, menu_item, text, unseen};
 use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::panel_layout::LayoutKind;
-use crate::speed::speed_ui;
-use crate::widgets::muted;
+use crate::scene_layout::slider;
 
 const PLAY_WIDTH: f32 = 44.0;
 const ICON_WIDTH: f32 = 30.0;
@@ -27,6 +24,7 @@ const NARROW_CLOCK_WIDTH: f32 = 64.0;
 const STATUS_WIDTH: f32 = 226.0;
 /// The room for a lab's Undo and Start over, which take the place of playback.
 const TOOLS_WIDTH: f32 = 160.0;
+const MENU_WIDTH: f32 = 282.0;
 const STEP: Intent = Intent::RunTo(StopCondition::Event);
 
 pub(crate) struct Playback<'a> {
@@ -57,17 +55,12 @@ impl<'a> Playback<'a> {
         let (is_desktop, is_phone) = (self.kind == LayoutKind::Desktop, self.kind == LayoutKind::Phone);
         let (name, icon) =
             if self.view.bar.pace.playing { ("Pause", Icon::Pause) } else { ("Play", Icon::Play) };
-        let square = take_left(&mut row, PLAY_WIDTH);
+        let (mut cells, square) = (Cells::new(ui), take_left(&mut row, PLAY_WIDTH));
         let play = Control::icon_only(name, icon, if is_phone { Look::Plain } else { Look::Raised });
-        play.sends(ui, square.with_max_x(square.left() + square.height()), Intent::PlayPause, name, out);
+        cells.button(square.with_max_x(square.left() + square.height()), play, &Intent::PlayPause, name);
         let mut button = |name, icon, intent, about| {
-            Control::icon_only(name, icon, Look::Quiet).sends(
-                ui,
-                take_left(&mut row, ICON_WIDTH),
-                intent,
-                about,
-                out,
-            );
+            let control = Control::icon_only(name, icon, Look::Quiet);
+            cells.button(take_left(&mut row, ICON_WIDTH), control, &intent, about);
         };
         if is_desktop && self.status.is_none() {
             button("Step", Icon::Step, STEP, "Step to the next event");
@@ -80,39 +73,64 @@ impl<'a> Playback<'a> {
             };
             button("Restart", Icon::Again, Intent::SameStartAgain, about);
         }
-        if let Some(status) = &self.status {
-            return html::show(ui, "status", row, text("p.status.muted", status));
+        if is_desktop && self.status.is_none() {
+            self.add_speed_button(&mut cells, take_left(&mut row, SPEED_WIDTH), out);
         }
-        if is_desktop {
-            self.speed_button_ui(ui, take_left(&mut row, SPEED_WIDTH), out);
+        cells.show("playback");
+        match &self.status {
+            Some(status) => html::show(ui, "status", row, text("p.status.muted", status)),
+            None => self.clock_ui(ui, row, out),
         }
-        self.clock_ui(ui, row, out);
     }
 
-    fn speed_button_ui(&self, ui: &Ui, rect: Rect, out: &mut Outbox) {
-        let PageView { bar, timeline, .. } = self.view;
+    fn add_speed_button(&self, cells: &mut Cells<'_>, rect: Rect, out: &mut Outbox) {
+        let (ui, PageView { bar, timeline, .. }) = (cells.ui, self.view);
         let speed = pace::words(bar.pace.speed);
         let about = match &bar.actual_speed {
             Some(actual) => format!("Simulated seconds per second. Actual speed on this computer: {actual}"),
             None if timeline.counts_steps => "How fast the steps play".to_owned(),
             None => "Simulated seconds per second".to_owned(),
         };
-        let button = with_arrow_if_room(ui, Control::new("Speed", Look::Quiet).label(&speed), rect);
-        let button = button.show(ui, ui.id().with("speed"), rect).named(|| format!("Speed: {speed}"));
-        menu(&button.explained(&about), |ui| vec![speed_ui(ui, bar, out)]);
+        let name = format!("Speed: {speed}");
+        let button = with_arrow_if_room(ui, Control::new(&name, Look::Quiet).label(&speed), rect);
+        let items = &mut || self.speed_items(ui, out);
+        cells.menu_button(rect, button, &about, Menu { name: "Playback speed", width: MENU_WIDTH, items });
     }
 
+    /// The slider, and the actual speed if the computer can't keep up.
+    fn speed_items(&self, ui: &Ui, out: &mut Outbox) -> Vec<Element> {
+        let bar = &self.view.bar;
+        let options = pace::STEPS.map(|speed| (pace::words(speed), Intent::SetSpeed(speed)));
+        let current =
+            pace::STEPS.partition_point(|step| *step < bar.pace.speed * 0.999).min(options.len() - 1);
+        let about = "Simulated seconds per second ([ and ])";
+        let mut choice = Choice {
+            name: "Speed",
+            about,
+            options: options.into(),
+            current,
+            predicted: None,
+            is_main: false,
+        };
+        // A link or a scene may have set a speed between the steps.
+        let speed = pace::words(bar.pace.speed);
+        if choice.value() != speed {
+            choice.options.insert(current, (speed, Intent::SetSpeed(bar.pace.speed)));
+        }
+        let actual = bar.actual_speed.as_ref().map(|actual| text("p.small", format!("Actual: {actual}")));
+        vec![group("div.speed", [slider(ui, &choice, 0.0, out)]).with(actual)]
+    }
+
+    /// The clock is a block of its own, because it changes in every frame.
     fn clock_ui(&self, ui: &Ui, rect: Rect, out: &mut Outbox) {
         let PageView { bar, timeline, .. } = self.view;
-        let time = |separator| bar.day.iter().fold(bar.clock.clone(), |clock, day| clock + separator + day);
-        // The time is text of its own, because a screen reader would repeat a focused button's name whenever it changed.
-        ui.interact(rect.with_max_x(rect.left() + 0.5), ui.id().with("time"), Sense::hover())
-            .reads(|| if timeline.counts_steps { bar.clock.clone() } else { format!("Time {}", time(", ")) });
-        let label = time("\n");
-        let button =
-            Control::new("Clock", if self.is_rewound() { Look::Link } else { Look::Quiet }).label(&label);
-        let button =
-            with_arrow_if_room(ui, if bar.day.is_some() { button.size(SMALLEST_TEXT) } else { button }, rect);
+        let label = bar.day.iter().fold(bar.clock.clone(), |clock, day| format!("{clock}\n{day}"));
+        let face =
+            Control::new(&label, Look::Quiet).size(if bar.day.is_some() { SMALLEST_TEXT } else { 15.0 });
+        let face = with_arrow_if_room(ui, face, rect).shrunk(ui, rect.width()).html();
+        // The time isn't part of the button, because a screen reader would repeat a focused button's name whenever it changed.
+        let spoken = unseen(if timeline.counts_steps { "" } else { "Time " });
+        let time = Element { tag: "p", children: [vec![spoken], face.children].concat(), ..face };
         let about = if timeline.counts_steps {
             "The number of steps so far".to_owned()
         } else if self.is_rewound() {
@@ -120,41 +138,46 @@ impl<'a> Playback<'a> {
         } else {
             "Simulated time since the start of the run, in hours, minutes and seconds".to_owned()
         };
-        let button = button.show(ui, ui.id().with("clock"), rect).explained(&about);
-        menu_with_width(&button, 270.0, |ui| self.clock_items(ui, out));
+        let items = &mut || self.clock_items(ui, out);
+        let button = text("button", "").set("aria-label", "Clock").set("title", about);
+        let button = Menu { name: "Clock", width: MENU_WIDTH, items }.opened_by(ui.ctx(), button, rect);
+        let mut cells = Cells::new(ui);
+        cells.add(rect, group("div.clock", [time, button]).set("data-rewound", self.is_rewound()));
+        cells.show("clock");
     }
 
     const fn is_rewound(&self) -> bool {
         !self.view.timeline.live && !self.view.scene.is_precomputed
     }
 
-    fn clock_items(&self, ui: &mut Ui, out: &mut Outbox) -> Vec<Response> {
-        let PageView { bar, timeline, .. } = self.view;
+    fn clock_items(&self, ui: &Ui, out: &mut Outbox) -> Vec<Element> {
+        let timeline = &self.view.timeline;
         let mut items = Vec::new();
-        items.extend(self.is_rewound().then(|| menu_item(ui, "Return to the present", Intent::GoLive, out)));
+        items.extend(self.is_rewound().then(|| menu_item("Return to the present", &Intent::GoLive)));
         if self.kind != LayoutKind::Desktop {
-            items.extend([speed_ui(ui, bar, out), menu_item(ui, "Step", STEP, out)]);
+            items.extend(self.speed_items(ui, out));
+            items.push(menu_item("Step", &STEP));
         }
         if self.kind == LayoutKind::Phone {
-            items.push(menu_item(ui, "Restart", Intent::SameStartAgain, out));
+            items.push(menu_item("Restart", &Intent::SameStartAgain));
         }
-        heading(ui, "Jump to", !items.is_empty());
+        items.extend((!items.is_empty()).then(|| text("hr", "")));
+        items.push(text("h2.small", "Jump to"));
         if timeline.counts_steps {
-            items.push(menu_item(ui, "First step", Intent::Seek { secs: 0.0 }, out));
+            items.push(menu_item("First step", &Intent::Seek { secs: 0.0 }));
             return items;
         }
         for moment in StopCondition::ALL.into_iter().filter(|moment| *moment != StopCondition::Event) {
-            items.push(menu_item(ui, &format!("Next {}", moment.words()), Intent::RunTo(moment), out));
+            items.push(menu_item(&format!("Next {}", moment.words()), &Intent::RunTo(moment)));
         }
-        items.push(menu_item(ui, "Busiest moment", Intent::GoToBusiest, out));
+        items.push(menu_item("Busiest moment", &Intent::GoToBusiest));
         if timeline.branches.len() > 1 {
-            heading(ui, "Timelines", true);
+            items.extend([text("hr", ""), text("h2.small", "Timelines")]);
             let about = "Making a change after rewinding, or undoing an action, starts a new timeline. The old ones are kept.";
             for (index, name) in timeline.branches.iter().enumerate() {
-                let item =
-                    menu_choice(ui, &format!("Timeline {}: {name}", index + 1), index == timeline.branch);
-                out.extend(item.clicked().then_some(Intent::SwitchBranch(index)));
-                items.push(item.explained(about));
+                let label = format!("Timeline {}: {name}", index + 1);
+                let item = menu_choice(&label, index == timeline.branch, &[Intent::SwitchBranch(index)]);
+                items.push(item.set("title", about));
             }
         }
         items
@@ -164,11 +187,4 @@ impl<'a> Playback<'a> {
 /// A long value, such as a time with milliseconds, takes the place of the arrow.
 fn with_arrow_if_room<'a>(ui: &Ui, button: Control<'a>, rect: Rect) -> Control<'a> {
     if button.size(SMALLEST_TEXT).width(ui) <= rect.width() { button.with_menu() } else { button }
-}
-
-fn heading(ui: &mut Ui, title: &str, follows_items: bool) {
-    if follows_items {
-        ui.separator();
-    }
-    egui::Frame::new().inner_margin(egui::vec2(10.0, 4.0)).show(ui, |ui| ui.label(muted(ui, title)));
 }

@@ -1,29 +1,26 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
-use egui::{
-    Align2, Color32, Context, CursorIcon, Frame, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, vec2,
-};
+use egui::{Color32, Context, Frame, Rect, Sense, Ui, WidgetInfo, WidgetType, vec2};
 use switchyard_actions::intent::{Intent, PresentIntent, RaftIntent};
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::embed::Controls;
 use switchyard_view::present::{DEMONSTRATIONS, PresentView};
 
-use crate::access::Accessible;
 use crate::action_bar::grid;
-use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width};
+use crate::control::{Control, Look, take_bottom, take_right, take_top, text_width};
 use crate::header::home_link;
-use crate::html::{self, group, text};
+use crate::html::{self, Cells, Element, group, text};
+use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::{Drawn, PageUi, PageView, area};
 use crate::panel_layout::MIDDLE;
 use crate::scene_layout::{StripRoom, controls_ui, strip_area};
 use crate::slide_figure::figure_ui;
 use crate::ui_colors::UiColors;
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::strong_font;
 
 /// The diameter of a phase's circle.
 const DISC: f32 = 28.0;
-const PHASE_GAP: f32 = 30.0;
 
 impl PageUi {
     /// Draws Present in place of the usual page.
@@ -65,7 +62,7 @@ impl PageUi {
                 PresentView::Choice { .. } if view.scene.name.is_some() => {
                     controls_ui(ui, &view.scene, room, false, out);
                 }
-                PresentView::Choice { next } => choice_ui(ui, room, *next, is_narrow, out),
+                PresentView::Choice { next } => choice_ui(ui, room, *next, is_narrow),
                 PresentView::Slides { phases, current, is_last, .. } => {
                     let (mut steps, mut buttons) = (room, room);
                     if is_narrow {
@@ -73,24 +70,15 @@ impl PageUi {
                     } else {
                         steps.max.x -= 236.0;
                     }
-                    phases_ui(ui, steps, phases, *current, out);
+                    let mut cells = Cells::new(ui);
+                    cells.add(steps, phase_buttons(ui, steps.width(), phases, *current));
                     let next = take_right(&mut buttons, 132.0);
                     let back = take_right(&mut buttons, 96.0).translate(vec2(-8.0, 0.0));
-                    Control::new("Back", Look::Quiet).size(19.0).sends(
-                        ui,
-                        back,
-                        Intent::Present(PresentIntent::Back),
-                        "",
-                        out,
-                    );
-                    let label = if *is_last { "Done" } else { "Next" };
-                    Control::new(label, Look::Gold).size(20.0).sends(
-                        ui,
-                        next,
-                        Intent::Present(PresentIntent::Next),
-                        "",
-                        out,
-                    );
+                    let control = Control::new("Back", Look::Quiet).size(19.0);
+                    cells.button(back, control, &Intent::Present(PresentIntent::Back), "");
+                    let control = Control::new(if *is_last { "Done" } else { "Next" }, Look::Gold).size(20.0);
+                    cells.button(next, control, &Intent::Present(PresentIntent::Next), "");
+                    cells.show("phases");
                 }
             }
         });
@@ -102,7 +90,7 @@ impl PageUi {
             strip_area(ctx, view, room, &mut free, out);
         }
         crate::page::dialogs_ui(ctx, view, out);
-        Drawn { free, caption: Some(band), editor: None, is_animated: false, enlarge: None }
+        Drawn { free, caption: Some(band), editor: None, is_animated: false }
     }
 }
 
@@ -140,7 +128,7 @@ fn sentence_ui(ui: &Ui, view: &PageView, caption: &Caption, is_narrow: bool) {
 }
 
 /// The slide's subject shares this row, so only a wide page also names the scene.
-fn breadcrumb(view: &PageView, is_wide: bool) -> html::Element {
+fn breadcrumb(view: &PageView, is_wide: bool) -> Element {
     if view.options.controls != Controls::Full {
         return text("div.breadcrumb", "");
     }
@@ -152,64 +140,40 @@ fn breadcrumb(view: &PageView, is_wide: bool) -> html::Element {
         .set("--room", "300px")
 }
 
-fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox) {
+fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool) {
     let room = Rect::from_center_size(room.center(), vec2(room.width().min(1_080.0), room.height()));
     let count = DEMONSTRATIONS.len() + 1;
-    let cells = grid(room, count, if is_narrow { 3 } else { count });
+    let places = grid(room, count, if is_narrow { 3 } else { count });
     let demonstrations = DEMONSTRATIONS
         .iter()
         .zip(0..)
         .map(|((name, _), index)| (*name, Intent::Present(PresentIntent::Start(index))));
     let figure = ("Figure 8", Intent::Raft(RaftIntent::Example("figure-8".to_owned())));
-    for (index, ((name, intent), cell)) in demonstrations.chain([figure]).zip(cells).enumerate() {
+    let mut cells = Cells::new(ui);
+    for (index, ((name, intent), place)) in demonstrations.chain([figure]).zip(places).enumerate() {
         let look = if index == next { Look::Gold } else { Look::Raised };
-        Control::new(name, look).size((cell.width() / 8.5).min(19.0)).sends(ui, cell, intent, "", out);
+        cells.button(place, Control::new(name, look).size((place.width() / 8.5).min(19.0)), &intent, "");
     }
+    cells.show("demonstrations");
 }
 
 /// Numbered circles with names. Without room for all names, only the current phase has one.
-fn phases_ui(ui: &Ui, mut row: Rect, phases: &[&str], current: usize, out: &mut Outbox) {
-    let (colors, painter) = (UiColors::of(ui), ui.painter());
-    let said = ui.interact(row, ui.id().with("phases"), Sense::hover());
-    said.reads(|| format!("Phase {} of {}: {}", current + 1, phases.len(), phases[current]));
-    let width = |name: &&str| text_width(ui, name, strong_font(18.0)) + 8.0;
-    let discs = phases.len() as f32 * DISC;
-    let gaps = (phases.len() as f32 - 1.0).max(1.0);
-    let all_names: f32 = phases.iter().map(width).sum();
-    let names_all = discs + all_names + gaps * 14.0 <= row.width();
-    let names = if names_all { all_names } else { width(&phases[current]) };
-    let gap = ((row.width() - discs - names) / gaps).clamp(0.0, PHASE_GAP + 14.0);
+fn phase_buttons(ui: &Ui, width: f32, phases: &[&str], current: usize) -> Element {
+    let needed: f32 = phases.iter().map(|name| DISC + text_width(ui, name, strong_font(18.0)) + 22.0).sum();
+    let spoken = format!("Phase {} of {}: {}", current + 1, phases.len(), phases[current]);
+    let mut parts = vec![text("p.unseen", spoken)];
     for (index, name) in phases.iter().enumerate() {
-        if index > 0 {
-            let line = take_left(&mut row, gap).shrink2(vec2(gap / 4.0, 0.0));
-            painter.hline(line.x_range(), line.center().y, Stroke::new(1.5, colors.line_strong));
-        }
-        let disc = take_left(&mut row, DISC);
-        let center = disc.center();
-        let (fill, ink) =
-            if index == current { (colors.text, colors.panel) } else { (colors.raised, colors.muted) };
-        painter.circle_filled(center, DISC / 2.0, fill);
-        if index < current {
-            let check = [vec2(-5.0, 0.0), vec2(-1.5, 4.0), vec2(5.0, -4.0)];
-            painter.line(check.map(|point| center + point).to_vec(), Stroke::new(1.8, ink));
+        let disc = if index < current {
+            group("i", [Icon::Check.html()])
         } else {
-            painter.text(center, Align2::CENTER_CENTER, index + 1, strong_font(15.0), ink);
-        }
-        if names_all || index == current {
-            let (font, ink) = if index == current {
-                (strong_font(18.0), colors.text)
-            } else {
-                (medium_font(18.0), colors.muted)
-            };
-            let at = take_left(&mut row, width(name)).left_center() + vec2(8.0, 0.0);
-            painter.text(at, Align2::LEFT_CENTER, name, font, ink);
-        }
-        let button = ui.interact(disc.with_max_x(row.left()), ui.id().with(("phase", index)), Sense::click());
-        button.widget_info(|| {
-            WidgetInfo::labeled(WidgetType::Button, true, format!("Go to phase {}: {name}", index + 1))
-        });
-        if button.on_hover_cursor(CursorIcon::PointingHand).clicked() {
-            out.push(Intent::Present(PresentIntent::Phase(index)));
-        }
+            text("i", (index + 1).to_string())
+        };
+        let button = group("button", [disc.length("--disc", DISC)])
+            .with((needed <= width || index == current).then(|| text("span", *name)))
+            .set("aria-label", format!("Go to phase {}: {name}", index + 1))
+            .set_some("aria-current", (index == current).then_some("step"));
+        parts.extend((index > 0).then(|| text("span.connector", "")));
+        parts.push(button.sends(&Intent::Present(PresentIntent::Phase(index))));
     }
+    group("div.phases", parts)
 }

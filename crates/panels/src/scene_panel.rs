@@ -1,22 +1,18 @@
 //! Draws the scenes that lay out the middle of the page themselves: Your files, the forecast and the script editor.
 
-use egui::{Align2, Context, FontId, Frame, Rect, Sense, Ui, vec2};
+use egui::{Align, Context, Frame, Rect, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_view::captions::Offer;
 use switchyard_view::scenes::ScenePanel;
 use switchyard_view::scenes::files::OtherWay;
 
-use crate::access::Accessible;
-use crate::control::{
-    Control, Look, menu_item, menu_with_width, paint_text, take_bottom, take_left, take_right,
-};
-use crate::html::{self, Element, group, text};
+use crate::control::{Control, Look, take_bottom, take_left, take_right};
+use crate::html::{self, Cells, Element, Menu, group, text};
 use crate::outbox::Outbox;
 use crate::page::{PageView, area, panel};
 use crate::panel_layout::PanelLayout;
 use crate::script::EditorRoom;
 use crate::ui_colors::UiColors;
-use crate::widgets::muted;
 
 impl PageView {
     pub(crate) fn hides_run(&self) -> bool {
@@ -36,7 +32,7 @@ pub(crate) fn scene_panel_ui(
     let exit = |intent| layout.header.is_none().then_some(intent);
     match view.scene.panel.as_ref()? {
         ScenePanel::Files(files) => {
-            bar_ui(ctx, &files.next_step(), &files.other_ways(), exit(Intent::CloseImport), free, out);
+            bar_ui(ctx, &files.next_step(), &files.other_ways(), exit(Intent::CloseImport), free);
             crate::files::files_ui(ctx, files, free, out);
         }
         ScenePanel::Forecast(forecast) => crate::forecast::forecast_ui(ctx, forecast, free),
@@ -56,18 +52,11 @@ pub(crate) fn block(ctx: &Context, name: &'static str, room: Rect, content: Elem
 /// A shell command, with a button that copies it. `name` tells that button from the others.
 pub(crate) fn command(name: &str, line: &str) -> Element {
     let copy = text("button.outlined", "Copy").set("aria-label", name).set("data-copies", line);
-    group("div.command", [text("code", line).set("translate", "no"), copy])
+    group("div.command", [text("code", line), copy])
 }
 
 /// The bar of a panel that has no run to play.
-fn bar_ui(
-    ctx: &Context,
-    next: &Offer,
-    others: &[OtherWay],
-    exit: Option<Intent>,
-    free: &mut Rect,
-    out: &mut Outbox,
-) {
+fn bar_ui(ctx: &Context, next: &Offer, others: &[OtherWay], exit: Option<Intent>, free: &mut Rect) {
     const PRIVACY: &str = "Your files never leave this browser.";
     let (width, page) = (free.width(), ctx.content_rect());
     free.max.y = page.bottom();
@@ -94,41 +83,31 @@ fn bar_ui(
         row.min.x = (bar.center().x - button_width / 2.0)
             .min(row.right() - menu_width - button_width)
             .max(row.left());
+        let mut cells = Cells::new(ui);
+        if has_second_row {
+            cells.note(note, Align::Center, PRIVACY);
+        } else if is_wide {
+            cells.note(Rect::from_x_y_ranges(note.left()..=row.left(), row.y_range()), Align::Min, PRIVACY);
+        }
         let look = if next.is_main { Look::Gold } else { Look::Raised };
-        Control::new(&next.label, look).sends(
-            ui,
-            take_left(&mut row, button_width),
-            next.intent.clone(),
-            "",
-            out,
-        );
+        cells.button(take_left(&mut row, button_width), Control::new(&next.label, look), &next.intent, "");
         if !others.is_empty() {
-            other_ways_ui(ui, others, take_left(&mut row, menu_width).translate(vec2(6.0, 0.0)), out);
+            take_left(&mut row, 6.0);
+            add_other_ways(&mut cells, others, take_left(&mut row, menu_width - 6.0));
         }
         if let Some((place, intent)) = exit {
-            Control::new("Close", Look::Quiet).sends(ui, place, intent, "", out);
+            cells.button(place, Control::new("Close", Look::Quiet), &intent, "");
         }
-        if is_wide || has_second_row {
-            let align = if is_wide { Align2::LEFT_CENTER } else { Align2::CENTER_CENTER };
-            let place =
-                paint_text(ui, note, align, PRIVACY, FontId::proportional(14.0), UiColors::of(ui).muted);
-            ui.interact(place, ui.id().with(PRIVACY), Sense::hover()).reads(|| PRIVACY.to_owned());
-        }
+        cells.show("next step");
     });
 }
 
-fn other_ways_ui(ui: &Ui, ways: &[OtherWay], rect: Rect, out: &mut Outbox) {
-    let button =
-        Control::new("Other ways to run", Look::Quiet).with_menu().show(ui, ui.id().with("other ways"), rect);
-    menu_with_width(&button, 290.0, |ui| {
-        let item = |way: &OtherWay| {
-            let item = menu_item(ui, &way.label, way.intent.clone(), out);
-            let margin = egui::Margin { left: 10, right: 10, top: 0, bottom: 8 };
-            Frame::new()
-                .inner_margin(margin)
-                .show(ui, |ui| ui.vertical(|ui| ui.add(egui::Label::new(muted(ui, &way.about)).wrap())));
-            item
-        };
-        ways.iter().map(item).collect()
-    });
+fn add_other_ways(cells: &mut Cells<'_>, ways: &[OtherWay], rect: Rect) {
+    const NAME: &str = "Other ways to run";
+    let item = |way: &OtherWay| {
+        let item = group("button.described", [text("b", &way.label), text("span.muted", &way.about)]);
+        item.sends(&way.intent).closes_menu()
+    };
+    let menu = Menu { name: NAME, width: 302.0, items: &mut || ways.iter().map(item).collect() };
+    cells.menu_button(rect, Control::new(NAME, Look::Quiet).with_menu(), "", menu);
 }

@@ -1,26 +1,30 @@
 //! Divides the scene between two clusters, and draws the chooser and the counts of each.
 
-use egui::{Align2, Context, FontId, Frame, LayerId, Rangef, Rect, Sense, Stroke, Ui, pos2, vec2};
+use egui::{Align, Context, FontId, Frame, LayerId, Rangef, Rect, Stroke, pos2, vec2};
 use switchyard_actions::scenes::side_by_side::{LEFT, Pair};
 use switchyard_actions::words::grouped;
 use switchyard_view::scenes::side_by_side::{SideOption, SidesView};
 use switchyard_view::staging::Pane;
 
-use crate::access::Accessible;
 use crate::control::{
-    Control, Look, SMALLEST_TEXT, menu_choice, menu_with_width, paint_note, paint_text, take_bottom,
-    take_left, take_right, take_top, text_width,
+    Control, Look, SMALLEST_TEXT, take_bottom, take_left, take_right, take_top, text_width,
 };
-use crate::icons::{Icon, paint_icon};
-use crate::outbox::Outbox;
+use crate::html::{Cells, Menu, group, menu_choice, text, unseen};
+use crate::icons::Icon;
 use crate::page::{area, layer};
 use crate::ui_colors::UiColors;
-use crate::widgets::{medium_font, rule, strong_font};
+use crate::widgets::{medium_font, strong_font};
 
 /// From this width on, a side has its idle count next to its chooser, and a bracket below its queue.
 const WIDE: f32 = 380.0;
 /// More racks than this leave no room for the controls beside them.
 const MOST_RACKS_BESIDE: usize = 4;
+
+/// The names of each side's areas: its chooser, its idle count and its pending count.
+const AREAS: [[&str; 3]; 2] = [
+    ["Left side", "Left side idle", "Left side pending"],
+    ["Right side", "Right side idle", "Right side pending"],
+];
 
 /// The places of one side's parts.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -111,7 +115,7 @@ impl SidesUi<'_> {
         bar.map_or(ctx.content_rect().bottom(), |bar| bar.top() - 8.0)
     }
 
-    pub fn both(&self, ctx: &Context, places: &[SidePlaces; 2], queues: [QueuePlace; 2], out: &mut Outbox) {
+    pub fn both(&self, ctx: &Context, places: &[SidePlaces; 2], queues: [QueuePlace; 2]) {
         let (painter, first) = (ctx.layer_painter(LayerId::background()), &places[0]);
         let stroke = Stroke::new(1.0, UiColors::of_context(ctx).line);
         if first.half.bottom() < places[1].half.bottom() {
@@ -120,12 +124,12 @@ impl SidesUi<'_> {
             painter.vline(first.half.right(), first.chooser.top()..=first.pending.bottom(), stroke);
         }
         for (index, (places, queue)) in places.iter().zip(queues).enumerate() {
-            self.side(ctx, index, places, queue, out);
+            self.side(ctx, index, places, queue);
         }
     }
 
     /// Shows only the main side, with a button that switches to the other. Returns the room for the cluster.
-    pub fn one(&self, ctx: &Context, free: Rect, out: &mut Outbox) -> Rect {
+    pub fn one(&self, ctx: &Context, free: Rect) -> Rect {
         // The timeline reaches a little into the scene.
         let mut scene = free.with_max_y(free.bottom() - 8.0);
         let row = |rect: Rect, width: f32| {
@@ -137,35 +141,32 @@ impl SidesUi<'_> {
         let switch = self.options.map(|_| take_right(&mut top, 0.45 * width).shrink2(vec2(4.0, 0.0)));
         let idle = take_left(&mut pending, idle_width);
         let places = SidePlaces { half: free, scene, pane: Pane::Centered, chooser: top, idle, pending };
-        self.side(ctx, self.view.main, &places, QueuePlace::default(), out);
+        self.side(ctx, self.view.main, &places, QueuePlace::default());
         if let Some(switch) = switch {
             let other = 1 - self.view.main;
-            area(ctx, "other side", switch, Frame::NONE, |ui| {
-                let button = Control::new("Show the other side", Look::Raised).show(
-                    ui,
-                    ui.id().with("switch"),
-                    switch,
-                );
-                if button.explained(&self.view.sides[other].name.full).clicked() {
-                    out.push(Pair::choose_main_side(other));
-                }
+            cell_area(ctx, "other side", switch, Frame::NONE, &mut |cells| {
+                let (button, about) =
+                    (Control::new("Show the other side", Look::Raised), &self.view.sides[other].name.full);
+                cells.button(switch, button, &Pair::choose_main_side(other), about);
             });
         }
         scene
     }
 
-    fn side(&self, ctx: &Context, index: usize, places: &SidePlaces, queue: QueuePlace, out: &mut Outbox) {
-        let (side, title) = (&self.view.sides[index], if index == LEFT { "Left side" } else { "Right side" });
-        area(ctx, title, places.chooser, Frame::NONE, |ui| self.chooser_ui(ui, index, title, out));
+    fn side(&self, ctx: &Context, index: usize, places: &SidePlaces, queue: QueuePlace) {
+        let (side, [title, idle, pending]) = (&self.view.sides[index], AREAS[index]);
+        cell_area(ctx, title, places.chooser, Frame::NONE, &mut |cells| {
+            self.add_chooser(cells, index, title);
+        });
         let frame =
             if self.is_zoomed { Frame::new().fill(UiColors::of_context(ctx).backdrop) } else { Frame::NONE };
         let Some(counts) = side.counts else {
-            return area(ctx, &format!("{title} pending"), places.pending, frame, |ui| {
-                paint_note(ui, places.pending, Align2::CENTER_CENTER, "Catching up…");
+            return cell_area(ctx, pending, places.pending, frame, &mut |cells| {
+                cells.note(places.pending, Align::Center, "Catching up…");
             });
         };
         let (is_wide, is_beside) = (places.pending.width() >= WIDE, places.pane == Pane::BesideControls);
-        area(ctx, &format!("{title} idle"), places.idle, frame, |ui| {
+        cell_area(ctx, idle, places.idle, frame, &mut |cells| {
             let x = if is_beside {
                 f32::MIN
             } else if is_wide {
@@ -173,10 +174,10 @@ impl SidesUi<'_> {
             } else {
                 places.idle.center().x
             };
-            count_ui(ui, places.idle, x, counts.idle, ["idle", self.view.unit], &side.name.phrase);
+            add_count(cells, places.idle, x, counts.idle, ["idle", self.view.unit], &side.name.phrase);
         });
-        area(ctx, &format!("{title} pending"), places.pending, frame, |ui| {
-            let mut rect = places.pending;
+        cell_area(ctx, pending, places.pending, frame, &mut |cells| {
+            let (ui, mut rect) = (cells.ui, places.pending);
             let mut x = if is_beside { f32::MIN } else { rect.center().x };
             if is_wide {
                 let top = take_top(&mut rect, 5.0).top();
@@ -184,7 +185,7 @@ impl SidesUi<'_> {
                     ui.painter().vline(at, top..=top + 7.0, Stroke::new(1.2, UiColors::of(ui).line_strong));
                     rect.max.x = rect.right().min(at + 38.0);
                     let name = take_right(&mut rect, 76.0).with_min_y(rect.top() + baseline_shift(rect));
-                    paint_note(ui, name, Align2::CENTER_CENTER, "Scheduler");
+                    cells.note(name, Align::Center, "Scheduler");
                     rect.max.x -= 16.0;
                 }
                 if let Some(Rangef { min, max }) = queue.jobs {
@@ -194,45 +195,54 @@ impl SidesUi<'_> {
                     x = min.midpoint(max);
                 }
             }
-            count_ui(ui, rect, x, counts.pending, ["pending", "job"], &side.name.phrase);
+            add_count(cells, rect, x, counts.pending, ["pending", "job"], &side.name.phrase);
         });
     }
 
-    fn chooser_ui(&self, ui: &Ui, index: usize, title: &str, out: &mut Outbox) {
-        let (name, mut rect) = (&self.view.sides[index].name, ui.max_rect());
-        let (icon, spoken) =
-            (if index == LEFT { Icon::Ring } else { Icon::Dot }, format!("{title}: {}", name.full));
-        let fits = text_width(ui, &name.full, medium_font(15.0)) + 52.0 <= rect.width();
+    fn add_chooser(&self, cells: &mut Cells<'_>, index: usize, title: &str) {
+        let (name, rect) = (&self.view.sides[index].name, cells.ui.max_rect());
+        let icon = if index == LEFT { Icon::Ring } else { Icon::Dot };
+        let fits = text_width(cells.ui, &name.full, medium_font(15.0)) + 52.0 <= rect.width();
         let label = if fits { &name.full } else { &name.short };
         let Some(options) = self.options else {
-            let ink = UiColors::of(ui).text;
-            ui.interact(rect, ui.id().with("name"), Sense::hover()).reads(|| spoken);
-            paint_icon(ui.painter(), take_left(&mut rect, 24.0), icon, ink);
-            paint_text(ui, rect, Align2::LEFT_CENTER, label, medium_font(16.0), ink);
-            return;
+            return cells.add(
+                rect,
+                group("p.side-name", [icon.html(), unseen(format!("{title}: ")), text("span", label)]),
+            );
         };
+        let spoken = format!("{title}: {label}");
         let mut control =
             Control::new(&spoken, Look::Raised).label(label).icon(Some(icon)).size(16.0).with_menu();
         if self.has_details && index == self.view.main {
             control = control.selected(true);
         }
-        menu_with_width(&control.show(ui, ui.id().with("chooser"), rect), 270.0, |ui| {
+        let items = &mut || {
             let mut items = Vec::new();
             for group in options(index) {
-                if !items.is_empty() {
-                    rule(ui);
-                }
-                for option in group {
-                    let item = menu_choice(ui, &option.label, option.is_chosen);
-                    if item.clicked() {
-                        out.extend(option.intents);
-                    }
-                    items.push(item);
-                }
+                items.extend((!items.is_empty()).then(|| text("hr", "")));
+                items.extend(
+                    group.iter().map(|option| menu_choice(&option.label, option.is_chosen, &option.intents)),
+                );
             }
             items
-        });
+        };
+        cells.menu_button(rect, control, "", Menu { name: title, width: 282.0, items });
     }
+}
+
+/// An area with one block of cells.
+fn cell_area(
+    ctx: &Context,
+    name: &'static str,
+    rect: Rect,
+    frame: Frame,
+    add: &mut dyn FnMut(&mut Cells<'_>),
+) {
+    area(ctx, name, rect, frame, |ui| {
+        let mut cells = Cells::new(ui);
+        add(&mut cells);
+        cells.show(name);
+    });
 }
 
 fn number_size(row: Rect) -> f32 {
@@ -245,16 +255,14 @@ fn baseline_shift(row: Rect) -> f32 {
 }
 
 /// A large number with its label, centered as close to `x` as it fits. The noun is left out if there is no room for it.
-fn count_ui(ui: &Ui, rect: Rect, x: f32, count: u64, [state, noun]: [&str; 2], side: &str) {
-    let (number, font) = (grouped(count), strong_font(number_size(rect)));
+fn add_count(cells: &mut Cells<'_>, rect: Rect, x: f32, count: u64, [state, noun]: [&str; 2], side: &str) {
+    let (ui, number, size) = (cells.ui, grouped(count), number_size(rect));
     let words = format!("{state} {noun}{}", if count == 1 { "" } else { "s" });
-    ui.interact(rect, ui.id().with("count"), Sense::hover()).reads(|| format!("{number} {words} {side}"));
-    let indent = text_width(ui, &number, font.clone()) + 6.0;
+    let indent = text_width(ui, &number, strong_font(size)) + 6.0;
     let width = |label: &str| indent + text_width(ui, label, FontId::proportional(SMALLEST_TEXT)) + 1.0;
     let label = if width(&words) <= rect.width() { &words } else { state };
     let left = (x - width(label) / 2.0).min(rect.right() - width(label)).max(rect.left());
-    let below = vec2(indent, baseline_shift(rect));
-    let rect = rect.with_min_x(left);
-    paint_text(ui, rect, Align2::LEFT_CENTER, &number, font, UiColors::of(ui).text);
-    paint_note(ui, Rect { min: rect.min + below, ..rect }, Align2::LEFT_CENTER, label);
+    let rest = unseen(format!("{} {side}", &words[label.len()..]));
+    let line = group("p.side-count", [text("b", number), unseen(" "), text("span", label), rest]);
+    cells.add(rect.with_min_x(left), line.length("--size", size));
 }

@@ -13,7 +13,7 @@ use crate::control::{Control, Look, SMALLEST_TEXT};
 use crate::fonts::{MEDIUM, STRONG};
 use crate::icons::{Icon, mark_ui};
 use crate::outbox::Outbox;
-use crate::style::{CARD_RADIUS, CONTROL_RADIUS, shadow};
+use crate::style::{CARD_RADIUS, CONTROL_RADIUS};
 use crate::ui_colors::UiColors;
 
 /// The semibold font.
@@ -39,17 +39,6 @@ pub(crate) fn muted(ui: &Ui, words: impl Into<String>) -> RichText {
 /// Small secondary text.
 pub(crate) fn small(ui: &Ui, words: impl Into<String>) -> RichText {
     muted(ui, words).text_style(egui::TextStyle::Small)
-}
-
-/// The frame of a card that floats on the scene.
-pub(crate) fn card(ui: &Ui) -> Frame {
-    let colors = UiColors::of(ui);
-    Frame::new()
-        .fill(colors.panel)
-        .stroke(Stroke::new(1.0, colors.line))
-        .corner_radius(CornerRadius::same(CARD_RADIUS))
-        .inner_margin(Margin::same(14))
-        .shadow(shadow(colors))
 }
 
 /// Keeps scroll bars in sight, where nothing else says that there is more.
@@ -111,11 +100,6 @@ pub(crate) fn has_keys(ui: &Ui) -> bool {
 }
 
 /// A square button with a cross.
-pub(crate) fn close_button(ui: &mut Ui, name: &str) -> Response {
-    let (_, rect) = ui.allocate_space(Vec2::splat(ui.spacing().interact_size.y.max(30.0)));
-    close_button_at(ui, rect, name)
-}
-
 pub(crate) fn close_button_at(ui: &Ui, rect: Rect, name: &str) -> Response {
     let button = Control::icon_only(name, Icon::Close, Look::Quiet).show(ui, ui.unique_id().with(name), rect);
     button.on_hover_text(tooltip(name, &Intent::EscapeKey)).shortcut(&Intent::EscapeKey)
@@ -180,7 +164,7 @@ pub(crate) fn toggle(ui: &mut Ui, on: bool, name: &str) -> Response {
     response
 }
 
-pub(crate) fn paint_switch(ui: &Ui, id: Id, track: Rect, on: bool) {
+fn paint_switch(ui: &Ui, id: Id, track: Rect, on: bool) {
     let (colors, radius) = (UiColors::of(ui), track.height() / 2.0);
     let (fill, knob) = if on { (colors.info, colors.panel) } else { (colors.line_strong, colors.muted) };
     ui.painter().rect_filled(track, radius, fill);
@@ -189,7 +173,7 @@ pub(crate) fn paint_switch(ui: &Ui, id: Id, track: Rect, on: bool) {
 }
 
 /// The frame around the options of a segmented choice.
-pub(crate) fn segments_frame(ui: &Ui) -> Frame {
+fn segments_frame(ui: &Ui) -> Frame {
     let colors = UiColors::of(ui);
     Frame::new().fill(colors.backdrop).stroke((1.0, colors.line_strong)).corner_radius(CONTROL_RADIUS)
 }

@@ -115,7 +115,7 @@ fn publish(
 
 fn scene(simulation: &Simulation, observed: &Observed, chain: &Chain, free: Rect) -> Item {
     let rect = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
-    let mut scene = Item::new(0, "region", "Scene", rect);
+    let mut scene = Item::scene(rect);
     let lines =
         observed.situation.as_ref().map(|now| describe_scene(simulation.world(), now)).unwrap_or_default();
     let services = (!chain.services.is_empty()).then(|| chain.description());
@@ -137,7 +137,7 @@ fn scene(simulation: &Simulation, observed: &Observed, chain: &Chain, free: Rect
 
 /// Serializes items for `web/shell/mirror.mjs`. `scale` is CSS pixels per logical pixel.
 pub(crate) fn to_json(items: &[Item], scale: f32) -> Value {
-    let item = |Item { id, role, name, rect, attributes, children }: &Item| {
+    let item = |Item { id, role, name, rect, attributes, children, .. }: &Item| {
         let edges = [rect.left(), rect.top(), rect.width(), rect.height()];
         json!({
             "id": id.to_string(),

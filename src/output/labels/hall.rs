@@ -12,7 +12,6 @@ use switchyard_view::layout::pins::pins;
 use switchyard_view::scene_state::SceneState;
 
 use crate::output::camera::{OnPage, Projection};
-use crate::output::panels::PanelIntents;
 use crate::output::scene::ReducedMotion;
 use crate::platform::redraw::RedrawState;
 use crate::platform::web::embed::CurrentSurroundings;
@@ -27,7 +26,6 @@ pub(super) struct HallOverlay<'w, 's> {
     observed: Res<'w, Observed>,
     reduced: Res<'w, ReducedMotion>,
     around: Res<'w, CurrentSurroundings>,
-    intents: ResMut<'w, PanelIntents>,
     redraw: ResMut<'w, RedrawState>,
     /// When each failed node got its pin.
     pinned_at: Local<'s, BTreeMap<NodeId, f32>>,
@@ -69,7 +67,7 @@ impl HallOverlay<'_, '_> {
         {
             for (pod, (name, corner)) in (0..).zip(pod_names(scene)) {
                 let Some(corner) = projection.on_page(corner) else { continue };
-                let place = overlay.pod_button(pod, &name, corner, &mut self.intents.0);
+                let place = overlay.pod_button(pod, &name, corner);
                 painted.extend(place.map(|rect| (name, rect)));
             }
         }

@@ -30,9 +30,8 @@ use crate::output::labels::Drawn;
 use crate::output::scene::CurrentScene;
 use crate::output::split::{Split, on_canvas};
 use crate::output::theme::Look;
-use crate::platform::browser::Browser;
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::platform::web::embed::{CurrentSurroundings, enlarge};
+use crate::platform::web::embed::CurrentSurroundings;
 use crate::views::captions::Captions;
 use crate::views::page::Shown;
 
@@ -91,7 +90,7 @@ fn draw(
     (captions, mut drawn_caption): (Res<Captions>, ResMut<Drawn>),
     (mut intents, capture): (ResMut<PanelIntents>, Option<Res<Capture>>),
     (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::platform::redraw::RedrawState>),
-    (presenter, browser, mut scripting): (Res<Presenter>, Res<Browser>, ResMut<Scripting>),
+    (presenter, mut scripting): (Res<Presenter>, ResMut<Scripting>),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     if !set.follow(ctx, look.0, around.0) {
@@ -109,7 +108,7 @@ fn draw(
     }
     let cluster = (&*simulation, &scene.0, &*projection);
     if capture.as_ref().is_some_and(|capture| !capture.has_captions()) {
-        let free = split.lay_out((ctx, view, ctx.content_rect()), cluster, stage, &mut intents.0);
+        let free = split.lay_out((ctx, view, ctx.content_rect()), cluster, stage);
         free_rect.set_if_neq(FreeRect(Some(on_canvas(free))));
         return Ok(());
     }
@@ -135,12 +134,9 @@ fn draw(
     if drawn.is_animated {
         redraw.wake();
     }
-    let free = split.lay_out((ctx, view, drawn.free), cluster, stage, &mut intents.0);
+    let free = split.lay_out((ctx, view, drawn.free), cluster, stage);
     drawn_caption.band = drawn.caption;
     scripting.room = drawn.editor;
-    if let Some(how) = drawn.enlarge {
-        enlarge(&browser, how);
-    }
     if let Some(direction) = page.layers().pen {
         let hosts: Vec<_> = hosts(&scene.0)
             .into_iter()

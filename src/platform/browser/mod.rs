@@ -222,8 +222,6 @@ pub(crate) enum Command<'a> {
     },
     /// Gives the keyboard back to the host page.
     ReleaseKeyboard,
-    ToggleFullScreen,
-    OpenFullPage,
     ReportToHost {
         state: &'a str,
         events: &'a str,

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_panels::{Enlarge, Theme, take_overflows};
+use switchyard_panels::{Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
 
 use super::exports::is_scripted;
@@ -31,13 +31,6 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Startup, pause_bare_visit);
     app.add_systems(Update, end_initial_pause.in_set(InputSource::Scripts));
     app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
-}
-
-pub(crate) fn enlarge(browser: &Browser, how: Enlarge) {
-    browser.run(match how {
-        Enlarge::ToggleFullScreen => Command::ToggleFullScreen,
-        Enlarge::OpenFullPage => Command::OpenFullPage,
-    });
 }
 
 fn apply_surroundings(

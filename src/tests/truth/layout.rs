@@ -1,10 +1,9 @@
-//! Checks what a frame painted: no text is clipped or overlaps other text or a control, and nothing covers a replica or a dead node.
+//! Checks what a frame shows: no text is clipped or overlaps other text or a control, and nothing covers a replica or a dead node.
 //!
-//! HTML has no layout here, so `tests/browser/layout.test.mjs` checks that.
+//! HTML has no layout here, so this uses the places of its cells. `tests/browser/cells.test.mjs` checks that their text fits.
 
 use bevy_window::Window;
-use egui::epaint::ClippedShape;
-use egui::{Rect, Shape, pos2};
+use egui::{Rect, Shape, pos2, vec2};
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 use serde_json::Value;
@@ -25,7 +24,7 @@ const SIZES: [(f32, f32); 4] = [(1_280.0, 720.0), (390.0, 844.0), (640.0, 480.0)
 /// The bounds of a glyph include its antialiased edge.
 const TOLERANCE: f32 = 1.5;
 
-/// A line of painted text.
+/// A line of painted text, or a cell with text.
 struct Line {
     text: String,
     rect: Rect,
@@ -52,21 +51,34 @@ fn overlap(a: Rect, b: Rect) -> bool {
     a.intersect(b).size().min_elem() > TOLERANCE
 }
 
-fn text_defects(shapes: &[ClippedShape], window: Rect, controls: &[Rect]) -> Vec<String> {
-    let (mut lines, mut defects) = (Vec::new(), Vec::new());
-    for clipped in shapes {
-        collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut lines);
-    }
-    assert!(!lines.is_empty());
+/// The cells of a block of HTML, each with whether it is a button.
+fn cells(block: &Value) -> Vec<(Line, bool)> {
+    let [left, top, width, height] = [0, 1, 2, 3].map(|edge| block["box"][edge].as_f64().unwrap() as f32);
+    let clip = Rect::from_min_size(pos2(left, top), vec2(width, height));
+    let cell = |cell: &Value| {
+        let attribute = |name: &str| {
+            cell["attributes"].as_array().unwrap().iter().find(|pair| pair[0] == name)?[1].as_str()
+        };
+        let [left, top, width, height] = ["--left", "--top", "--width", "--height"]
+            .map(|name| attribute(name).unwrap().trim_end_matches("px").parse().unwrap());
+        let rect = Rect::from_min_size(clip.min + vec2(left, top), vec2(width, height));
+        let text = format!("{} {}", cell["tag"], attribute("data-key").unwrap_or_default());
+        (Line { text, rect, clip }, cell["tag"].as_str().unwrap().starts_with("button"))
+    };
+    let content = Some(&block["content"]).filter(|content| content["tag"] == "div.cells");
+    content.into_iter().flat_map(|content| content["children"].as_array().unwrap()).map(cell).collect()
+}
+
+fn text_defects(lines: &[Line], controls: &[Rect]) -> Vec<String> {
+    let mut defects = Vec::new();
     for (index, Line { text, rect, clip }) in lines.iter().enumerate() {
         let seen = rect.intersect(*clip);
         if seen.width() < rect.width() - TOLERANCE {
             defects.push(format!("{text:?} is clipped"));
         }
-        // A label's outline consists of copies that are a pixel away from it.
-        let is_outline = |other: &Line| other.text == *text && other.rect.min.distance(rect.min) < 2.5;
-        let mut others = lines[..index].iter().filter(|other| !is_outline(other));
-        if let Some(other) = others.find(|other| overlap(seen, other.rect.intersect(other.clip))) {
+        if let Some(other) =
+            lines[..index].iter().find(|other| overlap(seen, other.rect.intersect(other.clip)))
+        {
             defects.push(format!("{text:?} overlaps {:?}", other.text));
         }
         let crosses = |control: &&Rect| overlap(seen, **control) && !control.expand(3.0).contains_rect(seen);
@@ -114,13 +126,21 @@ impl Visit {
         let world = self.app.app.world_mut();
         let (mut context, output) =
             world.query::<(&mut EguiContext, &EguiOutput)>().single_mut(world).unwrap();
-        let controls: Vec<Rect> = context.get_mut().viewport(|viewport| {
+        let mut controls: Vec<Rect> = context.get_mut().viewport(|viewport| {
             let widgets = viewport.prev_pass.widgets.layers().flat_map(|(_, widgets)| widgets);
             let controls =
                 widgets.filter(|widget| widget.sense.senses_click() && widget.sense.is_focusable());
             controls.map(|widget| widget.interact_rect).collect()
         });
-        let mut defects = text_defects(&output.shapes, context.get_mut().content_rect(), &controls);
+        let (mut lines, window) = (Vec::new(), context.get_mut().content_rect());
+        for clipped in &output.shapes {
+            collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut lines);
+        }
+        for (cell, is_button) in self.app.browser.contents().blocks.values().flat_map(cells) {
+            if is_button { controls.push(cell.rect) } else { lines.push(cell) }
+        }
+        assert!(!lines.is_empty() && !controls.is_empty());
+        let mut defects = text_defects(&lines, &controls);
         defects.extend(self.covered_subjects(&controls));
         defects
     }
@@ -158,7 +178,7 @@ impl Visit {
             let mut seen = Rect::from_points(&corners);
             if matches!(thing, Thing::Replica(_)) {
                 // Its role is written next to its crown, above its front.
-                seen.min.y = seen.lerp_inside(egui::vec2(0.0, 0.6)).y;
+                seen.min.y = seen.lerp_inside(vec2(0.0, 0.6)).y;
             }
             let covering = covers.iter().filter(|(_, rect)| overlap(*rect, seen));
             defects.extend(covering.map(|(name, _)| format!("{name} covers {thing:?}")));

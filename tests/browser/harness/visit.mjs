@@ -489,8 +489,11 @@ export class Visit {
 /** Runs in the page. `linesOf` lists the texts and names within an element, with one line for each row of a table. */
 export function defineLinesOf() {
   window.linesOf = (parent) => [...parent.children].flatMap((element) => {
+    if (element.matches('[aria-hidden="true"]:not(svg)')) return [];
+    // Such a paragraph has punctuation that only a screen reader gets.
+    if (element.matches('p:has(> .unseen)')) return [...element.children].map((part) => (part.ariaHidden ? '' : part.textContent)).join('');
     const inner = window.linesOf(element);
-    if (element.matches('tr')) return inner.join(', ');
+    if (element.matches('tr, [role="row"]')) return inner.join(', ');
     if (element.ariaLabel) return element.matches('a') ? element.ariaLabel : [element.ariaLabel, ...inner];
     return element.firstElementChild ? inner : element.textContent.trimEnd() || [];
   });

@@ -41,7 +41,7 @@ export async function filmTour(browser, address, path) {
   };
   await film(1);
   for (const [name, seconds, speedup] of STEPS) {
-    const box = await page.locator('button.mirror', { hasText: name }).last().boundingBox();
+    const box = await page.locator('#controls button', { hasText: name }).last().boundingBox();
     if (!box) throw new Error(`The page has no control named ${name}.`);
     await page.mouse.move(box.x + box.width - 24, box.y + box.height / 2);
     await film(0.3);

@@ -28,6 +28,8 @@ export function watchInput() {
   watchWidgets(controls);
   controls.addEventListener('click', onClick);
   controls.addEventListener('input', ({ target }) => (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) && send(target, target.value));
+  controls.addEventListener('change', ({ target }) => target instanceof HTMLInputElement && target.dataset.releases
+    && window.wasmBindings.switchyard_html('value', target.dataset.releases, target.value));
   // As with a painted button, a click leaves the focus on the canvas, so that Space still pauses.
   controls.addEventListener('mousedown', (event) => {
     if (!closest(event, PRESSABLE)) return;
@@ -37,6 +39,10 @@ export function watchInput() {
   controls.addEventListener('contextmenu', (event) => closest(event, '.backdrop, .popup') && event.preventDefault());
   controls.addEventListener('auxclick', (event) => closest(event, '.backdrop')?.click());
   addEventListener('keydown', onDialogKey, true);
+  controls.addEventListener('keydown', (event) => {
+    const submit = event.key === 'Enter' && closest(event, '.search-field')?.querySelector('[type="submit"]');
+    if (submit instanceof HTMLElement) submit.click();
+  });
   addEventListener('pointerover', pinOffers, true);
 }
 

@@ -11,7 +11,7 @@ export function paintText(context) {
     context.beginPath();
     context.rect(bounds.x, bounds.y, bounds.width, bounds.height);
     context.clip();
-    for (const element of block.querySelectorAll('*')) paintElement(context, element, bounds, scale);
+    for (const element of block.querySelectorAll(':not(.unseen, .unseen *)')) paintElement(context, element, bounds, scale);
     context.restore();
   }
 }
@@ -28,24 +28,33 @@ function paintElement(context, element, bounds, scale) {
     const path = new Path2D();
     path.addPath(new Path2D(element.getAttribute('d') ?? ''), element.getScreenCTM() ?? undefined);
     context.save();
-    Object.assign(context, { strokeStyle: style.stroke, lineCap: style.strokeLinecap, lineWidth: Number.parseFloat(style.strokeWidth) * scale });
-    context.stroke(path);
+    Object.assign(context, { fillStyle: style.fill, strokeStyle: style.stroke, lineCap: style.strokeLinecap });
+    context.lineWidth = Number.parseFloat(style.strokeWidth) * (element.getScreenCTM()?.a ?? scale);
+    if (style.fill !== 'none') context.fill(path);
+    if (style.stroke !== 'none') context.stroke(path);
     context.restore();
   }
   context.fillStyle = style.backgroundColor;
-  context.strokeStyle = style.borderLeftColor;
+  Object.assign(context, { strokeStyle: style.borderLeftColor, lineWidth: Number.parseFloat(style.borderLeftWidth) * scale });
   context.beginPath();
   context.roundRect(box.x, box.y, box.width, box.height, Number.parseFloat(style.borderTopLeftRadius) * scale);
   context.fill();
   if (Number.parseFloat(style.borderLeftWidth) > 0) context.stroke();
+  context.fillStyle = style.borderTopColor;
+  // A rule above a list.
+  if (style.borderLeftStyle === 'none') context.fillRect(box.x, box.y, box.width, Number.parseFloat(style.borderTopWidth) * scale);
 
   context.fillStyle = style.color;
   context.font = `${style.fontWeight} ${Number.parseFloat(style.fontSize) * scale}px ${style.fontFamily}`;
   context.direction = style.direction === 'rtl' ? 'rtl' : 'ltr';
   context.textAlign = 'left';
+  const halo = style.textShadow.match(/^\w+\(.*?\)/)?.[0];
+  if (halo) Object.assign(context, { strokeStyle: halo, lineWidth: 2 * scale, lineJoin: 'round' });
   for (const line of [...element.childNodes].flatMap((node) => (node instanceof Text ? visibleLines(node, bounds) : []))) {
     const [text, { x, y }] = [line.toString(), line.getBoundingClientRect()];
-    context.fillText(text.trimEnd(), x, y + context.measureText(text).fontBoundingBoxAscent);
+    const baseline = y + context.measureText(text).fontBoundingBoxAscent;
+    if (halo) context.strokeText(text.trimEnd(), x, baseline);
+    context.fillText(text.trimEnd(), x, baseline);
   }
 }
 

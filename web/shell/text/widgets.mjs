@@ -17,7 +17,8 @@ const charts = new ResizeObserver((entries) => {
  */
 export function onAttribute(node, name) {
   if (name === 'data-measures') charts.observe(node);
-  if (name === 'value' && node !== document.activeElement) showAppValue(node);
+  // A scene's slider follows Undo even while it has the focus.
+  if (name === 'value' && (node !== document.activeElement || node.hasAttribute('data-releases'))) showAppValue(node);
   if (name === 'data-toggles-shortcuts') showShortcutSetting(node);
   // A new node isn't in the document yet.
   if (name === 'data-scrolls-into-view') queueMicrotask(() => scrollIntoView(node));

@@ -86,6 +86,11 @@ impl Item {
         region
     }
 
+    /// The empty region of the 3D scene. It has no rank, and so comes last.
+    pub fn scene(rect: Rect) -> Self {
+        Item::new(0, "region", "Scene", rect)
+    }
+
     /// Notes whether a dialog is modal, or is behind one that is. Call it after the pass.
     pub(crate) fn set_modality(&mut self, ctx: &Context, layer: LayerId) {
         ctx.memory(|memory| {

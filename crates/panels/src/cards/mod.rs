@@ -4,12 +4,12 @@ mod node;
 mod step;
 mod strip;
 
-use egui::{Context, Frame, Rangef, Rect, Ui, vec2};
+use egui::{Context, Frame, Rangef, Rect, vec2};
 use switchyard_actions::intent::Palette;
 use switchyard_view::cards::Cards;
 
 use crate::control::{take_bottom, take_right, take_top};
-use crate::outbox::Outbox;
+use crate::html::Cells;
 use crate::page::area;
 use crate::panel_layout::METRICS_ROW_HEIGHT;
 use crate::ui_colors::UiColors;
@@ -82,12 +82,7 @@ impl CardPlaces {
     }
 }
 
-pub(crate) fn cards_ui(
-    ctx: &Context,
-    (cards, palette): (&Cards, Palette),
-    places: CardPlaces,
-    out: &mut Outbox,
-) {
+pub(crate) fn cards_ui(ctx: &Context, (cards, palette): (&Cards, Palette), places: CardPlaces) {
     let colors = UiColors::of_context(ctx);
     let color = |number: u8| colors.job(palette, number);
     if let Some(column) = places.column {
@@ -98,30 +93,34 @@ pub(crate) fn cards_ui(
             cards.node.as_ref().filter(|card| node::height(card).min(100.0) + for_step <= rest.height())
         {
             let height = node::height(card).min(rest.height() - for_step);
-            card_area(ctx, "node card", take_top(&mut rest, height), |ui, rect| {
-                node::ui(ui, rect, card, &color, out);
+            card_area(ctx, "node card", take_top(&mut rest, height), |cells, rect| {
+                cells.add(rect, node::list(card, rect.height(), UiColors::of(cells.ui), &color));
             });
             rest.min.y += GAP;
         }
         if let Some(card) = &cards.step {
             let rect = rest.with_max_y(rest.bottom().min(rest.top() + step::height(ctx, card, rest)));
-            card_area(ctx, "step card", rect, |ui, rect| step::ui(ui, rect, card, color(card.color)));
+            card_area(ctx, "step card", rect, |cells, rect| step::add(cells, rect, card, color(card.color)));
         }
     }
     let inset = |rect: Rect| Rect::from_min_max(rect.min + vec2(GAP, 0.0), rect.max - vec2(GAP, GAP));
     if let Some((card, rect)) = cards.step.as_ref().zip(places.low_step) {
-        card_area(ctx, "step card", inset(rect), |ui, rect| step::ui(ui, rect, card, color(card.color)));
+        card_area(ctx, "step card", inset(rect), |cells, rect| {
+            step::add(cells, rect, card, color(card.color));
+        });
     }
     if let Some((card, rect)) = cards.strip.as_ref().zip(places.strip) {
-        card_area(ctx, "progress strip", inset(rect), |ui, rect| {
-            strip::ui(ui, rect, card, color(card.color));
+        card_area(ctx, "progress strip", inset(rect), |cells, rect| {
+            strip::add(cells, rect, card, color(card.color));
         });
     }
 }
 
-fn card_area(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&Ui, Rect)) {
+fn card_area(ctx: &Context, name: &'static str, rect: Rect, add: impl FnOnce(&mut Cells<'_>, Rect)) {
     area(ctx, name, rect, Frame::NONE, |ui| {
         paint_card(ui, rect);
-        add(ui, rect.shrink2(vec2(PADDING, 8.0)));
+        let mut cells = Cells::new(ui);
+        add(&mut cells, rect.shrink2(vec2(PADDING, 8.0)));
+        cells.show(name);
     });
 }

@@ -1,13 +1,13 @@
 //! A job's progress strip: saved work is solid, checkpoints are bright, and lost work is hatched.
 
-use egui::{Align2, Color32, FontId, Rect, Sense, Stroke, Ui, vec2};
+use egui::{Align, Color32, FontId, Rect, Stroke, vec2};
 use switchyard_drawing::Color;
 use switchyard_sim::StretchKind;
 use switchyard_view::cards::{Segment, StripCard, draw_stretch};
 
-use crate::access::Accessible;
-use crate::control::{paint_note, paint_text, take_top, text_width};
+use crate::control::{take_top, text_width};
 use crate::drawing;
+use crate::html::{Cells, group, picture_text, text, unseen};
 use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{medium_font, strong_font};
 
@@ -15,20 +15,15 @@ pub(super) const HEIGHT: f32 = 102.0;
 
 const ABOUT: &str = "Solid segments are work saved by a checkpoint, and the bright segments between them are checkpoint writes. Hatched segments are lost work: an interruption discards everything since the last checkpoint.";
 
-pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
-    let (colors, mut rest) = (UiColors::of(ui), whole);
-    let top = take_top(&mut rest, 26.0);
-    let title = paint_text(
-        ui,
-        top,
-        Align2::LEFT_CENTER,
-        &card.title,
-        strong_font(if top.width() < 500.0 { 14.0 } else { 16.0 }),
-        colors.text,
-    );
-    if title.right() + 16.0 + text_width(ui, &card.figures, FontId::proportional(14.0)) < top.right() {
-        paint_note(ui, top, Align2::RIGHT_CENTER, &card.figures);
-    }
+pub(super) fn add(cells: &mut Cells<'_>, mut rest: Rect, card: &StripCard, color: Color32) {
+    let (ui, colors, top) = (cells.ui, UiColors::of(cells.ui), take_top(&mut rest, 26.0));
+    let size = if top.width() < 500.0 { 14.0 } else { 16.0 };
+    let needed = text_width(ui, &card.title, strong_font(size))
+        + text_width(ui, &card.figures, FontId::proportional(14.0));
+    let figures =
+        if needed + 16.0 < top.width() { text("span", &card.figures) } else { unseen(&card.figures) };
+    let title = group("p.named-value", [text("b", &card.title), unseen(". "), figures]);
+    cells.add(top, title.length("--size", size).set("title", ABOUT));
     let (above, bar, below) = (take_top(&mut rest, 20.0), take_top(&mut rest, 21.0), rest);
     let x = |share: f32| bar.left() + share * bar.width();
     let place = |segment: &Segment| {
@@ -40,7 +35,7 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
     }
     drawing::paint_job(ui, canvas, color);
     for segment in &card.segments {
-        label_segment(ui, place(segment), segment, color);
+        label_segment(cells, place(segment), segment, color);
     }
     // Stretches that are too narrow for their words are named above: the losses first, and the latest of each kind first.
     let mut taken: Vec<Rect> = Vec::new();
@@ -50,7 +45,7 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
         (StretchKind::Checkpoint, colors.muted),
     ] {
         for segment in card.segments.iter().rev().filter(|segment| segment.kind == kind).take(3) {
-            put(ui, above, place(segment).center().x, &segment.label, ink, &mut taken);
+            put(cells, above, place(segment).center().x, &segment.label, ink, &mut taken);
         }
     }
     ui.painter().vline(x(card.now), bar.y_range().expand(3.0), Stroke::new(2.0, colors.accent));
@@ -61,23 +56,23 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
         (bar.left(), start, colors.muted),
         (bar.right(), end, colors.muted),
     ] {
-        put(ui, below.translate(vec2(0.0, 2.0)), at, text, ink, &mut taken);
+        put(cells, below.translate(vec2(0.0, 2.0)), at, text, ink, &mut taken);
     }
-    let spoken = || format!("{}. {}.", card.title, card.figures);
-    ui.interact(whole, ui.id().with("strip"), Sense::hover()).reads(spoken).explained(ABOUT);
 }
 
 /// Centers a label on `x` within `row`, unless another one is there.
-fn put(ui: &Ui, row: Rect, x: f32, text: &str, ink: Color32, taken: &mut Vec<Rect>) {
-    let width = text_width(ui, text, medium_font(14.0)) + 1.0;
+fn put(cells: &mut Cells<'_>, row: Rect, x: f32, text: &str, ink: Color32, taken: &mut Vec<Rect>) {
+    let width = text_width(cells.ui, text, medium_font(14.0)) + 1.0;
     let left = (x - width / 2.0).min(row.right() - width).max(row.left());
     let rect = Rect::from_x_y_ranges(left..=left + width, row.y_range());
     if taken.iter().all(|other| !other.expand(6.0).intersects(rect)) {
-        taken.push(paint_text(ui, rect, Align2::CENTER_CENTER, text, medium_font(14.0), ink));
+        cells.label(rect, picture_text(text, &medium_font(14.0), ink, Align::Center));
+        taken.push(rect);
     }
 }
 
-fn label_segment(ui: &Ui, rect: Rect, segment: &Segment, color: Color32) {
+fn label_segment(cells: &mut Cells<'_>, rect: Rect, segment: &Segment, color: Color32) {
+    let ui = cells.ui;
     let ink = match segment.kind {
         StretchKind::Saved => ink_on(color),
         StretchKind::Unsaved => UiColors::of(ui).text,
@@ -85,6 +80,6 @@ fn label_segment(ui: &Ui, rect: Rect, segment: &Segment, color: Color32) {
         _ => UiColors::of(ui).muted,
     };
     if text_width(ui, &segment.label, medium_font(14.0)) + 8.0 <= rect.width() {
-        paint_text(ui, rect, Align2::CENTER_CENTER, &segment.label, medium_font(14.0), ink);
+        cells.label(rect, picture_text(&segment.label, &medium_font(14.0), ink, Align::Center));
     }
 }

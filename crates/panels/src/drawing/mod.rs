@@ -8,6 +8,7 @@ use switchyard_drawing::{Canvas, Color, Swatch};
 
 use crate::control::SMALLEST_TEXT;
 use crate::fonts::{MEDIUM, STRONG};
+use crate::html::Cells;
 use crate::ui_colors::{UiColors, ink_on};
 use screen::Fonts;
 
@@ -24,6 +25,12 @@ pub(crate) fn paint(ui: &Ui, canvas: Canvas) {
     screen::paint(ui.painter(), canvas, &fonts(), &|role| color(ui, role));
 }
 
+/// Like `paint`, with its text among the `cells`. Use it wherever the drawing doesn't scroll.
+pub(crate) fn add(cells: &mut Cells<'_>, canvas: Canvas) {
+    let ui = cells.ui;
+    screen::show(cells, canvas, &fonts(), &|role| color(ui, role));
+}
+
 /// Paints a canvas, using a job's own color for [`Color::Running`].
 pub(crate) fn paint_job(ui: &Ui, canvas: Canvas, job: Color32) {
     screen::paint(ui.painter(), canvas, &fonts(), &|role| {
@@ -38,16 +45,36 @@ pub(crate) fn strip_chart<T>(
     palette: Palette,
     draw: impl FnOnce(&mut Canvas) -> T,
 ) -> T {
-    let fonts = Fonts { smallest: SMALLEST_TEXT, ..fonts() };
-    let mut canvas = screen::canvas(ui.painter(), rect, fonts.clone());
+    let mut canvas = screen::canvas(ui.painter(), rect, large_fonts());
     let result = draw(&mut canvas);
-    let job = |number| UiColors::of(ui).job(palette, number);
-    screen::paint(ui.painter(), canvas, &fonts, &|role| match role {
-        Color::Account(number) => job(number),
-        Color::OnAccount(number) => ink_on(job(number)),
-        _ => color(ui, role),
-    });
+    screen::paint(ui.painter(), canvas, &large_fonts(), &|role| job_color(ui, palette, role));
     result
+}
+
+/// Like `strip_chart`, with its text among the `cells`.
+pub(crate) fn add_strip_chart<T>(
+    cells: &mut Cells<'_>,
+    rect: Rect,
+    palette: Palette,
+    draw: impl FnOnce(&mut Canvas) -> T,
+) -> T {
+    let ui = cells.ui;
+    let mut canvas = screen::canvas(ui.painter(), rect, large_fonts());
+    let result = draw(&mut canvas);
+    screen::show(cells, canvas, &large_fonts(), &|role| job_color(ui, palette, role));
+    result
+}
+
+fn large_fonts() -> Fonts {
+    Fonts { smallest: SMALLEST_TEXT, ..fonts() }
+}
+
+fn job_color(ui: &Ui, palette: Palette, role: Color) -> Color32 {
+    match role {
+        Color::Account(number) => UiColors::of(ui).job(palette, number),
+        Color::OnAccount(number) => ink_on(UiColors::of(ui).job(palette, number)),
+        _ => color(ui, role),
+    }
 }
 
 /// Paints a legend that has a place of its own.

@@ -1,8 +1,10 @@
 //! Paints a drawing with egui.
 
 use egui::epaint::{CircleShape, QuadraticBezierShape};
-use egui::{Color32, FontFamily, FontId, Mesh, Painter, Pos2, Stroke, StrokeKind, vec2};
-use switchyard_drawing::{Canvas, Color, Dash, Geometry, Point, Shape, outline};
+use egui::{Align, Color32, FontFamily, FontId, Mesh, Painter, Pos2, Stroke, StrokeKind, vec2};
+use switchyard_drawing::{Anchor, Canvas, Color, Dash, Geometry, Point, Shape, outline};
+
+use crate::html::{Cells, group, picture_text};
 
 /// The font families for labels.
 #[derive(Clone, Debug)]
@@ -32,6 +34,25 @@ pub(super) fn canvas(painter: &Painter, rect: egui::Rect, fonts: Fonts) -> Canva
 pub(super) fn paint(painter: &Painter, canvas: Canvas, fonts: &Fonts, palette: &dyn Fn(Color) -> Color32) {
     for shape in canvas.finish() {
         paint_shape(painter, shape, fonts, palette);
+    }
+}
+
+/// Like `paint`, but the text is HTML, so that the browser can translate it.
+pub(super) fn show(cells: &mut Cells<'_>, canvas: Canvas, fonts: &Fonts, palette: &dyn Fn(Color) -> Color32) {
+    for mut shape in canvas.finish() {
+        if let Geometry::Text { size, spans, bounds, anchor, .. } = &mut shape.geometry {
+            let anchor = match anchor {
+                Anchor::Start => Align::Min,
+                Anchor::Middle => Align::Center,
+                Anchor::End => Align::Max,
+            };
+            // This leaves only the text's halo to be painted.
+            let spans = std::mem::take(spans).into_iter().map(|span| {
+                picture_text(&span.text, &fonts.id(*size, span.is_bold), palette(span.color), anchor)
+            });
+            cells.label((*bounds).into(), group("span.picture-text", spans).aligned(anchor));
+        }
+        paint_shape(cells.ui.painter(), shape, fonts, palette);
     }
 }
 

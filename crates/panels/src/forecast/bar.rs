@@ -1,6 +1,6 @@
 //! The forecast's controls in the action bar: the search field, the list of pending jobs, and What if.
 
-use egui::{Id, Rect, Response, TextWrapMode, Ui, vec2};
+use egui::{Context, Id, Popup, PopupCloseBehavior, Rect, RectAlign, Ui, vec2};
 use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
@@ -9,18 +9,23 @@ use switchyard_view::now::{
 };
 use switchyard_view::scenes::forecast::ForecastScene;
 
-use super::list::{self, List};
+use super::list;
 use crate::access::Accessible;
-use crate::control::{Control, Look, menu_with_width, take_left, take_right, take_top};
-use crate::focus::is_entered;
+use crate::control::{Control, Look, take_left, take_right, take_top};
+use crate::focus::KeyboardScroll;
+use crate::html::{self, Cells, Element, Menu, group, icon, path, text};
 use crate::outbox::Outbox;
-use crate::ui_colors::UiColors;
-use crate::widgets::{intent_button, muted, search_field, segmented, strong, text_field};
+use crate::widgets::{muted, scroll_area};
 
 const GAP: f32 = 8.0;
+const LIST_WIDTH: f32 = 1_060.0;
+const FORM_WIDTH: f32 = 580.0;
+const QUOTAS: &str = "Quotas";
+const SEARCH: &str = "forecast search";
+const TRY: &str = "try the change";
 
-pub(crate) fn controls_ui(ui: &mut Ui, scene: &ForecastScene, room: Rect, out: &mut Outbox) {
-    let view = &*scene.forecast;
+pub(crate) fn controls_ui(ui: &Ui, scene: &ForecastScene, room: Rect, out: &mut Outbox) {
+    let (ctx, view, mut cells) = (ui.ctx(), &*scene.forecast, Cells::new(ui));
     let mut row = Rect::from_center_size(room.center(), vec2(room.width().min(620.0), room.height()));
     let is_stacked = row.height() >= 80.0;
     let is_tight = !is_stacked && row.width() < 500.0;
@@ -32,7 +37,8 @@ pub(crate) fn controls_ui(ui: &mut Ui, scene: &ForecastScene, room: Rect, out: &
         take_left(&mut row, GAP);
         field
     };
-    find_ui(ui, scene, field, out);
+    cells.add(field, search_field(scene, field.width()));
+    out.extend(html::edited(ctx, SEARCH).map(|text| Intent::Now(NowIntent::Find(text))));
 
     let what_if = take_right(&mut row, if is_tight { 86.0 } else { 100.0 });
     take_right(&mut row, GAP);
@@ -42,192 +48,158 @@ pub(crate) fn controls_ui(ui: &mut Ui, scene: &ForecastScene, room: Rect, out: &
         Some(found @ 3..) => format!("All {}", counted(found, "pending job")),
         _ => "Pending jobs".to_owned(),
     };
-    let jobs = Control::new("Pending jobs", Look::Raised).label(&label).with_menu().show(
-        ui,
-        ui.id().with("jobs"),
-        row,
-    );
-    popup(&jobs, 1_040.0, &mut |ui| match &view.answer {
-        Some(answer) => jobs_ui(ui, scene, answer, out),
-        None => drop(ui.label("There is no forecast yet.")),
+    let list_width = LIST_WIDTH.min(ctx.content_rect().width() - 16.0);
+    let mut add_card = |name, label, rect: Rect, width, items: &mut dyn FnMut() -> Vec<Element>| {
+        let button = Control::new(label, Look::Raised).with_menu().shrunk(ui, rect.width()).html();
+        let anchor = Rect::from_center_size(rect.center(), vec2(width, rect.height()));
+        cells.add(rect, Menu { name, width, items }.card_opened_by(ctx, button, anchor));
+    };
+    add_card("Pending jobs", &label, row, list_width, &mut || match &view.answer {
+        Some(answer) => jobs(ctx, scene, answer, list_width),
+        None => vec![text("p", "There is no forecast yet.")],
     });
-    let what_if =
-        Control::new("What if", Look::Raised).with_menu().show(ui, ui.id().with("what if"), what_if);
-    popup(&what_if, 560.0, &mut |ui| what_if_ui(ui, scene, out));
+    add_card("What if", "What if", what_if, FORM_WIDTH, &mut || what_if_form(ctx, scene, out));
+    cells.show("controls");
+    quotas_ui(ui, view, row, list_width);
 }
 
-fn popup(button: &Response, width: f32, add: &mut dyn FnMut(&mut Ui)) {
-    let page = button.ctx.content_rect();
-    // A popup that would stick out of the page covers the bar instead, so this one is anchored where it fits.
-    let (width, mut anchor) = (width.min(page.width() - 32.0), button.clone());
-    let left = (button.rect.center().x - width / 2.0).min(page.right() - width - 24.0).max(8.0);
-    anchor.rect = button.rect.translate(vec2(left - button.rect.left(), 0.0));
-    anchor.interact_rect = anchor.rect;
-    menu_with_width(&anchor, width, |ui| {
-        egui::Frame::new().inner_margin(8).show(ui, |ui| {
-            ui.reset_style();
-            ui.style_mut().wrap_mode = Some(TextWrapMode::Wrap);
-            ui.spacing_mut().item_spacing = vec2(GAP, 6.0);
-            ui.vertical(add);
-        });
-        Vec::new()
-    });
-}
-
-fn find_ui(ui: &mut Ui, scene: &ForecastScene, rect: Rect, out: &mut Outbox) {
-    let (view, id) = (&scene.forecast, Id::new("forecast search"));
-    // The view lags the keyboard by one frame, so the field keeps its own text while it has the focus.
-    let mut text =
-        ui.data(|data| data.get_temp::<Option<String>>(id)).flatten().unwrap_or_else(|| view.find.clone());
+/// Enter selects the job that was found.
+fn search_field(scene: &ForecastScene, width: f32) -> Element {
+    let view = &scene.forecast;
     let hint = match scene.live.queue_manager() {
-        _ if rect.width() < 250.0 => "Find a job",
+        _ if width < 250.0 => "Find a job",
         Some(_) => "Find a job by name or queue",
         None => "Find a job by ID, name or user",
     };
-    let field = search_field(ui, rect, &mut text, hint);
-    if text != view.find {
-        out.push(Intent::Now(NowIntent::Find(text.clone())));
-    }
-    if is_entered(ui, &field) && !view.is_stale {
-        out.push(Intent::Select(view.answer.as_ref().and_then(|answer| answer.job).map(Thing::Job)));
-    }
-    let typed = field.has_focus().then_some(text);
-    ui.data_mut(|data| data.insert_temp(id, typed));
+    let field = html::field(hint).sets(SEARCH, &view.find).controlled().set("data-wide", "");
+    let select = Intent::Select(view.answer.as_ref().and_then(|answer| answer.job).map(Thing::Job));
+    let submit =
+        (!view.is_stale).then(|| text("span", "").sends(&select).set("type", "submit").set("hidden", ""));
+    let lens = icon([path("M6 1.5a4.5 4.5 0 1 0 .01 0zM9.5 9.5l4 4")]);
+    let field = field.set("placeholder", hint).set("maxlength", 2_000);
+    group("div.search-field", [lens, field]).with(submit)
 }
 
-/// A segmented control that remembers its choice.
-fn choice_ui(ui: &mut Ui, name: &str, labels: &[&str]) -> usize {
-    let id = Id::new((name, labels.len()));
-    let before = ui.data(|data| data.get_temp(id)).unwrap_or(0);
-    let chosen = segmented(ui, labels, Some(before)).unwrap_or(before);
-    ui.data_mut(|data| data.insert_temp(id, chosen));
-    chosen
+/// A segmented control that remembers its choice while its card is open.
+fn choice(ctx: &Context, name: &str, labels: &[&str]) -> (Element, usize) {
+    let chosen = html::number(ctx, name).filter(|index| *index < labels.len()).unwrap_or(0);
+    let segments = labels
+        .iter()
+        .enumerate()
+        .map(|(index, label)| text("button", *label).sets(name, index).set("aria-pressed", index == chosen));
+    (group("div.segments", segments), chosen)
 }
 
-fn jobs_ui(ui: &mut Ui, scene: &ForecastScene, answer: &Answer, out: &mut Outbox) {
+fn jobs(ctx: &Context, scene: &ForecastScene, answer: &Answer, width: f32) -> Vec<Element> {
     let view = &*scene.forecast;
-    let labels = ["Queue order", "Longest waits", "Quotas"];
-    match (
-        choice_ui(ui, "forecast list", &labels[..2 + usize::from(view.queues.is_some())]),
-        view.queues.as_deref(),
-    ) {
-        (0, _) => {
-            ui.horizontal(|ui| {
-                if !view.is_about_queue && Control::new("Whole queue", Look::Outlined).add(ui).clicked() {
-                    out.push(Intent::Now(NowIntent::Find(String::new())));
-                    ui.close();
-                }
-                if Control::new("Copy table", Look::Outlined).add(ui).clicked() {
-                    ui.copy_text(crate::copy::tab_separated(&list::table(&scene.live, answer)));
-                    ui.close();
-                }
-            });
-            let list = List::new(ui, view, &scene.live, answer);
-            list.head_ui(ui);
-            list.rows_ui(ui, out);
-        }
-        (2, Some((caption, chart))) => {
-            ui.label(muted(ui, *caption));
+    let (order, chosen) = choice(ctx, "forecast list", &["Queue order", "Longest waits"]);
+    let quotas = view.queues.as_ref().map(|_| text("button.outlined", QUOTAS).opens_menu(QUOTAS));
+    let mut tools = group("div.inline", [order]).with(quotas);
+    let rows = if chosen == 0 {
+        let everything = Intent::Now(NowIntent::Find(String::new()));
+        let whole = (!view.is_about_queue).then(|| text("button.outlined", "Whole queue").sends(&everything));
+        let copy = text("button.outlined", "Copy table")
+            .set("data-copies", crate::copy::tab_separated(&list::table(&scene.live, answer)));
+        tools = tools.with(whole.into_iter().chain([copy]).map(Element::closes_menu));
+        list::rows(view, &scene.live, answer, width)
+    } else if answer.starved.is_empty() {
+        vec![text("p", "No jobs are waiting for resources.")]
+    } else {
+        lines(&answer.starved)
+    };
+    vec![tools, group("div.scroller", rows)]
+}
+
+/// The diagram of quotas is painted, as it is in Details.
+fn quotas_ui(ui: &Ui, view: &NowView, anchor: Rect, width: f32) {
+    let (ctx, id) = (ui.ctx(), Id::new(QUOTAS));
+    if html::is_menu_open(ctx, QUOTAS) {
+        html::close_menu(ctx);
+        Popup::open_id(ctx, id);
+    }
+    let Some((caption, chart)) = view.queues.as_deref() else { return };
+    let anchor = Rect::from_x_y_ranges(ctx.content_rect().x_range(), anchor.y_range());
+    let popup = Popup::new(id, ctx.clone(), anchor, ui.layer_id()).open_memory(None).align(RectAlign::TOP);
+    popup.gap(4.0).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
+        ui.set_width(width - 24.0);
+        scroll_area(anchor.top() - 28.0).show_with_keys(ui, |ui| {
+            ui.label(muted(ui, *caption)).heading();
             crate::queues::append(ui, chart);
-        }
-        _ if answer.starved.is_empty() => drop(ui.label("No jobs are waiting for resources.")),
-        _ => lines_ui(ui, &answer.starved, out),
-    }
-}
-
-fn what_if_ui(ui: &mut Ui, scene: &ForecastScene, out: &mut Outbox) {
-    let view = &*scene.forecast;
-    change_ui(ui, scene, out);
-    heading_ui(ui, "Try another policy");
-    let policies = if view.queues.is_some() { &QUEUE_POLICIES[..] } else { &POLICIES };
-    let (names, changes): (Vec<_>, Vec<_>) =
-        policies.iter().map(|&(name, text)| (name, Change(ChangeKind::Policy, text.to_owned()))).unzip();
-    if let Some(index) =
-        segmented(ui, &names, changes.iter().position(|change| view.changes.contains(change)))
-    {
-        out.push(Intent::Now(NowIntent::Try(changes[index].clone())));
-        ui.close();
-    }
-    let Some(answer) = &view.answer else { return };
-    reclaim_ui(ui, view, answer, out);
-    if !answer.remedies.is_empty() {
-        heading_ui(ui, "Changes that were tried for you");
-        lines_ui(ui, &answer.remedies, out);
-    }
-}
-
-fn heading_ui(ui: &mut Ui, text: &str) {
-    ui.add_space(GAP);
-    ui.label(strong(text, 15.0)).heading();
-}
-
-/// The form for a typed change. The popup closes once the change is accepted.
-fn change_ui(ui: &mut Ui, scene: &ForecastScene, out: &mut Outbox) {
-    ui.label(strong("What if I…", 15.0)).heading();
-    let (kind, verb, hint) = CHANGES[choice_ui(ui, "forecast change", &CHANGES.map(|change| change.1))];
-    let example = scene
-        .live
-        .fleet
-        .nodes()
-        .first()
-        .filter(|_| kind == ChangeKind::Drain)
-        .and_then(|node| host_list_example(&node.name));
-    let id = Id::new(("forecast change", verb));
-    let mut text: String = ui.data(|data| data.get_temp(id)).unwrap_or_default();
-    ui.horizontal(|ui| {
-        let field = text_field(&mut text, example.as_deref().unwrap_or(hint)).id(id).char_limit(2_000);
-        let field =
-            ui.add(field.desired_width(ui.available_width() - 90.0)).named(|| format!("What to {verb}"));
-        let is_filled = !text.trim().is_empty();
-        let is_pressed =
-            Control::new("Try", if is_filled { Look::Raised } else { Look::Disabled }).add(ui).clicked();
-        if is_filled && (is_pressed || is_entered(ui, &field)) {
-            let change = Change(kind, text.trim().to_owned());
-            if change.check(&scene.live).is_ok() {
-                ui.close();
-            }
-            out.push(Intent::Now(NowIntent::Try(change)));
-        }
+        });
     });
-    ui.data_mut(|data| data.insert_temp(id, text));
-    if let Some(problem) = &scene.forecast.problem {
-        ui.colored_label(UiColors::of(ui).bad, problem);
-    }
 }
 
-fn reclaim_ui(ui: &mut Ui, view: &NowView, answer: &Answer, out: &mut Outbox) {
-    let Some(report) = answer.queues.as_ref().filter(|report| report.now.has_teams()) else { return };
+fn what_if_form(ctx: &Context, scene: &ForecastScene, out: &mut Outbox) -> Vec<Element> {
+    let view = &*scene.forecast;
+    let mut parts = typed_change(ctx, scene, out);
+    let policies = if view.queues.is_some() { &QUEUE_POLICIES[..] } else { &POLICIES };
+    let policies = policies.iter().map(|&(name, policy)| {
+        let change = Change(ChangeKind::Policy, policy.to_owned());
+        let is_tried = view.changes.contains(&change);
+        try_button("button", name, change).set("aria-pressed", is_tried)
+    });
+    parts.extend([text("h3", "Try another policy"), group("div.segments", policies)]);
+    if let Some(answer) = &view.answer {
+        parts.extend(reclaim(view, answer));
+        parts.extend((!answer.remedies.is_empty()).then(|| text("h3", "Changes that were tried for you")));
+        parts.extend(lines(&answer.remedies));
+    }
+    parts
+}
+
+fn try_button(tag: &'static str, label: &str, change: Change) -> Element {
+    text(tag, label).sends(&Intent::Now(NowIntent::Try(change))).closes_menu()
+}
+
+/// The form for a typed change. The card closes once the change is accepted.
+fn typed_change(ctx: &Context, scene: &ForecastScene, out: &mut Outbox) -> Vec<Element> {
+    let (kinds, chosen) = choice(ctx, "forecast change", &CHANGES.map(|change| change.1));
+    let (kind, verb, hint) = CHANGES[chosen];
+    let node = scene.live.fleet.nodes().first().filter(|_| kind == ChangeKind::Drain);
+    let example = node.and_then(|node| host_list_example(&node.name));
+    let name = format!("What to {verb}");
+    let typed = html::value(ctx, &name).unwrap_or_default();
+    let is_filled = !typed.trim().is_empty();
+    if is_filled && html::was_set(ctx, TRY) {
+        let change = Change(kind, typed.trim().to_owned());
+        if change.check(&scene.live).is_ok() {
+            html::close_menu(ctx);
+        }
+        out.push(Intent::Now(NowIntent::Try(change)));
+    }
+    let field = html::input(&name, "").set("placeholder", example.as_deref().unwrap_or(hint));
+    let field = field.set("maxlength", 2_000).set("data-key", &name);
+    let submit = text("button", "Try").sets(TRY, "").set("type", "submit");
+    let submit = submit.set_some("aria-disabled", (!is_filled).then_some(true));
+    let problem =
+        scene.forecast.problem.as_ref().map(|problem| text("p.error", problem).set("role", "alert"));
+    [text("h3", "What if I…"), kinds, group("div.entry", [field, submit])]
+        .into_iter()
+        .chain(problem)
+        .collect()
+}
+
+fn reclaim(view: &NowView, answer: &Answer) -> Option<Element> {
+    let report = answer.queues.as_ref().filter(|report| report.now.has_teams())?;
     let change = Change(ChangeKind::Reclaim, if report.now.reclaims() { "off" } else { "on" }.to_owned());
     let about = "With reclaim, a team takes back its quota by preempting the jobs that borrowed it. In Kueue, the setting is reclaimWithinCohort.";
-    if !view.changes.contains(&change)
-        && intent_button(ui, &format!("Turn {} reclaim", change.1), Intent::Now(NowIntent::Try(change)), out)
-            .explained(about)
-            .clicked()
-    {
-        ui.close();
-    }
+    let label = format!("Turn {} reclaim", change.1);
+    (!view.changes.contains(&change)).then(|| try_button("button", &label, change).set("title", about))
 }
 
-fn lines_ui(ui: &mut Ui, lines: &[Line], out: &mut Outbox) {
-    for line in lines {
+fn lines(lines: &[Line]) -> Vec<Element> {
+    let entry = |line: &Line| {
         let action = match (&line.change, line.job) {
             (Some(change), _) => {
-                Some(("Try", change.to_string(), Intent::Now(NowIntent::Try(change.clone()))))
+                Some(try_button("button", "Try", change.clone()).set("aria-label", format!("Try {change}")))
             }
-            (None, job) => job.map(|job| ("Show", line.words.clone(), Intent::Select(Some(Thing::Job(job))))),
+            (None, job) => job.map(|job| {
+                let show = text("button", "Show").sends(&Intent::Select(Some(Thing::Job(job)))).closes_menu();
+                show.set("aria-label", format!("Show {}", line.words))
+            }),
         };
-        ui.horizontal_top(|ui| {
-            ui.vertical(|ui| {
-                ui.set_width(ui.available_width() - 80.0);
-                ui.spacing_mut().item_spacing.y = 0.0;
-                ui.label(&line.words);
-                ui.add(egui::Label::new(muted(ui, &line.detail)).selectable(true));
-            });
-            if let Some((verb, subject, intent)) = action
-                && intent_button(ui, verb, intent, out).named(|| format!("{verb} {subject}")).clicked()
-            {
-                ui.close();
-            }
-        });
-    }
+        group("div.entry", [group("div", [text("p", &line.words), text("p.muted", &line.detail)])])
+            .with(action)
+    };
+    lines.iter().map(entry).collect()
 }

@@ -4,14 +4,14 @@ mod bar;
 mod card;
 mod list;
 
-use egui::{Align2, Context, Painter, Rect, Stroke, pos2};
+use egui::{Align, Context, Painter, Rect, Stroke, pos2};
 use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_view::now::{Answer, NowView};
 use switchyard_view::scenes::forecast::{ForecastScene, try_label};
 
 pub(crate) use self::bar::controls_ui;
-use crate::control::{take_bottom, take_right};
-use crate::html::{self, Element, group, text};
+use crate::control::{take_bottom, take_right, text_size};
+use crate::html::{self, Element, group, label_scene, picture_text, text};
 use crate::scene_panel::block;
 use crate::ui_colors::UiColors;
 use crate::widgets::medium_font;
@@ -39,9 +39,9 @@ pub(crate) fn forecast_ui(ctx: &Context, scene: &ForecastScene, free: &mut Rect)
 /// Names a partition below its first and last rack, if those are in one row and fully within `free`.
 pub fn paint_partition(painter: &Painter, free: Rect, [first, last]: [Rect; 2], labels: &[String]) {
     let (racks, colors) = (first.union(last), UiColors::of_context(painter.ctx()));
-    let mut texts =
-        labels.iter().map(|label| painter.layout_no_wrap(label.clone(), medium_font(14.0), colors.muted));
-    let Some(text) = texts.find(|text| text.size().x <= racks.width()) else { return };
+    let fits =
+        |label: &&String| text_size(painter.ctx(), label, medium_font(14.0), f32::MAX).x <= racks.width();
+    let Some(label) = labels.iter().find(fits) else { return };
     let is_one_row = racks.height() < 1.3 * first.height();
     if !is_one_row || !free.contains_rect(racks) || free.width() < 600.0 || free.height() < 210.0 {
         return;
@@ -52,11 +52,8 @@ pub fn paint_partition(painter: &Painter, free: Rect, [first, last]: [Rect; 2], 
         vec![pos2(left, y - 6.0), pos2(left, y), pos2(right, y), pos2(right, y - 6.0)],
         Stroke::new(1.5, colors.faint),
     );
-    painter.galley(
-        Align2::CENTER_TOP.anchor_size(pos2(racks.center().x, y + 4.0), text.size()).min.round(),
-        text,
-        colors.muted,
-    );
+    let place = Rect::from_x_y_ranges(racks.x_range(), y + 4.0..=y + 22.0);
+    label_scene(painter.ctx(), place, picture_text(label, &medium_font(14.0), colors.muted, Align::Center));
 }
 
 fn column(scene: &ForecastScene) -> Element {

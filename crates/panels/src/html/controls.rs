@@ -4,6 +4,7 @@ use switchyard_actions::intent::{FullPage, Intent, LabIntent};
 use switchyard_actions::keymap::{Key, key_of};
 
 use super::Element;
+use crate::widgets::tooltip;
 
 impl Element {
     pub(crate) fn sends(self, intent: &Intent) -> Self {
@@ -16,6 +17,11 @@ impl Element {
         debug_assert_eq!(serde_json::from_str::<Vec<Intent>>(&json).ok().as_deref(), Some(intents));
         let key = intents.last().and_then(key_of).map(Key::aria_name);
         self.set("data-intents", json).set_some("aria-keyshortcuts", key)
+    }
+
+    /// Like `sends`, with a tooltip that also names the keyboard shortcut.
+    pub(crate) fn sends_explained(self, intent: &Intent, about: &str) -> Self {
+        self.sends(intent).set_some("title", (!about.is_empty()).then(|| tooltip(about, intent)))
     }
 
     /// Accepts both clicks of a double-click, here or on the controls within. Other controls ignore the second one.

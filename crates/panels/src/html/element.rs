@@ -23,6 +23,11 @@ pub(crate) fn group(tag: &'static str, children: impl IntoIterator<Item = Elemen
     text(tag, "").with(children)
 }
 
+/// Words that only a screen reader gets.
+pub(crate) fn unseen(words: impl Into<String>) -> Element {
+    text("span.unseen", words)
+}
+
 /// One of the symbols in `assets/pictures.svg`.
 pub(crate) fn picture(name: &str) -> Element {
     group("svg.picture", [text("use", "").set("href", format!("#picture-{name}"))]).set("aria-hidden", true)
@@ -46,6 +51,11 @@ impl Element {
     pub(crate) fn set(mut self, name: &'static str, value: impl Display) -> Self {
         self.attributes.push((name, value.to_string()));
         self
+    }
+
+    /// Sets a CSS variable to a length in logical pixels.
+    pub(crate) fn length(self, name: &'static str, length: f32) -> Self {
+        self.set(name, format!("{}px", length.round() as i32))
     }
 
     /// Makes this an image for screen readers.

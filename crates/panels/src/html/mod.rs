@@ -3,21 +3,27 @@
 //! A panel describes a [`Block`] of elements in every pass, and `web/shell/text/` shows it over the canvas. The browser owns
 //! the clicks and the focus of these elements, so egui has no widgets for them.
 
+mod cells;
 mod chart;
 mod controls;
 mod element;
+mod menu;
 mod overlay;
+mod scene;
 mod values;
 mod workspace;
 
 use egui::{Context, Id, LayerId, Order, Rect, Ui};
 
+pub(crate) use self::cells::{Cells, picture_text};
 pub(crate) use self::chart::{chart, hotspot, svg};
 pub use self::element::Element;
-pub(crate) use self::element::{group, icon, path, picture, text};
+pub(crate) use self::element::{group, icon, path, picture, text, unseen};
+pub(crate) use self::menu::{Menu, close_menu, is_menu_open, menu_choice, menu_item};
 pub(crate) use self::overlay::{Dialog, popup, show_overlay};
+pub(crate) use self::scene::{cover_scene, label_scene, place_over_scene};
 pub use self::values::set_value;
-pub(crate) use self::values::{edited, input, number, slider, value, was_set};
+pub(crate) use self::values::{Drag, edited, field, input, number, slider, value, was_set};
 pub(crate) use self::workspace::{Workspace, dropdown, pane, progress, table, table_row};
 use crate::access::Item;
 
@@ -64,6 +70,7 @@ pub(crate) fn show_keyed(ui: &Ui, name: &'static str, key: Id, rect: Rect, conte
 /// Ends the frame, and returns its blocks.
 pub fn take_blocks(ctx: &Context) -> Vec<Block> {
     let mut blocks: Vec<Block> = ctx.data_mut(|data| data.remove_temp(Id::NULL)).unwrap_or_default();
+    blocks.extend(scene::take_block(ctx));
     for block in &mut blocks {
         block.holes = holes(ctx, block.layer, block.rect);
         block.region.set_modality(ctx, block.layer);

@@ -28,8 +28,13 @@ pub fn set_value(ctx: &Context, name: String, text: String) {
 }
 
 pub(crate) fn value(ctx: &Context, name: &str) -> Option<String> {
+    value_if(ctx, name, &|_| true)
+}
+
+/// The value, if it is wanted. Otherwise this doesn't count as reading it.
+pub(super) fn value_if(ctx: &Context, name: &str, is_wanted: &dyn Fn(&str) -> bool) -> Option<String> {
     with_values(ctx, |values| {
-        let value = values.iter_mut().find(|value| value.name == name)?;
+        let value = values.iter_mut().find(|value| value.name == name && is_wanted(&value.text))?;
         value.is_read = true;
         Some(value.text.clone())
     })
@@ -60,17 +65,49 @@ pub(super) fn end_frame(ctx: &Context) {
 
 /// A field whose value is named after its label. The browser keeps what is typed over `initial`.
 pub(crate) fn input(label: &str, initial: impl Display) -> Element {
-    text("input", "")
-        .set("aria-label", label)
-        .set("autocomplete", "off")
-        .set("autocapitalize", "off")
-        .sets(label, initial)
+    field(label).sets(label, initial)
+}
+
+/// A field whose value still needs a name.
+pub(crate) fn field(label: &str) -> Element {
+    text("input", "").set("aria-label", label).set("autocomplete", "off").set("autocapitalize", "off")
 }
 
 /// A slider whose value is the index of one of its stops. `reading` is what that stop stands for.
 pub(crate) fn slider(label: &str, index: usize, stops: usize, reading: &str) -> Element {
+    range(label, stops, reading).sets(label, index).controlled()
+}
+
+fn range(label: &str, stops: usize, reading: &str) -> Element {
     let range = text("input", "").set("type", "range").set("max", stops.saturating_sub(1));
-    range.set("aria-label", label).set("aria-valuetext", reading).sets(label, index).controlled()
+    range.set("aria-label", label).set("aria-valuetext", reading)
+}
+
+/// The state of a slider that only takes effect when it is released.
+pub(crate) struct Drag<'a> {
+    label: &'a str,
+    /// The stop that the handle is on.
+    pub shown: usize,
+    /// Whether the handle was released in this frame.
+    pub is_released: bool,
+    is_held: bool,
+}
+
+impl<'a> Drag<'a> {
+    pub(crate) fn of(ctx: &Context, label: &'a str, current: usize) -> Self {
+        let released = edited(ctx, &format!("{label} released")).and_then(|stop| stop.parse().ok());
+        let held = value_if(ctx, label, &|stop| released.is_none() && stop.parse() != Ok(current));
+        let held = held.and_then(|stop| stop.parse().ok());
+        let shown = released.or(held).unwrap_or(current);
+        Drag { label, shown, is_released: released.is_some(), is_held: held.is_some() }
+    }
+
+    /// `reading` is what the shown stop stands for.
+    pub(crate) fn slider(&self, stops: usize, reading: &str) -> Element {
+        let range =
+            range(self.label, stops, reading).set("data-releases", format!("{} released", self.label));
+        if self.is_held { range } else { range.controlled() }.sets(self.label, self.shown)
+    }
 }
 
 impl Element {

@@ -70,7 +70,9 @@ pub(crate) fn areas(
             canvas.font = if view.location.has_slides() { 17.0 } else { 14.0 };
         }
         let plot = strip.chart.draw(&mut canvas).plot;
-        drawing::paint(ui, canvas);
+        let mut cells = html::Cells::new(ui);
+        drawing::add(&mut cells, canvas);
+        cells.show("strip");
         ui.interact(inner, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
         if room.is_interactive {
             time_axis = seek_ui(ui, strip, plot.into(), view.timeline.shown, out);

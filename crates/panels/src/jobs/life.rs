@@ -13,7 +13,7 @@ use crate::icons::paint_mark;
 use crate::inspector::{actions_ui, fields_ui};
 use crate::outbox::Outbox;
 use crate::page::PageView;
-use crate::scene_layout::stepper_ui;
+use crate::painted_inputs::stepper_ui;
 use crate::ui_colors::UiColors;
 use crate::widgets::{rule, strong_font};
 
@@ -33,7 +33,7 @@ pub(super) fn open_job_ui(ui: &mut Ui, page: &PageView, job: &OpenJob, color: Co
         let width = (row.width() + 8.0) / steppers.len() as f32;
         for choice in steppers {
             let cell = take_left(&mut row, width);
-            stepper_ui(ui, choice, cell.with_max_x(cell.right() - 8.0), true, out);
+            stepper_ui(ui, choice, cell.with_max_x(cell.right() - 8.0), out);
         }
     }
     let (view, id) = (&job.inspector, Id::new("all fields"));

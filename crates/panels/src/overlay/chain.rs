@@ -1,10 +1,11 @@
 //! The names and states below a chain of services, and the text on their panels and pipes.
 
-use egui::{Align2, Color32, FontId, Pos2, Rect, Theme, pos2, vec2};
+use egui::{Align, Align2, Color32, FontId, Pos2, Rect, Theme, pos2, vec2};
 use switchyard_actions::operations::chain::{Service, ServiceId, Status};
 
 use super::Overlay;
 use crate::control::SMALLEST_TEXT;
+use crate::html::{label_scene, picture_text};
 use crate::ui_colors::UiColors;
 use crate::widgets::{medium_font, strong_font};
 
@@ -91,7 +92,7 @@ impl Overlay {
         // A line of text has some empty space above and below its letters.
         let letters = rect.shrink2(vec2(0.0, 2.5));
         (!text.is_empty() && rect.width() <= room && self.has_room(letters)).then(|| {
-            self.painter.galley(rect.min.round(), galley, ink);
+            label_scene(self.painter.ctx(), letters, picture_text(text, font, ink, Align::Center));
             self.labels.push(letters);
             (text.to_owned(), letters)
         })

@@ -1,12 +1,12 @@
 //! What is drawn flat over a data hall: the pins on failed nodes, and a button with the name of each pod.
 
-use egui::{Align2, Area, Color32, Id, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2};
+use egui::{Align, Align2, Color32, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_view::layout::pins::Pin;
 
 use super::Overlay;
 use crate::control::{Control, Look};
-use crate::outbox::Outbox;
+use crate::html::{label_scene, picture_text, place_over_scene};
 use crate::ui_colors::UiColors;
 use crate::widgets::strong_font;
 
@@ -82,32 +82,30 @@ impl Overlay {
                 painter.line_segment([head - arm, head + arm], Stroke::new(2.0, Color32::WHITE));
             }
         }
-        painter.galley(pos2(text_left, head.y - text.size().y / 2.0), text, colors.text);
+        if has_name {
+            let place = Align2::LEFT_CENTER.anchor_size(pos2(text_left, head.y), text.size());
+            let anchor = if text_left > head.x { Align::Min } else { Align::Max };
+            label_scene(painter.ctx(), place, picture_text(&name, &strong_font(14.0), colors.text, anchor));
+        }
         let shown = pin.number.filter(|_| !has_name).map_or(name, |number| number.to_string());
         Some((shown, pill.union(Rect::from_center_size(foot, Vec2::splat(RADIUS)))))
     }
 
     /// A button that zooms in on a pod, which starts at the pod's front left corner. It is left out if it would cover anything.
     /// Returns its place.
-    pub fn pod_button(&mut self, pod: u32, name: &str, corner: Pos2, out: &mut Outbox) -> Option<Rect> {
-        let (free, id) = (self.free, Id::new(("pod", pod)));
+    pub fn pod_button(&mut self, pod: u32, name: &str, corner: Pos2) -> Option<Rect> {
+        let free = self.free;
         let rect = Rect::from_min_size(corner + vec2(4.0, -0.9 * BUTTON_HEIGHT), vec2(62.0, BUTTON_HEIGHT));
         // The front pods can reach just past the edge of the scene.
         let rect =
             rect.translate(vec2(0.0, (free.bottom() - 2.0 - rect.bottom()).clamp(-BUTTON_HEIGHT, 0.0)));
-        self.controls.retain(|(other, _)| *other != id);
         if !self.has_room(rect) || self.subjects.iter().any(|other| other.intersects(rect)) {
             return None;
         }
-        self.controls.push((id, rect));
-        Area::new(id).fixed_pos(rect.min).movable(false).constrain(false).fade_in(false).show(
-            self.painter.ctx(),
-            |ui| {
-                ui.set_min_size(rect.size());
-                let button = Control::new(name, Look::Raised).size(14.0);
-                button.sends(ui, rect, Intent::ShowPod(pod), "Zoom in on these racks. Esc zooms out.", out);
-            },
-        );
+        self.controls.push(rect);
+        let button = Control::new(name, Look::Raised).size(14.0).html().set("data-key", name);
+        let about = "Zoom in on these racks. Esc zooms out.";
+        place_over_scene(self.painter.ctx(), rect, button.sends_explained(&Intent::ShowPod(pod), about));
         Some(rect)
     }
 }

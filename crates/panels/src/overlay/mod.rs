@@ -2,6 +2,9 @@
 //!
 //! Callers add labels in order of importance. Each one keeps clear of the controls, the subjects and the labels before it, and is
 //! left out if it can't. At most three point at something. Plain names, such as those of racks and parts, come last.
+//!
+//! The words are HTML, so that the browser can translate them. Lines, and the letters and numbers that are part of an
+//! object, are painted.
 
 mod chain;
 mod hall;
@@ -36,7 +39,7 @@ pub struct Overlay {
     /// Racks and jobs, which a label covers only if there is no empty place nearby.
     pub scenery: Vec<Rect>,
     /// The controls and panels that reach into the scene.
-    controls: Vec<(Id, Rect)>,
+    controls: Vec<Rect>,
     labels: Vec<Rect>,
     /// How many more labels may point at something.
     remaining: usize,
@@ -53,12 +56,10 @@ impl Overlay {
             let layers = memory
                 .layer_ids()
                 .filter(|layer| layer.order == Order::Middle && memory.areas().is_visible(layer));
-            let areas = layers.filter_map(|layer| Some((layer.id, memory.area_rect(layer.id)?)));
+            let areas = layers.filter_map(|layer| memory.area_rect(layer.id));
             // An area over the whole scene, such as the one for drawing a partition, is transparent.
             areas
-                .filter(|(_, rect)| {
-                    rect.intersects(free.shrink(1.0)) && !rect.contains_rect(free.shrink(1.0))
-                })
+                .filter(|rect| rect.intersects(free.shrink(1.0)) && !rect.contains_rect(free.shrink(1.0)))
                 .collect()
         });
         let limit = if free.area() < SMALL_AREA { 1 } else { MAX_LABELS };
@@ -95,7 +96,7 @@ impl Overlay {
 
     /// The controls, and the labels so far.
     pub fn taken(&self) -> impl Iterator<Item = Rect> {
-        self.controls.iter().map(|(_, rect)| *rect).chain(self.labels.iter().copied())
+        self.controls.iter().chain(&self.labels).copied()
     }
 
     fn has_room(&self, rect: Rect) -> bool {

@@ -1,18 +1,15 @@
 //! The names that have a fixed place in the scene. One that has no room is left out.
 
-use std::sync::Arc;
-use switchyard_view::layout::inscriptions::{Ink, Inscription};
-
-use egui::{
-    Align2, Color32, CornerRadius, Galley, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2,
-};
+use egui::{Align, Align2, Color32, FontId, Painter, Pos2, Rect, Stroke, pos2, vec2};
 use switchyard_actions::intent::Palette;
 use switchyard_actions::mark::Mark;
+use switchyard_view::layout::inscriptions::{Ink, Inscription};
 use switchyard_view::layout::labels::{LabelKind, Surface};
 use switchyard_view::scene_state::Health;
 
 use super::Overlay;
-use crate::icons::paint_mark;
+use crate::html::{group, label_scene, picture_text, text};
+use crate::icons::mark_icon;
 use crate::ui_colors::{UiColors, ink_on};
 use crate::widgets::{medium_font, strong_font};
 
@@ -30,13 +27,14 @@ pub struct ScreenLabel {
 
 struct Placed {
     kind: LabelKind,
-    text: Arc<Galley>,
+    words: String,
+    font: FontId,
     rect: Rect,
     target: Option<Pos2>,
 }
 
 impl Overlay {
-    /// Paints the names that fit, and returns the text and place of each. `palette` has the colors of the jobs that they may be on.
+    /// Shows the names that fit, and returns the text and place of each. `palette` has the colors of the jobs that they may be on.
     pub fn names(&mut self, labels: &[ScreenLabel], palette: Palette) -> Vec<(String, Rect)> {
         let mut candidates: Vec<Placed> = labels
             .iter()
@@ -58,16 +56,16 @@ impl Overlay {
         for label in candidates {
             let counts = usize::from(label.kind == LabelKind::Circled);
             if counts <= self.remaining && self.has_room(label.rect) {
-                paint(&self.painter, &label, palette, UiColors::of_context(self.painter.ctx()));
+                show(&self.painter, &label, palette, UiColors::of_context(self.painter.ctx()));
                 self.remaining -= counts;
                 self.labels.push(label.rect);
-                painted.push((label.text.text().to_owned(), label.rect));
+                painted.push((label.words, label.rect));
             }
         }
         painted
     }
 
-    /// Paints the text that is part of an object. It can't move, so it goes first.
+    /// Shows the text that is part of an object. It can't move, so it goes first.
     pub fn inscriptions(&mut self, inscriptions: &[Inscription]) {
         let painter = self.painter.clone();
         let colors = UiColors::of_theme(egui::Theme::Dark);
@@ -78,11 +76,20 @@ impl Overlay {
                 Ink::Gold => colors.accent,
                 Ink::Fault => colors.bad,
             };
-            let text = painter.layout_no_wrap(text.clone(), strong_font(*size), color);
-            let rect = Rect::from_center_size(pos2(at.x, at.y), text.size());
+            let galley = painter.layout_no_wrap(text.clone(), strong_font(*size), color);
+            let rect = Rect::from_center_size(pos2(at.x, at.y), galley.size());
             let letters = rect.shrink2(vec2(0.5, 0.22 * rect.height()));
             if self.has_room(letters) {
-                painter.galley(rect.min, text, color);
+                // Only words need translating, and painting costs less.
+                if text.chars().filter(char::is_ascii_lowercase).count() > 2 {
+                    label_scene(
+                        painter.ctx(),
+                        letters,
+                        picture_text(text, &strong_font(*size), color, Align::Center),
+                    );
+                } else {
+                    painter.galley(rect.min, galley, color);
+                }
                 self.labels.push(letters);
             }
         }
@@ -101,7 +108,7 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
         }
         _ => medium_font(14.0),
     };
-    let text = painter.layout_no_wrap(words.to_owned(), font, Color32::PLACEHOLDER);
+    let text = painter.layout_no_wrap(words.to_owned(), font.clone(), Color32::PLACEHOLDER);
     // A line of text has some empty space above and below its letters.
     let size = text.size() - vec2(0.0, 4.0);
     let centered = Rect::from_center_size(at, size);
@@ -149,26 +156,20 @@ fn place(overlay: &Overlay, label: &ScreenLabel, words: &str) -> Option<Placed> 
     );
     (is_attached || !overlay.subjects.iter().any(|subject| subject.intersects(rect))).then_some(Placed {
         kind,
-        text,
+        words: words.to_owned(),
+        font,
         rect,
         target: label.target,
     })
 }
 
-fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors) {
-    let Placed { kind, text, rect, target } = label;
-    let mut corner = rect.center() - text.size() / 2.0;
-    let frame = |radius, fill, line| {
-        painter.rect(*rect, CornerRadius::same(radius), fill, Stroke::new(1.0, line), StrokeKind::Inside);
-    };
+fn show(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors) {
+    let Placed { kind, words, font, rect, target } = label;
     match *kind {
         LabelKind::Trouble(health) => {
-            frame(4, colors.panel.gamma_multiply(0.85), colors.line);
-            corner.x = rect.left() + 5.0;
-            if let Some(mark) = mark_of(health) {
-                let at = pos2(rect.right() - 9.0, rect.center().y);
-                paint_mark(painter, Rect::from_center_size(at, Vec2::splat(11.0)), mark, colors);
-            }
+            let tag = group("div.trouble", [text("b", words)])
+                .with(mark_of(health).map(|mark| mark_icon(mark, colors)));
+            return label_scene(painter.ctx(), *rect, tag.length("--size", font.size));
         }
         LabelKind::Pointer if let Some(target) = *target => {
             let foot = rect.right_bottom() + vec2(-6.0, 2.0);
@@ -186,13 +187,7 @@ fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors)
                 .line_segment([rect.left_center() - vec2(4.0, 0.0), target], Stroke::new(1.2, colors.muted));
             painter.circle(target, 3.0, Color32::WHITE, Stroke::new(1.0, Color32::BLACK));
         }
-        LabelKind::OnPart(_) => {}
-        // A thin outline in the background's color keeps the text readable over lines.
-        _ => {
-            for offset in [Vec2::LEFT, Vec2::RIGHT, Vec2::UP, Vec2::DOWN] {
-                painter.galley(corner + offset, Arc::clone(text), colors.backdrop.gamma_multiply(0.7));
-            }
-        }
+        _ => {}
     }
     let ink = match kind {
         LabelKind::Leader => colors.leader_text,
@@ -203,10 +198,21 @@ fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColors)
         LabelKind::OnPart(Surface::Job(color)) => {
             ink_on(UiColors::of_theme(egui::Theme::Dark).job(palette, *color))
         }
-        LabelKind::Replica | LabelKind::Majority | LabelKind::Head | LabelKind::Trouble(_) => colors.text,
+        LabelKind::Replica | LabelKind::Majority | LabelKind::Head => colors.text,
         _ => colors.muted,
     };
-    painter.galley(corner, Arc::clone(text), ink);
+    let anchor = match kind {
+        LabelKind::Pointer | LabelKind::Bracket | LabelKind::Row => Align::Max,
+        LabelKind::Leader | LabelKind::Replica | LabelKind::Aside => Align::Min,
+        _ => Align::Center,
+    };
+    // A thin outline in the background's color keeps the text readable over lines.
+    let outline = (!matches!(kind, LabelKind::OnPart(_))).then_some("");
+    label_scene(
+        painter.ctx(),
+        *rect,
+        picture_text(words, font, ink, anchor).set_some("data-outlined", outline),
+    );
 }
 
 const fn mark_of(health: Health) -> Option<Mark> {

@@ -1,12 +1,14 @@
 //! The boxed labels and the arrows that point into the scene.
 
 use egui::epaint::CubicBezierShape;
-use egui::{Color32, FontId, Id, Painter, Pos2, Rect, Shape, Stroke, StrokeKind, Vec2, pos2, vec2};
+use egui::{Color32, FontId, Id, Painter, Pos2, Rect, Shape, Stroke, Vec2, pos2, vec2};
 use switchyard_view::captions::{Anchor, Tone};
 use switchyard_view::scene_notes::{Priority, SceneNote};
 
 use super::Overlay;
 use super::placement::{Slot, Surroundings, covered, leader_line};
+use crate::control::text_size;
+use crate::html::{group, label_scene, text};
 use crate::ui_colors::UiColors;
 use crate::widgets::strong_font;
 
@@ -37,7 +39,7 @@ impl Overlay {
         self.subjects.extend((0..=24_u8).map(|step| around(f32::from(step) / 24.0, 6.0)));
     }
 
-    /// Paints a note about `subject` if there is room for it, and returns its place.
+    /// Shows a note about `subject` if there is room for it, and returns its place.
     pub fn note(&mut self, SceneNote { note, detail, priority }: &SceneNote, subject: Rect) -> Option<Rect> {
         if self.remaining == 0 && *priority != Priority::Required || !self.free.intersects(subject) {
             return None;
@@ -46,13 +48,14 @@ impl Overlay {
         let subject =
             self.arrows.iter().find(|(from, _)| *from == subject).map_or(subject, |(_, arrow)| *arrow);
         let width = (self.free.width() - 32.0).min(300.0);
-        let title = painter.layout(note.text.clone(), strong_font(14.0), colors.text, width);
-        let detail = (!detail.is_empty() && (self.free.size() - ROOMY).min_elem() >= 0.0)
-            .then(|| painter.layout(detail.clone(), FontId::proportional(14.0), colors.muted, width));
-        let below = detail.as_ref().map_or(Vec2::ZERO, |detail| detail.size());
+        let title = text_size(painter.ctx(), &note.text, strong_font(14.0), width);
+        let detail =
+            Some(detail).filter(|detail| !detail.is_empty() && (self.free.size() - ROOMY).min_elem() >= 0.0);
+        let below = detail
+            .map_or(Vec2::ZERO, |detail| text_size(painter.ctx(), detail, FontId::proportional(14.0), width));
         let (votes, needed) = note.votes.unwrap_or_default();
         let ballots = if needed > 0 { needed as f32 * BALLOT + 3.0 } else { 0.0 };
-        let size = vec2(ballots + title.size().x.max(below.x), title.size().y + below.y) + 2.0 * PADDING;
+        let size = vec2(ballots + title.x.max(below.x), title.y + below.y) + 2.0 * PADDING;
         let rect = self.place_note(size, subject, note.anchor, *priority)?;
 
         let ink = if note.tone == Tone::Plain { colors.muted } else { colors.tone(note.tone) };
@@ -63,24 +66,13 @@ impl Overlay {
         if !subject.is_positive() {
             painter.circle(line[1], 2.5, colors.backdrop, Stroke::new(1.2, ink));
         }
-        painter.rect(
+        let ballots = (0..needed).map(|vote| text(if vote < votes { "i.cast" } else { "i" }, ""));
+        let words = group("div", [text("b", &note.text)]).with(detail.map(|detail| text("p", detail)));
+        label_scene(
+            painter.ctx(),
             rect,
-            6.0,
-            colors.backdrop.gamma_multiply(0.95),
-            Stroke::new(1.0, ink),
-            StrokeKind::Inside,
+            group("div.scene-note", ballots).with([words]).set("--tone", ink.to_hex()),
         );
-        for vote in 0..needed {
-            let middle = rect.left_center() + vec2(PADDING.x + 6.0 + vote as f32 * BALLOT, 0.0);
-            let fill = if vote < votes { ink } else { Color32::TRANSPARENT };
-            let ballot = Rect::from_center_size(middle, Vec2::splat(12.0));
-            painter.rect(ballot, 2.0, fill, Stroke::new(1.5, ink), StrokeKind::Inside);
-        }
-        let corner = (rect.min + PADDING + vec2(ballots, 0.0)).round();
-        if let Some(detail) = detail {
-            painter.galley(corner + vec2(0.0, title.size().y), detail, colors.muted);
-        }
-        painter.galley(corner, title, colors.text);
         Some(rect)
     }
 
@@ -183,6 +175,6 @@ mod tests {
         let all = [Priority::Optional, Priority::Normal, Priority::Required];
         assert_eq!(placed(&all, |overlay| overlay.scenery.push(overlay.free)), [false, true, true]);
         assert_eq!(placed(&all, |overlay| overlay.subjects.push(overlay.free)), [false, false, true]);
-        assert_eq!(placed(&all, |overlay| overlay.controls.push((Id::NULL, overlay.free))), [false; 3]);
+        assert_eq!(placed(&all, |overlay| overlay.controls.push(overlay.free)), [false; 3]);
     }
 }

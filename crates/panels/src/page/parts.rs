@@ -9,7 +9,7 @@ use switchyard_view::diagram::DiagramView;
 use switchyard_view::embed::Controls;
 
 use super::{PageUi, PageView, Stage, area, layer, panel};
-use crate::action_bar::{BarOutput, action_bar_ui};
+use crate::action_bar::action_bar_ui;
 use crate::caption::{caption_height, caption_room, caption_ui};
 use crate::cards::CardPlaces;
 use crate::header::{HeaderPlaces, header_ui};
@@ -206,18 +206,18 @@ impl<'a> Parts<'a> {
         is_animated
     }
 
-    /// Draws the action bar and the header.
-    pub(super) fn draw_bars(&self, out: &mut Outbox) -> BarOutput {
+    /// Draws the action bar and the header. Returns the timeline's place, if that is inside the bar.
+    pub(super) fn draw_bars(&self, out: &mut Outbox) -> Option<Rect> {
         let &Parts { ctx, view, layout, stage, .. } = self;
-        let mut bar = BarOutput::default();
+        let mut timeline = None;
         if let Some(place) = layout.bar {
-            panel(ctx, "actions", place, |ui| bar = action_bar_ui(ui, view, &layout, stage.around, out));
+            panel(ctx, "actions", place, |ui| timeline = action_bar_ui(ui, view, &layout, stage.around, out));
         }
         if layout.header.is_some() {
             area(ctx, "navigation", HeaderPlaces::of(ctx).buttons, Frame::NONE, |ui| header_ui(ui, view));
             ctx.set_sublayer(layer("caption"), layer("navigation"));
         }
-        bar
+        timeline
     }
 
     /// The cards explain the scene, so they go when it does.
@@ -233,18 +233,18 @@ impl<'a> Parts<'a> {
     }
 
     /// `place` is what the cards have left for the metrics.
-    pub(super) fn draw_metrics(&self, place: Rect, free: Rect, out: &mut Outbox) {
+    pub(super) fn draw_metrics(&self, place: Rect, free: Rect) {
         let &Parts { ctx, view, contents, layout, stage, backdrop, .. } = self;
         let lead = view.scene.lead.as_ref().filter(|_| contents.lead && !is_row(place));
         let is_opaque = stage.is_zoomed || layout.diagram.is_some() || place.top() >= free.bottom();
         let fill = backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
         area(ctx, "metrics", place, Frame::new().fill(fill), |ui| {
             if let Some(lead) = lead {
-                column_ui(ui, view, lead, out);
+                column_ui(ui, view, lead);
             } else if !contents.focused {
                 let has_changes =
                     self.is_interactive() && layout.kind != LayoutKind::Phone && self.lists_changes();
-                metrics_ui(ui, view, has_changes, out);
+                metrics_ui(ui, view, has_changes);
             }
         });
     }
@@ -284,7 +284,7 @@ impl<'a> Parts<'a> {
     }
 
     /// Draws Add a job if the queue is in view.
-    pub(super) fn draw_add_job(&self, free: Rect, out: &mut Outbox) {
+    pub(super) fn draw_add_job(&self, free: Rect) {
         let &Parts { ctx, view, caption, contents, layout, is_overview, .. } = self;
         let has_queue = is_overview
             && view.scene.name.is_none()
@@ -301,7 +301,7 @@ impl<'a> Parts<'a> {
             && view.location.layers().pen.is_none()
             && !view.location.is_in_replay()
         {
-            add_job_area(ctx, free, out);
+            add_job_area(ctx, free);
         }
     }
 }

@@ -1,20 +1,17 @@
 //! Arranges a scene's controls in the action bar, and Add a job beside the queue.
 
-use egui::{Context, Frame, Rangef, Rect, Sense, Ui, vec2};
+use egui::{Context, Frame, Rangef, Rect, Ui, vec2};
 use switchyard_actions::intent::{CutDirection, Intent};
 use switchyard_actions::operations::Failure;
 use switchyard_view::layout::home::corner_button;
 use switchyard_view::scenes::{Button, ButtonIcon, Choice, SceneControl, SceneView};
 
-use super::inputs::{menu_button_ui, segments_ui, slider_ui, stepper_ui, switch_ui};
-use crate::access::Accessible;
-use crate::control::{
-    Control, Look, menu, menu_item, paint_frame, take_bottom, take_left, take_right, take_top,
-};
+use super::inputs::{add_menu, add_segments, slider, stepper, switch};
+use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top};
+use crate::html::{Cells, Menu, group, menu_item};
 use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::area;
-use crate::ui_colors::UiColors;
 
 const GAP: f32 = 8.0;
 /// The gap on a small page.
@@ -43,23 +40,26 @@ const fn minor_slider(control: &SceneControl) -> Option<&Choice> {
     }
 }
 
-/// Draws the controls in one row, or in two if `room` is high enough. A main control that comes first then has a row to itself.
+/// Shows the controls in one row, or in two if `room` is high enough. A main control that comes first then has a row to itself.
 pub(crate) fn controls_ui(ui: &Ui, scene: &SceneView, mut room: Rect, has_add_job: bool, out: &mut Outbox) {
     let add_job = has_add_job.then_some(SceneControl::Button(Button::ADD_JOB));
     let is_one_row = room.height() < 80.0;
     let has_sliders = !has_add_job && (!is_one_row || room.width() >= ROOMY);
     let own = scene.controls.iter().filter(|control| has_sliders || minor_slider(control).is_none());
     let controls: Vec<_> = own.chain(&add_job).collect();
+    let mut cells = Cells::new(ui);
     if is_one_row {
-        return row_ui(ui, &controls, room, Row::Centered { can_draw: scene.cover.is_none() }, out);
+        add_row(&mut cells, &controls, room, Row::Centered { can_draw: scene.cover.is_none() }, out);
+    } else {
+        let (first, second) = controls.split_at(match controls.first() {
+            Some(SceneControl::Button(_)) | None => controls.len().div_ceil(2),
+            Some(_) => 1,
+        });
+        let height = (room.height() - SMALL_GAP) / 2.0;
+        add_row(&mut cells, first, take_top(&mut room, height), Row::Stretched, out);
+        add_row(&mut cells, second, take_bottom(&mut room, height), Row::Stretched, out);
     }
-    let (first, second) = controls.split_at(match controls.first() {
-        Some(SceneControl::Button(_)) | None => controls.len().div_ceil(2),
-        Some(_) => 1,
-    });
-    let height = (room.height() - SMALL_GAP) / 2.0;
-    row_ui(ui, first, take_top(&mut room, height), Row::Stretched, out);
-    row_ui(ui, second, take_bottom(&mut room, height), Row::Stretched, out);
+    cells.show("controls");
 }
 
 /// The least width that a control needs, and the width that it prefers. Neither depends on its value.
@@ -82,8 +82,8 @@ fn widths(ui: &Ui, control: &SceneControl) -> Rangef {
     }
 }
 
-fn row_ui(ui: &Ui, controls: &[&SceneControl], room: Rect, kind: Row, out: &mut Outbox) {
-    let stretches = kind == Row::Stretched;
+fn add_row(cells: &mut Cells<'_>, controls: &[&SceneControl], room: Rect, kind: Row, out: &mut Outbox) {
+    let (ui, stretches) = (cells.ui, kind == Row::Stretched);
     let widths: Vec<Rangef> = controls.iter().map(|control| widths(ui, control)).collect();
     let gap = if room.width() < 470.0 || stretches { SMALL_GAP } else { GAP };
     let least = widths.iter().map(|width| width.min + gap).sum::<f32>() - gap;
@@ -99,14 +99,16 @@ fn row_ui(ui: &Ui, controls: &[&SceneControl], room: Rect, kind: Row, out: &mut 
                     && growth >= 0.25
                     && kind == (Row::Centered { can_draw: true }) =>
             {
-                partition_ui(ui, button, cell, growth, out);
+                add_partition(cells, button, cell, growth);
             }
-            SceneControl::Button(button) => button_ui(ui, button, cell, growth, out),
-            SceneControl::Switch { switch, is_main } => switch_ui(ui, switch, *is_main, cell, out),
-            SceneControl::Slider(choice) => slider_ui(ui, choice, cell, out),
-            SceneControl::Stepper(choice) => stepper_ui(ui, choice, cell, true, out),
-            SceneControl::Segments(choice) => segments_ui(ui, choice, cell, out),
-            SceneControl::Menu(menu) => menu_button_ui(ui, menu, Look::Raised, cell, out),
+            SceneControl::Button(button) => add_button(cells, button, cell, growth),
+            SceneControl::Switch { switch: view, is_main } => {
+                cells.add(cell, switch(ui, view, *is_main, cell.width()));
+            }
+            SceneControl::Slider(choice) => cells.add(cell, slider(ui, choice, cell.width(), out)),
+            SceneControl::Stepper(choice) => cells.add(cell, stepper(choice, true)),
+            SceneControl::Segments(choice) => add_segments(cells, choice, cell),
+            SceneControl::Menu(menu) => add_menu(cells, menu, Look::Raised, cell),
         }
     }
 }
@@ -143,34 +145,38 @@ fn fitted(ui: &Ui, button: &Button, look: Look, cell: Rect, growth: f32) -> Cont
     }
 }
 
-fn button_ui(ui: &Ui, button: &Button, cell: Rect, growth: f32, out: &mut Outbox) {
+fn add_button(cells: &mut Cells<'_>, button: &Button, cell: Rect, growth: f32) {
     let look = if button.is_main { Look::Gold } else { Look::Raised };
-    fitted(ui, button, look, cell, growth).sends(ui, cell, button.intent.clone(), button.about, out);
+    cells.button(cell, fitted(cells.ui, button, look, cell, growth), &button.intent, button.about);
 }
 
 /// Partition the network, with an arrow that offers to draw the partition instead.
-fn partition_ui(ui: &Ui, button: &Button, mut cell: Rect, growth: f32, out: &mut Outbox) {
+fn add_partition(cells: &mut Cells<'_>, button: &Button, cell: Rect, growth: f32) {
     const NAME: &str = "More ways to partition";
-    paint_frame(ui, &ui.interact(cell, ui.id().with("partition"), Sense::hover()), Look::Raised);
-    let arrow = take_right(&mut cell, ARROW_WIDTH);
-    fitted(ui, button, Look::Plain, cell, growth).sends(ui, cell, button.intent.clone(), button.about, out);
-    ui.painter().vline(arrow.left(), arrow.y_range().shrink(10.0), (1.0, UiColors::of(ui).line_strong));
-    let arrow = Control::icon_only(NAME, Icon::Down, Look::Plain).show(ui, ui.id().with(NAME), arrow);
-    menu(&arrow.on_hover_text(NAME), |ui| {
-        let about = "Draw a line between hosts, or circle a group of them, to cut them off from the rest";
+    const ABOUT: &str = "Draw a line between hosts, or circle a group of them, to cut them off from the rest";
+    let (ui, mut rest) = (cells.ui, cell);
+    let anchor = take_right(&mut rest, ARROW_WIDTH);
+    let main = fitted(ui, button, Look::Plain, rest, growth).shrunk(ui, rest.width()).html();
+    let items = &mut || {
         [("Draw a partition", CutDirection::Both), ("Draw a one-way partition", CutDirection::Out)]
-            .map(|(label, direction)| {
-                menu_item(ui, label, Intent::TakePen(Some(direction)), out).explained(about)
-            })
+            .map(|(label, direction)| menu_item(label, &Intent::TakePen(Some(direction))).set("title", ABOUT))
             .into()
-    });
+    };
+    let arrow = Control::icon_only(NAME, Icon::Down, Look::Plain).html().set("title", NAME);
+    let arrow = Menu { name: NAME, width: 256.0, items }.opened_by(ui.ctx(), arrow, anchor);
+    let main = main.sends_explained(&button.intent, button.about).repeats();
+    cells.add(cell, group("div.split-button", [main, arrow]).length("--arrow-width", ARROW_WIDTH));
 }
 
-/// Draws Add a job in the corner of the scene where the queue ends.
-pub(crate) fn add_job_area(ctx: &Context, free: Rect, out: &mut Outbox) {
+/// Shows Add a job in the corner of the scene where the queue ends.
+pub(crate) fn add_job_area(ctx: &Context, free: Rect) {
     let [size, margin] = corner_button(free.width()).map(|lengths| vec2(lengths.x, lengths.y));
     // Only the large button has room for its icon.
     let growth = if size.x >= 100.0 { 1.0 } else { 0.0 };
     let rect = Rect::from_min_size(free.left_bottom() + vec2(margin.x, -size.y - margin.y), size);
-    area(ctx, "add job", rect, Frame::NONE, |ui| button_ui(ui, &Button::ADD_JOB, rect, growth, out));
+    area(ctx, "add job", rect, Frame::NONE, |ui| {
+        let mut cells = Cells::new(ui);
+        add_button(&mut cells, &Button::ADD_JOB, rect, growth);
+        cells.show("add job");
+    });
 }

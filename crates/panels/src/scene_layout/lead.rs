@@ -1,23 +1,21 @@
 //! A scene's leading number and its prediction, in the column beside the scene or in the strip.
 
-use egui::{
-    Align, Align2, Color32, CursorIcon, FontId, Rect, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo,
-    WidgetType, vec2,
-};
+use egui::{Color32, FontId, Rect, Sense, Stroke, Ui, Vec2, vec2};
 use switchyard_view::legend::LegendView;
 use switchyard_view::metrics::{Metric, Sparkline};
-use switchyard_view::scenes::{Lead, LeadOfPair, Prediction, StripChart};
+use switchyard_view::scenes::{Lead, LeadOfPair, StripChart};
 
+use super::paragraphs::Paragraphs;
 use crate::access::Accessible;
 use crate::changes;
-use crate::control::{Control, Look, paint_note, paint_text, take_bottom, take_left, take_top, wrapped};
+use crate::control::{Control, Look, take_bottom, take_left, take_top};
 use crate::drawing::{self, paint_legend};
+use crate::html::{Cells, Element, group, text, unseen};
 use crate::metric_charts::paint_sparkline;
-use crate::metrics::{LAB_HEIGHT, charts_ui, cost_ui, is_large_column, lab_ui};
-use crate::outbox::Outbox;
+use crate::metrics::{LAB_HEIGHT, add_charts, is_large_column, lab_ui};
+use crate::numbers::add_cost;
 use crate::page::PageView;
 use crate::ui_colors::UiColors;
-use crate::widgets::{medium_font, strong_font};
 
 pub(super) const ROW_HEIGHT: f32 = 92.0;
 const KEY_HEIGHT: f32 = 72.0;
@@ -32,47 +30,55 @@ pub(super) const fn row_height(lead: &Lead) -> f32 {
 }
 
 /// The number on the left, and the chart or the prediction on the right.
-pub(super) fn row_ui(ui: &Ui, lead: &Lead, mut row: Rect, is_interactive: bool, out: &mut Outbox) {
+pub(super) fn add_row(cells: &mut Cells<'_>, lead: &Lead, mut row: Rect, is_interactive: bool) {
     let width = (0.36 * row.width()).clamp(if lead.pair.is_some() { 160.0 } else { 144.0 }, 260.0);
     let mut numbers = take_left(&mut row, width).with_max_x(row.left() - 12.0);
     if let Some(second) = &lead.second {
-        cost_ui(ui, &lead.number, take_top(&mut numbers, 44.0), 20.0);
-        cost_ui(ui, second, numbers, 20.0);
+        add_cost(cells, &lead.number, take_top(&mut numbers, 44.0), 20.0);
+        add_cost(cells, second, numbers, 20.0);
     } else {
-        cost_ui(ui, &lead.number, numbers, 26.0);
+        add_cost(cells, &lead.number, numbers, 26.0);
     }
     if let Some(chart) = &lead.chart {
         let width = if row.width() >= 400.0 && lead.pair.is_none() { 240.0 } else { row.width() };
-        chart_ui(ui, &**chart, take_left(&mut row, width).with_max_y(row.bottom() - 4.0));
+        add_chart(cells, &**chart, take_left(&mut row, width).with_max_y(row.bottom() - 4.0));
         take_left(&mut row, 16.0);
     }
     if row.width() >= 100.0 {
         let size = if row.width() < 300.0 { 14.0 } else { 16.0 };
-        advice_ui(ui, lead, &mut row, size, is_interactive, out);
+        let mut paragraphs = Paragraphs::new(cells.ui, row);
+        paragraphs.add_advice(lead, size, is_interactive);
+        paragraphs.place(cells, row.bottom());
     }
 }
 
 /// The lead at the top, and the usual metrics and Your changes at the bottom.
-pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox) {
-    let (room, colors) = (ui.max_rect(), UiColors::of(ui));
+pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead) {
+    let mut cells = Cells::new(ui);
+    add_column(&mut cells, view, lead);
+    cells.show("metrics");
+}
+
+fn add_column(cells: &mut Cells<'_>, view: &PageView, lead: &Lead) {
+    let (ui, room, colors) = (cells.ui, cells.ui.max_rect(), UiColors::of(cells.ui));
     let is_large = is_large_column(room);
     let mut rest = room.shrink2(if is_large { vec2(20.0, 12.0) } else { vec2(10.0, 8.0) });
     if view.metrics.changes.can_undo {
-        changes::menu_button_ui(ui, view, take_bottom(&mut rest, 28.0).translate(vec2(8.0, 0.0)), out);
+        changes::add_menu_button(cells, view, take_bottom(&mut rest, 28.0).translate(vec2(8.0, 0.0)));
     }
     if let Some(pair) = &lead.pair {
-        return pair_column_ui(ui, &view.legend, (lead, pair), rest, is_large, out);
+        return add_pair_column(cells, &view.legend, (lead, pair), rest, is_large);
     }
     if view.scene.name.is_none() && is_large {
-        key_ui(ui, &view.legend, true, take_bottom(&mut rest, KEY_HEIGHT));
+        cells.add(take_bottom(&mut rest, KEY_HEIGHT), scene_key(colors, &view.legend, true));
         let height = (rest.height() - LEAD_HEIGHT - LAB_HEIGHT).min(280.0);
-        charts_ui(ui, &view.metrics, take_bottom(&mut rest, height).shrink2(vec2(0.0, 4.0)));
+        add_charts(cells, &view.metrics, take_bottom(&mut rest, height).shrink2(vec2(0.0, 4.0)));
     } else {
         let height = if is_large { 28.0 } else { 22.0 };
         let mut rows = take_bottom(&mut rest, 2.0 * height + 8.0);
         ui.painter().hline(rows.x_range(), take_top(&mut rows, 6.0).top(), Stroke::new(1.0, colors.line));
         for metric in [&view.metrics.pending, &view.metrics.utilization] {
-            metric_row_ui(ui, metric, take_top(&mut rows, height));
+            add_metric_row(cells, metric, take_top(&mut rows, height));
         }
     }
     let (size, gap) = match is_large {
@@ -80,7 +86,7 @@ pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox)
         false => (24.0, 4.0),
     };
     for number in [&lead.number].into_iter().chain(&lead.second) {
-        rest.min.y = cost_ui(ui, number, rest, size) + gap;
+        rest.min.y = add_cost(cells, number, rest, size) + gap;
     }
     if let Some(table) = &view.scene.table {
         if is_large {
@@ -93,144 +99,81 @@ pub(crate) fn column_ui(ui: &Ui, view: &PageView, lead: &Lead, out: &mut Outbox)
         && rest.width() >= 170.0
         && rest.height() >= lead.parts.len() as f32 * PART_HEIGHT + chart_height + PREDICTION_HEIGHT + 30.0
     {
-        parts_ui(ui, lead, &mut rest);
+        add_parts(cells, lead, &mut rest);
         take_top(&mut rest, gap);
     }
     if let Some(chart) = lead.chart.as_ref().filter(|_| rest.height() >= chart_height) {
-        chart_ui(ui, &**chart, take_top(&mut rest, chart_height));
+        add_chart(cells, &**chart, take_top(&mut rest, chart_height));
         take_top(&mut rest, gap);
     }
-    advice_ui(ui, lead, &mut rest, if is_large { 15.0 } else { 14.0 }, true, out);
+    let mut paragraphs = Paragraphs::new(ui, rest);
+    paragraphs.add_advice(lead, if is_large { 15.0 } else { 14.0 }, true);
     if is_large {
-        take_top(&mut rest, 6.0);
-        paragraph_ui(ui, lead.footnote, &mut rest, FontId::proportional(14.0), colors.muted);
-        if rest.height() >= LAB_HEIGHT {
+        paragraphs.add(text("p.muted", lead.footnote), FontId::proportional(14.0), 6.0);
+        if paragraphs.rest.height() >= LAB_HEIGHT {
             lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
         }
     }
+    paragraphs.place(cells, rest.bottom());
 }
 
 /// The column for two sides. The key and the lab only get the room that the explanation leaves.
-fn pair_column_ui(
-    ui: &Ui,
+fn add_pair_column(
+    cells: &mut Cells<'_>,
     legend: &LegendView,
     (lead, pair): (&Lead, &LeadOfPair),
     mut rest: Rect,
     is_large: bool,
-    out: &mut Outbox,
 ) {
-    let colors = UiColors::of(ui);
-    rest.min.y = cost_ui(ui, &lead.number, rest, if is_large { 46.0 } else { 24.0 }) + 6.0;
+    let ui = cells.ui;
+    rest.min.y = add_cost(cells, &lead.number, rest, if is_large { 46.0 } else { 24.0 }) + 6.0;
     if let Some(chart) = &lead.chart {
-        chart_ui(ui, &**chart, take_top(&mut rest, if is_large { 96.0 } else { 82.0 }));
+        add_chart(cells, &**chart, take_top(&mut rest, if is_large { 96.0 } else { 82.0 }));
     }
     if let Some(action) = pair.action.as_ref().filter(|_| rest.height() >= 30.0) {
         let link = Control::new(&action.label, Look::Outlined).size(14.0);
-        let place = take_left(&mut take_top(&mut rest, 30.0), link.width(ui));
-        link.sends(ui, place, action.intent.clone(), "", out);
+        cells.button(take_left(&mut take_top(&mut rest, 30.0), link.width(ui)), link, &action.intent, "");
     }
-    for paragraph in lead.explanation.lines().filter(|line| !line.is_empty()) {
-        take_top(&mut rest, 10.0);
-        paragraph_ui(
-            ui,
-            paragraph,
-            &mut rest,
+    let mut paragraphs = Paragraphs::new(ui, rest);
+    for paragraph in lead.explanation.lines() {
+        paragraphs.add(
+            text("p.muted", paragraph),
             FontId::proportional(if is_large { 15.0 } else { 14.0 }),
-            colors.muted,
+            10.0,
         );
     }
-    if is_large && rest.height() >= LAB_HEIGHT + KEY_HEIGHT {
+    let spare = if is_large { paragraphs.rest.height() } else { 0.0 };
+    if spare >= LAB_HEIGHT + KEY_HEIGHT {
         lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
     }
-    if !is_large || rest.height() < KEY_HEIGHT {
-        return;
+    if spare >= KEY_HEIGHT {
+        let colors = UiColors::of(ui);
+        let key = pair
+            .sample
+            .as_ref()
+            .map_or_else(|| scene_key(colors, legend, false), |sample| sample_key(colors, sample));
+        cells.add(take_bottom(&mut rest, KEY_HEIGHT), key);
     }
-    let mut key = take_bottom(&mut rest, KEY_HEIGHT);
-    let Some(sample) = &pair.sample else { return key_ui(ui, legend, false, key) };
-    for (name, size, color) in [
-        (&*format!("Mean of {sample}"), vec2(18.0, 12.0), colors.faint.gamma_multiply(0.5)),
-        ("One of them", Vec2::splat(7.0), colors.faint),
-        ("The one that is playing", Vec2::splat(8.0), colors.text),
-    ] {
-        let mut row = take_top(&mut key, 22.0);
-        ui.painter().rect_filled(
-            Rect::from_center_size(take_left(&mut row, 18.0).center(), size),
-            4.0,
-            color,
-        );
-        paint_note(ui, row.translate(vec2(8.0, 0.0)), Align2::LEFT_CENTER, name);
-    }
+    paragraphs.place(cells, rest.bottom());
 }
 
-fn parts_ui(ui: &Ui, lead: &Lead, rest: &mut Rect) {
+fn add_parts(cells: &mut Cells<'_>, lead: &Lead, rest: &mut Rect) {
     for (swatch, name, value) in &lead.parts {
         let row = take_top(rest, PART_HEIGHT);
-        paint_legend(ui, row.with_min_y(row.center().y - 9.0), &[(*swatch, "")]);
-        paint_note(ui, row.with_min_x(row.left() + 22.0), Align2::LEFT_CENTER, name);
-        paint_text(ui, row, Align2::RIGHT_CENTER, value, strong_font(14.0), UiColors::of(ui).text);
-        ui.interact(row, ui.id().with(name), Sense::hover()).reads(|| format!("{name}: {value}"));
+        paint_legend(cells.ui, row.with_min_y(row.center().y - 9.0), &[(*swatch, "")]);
+        cells.add(row.with_min_x(row.left() + 22.0), named_value(name, value));
     }
     if let Some(dots) = lead.dots {
-        paint_dots(ui, dots, take_top(rest, 18.0));
+        paint_dots(cells.ui, dots, take_top(rest, 18.0));
     }
 }
 
-fn chart_ui(ui: &Ui, chart: &dyn StripChart, rect: Rect) {
+fn add_chart(cells: &mut Cells<'_>, chart: &dyn StripChart, rect: Rect) {
+    let ui = cells.ui;
     let mut canvas = drawing::canvas(ui, rect);
     chart.draw(&mut canvas);
-    drawing::paint(ui, canvas);
+    drawing::add(cells, canvas);
     ui.interact(rect, ui.id().with("lead chart"), Sense::hover()).picture(|| chart.description());
-}
-
-/// The prediction, or else the explanation of the number.
-fn advice_ui(ui: &Ui, lead: &Lead, rest: &mut Rect, size: f32, is_interactive: bool, out: &mut Outbox) {
-    match &lead.prediction {
-        Some(prediction) => prediction_ui(ui, prediction, rest, size, is_interactive, out),
-        None => paragraph_ui(ui, &lead.explanation, rest, FontId::proportional(size), UiColors::of(ui).text),
-    }
-}
-
-/// Writes text at the top of `rest` if all of it fits, and takes that room.
-fn paint_paragraph(ui: &Ui, text: &str, rest: &mut Rect, font: FontId, color: Color32) -> Option<Rect> {
-    let galley = wrapped(ui, text, font, color, vec2(rest.width(), f32::MAX), Align::Min);
-    (!text.is_empty() && galley.size().y <= rest.height()).then(|| {
-        let place = take_top(rest, galley.size().y + 2.0);
-        ui.painter().galley(place.min.round(), galley, color);
-        place
-    })
-}
-
-fn paragraph_ui(ui: &Ui, text: &str, rest: &mut Rect, font: FontId, color: Color32) {
-    if let Some(place) = paint_paragraph(ui, text, rest, font, color) {
-        ui.interact(place, ui.id().with(text), Sense::hover()).reads(|| text.to_owned());
-    }
-}
-
-/// Clicking a prediction takes its advice.
-fn prediction_ui(
-    ui: &Ui,
-    prediction: &Prediction,
-    rest: &mut Rect,
-    size: f32,
-    is_interactive: bool,
-    out: &mut Outbox,
-) {
-    let colors = UiColors::of(ui);
-    let Some(place) = paint_paragraph(ui, &prediction.text, rest, medium_font(size), colors.info) else {
-        return;
-    };
-    if is_interactive {
-        let response = ui.interact(place, ui.id().with("prediction"), Sense::click());
-        response.widget_info(|| WidgetInfo::labeled(WidgetType::Button, true, &prediction.text));
-        let response = response.on_hover_cursor(CursorIcon::PointingHand).explained("Make this change");
-        // By the second click of a double-click, it may already predict something else.
-        if response.clicked() && !response.double_clicked() {
-            out.push(prediction.intent.clone());
-        }
-    } else {
-        ui.interact(place, ui.id().with("prediction"), Sense::hover()).reads(|| prediction.text.clone());
-    }
-    paragraph_ui(ui, &prediction.drawback, rest, FontId::proportional(14.0), colors.muted);
 }
 
 fn paint_dots(ui: &Ui, (filled, all): (u64, u64), row: Rect) {
@@ -247,46 +190,55 @@ fn paint_dots(ui: &Ui, (filled, all): (u64, u64), row: Rect) {
     }
 }
 
-fn metric_row_ui(ui: &Ui, metric: &Metric, row: Rect) {
-    let colors = UiColors::of(ui);
-    paint_text(ui, row, Align2::LEFT_CENTER, &metric.label, medium_font(14.0), colors.muted);
-    paint_text(
-        ui,
-        row,
-        Align2::RIGHT_CENTER,
-        &metric.value,
-        strong_font((0.64 * row.height()).round()),
-        colors.text,
-    );
+/// A name on the left, and its value on the right.
+fn named_value(name: &str, value: &str) -> Element {
+    group("p.named-value", [text("span", name), unseen(": "), text("b", value)])
+}
+
+fn add_metric_row(cells: &mut Cells<'_>, metric: &Metric, row: Rect) {
+    let line = named_value(&metric.label, &metric.value).length("--size", 0.64 * row.height());
+    cells.add(row, line.set("title", &metric.about).set("data-key", &metric.label));
     let chart = Rect::from_min_max(row.min + vec2(102.0, 5.0), row.max - vec2(56.0, 5.0));
     if chart.width() >= 40.0 {
         // There is no room to name the other run here.
-        paint_sparkline(ui, chart, &Sparkline { baseline: Vec::new(), ..metric.sparkline.clone() });
+        paint_sparkline(cells.ui, chart, &Sparkline { baseline: Vec::new(), ..metric.sparkline.clone() });
     }
-    ui.interact(row, ui.id().with(&metric.label), Sense::hover())
-        .reads(|| format!("{}: {}", metric.label, metric.value))
-        .explained(&metric.about);
+}
+
+fn swatch(fill: Color32, edge: Color32) -> Element {
+    text("i", "").set("--fill", fill.to_hex()).set("--edge", edge.to_hex())
 }
 
 /// Explains the colors, the outline and the heights in the scene. Pointing at a color names it.
-fn key_ui(ui: &Ui, legend: &LegendView, has_your_job: bool, mut rest: Rect) {
-    let (colors, painter) = (UiColors::of(ui), ui.painter());
-    let square = |row: &mut Rect| {
-        Rect::from_center_size(take_left(row, 14.0).left_center() + vec2(5.0, 0.0), Vec2::splat(10.0))
-    };
-    let mut row = take_top(&mut rest, 22.0);
-    for (color, name) in &legend.colors {
-        let swatch = square(&mut row);
-        painter.rect_filled(swatch, 2.0, colors.job(legend.by.palette(), *color));
-        ui.interact(swatch.expand(2.0), ui.id().with(("key", name)), Sense::hover()).on_hover_text(&**name);
-    }
-    paint_note(ui, row.translate(vec2(4.0, 0.0)), Align2::LEFT_CENTER, &format!("By {}", legend.by.name()));
-    let mut row = take_top(&mut rest, 22.0);
+fn scene_key(colors: &UiColors, legend: &LegendView, has_your_job: bool) -> Element {
+    let teams = legend.colors.iter().map(|(color, name)| {
+        let color = colors.job(legend.by.palette(), *color);
+        swatch(color, color).set("title", name)
+    });
     let marks = [("Your job", Color32::WHITE, colors.text), ("Reserved", Color32::TRANSPARENT, colors.muted)];
     let idle = [("Idle", Color32::TRANSPARENT, colors.faint)];
-    for &(name, fill, edge) in if has_your_job { &marks[..] } else { &idle } {
-        painter.rect(square(&mut row), 2.0, fill, Stroke::new(1.5, edge), StrokeKind::Inside);
-        paint_note(ui, take_left(&mut row, 76.0).translate(vec2(4.0, 0.0)), Align2::LEFT_CENTER, name);
-    }
-    paint_note(ui, take_top(&mut rest, 22.0), Align2::LEFT_CENTER, "Taller jobs have longer limits.");
+    let marks = if has_your_job { &marks[..] } else { &idle };
+    group(
+        "div.color-key",
+        [
+            group("p", teams).with([text("span", format!("By {}", legend.by.name()))]),
+            group("p", marks.iter().flat_map(|&(name, fill, edge)| [swatch(fill, edge), text("span", name)])),
+            text("p", "Taller jobs have longer limits."),
+        ],
+    )
+}
+
+/// Explains the chart of several workloads.
+fn sample_key(colors: &UiColors, sample: &str) -> Element {
+    let rows = [
+        (format!("Mean of {sample}"), vec2(18.0, 12.0), colors.faint.gamma_multiply(0.5)),
+        ("One of them".to_owned(), Vec2::splat(7.0), colors.faint),
+        ("The one that is playing".to_owned(), Vec2::splat(8.0), colors.text),
+    ];
+    let rows = rows.map(|(name, size, color)| {
+        let dot =
+            swatch(color, Color32::TRANSPARENT).length("--dot-width", size.x).length("--dot-height", size.y);
+        group("p", [dot, text("span", name)])
+    });
+    group("div.color-key.dots", rows)
 }

@@ -1,30 +1,33 @@
 //! The card below the cluster: a chart, its steppers, and the leading number if that has no column.
 
 use egui::{
-    Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType,
-    pos2, vec2,
+    Align, Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2,
 };
 use switchyard_actions::intent::{Coloring, Intent};
 use switchyard_actions::words::minute;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::scenes::{Choice, Strip, StripButton};
 
-use super::inputs::{stepped_to, stepper_ui};
-use super::lead::{ROW_HEIGHT, row_height, row_ui};
+use super::inputs::stepper;
+use super::lead::{ROW_HEIGHT, add_row, row_height};
 use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::backfill_gap;
 use crate::control::{paint_text, take_bottom, take_left, take_top};
 use crate::drawing;
+use crate::html::{Cells, Menu, menu_choice, text};
 use crate::outbox::Outbox;
 use crate::page::{PageView, area};
+use crate::painted_inputs::stepped_to;
 use crate::ui_colors::UiColors;
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::strong_font;
 
 /// The minimum height of a scene that has a strip.
 const LOWEST_SCENE: f32 = 200.0;
 /// In a narrower strip, the steppers go below the chart.
 const NARROW: f32 = 440.0;
+/// WCAG's least size of a button.
+const SMALLEST_TARGET: f32 = 24.0;
 const STEPPER_ROW: f32 = 48.0;
 /// An arrow key moves the time by one of this many steps, which is ten minutes of a day.
 const TIME_STEPS: usize = 144;
@@ -74,18 +77,19 @@ pub(crate) fn strip_area(
         let colors = UiColors::of(ui);
         ui.painter().rect(card, 9.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
         let Some(strip) = strip else {
-            return backfill_gap::gap_ui(ui, view, card, room.is_interactive, out);
+            return backfill_gap::gap_ui(ui, view, card, room.is_interactive);
         };
         let mut rest =
             card.shrink2(if margin > 8.0 && chart > 120.0 { vec2(18.0, 10.0) } else { vec2(10.0, 6.0) });
+        let mut cells = Cells::new(ui);
         if let Some(lead) = lead {
-            row_ui(ui, lead, take_top(&mut rest, row_height(lead)), room.is_interactive, out);
+            add_row(&mut cells, lead, take_top(&mut rest, row_height(lead)), room.is_interactive);
         }
         if !steppers.is_empty() {
-            steppers_ui(ui, steppers, &mut rest, is_narrow, out);
+            add_steppers(&mut cells, steppers, &mut rest, is_narrow);
         }
-        let places =
-            drawing::strip_chart(ui, rest, Coloring::Account.palette(), |canvas| strip.chart.draw(canvas));
+        let palette = Coloring::Account.palette();
+        let places = drawing::add_strip_chart(&mut cells, rest, palette, |canvas| strip.chart.draw(canvas));
         ui.interact(rest, ui.id().with("chart"), Sense::hover()).picture(|| strip.chart.description());
         if let Some(((row, stops), choice)) = places.handle.zip(steppers.last()) {
             handle_ui(ui, choice, row.into(), &stops, out);
@@ -93,61 +97,54 @@ pub(crate) fn strip_area(
         if room.is_interactive && places.buttons.is_empty() {
             time_axis = seek_ui(ui, strip, places.plot.into(), view.timeline.shown, out);
         } else if room.is_interactive {
-            buttons_ui(ui, places.buttons, out);
+            add_buttons(&mut cells, &places.buttons, is_narrow);
             time_axis = strip.period.map(|_| Rect::from(places.plot).x_range());
         }
+        cells.show("strip");
     });
     time_axis
 }
 
-/// The chart has drawn the buttons, so this only tints the one that is pointed at.
-fn buttons_ui(ui: &Ui, buttons: Vec<StripButton>, out: &mut Outbox) {
-    for (index, StripButton { rect, name, is_selected, intent }) in buttons.into_iter().enumerate() {
-        let response = ui.interact(rect.into(), ui.id().with(("button", index)), Sense::click());
-        response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_selected, &name));
-        if response.hovered() {
-            ui.painter().rect_filled(response.rect, 6.0, UiColors::of(ui).text.gamma_multiply(0.06));
-        }
-        if response.on_hover_cursor(CursorIcon::PointingHand).on_hover_text(name).clicked() && !is_selected {
-            out.push(intent);
-        }
+/// The chart has drawn the buttons, so these only tint the one that is pointed at.
+fn add_buttons(cells: &mut Cells<'_>, buttons: &[StripButton], is_narrow: bool) {
+    let places = || buttons.iter().map(|button| Rect::from(button.rect));
+    let button = |name: &str| text("button.chart-button", "").set("aria-label", name).set("title", name);
+    let intents = |button: &StripButton| Vec::from_iter((!button.is_selected).then(|| button.intent.clone()));
+    // On a phone, parts that are too small for a finger become the items of a menu.
+    if is_narrow && places().any(|place| place.size().min_elem() < SMALLEST_TARGET) {
+        let (name, all) = ("Choose from the chart", places().fold(Rect::NOTHING, Rect::union));
+        let items = &mut || {
+            buttons.iter().map(|one| menu_choice(&one.name, one.is_selected, &intents(one))).collect()
+        };
+        return cells
+            .add(all, Menu { name, width: 304.0, items }.opened_by(cells.ui.ctx(), button(name), all));
+    }
+    for (index, one) in buttons.iter().enumerate() {
+        let element = button(&one.name).sends_all(&intents(one)).set("aria-pressed", one.is_selected);
+        cells.add(one.rect.into(), element.set("data-key", index));
     }
 }
 
-/// Draws the steppers, and removes the space that they use from `rest`.
-fn steppers_ui(ui: &Ui, steppers: &[Choice], rest: &mut Rect, is_narrow: bool, out: &mut Outbox) {
-    let (colors, count, has_names) = (UiColors::of(ui), steppers.len(), rest.width() >= 720.0);
-    let cells = if is_narrow {
+/// Adds the steppers, and removes the space that they use from `rest`.
+fn add_steppers(cells: &mut Cells<'_>, steppers: &[Choice], rest: &mut Rect, is_narrow: bool) {
+    let (ui, count, has_names) = (cells.ui, steppers.len(), rest.width() >= 720.0);
+    let places = if is_narrow {
         let row = take_bottom(rest, STEPPER_ROW);
         grid(row.with_min_y(row.top() + 4.0), count, count)
     } else {
         let mut column = take_left(rest, if has_names { 236.0 } else { 136.0 });
         let divider = take_left(rest, if has_names { 40.0 } else { 16.0 });
-        ui.painter().vline(divider.center().x, divider.y_range(), Stroke::new(1.0, colors.line));
+        ui.painter().vline(divider.center().x, divider.y_range(), Stroke::new(1.0, UiColors::of(ui).line));
         if column.height() >= 116.0 {
-            paint_text(
-                ui,
-                take_top(&mut column, 32.0),
-                Align2::LEFT_TOP,
-                "Your job",
-                strong_font(16.0),
-                colors.text,
-            );
+            cells.add(take_top(&mut column, 32.0), text("h2", "Your job"));
         }
         grid(column, count, 1)
     };
-    for (choice, mut cell) in steppers.iter().zip(cells) {
+    for (choice, mut place) in steppers.iter().zip(places) {
         if has_names {
-            paint_text(
-                ui,
-                take_left(&mut cell, 88.0),
-                Align2::LEFT_CENTER,
-                choice.name,
-                medium_font(14.0),
-                colors.muted,
-            );
+            cells.note(take_left(&mut place, 88.0), Align::Min, choice.name);
         }
-        stepper_ui(ui, choice, cell, !has_names, out);
+        cells.add(place, stepper(choice, !has_names).set("data-key", choice.name));
     }
 }
 

@@ -6,6 +6,8 @@ use egui_kittest::kittest::Queryable;
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_actions::timeline::StopCondition;
 use switchyard_panels::UiColors;
+use switchyard_panels::html::set_value;
+use switchyard_view::scenes::SceneControl;
 
 use crate::harness::{Open, SIZES, Shown, finished, page, set, yard};
 
@@ -100,6 +102,26 @@ fn the_value_axis_has_a_unit() {
 }
 
 #[test]
+fn a_slider_shows_its_value_during_a_drag_and_takes_effect_once_it_is_released() {
+    let mut page = page(yard(60), SIZES[0], Open::default());
+    set(&page, "Load", Some("0"));
+    page.run_steps(3);
+    let slider = page.state().screen.view.scene.controls.iter().find_map(|control| match control {
+        SceneControl::Slider(choice) => Some(choice.clone()),
+        _ => None,
+    });
+    let (label, intent) = slider.unwrap().options.remove(0);
+    assert!(page.state().element(&label).is_some());
+    assert_eq!(page.state().sent, []);
+
+    set_value(&page.ctx, "Load released".into(), "0".into());
+    page.run_steps(2);
+    assert_eq!(page.state().sent, [intent]);
+    // This page never applies an intent, so the slider returns to the value that is in force.
+    assert!(page.state().element(&label).is_none());
+}
+
+#[test]
 fn the_main_controls_are_there_at_every_width() {
     let world = yard(60);
     for width in [320.0, 390.0, 699.0, 700.0, 880.0, 1_100.0, 1_260.0] {
@@ -120,26 +142,18 @@ fn the_main_controls_are_there_at_every_width() {
         let mut taken = vec![page.state().blocks.iter().find(|block| block.name == "header").unwrap().rect];
         for (names, intent) in controls {
             // A button that is shortened to fit is named by what it shows.
-            let name = names.iter().find(|name| page.query_by_label(name).is_some()).unwrap_or(&names[0]);
-            let rect = page.get_by_label(name).rect();
+            let name = names.iter().find(|name| page.state().element(name).is_some()).unwrap();
+            let rect = page.state().place_of(name);
             assert!(taken.iter().all(|other| !other.shrink(0.5).intersects(rect)), "{name} at {width}");
             taken.push(rect);
-            page.get_by_label(name).click();
-            page.run_steps(2);
-            assert_eq!(page.state().sent, [intent], "{name} at {width}");
+            assert_eq!(page.state().intents_of(name), [intent], "{name} at {width}");
         }
         assert!(taken.iter().all(|rect| page.ctx.content_rect().contains_rect(*rect)), "{width}: {taken:?}");
-        for (name, intent) in
-            [("Restart", Intent::SameStartAgain), ("Step", Intent::RunTo(StopCondition::Event))]
-        {
-            if page.query_by_label(name).is_none() {
-                page.get_by_label("Clock").click();
-                page.run_steps(4);
-            }
-            page.get_by_label(name).click();
-            page.run_steps(2);
-            assert_eq!(page.state().sent, [intent], "{name} at {width}");
-        }
+        // What the bar has no room for is in the clock's menu.
+        set(&page, "Clock", None);
+        page.run_steps(2);
+        assert_eq!(page.state().intents_of("Restart"), [Intent::SameStartAgain], "{width}");
+        assert_eq!(page.state().intents_of("Step"), [Intent::RunTo(StopCondition::Event)], "{width}");
     }
 }
 

@@ -134,8 +134,6 @@ impl Platform for Shell {
             }
             Command::ClaimInput { lists, has_pen } => shell::claim(lists, has_pen),
             Command::ReleaseKeyboard => shell::leave(),
-            Command::ToggleFullScreen => shell::toggle_full_screen(),
-            Command::OpenFullPage => shell::open_full_page(),
             Command::ReportToHost { state, events, is_answer } => shell::report(state, events, is_answer),
             Command::RefuseHostRequest(refusal) => {
                 let (at, reason) =

@@ -22,10 +22,6 @@ extern "C" {
     pub(super) fn leave();
     #[wasm_bindgen(js_name = setTheme)]
     pub(super) fn set_theme(is_light: bool);
-    #[wasm_bindgen(js_name = toggleFullScreen)]
-    pub(super) fn toggle_full_screen();
-    #[wasm_bindgen(js_name = openFullPage)]
-    pub(super) fn open_full_page();
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "link"])]

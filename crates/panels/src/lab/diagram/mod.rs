@@ -21,6 +21,7 @@ use switchyard_view::diagram::DiagramView;
 
 use crate::access::Accessible;
 use crate::drawing;
+use crate::html::Cells;
 use crate::outbox::Outbox;
 
 /// The maximum width of a diagram. Lines that are any longer are hard to follow.
@@ -42,7 +43,10 @@ pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) -> b
         crate::queues::show(&mut inside, view, None);
         return false;
     }
-    show(ui, rect, view, out)
+    let mut cells = Cells::new(ui);
+    let is_moving = add(&mut cells, rect, view, out);
+    cells.show("diagram text");
+    is_moving
 }
 
 /// A canvas over `rect`, with larger text if there is room for it.
@@ -52,10 +56,11 @@ fn canvas(ui: &Ui, rect: Rect) -> Canvas {
     canvas
 }
 
-fn show(ui: &Ui, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool {
+fn add(cells: &mut Cells<'_>, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool {
+    let ui = cells.ui;
     let (mut canvas, mut is_moving) = (canvas(ui, rect), false);
     match view {
-        DiagramView::Gap(view) => gap::gap_ui(ui, &mut canvas, view, out),
+        DiagramView::Gap(view) => gap::gap_ui(cells, &mut canvas, view, out),
         DiagramView::Gpus(view) => gpus::draw(&mut canvas, view),
         DiagramView::Queues(_) => canvas.note(canvas.bounds, Align::Center, "There are no queues to show."),
         DiagramView::Replicas(view) => raft::draw(&mut canvas, view),
@@ -63,14 +68,14 @@ fn show(ui: &Ui, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool {
         DiagramView::Timelines(view) => timelines::draw_strips(&mut canvas, view),
         DiagramView::Progress(view) => timelines::draw_progress(&mut canvas, view),
         DiagramView::Placements(view) => placements::draw(&mut canvas, view),
-        DiagramView::AllReduce(view) => is_moving = all_reduce::all_reduce_ui(ui, &mut canvas, view),
+        DiagramView::AllReduce(view) => is_moving = all_reduce::all_reduce_ui(cells, &mut canvas, view),
         DiagramView::Mig(view) => mig::mig_ui(ui, &mut canvas, view),
         DiagramView::Lease(view) => lease::draw(&mut canvas, view),
         DiagramView::Boxes(view) => boxes::draw(&mut canvas, view),
         DiagramView::Demand(view) => demand::draw(&mut canvas, view),
-        DiagramView::Slider(view) => slider::slider_ui(ui, rect, view, out),
+        DiagramView::Slider(view) => slider::slider_ui(cells, rect, view, out),
         DiagramView::Bars(view) => bars::draw(&mut canvas, view),
     }
-    drawing::paint(ui, canvas);
+    drawing::add(cells, canvas);
     is_moving
 }

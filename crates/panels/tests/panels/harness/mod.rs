@@ -1,6 +1,7 @@
 //! A test harness that draws the whole page without a browser and records the intents that it sends.
 #![allow(dead_code)]
 
+use egui::{Rect, vec2};
 use egui_kittest::Harness;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::baseline::BaselineView;
@@ -73,9 +74,29 @@ impl Shown {
     pub(crate) fn intents_of(&self, name: &str) -> Vec<Intent> {
         serde_json::from_str(attribute(self.element(name).unwrap(), "data-intents").unwrap()).unwrap()
     }
+
+    /// The elements that a panel has placed, each with its block and its place on the page.
+    pub(crate) fn cells(&self) -> impl Iterator<Item = (&Block, Rect, &Element)> {
+        self.blocks.iter().filter(|block| block.content.tag == "div.cells").flat_map(|block| {
+            block.content.children.iter().map(move |cell| {
+                let [left, top, width, height] = ["--left", "--top", "--width", "--height"]
+                    .map(|name| attribute(cell, name).unwrap().trim_end_matches("px").parse().unwrap());
+                (block, Rect::from_min_size(block.rect.min + vec2(left, top), vec2(width, height)), cell)
+            })
+        })
+    }
+
+    /// The place of the cell that has this element.
+    pub(crate) fn place_of(&self, name: &str) -> Rect {
+        let element = self.element(name).unwrap();
+        let has_it = |cell: &Element| {
+            std::iter::once(cell).chain(&cell.children).any(|part| std::ptr::eq(part, element))
+        };
+        self.cells().find(|(.., cell)| has_it(cell)).unwrap().1
+    }
 }
 
-fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
+pub(crate) fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
     element.attributes.iter().rfind(|(other, _)| *other == name).map(|(_, value)| value.as_str())
 }
 

@@ -1,4 +1,6 @@
-//! Draws screens at every size and looks for defects in what was painted.
+//! Draws screens at every size and looks for defects in what was painted, and in the places of the HTML cells.
+//!
+//! `tests/browser/cells.test.mjs` checks that the text of each cell stays within it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,9 +10,10 @@ use egui::{Id, LayerId, Order, Pos2, Rect, Shape, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use switchyard_panels::Theme;
+use switchyard_panels::html::Element;
 use switchyard_view::embed::Controls;
 
-use crate::harness::{Screen, Shown, show};
+use crate::harness::{Screen, Shown, attribute, show};
 
 pub(crate) const SIZES: [(f32, f32); 8] = [
     (320.0, 568.0),
@@ -23,6 +26,8 @@ pub(crate) const SIZES: [(f32, f32); 8] = [
     (3_840.0, 2_160.0),
 ];
 const SMALLEST_TEXT: f32 = 12.0;
+/// WCAG's least size of a target.
+const SMALLEST_TARGET: f32 = 24.0;
 /// The bounds of a glyph include its antialiased edge.
 const TOLERANCE: f32 = 1.0;
 
@@ -84,30 +89,56 @@ fn collect<'a>(shape: &'a Shape, clip: Rect, texts: &mut Vec<Text<'a>>) {
     }
 }
 
-const NO_TEXT: &str = "no text is painted";
-
 fn defects(page: &Page) -> Vec<String> {
-    let (view, drawn) = (&page.state().screen.view, &page.state().drawn);
-    let mut defects =
-        [pointer_defects(page), text_defects(page, drawn.as_ref().unwrap().caption.unwrap())].concat();
-    // In an embed, a board or a challenge is all HTML, which the browser tests check.
-    if view.lab.as_ref().is_some_and(|lab| {
-        lab.board.as_ref().is_some_and(switchyard_lessons::lab::BoardView::replaces_run) || lab.task.is_some()
-    }) {
-        defects.retain(|defect| defect != NO_TEXT);
+    let caption = page.state().drawn.as_ref().unwrap().caption.unwrap();
+    [pointer_defects(page), text_defects(page, caption), cell_defects(page)].concat()
+}
+
+fn painted_texts<'a, State>(page: &'a Harness<'_, State>) -> Vec<Text<'a>> {
+    let (mut texts, window) = (Vec::new(), page.ctx.content_rect());
+    for clipped in &page.output().shapes {
+        collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut texts);
+    }
+    texts
+}
+
+/// No cell is cut off or overlaps text, and no button is too small to hit.
+fn cell_defects(page: &Page) -> Vec<String> {
+    let overlaps = |a: Rect, b: Rect| a.intersect(b).size().min_elem() > TOLERANCE;
+    // A chart's buttons lie over its labels.
+    let cells = Vec::from_iter(page.state().cells().filter(|(.., cell)| cell.tag != "button.chart-button"));
+    let name = |cell: &Element| {
+        let key = attribute(cell, "data-key").or(attribute(cell, "aria-label"));
+        format!(
+            "{} {:?}",
+            cell.tag,
+            key.or(cell.children.last().map(|child| &*child.text)).unwrap_or(&cell.text)
+        )
+    };
+    let (texts, mut defects) = (painted_texts(page), Vec::new());
+    for (index, &(block, rect, cell)) in cells.iter().enumerate() {
+        if !block.rect.intersect(page.ctx.content_rect()).expand(TOLERANCE).contains_rect(rect) {
+            defects.push(format!("cut off: {}", name(cell)));
+        }
+        if cell.tag == "button" && rect.size().min_elem() < SMALLEST_TARGET {
+            defects.push(format!("too small: {}", name(cell)));
+        }
+        for (.., other) in cells[..index].iter().filter(|(_, other, _)| overlaps(rect, *other)) {
+            defects.push(format!("overlap: {} on {}", name(cell), name(other)));
+        }
+        for text in texts
+            .iter()
+            .filter(|text| text.lines.iter().any(|line| overlaps(rect, line.intersect(text.clip))))
+        {
+            defects.push(format!("overlap: {} on {:?}", name(cell), text.shape.galley.text()));
+        }
     }
     defects
 }
 
 /// Text within `caption` must be whole.
 pub(crate) fn text_defects<State>(page: &Harness<'_, State>, caption: Rect) -> Vec<String> {
-    let (mut texts, window) = (Vec::new(), page.ctx.content_rect());
-    for clipped in &page.output().shapes {
-        collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut texts);
-    }
-    let mut defects = Vec::new();
-    defects.extend(texts.is_empty().then(|| NO_TEXT.to_owned()));
-
+    let (texts, mut defects) = (painted_texts(page), Vec::new());
     for (place, text) in texts.iter().enumerate() {
         let (galley, clip) = (&text.shape.galley, text.clip.expand(TOLERANCE));
         let (words, middle) = (galley.text(), text.lines[0].center());

@@ -28,8 +28,7 @@ fn details_adds_a_job_and_reserves_nodes() {
             (Tab::Gantt, "Reserve nodes", Intent::ShowNewReservation(true)),
         ] {
             let mut page = page(yard(60), size, Open { tab: Some(tab), ..Open::default() });
-            // A phone also has Add a job in its action bar, which is below Details.
-            page.get_all_by_label(label).min_by_key(|button| button.rect().top() as u32).unwrap().click();
+            page.get_by_label(label).click();
             page.run_steps(2);
             assert_eq!(page.state().sent, [intent], "{size:?}");
         }
