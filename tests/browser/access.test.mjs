@@ -54,7 +54,7 @@ test('regions come in reading order, and every control of every tab has a name',
   await visited.act('pause');
   const first = await tree(visited);
   const regions = first.filter((node) => node.role === 'region').map((node) => node.name);
-  assert.deepEqual(regions, ['What is happening', 'Actions', 'Queue', 'Metrics', 'Timeline', 'Navigation', 'Scene']);
+  assert.deepEqual(regions, ['Navigation', 'What is happening', 'Queue', 'Metrics', 'Timeline', 'Actions', 'Scene']);
   assert.equal(first.find((node) => node.name === 'Kill the leader')?.is.keyshortcuts, 'K');
   await activate(visited, 'button', 'Details');
   for (const tab of ['Metrics', 'Raft', 'All 30 invariants hold', 'Events', 'Terminal', 'Jobs', 'Schedule']) {
@@ -66,11 +66,22 @@ test('regions come in reading order, and every control of every tab has a name',
   assertNoErrors(visited);
 });
 
+test('on the smallest phone, no button is smaller than 24 pixels', async (t) => {
+  for (const scene of ['operations', 'compare']) {
+    const visited = await visitReady(t, { hash: `v=1&scene=${scene}&paused=1`, settings: { viewport: { width: 320, height: 568 } } });
+    await visited.press('Choose from the chart');
+    await visited.untilText(/sinfo|Workload/, 'Choose from the chart');
+    const small = await visited.page.locator('.text button').evaluateAll((all) => all
+      .filter((button) => Math.min(button.getBoundingClientRect().width, button.getBoundingClientRect().height) < 24).map((button) => button.ariaLabel ?? button.textContent));
+    assert.deepEqual(small, [], scene);
+  }
+});
+
 test('the focus follows Tab, goes into a dialog and back, and sliders and shortcuts work from it', FULL, async (t) => {
   const visited = await visitReady(t);
   const { page } = visited;
   await visited.key('Tab');
-  assert.equal(await focused(visited), 'button Kill a node');
+  assert.equal(await focused(visited), 'link Switchyard');
   await page.getByRole('button', { name: 'Pause' }).focus();
   await page.keyboard.press('Space');
   assert.equal(await focused(visited), 'button Play');

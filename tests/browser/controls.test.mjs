@@ -37,7 +37,7 @@ test('a double-click does not press the control that replaces the first', async 
   const visited = await visitReady(t, { hash: 'v=1&lab=backfill' });
   await doubleClick(visited, 'Next');
   assert.match(await visited.text('Actions'), /step\s2\s/);
-  // The painted Cluster button takes the place of this one, and opens a page with another button there.
+  // The Cluster button takes the place of this one, and opens a page with another button there.
   await doubleClick(visited, 'Exit lab');
   assert.match(await visited.text(), /Kill a node/);
   await visited.click(640, 5);
@@ -73,15 +73,16 @@ test('a selection holds the caption, but a resting pointer does not', async (t) 
   assert.equal(await isHeld(), true);
 });
 
-test('Tab goes through HTML and painted controls, and the focus follows the steps of a lab', async (t) => {
+test('Tab follows the layout through HTML and painted controls, and the focus follows the steps of a lab', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&lab=backfill' });
   await visited.locate('Next');
   const stops = [];
   do {
     await visited.key('Tab');
     stops.push(await focused(visited));
-  } while (stops.lastIndexOf('Next') < 1 && stops.length < 30);
-  assert.match(stops.join(), /^Next,Try[^,]*,(Play|Pause),Step,Restart,Speed[^,]*,Clock,Exit lab,.*Learn,Details,Menu,Switchyard.*,Next$/);
+  } while (!stops.includes('Exit lab') && stops.length < 30);
+  assert.match(stops.join(), /^Switchyard.*,Learn,Details,Menu,.*Timeline,(Play|Pause),Step,Restart,Speed[^,]*,Clock,Next,Try[^,]*,Exit lab$/);
+  await visited.page.getByRole('button', { name: 'Next' }).focus();
   await visited.key('Enter');
   await visited.untilText(/step\s2\s/);
   assert.equal(await focused(visited), await visited.page.locator('.steps button:not(.quiet)').first().textContent());

@@ -52,16 +52,9 @@ test('the browser keeps function keys and its shortcuts; the app gets the rest, 
     assert.equal(await press(passed), true, JSON.stringify(passed));
   }
   await press({ key: 'k' });
-  assert.equal(await press({ key: 'Tab' }), true, 'from control to control');
+  assert.equal(await press({ key: 'Tab' }), true, 'behind a letter that the app may still need');
   await press({ key: 'Escape' });
-  assert.equal(await press({ key: 'Tab' }), false, 'out of the picture');
-  await press({ key: 'Escape' });
-  await visited.page.locator('canvas').blur();
-  await visited.page.locator('canvas').focus();
-  assert.equal(await press({ key: 'Tab' }), true, 'after coming back');
-  await press({ key: 'Escape' });
-  await visited.page.locator('canvas').click();
-  assert.equal(await press({ key: 'Tab' }), true, 'after a click in the scene');
+  assert.equal(await press({ key: 'Tab' }), false, 'the browser moves the focus');
 });
 
 test('the canvas has the keys as soon as the app runs', async (t) => {

@@ -96,13 +96,6 @@ export function escapeToCanvas() {
   isUpdating = false;
 }
 
-/** Returns whether there is such a control. */
-export function focusFirstControl() {
-  const first = [...controls.querySelectorAll('.text :is(button, a, input), [tabindex="0"]')].filter(isUsable).find((one) => one.offsetParent);
-  first?.focus();
-  return Boolean(first);
-}
-
 function usePointer() {
   usesPointer = true;
   clearSelection();

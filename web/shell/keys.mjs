@@ -1,7 +1,6 @@
 // Keys and focus: what belongs to the browser or the page stays there, although the app's window library would take it.
 
 import { listScrolls, pageScrolls } from './claims.mjs';
-import { focusFirstControl } from './focus.mjs';
 import { leave } from './guest.mjs';
 import { options } from './options.mjs';
 import { IS_APPLE } from './platform.mjs';
@@ -50,13 +49,10 @@ export function protectTyping(canvas) {
   }, true);
 }
 
-/**
- * Hides the browser's keys from the app, which would call preventDefault on them. The browser moves the focus. From the
- * canvas, which is the last stop, Tab starts over, except after Escape or in a frame.
- */
+/** Hides the browser's keys from the app, which would call preventDefault on them. The browser moves the focus. */
 export function keepBrowserKeys() {
   let last = '';
-  // Coming back, or clicking in the page, cancels "Escape, then Tab leaves".
+  // A key that was typed somewhere else has no bearing on Tab.
   for (const kind of ['focusin', 'pointerdown']) addEventListener(kind, () => { last = ''; }, true);
   /** @param {KeyboardEvent} event */
   const filter = (event) => {
@@ -68,11 +64,7 @@ export function keepBrowserKeys() {
     if (event.type === 'keydown' && event.isTrusted && isInSight() && !isBrowserKey(event) && scrollText(event.key)) event.preventDefault();
     const isDown = event.type === 'keydown';
     let isKept = options.framed ? isHostKey(event) : event.key.startsWith('Page') && !event.defaultPrevented && pageScrolls() && isHostKey(event);
-    if (isDown && event.key === 'Tab' && !isAppTab(event, last)) {
-      const startsOver = event.target instanceof HTMLCanvasElement && !event.shiftKey && !options.framed && last !== 'Escape' && !isBrowserKey(event);
-      isKept = !startsOver || focusFirstControl();
-      if (startsOver && isKept) event.preventDefault();
-    }
+    isKept ||= isDown && event.key === 'Tab' && !isAppTab(event, last);
     if (isDown && !isModifier(event.key)) [last, updatesDue] = [event.key, UPDATES_PER_KEY];
     // A presenter who has typed something can return to the deck with the clicker.
     if (isKept && options.framed && (event.key === 'Escape' || (options.slides && event.key.startsWith('Page')))) leave();

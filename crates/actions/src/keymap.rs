@@ -95,7 +95,7 @@ pub const PANELS: [(&str, &str); 6] = [
     ("Arrow keys on the timeline", "Move backward and forward in time"),
     ("Page Up, Page Down", "Scroll"),
     ("Up, Down", "Move between menu items"),
-    ("Esc", "Return to the scene; Tab then leaves the page"),
+    ("Esc", "Return to the scene"),
 ];
 
 impl Key {

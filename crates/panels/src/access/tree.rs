@@ -9,6 +9,7 @@ use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
 const REGIONS: [(&str, &str); 19] = [
+    ("navigation", "Navigation"),
     ("caption", "What is happening"),
     ("files", "Your files"),
     ("forecast", "Forecast"),
@@ -18,16 +19,15 @@ const REGIONS: [(&str, &str); 19] = [
     ("evidence", "Evidence"),
     ("clues", "Your clues"),
     ("pen hint", "Draw a partition"),
-    ("actions", "Actions"),
     ("add job", "Queue"),
     ("editor", "Editor"),
     ("jobs", "Job table"),
     ("strip", "Scene chart"),
     ("metrics", "Metrics"),
     (OTHERS, "Note"),
-    ("timeline", "Timeline"),
-    ("navigation", "Navigation"),
     ("details", "Details"),
+    ("timeline", "Timeline"),
+    ("actions", "Actions"),
 ];
 const OTHERS: &str = "";
 /// Items are on the same line if their centers are within this many logical pixels vertically.
@@ -130,8 +130,7 @@ impl Tree<'_> {
     }
 
     fn region(&self, ctx: &Context, layer: LayerId, items: Vec<Item>) -> Item {
-        // Tab reaches the actions before the playback controls to their left.
-        let children = if layer.id == Id::new("actions") { items } else { by_lines(items) };
+        let children = by_lines(items);
         let heading = children.iter().find(|item| item.role == "heading").map(|item| item.name.as_str());
         let mut region = Item::region(ctx, layer, heading);
         if let Some((_, opener)) = self.popups.iter().find(|(popup, _)| *popup == layer.id)
