@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
+import { AXE, axeFindings } from './harness/figures.mjs';
 import { FULL } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -63,6 +64,31 @@ test('regions come in reading order, and every control of every tab has a name',
     assert.ok(nodes.some((node) => node.is.pressed === 'true' && node.name === tab), `${tab} is open`);
     assert.deepEqual(nodes.filter((node) => node.is.focusable && !node.name), [], tab);
   }
+  assertNoErrors(visited);
+});
+
+test("Details' tables have rows and headings, and the focus stays in one when its row goes", async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=cluster&t=10min&paused=1&tab=queue' });
+  const { page } = visited;
+  await visited.untilText(/^Job \d+, /m, 'Jobs panel');
+  const table = page.getByRole('table');
+  assert.equal(await table.getAttribute('aria-rowcount'), String((await visited.state()).pending + 1));
+  assert.deepEqual(await table.getByRole('columnheader').allTextContents(), ['Job', 'Team', 'GPUs', 'Est. start', 'Reason']);
+  assert.equal(await table.getByRole('row').nth(2).getByRole('cell').count(), 4);
+
+  const second = table.getByRole('rowheader').nth(1).getByRole('button');
+  const [name, next] = [await second.textContent(), await table.getByRole('rowheader').nth(2).textContent()];
+  await second.focus();
+  await visited.frames(4);
+  await visited.act({ do: { order: { cancel: Number(name?.replace('Job ', '')) } } });
+  await visited.runTo(601);
+  await visited.text();
+  assert.equal(await focused(visited), `button ${next}`);
+
+  await visited.act({ open_tab: 'raft' });
+  await visited.untilText(/^Index, Term, Entry, Replica A/m);
+  await page.evaluate(AXE);
+  assert.deepEqual(await page.evaluate(axeFindings), []);
   assertNoErrors(visited);
 });
 

@@ -65,7 +65,7 @@ function update(element, item, origin) {
   const attributes = { class: 'mirror', 'data-id': item.id, ...FIXED[item.role], ...item.attributes };
   if (!ROLES_OF_TAGS.has(item.role)) attributes.role = item.role;
   if (!NAMED_BY_CONTENT.has(element.localName)) {
-    attributes['aria-label'] = item.name;
+    if (item.name) attributes['aria-label'] = item.name;
     mirror(element, item.children, item.box);
   } else if (before.name !== item.name) {
     element.textContent = item.name;

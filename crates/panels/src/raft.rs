@@ -4,8 +4,8 @@ use std::f32::consts::TAU;
 
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{
-    Align, Align2, Color32, FontId, Id, Pos2, Rect, Sense, Stroke, StrokeKind, TextFormat, Ui, Vec2,
-    WidgetInfo, WidgetType, vec2,
+    Align, Align2, Color32, FontId, Id, Pos2, Rect, Response, Sense, Stroke, StrokeKind, TextFormat, Ui,
+    Vec2, WidgetInfo, WidgetType, vec2,
 };
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::mark::Mark;
@@ -23,7 +23,10 @@ use crate::icons::{Icon, paint_mark};
 use crate::message::{message_ui, messages_ui};
 use crate::outbox::Outbox;
 use crate::page::{PageView, scrolling};
-use crate::table::{INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, row_button, rows_ui};
+use crate::table::{
+    INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, plain_heading, read_cell, row_button,
+    rows_ui,
+};
 use crate::ui_colors::{GOLD, UiColors};
 use crate::widgets::strong_font;
 
@@ -95,13 +98,15 @@ fn table_ui(ui: &mut Ui, view: &LogTable, out: &mut Outbox) {
         replica: (0.36 * headings.width() / count).clamp(18.0, 36.0).floor(),
     };
     let mut letters = take_right(&mut headings, widths.replica * count);
-    for (name, width) in [("Index", widths.index), ("Term", widths.term), ("Entry", 48.0)] {
-        if width > 0.0 {
-            paint_note(ui, take_left(&mut headings, width), Align2::LEFT_CENTER, name);
-        }
+    let mut columns = vec![("Index", widths.index)];
+    columns.extend(is_roomy.then_some(("Term", widths.term)));
+    columns.push(("Entry", 48.0));
+    for (column, (name, width)) in columns.iter().enumerate() {
+        plain_heading(ui, (take_left(&mut headings, *width), Align::Min), name, column, view.entries.len());
     }
-    for replica in &view.replicas {
-        replica_ui(ui, take_left(&mut letters, widths.replica), replica, out);
+    for (replica, column) in view.replicas.iter().zip(columns.len()..) {
+        replica_ui(ui, take_left(&mut letters, widths.replica), replica, out)
+            .column_heading(column, view.entries.len());
     }
     let selected = view.subject.map(|index| SelectedRow {
         index,
@@ -109,11 +114,11 @@ fn table_ui(ui: &mut Ui, view: &LogTable, out: &mut Outbox) {
         extra_height: 0.0,
     });
     rows_ui(ui, view.entries.len(), selected, &mut |ui, index, row| {
-        entry_ui(ui, view, index, (row, widths), out);
+        Some(entry_ui(ui, view, index, (row, widths), out))
     });
 }
 
-fn replica_ui(ui: &Ui, cell: Rect, replica: &RaftRow, out: &mut Outbox) {
+fn replica_ui(ui: &Ui, cell: Rect, replica: &RaftRow, out: &mut Outbox) -> Response {
     let (colors, letter, radius) = (UiColors::of(ui), replica.letter, (cell.width() / 2.0 - 1.0).min(11.5));
     let ink = match replica.mark {
         Some(Mark::Crown) => {
@@ -142,9 +147,10 @@ fn replica_ui(ui: &Ui, cell: Rect, replica: &RaftRow, out: &mut Outbox) {
     }
     let button = ui.interact(cell, ui.id().with(letter), Sense::click());
     button.widget_info(|| WidgetInfo::labeled(WidgetType::Button, true, &name));
-    if button.explained(&about).clicked() {
+    if button.clicked() {
         out.push(Intent::Select(Some(Thing::Replica(replica.id))));
     }
+    button.explained(&about)
 }
 
 fn paint_timer(ui: &Ui, center: Pos2, radius: f32, left: f32) {
@@ -152,7 +158,8 @@ fn paint_timer(ui: &Ui, center: Pos2, radius: f32, left: f32) {
     ui.painter().line((0..=24).map(point).collect(), Stroke::new(1.5, UiColors::of(ui).faint));
 }
 
-fn entry_ui(ui: &Ui, view: &LogTable, index: usize, (row, widths): (Rect, Widths), out: &mut Outbox) {
+/// Returns the ID of the row's button.
+fn entry_ui(ui: &Ui, view: &LogTable, index: usize, (row, widths): (Rect, Widths), out: &mut Outbox) -> Id {
     let (colors, entry, is_selected) = (UiColors::of(ui), &view.entries[index], view.subject == Some(index));
     let (id, mut rest) = (ui.id().with(entry.id), row.shrink2(vec2(INSET, 0.0)));
     if is_selected {
@@ -167,7 +174,7 @@ fn entry_ui(ui: &Ui, view: &LogTable, index: usize, (row, widths): (Rect, Widths
     let (first, number) = (take_left(&mut rest, widths.index), entry.id.index.to_string());
     let button = row_button(
         ui,
-        id,
+        (id, index),
         (row, first.with_max_x(first.right() - 8.0)),
         &format!("Entry {number}"),
         is_selected,
@@ -175,38 +182,30 @@ fn entry_ui(ui: &Ui, view: &LogTable, index: usize, (row, widths): (Rect, Widths
     if button.on_hover_text(format!("Term {}. {}", entry.id.term, entry.sentence)).clicked() {
         out.push(Intent::SelectEntry((!is_selected).then_some(entry.id)));
     }
-    ui.interact(rest, id.with("cells"), Sense::hover()).reads(|| {
-        let copies = view
-            .replicas
-            .iter()
-            .zip(&entry.holdings)
-            .map(|(replica, has)| format!("{}: {}", replica.letter, has.name()));
-        format!("{}, term {}. {}", entry.label, entry.id.term, Vec::from_iter(copies).join(", "))
-    });
     let (font, ink) = if is_selected {
         (strong_font(15.0), colors.text)
     } else {
         (FontId::proportional(15.0), colors.muted)
     };
     paint_text(ui, first, Align2::LEFT_CENTER, &number, font, ink);
-    for holding in entry.holdings.iter().rev() {
-        paint_holding(
-            ui,
-            take_right(&mut rest, widths.replica).center(),
-            *holding,
-            colors.term(entry.id.term),
-        );
-    }
+    let (mut copies, mut column) = (take_right(&mut rest, widths.replica * entry.holdings.len() as f32), 0);
+    let mut read = |cell, text: &dyn Fn() -> String| {
+        column += 1;
+        read_cell(ui, id, cell, (index, column), text);
+    };
     if widths.term > 0.0 {
-        paint_cell(
-            ui,
-            take_left(&mut rest, widths.term),
-            Align::Min,
-            &entry.id.term.to_string(),
-            colors.muted,
-        );
+        let (cell, term) = (take_left(&mut rest, widths.term), entry.id.term.to_string());
+        paint_cell(ui, cell, Align::Min, &term, colors.muted);
+        read(cell, &|| term.clone());
     }
     paint_label(ui, rest.with_max_x(rest.right() - 4.0), entry, view.quorum);
+    read(rest, &|| entry.label.to_string());
+    for holding in &entry.holdings {
+        let cell = take_left(&mut copies, widths.replica);
+        paint_holding(ui, cell.center(), *holding, colors.term(entry.id.term));
+        read(cell, &|| holding.name().to_owned());
+    }
+    id
 }
 
 /// The entry's name, followed by its progress if there is room.

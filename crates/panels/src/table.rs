@@ -5,7 +5,8 @@ use egui::{
     WidgetType, vec2,
 };
 
-use crate::control::{paint_text, wrapped};
+use crate::access::Accessible;
+use crate::control::{paint_note, paint_text, wrapped};
 use crate::focus::{KeyboardScroll, scroll_to_if_focused};
 use crate::ui_colors::UiColors;
 use crate::widgets::{has_keys, show_scroll_bars};
@@ -49,11 +50,12 @@ pub(crate) fn paint_divider(ui: &Ui, row: Rect) {
 }
 
 /// Fills the rest of `ui` with `count` rows. A newly selected row scrolls into view, and then holds still.
+/// `draw` returns the ID of the row's button.
 pub(crate) fn rows_ui(
     ui: &mut Ui,
     count: usize,
     selected: Option<SelectedRow>,
-    draw: &mut dyn FnMut(&mut Ui, usize, Rect),
+    draw: &mut dyn FnMut(&mut Ui, usize, Rect) -> Option<Id>,
 ) {
     let (bounds, height, memory) = (bounds(ui), row_height(ui), ui.id().with("selected row"));
     let (open, extra) = selected.map_or((usize::MAX, 0.0), |row| (row.index, row.extra_height));
@@ -83,18 +85,59 @@ pub(crate) fn rows_ui(
         let (_, all) = ui.allocate_space(vec2(bounds.width() - SCROLL_BAR, top_of(count)));
         let offset = bounds.top() - all.top();
         ui.data_mut(|data| data.insert_temp(memory, (selected, offset)));
+        let mut buttons = Vec::new();
         // A row beyond each edge gives the Tab key somewhere to go.
         for index in index_at(offset).saturating_sub(1)..count.min(index_at(offset + bounds.height()) + 2) {
             let rows = all.top() + top_of(index)..=all.top() + top_of(index + 1);
-            draw(ui, index, Rect::from_x_y_ranges(all.x_range(), rows));
+            buttons.extend(draw(ui, index, Rect::from_x_y_ranges(all.x_range(), rows)).map(|id| (index, id)));
         }
+        keep_focus(ui, memory.with("focused"), &buttons);
     });
+}
+
+/// If the row with the focus has left the view or the table, the focus goes to the row that is nearest to its place.
+fn keep_focus(ui: &Ui, memory: Id, buttons: &[(usize, Id)]) {
+    let focused = ui.memory(egui::Memory::focused);
+    let before = ui.data(|data| data.get_temp::<(usize, Id)>(memory)).filter(|(_, id)| Some(*id) == focused);
+    let nearest = || buttons.iter().min_by_key(|(index, _)| before.map(|(place, _)| index.abs_diff(place)));
+    let still_here = buttons.iter().find(|(_, id)| Some(*id) == focused);
+    if let Some(&(index, id)) = still_here.or_else(|| before.and(nearest())) {
+        ui.data_mut(|data| data.insert_temp(memory, (index, id)));
+        if still_here.is_none() {
+            ui.memory_mut(|memory| memory.request_focus(id));
+        }
+    }
+}
+
+/// Gives screen readers the text of a cell. The first cell of a row is its button.
+pub(crate) fn read_cell(
+    ui: &Ui,
+    row_id: Id,
+    cell: Rect,
+    (row, column): (usize, usize),
+    text: impl FnOnce() -> String,
+) {
+    ui.interact(cell, row_id.with(column), Sense::hover()).reads(text).in_cell(row, column);
+}
+
+/// Paints the heading of a column that doesn't sort the table, which has this many `rows`.
+pub(crate) fn plain_heading(
+    ui: &Ui,
+    (cell, align): (Rect, Align),
+    name: &str,
+    column: usize,
+    rows: usize,
+) -> Response {
+    paint_note(ui, cell, Align2([align, Align::Center]), name);
+    ui.interact(cell, ui.id().with(("heading", name)), Sense::hover())
+        .reads(|| name.to_owned())
+        .column_heading(column, rows)
 }
 
 /// Makes a whole row clickable. For the keyboard and screen readers, its first cell is a button called `name`.
 pub(crate) fn row_button(
     ui: &Ui,
-    id: Id,
+    (id, index): (Id, usize),
     (row, first_cell): (Rect, Rect),
     name: &str,
     is_selected: bool,
@@ -102,7 +145,7 @@ pub(crate) fn row_button(
     let whole = ui.interact(row, id.with("row"), Sense::CLICK);
     let button = scroll_to_if_focused(ui.interact(first_cell.expand2(vec2(4.0, -3.0)), id, Sense::click()));
     button.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_selected, name));
-    let response = whole.union(button);
+    let response = whole.union(button.in_cell(index, 0));
     if response.hovered() && !is_selected {
         ui.painter().rect_filled(row, 6.0, UiColors::of(ui).text.gamma_multiply(0.05));
     }

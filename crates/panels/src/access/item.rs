@@ -3,6 +3,8 @@
 use egui::Rect;
 use egui::accesskit::{Action, Node, Role, Toggled};
 
+use super::table::Cell;
+
 /// An element of the page as a screen reader gets it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
@@ -16,11 +18,20 @@ pub struct Item {
     /// States and values, as HTML attributes.
     pub attributes: Vec<(&'static str, String)>,
     pub children: Vec<Item>,
+    pub(super) cell: Option<Cell>,
 }
 
 impl Item {
     pub fn new(id: u64, role: &'static str, name: &str, rect: Rect) -> Self {
-        Item { id, role, name: name.to_owned(), rect, attributes: Vec::new(), children: Vec::new() }
+        Item {
+            id,
+            role,
+            name: name.to_owned(),
+            rect,
+            attributes: Vec::new(),
+            children: Vec::new(),
+            cell: None,
+        }
     }
 
     /// Returns `None` for a node that is only a container or has no text.
@@ -45,6 +56,7 @@ impl Item {
         item.set("tabindex", if is_stop { Some("0") } else { is_control.then_some("-1") });
         item.set("aria-autocomplete", node.auto_complete().map(|_| "inline"));
         item.set_value(node);
+        item.cell = Cell::of(node);
         Some(item)
     }
 

@@ -3,6 +3,7 @@
 //! Text is passed as closures because most frames don't build the accessibility tree.
 
 mod item;
+mod table;
 mod tree;
 
 use std::ops::RangeInclusive;
@@ -43,6 +44,23 @@ pub trait Accessible: Sized {
     /// Sets the alt text of a chart or drawing.
     fn picture(self, text: impl FnOnce() -> String) -> Self {
         self.named(text).with_node(|node| node.set_role(Role::Image))
+    }
+
+    /// Makes this the heading of a column, in a table with this many `rows` below its headings. Columns count from 0.
+    fn column_heading(self, column: usize, rows: usize) -> Self {
+        self.with_node(|node| {
+            node.set_row_index(0);
+            node.set_column_index(column);
+            node.set_row_count(rows + 1);
+        })
+    }
+
+    /// Puts this in a table's cell. Rows count from 0, below the headings.
+    fn in_cell(self, row: usize, column: usize) -> Self {
+        self.with_node(|node| {
+            node.set_row_index(row + 1);
+            node.set_column_index(column);
+        })
     }
 
     /// Sets the keyboard shortcut, if the intent has one.

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use egui::accesskit::{Node, NodeId, TreeUpdate};
 use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 
-use super::Item;
+use super::{Item, table};
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
 const REGIONS: [(&str, &str); 19] = [
@@ -117,7 +117,7 @@ impl Tree<'_> {
         }
         if item.role == "group" {
             node.children().iter().for_each(|child| self.collect(*child, &mut item.children));
-            item.children = by_lines(item.children);
+            item.children = table::gather(by_lines(item.children), &item.name);
         } else if !widget.interact_rect.shrink(2.0).contains(widget.rect.center()) {
             item.set("data-clipped", Some(""));
         }

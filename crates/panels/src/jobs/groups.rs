@@ -1,15 +1,14 @@
 //! The pending jobs, counted by team or by reason.
 
-use egui::{Align, Align2, Rect, Sense, Ui, vec2};
+use egui::{Align, Rect, Ui, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::words::{grouped, span};
 use switchyard_view::queue_table::{QueueView, Tally};
 
-use crate::access::Accessible;
-use crate::control::{paint_note, take_right};
+use crate::control::{take_left, take_right};
 use crate::outbox::Outbox;
-use crate::table::{INSET, ROOMY, heading_row, paint_cell, row_button, rows_ui};
+use crate::table::{INSET, ROOMY, heading_row, paint_cell, plain_heading, read_cell, row_button, rows_ui};
 use crate::ui_colors::UiColors;
 
 /// A row for each group, underlined by its share of the demand. A click shows its jobs.
@@ -23,30 +22,32 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, out: &mut Outbox) {
     let columns = &columns[..if is_roomy { 3 } else { 2 }];
 
     let mut headings = heading_row(ui);
-    for (name, width) in columns.iter().rev() {
-        paint_note(ui, take_right(&mut headings, *width), Align2::RIGHT_CENTER, name);
-    }
-    paint_note(
+    let (count, mut figures) =
+        (view.groups().len(), take_right(&mut headings, columns.iter().map(|column| column.1).sum()));
+    plain_heading(
         ui,
-        headings,
-        Align2::LEFT_CENTER,
+        (headings, Align::Min),
         if view.filter == QueueFilter::ByAccount { "Team" } else { "Reason" },
+        0,
+        count,
     );
-    rows_ui(ui, view.groups().len(), None, &mut |ui, index, row| {
+    for ((name, width), column) in columns.iter().zip(1..) {
+        plain_heading(ui, (take_left(&mut figures, *width), Align::Max), name, column, count);
+    }
+    rows_ui(ui, count, None, &mut |ui, index, row| {
         let (group, inside) = (&view.groups()[index], row.shrink2(vec2(INSET, 0.0)));
         let (name, mut rest) = inside.split_left_right_at_x(headings.right());
         let (id, tally) = (ui.id().with(&*group.name), &group.tally);
-        if row_button(ui, id, (row, name), &group.name, false).clicked() {
+        if row_button(ui, (id, index), (row, name), &group.name, false).clicked() {
             out.push(Intent::FilterQueue(group.filter));
         }
         let wait = tally.oldest.map(|at| span(view.now.since(at))).unwrap_or_default();
         let values = [grouped(tally.jobs as u64), grouped(units(tally)), wait];
-        ui.interact(rest, id.with("values"), Sense::hover()).reads(|| {
-            format!("{} pending, {} {}, longest wait {}", values[0], values[1], columns[1].0, values[2])
-        });
         paint_cell(ui, name, Align::Min, &group.name, colors.text);
-        for ((_, width), value) in columns.iter().zip(&values).rev() {
-            paint_cell(ui, take_right(&mut rest, *width), Align::Max, value, colors.text);
+        for (((_, width), value), column) in columns.iter().zip(&values).zip(1..) {
+            let cell = take_left(&mut rest, *width);
+            paint_cell(ui, cell, Align::Max, value, colors.text);
+            read_cell(ui, id, cell, (index, column), || value.clone());
         }
         let track = inside.with_min_y(inside.bottom() - 3.0);
         let share =
@@ -57,5 +58,6 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, out: &mut Outbox) {
             1.5,
             group.account.map_or(colors.info, |account| colors.account(account)),
         );
+        Some(id)
     });
 }

@@ -20,7 +20,8 @@ use crate::control::{paint_note, paint_selection, paint_text, take_left, text_wi
 use crate::outbox::Outbox;
 use crate::page::PageView;
 use crate::table::{
-    INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, row_button, row_height, rows_ui,
+    INSET, ROOMY, SelectedRow, heading_row, paint_cell, paint_divider, plain_heading, read_cell, row_button,
+    row_height, rows_ui,
 };
 use crate::ui_colors::UiColors;
 use crate::widgets::{paint_swatch, strong_font};
@@ -133,8 +134,8 @@ fn take_cell(row: &mut Rect, (field, width): (Field, f32)) -> (Rect, Align) {
 pub(super) fn list_ui(ui: &mut Ui, page: &PageView, view: &JobsView, out: &mut Outbox) {
     let mut headings = heading_row(ui);
     let columns = columns(&view.queue, headings.width());
-    for column in &columns {
-        heading_ui(ui, &view.queue, column.0, take_cell(&mut headings, *column), out);
+    for (index, column) in columns.iter().enumerate() {
+        heading_ui(ui, view, (index, column.0), take_cell(&mut headings, *column), out);
     }
     // The open row is measured as it is drawn, and gets that height in the next frame.
     let measured = ui.id().with("open height");
@@ -145,16 +146,17 @@ pub(super) fn list_ui(ui: &mut Ui, page: &PageView, view: &JobsView, out: &mut O
         extra_height,
     });
     rows_ui(ui, view.len(), selected, &mut |ui, index, rect| {
-        let Some(job) = view.row(index) else { return };
+        let job = view.row(index)?;
+        let id = ui.id().with(job.spec.id.0);
         let (row, below) = rect.split_top_bottom_at_y(rect.top() + row_height(ui));
         let Some(open) = view.open.as_ref().filter(|open| open.row == index) else {
-            if row_ui(ui, &view.queue, &job, (row, &columns), false) {
+            if row_ui(ui, &view.queue, &job, (id, index), (row, &columns), false) {
                 out.push(Intent::Select(Some(Thing::Job(job.spec.id))));
             }
-            return;
+            return Some(id);
         };
         paint_selection(ui, rect);
-        if row_ui(ui, &view.queue, &job, (row, &columns), true) {
+        if row_ui(ui, &view.queue, &job, (id, index), (row, &columns), true) {
             keep_list_open(page, out);
             // A row that is open without being selected belongs to the job that the caption follows.
             out.push(if page.selected.is_some() { Intent::Select(None) } else { Intent::Home });
@@ -168,18 +170,27 @@ pub(super) fn list_ui(ui: &mut Ui, page: &PageView, view: &JobsView, out: &mut O
             ui.data_mut(|data| data.insert_temp(measured, height));
             ui.request_repaint();
         }
+        Some(id)
     });
 }
 
 /// A click sorts by the column, and a second click reverses the order.
-fn heading_ui(ui: &Ui, queue: &QueueView, field: Field, (cell, align): (Rect, Align), out: &mut Outbox) {
-    let ((name, about), id) = (field.heading(queue), ui.id().with(field));
-    let text = paint_note(ui, cell, Align2([align, Align::Center]), name);
+fn heading_ui(
+    ui: &Ui,
+    view: &JobsView,
+    (index, field): (usize, Field),
+    (cell, align): (Rect, Align),
+    out: &mut Outbox,
+) {
+    let (queue, id) = (&view.queue, ui.id().with(field));
+    let (name, about) = field.heading(queue);
     let Some(column) = field.sorts_by() else {
-        ui.interact(cell, id, Sense::hover()).on_hover_text(about);
+        plain_heading(ui, (cell, align), name, index, view.len()).explained(about);
         return;
     };
-    let (button, is_sorted) = (ui.interact(cell, id, Sense::click()), queue.sort.by == column);
+    let text = paint_note(ui, cell, Align2([align, Align::Center]), name);
+    let (button, is_sorted) =
+        (ui.interact(cell, id, Sense::click()).column_heading(index, view.len()), queue.sort.by == column);
     button.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_sorted, name));
     if is_sorted {
         let (at, tip) =
@@ -197,27 +208,22 @@ fn row_ui(
     ui: &Ui,
     queue: &QueueView,
     job: &JobRow,
+    (id, index): (Id, usize),
     (row, columns): (Rect, &[(Field, f32)]),
     is_open: bool,
 ) -> bool {
-    let (colors, id, mut rest) =
-        (UiColors::of(ui), ui.id().with(job.spec.id.0), row.shrink2(vec2(INSET, 0.0)));
+    let (colors, mut rest) = (UiColors::of(ui), row.shrink2(vec2(INSET, 0.0)));
     paint_divider(ui, rest);
     let (name, _) = take_cell(&mut rest, columns[0]);
-    let response = row_button(ui, id, (row, name), &format!("Job {}", job.name), is_open);
+    let response = row_button(ui, (id, index), (row, name), &format!("Job {}", job.name), is_open);
     paint_text(ui, name, Align2::LEFT_CENTER, &job.name, strong_font(15.0), colors.text);
     let reason = || job.pending.as_ref().map_or_else(|| job.reason.clone(), |row| row.waiter.reason());
-    ui.interact(rest, id.with("cells"), Sense::hover()).reads(|| {
-        let cells = columns[1..].iter().map(|&(field, _)| match (field, field.value(queue, job)) {
-            (Field::Reason, _) => reason(),
-            (Field::Team | Field::State, value) => value,
-            (_, value) => format!("{} {value}", field.heading(queue).0),
-        });
-        Vec::from_iter(cells).join(", ")
-    });
     let mut is_cut = false;
-    for &column in &columns[1..] {
+    for (place, &column) in columns.iter().enumerate().skip(1) {
         let ((mut cell, align), value) = (take_cell(&mut rest, column), column.0.value(queue, job));
+        read_cell(ui, id, cell, (index, place), || {
+            if column.0 == Field::Reason { reason() } else { value.clone() }
+        });
         if column.0 == Field::Team {
             let swatch =
                 Align2::LEFT_CENTER.align_size_within_rect(Vec2::splat(10.0), take_left(&mut cell, 17.0));
