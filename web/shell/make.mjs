@@ -8,6 +8,7 @@
  */
 export function make(tag, properties, ...children) {
   const made = document.createElement(tag);
+  if (tag === 'code' || tag === 'pre') made.translate = false;
   Object.assign(made, properties);
   made.append(...children);
   return made;

@@ -54,6 +54,7 @@ function create(tag) {
   const [name, ...classes] = tag.split('.');
   const node = SVG_TAGS.has(name) ? document.createElementNS(SVG, name) : document.createElement(name);
   node.classList.add(...classes);
+  if (name === 'code') node.setAttribute('translate', 'no');
   // Otherwise, Tab skips them in Safari.
   if (name === 'button' || name === 'a') node.tabIndex = 0;
   return { node, description: { tag, attributes: [], text: '', children: [] }, children: [] };

@@ -32,7 +32,7 @@ impl Cards<'_> {
             Place::Line(id, _) => id == card.id && self.view.is_answered,
             Place::Top => false,
         };
-        let command = text("code", &card.command).set("translate", "no").set("title", &card.command);
+        let command = text("code", &card.command).set("title", &card.command);
         let header = group("div.heading", card.name.as_ref().map(|name| text("h3", name))).with([
             command,
             text("span.small", clock(card.ran_at)),
