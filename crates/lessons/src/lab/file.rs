@@ -67,6 +67,8 @@ pub struct Lab {
     diagram: Option<Diagram>,
     /// The runs behind a [slider](teach/labs.md#sliders) or a bar chart.
     pub(super) sweep: Option<Sweep>,
+    /// The language of its text, as a tag such as `de` or `zh-Hans`. Screen readers and translators use it.
+    pub language: Option<super::Language>,
     /// Buttons and labels in [another language](teach/labs.md#other-languages).
     #[serde(default)]
     pub phrases: super::Phrases,

@@ -154,6 +154,36 @@ impl Phrase {
 
 const MOST_CHARACTERS: usize = 300;
 
+/// A language tag, such as `pt-BR`. Only its form is checked.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline, with = "String"))]
+#[serde(try_from = "String")]
+pub struct Language(Arc<str>);
+
+impl TryFrom<String> for Language {
+    type Error = String;
+
+    fn try_from(tag: String) -> Result<Self, String> {
+        let mut parts = tag.split('-');
+        let is_language =
+            |part: &str| (2..=3).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphabetic());
+        let is_subtag = |part: &str| {
+            (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric())
+        };
+        if parts.next().is_some_and(is_language) && parts.all(is_subtag) {
+            Ok(Language(tag.into()))
+        } else {
+            Err(format!("the language must be a tag such as \"de\" or \"zh-Hans\", not \"{tag}\""))
+        }
+    }
+}
+
+impl Language {
+    pub fn tag(&self) -> &str {
+        &self.0
+    }
+}
+
 /// Pairs of a phrase and its replacement.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(

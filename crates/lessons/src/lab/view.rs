@@ -129,6 +129,7 @@ pub struct LabView {
     pub can_go_back: bool,
     pub is_last: bool,
     pub phrases: super::Phrases,
+    pub language: Option<super::Language>,
     /// The number of the step, starting at 1, and how many there are.
     pub step_number: Option<(usize, usize)>,
     /// Whether the terminal should get more room.
@@ -272,6 +273,7 @@ impl Player {
             pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
             is_last: self.is_last(),
             phrases: self.lab.phrases.clone(),
+            language: self.lab.language.clone(),
             step_number: Some(self.step_number()),
             needs_terminal: self.lab.large_terminal,
             progress: step.run.as_ref().map(|_| 0.0),

@@ -31,8 +31,11 @@ export function showForm(title, ...contents) {
   return dialog;
 }
 
-/** @param {Record<string, string>} phrases @param {(phrases: Record<string, string>) => unknown} save @param {() => unknown} cancel */
-export async function editPhrases(phrases, save, cancel) {
+/** @typedef {{ language?: string, phrases?: Record<string, string> }} Translation */
+
+/** @param {Translation} translation @param {(translation: Translation) => unknown} save @param {() => unknown} cancel */
+export async function editPhrases({ language = '', phrases = {} }, save, cancel) {
+  const tag = make('input', { value: language, placeholder: 'Such as de or zh-Hans', maxLength: 35 });
   const rows = (await listPhrases()).map(([key, english, isForAssignments]) => {
     const input = make('input', { name: key, placeholder: `Key: ${key}`, maxLength: 300, dir: 'auto', value: phrases[key] ?? '' });
     const shown = field(english, input);
@@ -43,10 +46,11 @@ export async function editPhrases(phrases, save, cancel) {
   const typed = () => Object.fromEntries(rows.map(({ input }) => [input.name, input.value.trim()]).filter(([, text]) => text));
   showForm(
     'Translate',
-    hint('Translate the lab’s buttons and messages, keeping any names in braces. Whatever the scene, diagrams and boards say stays in English, and so do empty fields.'),
+    hint('Translate the lab’s buttons and messages, keeping any names in braces. Whatever the scene, diagrams and boards say stays in English, and so do empty fields. Students can also have their browser translate the whole page.'),
+    field('Language', tag),
     group(false),
     make('details', {}, make('summary', {}, 'The assignment’s bar and dialogs'), group(true)),
-    buttons(button('Save phrases', () => save(typed()), MAIN), button('Cancel', cancel)),
+    buttons(button('Save phrases', () => save({ language: tag.value.trim() || undefined, phrases: typed() }), MAIN), button('Cancel', cancel)),
   ).className = 'wide';
 }
 

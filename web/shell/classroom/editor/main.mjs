@@ -13,6 +13,7 @@ import { applyStops, pausedLink, showStop } from './recording.mjs';
 import { firstContradiction } from './replies.mjs';
 import { addPrediction, addStep, canRecordInto, emptyLab, ensureClosingStep, hasOwnGoal, isAddedPrediction, isIndependent, moveUp, removeQuestion, removeStep } from './steps.mjs';
 
+/** @import { Translation } from './dialogs.mjs' */
 /** @import { LabFile, Listed, Recording, SavedDraft, Step, Stop } from './types.js' */
 
 const ASSIGNED = 'The editor shows a lab’s answers, so close the assignment first.';
@@ -188,10 +189,10 @@ async function add(step) {
   document.querySelector('#classroom li:last-child')?.scrollIntoView({ block: 'nearest' });
 }
 
-/** A recording's labels in the scene depend on whether the lab is in English. @param {Record<string, string>} phrases */
-function translate(phrases) {
-  if (draft && recording) return changeStops(recording.stops, showSteps, { ...structuredClone(draft), phrases });
-  return change((lab) => Object.assign(lab, { phrases }));
+/** A recording's labels in the scene depend on whether the lab is in English. @param {Translation} translation */
+function translate(translation) {
+  if (draft && recording) return changeStops(recording.stops, showSteps, { ...structuredClone(draft), ...translation });
+  return change((lab) => Object.assign(lab, translation));
 }
 
 /** @param {string} link */
@@ -332,7 +333,7 @@ function showSteps() {
       button('Add text', () => showStep({ id: '', text: '' }, { title: 'Add text', save: add, cancel: showSteps }), QUIET),
       button('Add a prediction', () => showQuestion(undefined, false, add, showSteps), QUIET),
       lab.question ? '' : button('Add a closing question', editQuestion, QUIET),
-      button('Translate', () => editPhrases(lab.phrases ?? {}, translate, showSteps), QUIET),
+      button('Translate', () => editPhrases(lab, translate, showSteps), QUIET),
       button('Edit the file', () => editFile(lab), QUIET),
     ),
     buttons(button('Get file and link', async () => showResult(await publish(lab), showSteps), MAIN), button('Preview', () => preview(lab)), button('Stop editing', close)),

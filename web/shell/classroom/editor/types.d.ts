@@ -48,6 +48,7 @@ export interface LabFile {
   title: string;
   steps: Step[];
   question?: Question;
+  language?: string;
   phrases?: Record<string, string>;
 }
 

@@ -176,6 +176,19 @@ fn a_lab_can_be_written_in_another_language() {
 }
 
 #[test]
+fn a_lab_can_state_its_language() {
+    let with = |tag| {
+        Lab::read(
+            documented_lab().replace("\"steps\"", &format!("\"language\": \"{tag}\", \"steps\"")).as_bytes(),
+        )
+    };
+    assert_eq!(Page::of(Arc::new(with("zh-Hans").unwrap())).view().language.unwrap().tag(), "zh-Hans");
+    for tag in ["", "German", "de_DE", "de-"] {
+        assert!(with(tag).unwrap_err().contains("the language must be a tag"), "{tag}");
+    }
+}
+
+#[test]
 fn a_repeated_instruction_is_announced_only_once_in_a_step() {
     let view = Page::of(Arc::new(Lab::read(documented_lab().as_bytes()).unwrap())).view();
     let saying = |text: &str| LabView { text: text.to_owned(), progress: None, ..view.clone() };
