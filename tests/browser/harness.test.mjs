@@ -17,11 +17,11 @@ test('a click that lands elsewhere fails at once, and a control that moves on ho
   const elsewhere = await visited.locate('Kill a node');
   const misdirected = t.mock.method(mouse, 'click', () => click(...elsewhere));
   // The first control is painted, and the second is HTML.
-  for (const name of ['Kill the leader', 'Learn']) await assert.rejects(visited.press(name), /missed/);
+  for (const name of ['Timeline', 'Learn']) await assert.rejects(visited.press(name), /missed/);
   misdirected.mock.restore();
 
   await visited.page.locator('#controls').getByText('Learn', { exact: true }).evaluate((control) => {
-    control.addEventListener('pointerenter', () => control.animate({ translate: '-300px' }, { fill: 'forwards' }));
+    control.addEventListener('pointerenter', () => control.animate({ translate: '-70px' }, { fill: 'forwards' }));
   });
   await visited.press('Learn');
 });

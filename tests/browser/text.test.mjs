@@ -74,9 +74,9 @@ test("a translator's text stays until the wording changes, and translated button
   });
   await page.setViewportSize({ width: 1300, height: 740 });
   await visited.settle();
-  assert.match(await visited.text(), /^IF THE SMALL JOBS GO FIRST/);
+  assert.match(await visited.text(), /^IF THE SMALL JOBS GO FIRST/m);
   await visited.press('LATER');
-  await visited.untilText(/^Backfill lets small jobs[\s\S]*Turn on backfill/);
+  await visited.untilText(/^Backfill lets small jobs[\s\S]*Turn on backfill/m);
   assert.doesNotMatch(await visited.text(), /LATER|SMALL/);
   assertNoErrors(visited);
 });

@@ -51,7 +51,7 @@ export function keepFocus(update, paintedId) {
     const kept = isUsable(active) && (painted || active !== before.painted) ? active : null;
     if (usesPointer) return kept ?? canvas;
     if (dialog && dialog !== before.dialog) return dialog.querySelector('.popup button, [data-autofocus]') ?? dialog;
-    if (hadLab && !before.hadLab) return controls.querySelector('section');
+    if (hadLab && !before.hadLab) return controls.querySelector('section:has([data-block="caption"])');
     if (!dialog && before.dialog && !kept) return opener;
     // A control that has gone leaves the focus to its region, where a screen reader can read on.
     return (mark() !== before.mark && successor()) || kept || before.region;
