@@ -72,9 +72,10 @@ test("Details' tables have rows and headings, and the focus stays in one when it
   const { page } = visited;
   await visited.untilText(/^Job \d+, /m, 'Jobs panel');
   const table = page.getByRole('table');
-  assert.equal(await table.getAttribute('aria-rowcount'), String((await visited.state()).pending + 1));
-  assert.deepEqual(await table.getByRole('columnheader').allTextContents(), ['Job', 'Team', 'GPUs', 'Est. start', 'Reason']);
-  assert.equal(await table.getByRole('row').nth(2).getByRole('cell').count(), 4);
+  const { pending, running } = await visited.state();
+  assert.equal(await table.getAttribute('aria-rowcount'), String(1 + pending + running));
+  assert.deepEqual(await table.getByRole('columnheader').allTextContents(), ['Job', 'GPUs', 'State', 'Reason']);
+  assert.equal(await table.getByRole('row').nth(2).getByRole('cell').count(), 3);
 
   const second = table.getByRole('rowheader').nth(1).getByRole('button');
   const [name, next] = [await second.textContent(), await table.getByRole('rowheader').nth(2).textContent()];

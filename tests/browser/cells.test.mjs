@@ -151,7 +151,7 @@ test('the timeline folds up when the pointer moves onto a button', async (t) => 
 test('the text of every scene fits', FULL, async (t) => {
   const visited = await visitReady(t, { hash: PAUSED });
   await visited.press('Scenes');
-  const links = await visited.page.locator('.overlay a[href*="scene="]').evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
+  const links = await visited.page.locator('#controls a[href*="scene="]').evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
   assert.ok(links.length >= 10, links.join());
   for (const link of new Set(links)) {
     await t.test(link, async (t) => {
@@ -168,7 +168,7 @@ test('the text of every scene fits', FULL, async (t) => {
 test('each lab can be translated, and its caption and buttons still fit', FULL, async (t) => {
   const visited = await visitReady(t, { hash: PAUSED });
   await visited.press('Learn');
-  const links = await visited.page.locator('.overlay a[href*="lab="]').evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
+  const links = await visited.page.locator('#controls a[href*="lab="]').evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
   assert.ok(links.length >= 10, links.join());
   for (const link of new Set(links)) {
     await t.test(link, async (t) => {

@@ -86,7 +86,7 @@ test('a script drives the scene, travels in a link, and gives the digest of the 
 
   const link = await visited.page.evaluate(() => window.wasmBindings.switchyard_link());
   await visited.act({ open_tab: 'queue' });
-  await visited.untilText(/priority -\d+/i);
+  await visited.untilText(/Priority.*\n.*Pending, -\d+/);
   const other = await visitReady(t, { hash: link });
   assert.equal(await editorOf(other).inputValue(), SHORTEST);
   await other.until('the same run', (state) => state.digest === digest);
