@@ -1,7 +1,7 @@
 // Sends the app what the visible HTML controls carry: their intents, or a named value. See crates/panels/src/html/.
 
 import { element } from '../elements.mjs';
-import { focusCanvas, focusOpener } from '../focus.mjs';
+import { escapeToCanvas, focusCanvas, focusOpener } from '../focus.mjs';
 import { topDialog } from '../regions.mjs';
 import { watchWidgets } from './widgets.mjs';
 
@@ -39,10 +39,7 @@ export function watchInput() {
   controls.addEventListener('contextmenu', (event) => closest(event, '.backdrop, .popup') && event.preventDefault());
   controls.addEventListener('auxclick', (event) => closest(event, '.backdrop')?.click());
   addEventListener('keydown', onDialogKey, true);
-  controls.addEventListener('keydown', (event) => {
-    const submit = event.key === 'Enter' && closest(event, '.search-field')?.querySelector('[type="submit"]');
-    if (submit instanceof HTMLElement) submit.click();
-  });
+  controls.addEventListener('keydown', onSearchKey);
   addEventListener('pointerover', pinOffers, true);
 }
 
@@ -97,6 +94,13 @@ function send({ dataset: { sets, intents } }, value) {
   const app = window.wasmBindings;
   if (sets) app.switchyard_html('value', sets, value);
   if (intents && !app.switchyard_html('intents', '', intents)) console.error(`A control has invalid intents: ${intents}`);
+}
+
+/** Enter selects what a search has found, and Escape returns to the scene. @param {KeyboardEvent} event */
+function onSearchKey(event) {
+  const field = closest(event, '.search-field');
+  if (event.key === 'Enter') field?.querySelector('button')?.click();
+  if (event.key === 'Escape' && field) escapeToCanvas();
 }
 
 /** Escape closes a dialog, Enter submits its form, and the arrows move within a menu. @param {KeyboardEvent} event */

@@ -9,7 +9,7 @@ use switchyard_view::now::{
 };
 use switchyard_view::scenes::forecast::ForecastScene;
 
-use super::list;
+use super::list::Table;
 use crate::access::Accessible;
 use crate::control::{Control, Look, take_left, take_right, take_top};
 use crate::focus::KeyboardScroll;
@@ -20,6 +20,7 @@ use crate::widgets::{muted, scroll_area};
 const GAP: f32 = 8.0;
 const LIST_WIDTH: f32 = 1_060.0;
 const FORM_WIDTH: f32 = 580.0;
+const LONGEST_TEXT: usize = 2_000;
 const QUOTAS: &str = "Quotas";
 const SEARCH: &str = "forecast search";
 const TRY: &str = "try the change";
@@ -40,6 +41,9 @@ pub(crate) fn controls_ui(ui: &Ui, scene: &ForecastScene, room: Rect, out: &mut 
     cells.add(field, search_field(scene, field.width()));
     out.extend(html::edited(ctx, SEARCH).map(|text| Intent::Now(NowIntent::Find(text))));
 
+    // Reading what was typed keeps it while What if is closed, so that a change can be adjusted and tried again.
+    let typed = CHANGES.map(|(_, verb, _)| html::value(ctx, &field_name(verb)).unwrap_or_default());
+
     let what_if = take_right(&mut row, if is_tight { 86.0 } else { 100.0 });
     take_right(&mut row, GAP);
     let label = match view.answer.as_ref().map(|answer| answer.found as u64) {
@@ -58,7 +62,7 @@ pub(crate) fn controls_ui(ui: &Ui, scene: &ForecastScene, room: Rect, out: &mut 
         Some(answer) => jobs(ctx, scene, answer, list_width),
         None => vec![text("p", "There is no forecast yet.")],
     });
-    add_card("What if", "What if", what_if, FORM_WIDTH, &mut || what_if_form(ctx, scene, out));
+    add_card("What if", "What if", what_if, FORM_WIDTH, &mut || what_if_form(ctx, scene, &typed, out));
     cells.show("controls");
     quotas_ui(ui, view, row, list_width);
 }
@@ -73,10 +77,9 @@ fn search_field(scene: &ForecastScene, width: f32) -> Element {
     };
     let field = html::field(hint).sets(SEARCH, &view.find).controlled().set("data-wide", "");
     let select = Intent::Select(view.answer.as_ref().and_then(|answer| answer.job).map(Thing::Job));
-    let submit =
-        (!view.is_stale).then(|| text("span", "").sends(&select).set("type", "submit").set("hidden", ""));
+    let submit = (!view.is_stale).then(|| text("button", "").sends(&select).set("hidden", ""));
     let lens = icon([path("M6 1.5a4.5 4.5 0 1 0 .01 0zM9.5 9.5l4 4")]);
-    let field = field.set("placeholder", hint).set("maxlength", 2_000);
+    let field = field.set("placeholder", hint).set("maxlength", LONGEST_TEXT);
     group("div.search-field", [lens, field]).with(submit)
 }
 
@@ -98,10 +101,10 @@ fn jobs(ctx: &Context, scene: &ForecastScene, answer: &Answer, width: f32) -> Ve
     let rows = if chosen == 0 {
         let everything = Intent::Now(NowIntent::Find(String::new()));
         let whole = (!view.is_about_queue).then(|| text("button.outlined", "Whole queue").sends(&everything));
-        let copy = text("button.outlined", "Copy table")
-            .set("data-copies", crate::copy::tab_separated(&list::table(&scene.live, answer)));
+        let Table { rows, as_text, .. } = Table::of(ctx, scene, answer, width);
+        let copy = text("button.outlined", "Copy table").set("data-copies", as_text);
         tools = tools.with(whole.into_iter().chain([copy]).map(Element::closes_menu));
-        list::rows(view, &scene.live, answer, width)
+        rows
     } else if answer.starved.is_empty() {
         vec![text("p", "No jobs are waiting for resources.")]
     } else {
@@ -129,9 +132,9 @@ fn quotas_ui(ui: &Ui, view: &NowView, anchor: Rect, width: f32) {
     });
 }
 
-fn what_if_form(ctx: &Context, scene: &ForecastScene, out: &mut Outbox) -> Vec<Element> {
+fn what_if_form(ctx: &Context, scene: &ForecastScene, typed: &[String], out: &mut Outbox) -> Vec<Element> {
     let view = &*scene.forecast;
-    let mut parts = typed_change(ctx, scene, out);
+    let mut parts = typed_change(ctx, scene, typed, out);
     let policies = if view.queues.is_some() { &QUEUE_POLICIES[..] } else { &POLICIES };
     let policies = policies.iter().map(|&(name, policy)| {
         let change = Change(ChangeKind::Policy, policy.to_owned());
@@ -151,14 +154,17 @@ fn try_button(tag: &'static str, label: &str, change: Change) -> Element {
     text(tag, label).sends(&Intent::Now(NowIntent::Try(change))).closes_menu()
 }
 
+fn field_name(verb: &str) -> String {
+    format!("What to {verb}")
+}
+
 /// The form for a typed change. The card closes once the change is accepted.
-fn typed_change(ctx: &Context, scene: &ForecastScene, out: &mut Outbox) -> Vec<Element> {
+fn typed_change(ctx: &Context, scene: &ForecastScene, typed: &[String], out: &mut Outbox) -> Vec<Element> {
     let (kinds, chosen) = choice(ctx, "forecast change", &CHANGES.map(|change| change.1));
     let (kind, verb, hint) = CHANGES[chosen];
     let node = scene.live.fleet.nodes().first().filter(|_| kind == ChangeKind::Drain);
     let example = node.and_then(|node| host_list_example(&node.name));
-    let name = format!("What to {verb}");
-    let typed = html::value(ctx, &name).unwrap_or_default();
+    let (name, typed) = (field_name(verb), &typed[chosen]);
     let is_filled = !typed.trim().is_empty();
     if is_filled && html::was_set(ctx, TRY) {
         let change = Change(kind, typed.trim().to_owned());
@@ -167,8 +173,8 @@ fn typed_change(ctx: &Context, scene: &ForecastScene, out: &mut Outbox) -> Vec<E
         }
         out.push(Intent::Now(NowIntent::Try(change)));
     }
-    let field = html::input(&name, "").set("placeholder", example.as_deref().unwrap_or(hint));
-    let field = field.set("maxlength", 2_000).set("data-key", &name);
+    let field = html::input(&name, typed).set("placeholder", example.as_deref().unwrap_or(hint));
+    let field = field.set("maxlength", LONGEST_TEXT).set("data-key", &name);
     let submit = text("button", "Try").sets(TRY, "").set("type", "submit");
     let submit = submit.set_some("aria-disabled", (!is_filled).then_some(true));
     let problem =

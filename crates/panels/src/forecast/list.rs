@@ -1,10 +1,15 @@
 //! Pending jobs and their forecast start ranges, as a table.
 
+use std::sync::Arc;
+
+use egui::{Context, Id};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::grouped;
 use switchyard_view::now::{Answer, LiveCluster, NowView, Range, Row, Start, shift, spoken};
+use switchyard_view::scenes::forecast::ForecastScene;
 
+use crate::copy::tab_separated;
 use crate::html::{Element, group, text};
 
 /// What the card's padding and its scroll bar take from its width.
@@ -47,6 +52,32 @@ const COLUMNS: [(Column, u8, f32, &str, &str); 12] = [
          and a ring marks the median with your changes."),
 ];
 
+/// The table takes milliseconds to format, so it is kept until the forecast or the width changes.
+#[derive(Clone)]
+pub(super) struct Table {
+    source: (Arc<NowView>, u32),
+    pub rows: Vec<Element>,
+    /// The table for a spreadsheet.
+    pub as_text: String,
+}
+
+impl Table {
+    pub(super) fn of(ctx: &Context, scene: &ForecastScene, answer: &Answer, width: f32) -> Self {
+        let kept = ctx.data(|data| data.get_temp::<Table>(Id::NULL));
+        let is_current =
+            |kept: &Table| Arc::ptr_eq(&kept.source.0, &scene.forecast) && kept.source.1 == width as u32;
+        kept.filter(is_current).unwrap_or_else(|| {
+            let table = Table {
+                source: (Arc::clone(&scene.forecast), width as u32),
+                rows: rows(&scene.forecast, &scene.live, answer, width),
+                as_text: tab_separated(&texts(&scene.live, answer)),
+            };
+            ctx.data_mut(|data| data.insert_temp(Id::NULL, table.clone()));
+            table
+        })
+    }
+}
+
 /// The columns that fit in `room`, by their index, and the width of each.
 fn widths(live: &LiveCluster, answer: &Answer, mut room: f32) -> Vec<(usize, f32)> {
     let mut widths = [0.0; COLUMNS.len()];
@@ -80,7 +111,7 @@ fn widths(live: &LiveCluster, answer: &Answer, mut room: f32) -> Vec<(usize, f32
 }
 
 /// The table for a card this wide, and a note if it leaves jobs out.
-pub(super) fn rows(view: &NowView, live: &LiveCluster, answer: &Answer, width: f32) -> Vec<Element> {
+fn rows(view: &NowView, live: &LiveCluster, answer: &Answer, width: f32) -> Vec<Element> {
     let columns = widths(live, answer, width - MARGINS);
     let headings = columns.iter().map(|&(index, width)| {
         let (heading, about) = match COLUMNS[index] {
@@ -162,7 +193,7 @@ fn cell_text(live: &LiveCluster, column: Column, row: &Row) -> String {
 }
 
 /// The headings and rows of every column that has text.
-pub(super) fn table(live: &LiveCluster, answer: &Answer) -> Vec<Vec<String>> {
+fn texts(live: &LiveCluster, answer: &Answer) -> Vec<Vec<String>> {
     let has_text = |column| answer.rows.iter().any(|row| !cell_text(live, column, row).is_empty());
     let columns: Vec<_> = COLUMNS.into_iter().filter(|(column, ..)| has_text(*column)).collect();
     let mut rows = vec![columns.iter().map(|(.., name, _)| (*name).to_owned()).collect()];
