@@ -117,6 +117,9 @@ impl<'a> Playback<'a> {
         if choice.value() != speed {
             choice.options.insert(current, (speed, Intent::SetSpeed(bar.pace.speed)));
         }
+        // Unlike an action, a speed takes effect during the drag.
+        let dragged_to = html::edited(ui.ctx(), choice.name).and_then(|stop| stop.parse().ok());
+        out.extend(dragged_to.and_then(|stop| choice.pick(stop)));
         let actual = bar.actual_speed.as_ref().map(|actual| text("p.small", format!("Actual: {actual}")));
         vec![group("div.speed", [slider(ui, &choice, 0.0, out)]).with(actual)]
     }
