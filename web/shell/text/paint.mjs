@@ -1,4 +1,4 @@
-// Paints the visible HTML onto a canvas, so that an exported picture has its caption. Dialogs are left out.
+// Paints the visible HTML onto a canvas, so that an exported picture has its text and labels. Dialogs are left out.
 
 /** @param {CanvasRenderingContext2D} context with one unit for each CSS pixel of the page */
 export function paintText(context) {
@@ -44,6 +44,8 @@ function paintElement(context, element, bounds, scale) {
   // A rule above a list.
   if (style.borderLeftStyle === 'none') context.fillRect(box.x, box.y, box.width, Number.parseFloat(style.borderTopWidth) * scale);
 
+  context.save();
+  if (style.overflowX !== 'visible') context.clip();
   context.fillStyle = style.color;
   context.font = `${style.fontWeight} ${Number.parseFloat(style.fontSize) * scale}px ${style.fontFamily}`;
   context.direction = style.direction === 'rtl' ? 'rtl' : 'ltr';
@@ -56,6 +58,7 @@ function paintElement(context, element, bounds, scale) {
     if (halo) context.strokeText(text.trimEnd(), x, baseline);
     context.fillText(text.trimEnd(), x, baseline);
   }
+  context.restore();
 }
 
 /**
