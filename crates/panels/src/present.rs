@@ -9,7 +9,7 @@ use switchyard_view::present::{DEMONSTRATIONS, PresentView};
 use crate::action_bar::grid;
 use crate::control::{Control, Look, take_bottom, take_right, take_top, text_width};
 use crate::header::home_link;
-use crate::html::{self, Cells, Element, group, text};
+use crate::html::{self, Cells, Element, group, text, unseen};
 use crate::icons::Icon;
 use crate::outbox::Outbox;
 use crate::page::{Drawn, PageUi, PageView, area};
@@ -163,15 +163,16 @@ fn phase_buttons(ui: &Ui, width: f32, phases: &[&str], current: usize) -> Elemen
     let spoken = format!("Phase {} of {}: {}", current + 1, phases.len(), phases[current]);
     let mut parts = vec![text("p.unseen", spoken)];
     for (index, name) in phases.iter().enumerate() {
+        let number = (index + 1).to_string();
         let disc = if index < current {
-            group("i", [Icon::Check.html()])
+            group("i", [Icon::Check.html(), unseen(number)])
         } else {
-            text("i", (index + 1).to_string())
+            text("i", number)
         };
-        let button = group("button", [disc.length("--disc", DISC)])
-            .with((needed <= width || index == current).then(|| text("span", *name)))
-            .set("aria-label", format!("Go to phase {}: {name}", index + 1))
-            .set_some("aria-current", (index == current).then_some("step"));
+        let name = if needed <= width || index == current { text("span", *name) } else { unseen(*name) };
+        let button =
+            group("button", [unseen("Go to phase "), disc.length("--disc", DISC), unseen(": "), name])
+                .set_some("aria-current", (index == current).then_some("step"));
         parts.extend((index > 0).then(|| text("span.connector", "")));
         parts.push(button.sends(&Intent::Present(PresentIntent::Phase(index))));
     }

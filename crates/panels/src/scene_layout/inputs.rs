@@ -69,7 +69,7 @@ pub(crate) fn stepper(choice: &Choice, has_title: bool) -> Element {
 
 pub(crate) fn add_menu(cells: &mut Cells<'_>, view: &scenes::Menu, look: Look, rect: Rect) {
     let items = &mut || view.items.iter().map(|(label, intent)| menu_item(label, intent)).collect();
-    let menu = Menu { name: view.about, width: 256.0, items };
+    let menu = Menu { name: &view.label, width: Menu::NARROW, items };
     cells.menu_button(rect, Control::new(&view.label, look).with_menu(), view.about, menu);
 }
 
