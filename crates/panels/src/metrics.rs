@@ -213,11 +213,8 @@ fn add_nodes_down(cells: &mut Cells<'_>, (down, all): (u64, u64), rect: Rect, si
             place.right_bottom() - vec2(0.0, 22.0)
         };
         let about = "Select the next node that is down, and zoom in on it";
-        cells.button(
-            Rect::from_min_size(corner, vec2(link.width(ui), 24.0)),
-            link,
-            &Intent::ShowNextDown,
-            about,
-        );
+        let button =
+            link.html().sends_explained(&Intent::ShowNextDown, about).repeats().set("data-key", "next down");
+        cells.add(Rect::from_min_size(corner, vec2(link.width(ui), 24.0)), button);
     }
 }

@@ -1,6 +1,6 @@
 //! A job's progress strip: saved work is solid, checkpoints are bright, and lost work is hatched.
 
-use egui::{Align, Color32, FontId, Rect, Stroke, vec2};
+use egui::{Align, Color32, FontId, Rect, Sense, Stroke, vec2};
 use switchyard_drawing::Color;
 use switchyard_sim::StretchKind;
 use switchyard_view::cards::{Segment, StripCard, draw_stretch};
@@ -29,6 +29,7 @@ pub(super) fn add(cells: &mut Cells<'_>, mut rest: Rect, card: &StripCard, color
     let place = |segment: &Segment| {
         Rect::from_x_y_ranges(x(segment.from)..=x(segment.to).max(x(segment.from) + 1.0), bar.y_range())
     };
+    ui.interact(bar, ui.id().with("bar"), Sense::hover()).on_hover_text(ABOUT);
     let mut canvas = drawing::canvas(ui, bar);
     for segment in &card.segments {
         draw_stretch(&mut canvas, place(segment).into(), segment.kind, Color::Running);

@@ -132,7 +132,8 @@ fn add_pair_column(
     }
     if let Some(action) = pair.action.as_ref().filter(|_| rest.height() >= 30.0) {
         let link = Control::new(&action.label, Look::Outlined).size(14.0);
-        cells.button(take_left(&mut take_top(&mut rest, 30.0), link.width(ui)), link, &action.intent, "");
+        let place = take_left(&mut take_top(&mut rest, 30.0), link.width(ui));
+        cells.add(place, link.html().sends(&action.intent).set("data-key", "action"));
     }
     let mut paragraphs = Paragraphs::new(ui, rest);
     for paragraph in lead.explanation.lines() {
