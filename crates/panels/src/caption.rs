@@ -101,7 +101,13 @@ pub(crate) fn caption_height(ctx: &Context, view: &PageView, caption: &Caption) 
     })
 }
 
-pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room: CaptionRoom) {
+pub(crate) fn caption_ui(
+    ui: &Ui,
+    view: &PageView,
+    caption: &Caption,
+    lab: Option<LabLink>,
+    room: CaptionRoom,
+) {
     let buttons = caption.offers.iter().map(|offer| {
         let button = text(if offer.is_main { "button.gold" } else { "button" }, &offer.label);
         // The key keeps a button that is pressed or focused from turning into another one.
@@ -127,6 +133,9 @@ pub(crate) fn caption_ui(ui: &Ui, caption: &Caption, lab: Option<LabLink>, room:
         ("--button-height", room.button_height),
     ] {
         content = content.set(name, format!("{}px", length.max(0.0)));
+    }
+    if let Some(lab) = view.lab.as_ref().filter(|_| caption.topic == Topic::LabStep) {
+        content = content.in_language_of(lab);
     }
     html::show(ui, "caption", room.rect, content);
 }

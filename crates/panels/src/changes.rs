@@ -24,7 +24,6 @@ const ROW_HEIGHT: f32 = 28.0;
 const BESIDE_LABEL: f32 = 74.0;
 /// The height of the list's heading and buttons.
 const AROUND_ROWS: f32 = 76.0;
-const MENU_WIDTH: f32 = 308.0;
 
 impl PageView {
     /// Leaves one control gold. Details and the caption come first, then the scene's controls, and then Repair all.
@@ -54,7 +53,7 @@ pub(crate) fn add_list(cells: &mut Cells<'_>, changes: &Changes, rest: &mut Rect
     let place = take_bottom(rest, height.max(ROW_HEIGHT) + AROUND_ROWS);
     let more = (!more.is_empty()).then(|| {
         let button = Control::new(&format!("{} more", more.len()), Look::Quiet).size(14.0).with_menu().html();
-        let menu = Menu { name: "More changes", width: MENU_WIDTH, items: &mut || rows(ui, more) };
+        let menu = Menu { name: "More changes", width: Menu::WIDE, items: &mut || rows(ui, more) };
         menu.opened_by(ui.ctx(), button, place.with_max_y(place.top() + 8.0 + ROW_HEIGHT))
     });
     let none = shown.is_empty().then(|| text("p.one-line", "None are still in effect."));
@@ -85,7 +84,7 @@ pub(crate) fn add_menu_button(cells: &mut Cells<'_>, view: &PageView, mut rect: 
         items.extend(comparison_items(view));
         items
     };
-    let menu = Menu { name: "Your changes", width: MENU_WIDTH, items };
+    let menu = Menu { name: "Your changes", width: Menu::WIDE, items };
     cells.menu_button(take_right(&mut rect, width), button, "", menu);
 }
 
@@ -133,7 +132,7 @@ pub(crate) fn add_key(cells: &mut Cells<'_>, view: &PageView, rect: Rect) {
         [dashes, text("span", legend), Icon::Down.html().set("data-arrow", "")],
     );
     let button = button.set("title", "Choose the run that the page compares with");
-    let menu = Menu { name: "Comparison", width: MENU_WIDTH, items: &mut || comparison_items(view) };
+    let menu = Menu { name: "Comparison", width: Menu::WIDE, items: &mut || comparison_items(view) };
     let rect = rect.expand2(vec2(6.0, 0.0));
     cells.add(rect, menu.opened_by(cells.ui.ctx(), button, rect));
 }

@@ -14,7 +14,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::backfill_gap::BackfillGap;
-use switchyard_view::captions::{Caption, Topic};
+use switchyard_view::captions::Caption;
 use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
 use switchyard_view::embed::Surroundings;
@@ -35,7 +35,7 @@ use crate::files::loading_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::forms::form_ui;
 use crate::help::{help_ui, shortcuts_ui};
-use crate::html::{cover_scene, measured_height, set_language};
+use crate::html::{cover_scene, measured_height};
 use crate::incident::IncidentUi;
 use crate::lab::worksheet_ui;
 use crate::menu::menu_ui;
@@ -153,10 +153,6 @@ impl PageUi {
         parts.draw_add_job(free);
         cards_ui(ctx, (cards, view.legend.by.palette()), card_places);
         dialogs_ui(ctx, view, out);
-        if let Some(language) = view.lab.as_ref().and_then(|lab| lab.language.as_ref()) {
-            let caption = if caption.topic == Topic::LabStep { "caption" } else { "" };
-            set_language(ctx, &[caption, "worksheet", "verdict", "steps", "tools", "exit"], language.tag());
-        }
 
         Drawn { free, caption: parts.layout.caption, editor, is_animated }
     }

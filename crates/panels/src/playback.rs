@@ -24,7 +24,6 @@ const NARROW_CLOCK_WIDTH: f32 = 64.0;
 const STATUS_WIDTH: f32 = 226.0;
 /// The room for a lab's Undo and Start over, which take the place of playback.
 const TOOLS_WIDTH: f32 = 160.0;
-const MENU_WIDTH: f32 = 282.0;
 const STEP: Intent = Intent::RunTo(StopCondition::Event);
 
 pub(crate) struct Playback<'a> {
@@ -94,7 +93,7 @@ impl<'a> Playback<'a> {
         let name = format!("Speed: {speed}");
         let button = with_arrow_if_room(ui, Control::new(&name, Look::Quiet).label(&speed), rect);
         let items = &mut || self.speed_items(ui, out);
-        cells.menu_button(rect, button, &about, Menu { name: "Playback speed", width: MENU_WIDTH, items });
+        cells.menu_button(rect, button, &about, Menu { name: "Playback speed", width: Menu::NARROW, items });
     }
 
     /// The slider, and the actual speed if the computer can't keep up.
@@ -143,7 +142,7 @@ impl<'a> Playback<'a> {
         };
         let items = &mut || self.clock_items(ui, out);
         let button = text("button", "").set("aria-label", "Clock").set("title", about);
-        let button = Menu { name: "Clock", width: MENU_WIDTH, items }.opened_by(ui.ctx(), button, rect);
+        let button = Menu { name: "Clock", width: Menu::NARROW, items }.opened_by(ui.ctx(), button, rect);
         let mut cells = Cells::new(ui);
         cells.add(rect, group("div.clock", [time, button]).set("data-rewound", self.is_rewound()));
         cells.show("clock");

@@ -10,6 +10,7 @@ pub(crate) fn follow_arrows(ui: &Ui, rows: &[Response]) {
     let Some(place) = rows.iter().position(Response::has_focus) else {
         return rows.first().into_iter().filter(|_| down).for_each(focus);
     };
+    // Left and Right would also move the focus to a widget behind the list.
     let filter = EventFilter { vertical_arrows: true, horizontal_arrows: true, ..EventFilter::default() };
     if let Some(row) = rows.get(place) {
         ui.memory_mut(|memory| memory.set_focus_lock_filter(row.id, filter));

@@ -108,6 +108,6 @@ fn add_other_ways(cells: &mut Cells<'_>, ways: &[OtherWay], rect: Rect) {
         let item = group("button.described", [text("b", &way.label), text("span.muted", &way.about)]);
         item.sends(&way.intent).closes_menu()
     };
-    let menu = Menu { name: NAME, width: 302.0, items: &mut || ways.iter().map(item).collect() };
+    let menu = Menu { name: NAME, width: Menu::WIDE, items: &mut || ways.iter().map(item).collect() };
     cells.menu_button(rect, Control::new(NAME, Look::Quiet).with_menu(), "", menu);
 }

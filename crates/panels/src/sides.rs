@@ -226,7 +226,7 @@ impl SidesUi<'_> {
             }
             items
         };
-        cells.menu_button(rect, control, "", Menu { name: title, width: 282.0, items });
+        cells.menu_button(rect, control, "", Menu { name: title, width: Menu::WIDE, items });
     }
 }
 

@@ -77,13 +77,11 @@ pub(super) fn as_label(label: Element, earlier: &[(Rect, Element)]) -> Element {
         let own = element.text.chars().filter(|letter| letter.is_alphabetic()).collect();
         element.children.iter().fold(own, |all: String, child| all + &letters(child))
     }
-    let mut key = letters(&label);
-    while earlier
-        .iter()
-        .any(|(_, other)| other.attributes.iter().any(|(name, value)| *name == "data-key" && *value == key))
-    {
-        key.push('+');
-    }
+    let stem = letters(&label) + "#";
+    let is_namesake = |other: &Element| {
+        other.attributes.iter().any(|(name, key)| *name == "data-key" && key.starts_with(&stem))
+    };
+    let key = format!("{stem}{}", earlier.iter().filter(|(_, other)| is_namesake(other)).count());
     label.set("data-key", key).set("aria-hidden", true)
 }
 

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use serde::Serialize;
+use switchyard_lessons::lab::{LabView, Language};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Element {
@@ -56,6 +57,11 @@ impl Element {
     /// Sets a CSS variable to a length in logical pixels.
     pub(crate) fn length(self, name: &'static str, length: f32) -> Self {
         self.set(name, format!("{}px", length.round() as i32))
+    }
+
+    /// Marks this as text of a lab that may have stated its language.
+    pub(crate) fn in_language_of(self, lab: &LabView) -> Self {
+        self.set_some("lang", lab.language.as_ref().map(Language::tag))
     }
 
     /// Makes this an image for screen readers.

@@ -11,7 +11,7 @@ const OPEN_MENU: &str = "open menu";
 const GAP: f32 = 4.0;
 
 pub(crate) struct Menu<'a> {
-    /// Names the menu for screen readers, and tells it from the others.
+    /// Names the menu for screen readers, and must be unique.
     pub name: &'a str,
     pub width: f32,
     /// Only called while the menu is open.
@@ -19,6 +19,10 @@ pub(crate) struct Menu<'a> {
 }
 
 impl Menu<'_> {
+    /// The width of a list of short labels.
+    pub(crate) const NARROW: f32 = 258.0;
+    pub(crate) const WIDE: f32 = 304.0;
+
     /// Makes `button` open the menu, which appears on the side of `anchor` that has more room.
     pub(crate) fn opened_by(self, ctx: &Context, button: Element, anchor: Rect) -> Element {
         self.attach(ctx, button, anchor, "div.popup.scroller")

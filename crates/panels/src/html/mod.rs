@@ -67,16 +67,6 @@ pub(crate) fn show_keyed(ui: &Ui, name: &'static str, key: Id, rect: Rect, conte
     Block::new(ui, name, key, rect, content).add(ui.ctx());
 }
 
-/// Marks the language of the blocks with these names, once they have been shown.
-pub(crate) fn set_language(ctx: &Context, names: &[&str], tag: &str) {
-    ctx.data_mut(|data| {
-        let blocks = data.get_temp_mut_or_default::<Vec<Block>>(Id::NULL);
-        for block in blocks.iter_mut().filter(|block| names.contains(&block.name)) {
-            block.content.attributes.push(("lang", tag.to_owned()));
-        }
-    });
-}
-
 /// Ends the frame, and returns its blocks.
 pub fn take_blocks(ctx: &Context) -> Vec<Block> {
     let mut blocks: Vec<Block> = ctx.data_mut(|data| data.remove_temp(Id::NULL)).unwrap_or_default();

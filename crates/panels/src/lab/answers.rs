@@ -26,7 +26,7 @@ pub(super) fn reply(view: &LabView) -> Option<Element> {
 /// The verdict in its own strip, above the action bar.
 pub(crate) fn verdict_ui(ui: &Ui, view: &LabView, place: Rect) {
     if let Some(verdict) = reply(view).filter(|_| view.verdict.is_some()) {
-        html::show(ui, "verdict", place, verdict);
+        html::show(ui, "verdict", place, verdict.in_language_of(view));
     }
 }
 

@@ -42,7 +42,7 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect) {
     });
     let tag = if room.height() >= TWO_ROWS { "div.steps.two-rows" } else { "div.steps" };
     let content = group(tag, back).with([answers]).with(buttons).set("data-focus-group", "step");
-    html::show(ui, "steps", room, content.set("data-key", &view.step));
+    html::show(ui, "steps", room, content.set("data-key", &view.step).in_language_of(view));
     if let Some(progress) = view.progress {
         let line =
             Rect::from_center_size(room.center_bottom() + vec2(0.0, 4.0), vec2(room.width().min(200.0), 3.0));
@@ -59,7 +59,7 @@ pub(crate) fn tools_ui(ui: &Ui, view: &LabView, room: Rect) {
     let buttons = view.tools.iter().enumerate().map(|(index, tool)| {
         text(if index == 0 { "button" } else { "button.quiet" }, view.phrases.label(tool)).sends(&tool.intent)
     });
-    let content = group("div.steps.tools", buttons).repeats();
+    let content = group("div.steps.tools", buttons).repeats().in_language_of(view);
     html::show(ui, "tools", room, content);
 }
 
@@ -80,5 +80,5 @@ pub(crate) fn exit_ui(ui: &Ui, view: &LabView, row: Rect) {
     };
     let title = group("div", (row.width() >= 172.0).then(|| text("p.muted", title)));
     let exit = text("button.quiet", label).sends(&Intent::Lab(LabIntent::Leave));
-    html::show(ui, "exit", row, group("div.exit", [title, exit]));
+    html::show(ui, "exit", row, group("div.exit", [title, exit]).in_language_of(view));
 }

@@ -55,7 +55,13 @@ pub(crate) fn worksheet_ui(ui: &Ui, key: Id, view: &LabView, has_strip: bool) {
     parts.extend(reading(&view.reading, &view.phrases));
     parts.extend((!view.hint.is_empty()).then(|| text("p.small", view.hint)));
     let content = group(if view.quiz.is_some() { "div.worksheet.quiz" } else { "div.worksheet" }, parts);
-    html::show_keyed(ui, "worksheet", key, ui.max_rect(), content.set("data-focus-group", "step"));
+    html::show_keyed(
+        ui,
+        "worksheet",
+        key,
+        ui.max_rect(),
+        content.set("data-focus-group", "step").in_language_of(view),
+    );
 }
 
 fn reading(sources: &[(String, String)], phrases: &Phrases) -> Option<Element> {

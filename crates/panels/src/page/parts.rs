@@ -173,7 +173,7 @@ impl<'a> Parts<'a> {
         }
         let room = caption_room(ctx, view, band, &layout);
         area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(backdrop), |ui| {
-            caption_ui(ui, &self.trimmed_caption(), lab_link, room);
+            caption_ui(ui, view, &self.trimmed_caption(), lab_link, room);
         });
     }
 

@@ -163,7 +163,7 @@ fn add_partition(cells: &mut Cells<'_>, button: &Button, cell: Rect, growth: f32
             .into()
     };
     let arrow = Control::icon_only(NAME, Icon::Down, Look::Plain).html().set("title", NAME);
-    let arrow = Menu { name: NAME, width: 256.0, items }.opened_by(ui.ctx(), arrow, anchor);
+    let arrow = Menu { name: NAME, width: Menu::NARROW, items }.opened_by(ui.ctx(), arrow, anchor);
     let main = main.sends_explained(&button.intent, button.about).repeats();
     cells.add(cell, group("div.split-button", [main, arrow]).length("--arrow-width", ARROW_WIDTH));
 }

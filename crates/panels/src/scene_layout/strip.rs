@@ -117,7 +117,7 @@ fn add_buttons(cells: &mut Cells<'_>, buttons: &[StripButton], is_narrow: bool) 
             buttons.iter().map(|one| menu_choice(&one.name, one.is_selected, &intents(one))).collect()
         };
         return cells
-            .add(all, Menu { name, width: 304.0, items }.opened_by(cells.ui.ctx(), button(name), all));
+            .add(all, Menu { name, width: Menu::WIDE, items }.opened_by(cells.ui.ctx(), button(name), all));
     }
     for (index, one) in buttons.iter().enumerate() {
         let element = button(&one.name).sends_all(&intents(one)).set("aria-pressed", one.is_selected);
