@@ -18,7 +18,7 @@ export function claim(numbers, hasPen) {
   drawing = hasPen;
 }
 
-/** Whether the page is higher than its window. See web/page.css. */
+/** Whether the page is taller than its window. See web/page.css. */
 export function pageScrolls() {
   return document.body.offsetHeight > innerHeight + 1;
 }

@@ -6,7 +6,7 @@ use crate::intent_error::IntentError;
 pub const SLOWEST: f64 = 0.001;
 /// The fastest speed: ten hours per second, if the computer can keep up.
 pub const FASTEST: f64 = 36_000.0;
-/// Preset speeds for the keyboard shortcuts and the slider's ticks.
+/// Preset speeds for the keyboard shortcuts and the slider's stops.
 pub const STEPS: [f64; 15] =
     [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1.0, 3.0, 10.0, 30.0, 60.0, 300.0, 1_200.0, 3_600.0, 36_000.0];
 

@@ -69,11 +69,11 @@ fn plot_ui(
 
 /// For screen readers: the value now, and where each curve starts, peaks and ends.
 fn description(chart: &Chart) -> String {
-    let courses = chart.curves.iter().filter_map(|curve| course(curve, chart.unit));
-    format!("Chart of {}: {}.{}", chart.title, chart.now, courses.collect::<String>())
+    let curves = chart.curves.iter().filter_map(|curve| describe_curve(curve, chart.unit));
+    format!("Chart of {}: {}.{}", chart.title, chart.now, curves.collect::<String>())
 }
 
-fn course(Curve { name, points, .. }: &Curve, unit: &str) -> Option<String> {
+fn describe_curve(Curve { name, points, .. }: &Curve, unit: &str) -> Option<String> {
     let ([_, first], [_, last]) = (points.first()?, points.last()?);
     let [at, peak] = points.iter().rev().max_by(|a, b| a[1].total_cmp(&b[1]))?;
     let at = time_of(*at, &(0.0..=1.0));
@@ -131,6 +131,6 @@ mod tests {
         let points = vec![[0.0, 10.0], [1.5, 90.0], [2.0, 90.0], [3.0, 40.4]];
         let curve = Curve { name: "Utilization".to_owned(), shows: Shows::Busy, points };
         let expected = " Utilization goes from 10% to 40%, and peaks at 90% at 01:30.";
-        assert_eq!(course(&curve, "%").as_deref(), Some(expected));
+        assert_eq!(describe_curve(&curve, "%").as_deref(), Some(expected));
     }
 }

@@ -10,7 +10,7 @@ use crate::html::{Cells, Element, group, text, unseen};
 use crate::metric_charts::add_cost_chart;
 use crate::widgets::{medium_font, strong_font};
 
-/// The height of a line, as a multiple of its font's size. `.figure` in `web/cells.css` has the same.
+/// The height of a line, as a multiple of its font's size. `.cells` in `web/cells.css` has the same.
 const LINE_HEIGHT: f32 = 1.3;
 /// A cost's text may reach this far into the margin.
 const OVERHANG: f32 = 8.0;

@@ -1,4 +1,4 @@
-//! The slider and the stepper that Details paints. `scene_layout/inputs.rs` has those of the rest of the page.
+//! The slider and the stepper that Details paints. `scene_layout/inputs.rs` has the HTML versions.
 
 use egui::{Align2, Key, Rect, Response, Sense, Ui, WidgetInfo, pos2, vec2};
 use switchyard_view::scenes::Choice;

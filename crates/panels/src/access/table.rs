@@ -21,7 +21,7 @@ impl Cell {
     }
 }
 
-/// Replaces the cells among `items` with one table. What lies between two rows, such as an open job, joins the first.
+/// Replaces the cells among `items` with one table. Items between two rows, such as an open job, go in the row above.
 pub(super) fn gather(mut items: Vec<Item>, name: &str) -> Vec<Item> {
     let is_cell = |item: &Item| item.cell.is_some();
     let (Some(first), Some(last)) = (items.iter().position(is_cell), items.iter().rposition(is_cell)) else {

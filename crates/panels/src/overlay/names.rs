@@ -52,17 +52,17 @@ impl Overlay {
             LabelKind::Replica | LabelKind::More => 2,
             _ => 3,
         });
-        let mut painted: Vec<(String, Rect)> = Vec::new();
+        let mut shown: Vec<(String, Rect)> = Vec::new();
         for label in candidates {
             let counts = usize::from(label.kind == LabelKind::Circled);
             if counts <= self.remaining && self.has_room(label.rect) {
                 show(&self.painter, &label, palette, UiColors::of_context(self.painter.ctx()));
                 self.remaining -= counts;
                 self.labels.push(label.rect);
-                painted.push((label.words, label.rect));
+                shown.push((label.words, label.rect));
             }
         }
-        painted
+        shown
     }
 
     /// Shows the text that is part of an object. It can't move, so it goes first.

@@ -26,7 +26,7 @@ use crate::widgets::strong_font;
 const LOWEST_SCENE: f32 = 200.0;
 /// In a narrower strip, the steppers go below the chart.
 const NARROW: f32 = 440.0;
-/// WCAG's least size of a button.
+/// WCAG's minimum target size.
 const SMALLEST_TARGET: f32 = 24.0;
 const STEPPER_ROW: f32 = 48.0;
 /// An arrow key moves the time by one of this many steps, which is ten minutes of a day.

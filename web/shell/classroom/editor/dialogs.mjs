@@ -46,7 +46,7 @@ export async function editPhrases({ language = '', phrases = {} }, save, cancel)
   const typed = () => Object.fromEntries(rows.map(({ input }) => [input.name, input.value.trim()]).filter(([, text]) => text));
   showForm(
     'Translate',
-    hint('Translate the lab’s buttons and messages, keeping any names in braces. Whatever the scene, diagrams and boards say stays in English, and so do empty fields. Students can also have their browser translate the whole page.'),
+    hint('Translate the lab’s buttons and messages, keeping any names in braces. Empty fields stay in English. Phrases don’t cover the scene, diagrams or boards, but a student’s browser can translate those.'),
     field('Language', tag),
     group(false),
     make('details', {}, make('summary', {}, 'The assignment’s bar and dialogs'), group(true)),

@@ -26,7 +26,7 @@ pub(crate) const SIZES: [(f32, f32); 8] = [
     (3_840.0, 2_160.0),
 ];
 const SMALLEST_TEXT: f32 = 12.0;
-/// WCAG's least size of a target.
+/// WCAG's minimum target size.
 const SMALLEST_TARGET: f32 = 24.0;
 /// The bounds of a glyph include its antialiased edge.
 const TOLERANCE: f32 = 1.0;
