@@ -1,7 +1,7 @@
 // The poster's colors, which follow crates/scene/src/palette.rs. Each pair is for the dark and the light theme.
 
 /** By the initial of the account. @type {Record<string, string>} */
-export const ACCOUNTS = { c: '#429cec', f: '#8adaef', g: '#2c9079', l: '#8160dc', m: '#e6aa98', r: '#c1d66e', s: '#cc6a25', v: '#e567ad' };
+export const ACCOUNTS = { c: '#4da2ed', f: '#8adaef', g: '#2a8973', l: '#795acf', m: '#e6aa98', r: '#c1d66e', s: '#cc6a25', v: '#e773b4' };
 
 export const PAGE = { background: ['#090c13', '#f6f7f9'], ink: ['#e9eef6', '#1a2230'] };
 

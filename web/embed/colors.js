@@ -6,7 +6,7 @@ import { pageColors } from '../figure/host.js';
 /** @typedef {{ jobs: number[][], tint: number[] }} Colors in sRGB, from 0 to 1 */
 
 export const ROLES = ['running', 'reserved', 'yours', 'surface'];
-const DEFAULTS = ['#8160dc', '#429cec', '#e567ad'];
+const DEFAULTS = ['#795acf', '#4da2ed', '#e773b4'];
 
 /**
  * @param {HTMLElement} host

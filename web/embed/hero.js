@@ -32,7 +32,7 @@ const STYLE = `
   .live + figure .used:not(:focus-visible) { opacity: 0; pointer-events: none }
   ::slotted(*), u { position: absolute; left: 0; top: 0; visibility: hidden }
   ::slotted(*) { margin: 0 !important; pointer-events: auto; translate: clamp(0px, var(--sy-x) - 50%, 100cqw - 100%) calc(var(--sy-y) - 100% - 32px) }
-  u { width: 2px; height: 32px; background: var(--switchyard-running, #8160dc); translate: calc(var(--sy-x) - 50%) calc(var(--sy-y) - 100%) }
+  u { width: 2px; height: 32px; background: var(--switchyard-running, #795acf); translate: calc(var(--sy-x) - 50%) calc(var(--sy-y) - 100%) }
   u::after { content: ""; position: absolute; inset: auto -5px -6px; height: 8px; border: 2px solid #fff; border-radius: 50%; background: inherit }`;
 
 /** @type {<K extends keyof HTMLElementTagNameMap>(tag: K, properties?: Partial<HTMLElementTagNameMap[K]>) => HTMLElementTagNameMap[K]} */

@@ -69,4 +69,25 @@ pub const ON_TERM: Themed = themed(0x10_151D, 0x10_151D);
 
 /// The account colors. Jobs are seen against dark racks, so both themes use the same colors.
 pub const ACCOUNTS: [u32; 8] =
-    [0x42_9CEC, 0x8A_DAEF, 0x2C_9079, 0x81_60DC, 0xE6_AA98, 0xC1_D66E, 0xCC_6A25, 0xE5_67AD];
+    [0x4D_A2ED, 0x8A_DAEF, 0x2A_8973, 0x79_5ACF, 0xE6_AA98, 0xC1_D66E, 0xCC_6A25, 0xE7_73B4];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The relative luminance with deuteranopia, from the matrix of Machado, Oliveira and Fernandes (2009).
+    fn luminance(color: u32) -> f64 {
+        let [_, channels @ ..] = color.to_be_bytes();
+        let linear = channels.map(|channel| libm::pow((f64::from(channel) / 255.0 + 0.055) / 1.055, 2.4));
+        linear.iter().zip([0.278, 0.667, 0.055]).map(|(channel, weight)| channel * weight).sum()
+    }
+
+    #[test]
+    fn teams_whose_hues_look_alike_with_deuteranopia_differ_in_lightness() {
+        let [blue, _, teal, purple, .., pink] = ACCOUNTS;
+        for (lighter, darker) in [(blue, purple), (pink, teal)] {
+            let contrast = (luminance(lighter) + 0.05) / (luminance(darker) + 0.05);
+            assert!(contrast >= 1.65, "{lighter:x} and {darker:x}: {contrast}");
+        }
+    }
+}

@@ -11,7 +11,7 @@ import { choice, copyField } from './widgets.mjs';
 /** On a light and a dark page. @type {Record<string, string[]>} */
 const DEFAULTS = { ...PALETTE, surface: ['#ffffff', '#121a28'] };
 /** As in web/embed/colors.js. A 3D scene derives missing ones from the first, so its code has all three or none. */
-const HERO_JOBS = { running: '#8160dc', reserved: '#429cec', yours: '#e567ad' };
+const HERO_JOBS = { running: '#795acf', reserved: '#4da2ed', yours: '#e773b4' };
 
 /** The author's colors by role, kept for the next dialog. @type {Map<string, string>} */
 const picked = new Map();
