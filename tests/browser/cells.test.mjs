@@ -18,7 +18,7 @@ const PAUSED = 'v=1&scene=cluster&t=10min&paused=1';
  * @param {boolean} allowsEllipsis whether a line may be cut short
  */
 function defects(allowsEllipsis) {
-  /** @type {{ word: string, box: DOMRect }[]} */
+  /** @type {{ word: string, box: DOMRect, range: Range }[]} */
   const words = [];
   const found = [];
   for (const element of document.querySelectorAll('.cells :not(.unseen, .unseen *)')) {
@@ -31,15 +31,15 @@ function defects(allowsEllipsis) {
           // A line has empty space above and below its letters.
           const box = new DOMRect(line.x + 1, line.y + 0.3 * line.height, line.width - 2, 0.45 * line.height);
           const clip = clippingParent(element, box);
-          if (!clip) words.push({ word, box });
+          if (!clip) words.push({ word, box, range });
           else if (!allowsEllipsis || !isReachable(clip)) found.push(`"${word}" is cut off in "${element.textContent}"`);
         }
       }
     }
   }
   const overlap = (/** @type {DOMRect} */ a, /** @type {DOMRect} */ b) => Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top) > 0;
-  for (const [index, { word, box }] of words.entries()) {
-    found.push(...words.slice(0, index).filter((other) => overlap(box, other.box)).map((other) => `"${word}" overlaps "${other.word}"`));
+  for (const [index, { word, box, range }] of words.entries()) {
+    found.push(...words.slice(0, index).filter((other) => other.range !== range && overlap(box, other.box)).map((other) => `"${word}" overlaps "${other.word}"`));
   }
   return found;
 
@@ -160,6 +160,7 @@ test('the text of every scene fits', FULL, async (t) => {
       await scene.page.setViewportSize({ width: 1280, height: 720 });
       await scene.settle();
       await scene.page.evaluate(translate);
+      await scene.frames(2);
       assert.deepEqual(await scene.page.evaluate(defects, true), [], 'translated');
     });
   }

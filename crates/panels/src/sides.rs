@@ -261,8 +261,14 @@ fn add_count(cells: &mut Cells<'_>, rect: Rect, x: f32, count: u64, [state, noun
     let indent = text_width(ui, &number, strong_font(size)) + 6.0;
     let width = |label: &str| indent + text_width(ui, label, FontId::proportional(SMALLEST_TEXT)) + 1.0;
     let label = if width(&words) <= rect.width() { &words } else { state };
-    let left = (x - width(label) / 2.0).min(rect.right() - width(label)).max(rect.left());
+    // The cell is as wide as it can be, which leaves room for a translation.
+    let reach = (x - rect.left()).min(rect.right() - x);
+    let (place, align) = if 2.0 * reach >= width(label) {
+        (rect.with_min_x(x - reach).with_max_x(x + reach), Align::Center)
+    } else {
+        (rect, if x < rect.center().x { Align::Min } else { Align::Max })
+    };
     let rest = unseen(format!("{} {side}", &words[label.len()..]));
     let line = group("p.side-count", [text("b", number), unseen(" "), text("span", label), rest]);
-    cells.add(rect.with_min_x(left), line.length("--size", size));
+    cells.add(place, line.length("--size", size).aligned(align));
 }

@@ -85,15 +85,15 @@ pub(super) fn as_label(label: Element, earlier: &[(Rect, Element)]) -> Element {
     label.set("data-key", key).set("aria-hidden", true)
 }
 
-/// One line of text over a picture. If a translation is longer, it grows away from `anchor`.
+/// One line of text over a picture. A longer translation gets smaller, and then grows away from `anchor`.
 pub(crate) fn picture_text(words: &str, font: &FontId, ink: Color32, anchor: Align) -> Element {
     let weight = match &font.family {
         FontFamily::Name(name) if **name == *STRONG => 600,
         FontFamily::Name(_) => 500,
         _ => 400,
     };
-    let style = format!("{weight} {}px", font.size);
-    text("span.picture-text", words).set("--font", style).set("--color", ink.to_hex()).aligned(anchor)
+    let label = text("span.picture-text", words).set("--weight", weight).set("--color", ink.to_hex());
+    label.set("--size", format!("{}px", font.size)).aligned(anchor)
 }
 
 impl Element {

@@ -224,7 +224,7 @@ fn scene_key(colors: &UiColors, legend: &LegendView, has_your_job: bool) -> Elem
         [
             group("p", teams).with([text("span", format!("By {}", legend.by.name()))]),
             group("p", marks.iter().flat_map(|&(name, fill, edge)| [swatch(fill, edge), text("span", name)])),
-            text("p", "Taller jobs have longer limits."),
+            text("p.one-line", "Taller jobs have longer limits."),
         ],
     )
 }
