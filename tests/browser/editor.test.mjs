@@ -56,6 +56,7 @@ test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns 
   for (const [english, spanish] of [['Start', 'Empezar'], ['Your score: {points} of {possible}', 'Nota: {points} de {possible}'], ['You earned this point.', 'Punto ganado.']]) {
     await field(english).fill(spanish);
   }
+  await field('Language').fill('es');
   await click('Save phrases');
   await click('Get file and link');
   await click('Share as assignment');
@@ -66,6 +67,7 @@ test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns 
   await sees('Nota: 0 de 2');
   await click('Empezar: Fallos');
   await reach('try');
+  await page.locator('.caption[lang="es"]').waitFor();
   for (const name of ['Skip the practice', '<b>Jugar', 'Skip the challenge']) await visited.press(name);
   /** @param {string} replica @param {number} waves */
   async function runElection(replica, waves) {
