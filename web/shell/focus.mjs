@@ -62,7 +62,8 @@ export function keepFocus(update, paintedId) {
     place.focus({ preventScroll: options.framed || !place.closest('.text') });
     if (place !== painted) tellApp(place);
   }
-  if (dialog && dialog !== before.dialog && pageScrolls()) reveal(dialog.querySelector('.dialog, .popup') ?? dialog);
+  // A menu opens next to its button, which must stay under the pointer.
+  if (dialog && dialog !== before.dialog && pageScrolls() && !dialog.querySelector('.popup')) reveal(dialog.querySelector('.dialog') ?? dialog);
   isUpdating = false;
 }
 

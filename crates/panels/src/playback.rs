@@ -119,8 +119,9 @@ impl<'a> Playback<'a> {
         // Unlike an action, a speed takes effect during the drag.
         let dragged_to = html::edited(ui.ctx(), choice.name).and_then(|stop| stop.parse().ok());
         out.extend(dragged_to.and_then(|stop| choice.pick(stop)));
-        let actual = bar.actual_speed.as_ref().map(|actual| text("p.small", format!("Actual: {actual}")));
-        vec![group("div.speed", [slider(ui, &choice, 0.0, out)]).with(actual)]
+        // The line is there even when it is empty, so that the slider stays under the pointer.
+        let actual = bar.actual_speed.as_ref().map_or(String::new(), |actual| format!("Actual: {actual}"));
+        vec![group("div.speed", [slider(ui, &choice, 0.0, out), text("p.small", actual)])]
     }
 
     /// The clock is a block of its own, because it changes in every frame.

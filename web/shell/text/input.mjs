@@ -40,6 +40,7 @@ export function watchInput() {
   controls.addEventListener('auxclick', (event) => closest(event, '.backdrop')?.click());
   addEventListener('keydown', onDialogKey, true);
   controls.addEventListener('keydown', onSearchKey);
+  controls.addEventListener('focusin', closeLeftMenus);
   addEventListener('pointerover', pinOffers, true);
 }
 
@@ -96,6 +97,15 @@ function send({ dataset: { sets, intents } }, value) {
   if (intents && !app.switchyard_html('intents', '', intents)) console.error(`A control has invalid intents: ${intents}`);
 }
 
+/** A menu closes when the focus goes to something else on the page. @param {Event} event */
+function closeLeftMenus({ target }) {
+  for (const backdrop of controls.querySelectorAll('.overlay:has(> .popup, > .anchored) > .backdrop')) {
+    const isLeft = target instanceof Node && !backdrop.closest('section')?.contains(target);
+    // The focus may have moved during a frame of the app.
+    if (isLeft && backdrop instanceof HTMLElement) queueMicrotask(() => backdrop.click());
+  }
+}
+
 /** Enter selects what a search has found, and Escape returns to the scene. @param {KeyboardEvent} event */
 function onSearchKey(event) {
   const field = closest(event, '.search-field');
@@ -118,8 +128,11 @@ function onDialogKey(event) {
   } else if (step && items.length > 0) {
     // The arrows start from the chosen option, as in a native list.
     const current = items.find((item) => item.matches(':focus')) ?? items.find((item) => item.matches('[aria-pressed="true"]'));
-    const next = items[(current ? items.indexOf(current) : -1) + step];
+    const next = items.at(current ? (items.indexOf(current) + step) % items.length : Math.min(step, 0));
     if (next instanceof HTMLElement) next.focus();
+  } else if (['Home', 'End'].includes(event.key) && closest(event, '.popup button')) {
+    const end = items.at(event.key === 'Home' ? 0 : -1);
+    if (end instanceof HTMLElement) end.focus();
   } else {
     return;
   }
