@@ -98,7 +98,12 @@ fn jobs(ctx: &Context, scene: &ForecastScene, answer: &Answer, width: f32) -> Ve
     let (order, chosen) = choice(ctx, "forecast list", &["Queue order", "Longest waits"]);
     let quotas = view.queues.as_ref().map(|_| text("button.outlined", QUOTAS).opens_menu(QUOTAS));
     let mut tools = group("div.inline", [order]).with(quotas);
-    let rows = if chosen == 0 {
+    let rows = if answer.found == 0 {
+        vec![text(
+            "p",
+            if view.find.is_empty() { "No jobs are pending." } else { "No pending job matches your search." },
+        )]
+    } else if chosen == 0 {
         let everything = Intent::Now(NowIntent::Find(String::new()));
         let whole = (!view.is_about_queue).then(|| text("button.outlined", "Whole queue").sends(&everything));
         let Table { rows, as_text, .. } = Table::of(ctx, scene, answer, width);
