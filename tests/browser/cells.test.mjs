@@ -76,13 +76,13 @@ function translate() {
  * The defects at each size.
  * @param {Visit} visited
  */
-async function defectsAtAllSizes(visited) {
+async function defectsAtAllSizes(visited, allowsEllipsis = false) {
   const all = [];
   for (const [width, height] of SIZES) {
     await visited.page.setViewportSize({ width, height });
     await visited.settle();
     await visited.page.locator('.cells button').first().waitFor();
-    all.push(...(await visited.page.evaluate(defects, false)).map((defect) => `${width} x ${height}: ${defect}`));
+    all.push(...(await visited.page.evaluate(defects, allowsEllipsis)).map((defect) => `${width} x ${height}: ${defect}`));
   }
   return all;
 }
@@ -110,6 +110,27 @@ test('on the first screen, only the timeline is painted, and a longer translatio
     assert.ok(await page.getByText(words, { exact: true }).isVisible(), String(words));
   }
   assertNoErrors(visited);
+});
+
+test("the numbers and buttons fit with WCAG's text spacing", async (t) => {
+  const visited = await visitReady(t, { hash: PAUSED });
+  await visited.act('kill_node');
+  await visited.runTo(780);
+  await visited.page.addStyleTag({ content: '* { line-height: 1.5 !important; letter-spacing: .12em !important; word-spacing: .16em !important; }' });
+  assert.deepEqual(await defectsAtAllSizes(visited, true), []);
+});
+
+test('a menu closes when the focus leaves it, and Home, End and the arrows go around in it', async (t) => {
+  const visited = await visitReady(t, { hash: PAUSED });
+  const { page } = visited;
+  await page.getByRole('button', { name: 'Clock' }).focus();
+  await visited.key('Enter');
+  for (const [key, item] of [['ArrowUp', 'Busiest moment'], ['Home', 'Next message'], ['End', 'Busiest moment']]) {
+    await visited.key(key);
+    assert.equal(await page.evaluate(() => document.activeElement?.textContent), item, key);
+  }
+  await visited.key('Tab');
+  await page.getByRole('dialog', { name: 'Clock' }).waitFor({ state: 'detached' });
 });
 
 test('a slider takes effect when it is released, follows Undo, and leaves the shortcuts working', async (t) => {

@@ -4,7 +4,7 @@ import { make } from '../make.mjs';
 import { directionOf } from './direction.mjs';
 import { render, setChildren } from './render.mjs';
 import { attachLeads, reveal } from './scrolling.mjs';
-import { squeezeLabels } from './squeeze.mjs';
+import { squeezeCells, watchSpacing } from './squeeze.mjs';
 
 /** @import { Item } from '../mirror.mjs' */
 /** @import { Description, Rendered } from './render.mjs' */
@@ -51,6 +51,7 @@ export class Block {
     });
     this.element.addEventListener('scroll', () => attachLeads(this.element), true);
     document.fonts.addEventListener('loadingdone', () => this.#fit());
+    watchSpacing(() => this.#fit());
   }
 
   /**
@@ -111,7 +112,7 @@ export class Block {
       element.style.setProperty('--fit', String(size));
       if (fits()) break;
     }
-    squeezeLabels(element);
+    squeezeCells(element);
     if (fits()) element.removeAttribute('tabindex');
     else element.tabIndex = 0;
     if (this.#followsEnd) element.scrollTop = element.scrollHeight;
