@@ -9,7 +9,8 @@ const STEPS = [1, 0.9, 0.8, 0.7];
 
 /** Changes its size along with the spacing of all text. */
 const sample = make('p', { ariaHidden: 'true', translate: false }, 'a a');
-sample.style.cssText = 'position:fixed;top:0;visibility:hidden';
+// One of our own fonts would be downloaded before the app.
+sample.style.cssText = 'position:fixed;top:0;visibility:hidden;font-family:serif';
 document.body.append(sample);
 
 /** @param {() => void} listener called when a style sheet changes the spacing of text */
