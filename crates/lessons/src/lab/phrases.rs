@@ -156,7 +156,7 @@ const MOST_CHARACTERS: usize = 300;
 
 /// A language tag, such as `pt-BR`. Only its form is checked.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline, with = "String"))]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline, with = "String", extend("examples" = ["de"])))]
 #[serde(try_from = "String")]
 pub struct Language(Arc<str>);
 
