@@ -251,6 +251,8 @@ export class Visit {
    */
   async key(name) {
     if (!(await this.frame.evaluate(() => Boolean(document.activeElement?.closest('#controls'))))) await this.frame.focus(CANVAS);
+    // Within one frame, the app would act on the key before an intent that was sent earlier.
+    await this.frames(2);
     await this.page.keyboard.down(name);
     await this.frames(2);
     await this.page.keyboard.up(name);
