@@ -23,7 +23,7 @@ const ESSENTIALS = {
   jobs: [/^Next event/, /^Mean/],
   quotas: [/^Reclaim/, /^The lender's wait/],
   nvl72: [/Two racks/, /^Time to finish/],
-  compare: [/^Kill a node on both/, /^Mean wait/],
+  compare: [/^What matters/, /^Mean wait/],
   forecast: [/^Try resuming/, /^Likely start/],
   scheduler: [/^Run/, /^Mean wait/],
   operations: [/^Stall/, /^Started so far/],

@@ -60,7 +60,8 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   await visited.untilText(/Mean wait, all workloads: 19% longer/);
   await visited.press('What matters most?');
   await visited.untilText(/Waits are longer in 10 of 11 workloads/);
-  await visited.press('Copy command');
+  await visited.untilText(/With exact limits, these jobs wait \d+ min on average, not 20 min/);
+  await visited.act({ compare: 'copy_command' });
   await visited.untilText(/Copied a command/);
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /--seeds 0\.\.10 --policies .*limits=exact/);
   await visited.act({ side_by_side: ['fcfs', 'easy-machine'] });

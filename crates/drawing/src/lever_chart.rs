@@ -1,4 +1,6 @@
 //! How much each of several settings changes a duration: a bar for all workloads, and a dot for each one.
+//!
+//! The axis shows ratios, so halving a duration makes as long a bar as doubling it.
 
 use crate::paired_chart::{change_color, outline_selection};
 use crate::{Axis, Canvas, Color, Label, Plot, Point, Rect, point};
@@ -8,6 +10,10 @@ const TEXT: f64 = 14.0;
 const WIDE: f64 = 860.0;
 /// The height of a row that only just holds its text.
 const LOWEST_ROW: f64 = 17.0;
+/// The ratios that may get a tick, along with their inverses. The first ones take precedence.
+const TICKS: [f64; 7] = [2.0, 4.0, 10.0, 100.0, 1.5, 1.25, 1.1];
+/// The least distance between two ticks.
+const TICK_GAP: f64 = 56.0;
 
 /// One change to a setting. Its effects are fractions, so -0.5 means half as long.
 #[derive(Clone, Debug, Default)]
@@ -52,6 +58,11 @@ pub fn signed_percent(fraction: f64) -> String {
     }
 }
 
+/// An effect's place on the axis. One that leaves no duration at all would be infinitely far away.
+fn log_ratio(effect: f64) -> f64 {
+    libm::log((1.0 + effect).max(0.01))
+}
+
 impl LeverChart {
     /// Fills `room`, and returns the bounds of each row. A narrow chart names the groups only if it is high enough.
     pub fn draw(&self, canvas: &mut Canvas, mut room: Rect) -> Vec<Rect> {
@@ -74,7 +85,7 @@ impl LeverChart {
         let has_notes = self.is_playable || self.rows.iter().any(|row| !row.note.is_empty());
         let notes = area.take_right(if has_notes && area.width >= 380.0 { 136.0 } else { 0.0 });
         let effect_x = area.take_right(if is_wide { 84.0 } else { 56.0 }).right();
-        let (plot, end) = self.draw_axis(canvas, area, footer);
+        let (plot, ends) = self.draw_axis(canvas, area, footer);
         self.draw_header(canvas, header, plot.x(0.0), notes);
 
         let mut bounds = Vec::new();
@@ -109,9 +120,9 @@ impl LeverChart {
             if let Some(effect) = row.effect {
                 let color = self.color(row, effect);
                 let bar = Rect::between(
-                    plot.x(effect.min(0.0)),
+                    plot.x(log_ratio(effect).min(0.0)),
                     rect.top + 3.0,
-                    plot.x(effect.max(0.0)),
+                    plot.x(log_ratio(effect).max(0.0)),
                     rect.bottom() - 3.0,
                 );
                 canvas.rect(&key("bar"), bar.limit_height(22.0), 2.0).fill(color, 0.24);
@@ -120,7 +131,7 @@ impl LeverChart {
             }
             let note = Label::end(notes.right(), y).size(size).within(notes);
             canvas.label(&key("note"), note.plain(&row.note, Color::Muted));
-            self.draw_dots(canvas, index, rect, &plot, end);
+            self.draw_dots(canvas, index, rect, &plot, ends);
             bounds.push(rect);
         }
         bounds
@@ -130,17 +141,31 @@ impl LeverChart {
         if row.is_clear { change_color(effect, self.better) } else { Color::Muted }
     }
 
-    /// Returns the plot and its largest value. One extreme workload isn't allowed to squeeze all the bars.
-    fn draw_axis(&self, canvas: &mut Canvas, area: Rect, footer: Rect) -> (Plot, f64) {
+    /// Returns the plot and the ends of its axis. One extreme workload isn't allowed to squeeze all the bars.
+    fn draw_axis(&self, canvas: &mut Canvas, area: Rect, footer: Rect) -> (Plot, [f64; 2]) {
         let effects = self.rows.iter().filter_map(|row| row.effect);
         let all = self.rows.iter().flat_map(|row| &row.workloads).flatten().copied().chain(effects.clone());
-        let (low, high) =
-            all.fold((-0.1_f64, 0.1_f64), |(low, high), value| (low.min(value), high.max(value)));
-        let high = high.min(1.5 * effects.fold(1.0, f64::max)).max(-0.4 * low);
-        let least = (high - low) * 70.0 / area.width.max(70.0);
-        let step =
-            [0.05, 0.1, 0.25, 0.5].into_iter().find(|step| *step >= least).unwrap_or(libm::ceil(least));
-        let axis = Axis::stepped(low, high, step, &signed_percent);
+        let (low, high) = all
+            .map(log_ratio)
+            .fold((-0.1_f64, 0.1_f64), |(low, high), value| (low.min(value), high.max(value)));
+        let reach = 1.5 * effects.map(|effect| log_ratio(effect).abs()).fold(0.7, f64::max);
+        let (low, high) = (low.max(-reach), high.min(reach));
+        // Each direction needs room for its heading.
+        let (low, high) = (low.min(-0.4 * high), high.max(-0.4 * low));
+        let least = (high - low) * TICK_GAP / area.width.max(TICK_GAP);
+        let mut ticks = vec![(0.0, String::new())];
+        for ratio in TICKS.into_iter().flat_map(|ratio| [1.0 / ratio, ratio]) {
+            let value = libm::log(ratio);
+            if (low..=high).contains(&value) && ticks.iter().all(|(other, _)| (other - value).abs() >= least)
+            {
+                ticks.insert(
+                    ticks.partition_point(|(other, _)| *other < value),
+                    (value, signed_percent(ratio - 1.0)),
+                );
+            }
+        }
+        ticks.retain(|(_, text)| !text.is_empty());
+        let axis = Axis::linear(low, high, ticks);
         let plot = Plot::new(area, axis.clone(), Axis::linear(0.0, 1.0, Vec::new()));
         let label = |value, text: &str| {
             Label::middle(plot.x(value), footer.center().y + 2.0)
@@ -154,7 +179,7 @@ impl LeverChart {
             plot.rule(canvas, &format!("tick{index}"), *value).stroke(Color::Muted, 1.0, 0.13);
             canvas.label(&format!("tick{index}"), label(*value, text));
         }
-        (plot, high)
+        (plot, [low, high])
     }
 
     fn draw_header(&self, canvas: &mut Canvas, header: Rect, zero: f64, notes: Rect) {
@@ -181,27 +206,28 @@ impl LeverChart {
         }
     }
 
-    /// Dots that would overlap move up or down. One beyond the `end` of the axis becomes a triangle there.
-    fn draw_dots(&self, canvas: &mut Canvas, index: usize, rect: Rect, plot: &Plot, end: f64) {
+    /// Dots that would overlap move up or down. One beyond an end of the axis becomes a triangle there.
+    fn draw_dots(&self, canvas: &mut Canvas, index: usize, rect: Rect, plot: &Plot, [low, high]: [f64; 2]) {
         let (row, marked) = (&self.rows[index], self.marked.filter(|_| self.selected == Some(index)));
         let radius = (rect.height / 7.5).clamp(2.2, if plot.area.width >= 200.0 { 3.5 } else { 2.5 });
         let mut placed: Vec<Point> = Vec::new();
         // The marked dot is drawn last, so that no other one covers it.
         for workload in (0..row.workloads.len()).filter(|workload| Some(*workload) != marked).chain(marked) {
             let Some(&Some(effect)) = row.workloads.get(workload) else { continue };
+            let value = log_ratio(effect);
             let places =
-                [0.0, -2.0, 2.0].map(|offset| point(plot.x(effect), rect.center().y + offset * radius));
+                [0.0, -2.0, 2.0].map(|offset| point(plot.x(value), rect.center().y + offset * radius));
             let is_free = |at: &Point| {
                 placed.iter().all(|other| libm::hypot(other.x - at.x, other.y - at.y) >= 1.8 * radius)
             };
             let at = places.into_iter().find(is_free).unwrap_or(places[0]);
             placed.push(at);
             let key = format!("lever{index}.{workload}");
-            let shape = if effect > end {
+            let shape = if value < low || value > high {
                 let corners = [(-1.0, -1.2), (1.5, 0.0), (-1.0, 1.2)];
                 canvas.line(
                     &format!("{key}.beyond"),
-                    &corners.map(|(x, y)| point(at.x + x * radius, at.y + y * radius)),
+                    &corners.map(|(x, y)| point(at.x + x * radius * value.signum(), at.y + y * radius)),
                 )
             } else {
                 canvas.circle(&key, at, radius)
@@ -219,6 +245,29 @@ impl LeverChart {
 mod tests {
     use super::*;
     use crate::svg;
+
+    #[test]
+    fn halving_a_duration_is_as_long_a_bar_as_doubling_it() {
+        let rows = [-0.75, -0.5, 1.0].map(|effect| LeverRow { effect: Some(effect), ..LeverRow::default() });
+        let chart = LeverChart {
+            title: String::new(),
+            rows: rows.into(),
+            selected: None,
+            marked: None,
+            is_playable: false,
+            better: Color::Good,
+        };
+        let mut canvas = svg::canvas(600.0, 300.0);
+        let room = canvas.bounds;
+        chart.draw(&mut canvas, room);
+        let bars = canvas.finish().into_iter().filter(|shape| shape.key.contains(".bar"));
+        let widths = Vec::from_iter(bars.map(|shape| match shape.geometry {
+            crate::Geometry::Rect(rect, _) => rect.width,
+            _ => 0.0,
+        }));
+        assert!(widths[1] > 100.0 && (widths[1] - widths[2]).abs() < 1.0, "{widths:?}");
+        assert!((widths[0] - 2.0 * widths[2]).abs() < 1.0, "{widths:?}");
+    }
 
     #[test]
     fn every_row_keeps_its_name_and_effect_and_only_a_clear_one_is_colored() {

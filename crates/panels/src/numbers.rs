@@ -84,6 +84,15 @@ pub(crate) fn comparison(ui: &Ui, value: &str, other: &str, room: Vec2) -> Optio
 
 /// Adds a number with its unit, and its detail and chart if they fit. Returns the bottom of its text.
 pub(crate) fn add_cost(cells: &mut Cells<'_>, cost: &Cost, rect: Rect, size: f32) -> f32 {
+    add_cost_with_tooltip(cells, (cost, cost.about), rect, size)
+}
+
+pub(crate) fn add_cost_with_tooltip(
+    cells: &mut Cells<'_>,
+    (cost, tooltip): (&Cost, &str),
+    rect: Rect,
+    size: f32,
+) -> f32 {
     let (ui, room) = (cells.ui, rect.with_max_x(rect.right() + OVERHANG));
     let (figure, value) = figure(ui, rect, (cost.label, &cost.value), size, cost.tone);
     // Dollars that don't fit after the unit go on a second line.
@@ -99,7 +108,7 @@ pub(crate) fn add_cost(cells: &mut Cells<'_>, cost: &Cost, rect: Rect, size: f32
     };
     let figure = figure.with([unseen(" "), text("span.unit", &cost.unit), unseen(". "), detail]);
     let place = room.with_max_y(bottom.min(rect.bottom()));
-    cells.add(place, figure.set("title", cost.about).set("data-key", cost.label));
+    cells.add(place, figure.set("title", tooltip).set("data-key", cost.label));
     let plot = rect.with_min_y(bottom + 8.0).with_max_x(rect.right() - 4.0);
     if let Some(chart) = cost.chart.as_ref().filter(|_| plot.height() >= 20.0) {
         add_cost_chart(cells, plot, chart, cost.tone);

@@ -192,8 +192,9 @@ impl SidesUi<'_> {
                     let bracket =
                         vec![pos2(min, top), pos2(min, top + 4.0), pos2(max, top + 4.0), pos2(max, top)];
                     ui.painter().line(bracket, Stroke::new(1.2, UiColors::of(ui).line_strong));
-                    x = min.midpoint(max);
                 }
+                // The count stays below the head of the queue, instead of jumping around with its length.
+                x = f32::MAX;
             }
             add_count(cells, rect, x, counts.pending, ["pending", "job"], &side.name.phrase);
         });

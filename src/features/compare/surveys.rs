@@ -20,6 +20,8 @@ use crate::platform::worker::Worker;
 
 /// The worker gets this many requests ahead, so that it doesn't wait for a frame after each workload.
 const AHEAD: usize = 3;
+/// The headline's question and its supporting line take this long to read, in seconds.
+const QUESTION_SECS: f64 = 5.5;
 
 #[derive(Resource, Default)]
 pub(crate) struct Surveying {
@@ -29,16 +31,18 @@ pub(crate) struct Surveying {
     worker: Option<(Question, Worker<Surveyor>)>,
     /// The run and the scene's revision that the worker's question was chosen for.
     followed: Option<(u64, u64)>,
+    /// When the headline began to ask its question, in seconds.
+    asked_at: f64,
 }
 
 pub(super) fn update(
     state: ResMut<Surveying>,
-    simulation: Res<Simulation>,
+    (simulation, time): (Res<Simulation>, Res<Time<Real>>),
     mut intents: MessageReader<Routed<CompareIntent>>,
     mut out: Outputs,
     (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
 ) {
-    let (Surveying { surveys, revision, worker, followed }, source) =
+    let (Surveying { surveys, revision, worker, followed, asked_at }, source) =
         (state.into_inner(), &simulation.source);
     let Some(pair) = pair_of(&simulation) else {
         intents.clear();
@@ -52,6 +56,13 @@ pub(super) fn update(
         if surveys.follow(source) {
             *worker = None;
         }
+        surveys.is_question_unread = !surveys.is_answered(pair, source);
+    }
+    // While the run hurries to a moment, the caption may be about that instead.
+    if changed || simulation.playback.goal.is_some() {
+        *asked_at = time.elapsed_secs_f64();
+    } else if surveys.is_question_unread && time.elapsed_secs_f64() - *asked_at >= QUESTION_SECS {
+        (surveys.is_question_unread, changed) = (false, true);
     }
     for Routed(intent) in intents.read() {
         match (intent, surveys.answer(&Surveys::shown(pair, source))) {

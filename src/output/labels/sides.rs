@@ -1,4 +1,4 @@
-//! The labels over two clusters: the marked job on each, and a job that blocks its queue.
+//! The labels over two clusters: the marked job on each, and a scheduler without backfill.
 
 use bevy::prelude::*;
 use switchyard_panels::Overlay;
@@ -6,7 +6,7 @@ use switchyard_view::captions::{Anchor, Note, inscribed_bounds, scenery_bounds};
 use switchyard_view::layout::inscriptions::inscriptions;
 use switchyard_view::scene_notes::{Priority, SceneNote};
 use switchyard_view::scene_state::SceneState;
-use switchyard_view::scenes::side_by_side::{blocker_note, job_note};
+use switchyard_view::scenes::side_by_side::{job_note, order_note};
 
 use super::labeling::{Labeling, Placed};
 use crate::driver::Simulation;
@@ -38,7 +38,7 @@ pub(super) fn draw(
             _ if !has_notes => None,
             Some(job) => Some((job_note(world, job, has_reason), Priority::Required)),
             None if twin.is_baseline() || (room.size() - ROOMY).min_elem() < 0.0 => None,
-            None => blocker_note(world).map(|note| (note, Priority::Normal)),
+            None => order_note(world).map(|note| (note, Priority::Normal)),
         };
         if let Some((note, priority)) = note
             && let Some(subject) = labeling.find(note.anchor)

@@ -81,16 +81,6 @@ impl Visit {
                 Some((idle, pending)),
                 "{log:#?}"
             );
-            if let Some(claim) =
-                title.to_lowercase().strip_prefix(&format!("{},", side.name.phrase.to_lowercase()))
-                && claim.contains("pending")
-            {
-                assert!(claim.contains(&format!(" {pending} job")), "{title} {log:#?}");
-                assert!(
-                    !claim.contains("idle") || claim.starts_with(&format!(" {idle} ")),
-                    "{title} {log:#?}"
-                );
-            }
         }
     }
 
@@ -129,6 +119,25 @@ fn random_sequences_keep_both_sides_together() {
         visit.app.run_until(|state| state["opening"] == false);
         assert_eq!(visit.both().map(World::digest), digests, "{link}");
     }
+}
+
+#[test]
+fn the_headline_asks_and_then_gives_the_finished_result() {
+    let mut visit = Visit::open("v=1&scene=compare&t=3h&speed=60");
+    visit.wait(5);
+    let labels = visit.notes();
+    assert!(labels.contains("Jobs start strictly in order"), "{labels}");
+    let titles = visit.wait(80);
+    let [(question, frames), (answer, _)] = &titles[..] else { panic!("{titles:?}") };
+    assert!(question == "Which side waits less?" && *frames >= 43, "{titles:?}");
+    assert_eq!(answer, "With backfill, these jobs wait 20 min on average, not 100 min.");
+    assert_eq!(visit.notes(), labels);
+
+    // The replays leave out faults, so their result no longer describes the run.
+    visit.settle(Intent::KillNode);
+    visit.go_to(visit.secs() + 1_300.0);
+    visit.wait(3);
+    assert_eq!(visit.captions().shown().title, "Which side waits less?");
 }
 
 #[test]

@@ -62,8 +62,10 @@ pub struct Row {
     pub tally: String,
     /// The verdict as a title.
     pub conclusion: String,
-    /// A sentence with the confidence interval, or with the reason that the sides can't be compared.
-    pub evidence: String,
+    /// The confidence interval as a sentence, if there is one.
+    pub interval: String,
+    /// Why the sides can't be compared, if they can't.
+    pub mismatch: String,
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -276,7 +276,7 @@ fn conclude(row: &mut Row, wait: &Pair<'_>, sample: &str) {
         (Verdict::NotComparable(mismatch), _) => {
             let why = mismatch
                 .explain([&wait.sides[0].terms, &wait.sides[1].terms], ["on the left", "on the right"]);
-            row.evidence = format!("{}.", capital(&why));
+            row.mismatch = format!("{}.", capital(&why));
             return;
         }
         (Verdict::Identical | Verdict::TooFewRuns, _) | (_, None) => return,
@@ -284,5 +284,5 @@ fn conclude(row: &mut Row, wait: &Pair<'_>, sample: &str) {
         (Verdict::Worse, Some([low, high])) => format!("{low} to {high} longer"),
         (_, Some([low, high])) => format!("between {low} shorter and {high} longer"),
     };
-    row.evidence = format!("Over {sample}, the mean wait is {range}, with about 95% confidence.");
+    row.interval = format!("Over {sample}, the mean wait is {range}, with about 95% confidence.");
 }

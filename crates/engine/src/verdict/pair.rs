@@ -37,7 +37,11 @@ impl<'a> Pair<'a> {
         let is_shorter =
             if self.verdict.is_clear() { self.verdict == Verdict::Better } else { shorter > longer };
         let (word, count) = if is_shorter { ("shorter", shorter) } else { ("longer", longer) };
-        let tally = format!("{} in {count} of {all}", capital(word));
+        let tally = if count == all {
+            format!("{} in all {all}", capital(word))
+        } else {
+            format!("{} in {count} of {all}", capital(word))
+        };
         let (label, title) = match self.verdict {
             Verdict::Better | Verdict::Worse | Verdict::Different if count == all => {
                 (&*tally, format!("Waits are {word} in all {sample}"))

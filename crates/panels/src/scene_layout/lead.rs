@@ -13,7 +13,7 @@ use crate::drawing::{self, paint_legend};
 use crate::html::{Cells, Element, group, text, unseen};
 use crate::metric_charts::paint_sparkline;
 use crate::metrics::{LAB_HEIGHT, add_charts, is_large_column, lab_ui};
-use crate::numbers::add_cost;
+use crate::numbers::{add_cost, add_cost_with_tooltip};
 use crate::page::PageView;
 use crate::ui_colors::UiColors;
 
@@ -126,7 +126,13 @@ fn add_pair_column(
     is_large: bool,
 ) {
     let ui = cells.ui;
-    rest.min.y = add_cost(cells, &lead.number, rest, if is_large { 46.0 } else { 24.0 }) + 6.0;
+    let tooltip = format!("{}. {}", lead.number.about, pair.interval);
+    rest.min.y = add_cost_with_tooltip(
+        cells,
+        (&lead.number, tooltip.trim_end()),
+        rest,
+        if is_large { 46.0 } else { 24.0 },
+    ) + 6.0;
     if let Some(chart) = &lead.chart {
         add_chart(cells, &**chart, take_top(&mut rest, if is_large { 96.0 } else { 82.0 }));
     }

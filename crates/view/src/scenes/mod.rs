@@ -140,6 +140,8 @@ pub struct LeadOfPair {
     pub action: Option<Offer>,
     /// What the bars of the strip cover, such as "11 workloads". If this is set, the key explains the strip instead of the scene.
     pub sample: Option<String>,
+    /// The confidence interval, as a sentence for the number's tooltip. It may be empty.
+    pub interval: String,
 }
 
 impl Lead {

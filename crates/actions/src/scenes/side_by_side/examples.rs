@@ -14,7 +14,10 @@ use super::Side;
 pub struct Example {
     /// Its name in links.
     pub name: &'static str,
-    pub title: &'static str,
+    /// The name of its run.
+    title: &'static str,
+    /// What it answers, for the menu.
+    pub question: &'static str,
     /// Where its workload was published, as a sentence. It is empty for our own.
     pub credit: &'static str,
     /// The generator, the number of jobs and the seed.
@@ -31,6 +34,7 @@ const BACKFILL: Example = Example {
     credit: "",
     name: "backfill",
     title: "Backfill off and on",
+    question: "Does backfill help?",
     recipe: ("yard", 300, 0),
     fleet: "yard",
     policy: Side::SLURM,
@@ -45,18 +49,21 @@ pub static ALL: [Example; 5] = [
     Example {
         name: "limits",
         title: "Requested and exact limits",
+        question: "Do exact time limits help?",
         sides: ["current", "current+limits=exact"],
         ..BACKFILL
     },
     Example {
         name: "kubernetes",
         title: "Slurm and Kubernetes",
+        question: "Slurm or Kubernetes?",
         sides: ["current", "kubernetes"],
         ..BACKFILL
     },
     Example {
         name: "slurm-lab",
         title: "slurm-scheduler-lab's run",
+        question: "Does backfill help CPU jobs?",
         credit: "Jobs, cluster and scheduler from the published run of slurm-scheduler-lab, by Zhanyl-tech.",
         recipe: ("seed-lab-v01", 300, 5),
         fleet: "seed-lab",
@@ -68,6 +75,7 @@ pub static ALL: [Example; 5] = [
     Example {
         name: "k8s-lab",
         title: "k8s-gpu-scheduler-lab's jobs",
+        question: "Kubernetes or Volcano?",
         credit: "Jobs and cluster from k8s-gpu-scheduler-lab, by Zhanyl-tech.",
         recipe: ("k8s-lab", 800, 0),
         fleet: "k8s-lab",

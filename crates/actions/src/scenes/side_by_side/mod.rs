@@ -92,6 +92,12 @@ impl Pair {
         }
     }
 
+    /// Whether backfill is the one setting that sets the sides apart.
+    pub fn differs_only_in_backfill(&self) -> bool {
+        let [left, right] = &self.sides;
+        left != right && left.without("backfill") == right.without("backfill")
+    }
+
     /// Plays these sides, and opens the scene on the current run if necessary.
     pub fn play([left, right]: &[Side; 2]) -> Intent {
         Intent::SideBySide(left.to_string().into(), right.to_string().into())

@@ -1,4 +1,4 @@
-//! Copy command in Side by side gives the numbers of its strip.
+//! The command behind Side by side gives the numbers of its strip.
 
 use std::fs;
 use std::path::Path;

@@ -9,15 +9,17 @@ mod words;
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{FullPage, Intent};
 use switchyard_actions::scenes::side_by_side::Pair;
-use switchyard_actions::scenes::side_by_side::examples::ExampleRun;
+use switchyard_actions::scenes::side_by_side::examples::{self, ExampleRun};
 
 pub use self::chooser::SideOption;
 use self::divergence::Search;
+use self::results::Results;
 pub use self::sides::{Counts, SideView, SidesView};
 pub use self::surveys::{Answer, Surveyor, Surveys};
-pub use self::words::{blocker_note, job_note};
-use super::{Button, Choice, Menu, Run, SceneControl, SceneModel, SceneView};
+pub use self::words::{job_note, order_note};
+use super::{Button, ButtonIcon, Choice, Menu, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;
 use crate::situation::Situation;
 
@@ -38,20 +40,46 @@ impl SceneModel for SideBySide {
     fn view(&self, run: Run<'_>, now: &Situation, story: Option<&Caption>) -> SceneView {
         let mut view = SceneView { name: run.heading(), is_precomputed: true, ..SceneView::default() };
         let Some(pair) = run.session::<Pair>() else { return view };
-        let sides = SidesView::of(run, pair);
-        view.caption = Some(words::caption(&sides, run, self.search.found, now, story));
+        let (sides, results) = (SidesView::of(run, pair), Results::of(run, pair));
+        view.caption = Some(words::caption(&sides, run, &results, self.search.found, now, story));
         view.sides = Some(Arc::new(sides));
-        view.controls.push(SceneControl::Button(Button {
-            name: "Kill a node on both",
-            about: "Crash the same node in both clusters",
-            is_main: true,
-            ..Button::KILL_NODE
-        }));
-        view.controls.extend(pair.example.and_then(|example| example.load).map(load));
+        view.controls = controls(pair);
         view.size = pair.example.and_then(|example| example.nodes).map(|nodes| size(nodes, pair));
-        results::add_to(&mut view, run, pair);
+        results.add_to(&mut view, run);
         view
     }
+}
+
+fn controls(pair: &Pair) -> Vec<SceneControl> {
+    let examples =
+        examples::ALL.iter().map(|example| (example.question.to_owned(), Pair::open_example(example.name)));
+    let others = [
+        ("Your files", Intent::ShowPage(Some(FullPage::Files))),
+        ("Try a what-if", Intent::ShowNewCluster(true)),
+    ];
+    let mut controls = vec![
+        SceneControl::Button(Button {
+            name: "What matters most?",
+            short: "What matters?",
+            icon: ButtonIcon::Ranking { is_open: pair.shows_levers },
+            about: "Rank this scheduler's settings by how much they change the mean wait",
+            intent: Pair::show_levers(!pair.shows_levers),
+            // Once the ranking is open, the next step is to choose one of its rows.
+            is_main: !pair.shows_levers,
+        }),
+        SceneControl::Button(Button {
+            name: "Kill a node on both",
+            about: "Crash the same node in both clusters",
+            ..Button::KILL_NODE
+        }),
+    ];
+    controls.extend(pair.example.and_then(|example| example.load).map(load));
+    controls.push(SceneControl::Menu(Menu {
+        label: "Examples".to_owned(),
+        about: "Open another comparison",
+        items: examples.chain(others.map(|(label, intent)| (label.to_owned(), intent))).collect(),
+    }));
+    controls
 }
 
 fn load(current: u32) -> SceneControl {

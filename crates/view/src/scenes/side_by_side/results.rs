@@ -1,4 +1,4 @@
-//! The part of the scene that comes from whole replays: the leading number, the strip, and the headline about the levers.
+//! The part of the scene that comes from whole replays: the leading number and the strip.
 
 mod bars;
 mod strip;
@@ -7,18 +7,17 @@ use std::sync::Arc;
 
 use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::findings::{Findings, Group, Question, Row, Verdict, Waits};
-use switchyard_actions::intent::{CompareIntent, FullPage, Intent};
-use switchyard_actions::scenes::side_by_side::{Pair, SideName, examples};
+use switchyard_actions::intent::{CompareIntent, Intent};
+use switchyard_actions::scenes::side_by_side::{Pair, SideName};
 use switchyard_drawing::Color;
 
+pub(super) use self::bars::durations;
 use self::bars::{MeanWaits, duration};
 use self::strip::ResultStrip;
-use super::Surveys;
-use crate::captions::{LabLink, Offer, Tone, Topic};
+use super::{Answer, Surveys};
+use crate::captions::{LabLink, Offer, Tone};
 use crate::cost::Cost;
-use crate::scenes::{
-    Button, ButtonIcon, Lead, LeadOfPair, Menu, Run, SceneControl, SceneView, Strip, StripChart,
-};
+use crate::scenes::{Lead, LeadOfPair, Run, SceneView, Strip, StripChart};
 
 const BACKFILL: LabLink =
     LabLink { name: "backfill", title: "Backfill", question: "Which jobs can skip ahead?" };
@@ -30,85 +29,67 @@ const GANGS: LabLink =
     LabLink { name: "gangs", title: "Gangs and fragmentation", question: "Why start all pods at once?" };
 const ON_KTH: &str = "It depends on the jobs. On a real trace (KTH), exact limits make waits shorter.";
 
-pub(super) fn add_to(view: &mut SceneView, run: Run<'_>, pair: &Pair) {
-    view.controls.extend(controls(pair));
-    let answer = |question: Question| run.surveys?.answer(&question);
-    let shown = answer(Surveys::shown(pair, run.source));
-    let findings = shown.and_then(|answer| answer.as_ref().ok());
-    let answers = [shown, answer(Question::pair(&pair.sides))].into_iter().flatten().flatten();
-    let rows =
-        answers.filter_map(|findings| Some((&**findings, &findings.rows[findings.row_of(&pair.sides)?])));
-    let playing = rows.min_by_key(|(findings, _)| !findings.is_done);
-    let names = pair.names(run.source);
-    let has_actions = !visitor_acts(run.world(), &run.source.scenario).is_empty();
-
-    let mut lead = lead(pair, playing, &names, has_actions);
-    let action = match shown {
-        Some(Ok(findings)) if !findings.command.is_empty() => {
-            Some(("Copy command", CompareIntent::CopyCommand))
-        }
-        Some(Err(_)) => Some(("Try again", CompareIntent::Retry)),
-        _ => None,
-    };
-    let levers = findings.filter(|_| pair.shows_levers);
-    lead.pair = Some(LeadOfPair {
-        action: action.map(|(label, intent)| Offer::new(label, Intent::Compare(intent))),
-        sample: levers.map(|levers| levers.sample()),
-    });
-    if let Some(levers) = levers {
-        lead.explanation += &format!("\n{}", levers.assumptions);
-        // A marked job and the visitor's faults have their own captions.
-        if let Some(caption) = view.caption.as_mut().filter(|caption| caption.topic == Topic::Today) {
-            caption.title =
-                if levers.is_done { &levers.headline } else { "Which setting matters most?" }.to_owned();
-            // With one side at a time, the supporting line explains why.
-            if run.twin.is_some() {
-                caption.body = format!(
-                    "Each row changes one setting and replays the same {}. Choose a row to watch it.",
-                    levers.sample()
-                );
-            }
-        }
-    }
-    view.lead = Some(lead);
-
-    let mut note = (pair.example.map_or("", |run| run.example.credit).to_owned(), Color::Muted);
-    if let Some(findings) = findings.filter(|findings| !findings.fit.is_empty()) {
-        note =
-            (findings.fit.clone(), if findings.caution.is_empty() { Color::Muted } else { Color::Warning });
-    }
-    if has_actions {
-        note.0.insert_str(0, "These replays leave out your faults. ");
-    }
-    let height = if pair.shows_levers { 256.0 } else { 176.0 };
-    let chart: Arc<dyn StripChart> =
-        Arc::new(ResultStrip { answer: shown.cloned(), pair: pair.clone(), names, note });
-    view.slide = findings.map(|_| Arc::clone(&chart));
-    view.strip = Some(Strip { chart, height, period: None, steppers: Vec::new() });
+/// What the workers have found out about a pair so far.
+pub(super) struct Results<'a> {
+    pub(super) pair: &'a Pair,
+    /// The answer that the strip is about.
+    shown: Option<&'a Answer>,
+    /// The row that compares the two sides, and the findings that it is part of.
+    pub(super) playing: Option<(&'a Findings, &'a Row)>,
+    /// Whether the visitor has caused faults, which the replays leave out.
+    pub(super) has_actions: bool,
 }
 
-fn controls(pair: &Pair) -> [SceneControl; 2] {
-    let examples =
-        examples::ALL.iter().map(|example| (example.title.to_owned(), Pair::open_example(example.name)));
-    let others = [
-        ("Your files", Intent::ShowPage(Some(FullPage::Files))),
-        ("Try a what-if", Intent::ShowNewCluster(true)),
-    ];
-    [
-        SceneControl::Button(Button {
-            name: "What matters most?",
-            short: "What matters?",
-            icon: ButtonIcon::Ranking { is_open: pair.shows_levers },
-            about: "Rank this scheduler's settings by how much they change the mean wait",
-            intent: Pair::show_levers(!pair.shows_levers),
-            is_main: false,
-        }),
-        SceneControl::Menu(Menu {
-            label: "Examples".to_owned(),
-            about: "Open another comparison",
-            items: examples.chain(others.map(|(label, intent)| (label.to_owned(), intent))).collect(),
-        }),
-    ]
+impl<'a> Results<'a> {
+    pub(super) fn of(run: Run<'a>, pair: &'a Pair) -> Results<'a> {
+        let answer = |question: Question| run.surveys?.answer(&question);
+        let shown = answer(Surveys::shown(pair, run.source));
+        let answers = [shown, answer(Question::pair(&pair.sides))].into_iter().flatten().flatten();
+        let rows =
+            answers.filter_map(|findings| Some((&**findings, &findings.rows[findings.row_of(&pair.sides)?])));
+        Results {
+            pair,
+            shown,
+            playing: rows.min_by_key(|(findings, _)| !findings.is_done),
+            has_actions: !visitor_acts(run.world(), &run.source.scenario).is_empty(),
+        }
+    }
+
+    /// The findings that the strip shows.
+    pub(super) fn findings(&self) -> Option<&'a Findings> {
+        self.shown?.as_deref().ok()
+    }
+
+    pub(super) fn add_to(&self, view: &mut SceneView, run: Run<'_>) {
+        let Results { pair, shown, playing, has_actions } = *self;
+        let (findings, names) = (self.findings(), pair.names(run.source));
+        let mut lead = lead(pair, playing, &names, has_actions);
+        let levers = findings.filter(|_| pair.shows_levers);
+        lead.pair = Some(LeadOfPair {
+            action: matches!(shown, Some(Err(_)))
+                .then(|| Offer::new("Try again", Intent::Compare(CompareIntent::Retry))),
+            sample: levers.map(Findings::sample),
+            interval: playing.map(|(_, row)| row.interval.clone()).unwrap_or_default(),
+        });
+        if let Some(levers) = levers {
+            lead.explanation += &format!("\n{}", levers.assumptions);
+        }
+        view.lead = Some(lead);
+
+        let mut note = (pair.example.map_or("", |run| run.example.credit).to_owned(), Color::Muted);
+        if let Some(findings) = findings.filter(|findings| !findings.fit.is_empty()) {
+            let color = if findings.caution.is_empty() { Color::Muted } else { Color::Warning };
+            note = (findings.fit.clone(), color);
+        }
+        if has_actions {
+            note.0.insert_str(0, "These replays leave out your faults. ");
+        }
+        let height = if pair.shows_levers { 256.0 } else { 176.0 };
+        let chart: Arc<dyn StripChart> =
+            Arc::new(ResultStrip { answer: shown.cloned(), pair: pair.clone(), names, note });
+        view.slide = findings.map(|_| Arc::clone(&chart));
+        view.strip = Some(Strip { chart, height, period: None, steppers: Vec::new() });
+    }
 }
 
 /// The number describes the workload that is playing. Beside the levers, it describes all workloads, as their bars do.
@@ -150,7 +131,11 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
     let detail =
         if pair.shows_levers && waits.is_comparable { by_size(waits) } else { waits.utilization.clone() };
     lead.explanation =
-        [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.evidence }].join("\n");
+        [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.mismatch }].join("\n");
+    // A phone has no room for the cautions themselves.
+    if !findings.caution.is_empty() {
+        lead.footnote = "A real cluster may behave differently.";
+    }
     lead
 }
 

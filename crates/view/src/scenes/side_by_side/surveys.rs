@@ -19,6 +19,8 @@ pub struct Surveys {
     /// The run that the answers are about, and whether it is calibrated.
     subject: Option<(Subject, bool)>,
     answers: Vec<(Question, Answer)>,
+    /// Whether the headline has only just asked its question, so that it can't give the answer yet.
+    pub is_question_unread: bool,
 }
 
 impl Surveys {
@@ -31,7 +33,8 @@ impl Surveys {
                 && *was_calibrated == is_calibrated
         });
         if !is_same {
-            *self = Surveys { subject: Some((subject, is_calibrated)), answers: Vec::new() };
+            self.subject = Some((subject, is_calibrated));
+            self.answers.clear();
         }
         !is_same
     }
@@ -43,6 +46,11 @@ impl Surveys {
     /// The question that the strip is about.
     pub fn shown(pair: &Pair, source: &RunSource) -> Question {
         if pair.shows_levers { Question::levers(&pair.sides, source) } else { Question::pair(&pair.sides) }
+    }
+
+    /// Whether the strip's question has its final answer.
+    pub fn is_answered(&self, pair: &Pair, source: &RunSource) -> bool {
+        matches!(self.answer(&Self::shown(pair, source)), Some(Ok(findings)) if findings.is_done)
     }
 
     /// The strip comes first. The leading number needs a survey of its own unless the pair is one of the levers.

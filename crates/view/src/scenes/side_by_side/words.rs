@@ -1,27 +1,28 @@
-//! The captions and labels that describe both clusters at one instant.
+//! The captions and labels of both clusters. They state settings and finished results, and leave live counts to the sides.
 
+use switchyard_actions::findings::Verdict;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{capitalised, counted, counted_are, grouped, node_name, span};
+use switchyard_actions::words::{capitalised, minute, node_name};
 use switchyard_model::{JobId, SimDuration, SimTime};
-use switchyard_scheduler::Reason;
 use switchyard_sim::{Agent, Command, JobState, World};
 
+use super::SidesView;
 use super::divergence::Divergence;
-use super::{Counts, SidesView};
+use super::results::{Results, durations};
 use crate::captions::{Caption, Note, Offer, Tone, Topic};
 use crate::scenes::Run;
 use crate::situation::Situation;
 
 /// How long the headline reports a killed node.
 const NEWS: SimDuration = SimDuration::from_secs(1_200);
-const SAME_JOBS: &str = "Both clusters get the same jobs at the same time.";
 
 pub(super) fn caption(
     view: &SidesView,
     run: Run<'_>,
+    results: &Results<'_>,
     first: Option<Divergence>,
     now: &Situation,
     story: Option<&Caption>,
@@ -33,7 +34,7 @@ pub(super) fn caption(
         Some(story) if !now.has_leader() || story.topic == Topic::Violation => {
             Caption::new(story.topic, &story.title, &story.body)
         }
-        _ => view.kill_caption(run, now).unwrap_or_else(|| view.counts_caption(run)),
+        _ => view.kill_caption(run, now).unwrap_or_else(|| view.result_caption(run, results)),
     };
     caption.offers = story.map(Caption::minor_offers).unwrap_or_default();
     caption.offers.retain(Offer::reverts);
@@ -42,59 +43,68 @@ pub(super) fn caption(
 }
 
 impl SidesView {
-    fn counts_caption(&self, run: Run<'_>) -> Caption {
-        let counts = [self.sides[0].counts, self.sides[1].counts];
-        let worse = match counts {
-            [Some(left), Some(right)] => usize::from(right.pending > left.pending),
-            _ => self.main,
-        };
-        let Counts { idle, pending } = counts[worse].unwrap_or(Counts { idle: 0, pending: 0 });
-        let (side, jobs) = (capitalised(&self.sides[worse].name.phrase), counted_are(pending, "job"));
-        let is_done = self.worlds(run).iter().all(|world| world.is_some_and(World::is_done));
-        let title = match counts[1 - worse] {
-            // The counts change too fast to read, and the twin's are missing whenever it lags.
-            _ if run.twin.is_some() && run.goal.is_some_and(|goal| goal > run.world().now()) => {
-                "Replaying both clusters…".to_owned()
-            }
-            _ if is_done => "Both clusters have reached the end of the workload.".to_owned(),
-            Some(_) if pending == 0 => "No jobs are pending on either side.".to_owned(),
-            Some(other) if other.pending == pending => format!("{jobs} pending on each side."),
-            _ if idle > 0 && pending > 0 => {
-                let verb = if idle == 1 { "sits" } else { "sit" };
-                format!("{side}, {} {verb} idle while {jobs} pending.", counted(idle, self.unit))
-            }
-            Some(other) => format!("{side}, {jobs} pending instead of {}.", grouped(other.pending)),
-            None => format!("{side}, {jobs} pending."),
+    fn result_caption(&self, run: Run<'_>, results: &Results<'_>) -> Caption {
+        let pair = results.pair;
+        let may_answer = run.surveys.is_some_and(|surveys| !surveys.is_question_unread);
+        let title = match pair.shows_levers {
+            true => (results.findings().filter(|levers| levers.is_done && may_answer))
+                .map_or_else(|| "Which setting matters most?".to_owned(), |levers| levers.headline.clone()),
+            false => (self.answer(results).filter(|_| may_answer))
+                .unwrap_or_else(|| "Which side waits less?".to_owned()),
         };
         let body = match run.twin {
             None => "This run is too large to play twice, so you see one side at a time.",
+            Some(_) if pair.shows_levers => "Each row changes one setting. Choose one to watch it.",
             Some(twin) if last_arrival(twin.time().world()) != last_arrival(run.world()) => {
                 "Both clusters get the same jobs, but at different times."
             }
-            Some(_) => SAME_JOBS,
+            Some(_) if pair.differs_only_in_backfill() => {
+                "Both clusters get the same jobs. Backfill lets later jobs fill the gaps."
+            }
+            Some(_) => "Both clusters get the same jobs.",
         };
         Caption::new(Topic::Today, title, body)
     }
 
+    /// Which side waits less, if the finished replays tell. They leave out faults, so they don't describe a run with any.
+    fn answer(&self, results: &Results<'_>) -> Option<String> {
+        let (_, row) = results.playing.filter(|_| !results.has_actions)?;
+        match row.verdict? {
+            Verdict::Better | Verdict::Worse => {
+                let waits = row.workloads.get(results.pair.workload as usize)?;
+                // A wait of "0 min" would claim that no job waits.
+                let is_telling = |[left, right]: &[String; 2]| {
+                    left != right && !left.starts_with("0 ") && !right.starts_with("0 ")
+                };
+                let mut rounded = [0, 1].map(|decimals| durations(waits.secs, decimals)).into_iter();
+                let [left, right] = rounded.find(is_telling).filter(|_| waits.is_comparable)?;
+                let side = capitalised(&self.sides[1].name.phrase);
+                Some(format!("{side}, these jobs wait {right} on average, not {left}."))
+            }
+            Verdict::Identical | Verdict::NoClearDifference => {
+                Some("These runs show no clear difference in average wait.".to_owned())
+            }
+            _ => None,
+        }
+    }
+
     fn kill_caption(&self, run: Run<'_>, now: &Situation) -> Option<Caption> {
         let last = now.action.last().filter(|last| run.world().now().since(last.at) < NEWS)?;
-        let (&Command::CrashNode(node), [Some(left), Some(right)]) = (&last.command, self.worlds(run)) else {
-            return None;
-        };
+        let (&Command::CrashNode(node), Some(twin)) = (&last.command, run.twin) else { return None };
+        let is_up = |world: &World| world.agents().get(node.index()).map(Agent::is_up);
+        // A twin that lags is about to lose the node too, and the caption shouldn't blink meanwhile.
+        let is_twin_up = is_up(twin.time().world()).map(|is_up| is_up && twin.is_level_with(run.time));
         let name = node_name(run.world().fleet(), node);
-        let title = match [left, right].map(|world| world.agents().get(node.index()).map(Agent::is_up)) {
-            [Some(false), Some(false)] => format!("Node {name} is down on both sides."),
+        let (title, body) = match [is_up(run.world()), is_twin_up] {
+            [Some(false), Some(false)] => {
+                (format!("Node {name} is down on both sides."), "Both clusters carry on without it.")
+            }
             [Some(false), None] | [None, Some(false)] => {
-                format!("Node {name} is down. Only one side has that node.")
+                (format!("Node {name} is down."), "Only one side has that node.")
             }
             _ => return None,
         };
-        let [one, other] = [&self.sides[0].name.phrase, &self.sides[1].name.phrase];
-        let body = match [left, right].map(|world| world.stalls().count() as u64) {
-            [0, 0] => "No job is stuck now. Both clusters carry on without it.".to_owned(),
-            [left, right] => format!("{} stuck {one}, and {right} {other}.", counted_are(left, "job")),
-        };
-        Some(Caption::new(Topic::Change, title, body))
+        Some(Caption { lifetime: Some(NEWS), ..Caption::new(Topic::Change, title, body) })
     }
 
     fn divergence_caption(&self, run: Run<'_>, Divergence { job, is_on_main, .. }: Divergence) -> Caption {
@@ -139,12 +149,7 @@ fn state(world: &World, job: JobId) -> String {
         JobState::Running => ("started", record.started_at),
         JobState::Finished(_) => ("ended", record.ended_at),
     };
-    match world.now().since(at) {
-        time if time < SimDuration::from_secs(1) => format!("has just {verb}"),
-        time if time < SimDuration::from_secs(60) => format!("{verb} {} ago", span(time)),
-        // Seconds would change the label's width in every frame.
-        time => format!("{verb} {} ago", span(SimDuration::from_secs(time.as_micros() / 60_000_000 * 60))),
-    }
+    format!("{verb} at {}", minute(at, world.now()))
 }
 
 fn reason(world: &World, job: JobId) -> Option<String> {
@@ -163,14 +168,13 @@ pub fn job_note(world: &World, job: JobId, has_reason: bool) -> Note {
     Note::at(thing, Tone::Plain, reason.map(|reason| format!("{text}. {reason}")).unwrap_or(text))
 }
 
-/// Labels the first job in the queue, if no other may pass it.
-pub fn blocker_note(world: &World) -> Option<Note> {
-    let waiting = &world.plan().filter(|_| !world.setting().backfill)?.waiting;
-    waiting.get(1).filter(|next| matches!(next.reason, Reason::BehindHead { .. }))?;
-    let spec = &world.cluster_state().job(waiting.first()?.job)?.spec;
-    let needs = match spec.shape.total() {
-        total if total.gpus > 0 => counted(total.gpus.into(), "GPU"),
-        total => counted(total.cpus.into(), "CPU"),
-    };
-    Some(Note::at(Thing::Job(spec.id), Tone::Plain, format!("Needs {needs} and blocks the rest")))
+/// Labels a scheduler without backfill. The first job in the queue changes too often to carry a label itself.
+pub fn order_note(world: &World) -> Option<Note> {
+    if world.setting().backfill {
+        return None;
+    }
+    let policy = world.policy();
+    let is_strict =
+        !policy.discipline.binds_pods() && !policy.hooks().schedule && policy.textbook().is_none();
+    is_strict.then(|| Note::at(Thing::Signal, Tone::Plain, "Jobs start strictly in order"))
 }

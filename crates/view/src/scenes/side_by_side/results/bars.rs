@@ -20,7 +20,7 @@ pub(super) fn duration(secs: f64, longest: f64, decimals: u8) -> String {
     }
 }
 
-pub(super) fn durations(secs: [f64; 2], decimals: u8) -> [String; 2] {
+pub(in crate::scenes::side_by_side) fn durations(secs: [f64; 2], decimals: u8) -> [String; 2] {
     secs.map(|own| duration(own, secs[0].max(secs[1]), decimals))
 }
 

@@ -84,9 +84,10 @@ impl ResultStrip {
         let mut chart = findings.paired_chart(row, Some(self.pair.workload as usize), Color::Good);
         let (side, size) =
             (capital(&self.names[RIGHT].phrase), if room.height >= 120.0 { 17.0 } else { 15.0 });
+        let unit = if findings.is_sliced { "slices" } else { "workloads" };
         let named = [
             format!("{side}, {}", uncapitalized(&chart.title)),
-            format!("{side}: {}", uncapitalized(&row.tally)),
+            format!("{side}: {} {unit}", uncapitalized(&row.tally)),
         ];
         if row.is_clear()
             && let Some(title) =
