@@ -8,6 +8,8 @@
   // A phone allows about 8 WebGL contexts.
   const MAX_FRAMES = 6;
   const FEW_FRAMES = 3;
+  // The app's download, without and with the engine. xtask/publish/downloads.mjs fills in the numbers.
+  const MEGABYTES = ['several', 'several'];
   const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
   const COLORS = ['running', 'reserved', 'yours', 'surface'];
   const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
@@ -87,7 +89,7 @@
     #bar = add('span', this.#button);
     #label = add('strong', this.#bar);
     #action = add('b', this.#bar);
-    #size = add('small', this.#bar, { textContent: 'Downloads about 6 MB' });
+    #size = add('small', this.#bar);
     #alert = add('p', this.#box, { role: 'alert', hidden: true });
     // Takes the focus after Esc. Its transition reports each change of the host's colors.
     #exit = add('i', this.#root, { role: 'group', onblur() { this.tabIndex = -1; }, ontransitionend: () => this.#update() });
@@ -473,6 +475,7 @@
       this.#status = status;
       if (isNew) this.#addOn?.onStatus(status);
       this.#action.textContent = this.#frame ? 'Loading…' : this.#current ? 'Continue' : 'Start';
+      this.#size.textContent = `Downloads ${MEGABYTES[+/(scene|tab)=(compare|forecast|now|scheduler|script)/.test(`${this.getAttribute('state')}`)]} MB`;
       this.#size.hidden = Boolean(this.#current);
     }
 

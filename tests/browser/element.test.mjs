@@ -46,7 +46,7 @@ test('before intent only the poster is fetched, however the script is included',
   for (const scripts of [SCRIPT + SCRIPT + asModule, asModule]) {
     const host = await visitHost(t, `${scripts}<switch-yard width="600" height="20em"><em>Fallback</em></switch-yard>`);
     const { page } = host;
-    await page.getByRole('button', { name: 'Switchyard: a simulated GPU cluster Start Downloads about 6 MB' }).hover();
+    await page.getByRole('button', { name: /^Switchyard: a simulated GPU cluster Start Downloads (about \d+|several) MB$/ }).hover();
     await page.locator('img').evaluate((/** @type {HTMLImageElement} */ image) => image.decode());
     const fetched = await page.evaluate(() => performance.getEntriesByType('resource').map((entry) => entry.name));
     assert.deepEqual(fetched.filter((name) => !/embed\.js|favicon|poster/.test(name)), []);

@@ -122,9 +122,17 @@ test('the manual\'s plain HTML gives a live figure', async (t) => {
   assert.deepEqual(host.errors, []);
 });
 
-test('the download size that the poster and the READMEs state is within 1 MB of the build, with gzip', RELEASE, () => {
+test('a poster states what its scene downloads from this build', PUBLISHED, async (t) => {
+  const { first_visit, files } = manifest();
+  const engine = Object.entries(files).find(([name]) => /^assets\/engine-\w+\.wasm$/.test(name))?.[1].gzip ?? 0;
+  const { page } = await visitHost(t, '<script src="{{site}}embed.js"></script><switch-yard></switch-yard><switch-yard state="v=1&scene=compare"></switch-yard>');
+  const expected = [first_visit.gzip, first_visit.gzip + engine].map((bytes) => `Downloads about ${Math.round(bytes / 1e6)} MB`);
+  assert.deepEqual(await page.locator('switch-yard small').allTextContents(), expected);
+});
+
+test('the download size that the READMEs state is within 1 MB of the build, with gzip', RELEASE, () => {
   const actual = manifest().first_visit.gzip / 1e6;
-  for (const name of ['web/embed.js', 'README.md', 'web/npm/README.md']) {
+  for (const name of ['README.md', 'web/npm/README.md']) {
     const stated = Number(readFileSync(join(CHECKOUT, name), 'utf8').match(/about (\d+) MB/)?.[1]);
     assert.ok(Math.abs(stated - actual) < 1, `${name} says ${stated} MB, but a first visit is ${actual} MB`);
   }

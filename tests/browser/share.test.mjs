@@ -49,7 +49,7 @@ test('Share previews an embed and writes its code', async (t) => {
       codes.unshift(await code('HTML'));
     }
     assert.equal(await jobColor(page), 'rgb(1, 2, 3)');
-    await page.getByText(/^Readers download about 5 MB/).waitFor();
+    await page.getByText(/^Readers download (about \d+|several) MB as the figure/).waitFor();
     const host = await visitHost(t, codes.join('\n'), { settings });
     const times = await host.page.evaluate(() => Promise.all([...document.querySelectorAll('switch-yard')].map(async (figure) => (await figure.getState()).t)));
     assert.deepEqual(times, [900, 900, 4500, 900]);

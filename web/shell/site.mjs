@@ -3,7 +3,7 @@
 /**
  * What the build says about its files in the `data-` attributes of the script `#app`. Under Trunk it says nothing.
  * Only `cargo xtask dist` sets more than `module` and `bytes`.
- * @type {Partial<Record<'module' | 'bytes' | 'version' | 'gzip' | 'worker' | 'classroom' | 'engineModule' | 'engineBytes' | 'engineGzip' | 'engineWorker', string>>}
+ * @type {Partial<Record<'module' | 'bytes' | 'version' | 'gzip' | 'worker' | 'classroom' | 'megabytes' | 'engineModule' | 'engineBytes' | 'engineGzip' | 'engineWorker', string>>}
  */
 export const build = { ...globalThis.document?.getElementById('app')?.dataset };
 

@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { withoutComments } from './bundle.mjs';
 import { BEST_QUALITY, Compressor, QUICK_QUALITY } from './compress.mjs';
+import { stateDownloads } from './downloads.mjs';
 import { CHECKOUT, readFolder, sha256, writeFolder } from './files.mjs';
 import { bundleLibraries, libraryLicenses } from './libraries.mjs';
 import { licenses } from './licenses.mjs';
@@ -34,6 +35,7 @@ async function main() {
 
   const { files, problems, firstVisit, version } = await publishedPage(site, compressor, address);
   for (const [name, bytes] of files) if (/^engine\/.*\.wasm$/.test(name)) files.set(name, withoutNames(bytes));
+  stateDownloads(files, firstVisit, compressor);
   for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
   for (const [name, bytes] of files) if (EMBED_SCRIPTS.test(name)) files.set(name, Buffer.from(withoutComments(String(bytes))));
   files.set('opengraph.png', readFileSync(join(CHECKOUT, 'assets/poster/opengraph.png')));

@@ -1,5 +1,7 @@
 // The ways in which a run can be embedded.
 
+import { build } from '../site.mjs';
+
 /** As in crates/figure/src/shared.rs. */
 const FIGURE_NODES = 256;
 /** A hero has no controls with which a reader could undo these. */
@@ -14,11 +16,17 @@ const JOBS = { running: 'Jobs 1', reserved: 'Jobs 2', yours: 'Jobs 3' };
 const HERO = { ...JOBS, surface: 'Rack tint' };
 const CARD = { surface: 'Background' };
 
-/** What an embed costs its readers, with gzip. @param {Kind['attributes']} attributes */
+/** The scenes that load the engine as soon as they open. web/embed.js has the same list. */
+const USES_ENGINE = /(scene|tab)=(compare|forecast|now|scheduler|script)/;
+
+/** What an embed costs its readers, with gzip. xtask/publish/downloads.mjs measures it. @param {Kind['attributes']} attributes */
 export function downloadOf(attributes) {
-  if (attributes.figure) return 'Readers download about 5 MB as the figure nears the screen. Figures with a list of jobs use a separate download of about 2 MB.';
-  if (!('hero' in attributes)) return 'Readers download about 6 MB when they press Start.';
-  return `Readers download ${attributes.state ? 'up to 6' : 'about 2'} MB after your page has loaded.`;
+  const sizes = JSON.parse(build.megabytes ?? '{}');
+  const size = (/** @type {string} */ name) => (name in sizes ? `about ${sizes[name]} MB` : 'several MB');
+  const app = size(USES_ENGINE.test(attributes.state ?? '') ? 'appWithEngine' : 'app');
+  if (attributes.figure) return `Readers download ${size('engine')} as the figure nears the screen. Figures with a list of jobs use a separate download of ${size('figures')}.`;
+  if (!('hero' in attributes)) return `Readers download ${app} when they press Start.`;
+  return `Readers download ${attributes.state ? `up to ${app.replace('about ', '')}` : size('hero')} after your page has loaded.`;
 }
 
 /**
