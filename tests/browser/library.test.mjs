@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -236,7 +236,6 @@ test("the manual's examples type-check and run with the installed package", PUBL
   // `npm run` passes the checkout's settings on in variables of this kind.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)));
   await run('npm', ['install', '--offline', '--no-audit', '--no-fund', tarball], { cwd, env });
-  await symlink(join(CHECKOUT, 'traces'), join(cwd, 'traces'));
 
   const page = await readFile(join(CHECKOUT, 'docs/cluster/library.md'), 'utf8');
   const examples = [...page.matchAll(/```js\n(.*?)```\n(?:\n<!--[^\n]*\n```text\n(.*?)```)?/gs)];
