@@ -75,7 +75,7 @@ pub(super) fn sentence(scene: &Scene<'_>, loss: Option<&Loss>, pending: &[JobId]
     match (job.state, loss.healthy.iter().filter(is_idle).count()) {
         _ if loss.requeued_at.is_none() => Sentence::new(
             format!("{node} has stopped responding."),
-            format!("The scheduler waits for its lease to expire before it requeues {name}."),
+            format!("It might still be running, so the scheduler waits before it requeues {name}."),
         ),
         (JobState::Pending, idle) => Sentence::new(
             format!("{node} is down, so {name} is pending again."),

@@ -34,7 +34,7 @@ fn the_reader_takes_over_from_the_script() {
     click(&mut figure, minute(5), "Kill n2");
     assert_eq!(
         sentence(&mut figure, minute(5)),
-        "n2 has stopped responding. The scheduler waits for its lease to expire before it requeues job 1."
+        "n2 has stopped responding. It might still be running, so the scheduler waits before it requeues job 1."
     );
     let settled = minute(5) + figure.settling_time();
     assert_eq!(
