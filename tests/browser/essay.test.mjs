@@ -80,7 +80,7 @@ test('without JavaScript, each figure is a still picture', FULL, async (t) => {
   assert.deepEqual(widths, Array(7).fill(776));
 });
 
-test('the second essay asks before it shows, and its figures work in a blog column and on a phone', async (t) => {
+test('the second essay replies to a guess beside it, and its figures work in a blog column and on a phone', async (t) => {
   const { page, errors } = await preparedTab(t, { settings: { viewport: { width: 660, height: 900 }, reducedMotion: 'reduce' }, drawEveryFrame: true });
   await page.goto(`${await siteAddress()}essay/beliefs/`);
   /** @type {(id: string, text: string) => Promise<void>} */
@@ -88,24 +88,29 @@ test('the second essay asks before it shows, and its figures work in a blog colu
   /** @type {(name: string) => Promise<void>} */
   const press = (name) => page.getByRole('button', { name }).first().click();
 
-  await page.locator('#levers[inert]').waitFor();
   await page.getByRole('radio', { name: 'Exact time limits' }).check();
-  await page.getByRole('status').getByText('No, it’s backfill.').waitFor();
+  const reply = await page.getByRole('status').getByText('No, it’s backfill.').boundingBox();
+  const choices = await page.locator('#settings .guess').boundingBox();
+  assert.ok(reply && choices && reply.y - choices.y - choices.height < 24);
+  await page.locator('#levers').scrollIntoViewIfNeeded();
   await press('Favor large jobs');
   await says('levers', 'rises by 33%');
   await page.getByRole('radio', { name: 'All 11' }).check();
   await says('levers', 'rises by 127%');
   assert.match(await page.locator('#settings pre').textContent() ?? '', /embed\.js.*\n<switch-yard figure="levers" settings="example=slurm-lab"/);
 
-  await press('Skip the guess');
+  await page.locator('#padding').scrollIntoViewIfNeeded();
+  await page.locator('#padding').getByRole('radio', { name: 'Exact' }).check();
+  await says('padding', '01:10');
+  await page.locator('#stall').scrollIntoViewIfNeeded();
   await page.getByRole('button', { name: 'Make state read-only' }).dblclick({ delay: 60 });
   await says('stall', 'rejects every new job');
-  await press('Skip the guess');
+  await page.locator('#blind').scrollIntoViewIfNeeded();
   await page.getByRole('slider', { name: 'Incidents' }).press('End');
   await says('blind', '0.204');
-  await press('Skip the guess');
-  await press('Give nodes the key');
-  await says('rotation', 'have the new key');
+  await page.locator('#rotation').scrollIntoViewIfNeeded();
+  await press('Roll back the key');
+  await says('rotation', 'The keys match again');
 
   for (const width of [660, 360]) {
     await page.setViewportSize({ width, height: 900 });

@@ -28,7 +28,7 @@ pub struct LeverRow {
     pub workloads: Vec<Option<f64>>,
     /// Whether the effect is larger than chance. Otherwise, the row is gray.
     pub is_clear: bool,
-    /// How many workloads agree, in a few words.
+    /// A few words for the last column, such as how many workloads agree. A narrow chart leaves them out.
     pub note: String,
 }
 
@@ -37,6 +37,8 @@ pub struct LeverRow {
 pub struct LeverChart {
     /// What the effects are on. It may be empty.
     pub title: String,
+    /// The heading of the rows' notes.
+    pub notes_title: String,
     /// The rows, from the top.
     pub rows: Vec<LeverRow>,
     /// The row that is outlined.
@@ -201,7 +203,7 @@ impl LeverChart {
         if notes.width > 0.0 {
             canvas.label(
                 "notes",
-                Label::end(notes.right(), y).size(TEXT).within(header).plain("Workloads", Color::Muted),
+                Label::end(notes.right(), y).size(TEXT).within(header).plain(&self.notes_title, Color::Muted),
             );
         }
     }
@@ -251,6 +253,7 @@ mod tests {
         let rows = [-0.75, -0.5, 1.0].map(|effect| LeverRow { effect: Some(effect), ..LeverRow::default() });
         let chart = LeverChart {
             title: String::new(),
+            notes_title: String::new(),
             rows: rows.into(),
             selected: None,
             marked: None,
@@ -285,6 +288,7 @@ mod tests {
         ];
         let chart = LeverChart {
             title: String::new(),
+            notes_title: String::new(),
             rows: rows.map(row).into(),
             selected: Some(0),
             marked: Some(0),

@@ -1,29 +1,11 @@
-// Blurs each figure until the reader has guessed, and writes the code for copying it.
+// Replies to each guess, and writes the code for copying its figure.
 
 /** @typedef {HTMLElementTagNameMap['switch-yard']} Figure */
 
-/** @param {Element} section @param {Figure} figure */
-function askFirst(section, figure) {
-  const reveal = () => {
-    if (!figure.inert) return;
-    figure.inert = false;
-    // A figure reports its own errors.
-    if (!matchMedia('(prefers-reduced-motion)').matches) figure.seek(0).then(() => figure.play()).catch(() => {});
-  };
-  figure.inert = true;
-  figure.addEventListener('ready', () => figure.inert && figure.pause());
-  section.querySelector('.skip')?.addEventListener('click', () => {
-    reveal();
-    // The button disappears, so the focus needs somewhere to go.
-    Object.assign(figure.parentElement ?? figure, { tabIndex: -1 }).focus({ preventScroll: true });
-  });
-  onGuess(section, reveal);
-}
-
-/** @param {Element} section @param {(reply: string) => void} listener */
-function onGuess(section, listener) {
+/** @param {Element} section */
+function replyToGuesses(section) {
   for (const input of section.querySelectorAll('input')) {
-    const answer = () => listener(input.dataset.reply ?? '');
+    const answer = () => section.querySelector('.reply')?.replaceChildren(input.dataset.reply ?? '');
     input.addEventListener('change', answer);
     // The reader may have guessed before this script ran.
     if (input.checked) answer();
@@ -52,8 +34,6 @@ function offerCode(section, figure) {
 for (const section of document.querySelectorAll('main section')) {
   const figure = section.querySelector('switch-yard');
   if (!figure) continue;
-  // A guess gets its reply even if the element never loads, as during the first build.
-  onGuess(section, (reply) => section.querySelector('.reply')?.replaceChildren(reply));
-  customElements.whenDefined('switch-yard').then(() => askFirst(section, figure));
+  replyToGuesses(section);
   offerCode(section, figure);
 }

@@ -36,6 +36,7 @@ impl Findings {
         };
         LeverChart {
             title: "Change in the mean wait".to_owned(),
+            notes_title: "Workloads".to_owned(),
             rows: self.rows.iter().map(row).collect(),
             selected,
             marked: playing.and_then(|workload| workload.checked_sub(skipped)),

@@ -23,7 +23,7 @@ fn the_published_example_has_the_published_numbers() {
     let mut survey = survey(&example("slurm-lab"), ["current+backfill=off", "current"]);
     let row = &survey.step().unwrap().rows[0];
     assert_eq!(minutes(&row.workloads[0]), ["1913.0", "373.7"]);
-    assert_eq!(row.workloads[0].utilization, "CPU utilization goes from 72.2% to 83.6%.");
+    assert_eq!(row.workloads[0].utilization_sentence(), "CPU utilization goes from 72.2% to 83.6%.");
     assert_eq!(row.verdict, None);
 }
 

@@ -26,8 +26,10 @@ pub struct Waits {
     pub sizes: Vec<SizeWaits>,
     /// Which of those gain and which pay, as a title.
     pub who_pays: String,
-    /// Each side's utilization, as a sentence.
-    pub utilization: String,
+    /// Each side's utilization in percent.
+    pub utilization: [f64; 2],
+    /// What the utilization counts: "GPU" or "CPU".
+    pub unit: String,
 }
 
 /// The jobs of one size that started on both sides.
@@ -128,7 +130,7 @@ impl Waits {
     ) -> Waits {
         let share =
             |trial: &Trial| if rule.counts_gpus { trial.allocated.gpus } else { Some(trial.allocated.cpus) };
-        let [before, after] =
+        let utilization =
             trials.map(|trials| 100.0 * switchyard_engine::headline::mean(trials, &share).unwrap_or(0.0));
         let sizes = rule.sizes(jobs);
         let is_comparable = wait.verdict.is_comparable();
@@ -141,12 +143,15 @@ impl Waits {
                 "These results can't be compared".to_owned()
             },
             sizes,
-            utilization: match [before, after].map(|percent| format!("{percent:.1}%")) {
-                [before, after] if before == after => {
-                    format!("{} utilization stays at {after}.", rule.unit())
-                }
-                [before, after] => format!("{} utilization goes from {before} to {after}.", rule.unit()),
-            },
+            utilization,
+            unit: rule.unit().to_owned(),
+        }
+    }
+
+    pub fn utilization_sentence(&self) -> String {
+        match self.utilization.map(|percent| format!("{percent:.1}%")) {
+            [before, after] if before == after => format!("{} utilization stays at {after}.", self.unit),
+            [before, after] => format!("{} utilization goes from {before} to {after}.", self.unit),
         }
     }
 

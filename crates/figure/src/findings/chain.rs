@@ -17,7 +17,7 @@ const NOTE: f64 = 20.0;
 const NODE_COLUMNS: usize = 8;
 
 /// The nodes that really run a job, whatever the controller believes.
-pub(super) fn busy_nodes(world: &World) -> usize {
+fn busy_nodes(world: &World) -> usize {
     world.agents().iter().filter(|agent| agent.running().next().is_some()).count()
 }
 
@@ -68,6 +68,10 @@ pub(super) fn draw(canvas: &mut Canvas, mut room: Rect, chain: &Chain, failure: 
             }
             ServiceId::Controller if chain.nodes_have_old_key => {
                 draw_stop(canvas, [from, to], room.top, "The restart skips the nodes", Color::Failed);
+            }
+            // The arrows follow a stall, but records travel the other way.
+            ServiceId::Accounting | ServiceId::Records => {
+                canvas.line(&format!("{key}.link"), &[from, to]).stroke(color, 1.5, 1.0);
             }
             _ => canvas.arrow(&format!("{key}.arrow"), from, to, color),
         }

@@ -1,4 +1,4 @@
-//! The score for giving every incident the same answer, as the set of incidents grows.
+//! The score for giving every incident the same answer, and the incidents that it comes from.
 
 use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
 use switchyard_incident::{Answer, BUILT_IN, Catalog, Component, DEGENERATE_ABOVE, Score};
@@ -57,7 +57,7 @@ impl Guesses {
         };
         let is_high = |answer| self.score(answer, self.count) > DEGENERATE_ABOVE;
         let verdict = if is_high(self.answer) {
-            "you can beat the limit without looking"
+            "that beats the limit"
         } else if Component::all().into_iter().any(is_high) {
             "another blind answer beats the limit"
         } else {
@@ -69,45 +69,54 @@ impl Guesses {
         )
     }
 
-    /// A column for each size of the set, up to the chosen one.
-    fn draw_scores(&self, canvas: &mut Canvas, mut plot: Rect) {
-        let (header, axis, most) = (plot.take_top(20.0), plot.take_bottom(20.0), self.catalog.all().len());
-        let (pitch, y) =
-            (plot.width / (most + 1 - FEWEST) as f64, |score: f64| plot.bottom() - score * plot.height);
-        // The chosen column comes first, so that its value gets room.
-        for count in (FEWEST..=most).rev() {
-            let (key, left) = (format!("set{count}"), plot.left + pitch * (count - FEWEST) as f64);
-            let column = |score| {
-                Rect::between(left, y(score) - 1.0, left + pitch, plot.bottom()).inset(pitch / 8.0, 0.0)
-            };
-            let label = |y| Label::middle(left + pitch / 2.0, y).size(TEXT).nudged();
-            let (score, is_chosen) = (self.score(self.answer, count), count == self.count);
-            let write = if is_chosen { Label::bold } else { Label::plain };
-            canvas.rect(&key, column(1.0), 3.0).fill(Color::Muted, 0.06);
-            canvas.label(&key, write(label(axis.center().y + 1.0), &count.to_string(), Color::Muted));
-            if count <= self.count {
-                let key = format!("{key}.score");
-                canvas.rect(&key, column(score), 3.0).fill(color(score), if is_chosen { 1.0 } else { 0.35 });
-                if is_chosen || !canvas.is_narrow() {
-                    let above = label(y(score.max(DEGENERATE_ABOVE)) - 11.0).halo();
-                    canvas.label(&key, write(above, &format!("{score:.3}"), color(score)));
-                }
+    /// A card for each incident, with its real cause and the points that the answer earns there.
+    fn draw_incidents(&self, canvas: &mut Canvas, room: Rect) {
+        let (incidents, columns) = (self.catalog.all(), if canvas.is_narrow() { 4 } else { 6 });
+        for (index, (incident, cell)) in
+            incidents.iter().zip(grid(room, columns, incidents.len())).enumerate()
+        {
+            let (key, card) = (format!("incident{index}"), cell.inset(2.0, 2.0));
+            let outline = canvas.rect(&key, card, 6.0);
+            if index >= self.count {
+                outline.stroke(Color::Muted, 1.0, 0.3).dash(Dash::Dashed);
+                continue;
             }
-        }
-        let ends = [plot.left, plot.right()].map(|x| point(x, y(DEGENERATE_ABOVE)));
-        canvas.line("limit", &ends).stroke(Color::Ink, 1.2, 1.0).dash(Dash::Dashed);
-        let right = |y| Label::end(plot.right(), y).size(TEXT);
-        canvas.label("title", right(header.top + 7.0).bold("Score by number of incidents", Color::Muted));
-        let limit = right(plot.top + 12.0).plain(&format!("Limit: {DEGENERATE_ABOVE}"), Color::Ink);
-        if let Some(text) = canvas.label("limit", limit) {
-            let ends = [28.0, 8.0].map(|gap| point(text.left - gap, text.center().y));
-            canvas.line("limit.sample", &ends).stroke(Color::Ink, 1.2, 1.0).dash(Dash::Dashed);
+            outline.fill(Color::Muted, 0.1);
+            let credit = incident.credit(self.answer);
+            if credit > 0.0 {
+                let earned = Rect { width: card.width * credit, ..card };
+                canvas.rect(&format!("{key}.earned"), earned, 6.0).fill(Color::Running, 0.3);
+            }
+            let line = |down: f64| {
+                Label::middle(card.center().x, card.center().y + down).size(TEXT).within(cell).shrinking()
+            };
+            canvas.label(&key, line(-8.5).bold(name(incident.cause()), Color::Ink));
+            let color = if credit > 0.0 { Color::Ink } else { Color::Muted };
+            canvas.label(&format!("{key}.points"), line(8.5).plain(&points(credit), color));
         }
     }
 
-    /// A button for each answer, with its score.
+    /// The mean of the cards' points, as a bar that ends at a perfect score.
+    fn draw_score(&self, canvas: &mut Canvas, mut room: Rect) {
+        let (score, y) = (self.score(self.answer, self.count), room.take_top(20.0).center().y);
+        let track = Rect { height: 12.0, top: room.top + 3.0, ..room };
+        canvas.rect("track", track, 3.0).fill(Color::Muted, 0.1);
+        canvas.rect("score", Rect { width: track.width * score, ..track }, 3.0).fill(color(score), 1.0);
+        let x = track.left + track.width * DEGENERATE_ABOVE;
+        canvas.line("limit", &[point(x, y - 7.0), point(x, track.bottom() + 4.0)]).stroke(
+            Color::Ink,
+            1.5,
+            1.0,
+        );
+        let limit = Label::end(x - 5.0, y).size(TEXT).shrinking();
+        canvas.label("limit", limit.plain(&format!("Limit {DEGENERATE_ABOVE}"), Color::Muted));
+        let average = Label::end(track.right(), y).size(TEXT).bold("Average ", Color::Ink);
+        canvas.label("score", average.bold(&format!("{score:.3}"), color(score)));
+    }
+
+    /// A button for each answer. Those that beat the limit are colored.
     fn draw_answers(&self, canvas: &mut Canvas, room: Rect) -> Vec<Target> {
-        let (answers, columns) = (Component::all(), (room.width as usize / 140).max(2));
+        let (answers, columns) = (Component::all(), (room.width as usize / 100).clamp(3, 7));
         let cells = grid(room, columns, answers.len()).map(|cell| cell.inset(2.0, 2.0));
         let button = |(index, (answer, rect)): (usize, (Component, Rect))| {
             let (key, score, is_selected) =
@@ -116,19 +125,21 @@ impl Guesses {
             if is_selected {
                 shape.fill(Color::Baseline, 0.1).stroke(Color::Ink, 1.5, 1.0);
             }
-            let (y, value) = (rect.center().y, format!("{score:.3}"));
-            canvas.label(key, Label::start(rect.left + 7.0, y).size(TEXT).plain(name(answer), Color::Ink));
-            let label = Label::end(rect.right() - 7.0, y).size(TEXT);
+            let label = Label::middle(rect.center().x, rect.center().y).size(TEXT);
             let label = if score > DEGENERATE_ABOVE {
-                label.bold(&value, Color::Failed)
+                label.bold(name(answer), Color::Failed)
             } else {
-                label.plain(&value, Color::Muted)
+                label.plain(name(answer), Color::Ink)
             };
-            canvas.label(&format!("{key}.score"), label);
-            choice(rect, name(answer), &format!("It scores {value}."), index, is_selected)
+            canvas.label(key, label);
+            choice(rect, name(answer), &format!("It scores {score:.3}."), index, is_selected)
         };
         answers.into_iter().zip(cells).enumerate().map(button).collect()
     }
+}
+
+fn points(credit: f64) -> String {
+    format!("{credit} point{}", if credit >= 1.0 { "" } else { "s" })
 }
 
 const fn color(score: f64) -> Color {
@@ -158,18 +169,25 @@ impl Interactive for Guesses {
     fn frame(&mut self, _: SimTime, size: Size) -> Frame {
         let mut canvas = size.canvas();
         let mut room = canvas.bounds;
-        let answers = room.take_bottom(room.height * if canvas.is_narrow() { 0.56 } else { 0.38 });
-        let prompt = Label::start(0.0, room.take_bottom(28.0).center().y + 2.0).size(TEXT);
-        canvas.label("prompt", prompt.bold("Choose one answer for every incident", Color::Ink));
-        self.draw_scores(&mut canvas, room);
-        let scores = Vec::from_iter(
-            (FEWEST..=self.count).map(|count| format!("{:.3}", self.score(self.answer, count))),
-        );
+        let answers = room.take_bottom(room.height * if canvas.is_narrow() { 0.41 } else { 0.26 });
+        let gap = if canvas.is_narrow() { 0.0 } else { 12.0 };
+        let mut heading = |key: &str, row: Rect, text: &str| {
+            canvas.label(key, Label::start(0.0, row.bottom() - 11.0).size(TEXT).bold(text, Color::Ink));
+        };
+        heading("prompt", room.take_bottom(22.0 + gap), "Choose one answer for every incident");
+        heading("title", room.take_top(22.0), "What really caused each incident");
+        self.draw_score(&mut canvas, room.take_bottom(40.0));
+        room.take_bottom(gap);
+        self.draw_incidents(&mut canvas, room.inset(-2.0, 0.0));
+        let earned =
+            Vec::from_iter(self.catalog.all()[..self.count].iter().map(|incident| {
+                format!("{}, {}", name(incident.cause()), points(incident.credit(self.answer)))
+            }));
         Frame {
             sentence: self.sentence(),
             alt: format!(
-                "The answer's score as the set grows from {FEWEST} incidents: {}. The limit is {DEGENERATE_ABOVE}.",
-                scores.join(", ")
+                "Each incident's real cause, and what the answer earns: {}. The limit for the average is {DEGENERATE_ABOVE}.",
+                earned.join("; ")
             ),
             targets: self.draw_answers(&mut canvas, answers.inset(-2.0, 0.0)),
             shapes: tagged(canvas),

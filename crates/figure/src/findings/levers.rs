@@ -1,9 +1,12 @@
 //! How much each of Slurm's settings changes the mean wait, as in the scene Side by side.
 
-use switchyard_actions::findings::{Findings, Question, Row, Survey, Verdict};
+use std::cmp::Ordering;
+
+use switchyard_actions::findings::{Findings, Question, Row, Survey, Verdict, Waits};
 use switchyard_actions::scenes::SceneSession;
 use switchyard_actions::scenes::side_by_side::examples::ExampleRun;
 use switchyard_actions::scenes::side_by_side::{Pair, Side};
+use switchyard_actions::words::counted;
 use switchyard_drawing::{Canvas, Color, Label, Rect, point};
 use switchyard_format::grouped;
 use switchyard_model::{SharedSort, SimTime};
@@ -15,6 +18,8 @@ use crate::interactive::{Interactive, no_such_option};
 
 /// The steps of the slider, in percent of the cluster's GPUs.
 const LOADS: [u32; 9] = [70, 75, 80, 85, 90, 95, 100, 105, 110];
+/// From this width on, the chart has room for a column of utilization.
+const WIDE: f64 = 560.0;
 
 pub(super) struct Levers {
     run: ExampleRun,
@@ -48,7 +53,7 @@ impl Levers {
         }
         let (survey, mut controls) = (survey(run)?, Vec::new());
         if switch.is_some() {
-            let first = if run.example.credit.is_empty() { "One" } else { "Published" };
+            let first = if run.example.credit.is_empty() { "One" } else { "Original" };
             let options = vec![first.to_owned(), format!("All {}", survey.findings().workloads)];
             controls.push(Control::built_in("workloads", ControlStyle::Choice, options));
         }
@@ -119,6 +124,12 @@ fn sentence(row: &Row) -> Sentence {
     let mut detail = format!("It goes from {before} to {after} minutes.");
     if row.is_clear() {
         detail += &format!(" {}.", row.tally);
+    } else if total.is_comparable && row.workloads.len() > 1 {
+        // The mean can move a long way although the workloads disagree.
+        let [shorter, longer] = [Ordering::Greater, Ordering::Less].map(|order| {
+            row.workloads.iter().filter(|waits| waits.secs[0].total_cmp(&waits.secs[1]) == order).count()
+        });
+        detail = format!("It is shorter in {} and longer in {longer}.", counted(shorter as u64, "workload"));
     }
     Sentence::new(format!("{}, and the mean wait {result}.", row.name), detail)
 }
@@ -127,14 +138,29 @@ impl Interactive for Levers {
     fn frame(&mut self, _: SimTime, size: Size) -> Frame {
         let (findings, mut canvas) = (self.shown(), size.canvas());
         let mut chart = findings.lever_chart(Some(self.selected), None, Color::Good);
-        chart.title.clear();
-        // One workload has no interval, so its colors only show the direction.
-        chart.rows.iter_mut().for_each(|row| row.is_clear |= !self.shows_all);
+        "Mean wait".clone_into(&mut chart.title);
+        for (drawn, row) in chart.rows.iter_mut().zip(&findings.rows) {
+            // One workload has no interval, so its colors only show the direction.
+            drawn.is_clear |= !self.shows_all;
+            drawn.note.clear();
+            if let Some(total) = row.total.as_ref().filter(|_| canvas.bounds.width >= WIDE) {
+                drawn.note = format!("{:.1}% to {:.1}%", total.utilization[0], total.utilization[1]);
+                chart.notes_title = format!("{} utilization", total.unit);
+            }
+        }
         let mut room = canvas.bounds;
         self.draw_legend(&mut canvas, room.take_bottom(22.0), &findings);
+        if room.width < WIDE {
+            let line = Label::start(0.0, room.take_bottom(22.0).center().y).size(TEXT).shrinking();
+            if let Some(total) = &findings.rows[self.selected].total {
+                canvas.label("utilization", line.plain(&total.utilization_sentence(), Color::Ink));
+            }
+        }
         let rows = chart.draw(&mut canvas, room.inset(-8.0, 0.0)).into_iter().zip(&findings.rows).enumerate();
         let targets = rows.map(|(index, (rect, row))| {
-            choice(rect, &row.name, &sentence(row).detail, index, index == self.selected)
+            let utilization = row.total.as_ref().map(Waits::utilization_sentence).unwrap_or_default();
+            let value = format!("{} {utilization}", sentence(row).detail);
+            choice(rect, &row.name, value.trim(), index, index == self.selected)
         });
         Frame {
             sentence: sentence(&findings.rows[self.selected]),

@@ -22,7 +22,7 @@ use crate::words::Window;
 /// In its first minute, the cluster is still electing a leader.
 const START: SimTime = SimTime::from_secs(60);
 const FAILS_AT: SimTime = SimTime::from_secs(180);
-/// How long the figure goes on after the last action. The nodes' leases expire within this time.
+/// How long the figure goes on after the last action. The controller gives up on the nodes within this time.
 const AFTERMATH: SimDuration = SimDuration::from_secs(360);
 /// After this long, a stall has reached accounting, and `sinfo` has yet to notice an old key.
 const SETTLING_TIME: SimDuration = SimDuration::from_secs(120);
@@ -91,6 +91,11 @@ fn toggle(failure: Failure, world: &World, at: SimTime) -> Vec<Intervention> {
     failure.toggle(world).into_iter().map(|command| Intervention { at, command }).collect()
 }
 
+/// The figure covers only minutes, so 00:04 would read as four seconds.
+fn clock(at: SimTime) -> String {
+    format!("{} min", at.as_micros() / 60_000_000)
+}
+
 /// Whatever it says about a check comes from that check's lane.
 fn sentence(world: &World, lanes: &Lanes) -> Sentence {
     let say = |headline: &str, detail: &str| Sentence::new(headline.to_owned(), detail.to_owned());
@@ -110,7 +115,9 @@ fn sentence(world: &World, lanes: &Lanes) -> Sentence {
             "Accounting is stuck, but jobs keep starting.",
             &format!("{} started since the stall.", counted(started_since(world, since), "job")),
         ),
-        (Failure::Storage, false) => say("The storage is back,", "and no record was lost."),
+        (Failure::Storage, false) => {
+            say("The storage is back.", "A short stall delays records without losing them.")
+        }
         (Failure::StateDirectory, true) => say(
             "The controller rejects every new job at once.",
             &format!(
@@ -119,15 +126,16 @@ fn sentence(world: &World, lanes: &Lanes) -> Sentence {
             ),
         ),
         (Failure::StateDirectory, false) => say("The controller accepts jobs again.", ""),
-        (_, true) if passes(Check::Sinfo) => {
-            say("The health checks pass, but no job can start.", "Only the test job contacts a node.")
-        }
-        (_, true) if chain::busy_nodes(world) == 0 => say(
-            "Every job has stopped,",
-            "but sbatch and sacct still pass. Only the test job failed from the start.",
+        (_, true) if passes(Check::Sinfo) => say(
+            "The nodes look healthy, but no job can start.",
+            "They can't talk to the controller with the old key.",
         ),
-        (_, true) => say("Now sinfo has noticed too.", "No job has been able to start since the rotation."),
-        (_, false) => say("The nodes have the new key.", "A check only covers the path that it takes."),
+        (_, true) if world.counts().running == 0 => say(
+            "The controller gave up on the nodes and requeued their jobs.",
+            "Yet sbatch and sacct still pass.",
+        ),
+        (_, true) => say("Now the nodes look dead, but they're only locked out.", ""),
+        (_, false) => say("The keys match again.", "Of these checks, only the test job contacts a node."),
     }
 }
 
@@ -146,7 +154,7 @@ impl Interactive for Operations {
         let height = room.height * if canvas.is_narrow() { 0.58 } else { 0.48 };
         chain::draw(&mut canvas, Rect { height, ..room }, &services, failure, world);
         canvas.bounds.take_top(height);
-        let (area, _) = lanes.draw(&mut canvas);
+        let (area, _) = lanes.draw_with_clock(&mut canvas, &clock);
 
         let button = |failure: Failure| Action {
             label: failure.labels(failure.is_active(world))[0].to_owned(),
@@ -161,7 +169,7 @@ impl Interactive for Operations {
             sentence: sentence(world, &lanes),
             shapes: tagged(canvas),
             alt: format!("{} {}", services.description(), lanes.description()),
-            clock: window.clock(at),
+            clock: clock(at),
             plot: Some(Plot::new(area, window.axis(1), Axis::percent())),
             button: Some(button(self.failure)),
             second_button: contrast.map(button),

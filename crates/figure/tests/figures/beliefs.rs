@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use switchyard_actions::operations::{Failure, started_since};
 use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_drawing::{Color, Geometry};
-use switchyard_figure::{Interactive, Size, figures_in, findings};
+use switchyard_figure::{Figure, Interactive, Size, figures_in, findings};
 use switchyard_link::{Files, Link, Opening};
-use switchyard_model::SimTime;
+use switchyard_model::{JobId, SimTime};
 
 use crate::essay::assert_still_is_current;
 use crate::{attributes, choose, click, frame, labels, minute, sentence};
@@ -41,14 +41,45 @@ fn more_workloads_change_what_the_published_run_suggests() {
     assert_agree(figure, "Turn backfill on", ["falls by", "cuts the wait by"], "74%");
     assert_agree(figure, "Favor large jobs", ["rises by", "adds"], "127%");
     assert_agree(figure, "Make limits exact", ["Longer in", "longer</span> in"], "10 of 11");
-    choose(figure, "Published");
-    assert_agree(figure, "Favor large jobs", ["rises by", "added"], "33%");
+    click(figure, SimTime::ZERO, "Favor small jobs");
+    let unclear = sentence(figure, SimTime::ZERO);
+    assert!(
+        unclear.contains("no clear change. It is shorter in ") && !unclear.contains("minutes"),
+        "{unclear}"
+    );
+    choose(figure, "Original");
+    for utilization in ["72.2% to 83.6%", "83.6% to 93.4%", "83.6% to 92.6%"] {
+        assert!(labels(figure, SimTime::ZERO).contains(&utilization.to_owned()), "{utilization}");
+        assert!(ESSAY.contains(utilization), "the essay lacks {utilization}");
+    }
+    assert_agree(figure, "Make limits exact", ["rises by", "grows by"], "47%");
+    assert_agree(figure, "Favor large jobs", ["rises by", "adds"], "33%");
 
     let link = Link::read(&figure.link(SimTime::ZERO).unwrap()).unwrap();
     let scene = link.origin.scene.unwrap().open().unwrap();
     let pair: &Pair = scene.session_as().unwrap();
     assert_eq!(pair.sides[1].to_string(), "current+weight-size=100000");
     assert_eq!((pair.example.unwrap().example.name, pair.shows_levers), ("slurm-lab", true));
+}
+
+#[test]
+fn exact_limits_close_the_gap_that_the_small_jobs_used() {
+    let attributes = figures_in(ESSAY).into_iter().find(|figure| figure["id"] == "padding").unwrap();
+    let mut figure = Figure::new(&attributes).unwrap();
+    assert_still_is_current("padding", &mut figure);
+    let [padded, exact] = [0, 1].map(|option| {
+        figure.choose(0, option).unwrap();
+        let state = figure.seek(SimTime::MAX).cluster_state();
+        [2, 3, 4]
+            .map(|id| state.job(JobId(id)).unwrap())
+            .map(|job| job.started_at.since(job.spec.submit).as_micros() / 60_000_000)
+    });
+    assert_eq!(padded[1..], [0, 0]);
+    for phrase in
+        [format!("starts {} minutes sooner", padded[0] - exact[0]), format!("waits {} minutes", exact[2])]
+    {
+        assert!(ESSAY.contains(&phrase), "the essay lacks {phrase}");
+    }
 }
 
 #[test]
@@ -69,6 +100,16 @@ fn the_load_slider_replays_the_jobs() {
 fn a_blind_answer_stops_working_as_the_set_grows() {
     let figure = &mut *open("blind");
     assert_agree(figure, "Database", ["scores"; 2], "0.400");
+    let shown = frame(figure, SimTime::ZERO).alt;
+    assert!(
+        shown.contains(
+            "Database, 1 point; Database, 1 point; Controller, 0 points; GPU, 0 points; Unknown, 0 points."
+        ),
+        "{shown}"
+    );
+    // A phone has room for every card.
+    let shapes = figure.frame(SimTime::ZERO, Size::new(310.0, 369.0, 1.1)).shapes;
+    assert_eq!(shapes.iter().filter(|shape| shape.key.ends_with(".points.label")).count(), 5);
     choose(figure, "12");
     assert_agree(figure, "Database", ["scores", "falls to"], "0.204");
     assert_agree(figure, "Unknown", ["scores", "know, at"], "0.208");
@@ -85,6 +126,7 @@ fn jobs_start_during_a_stall_as_they_do_in_the_scene() {
     let started = started_since(opening.time.world(), minute(3));
     assert!(started > 1 && Failure::Storage.is_active(opening.time.world()));
     assert!(sentence(figure, minute(7)).contains(&format!(" {started} jobs started")));
+    assert_eq!(frame(figure, minute(7)).clock, "7 min");
     assert!(frame(figure, minute(7)).alt.contains("sacct: Hangs"));
 
     // Acting after going back replaces the results that were already recorded.
@@ -101,10 +143,12 @@ fn jobs_start_during_a_stall_as_they_do_in_the_scene() {
 fn only_the_test_job_notices_the_old_key_for_two_minutes() {
     let figure = &mut *open("rotation");
     assert!(frame(figure, minute(3)).alt.contains("Test job: Can't start"));
-    for (at, start) in [(5, "The health checks pass"), (6, "Now sinfo"), (9, "Every job has stopped")] {
+    for (at, start) in
+        [(5, "The nodes look healthy"), (6, "Now the nodes look dead"), (9, "The controller gave up")]
+    {
         assert!(sentence(figure, minute(at)).starts_with(start), "{start}");
     }
-    click(figure, minute(4), "Give nodes the key");
+    click(figure, minute(4), Failure::Key.labels(true)[0]);
     assert!(frame(figure, minute(5)).alt.contains("Test job: Starts"));
 }
 

@@ -127,6 +127,15 @@ impl Lanes {
 
     /// Fills the canvas. Returns the area of the time axis, and each lane's row with its name.
     pub fn draw(&self, canvas: &mut Canvas) -> (Rect, Vec<Rect>) {
+        self.draw_with_clock(canvas, &|at| minute(at, self.now))
+    }
+
+    /// Like [`Lanes::draw`], with other labels on the time axis.
+    pub fn draw_with_clock(
+        &self,
+        canvas: &mut Canvas,
+        clock: &dyn Fn(SimTime) -> String,
+    ) -> (Rect, Vec<Rect>) {
         let (mut rows, is_narrow) = (canvas.bounds, canvas.is_narrow());
         // When room is short, the axis goes first and then the header, so that each lane keeps its text.
         let spare = rows.height - LOWEST_LANE * self.lanes.len() as f64;
@@ -161,7 +170,7 @@ impl Lanes {
             places.push(row);
         }
         self.draw_events(canvas, plot, header);
-        self.draw_axis(canvas, plot, axis);
+        self.draw_axis(canvas, plot, axis, clock);
         (plot, places)
     }
 
@@ -220,14 +229,14 @@ impl Lanes {
         );
     }
 
-    fn draw_axis(&self, canvas: &mut Canvas, plot: Rect, row: Rect) {
+    fn draw_axis(&self, canvas: &mut Canvas, plot: Rect, row: Rect, clock: &dyn Fn(SimTime) -> String) {
         let step =
             time_step((self.period.length().as_secs_f64() * 56.0 / plot.width.max(56.0)).max(60.0)) as u64;
         let [first, last] = [self.period.from, self.period.to].map(|at| at.as_micros() / 1_000_000);
         for tick in first.div_ceil(step)..=last / step {
             let at = SimTime::from_secs(tick * step);
             let label = Label::middle(self.x(plot, at), row.center().y + 0.5).size(TEXT).nudged().within(row);
-            canvas.label(&format!("tick{tick}"), label.plain(&minute(at, self.now), Color::Muted));
+            canvas.label(&format!("tick{tick}"), label.plain(&clock(at), Color::Muted));
         }
     }
 

@@ -129,7 +129,7 @@ fn lead(pair: &Pair, playing: Option<(&Findings, &Row)>, names: &[SideName; 2], 
     let is_surprising =
         row.group == Some(Group::Limits) && row.verdict == Some(Verdict::Worse) && !findings.is_sliced;
     let detail =
-        if pair.shows_levers && waits.is_comparable { by_size(waits) } else { waits.utilization.clone() };
+        if pair.shows_levers && waits.is_comparable { by_size(waits) } else { waits.utilization_sentence() };
     lead.explanation =
         [&*findings.caution, &detail, if is_surprising { ON_KTH } else { &row.mismatch }].join("\n");
     // A phone has no room for the cautions themselves.
