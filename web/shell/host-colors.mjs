@@ -65,5 +65,7 @@ function accountColors(chosen) {
   if (!any) return [];
   const [first, second, third] = chosen.map((color, index) => readable(color ?? mix(any, WHITE, [0.45, 0.3, 0.6][index]), BLACK, 4));
   const lighter = (/** @type {Rgb} */ color) => mix(color, WHITE, 0.45);
-  return [second, lighter(third), lighter(first), first, mix(second, third, 0.5), third, mix(first, second, 0.5), lighter(second)];
+  // A mix of two hues can be gray, which is the color of a stalled job.
+  const darker = (/** @type {Rgb} */ color) => readable(mix(color, BLACK, 0.25), BLACK, 3);
+  return [second, lighter(third), lighter(first), first, darker(third), third, darker(first), lighter(second)];
 }

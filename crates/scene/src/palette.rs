@@ -140,6 +140,7 @@ pub struct HostColors {
 
 impl HostColors {
     /// The job colors, derived from the host's. The still picture is recolored by adding up layers, so these must be linear mixes.
+    /// Only their lightness varies, because a mix of two hues can be gray, which is the color of a stalled job.
     fn jobs(self) -> [Vec3; ACCOUNTS] {
         let [first, second, third] = self.jobs.map(Vec3::from);
         let lighter = |color: Vec3| color.lerp(Vec3::ONE, 0.25);
@@ -148,9 +149,9 @@ impl HostColors {
             lighter(third),
             lighter(first),
             first,
-            second.midpoint(third),
+            0.75 * third,
             third,
-            first.midpoint(second),
+            0.75 * first,
             second.lerp(Vec3::ONE, 0.1),
         ]
     }
