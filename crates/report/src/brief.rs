@@ -130,12 +130,7 @@ pub fn what_if(answer: &Answer) -> Brief {
 
 fn fit(check: &Check) -> String {
     check.warning().unwrap_or_else(|| {
-        format!(
-            "The trace recorded {} on average, a {} fit for {}.",
-            rounded(check.overall.recorded_s),
-            check.fit.name(),
-            check.policy
-        )
+        check.rated(|wait, fit| format!("The trace recorded {wait} on average, a {fit} fit for {}.", check.policy))
     })
 }
 

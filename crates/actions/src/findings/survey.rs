@@ -106,7 +106,7 @@ impl Survey {
             check.as_ref().and_then(Check::warning).into_iter().chain(of_pods).collect();
         findings.caution = cautions.join("\n");
         if let Some(check) = check {
-            findings.fit = format!("Replay check: a {} fit. {}", check.fit.name(), check.headline());
+            findings.fit = check.rated(|_, fit| format!("Replay check: a {fit} fit. {}", check.headline()));
         }
         Ok(Survey { compare, calibration, workloads, size_rule: None, series, pairs, findings })
     }

@@ -44,8 +44,12 @@ pub(crate) fn section(check: &Check) -> String {
         rows.extend(listed.into_iter().map(indented));
     }
 
-    let title = format!("Recorded and replayed waits under {}: {} fit", check.policy, check.fit.name());
-    let mut parts = vec![wrapped(&title), aligned(&rows)];
+    let title = format!("Recorded and replayed waits under {}", check.policy);
+    let title = match check.rating() {
+        Some(fit) => wrapped(&format!("{title}: {} fit", fit.name())),
+        None => format!("{}\n{}", wrapped(&title), wrapped(&check.headline())),
+    };
+    let mut parts = vec![title, aligned(&rows)];
     if is_long {
         parts.push(format!("By {period} ({})\n{}", check.periods_matched(), bars(timeline)));
     }

@@ -107,3 +107,35 @@ fn calibration_brings_real_logs_within_30_percent() {
         assert!((0.7..=1.3).contains(&ratio), "{name}: {ratio}");
     }
 }
+
+#[test]
+fn a_sample_is_never_rated_as_if_its_waits_were_real() {
+    let path = |name| format!("{}/../../{name}", env!("CARGO_MANIFEST_DIR"));
+    let (sample, conf) = (path("traces/sample/jobs.txt"), path("traces/sample/slurm.conf"));
+    let text = std::fs::read_to_string(&sample).unwrap();
+    let resaved = file("recorded-resaved.txt", &text.lines().take(300).collect::<Vec<_>>().join("\r\n"));
+    let (converted, report) = (scratch("recorded-converted.swf"), scratch("recorded-sample.html"));
+    let (converted, report) = (converted.to_str().unwrap(), report.to_str().unwrap());
+    switchyard(&["convert", &sample, "-o", converted]);
+    for args in [
+        &["replay", &sample, "--slurm-conf", &conf][..],
+        &["compare", &resaved, "--policies=fcfs,easy"],
+        &["replay", converted],
+        &["replay", &path("docs/samples/jobs.txt")],
+        &["compare", &sample, "--policy=easy", "--seeds=0", "--what-if=nodes=+1"],
+    ] {
+        assert_eq!(figures(args)["recorded"]["is_sample"], true, "{args:?}");
+        let mut texts = vec![switchyard(args).out.replace('\n', " ")];
+        if args[0] == "compare" {
+            switchyard(&[args, &["--html", report]].concat());
+            texts.push(std::fs::read_to_string(report).unwrap());
+        }
+        for text in texts {
+            assert!(text.contains("Switchyard generated"), "{args:?}: {text}");
+            for claim in ["what happened", "really waited", "good fit", "partial fit", "poor", "Allow for"] {
+                assert!(!text.contains(claim), "{args:?} says {claim}");
+            }
+        }
+    }
+    assert_eq!(figures(&["replay", &log_with_outage("recorded-real.swf")])["recorded"]["is_sample"], false);
+}

@@ -62,6 +62,10 @@ pub struct TraceReport {
     pub is_history: bool,
     /// Whether the trace records when its jobs started.
     pub has_waits: bool,
+    /// Whether it is a [sample history](recorded::is_sample).
+    pub is_sample: bool,
+    /// The days from the first submission to the last, rounded up.
+    pub days: u64,
     /// A cluster sized to fit the trace.
     pub cluster: FleetSpec,
     /// Whether a scenario that names no cluster gets the same nodes as `cluster`.
@@ -99,6 +103,8 @@ impl TraceReport {
             cluster,
             accounts: accounts.into_iter().cloned().collect(),
             has_waits: recorded::has_waits(workload),
+            is_sample: recorded::is_sample(workload),
+            days: workload.jobs.last().map_or(0, |job| job.spec.submit.as_micros().div_ceil(86_400_000_000)),
             is_history: matches!(report.format, Some(Format::Sacct | Format::Csv)),
         }
     }

@@ -10,6 +10,7 @@
 //! - **`margin_s`:** The error to allow for in a predicted mean wait; `null` unless the fit is good.
 //! - **`jobs`, `not_started`:** The jobs with a recorded wait, and how many of them didn't start in the replay.
 //! - **`weekly_error`, `cluster_is_guess`:** The weekly error, and whether the cluster's size was guessed.
+//! - **`is_sample`:** Whether Switchyard generated the trace, so that the fit says nothing about its accuracy.
 //! - **`by_week`, `by_size`:** Rows with `label`, `jobs` and both means. A week also has `start_s`, counted from
 //!   the first submission.
 //! - **`calibration`:** `null` without `--calibrate`. If `used` is true, it has `stops`, `held_jobs`, `held_share`
@@ -124,6 +125,8 @@ pub struct Check {
     pub reservations: usize,
     /// Whether the cluster was guessed from the jobs.
     pub is_guess: bool,
+    /// Whether the trace is a [sample](super::is_sample). Its numbers are computed as usual, but no sentence may rate them.
+    pub is_sample: bool,
     /// The Unix time of the first submission, if the trace has dates.
     pub unix_start: Option<u64>,
     /// Whether the results next to this check are from slices of the trace. The check always covers the whole trace.
@@ -185,6 +188,8 @@ impl Check {
         if overall.error().is_some_and(|error| PARTIAL.contains(&error)) {
             ceilings.extend(ceilings::revealed(&ceilings, &jobs));
         }
+        // The samples were generated without limits.
+        ceilings.retain(|_| !history.is_sample);
         let weeks = periods(&jobs, 7, history.unix_start);
         let is_short =
             weeks.last().is_some_and(|last| last.from < SimTime::from_secs((FEW_WEEKS - 1) * 7 * DAY_SECS));
@@ -212,6 +217,7 @@ impl Check {
             stops: calibrated.map_or(&history.inferred, |(calibration, _)| calibration).stops.clone(),
             reservations: history.reservations,
             is_guess: history.is_guess,
+            is_sample: history.is_sample,
             unix_start: history.unix_start,
         };
         check.fit = check.judged();
@@ -234,6 +240,11 @@ impl Check {
         } else {
             Fit::Poor
         }
+    }
+
+    /// The fit to tell the user about. A sample has none.
+    pub fn rating(&self) -> Option<Fit> {
+        (!self.is_sample).then_some(self.fit)
     }
 
     /// The error to allow for in a predicted mean wait. Only a good fit has one.
@@ -309,6 +320,7 @@ impl Check {
             "not_started": self.not_started,
             "weekly_error": self.weekly_error(),
             "cluster_is_guess": self.is_guess,
+            "is_sample": self.is_sample,
             "by_week": self.weeks.iter().map(week).collect::<Value>(),
             "by_size": self.sizes.iter().map(row).collect::<Value>(),
             "calibration": calibration,

@@ -27,6 +27,7 @@ pub struct History {
     /// The Unix time of the first submission, if the trace has dates.
     pub(super) unix_start: Option<u64>,
     pub(super) is_guess: bool,
+    pub(super) is_sample: bool,
     /// Whether the replay's cluster is clearly smaller or larger than the real one was.
     pub(super) has_other_size: bool,
     pub(super) reservations: usize,
@@ -109,6 +110,7 @@ impl History {
                 .unix_start
                 .map(|start| start.saturating_add(trace.origin.as_micros() / 1_000_000)),
             is_guess,
+            is_sample: super::is_sample(trace),
             has_other_size,
             reservations: site.reservations.len(),
             stopped_secs,

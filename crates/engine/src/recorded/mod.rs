@@ -8,6 +8,7 @@ mod ceilings;
 mod check;
 mod history;
 mod occupancy;
+mod sample;
 #[cfg(test)]
 mod tests;
 mod words;
@@ -17,4 +18,5 @@ pub(crate) use ceilings::enforce;
 pub use ceilings::{Capped, Ceiling, Scope};
 pub use check::{Calibrated, Check, Fit, Missing, Row, TOLERANCE};
 pub use history::{History, Replay, Verified, Waits, has_waits, is_guess};
+pub use sample::is_sample;
 pub use words::{Gap, Verdict, signed_percent};

@@ -9,7 +9,7 @@ use super::check::{Calibrated, Check, Fit, Missing, Row, TOLERANCE};
 /// The answer to "Can you trust a what-if?"
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// `Probably.`, `Partly.` or `No.`
+    /// `Probably.`, `Partly.` or `No.`, unless the trace is a sample.
     pub answer: &'static str,
     /// The explanation that follows `answer`.
     pub reason: String,
@@ -98,6 +98,14 @@ pub fn signed_percent(error: f64) -> String {
 impl Check {
     /// One sentence on how close the replay is.
     pub fn headline(&self) -> String {
+        if self.is_sample {
+            return if self.fit == Fit::Good && self.is_close() && self.held_share() == 0.0 {
+                "The waits match because Switchyard generated this sample."
+            } else {
+                "This sample's waits aren't real. Switchyard generated them with other settings."
+            }
+            .to_owned();
+        }
         let recorded = rounded(self.overall.recorded_s);
         let Some(replayed) = self.overall.replayed_s.map(rounded) else {
             return format!("Jobs really waited {recorded} on average, but none started in the replay.");
@@ -121,6 +129,19 @@ impl Check {
         }
     }
 
+    /// The sentence that `rate` makes of the recorded mean wait and the name of the fit. A sample gets its headline instead.
+    pub fn rated(&self, rate: impl FnOnce(&str, &str) -> String) -> String {
+        match self.rating() {
+            Some(fit) => rate(&rounded(self.overall.recorded_s), fit.name()),
+            None => self.headline(),
+        }
+    }
+
+    /// The likeliest missing input, unless the fit is good or the trace is a sample.
+    pub fn input_to_add(&self) -> Option<Missing> {
+        self.missing.filter(|_| !self.is_sample)
+    }
+
     /// The warning to show before any result, if there is one.
     pub fn warning(&self) -> Option<String> {
         let sentences: Vec<String> = self.fit_warning().into_iter().chain(self.missing_limits()).collect();
@@ -135,7 +156,7 @@ impl Check {
 
     /// Says that the fit is poor, or that it only comes from drawn holds.
     pub(crate) fn fit_warning(&self) -> Option<String> {
-        let missing = self.missing?.sentence();
+        let missing = self.input_to_add()?.sentence();
         if self.fit == Fit::Poor {
             return Some(format!("The replay fits the trace poorly. {} {missing}", self.headline()));
         }
@@ -150,6 +171,10 @@ impl Check {
     }
 
     pub fn verdict(&self) -> Verdict {
+        if self.is_sample {
+            let reason = "Open your own history to see how close the simulation really gets.".to_owned();
+            return Verdict { answer: "The sample can't tell you.", reason, caution: None };
+        }
         let error = self.overall.error().unwrap_or(f64::INFINITY);
         let (answer, reason) = match self.fit {
             Fit::Good => {
@@ -191,7 +216,7 @@ impl Check {
     /// The command-line options that supply the likeliest missing input.
     pub fn advice(&self) -> Option<&'static str> {
         let is_off = self.calibrated == Calibrated::Off;
-        Some(match self.missing? {
+        Some(match self.input_to_add()? {
             Missing::ClusterSize => {
                 "Give the cluster's real size with --slurm-conf, or with --nodes, --cpus and --gpus."
             }
@@ -242,8 +267,11 @@ impl Check {
         ))
     }
 
-    /// What calibration did, unless it is off.
+    /// What calibration did, unless it is off. For a sample, that only matters if it changed the results.
     pub fn calibration_note(&self) -> Option<String> {
+        if self.is_sample && !matches!(self.calibrated, Calibrated::Used { .. }) {
+            return None;
+        }
         Some(match self.calibrated {
             Calibrated::Off => return None,
             Calibrated::NotNeeded if self.is_close() => {
@@ -272,6 +300,9 @@ impl Check {
 
     /// What the trace doesn't record.
     pub fn gaps(&self) -> Vec<Gap> {
+        if self.is_sample {
+            return Vec::new();
+        }
         let is_calibrated = matches!(self.calibrated, Calibrated::Used { .. });
         let given = match self.reservations {
             0 => String::new(),

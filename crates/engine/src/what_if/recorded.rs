@@ -8,7 +8,6 @@ use switchyard_workload::Workload;
 
 use super::answer::Answer;
 use super::measure::Wanted;
-use super::words::rounded;
 use super::{Cluster, Executor, Jobs, Question, Study};
 use crate::recorded::{Calibrated, Calibration, Ceiling, Check, Fit, History, Row, Waits};
 
@@ -101,7 +100,7 @@ impl Answer {
         let finding = self.finding().to_owned();
         self.caveats = check.warning().into_iter().chain(self.caveats).collect();
         // What limits such a replay isn't what limited the real cluster.
-        self.bottleneck.take_if(|_| check.fit == Fit::Poor);
+        self.bottleneck.take_if(|_| check.rating() == Some(Fit::Poor));
         self.notes.extend(check.slices_note());
         self.check = Some(check);
         if self.is_calibrated() {
@@ -118,8 +117,7 @@ impl Answer {
     /// The recorded mean wait, and how well the baseline matches it.
     pub fn recorded_sentence(&self) -> Option<String> {
         let check = self.check.as_ref()?;
-        let (wait, fit) = (rounded(check.overall.recorded_s), check.fit.name());
-        Some(format!("The trace recorded a mean wait of {wait}, and the baseline is a {fit} fit."))
+        Some(check.rated(|wait, fit| format!("The trace recorded a mean wait of {wait}, and the baseline is a {fit} fit.")))
     }
 
     /// The recorded waits next to the baseline's, by job size and then over time. Each table has its headings first.

@@ -52,9 +52,10 @@ fn status(view: &CheckView) -> Vec<Element> {
 
 fn verdict(Results { fit, verdict, .. }: &Results) -> Element {
     let tag = match fit {
-        Fit::Good => "b.good",
-        Fit::Partial => "b.warning",
-        Fit::Poor => "b.error",
+        None => "b",
+        Some(Fit::Good) => "b.good",
+        Some(Fit::Partial) => "b.warning",
+        Some(Fit::Poor) => "b.error",
     };
     let answer = group("p", [text(tag, verdict.answer), text("span", format!(" {}", verdict.reason))])
         .with(verdict.caution.as_ref().map(|caution| text("span.error", format!(" {caution}"))));
@@ -71,7 +72,7 @@ fn remedy_button(tag: &'static str, remedy: Remedy) -> Element {
 }
 
 fn footer(results: Option<&Results>) -> Vec<Element> {
-    let remedy = results.filter(|results| results.fit == Fit::Poor).and_then(|results| results.remedy);
+    let remedy = results.filter(|results| results.fit == Some(Fit::Poor)).and_then(|results| results.remedy);
     let mut parts = vec![
         text("p.muted", "Your files never leave this browser."),
         button("button", "Watch the replay", CheckIntent::Watch)

@@ -29,6 +29,10 @@ pub(super) fn sizes(results: &Results) -> Vec<Element> {
 }
 
 pub(super) fn gaps(ctx: &Context, view: &CheckView, results: &Results, out: &mut Outbox) -> Vec<Element> {
+    // A sample lacks nothing, unless it came without its slurm.conf.
+    if results.fit.is_none() && view.size.is_none() && results.calibration.is_none() && view.calibrates {
+        return Vec::new();
+    }
     let calibrate = button("button", "Calibrate", CheckIntent::Calibrate(!view.calibrates))
         .set("role", "switch")
         .set("aria-checked", view.calibrates)

@@ -16,10 +16,10 @@ const HEIGHT: f64 = 240.0;
 pub fn section(check: &Check) -> String {
     let (period, timeline) = check.timeline();
     let mut html = format!(
-        "<h2>Recorded and replayed waits</h2>\n<p><b>{}</b> This compares the trace with its replay under {}, which is a {} fit.</p>\n{}\n",
+        "<h2>Recorded and replayed waits</h2>\n<p><b>{}</b> This compares the trace with its replay under {}{}.</p>\n{}\n",
         escaped(&check.headline()),
         escaped(&check.policy),
-        check.fit.name(),
+        check.rating().map(|fit| format!(", which is a {} fit", fit.name())).unwrap_or_default(),
         Tag("p").with(&check.conclusion()),
     );
     html.extend(check.slices_note().map(|note| Tag("p").with(&note)));
@@ -36,11 +36,12 @@ pub fn section(check: &Check) -> String {
     }
     let sizes = table("Job size", &[&check.sizes[..], std::slice::from_ref(&check.overall)].concat());
     let gaps: String = check.gaps().iter().map(|gap| term(gap.title, &gap.text)).collect();
-    html + &format!(
-        "<div class=\"panel\">{sizes}</div>\n<details class=\"panel\"><summary>Mean wait in each {period}</summary>{}</details>\n\
-         <p><b>What the trace doesn't record</b></p>\n<dl>{gaps}</dl>",
+    html += &format!(
+        "<div class=\"panel\">{sizes}</div>\n<details class=\"panel\"><summary>Mean wait in each {period}</summary>{}</details>",
         table(&capital(period), timeline)
-    )
+    );
+    html.extend((!gaps.is_empty()).then(|| format!("\n<p><b>What the trace doesn't record</b></p>\n<dl>{gaps}</dl>")));
+    html
 }
 
 fn table(group: &str, rows: &[Row]) -> Table {

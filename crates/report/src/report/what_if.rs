@@ -12,7 +12,7 @@ use crate::html::{Tag, term};
 
 /// The report on an answer. In `comparison`, its two sides take the place of policies; a search that found nothing has none.
 pub fn what_if_page(answer: &Answer, comparison: Option<&Comparison<'_>>, command: &str) -> String {
-    let is_poor = answer.check.as_ref().is_some_and(|check| check.fit == Fit::Poor);
+    let is_poor = answer.check.as_ref().is_some_and(|check| check.rating() == Some(Fit::Poor));
     let title = answer.finding().to_owned() + if is_poor { " The replay fits the trace poorly." } else { "" };
     let mut body = vec![Tag("h1").with(&title)];
     body.extend(answer.caveats.iter().map(|text| paragraph("caution", text)));

@@ -9,7 +9,7 @@ use switchyard_engine::recorded::{Check, Fit};
 use switchyard_engine::replay::caveat;
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::verdict::ENOUGH;
-use switchyard_format::{cut_off_share, described, rounded};
+use switchyard_format::{cut_off_share, described};
 use switchyard_model::{Fleet, SimTime};
 use switchyard_scheduler::metrics::CutOff;
 use switchyard_scheduler::{Charge, Policy, Run, Span};
@@ -24,9 +24,8 @@ fn noun(comparison: &Comparison<'_>) -> &'static str {
 
 /// What goes before the headline and after it. A poor fit comes first, and has the recorded wait in it.
 pub(super) fn recorded(check: &Check) -> (Vec<String>, Vec<String>) {
-    let (wait, fit) = (rounded(check.overall.recorded_s), check.fit.name());
-    let after =
-        (check.fit != Fit::Poor).then(|| format!("The recorded mean wait is {wait}, which is a {fit} fit."));
+    let after = (check.rating() != Some(Fit::Poor))
+        .then(|| check.rated(|wait, fit| format!("The recorded mean wait is {wait}, which is a {fit} fit.")));
     (check.warning().into_iter().collect(), after.into_iter().collect())
 }
 

@@ -23,6 +23,8 @@ const MOST_TOLD: usize = 4;
 pub struct ChosenTrace {
     pub name: Arc<str>,
     pub has_skipped_rows: bool,
+    pub is_sample: bool,
+    pub days: u64,
 }
 
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -132,6 +134,8 @@ impl FileList {
         let trace = self.trace().map(|trace| ChosenTrace {
             name: trace.file.as_str().into(),
             has_skipped_rows: !trace.skipped.is_empty(),
+            is_sample: trace.is_sample,
+            days: trace.days,
         });
         let scenario =
             self.scenario().filter(|_| matches!(self.scenario_source(), Some(Ok(_)))).map(|(file, _)| file);
@@ -296,7 +300,9 @@ impl FileList {
                 site.notes.iter().skip(in_rows).cloned().collect(),
             );
         }
-        for offer in offers {
+        // Whoever tries the sample has no use for notes about the clusters that it won't run on.
+        let is_sample = self.trace().is_some_and(|trace| trace.is_sample);
+        for offer in offers.iter().take(if is_sample { 1 } else { offers.len() }) {
             let title = match offer.choice {
                 FleetChoice::Now => "Assumptions about the snapshot",
                 FleetChoice::Described => "On this cluster",

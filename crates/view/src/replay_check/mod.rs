@@ -33,7 +33,7 @@ pub struct CheckView {
 #[derive(Debug)]
 pub struct Results {
     pub headline: String,
-    /// What was replayed.
+    /// What was replayed or, for a sample, what to do next.
     pub scope: String,
     pub chart: Chart,
     /// The waits by job size, and then for all jobs.
@@ -41,7 +41,8 @@ pub struct Results {
     pub gaps: Vec<Gap>,
     /// What calibration did.
     pub calibration: Option<String>,
-    pub fit: Fit,
+    /// `None` for a sample.
+    pub fit: Option<Fit>,
     pub verdict: Verdict,
     /// The likeliest missing input, unless the fit is good.
     pub remedy: Option<Remedy>,
@@ -97,14 +98,20 @@ impl Results {
             switchyard_settings::OF_CONF => "your slurm.conf",
             name => &policy_title(name),
         };
-        Results {
-            headline: check.headline(),
-            scope: format!(
+        let mut verdict = check.verdict();
+        let scope = if check.is_sample {
+            std::mem::take(&mut verdict.reason)
+        } else {
+            format!(
                 "Switchyard replayed {} from {} on {guessed}{}, using {scheduler}.",
                 counted(check.overall.jobs, "job"),
                 source.scenario.name,
                 checked.capacity
-            ),
+            )
+        };
+        Results {
+            headline: check.headline(),
+            scope,
             chart: Chart::of(check, &checked.outages, excluded),
             sizes: check.sizes.iter().chain([&check.overall]).cloned().collect(),
             // The field for the real size says that the cluster is a guess.
@@ -114,9 +121,9 @@ impl Results {
                 .filter(|gap| gap.input != Missing::ClusterSize || size.is_none())
                 .collect(),
             calibration: check.calibration_note(),
-            fit: check.fit,
-            verdict: check.verdict(),
-            remedy: check.missing.map(|missing| Remedy::of(missing, size.is_some(), source.site.is_some())),
+            fit: check.rating(),
+            verdict,
+            remedy: check.input_to_add().map(|missing| Remedy::of(missing, size.is_some(), source.site.is_some())),
         }
     }
 }

@@ -51,7 +51,7 @@ fn calibration_replays_the_outage_until_it_is_excluded() {
     let results = after(&mut state, &[]);
     assert_eq!(
         (results.fit, results.remedy, &*results.chart.matched),
-        (Fit::Good, None, "10 of 10 weeks are within 20%")
+        (Some(Fit::Good), None, "10 of 10 weeks are within 20%")
     );
     insta::assert_snapshot!(results.scope, @"Switchyard replayed 140 jobs from t.swf on 1 CPU, using EASY backfill.");
     let [outage] = &results.chart.outages[..] else { panic!() };
@@ -59,9 +59,9 @@ fn calibration_replays_the_outage_until_it_is_excluded() {
     assert!((outage.x.start - 0.2).abs() < 1e-6 && results.chart.miss.is_none());
 
     let results = after(&mut state, &[CheckIntent::ToggleOutage(0)]);
-    assert_eq!((results.fit, results.chart.outages[0].is_excluded), (Fit::Partial, Some(true)));
+    assert_eq!((results.fit, results.chart.outages[0].is_excluded), (Some(Fit::Partial), Some(true)));
     assert_eq!(results.sizes.last().unwrap().replayed_s, Some(1_800.0));
-    assert_eq!(after(&mut state, &[CheckIntent::ToggleOutage(0)]).fit, Fit::Good);
+    assert_eq!(after(&mut state, &[CheckIntent::ToggleOutage(0)]).fit, Some(Fit::Good));
 }
 
 #[test]
@@ -111,5 +111,5 @@ fn a_canceled_check_waits_to_be_tried_again() {
     assert!(state.request().is_some() && state.request().is_none());
     state.apply(CheckIntent::Cancel, &|| SimTime::ZERO);
     assert!(!state.needs_worker() && state.request().is_none() && state.view().progress.is_none());
-    assert_eq!(after(&mut state, &[CheckIntent::Retry]).fit, Fit::Good);
+    assert_eq!(after(&mut state, &[CheckIntent::Retry]).fit, Some(Fit::Good));
 }

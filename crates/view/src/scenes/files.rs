@@ -49,6 +49,9 @@ impl FilesScene {
                 "Your snapshot is ready for a forecast.",
                 "You'll see when each pending job is likely to start.",
             ),
+            Some(_) if let Some(sample) = list.trace.as_ref().filter(|trace| trace.is_sample) => {
+                (if sample.days == 7 { "This sample is one week on a made-up cluster." } else { "This sample comes from a made-up cluster." }, "Replay it to see how the accuracy check works.")
+            }
             Some(_) if list.has_waits => (
                 "Your job history is ready to replay.",
                 "First, you'll see how close the simulated waits come to the real ones.",

@@ -26,6 +26,7 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
     let options = ReadOptions { keep_running: true, skip_damaged: true, ..ReadOptions::default() };
     let workload =
         load::reported(&name, read_from(&name, open::reader_of(history)?, &options)?, &mut session::new());
+    let is_sample = switchyard_engine::recorded::is_sample(&workload);
     let backtest = Backtest::new(workload, site_files(args)?)?;
 
     let moments = backtest.moments(args.moments.into());
@@ -49,6 +50,9 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
             "The forecasts are optimistic because they leave out {} that didn't fit on the cluster (counted across all sampled points in time).",
             counted(unplaced, "running job")
         ));
+    }
+    if is_sample {
+        session::new().say("Switchyard generated this sample's start times, so these scores say nothing about a real cluster.".to_owned());
     }
     let results = Results { backtest: &backtest, moments: moments.len(), samples, assumptions };
     show::result(&if args.json { results.json() } else { results.table() })?;

@@ -114,9 +114,9 @@ fn differences_in_fit() -> Option<String> {
     let import = opened(&[("jobs.txt", &read("jobs.txt")), ("slurm.conf", &read("slurm.conf"))]);
     let source = import.source(FleetChoice::Described, 0).unwrap();
     let saved = Saved::of("compare-fit", &source, &[CompareIntent::Workloads(30), CompareIntent::Run]);
-    assert!(saved.shell("").contains("good fit"));
+    assert!(saved.shell("").contains("The waits match"));
     let headline = &saved.finished.results.headline;
-    (!headline.contains("good fit")).then(|| format!("the fit of 30 parts in the page: {headline}"))
+    (!headline.contains("The waits match")).then(|| format!("the fit of 30 parts in the page: {headline}"))
 }
 
 #[test]
