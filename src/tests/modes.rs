@@ -107,6 +107,17 @@ fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
     app.run_until(|state| state["captions"]["title"] == "Job 4661 could start between 14:20 and 16:29.");
     let panel = &app.app.world().resource::<crate::views::situation::Observed>().scene.panel;
     assert_eq!(panel.as_ref().unwrap().awaited().unwrap().nodes.len(), 4);
+    let forecast = &app.app.world().resource::<crate::features::forecast::Forecast>().view;
+    let (start, blockers) = (forecast.row().unwrap().start.about.bound(), forecast.blockers().unwrap());
+    assert!(start.since(blockers.jobs.last().unwrap().end).as_secs_f64() <= 60.0, "{blockers:?}");
+    assert_eq!(blockers.jobs.iter().map(|job| job.nodes).sum::<u32>(), 4);
+
+    app.act([Intent::SetSpeed(3_600.0), Intent::Play]);
+    let starts_with = |state: &serde_json::Value, words| {
+        state["captions"]["title"].as_str().is_some_and(|title| title.starts_with(words))
+    };
+    app.run_until(|state| starts_with(state, "This is one way the queue could play out."));
+    app.run_until(|state| starts_with(state, "In this run, job 4661 started at"));
 
     app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);
     assert!(app.state()["now"].is_null());

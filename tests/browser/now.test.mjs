@@ -46,7 +46,7 @@ test('page and command give the same times for the example, with a drain from th
 
   await visited.press('What if');
   await visited.fill('What to drain', 'gpu[01-04]\n');
-  await visited.untilText(exactly(`${drained.sentence}\n${drained.detail}`), PANEL);
+  await visited.untilText(exactly(drained.detail), PANEL);
   await visited.press('Undo gpu[01-04] drained');
   await visited.act({ enter: 'scontrol update nodename=gpu[01-04] state=drain reason=fans' });
   await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'gpu01,gpu02,gpu03,gpu04')), PANEL);

@@ -15,7 +15,8 @@ use super::range::{mean, shifts};
 use super::slurm::diagnosis;
 use super::words::{pending_reason, request};
 use super::{
-    Change, LiveCluster, Question, Range, Unknown, UnknownKind, effect, evidence, sentences, starved,
+    Blockers, Change, LiveCluster, Question, Range, Unknown, UnknownKind, effect, evidence, sentences,
+    starved,
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -30,6 +31,8 @@ pub struct Answer {
     pub unknowns: Vec<Unknown>,
     /// Why `job` is pending.
     pub why: String,
+    /// The jobs that decide when `job` starts, in the first what-if if there is one.
+    pub blockers: Option<Blockers>,
     /// Explains the uncertainty in the times, and what they don't account for.
     pub spread: String,
     /// Where the calibrated ranges come from, or why there are none.
@@ -285,7 +288,13 @@ impl<'a> Findings<'a> {
             .min()
             .filter(|at| *at < self.live.initial.at + HORIZON && !sentences::has_no_times(self));
         let headline = with_warnings(self, sentences::headline(self));
+        let shown = what_ifs.first().map_or(self.runs, |(_, runs)| runs);
+        let blockers = self
+            .focus
+            .map(|one| one.spec.id)
+            .and_then(|job| Blockers::of(self.live, shown, job, self.range_in(shown, job).about));
         Answer {
+            blockers,
             job: self.focus.map(|one| one.spec.id),
             headline: headline.text(),
             summary: headline.summary(),

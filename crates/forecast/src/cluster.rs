@@ -15,7 +15,6 @@ use thiserror::Error;
 use super::backtest::JobLog;
 use super::evidence::Evidence;
 use super::kubernetes::{DumpedQueues, Pods, QueuedCluster};
-use super::range::{Range, Start};
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::slurm::ids::Selector;
 use super::slurm::{SlurmFiles, diagnosis};
@@ -286,14 +285,6 @@ impl LiveCluster {
         } else {
             self.limit_use.draw(spec, elapsed, seed, run)
         }
-    }
-
-    /// The median end of a running job in a forecast with this seed and this many sampled runs.
-    pub fn likely_end(&self, spec: &JobSpec, seed: u64, draws: usize) -> Option<SimTime> {
-        let start = self.started(spec.id)?;
-        let ends: Vec<Start> =
-            (0..=draws).map(|run| Start::At(start + self.runtime(spec, seed, run))).collect();
-        Range::of(&ends).about.at()
     }
 
     pub(super) fn assume(&mut self, sentence: &str) {

@@ -6,6 +6,7 @@
 
 mod answer;
 pub mod backtest;
+mod blockers;
 mod budget;
 mod change;
 
@@ -46,6 +47,7 @@ mod words;
 
 pub use answer::{Answer, Beside, Line, Row};
 pub use backtest::{CalibratedRange, REQUIRED_FORECASTS};
+pub use blockers::{Blocker, Blockers};
 pub use change::{Change, ChangeKind};
 
 pub use cluster::{LiveCluster, NowError, Reported};

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_model::{JobId, SimTime};
 use switchyard_scheduler::Reason;
 
+use super::blockers::Stay;
 use super::budget::{Budget, HORIZON, Verdict};
 use super::change::Case;
 use super::{LiveCluster, NowError, Start, kubernetes};
@@ -13,6 +14,8 @@ use super::{LiveCluster, NowError, Start, kubernetes};
 #[derive(Clone, Default)]
 pub(super) struct Played {
     pub(super) starts: BTreeMap<JobId, SimTime>,
+    /// Empty for a run of pods, or one that has a target.
+    pub(super) stays: Vec<Stay>,
     never: BTreeSet<JobId>,
     /// The jobs for which the files don't show whether they can start.
     pub(super) undecided: BTreeSet<JobId>,
@@ -130,6 +133,14 @@ pub(super) fn play(
             }
         }
         replay.set_throttle(budget.throttle());
+    }
+    if target.is_none() {
+        played.stays.extend(replay.spans().iter().map(|span| Stay {
+            job: span.job,
+            from: span.start,
+            until: span.end,
+            placement: span.placement.clone(),
+        }));
     }
     Ok(played)
 }

@@ -97,6 +97,7 @@ fn assumptions(scene: &ForecastScene, answer: &Answer) -> Vec<Element> {
     parts.extend(
         [&answer.spread, &answer.calibration]
             .into_iter()
+            .chain(&scene.reservation_note)
             .chain(&live.assumptions)
             .map(|sentence| with_code("p.muted", sentence)),
     );

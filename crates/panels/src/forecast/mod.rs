@@ -6,8 +6,8 @@ mod list;
 
 use egui::{Align, Context, Painter, Rect, Stroke, pos2};
 use switchyard_actions::intent::{Intent, NowIntent};
-use switchyard_view::now::{Answer, NowView};
-use switchyard_view::scenes::forecast::{ForecastScene, try_label};
+use switchyard_view::now::{Answer, LiveCluster, NowView};
+use switchyard_view::scenes::forecast::{ForecastScene, advice, try_label};
 
 pub(crate) use self::bar::controls_ui;
 use crate::control::{take_bottom, take_right, text_size};
@@ -18,17 +18,24 @@ use crate::widgets::medium_font;
 
 /// The room below the racks for the names of their partitions.
 const BRACKET_HEIGHT: f32 = 30.0;
-/// The room that the likely start, a remedy and its button need on a phone.
-const ANSWER_HEIGHT: f32 = 220.0;
+/// The room that the likely start, its chart, the warning and a remedy need on a phone.
+const ANSWER_HEIGHT: f32 = 420.0;
 
 pub(crate) fn forecast_ui(ctx: &Context, scene: &ForecastScene, free: &mut Rect) {
     let size = free.size();
-    let (answer, card) = (column(scene), card::card(ctx, scene));
+    let (lead, rest, card) = (lead(scene), below_lead(scene), card::card(ctx, scene));
+    let column = |parts| group("div.forecast-answer", parts).set("aria-busy", scene.forecast.is_stale);
     if size.x < 600.0 {
-        let height = (0.48 * size.y).max(ANSWER_HEIGHT).min(0.6 * size.y).round();
-        return block(ctx, "forecast", take_bottom(free, height), group("div.cards", [answer, card]));
+        let height = ANSWER_HEIGHT.min(0.74 * size.y).round();
+        let cards = [column(lead), card, column(rest)];
+        return block(ctx, "forecast", take_bottom(free, height), group("div.cards", cards));
     }
-    block(ctx, "forecast", take_right(free, (0.2 * size.x).clamp(200.0, 320.0).round()), answer);
+    block(
+        ctx,
+        "forecast",
+        take_right(free, (0.2 * size.x).clamp(200.0, 320.0).round()),
+        column([lead, rest].concat()),
+    );
     let height = (0.45 * size.y).clamp(170.0, 320.0).min(0.7 * size.y).round();
     block(ctx, "strip", take_bottom(free, height), card);
     if !scene.partitions.is_empty() && free.height() >= 240.0 {
@@ -56,17 +63,20 @@ pub fn paint_partition(painter: &Painter, free: Rect, [first, last]: [Rect; 2], 
     label_scene(painter.ctx(), place, picture_text(label, &medium_font(14.0), colors.muted, Align::Center));
 }
 
-fn column(scene: &ForecastScene) -> Element {
-    let view = &*scene.forecast;
-    let mut parts = Vec::from_iter(scene.summary.as_ref().map(|summary| {
+fn lead(scene: &ForecastScene) -> Vec<Element> {
+    Vec::from_iter(scene.summary.as_ref().map(|summary| {
         let value = text(if summary.value.len() > 9 { "b.number.long" } else { "b.number" }, &summary.value);
         group("div.lead", [text("h3", summary.label), value, text("p.muted", &summary.note)])
-    }));
+    }))
+}
+
+fn below_lead(scene: &ForecastScene) -> Vec<Element> {
+    let (view, mut parts) = (&*scene.forecast, Vec::new());
     let effect = view.answer.as_ref().and_then(|answer| answer.what_ifs.first());
     if effect.is_some() || !view.changes.is_empty() {
         parts.push(changes(view));
     } else if let Some(answer) = view.answer.as_ref().filter(|answer| answer.found > 0) {
-        parts.push(remedy(view, answer));
+        parts.push(remedy(view, &scene.live, answer));
     }
     parts.extend(view.progress.map(|share| html::progress("Forecast progress", share)));
     parts.extend((!view.scene_note.is_empty()).then(|| text("p.muted", view.scene_note)));
@@ -81,11 +91,11 @@ fn column(scene: &ForecastScene) -> Element {
         }
         parts.extend(answer.cautions.iter().map(|caution| with_code("p.warning", caution)));
     }
-    group("div.forecast-answer", parts).set("aria-busy", view.is_stale)
+    parts
 }
 
 /// Only the best remedy is offered here. What if lists the others.
-fn remedy(view: &NowView, answer: &Answer) -> Element {
+fn remedy(view: &NowView, live: &LiveCluster, answer: &Answer) -> Element {
     let best = answer.remedies.iter().find_map(|line| Some((line, line.change.as_ref()?)));
     if best.is_none()
         && let Some(missing) = answer.unknowns.iter().find(|unknown| unknown.command.is_some())
@@ -98,7 +108,7 @@ fn remedy(view: &NowView, answer: &Answer) -> Element {
     }
     let parts = match best {
         Some((line, change)) => vec![
-            text("p.advice", &line.words).set("title", &line.detail),
+            text("p.advice", advice(line, live)).set("title", &line.detail),
             text("button.gold", try_label(change)).sends(&Intent::Now(NowIntent::Try(change.clone()))),
             text("p.muted", "This changes only the forecast."),
         ],
@@ -120,7 +130,10 @@ fn changes(view: &NowView) -> Element {
         view.answer.iter().flat_map(|answer| match (answer.team_costs(0), answer.what_ifs.first()) {
             // The average over the pending jobs leaves out the preempted ones, so the teams' costs replace it.
             (Some(costs), _) => vec![text("p.advice", &costs.summary)],
-            // The headline already has the effect on one job.
+            // The headline and the chart already have the job's new times, and the rows above name the changes.
+            (None, Some(line)) if view.blockers().is_some() && !view.changes.is_empty() => {
+                vec![text("p.muted", &line.detail)]
+            }
             (None, Some(line)) if answer.job.is_some() => {
                 vec![text("p.muted", &line.words), text("p.muted", &line.detail)]
             }

@@ -11,8 +11,8 @@ use std::sync::Arc;
 
 pub use state::NowState;
 pub use switchyard_forecast::{
-    Answer, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step, TeamCost,
-    shift,
+    Answer, Blockers, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step,
+    TeamCost, shift,
 };
 use switchyard_model::{SimDuration, SimTime};
 pub use switchyard_workload::kubernetes::{DUMP_COMMAND, dump_command};
@@ -21,7 +21,7 @@ pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
 use crate::queues::QueuesView;
 
 /// The seed of the page's forecasts, which is also the command's default.
-pub const SEED: u64 = 0;
+const SEED: u64 = 0;
 /// The example snapshot's path on the website.
 pub const EXAMPLE: &str = "snapshots/example.txt";
 
@@ -86,6 +86,11 @@ impl NowView {
     pub fn row(&self) -> Option<&Row> {
         let answer = self.answer.as_deref()?;
         answer.rows.iter().find(|row| Some(row.job) == answer.job)
+    }
+
+    /// The jobs that decide that job's start, unless it is pending for a reason that the simulation can't reproduce.
+    pub fn blockers(&self) -> Option<&Blockers> {
+        self.row().filter(|row| row.unknowns.is_empty()).and(self.answer.as_deref()?.blockers.as_ref())
     }
 
     /// Where a moment lies on the axis, from 0 to 1.

@@ -2,12 +2,11 @@
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
+use switchyard_format::count;
 use switchyard_model::SimTime;
-use switchyard_scene::reservation::latest_end;
 
-use super::Blockers;
 use super::words::{start_label, with_remedy};
-use crate::now::{LiveCluster, NowView, Range, Row, SEED};
+use crate::now::{LiveCluster, NowView, Range, Row};
 
 const TEXT: f64 = 14.0;
 const MOST_LANES: usize = 5;
@@ -28,13 +27,13 @@ pub struct StartChart {
 struct Lane {
     name: String,
     detail: String,
-    /// The earliest, likeliest and latest time at which a pending job starts, or a running one ends.
+    /// The earliest, likeliest and latest start of a pending job, or the start, end and time limit of one that is in its way.
     times: [SimTime; 3],
     /// The name of the middle time.
     middle: &'static str,
     /// The label of the latest time.
     latest: String,
-    /// The team's color, if the job is running.
+    /// The team's color, if the job is in the way.
     color: Option<u8>,
 }
 
@@ -65,12 +64,7 @@ impl Lane {
 
 impl StartChart {
     /// `None` if there is no start time to show.
-    pub(super) fn of(
-        view: &NowView,
-        live: &LiveCluster,
-        blockers: Option<&Blockers<'_>>,
-        accounts: &Accounts,
-    ) -> Option<StartChart> {
+    pub(super) fn of(view: &NowView, live: &LiveCluster, accounts: &Accounts) -> Option<StartChart> {
         let answer = view.answer.as_deref()?;
         let Some(row) = view.row() else {
             let others: Vec<_> =
@@ -83,19 +77,17 @@ impl StartChart {
                 alternative: None,
             });
         };
-        let (heading, others, total) = if let Some(blockers) = blockers {
-            let lanes = blockers.jobs.iter().rev().take(MOST_LANES).rev().filter_map(|job| {
+        let (heading, others, total) = if let Some(blockers) = view.blockers() {
+            let lanes = blockers.jobs.iter().rev().take(MOST_LANES).rev().filter_map(|blocker| {
+                let spec = &live.jobs.iter().find(|job| job.spec.id == blocker.job)?.spec;
+                let limit = blocker.end.max(blocker.start + spec.limit);
                 Some(Lane {
-                    name: format!("Job {}", live.label(job.spec.id)),
-                    detail: job.spec.account.to_string(),
-                    times: [
-                        live.initial.at,
-                        live.likely_end(&job.spec, SEED, answer.draws)?,
-                        latest_end(job),
-                    ],
-                    latest: live.time(latest_end(job)),
-                    middle: "Likely end",
-                    color: Some(accounts.color_of(&job.spec)),
+                    name: format!("Job {}", live.label(blocker.job)),
+                    detail: count(u64::from(blocker.nodes), "node"),
+                    times: [blocker.start.max(live.initial.at), blocker.end, limit],
+                    latest: "Time limit is later".to_owned(),
+                    middle: "Could end",
+                    color: Some(accounts.color_of(spec)),
                 })
             });
             ("In its way", lanes.collect(), blockers.jobs.len())
@@ -121,7 +113,7 @@ impl StartChart {
     pub fn description(&self, live: &LiveCluster) -> String {
         let sentences =
             self.own.iter().chain(&self.others).map(|Lane { name, times, latest, color, .. }| match color {
-                Some(_) => format!("{name} is in its way until {latest} at the latest."),
+                Some(_) => format!("{name} could be in its way until {}.", live.time(times[1])),
                 None => format!(
                     "{name} is likely to start at {}, in a range from {} to {latest}.",
                     live.time(times[1]),
@@ -142,10 +134,12 @@ impl StartChart {
         } else {
             &self.others[..shown]
         };
+        // A distant time limit is cut off, so that it doesn't squeeze the range.
         let times = others
             .iter()
             .chain(&self.own)
-            .flat_map(|lane| lane.times)
+            .map(|lane| lane.times[if lane.color.is_some() { 1 } else { 2 }])
+            .chain(self.own.iter().map(|lane| lane.times[1]))
             .chain(self.alternative.map(|(at, _)| at));
         let last = times.filter(|at| *at < SimTime::MAX).max().unwrap_or(live.initial.at);
         let names = if canvas.is_narrow() { 84.0 } else { 216.0 };
@@ -170,6 +164,7 @@ impl StartChart {
         for lane in others {
             axis.lane(canvas, lane, rest.take_top(pitch).inset(0.0, 2.5), false);
         }
+        let decider = others.last().filter(|lane| lane.color.is_some());
         let Some(own) = &self.own else { return };
         // The ring's label goes below the range.
         rest.take_bottom(18.0);
@@ -182,6 +177,10 @@ impl StartChart {
             canvas.reserve(Rect::around(at, 7.0));
         }
         axis.lane(canvas, own, row, true);
+        if decider.is_some() {
+            let ends = [row.top - 2.5, row.center().y].map(|y| point(axis.x(own.times[1]), y));
+            canvas.line("cause", &ends).stroke(Color::Ink, 1.5, 1.0);
+        }
         if let Some((at, text)) = ring {
             canvas.circle("alternative", at, 6.0).stroke(Color::Baseline, 2.0, 1.0);
             let below = Label::middle(at.x, row.bottom() + 10.0).nudged();
@@ -255,10 +254,8 @@ impl TimeAxis<'_> {
                 "end",
                 Label::end(likely - 9.0, y).size(TEXT).bold(lane.middle, Color::OnAccount(color)).within(bar),
             );
-            canvas.label(
-                "limit",
-                Label::end(to - 9.0, y).size(TEXT).plain("Time limit", Color::Muted).within(rest),
-            );
+            let limit = if to < self.plot.right() - 0.5 { "Time limit" } else { &lane.latest };
+            canvas.label("limit", Label::end(to - 9.0, y).size(TEXT).plain(limit, Color::Muted).within(rest));
             return;
         }
         let (range, ink) = (between(from, to), if is_own { Color::Ink } else { Color::Muted });

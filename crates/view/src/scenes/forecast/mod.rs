@@ -1,6 +1,5 @@
 //! When will my job start? It presents the answers of `crates/view/src/now/`.
 
-mod blockers;
 mod chart;
 mod partitions;
 mod words;
@@ -13,10 +12,9 @@ use switchyard_actions::thing::Thing;
 use switchyard_format::count;
 use switchyard_scheduler::Reservation;
 
-use self::blockers::Blockers;
 pub use self::chart::StartChart;
 pub use self::partitions::PartitionSpan;
-pub use self::words::{Summary, try_label};
+pub use self::words::{Summary, advice, try_label};
 use super::{Menu, Run, SceneModel, ScenePanel, SceneView};
 use crate::captions::{Caption, Note, Offer, Tone};
 use crate::now::{LiveCluster, NowView};
@@ -32,6 +30,8 @@ pub struct ForecastScene {
     /// The nodes that the job is waiting for, while the cluster shows the moment of the snapshot.
     pub highlight: Option<Reservation>,
     pub partitions: Vec<PartitionSpan>,
+    /// Says why the job may start after its reservation, if it has one.
+    pub reservation_note: Option<String>,
 }
 
 #[derive(Debug)]
@@ -47,14 +47,19 @@ impl SceneModel for Forecast {
         let Some((forecast, live)) = run.forecast.and_then(|view| Some((view, view.live.as_ref()?))) else {
             return SceneView { name, ..SceneView::default() };
         };
-        let blockers = forecast.row().and_then(|row| Blockers::of(run.time.history().start(), row));
-        let mut caption = words::caption(forecast, live, blockers.as_ref());
-        let highlight = blockers
-            .as_ref()
-            .filter(|_| world.now() == live.initial.at)
-            .map(|blockers| blockers.reservation.clone());
+        let mut caption =
+            words::in_this_run(forecast, live, world).unwrap_or_else(|| words::caption(forecast, live));
+        let highlight =
+            forecast.row().zip(forecast.blockers()).filter(|_| world.now() == live.initial.at).and_then(
+                |(row, blockers)| {
+                    let waits_for: Vec<_> = blockers.jobs.iter().map(|blocker| blocker.job).collect();
+                    let (at, nodes) = (blockers.jobs.last()?.end, blockers.nodes.clone());
+                    Some(Reservation { job: row.job, at, nodes, waits_for })
+                },
+            );
         if let Some(Reservation { job, nodes, .. }) = &highlight {
-            let text = format!("{} reserved for job {}", count(nodes.len() as u64, "node"), live.label(*job));
+            let text =
+                format!("{} that job {} could get", count(nodes.len() as u64, "node"), live.label(*job));
             caption
                 .focus
                 .notes
@@ -68,8 +73,9 @@ impl SceneModel for Forecast {
             live: Arc::clone(live),
             forecast: Arc::clone(forecast),
             summary: Summary::of(forecast, live),
-            chart: StartChart::of(forecast, live, blockers.as_ref(), run.colors.accounts()),
+            chart: StartChart::of(forecast, live, run.colors.accounts()),
             highlight,
+            reservation_note: words::reservation_note(forecast, live, run.time.history().start()),
             partitions: PartitionSpan::all(world),
         };
         let items = [

@@ -1,11 +1,15 @@
 //! The forecast's headline and its leading number.
 
 use switchyard_actions::words::counted_are;
-use switchyard_format::grouped;
+use switchyard_format::{count, grouped};
+use switchyard_model::SimDuration;
+use switchyard_sim::World;
 
-use super::Blockers;
 use crate::captions::{Caption, Topic};
-use crate::now::{Answer, Change, ChangeKind, LiveCluster, NowView, Range, Row, Start};
+use crate::now::{Answer, Change, ChangeKind, Line, LiveCluster, NowView, Range, Row, Start};
+
+/// A job that may start within this time gets no caption in between, since that would leave before it could be read.
+const SOON: SimDuration = SimDuration::from_secs(15 * 60);
 
 /// The leading number, and how far to trust it.
 #[derive(Debug)]
@@ -70,7 +74,7 @@ impl Summary {
     }
 }
 
-pub(super) fn caption(view: &NowView, live: &LiveCluster, blockers: Option<&Blockers<'_>>) -> Caption {
+pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
     let Some(answer) = view.answer.as_deref() else {
         return match &view.problem {
             Some(problem) => Caption::new(Topic::Headline, "The forecast failed.", problem),
@@ -119,24 +123,65 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster, blockers: Option<&Bloc
         Some([from, to]) => format!("has an 80% chance of starting between {from} and {to}"),
         None => when(&row.start, live),
     };
-    let reason = match blockers {
-        Some(blockers) => {
-            let nodes = switchyard_format::count(blockers.reservation.nodes.len() as u64, "node");
-            let slip = blockers.end_before(row.start.latest.bound()).map(|end| {
-                format!(
-                    " It has a reservation for {}, but that can slip when the scheduler replans.",
-                    live.time(end)
-                )
-            });
-            format!(
-                "It needs room on {nodes}, where {} in its way.{}",
-                counted_are(blockers.jobs.len() as u64, "running job"),
-                slip.unwrap_or_default()
-            )
-        }
-        None => row.reason.clone(),
-    };
+    let reason = view.blockers().map_or_else(
+        || row.reason.clone(),
+        |blockers| {
+            let nodes = count(blockers.nodes.len() as u64, "node");
+            format!("It needs room on {nodes}, so its start depends on when other jobs finish.")
+        },
+    );
     Caption::of_parts(Topic::Headline, &format!("Job {job} {start}."), &reason)
+}
+
+/// The caption once the scene plays. The scene is one sampled run, which leaves out the changes under What if.
+pub(super) fn in_this_run(view: &NowView, live: &LiveCluster, world: &World) -> Option<Caption> {
+    let (answer, row) = (view.answer.as_deref()?, view.row()?);
+    if world.now() == live.initial.at || row.is_suspended || !view.changes.is_empty() {
+        return None;
+    }
+    let (job, record) = (live.label(row.job), world.cluster_state().job(row.job)?);
+    let is_reliable = has_reliable_time(answer, row);
+    let title = if record.attempt > 0 {
+        format!("In this run, job {job} started at {}.", live.time(record.started_at))
+    } else if is_reliable && row.beside.is_empty() && row.start.earliest.bound() > live.initial.at + SOON {
+        "This is one way the queue could play out.".to_owned()
+    } else {
+        return None;
+    };
+    let range = row.beside.first().map_or(row.start, |(range, _)| *range);
+    let ends = match (row.calibrated.filter(|_| row.beside.is_empty()), range.earliest, range.latest) {
+        (Some(calibrated), ..) => Some(calibrated.ends(live)),
+        (None, Start::At(earliest), Start::At(latest)) if latest.since(earliest).as_secs_f64() >= 60.0 => {
+            Some([live.time(earliest), range.latest_words(live)])
+        }
+        _ => None,
+    };
+    let body = match (ends, range.about) {
+        (Some([from, to]), _) if is_reliable => {
+            format!("Job {job} was forecast to start between {from} and {to}.")
+        }
+        (_, Start::At(at)) if is_reliable => {
+            format!("Job {job} was forecast to start around {}.", live.time(at))
+        }
+        _ => "The forecast had no reliable start time for it.".to_owned(),
+    };
+    Some(Caption::of_parts(Topic::Headline, &title, &body))
+}
+
+/// `snapshot` is the world at the time of the snapshot.
+pub(super) fn reservation_note(view: &NowView, live: &LiveCluster, snapshot: &World) -> Option<String> {
+    let row = view.row().filter(|row| row.unknowns.is_empty())?;
+    let reservation = snapshot.plan()?.reservations.iter().find(|planned| planned.job == row.job)?;
+    let (job, time) = (live.label(row.job), live.time(reservation.at));
+    Some(format!("Job {job}'s {time} reservation can slip when the scheduler replans."))
+}
+
+/// A remedy with a single time. What if has its whole sentence.
+pub fn advice(line: &Line, live: &LiveCluster) -> String {
+    match (&line.change, line.start) {
+        (Some(change), Some(at)) => format!("With {change}, it would start around {}.", live.time(at)),
+        _ => line.words.clone(),
+    }
 }
 
 /// The rest of a sentence that starts with "Job 4711".
@@ -197,7 +242,7 @@ mod tests {
             let reply = worker.step(question).unwrap();
             state.receive(Ok(reply));
         }
-        caption(&state.view(), &live, None)
+        caption(&state.view(), &live)
     }
 
     #[test]
