@@ -38,7 +38,7 @@ test('page and command give the same times for the example, with a drain from th
   await visited.untilCaption(/^Job 4661 could start between \S+ and 16:29/);
   await visited.press('Try resuming the nodes');
   await visited.untilText(/Likely start\n14:51/, PANEL);
-  await visited.press(/^Undo gpu07/);
+  await visited.press('Undo nodes gpu07 and gpu14 back in service');
   await visited.fill(/^Find a job/, '4661');
   await visited.press('Why');
   await visited.untilText(exactly(sentence));
@@ -49,7 +49,7 @@ test('page and command give the same times for the example, with a drain from th
   await visited.untilText(exactly(drained.detail), PANEL);
   await visited.press('Undo gpu[01-04] drained');
   await visited.act({ enter: 'scontrol update nodename=gpu[01-04] state=drain reason=fans' });
-  await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'gpu01,gpu02,gpu03,gpu04')), PANEL);
+  await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'nodes gpu01, gpu02, gpu03 and gpu04')), PANEL);
 
   await visited.press(/pending job/i, 'Actions');
   await visited.press('Job 4661');

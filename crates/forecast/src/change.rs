@@ -80,14 +80,23 @@ impl fmt::Display for Change {
         let mut text: String = self.1.chars().take(SHOWN_CHARS).collect();
         text.push_str(if text.len() < self.1.len() { "..." } else { "" });
         let (job, value) = text.split_once('=').unwrap_or_default();
+        // A host list can have commas within its brackets.
+        let list = |noun| {
+            if text.contains(',') && !text.contains('[') {
+                let names = self.1.split(',').map(|name| name.trim().chars().take(SHOWN_CHARS).collect());
+                format!("{noun} {}", switchyard_format::listed(names.collect(), "and"))
+            } else {
+                text.clone()
+            }
+        };
         match self.0 {
-            ChangeKind::Drain => write!(f, "{text} drained"),
+            ChangeKind::Drain => write!(f, "{} drained", list("nodes")),
             ChangeKind::Resume if text == "all" => f.write_str("all nodes back in service"),
-            ChangeKind::Resume => write!(f, "{text} back in service"),
-            ChangeKind::Cancel => write!(f, "{text} canceled"),
-            ChangeKind::Hold => write!(f, "{text} held"),
-            ChangeKind::Release => write!(f, "{text} released"),
-            ChangeKind::Top => write!(f, "top priority for {text}"),
+            ChangeKind::Resume => write!(f, "{} back in service", list("nodes")),
+            ChangeKind::Cancel => write!(f, "{} canceled", list("jobs")),
+            ChangeKind::Hold => write!(f, "{} held", list("jobs")),
+            ChangeKind::Release => write!(f, "{} released", list("jobs")),
+            ChangeKind::Top => write!(f, "top priority for {}", list("jobs")),
             ChangeKind::Limit => {
                 write!(f, "a time limit of {} for {job}", parse_time_limit(value).unwrap_or_default())
             }

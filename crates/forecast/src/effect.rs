@@ -84,9 +84,17 @@ impl Effect {
 
     pub(super) fn detail(&self, live: &LiveCluster) -> String {
         let moved = |sign: i64| self.shifts.iter().filter(|secs| **secs * sign >= 60).count();
-        let mut text = format!("{} earlier, {} later", counted(moved(-1), "job"), grouped(moved(1)));
+        let verb = |jobs| if jobs == 1 { "starts" } else { "start" };
+        let (earlier, later) = (moved(-1), moved(1));
+        let mut text = format!(
+            "{} {} earlier and {} {} later",
+            counted(earlier, "job"),
+            verb(earlier),
+            grouped(later),
+            verb(later)
+        );
         if self.beyond > 0 {
-            text += &format!(", {} beyond this forecast and not compared", grouped(self.beyond));
+            text += &format!(", not counting {} beyond this forecast", grouped(self.beyond));
         }
         if let Some((secs @ 60.., job)) = self.worst {
             let delay = span(SimDuration::from_secs(secs.unsigned_abs()));

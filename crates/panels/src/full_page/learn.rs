@@ -40,7 +40,7 @@ pub(super) fn course(view: LearnView<'_>, behind: &PageView) -> Contents {
     Contents {
         title: "Learn how a GPU cluster works, one idea at a time.",
         subtitle: view
-            .subtitle("Each lab in the course gives you a goal. Try it first, and then get the rule."),
+            .subtitle("Each lab in the course gives you a goal. Try it first, and then read why it works."),
         body: group("div.course", body),
         footer: vec![progress(view.list), other_links(behind)],
     }

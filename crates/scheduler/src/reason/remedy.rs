@@ -74,7 +74,7 @@ impl Reason {
             Reason::Held => "An operator has to release it.".to_owned(),
             Reason::BeginTime { at, .. } => format!("It becomes eligible at {at}.", at = wording.time(*at)),
             Reason::Dependency { on, kind, .. } => format!("Job {on} has to {}.", required(*kind), on = wording.job(*on)),
-            Reason::ArrayTaskLimit { array, .. } => format!("A running task of array {array} has to finish.", array = wording.job(*array)),
+            Reason::ArrayTaskLimit { array, .. } => format!("A running task of array {array} has to finish.", array = wording.array(*array)),
             Reason::PartitionDown { partition } => {
                 format!("Bring partition \"{partition}\" up.")
             }

@@ -132,7 +132,7 @@ impl Reason {
                     f,
                     "Array {array} already has {} running.",
                     counted(*running, "task"),
-                    array = wording.job(*array)
+                    array = wording.array(*array)
                 )
             }
             Reason::PartitionDown { partition } => write!(f, "Partition \"{partition}\" is down."),

@@ -46,6 +46,12 @@ impl Wording {
         self.names.job(job)
     }
 
+    /// An array has the ID of one of its tasks, whose name ends with that task's index.
+    pub(super) fn array(&self, array: JobId) -> String {
+        let name = self.job(array).to_string();
+        name.split('_').next().unwrap_or_default().to_owned()
+    }
+
     pub(super) fn time(&self, at: SimTime) -> String {
         self.names.clock.map_or_else(|| at.to_string(), |clock| clock.short(at, self.now))
     }

@@ -140,7 +140,7 @@ fn a_delayed_job_is_not_called_the_most_affected_when_another_gains_more() {
     // Reclaim starts climate/ocean 6 h 37 min earlier.
     let dump = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/snapshots/kueue.yaml");
     let detail = &figures(&["now", dump, "--reclaim", "on", "--no-remedies"])["what_ifs"][0]["detail"];
-    insta::assert_snapshot!(detail.as_str().unwrap(), @"1 job earlier, 1 later; the longest delay is 33 min, for job genomics/screen.");
+    insta::assert_snapshot!(detail.as_str().unwrap(), @"1 job starts earlier and 1 starts later; the longest delay is 33 min, for job genomics/screen.");
 }
 
 #[test]
