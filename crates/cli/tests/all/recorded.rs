@@ -139,3 +139,11 @@ fn a_sample_is_never_rated_as_if_its_waits_were_real() {
     }
     assert_eq!(figures(&["replay", &log_with_outage("recorded-real.swf")])["recorded"]["is_sample"], false);
 }
+
+#[test]
+fn days_follow_the_calendar() {
+    let out =
+        switchyard(&["replay", concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/sample/jobs.txt")]).out;
+    let jobs = |day| out.lines().find_map(|line| line.trim().strip_prefix(day)?.split_whitespace().next());
+    assert_eq!([jobs("Jan 5, 2026"), jobs("Jan 12, 2026")], [Some("88"), Some("1")], "{out}");
+}

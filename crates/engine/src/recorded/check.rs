@@ -91,7 +91,7 @@ pub enum Calibrated {
 pub struct Row {
     /// The group's name, such as `Mar 10, 2025`, `Week 3` or `2–8 GPUs`.
     pub label: String,
-    /// When a week or day begins, counted from the first submission.
+    /// When a week or day begins, counted from the first submission. The first day is cut off there.
     pub from: SimTime,
     pub jobs: u64,
     pub recorded_s: f64,
@@ -281,6 +281,11 @@ impl Check {
         if self.days.is_empty() { ("week", &self.weeks) } else { ("day", &self.days) }
     }
 
+    /// How long before the first submission the [timeline](Self::timeline) begins.
+    pub fn timeline_lead_secs(&self) -> u64 {
+        lead_secs(if self.days.is_empty() { 7 } else { 1 }, self.unix_start)
+    }
+
     /// The value of `recorded` in JSON results.
     pub fn json(&self) -> Value {
         let row = |row: &Row| json!({ "label": row.label, "jobs": row.jobs, "mean_wait_s": row.recorded_s, "replayed_mean_wait_s": row.replayed_s });
@@ -361,12 +366,18 @@ fn date(unix_start: Option<u64>, at: SimTime) -> Option<String> {
     Some(format!("{} {day}, {year}", calendar::month_name_of(days)))
 }
 
+/// How long before the first submission its period begins. Days follow the calendar, and weeks begin with the trace.
+fn lead_secs(days: u64, unix_start: Option<u64>) -> u64 {
+    unix_start.filter(|_| days == 1).unwrap_or(0) % DAY_SECS
+}
+
 /// A row for each period of this many days in which jobs were submitted.
 fn periods(jobs: &[(&PastJob, Option<f64>)], days: u64, unix_start: Option<u64>) -> Vec<Row> {
-    let index = |job: &PastJob| secs(job.spec.submit) / (days * DAY_SECS);
+    let lead = lead_secs(days, unix_start);
+    let index = |job: &PastJob| (lead + secs(job.spec.submit)) / (days * DAY_SECS);
     let rows = jobs.chunk_by(|(one, _), (other, _)| index(one) == index(other)).map(|jobs| {
         let index = index(jobs[0].0);
-        let from = SimTime::from_secs(index * days * DAY_SECS);
+        let from = SimTime::from_secs((index * days * DAY_SECS).saturating_sub(lead));
         let number = || format!("{} {}", if days == 1 { "Day" } else { "Week" }, index + 1);
         Row::of(date(unix_start, from).unwrap_or_else(number), from, jobs)
     });

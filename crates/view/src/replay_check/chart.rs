@@ -71,7 +71,10 @@ impl Chart {
         let (period, rows) = check.timeline();
         let is_weekly = check.days.is_empty();
         let length = if is_weekly { 7.0 * DAY_SECS } else { DAY_SECS };
-        let end = rows.last().map_or(0.0, |last| last.from.as_secs_f64()) + length;
+        let lead = check.timeline_lead_secs() as f64;
+        let since_start = |at: SimTime| lead + at.as_secs_f64();
+        let start_of = |row: &Row| (since_start(row.from) / length).floor() * length;
+        let end = rows.last().map_or(0.0, start_of) + length;
         let x = |secs: f64| (secs / end).clamp(0.0, 1.0) as f32;
         let highest =
             rows.iter().map(|row| row.recorded_s.max(row.replayed_s.unwrap_or(0.0))).fold(60.0, f64::max);
@@ -81,7 +84,7 @@ impl Chart {
             let replayed = row.replayed_s.map_or_else(|| "none started".to_owned(), rounded);
             let off = if error.is_empty() { String::new() } else { format!(" ({error})") };
             Period {
-                x: x(row.from.as_secs_f64() + length / 2.0),
+                x: x(start_of(row) + length / 2.0),
                 recorded: (row.recorded_s / top) as f32,
                 replayed: row.replayed_s.map(|secs| (secs / top) as f32),
                 bar: bar(row),
@@ -99,7 +102,7 @@ impl Chart {
             }
         };
         let outage = |(stop, index): (&Stop, u32)| Outage {
-            x: x(stop.from.as_secs_f64())..x(stop.until.as_secs_f64()),
+            x: x(since_start(stop.from))..x(since_start(stop.until)),
             dates: dates(check, stop),
             length: rounded(stop.until.since(stop.from).as_secs_f64()),
             evidence: stop.evidence(),
@@ -121,7 +124,7 @@ impl Chart {
             // The queue drains after the last period, and an outage there has no place in the chart.
             outages: stops
                 .iter()
-                .take_while(|stop| stop.from.as_secs_f64() < end)
+                .take_while(|stop| since_start(stop.from) < end)
                 .zip(0..)
                 .map(outage)
                 .collect(),
