@@ -83,6 +83,8 @@ test('a history is checked, and its outage, weeks and results can be explored', 
   assert.match(asked.planner?.command ?? '', / --calibrate$/);
   await visited.untilText(/The trace recorded a mean wait of 47 min, and the baseline is a good fit/);
   await visited.keepPicture('what-if-recorded');
+  await visited.press('Change the baseline');
+  await visited.locate('Calibrate: On');
   await assertLaidOut(visited);
 
   await visited.act({ show_replay_check: true });

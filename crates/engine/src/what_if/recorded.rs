@@ -2,14 +2,13 @@
 
 use std::sync::Arc;
 
-use switchyard_format::capital;
 use switchyard_inputs::Error;
 use switchyard_workload::Workload;
 
 use super::answer::Answer;
 use super::measure::Wanted;
 use super::{Cluster, Executor, Jobs, Question, Study};
-use crate::recorded::{Calibrated, Calibration, Ceiling, Check, Fit, History, Row, Waits};
+use crate::recorded::{Calibrated, Calibration, Ceiling, Check, Fit, History, Waits};
 
 /// What a study's trace recorded.
 #[derive(Clone, Debug)]
@@ -117,16 +116,8 @@ impl Answer {
     /// The recorded mean wait, and how well the baseline matches it.
     pub fn recorded_sentence(&self) -> Option<String> {
         let check = self.check.as_ref()?;
-        Some(check.rated(|wait, fit| format!("The trace recorded a mean wait of {wait}, and the baseline is a {fit} fit.")))
-    }
-
-    /// The recorded waits next to the baseline's, by job size and then over time. Each table has its headings first.
-    pub fn recorded_tables(&self) -> Vec<Vec<Vec<String>>> {
-        let Some(check) = &self.check else { return Vec::new() };
-        let table = |(group, rows): (&str, &[Row])| {
-            let headings = [group].into_iter().chain(Row::HEADINGS).map(capital).collect();
-            [headings].into_iter().chain(rows.iter().map(Row::cells)).collect()
-        };
-        [("job size", &check.sizes[..]), check.timeline()].map(table).into()
+        Some(check.rated(|wait, fit| {
+            format!("The trace recorded a mean wait of {wait}, and the baseline is a {fit} fit.")
+        }))
     }
 }

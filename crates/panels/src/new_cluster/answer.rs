@@ -37,11 +37,6 @@ pub(super) fn answer(ctx: &Context, answer: &Answer, adopt: Option<&str>, is_fin
         let watch = button("Watch side by side", PlannerIntent::SideBySide);
         parts.push(group("div.line", [watch.set("title", "Play the cluster without and with this change")]));
     }
-    if let Some(check) = &answer.check {
-        parts.extend([text("h3", "Recorded and replayed waits"), text("p", check.conclusion())]);
-        parts.extend(check.calibration_note().map(|note| text("p.muted", note)));
-        parts.extend(answer.recorded_tables().into_iter().filter_map(|rows| table(&rows)));
-    }
     group("div.stack", parts).set("data-key", "answer")
 }
 

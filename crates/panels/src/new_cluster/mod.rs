@@ -7,27 +7,41 @@ mod what_if;
 
 use egui::Context;
 use switchyard_actions::intent::{Intent, PlannerIntent};
+use switchyard_actions::location;
 use switchyard_view::planner::PlannerView;
 
-use crate::html::{self, Element, Workspace, text};
+use crate::html::{self, Element, Workspace, group, text};
 use crate::outbox::Outbox;
 use crate::page::PageView;
 
 const SUBTITLE: &str = "Choose the hardware and the workload, then test a change before you make it.";
+const SETTINGS: &str = "Change the baseline";
 const IMPORT: &str = "Import a slurm.conf, kubectl dump, job trace or hardware file to fill in the matching fields. \
     Your files never leave the browser.";
 
 pub fn new_cluster_ui(ctx: &Context, view: &PlannerView, behind: Option<&PageView>, out: &mut Outbox) {
-    let settings = html::pane("Settings", fields::form(ctx, view, out));
     let analysis = html::pane("Preview and what-if analysis", what_if::what_if(ctx, view, out))
         .with(view.preview.as_ref().map(|preview| preview::preview(ctx, preview, &view.totals)));
-    Workspace {
-        name: "new cluster",
-        headline: "Describe a cluster, and try a change.",
-        body: vec![text("p.intro.muted", SUBTITLE), settings, analysis],
-        footer: footer(ctx, view, out),
+    let (mut headline, mut intro, mut shows_settings) =
+        ("Describe a cluster, and try a change.", text("p.intro.muted", SUBTITLE), true);
+    // After the replay check, the files have answered the form, so the settings wait until they are needed.
+    if behind.and_then(|page| page.location.workspace()) == Some(location::Workspace::WhatIf) {
+        if view.groups.iter().flatten().chain(&view.more).any(|row| row.problem.is_some()) {
+            html::set_value(ctx, SETTINGS.to_owned(), true.to_string());
+        }
+        let (toggle, is_open) = text("button", SETTINGS).disclosure(ctx, SETTINGS);
+        (headline, shows_settings) = ("What would a change do to your waits?", is_open);
+        intro = group(
+            "div.intro.inline",
+            [text("p.muted", "Choose a change, and your jobs replay with and without it."), toggle],
+        );
     }
-    .show(ctx, behind);
+    let body = if shows_settings {
+        vec![intro, html::pane("Settings", fields::form(ctx, view, out)), analysis]
+    } else {
+        vec![intro, analysis.set("data-alone", "")]
+    };
+    Workspace { name: "new cluster", headline, body, footer: footer(ctx, view, out) }.show(ctx, behind);
 }
 
 fn button(label: &str, intent: PlannerIntent) -> Element {
