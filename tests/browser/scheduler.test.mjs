@@ -210,3 +210,16 @@ test('a student hands in a script, and the gradebook scores it', async (t) => {
   assert.match(await row.innerText(), /Ada\s+Write a scheduler\s+verified\s+started\s+1\s.*1 of 3\s+mean-wait: met/s);
   assertNoErrors(visited);
 });
+
+test('a field button inserts an expression that runs', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&scene=scheduler&paused=1' });
+  const insert = (/** @type {string} */ name) => visited.page.getByRole('button', { name, exact: true }).click();
+  await insert('pending_minutes');
+  await visited.page.keyboard.type(' * ');
+  await insert('gpus');
+  await visited.page.keyboard.type(' - job.');
+  await insert('nodes');
+  const lines = (await editorOf(visited).inputValue()).split('\n');
+  assert.equal(lines[2].trim(), '-job.limit_minutes + job.pending_minutes * job.gpus - job.nodes');
+  assertNoErrors(visited);
+});

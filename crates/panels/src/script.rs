@@ -82,8 +82,8 @@ pub(crate) fn editor_ui(
             area(ctx, "strip", take_bottom(free, height), frame, |_| {});
             room.corner = Some(free.size());
         } else {
-            // A tall phone has room for two rows of racks, because the editor fills its screen during typing.
-            let share = if size.y >= 560.0 && has_bar { 0.36 } else { 0.72 };
+            // The scores and the line to edit have to be in view together, so the racks get a single row.
+            let share = if size.y >= 560.0 && has_bar { 0.64 } else { 0.72 };
             covered = take_bottom(free, (share * size.y).round());
             room.rect = covered;
         }

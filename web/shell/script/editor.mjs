@@ -70,8 +70,10 @@ export function load(text) {
   showStart();
 }
 
+/** Puts the caret after the first line of code in the first function, where a field is most likely to go. */
 function showStart() {
-  field.setSelectionRange(0, 0);
+  const offset = /^[\s\S]*?^fn .*\n(?:\s*\/\/.*\n)*.*?(?=\s*(\/\/|$))/m.exec(field.value)?.[0].length ?? 0;
+  field.setSelectionRange(offset, offset);
   scroller.scrollTop = 0;
   followCaret();
 }

@@ -148,17 +148,32 @@ function saveDraft(from = base) {
 function followText() {
   if (!view) return;
   section.classList.toggle('edited', field.value.trimEnd() !== view.working);
-  const defined = [...field.value.matchAll(/\bfn\s+(\w+)/g)];
-  const within = (defined.filter(({ index }) => index <= field.selectionStart).at(-1) ?? defined[0])?.[1];
+  const within = functionAtCaret().name;
   const [, label, fields] = view.fields.find(([name]) => name === within) ?? view.fields[0];
   const prompt = `${label} these fields. Click one to insert it.`;
   if (namesLabel.textContent === prompt) return;
   namesLabel.textContent = prompt;
   const chip = (/** @type {[string, string]} */ [name, about]) => {
-    const insert = () => edit(field.selectionStart, field.selectionEnd, name);
-    return make('button', { type: 'button', className: 'outlined', title: about, tabIndex: -1, onclick: insert }, name);
+    return make('button', { type: 'button', className: 'outlined', title: about, tabIndex: -1, onclick: () => insertField(name) }, name);
   };
   names.replaceChildren(...fields.map(chip));
+}
+
+function functionAtCaret() {
+  const defined = [...field.value.matchAll(/\bfn\s+(\w+)\s*(?:\(([^)]*))?/g)];
+  const [, name, parameters] = defined.filter(({ index }) => index <= field.selectionStart).at(-1) ?? defined[0] ?? [];
+  return { name, parameters: parameters?.match(/\w+/g) ?? [] };
+}
+
+/** Inserts a field so that the script still runs: with its owner, and with a plus sign after another value. @param {string} name */
+function insertField(name) {
+  const { name: within, parameters } = functionAtCaret();
+  const owner = within === 'node_score' ? (parameters[1] ?? 'node') : (parameters[0] ?? 'job');
+  const before = field.value.slice(0, field.selectionStart);
+  const hasOwner = /[a-z_]\.$/i.test(before);
+  const followsValue = within !== 'schedule' && /[\w)] *$/.test(before) && !/\b(if|in|return|while) *$/.test(before);
+  const plus = before.endsWith(' ') ? '+ ' : ' + ';
+  edit(field.selectionStart, field.selectionEnd, hasOwner ? name : `${followsValue ? plus : ''}${owner}.${name}`);
 }
 
 /** Carries out what the action bar's controls have asked for. @param {View} next @param {View} before */

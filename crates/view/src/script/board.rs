@@ -18,7 +18,6 @@ const STARTER: usize = 1;
 /// The challenge outside a lab.
 static OPEN_CHALLENGE: LazyLock<Challenge> = LazyLock::new(|| {
     let hints = [
-        "Starting short jobs first lowers the mean wait, and so does the Backfill switch.",
         "To protect long jobs, let the priority grow with `job.pending_minutes`.",
         "Make it grow faster as a job waits. Try `job.pending_minutes * job.pending_minutes / 10 - job.limit_minutes`.",
     ];
