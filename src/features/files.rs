@@ -142,9 +142,13 @@ fn update(
         files.preview = Some((Arc::new(preview), cluster));
         commands.navigate(Navigate::ClearFocus);
     }
+    let progress = imports.progress().map(|(share, label)| (share, label.to_owned()));
+    // A file's card changes its size once the file has been read, so the earlier cards stand in until then.
+    let earlier = progress.as_ref().map(|_| files.scene.as_ref().map(|scene| Arc::clone(&scene.list)));
     let scene = list.map(|list| FilesScene {
-        list,
-        progress: imports.progress().map(|(share, label)| (share, label.to_owned())),
+        list: earlier.map_or(list, Option::unwrap_or_default),
+        awaits_preview: progress.is_some() || files.reading.is_under_way(),
+        progress,
         preview: files.preview.as_ref().map(|(preview, _)| Arc::clone(preview)),
     });
     if files.scene != scene {

@@ -112,3 +112,24 @@ test('a snapshot comes back from the worker and opens paused at its moment', asy
   await visited.until('the same world in the worker', (state) => state.baseline && state.baseline.with.digest === state.digest);
   assertNoErrors(visited);
 });
+
+test('the cards hold still while the sample loads', async (t) => {
+  const visited = await visitReady(t);
+  await visited.act({ show_page: 'files' });
+  await visited.page.evaluate(() => {
+    /** @type {Set<string>} */
+    const places = new Set();
+    Object.assign(window, { places });
+    new MutationObserver(() => {
+      for (const card of document.querySelectorAll('.cards > .tile:has(.head)')) {
+        const { top, height } = card.getBoundingClientRect();
+        places.add(`${card.querySelector('h3')?.textContent} ${Math.round(top)} ${Math.round(height)}`);
+      }
+    }).observe(document.body, { subtree: true, childList: true });
+  });
+  await visited.press('Try a sample history');
+  await visited.untilText(/Submitted Jan 5 to Jan 12/);
+  await visited.untilCaption(/^This sample is one week on a made-up cluster/);
+  const places = await visited.page.evaluate(() => [...Object(window).places]);
+  assert.equal(places.length, 2, places.join(', '));
+});

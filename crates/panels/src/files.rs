@@ -1,7 +1,7 @@
 //! Your files: a card for each file, beside the cluster that they describe. `web/scene-panels.css` styles it.
 
 use egui::{Context, Frame, Rect};
-use switchyard_actions::intent::{ImportIntent, Intent, NowIntent};
+use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent, NowIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{counted, grouped};
 use switchyard_engine::import::SizeQuestion;
@@ -27,7 +27,7 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
     let list = &files.list;
     let problems =
         list.problems.iter().map(|problem| text("p.tile.padded.error", problem).set("role", "alert"));
-    if list.rows.is_empty() {
+    if list.rows.is_empty() && files.progress.is_none() {
         return block(ctx, "files", *free, group("div.invitation", problems).with(invitation(ctx)));
     }
     let size = free.size();
@@ -35,7 +35,7 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
     let mut room = *free;
     if is_beside {
         room = take_left(free, (0.37 * size.x).clamp(350.0, 600.0).round());
-    } else if files.preview.is_some() {
+    } else if files.preview.is_some() || files.awaits_preview {
         // A tall phone has room for two rows of racks.
         let share = if size.y >= 560.0 { 0.39 } else { 0.48 };
         room = take_bottom(free, (share * size.y).round());
@@ -51,8 +51,7 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
         text("button.quiet", "Drop or choose more files").sends(&Intent::OpenFilePicker),
         button("Add a folder", ImportIntent::PickFolder),
     ];
-    let cards = group("div.cards", progress)
-        .with(problems)
+    let cards = group("div.cards", problems)
         .with(
             list.offers
                 .first()
@@ -61,9 +60,12 @@ pub(crate) fn files_ui(ctx: &Context, files: &FilesScene, free: &mut Rect, out: 
         )
         .with(refused.into_iter().chain(others).map(|row| card(ctx, files, row)))
         .with(list.size.map(|question| real_size(ctx, &question, out)))
-        .with([group("div.drop", more)
-            .with((list.rows.len() > 1).then(|| button("Remove all", ImportIntent::Clear)))
-            .set("data-key", "/drop")]);
+        .with((!list.rows.is_empty()).then(|| {
+            group("div.drop", more)
+                .with((list.rows.len() > 1).then(|| button("Remove all", ImportIntent::Clear)))
+                .set("data-key", "/drop")
+        }))
+        .with(progress);
     block(ctx, "files", room, cards);
 }
 
@@ -156,11 +158,24 @@ fn card(ctx: &Context, files: &FilesScene, row: &FileRow) -> Element {
 
     let trace = list.trace.as_ref().filter(|trace| *trace.name == *name);
     let arrivals = trace.and(preview).and_then(|preview| preview.arrivals.as_ref());
-    let facts = preview.filter(|_| list.configuration.as_deref() == Some(name)).map(|preview| &preview.facts);
+    let is_configuration = list.configuration.as_deref() == Some(name);
+    let facts = preview.filter(|_| is_configuration).map(|preview| &preview.facts);
+    let has_room_kept = preview.is_none() && files.awaits_preview;
     let mut body = match (arrivals, facts) {
         (Some(arrivals), _) => arrivals_chart(arrivals),
         (_, Some(facts)) => {
             vec![group("dl", facts.iter().flat_map(|(name, value)| [text("dt", *name), text("dd", value)]))]
+        }
+        // These have the size of what will replace them, so that the cards below hold still.
+        _ if has_room_kept
+            && trace.is_some()
+            && list.offers.first().is_some_and(|offer| offer.choice != FleetChoice::Now) =>
+        {
+            let blank = Arrivals { jobs: 0, period: String::new(), bars: vec![("-".to_owned(), 1); 2] };
+            arrivals_chart(&blank).into_iter().map(|part| part.set("data-blank", "")).collect()
+        }
+        _ if has_room_kept && is_configuration => {
+            vec![group("dl", (0..3).flat_map(|_| [text("dt", "-"), text("dd", "-")])).set("data-blank", "")]
         }
         _ => vec![text(if row.standing == Standing::Refused { "p.error" } else { "p.muted" }, &row.role)],
     };

@@ -16,6 +16,8 @@ pub struct FilesScene {
     /// The fraction that has been read and a label, while files are loading.
     pub progress: Option<(f32, String)>,
     pub preview: Option<Arc<Preview>>,
+    /// Whether a preview is on its way, so that the page keeps room for it.
+    pub awaits_preview: bool,
 }
 
 /// An item of "Other ways to run".
@@ -40,7 +42,7 @@ impl FilesScene {
         let list = &self.list;
         let refused = list.rows.iter().filter(|row| row.standing == Standing::Refused).count();
         let (title, body) = match list.offers.first().map(|offer| offer.choice) {
-            _ if self.progress.is_some() => ("Reading your files…", ""),
+            _ if self.progress.is_some() => ("Reading your files…", "They never leave this browser."),
             _ if list.rows.is_empty() => (
                 "Simulate your own cluster.",
                 "Drop your job history or a snapshot of your queue, or try a sample.",
@@ -49,9 +51,14 @@ impl FilesScene {
                 "Your snapshot is ready for a forecast.",
                 "You'll see when each pending job is likely to start.",
             ),
-            Some(_) if let Some(sample) = list.trace.as_ref().filter(|trace| trace.is_sample) => {
-                (if sample.days == 7 { "This sample is one week on a made-up cluster." } else { "This sample comes from a made-up cluster." }, "Replay it to see how the accuracy check works.")
-            }
+            Some(_) if let Some(sample) = list.trace.as_ref().filter(|trace| trace.is_sample) => (
+                if sample.days == 7 {
+                    "This sample is one week on a made-up cluster."
+                } else {
+                    "This sample comes from a made-up cluster."
+                },
+                "Replay it to see how the accuracy check works.",
+            ),
             Some(_) if list.has_waits => (
                 "Your job history is ready to replay.",
                 "First, you'll see how close the simulated waits come to the real ones.",
