@@ -80,31 +80,24 @@ impl Follow {
             spelled(started.unwrap_or(world.now()).since(submit).as_secs_f64()),
         );
         let needs = format!("It needs {} for up to {}.", shape(&spec.shape), span(spec.limit));
-        // The title is read aloud whenever it changes, so the numbers that count up are in the supporting line.
+        // The caption holds still, so the numbers that count up are in the label.
         let stops = own.iter().filter(|attempt| attempt.lost.is_some()).count() as u64;
         let (title, body, label) = if stops > 0 {
-            let ran = own
-                .iter()
-                .map(|attempt| attempt.until.unwrap_or(world.now()).since(attempt.from).as_secs_f64());
-            let wait = spelled(world.now().since(submit).as_secs_f64() - ran.sum::<f64>());
             (
                 format!("Job {name} takes turns with other jobs."),
-                format!(
-                    "{needs} It has been stopped {}, and has waited {wait} in all.",
-                    counted(stops, "time")
-                ),
+                needs,
                 format!("Job {name}: stopped {}", counted(stops, "time")),
             )
         } else if started.is_some() {
             (
-                format!("Job {name} started after {wait}. It was passed by {passed}."),
-                needs,
+                format!("Job {name} started after {wait}."),
+                format!("It was passed by {passed}."),
                 format!("Job {name} started"),
             )
         } else {
             (
                 format!("Job {name} is pending under your scheduler."),
-                format!("{needs} It has waited {wait}."),
+                needs,
                 format!("Job {name}: passed by {passed}"),
             )
         };

@@ -272,7 +272,7 @@ fn a_followed_job_starts_when_it_did_in_the_replay() {
     assert_eq!(world.cluster_state().job(JobId(2)).unwrap().started_at, follow.longest.start);
     assert_eq!(
         follow.caption(&world).unwrap().title,
-        "Job 2 started after 1.1 hours. It was passed by 1 later job."
+        "Job 2 started after 1.1 hours."
     );
 }
 
