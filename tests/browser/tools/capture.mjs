@@ -76,7 +76,7 @@ const PICTURES = {
   },
   'compare.webp': async (visited) => {
     await openLink(visited, 'v=1&scene=compare&t=185min&paused=1');
-    await visited.untilText(/Waits are shorter/);
+    await visited.untilText(/these jobs wait/);
   },
   'forecast.webp': async (visited) => {
     await visited.key('9');
