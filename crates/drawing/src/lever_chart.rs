@@ -86,7 +86,7 @@ impl LeverChart {
         let name_x = area.take_left(widest + if is_wide { 32.0 } else { 10.0 }).left;
         let has_notes = self.is_playable || self.rows.iter().any(|row| !row.note.is_empty());
         let notes = area.take_right(if has_notes && area.width >= 380.0 { 136.0 } else { 0.0 });
-        let effect_x = area.take_right(if is_wide { 84.0 } else { 56.0 }).right();
+        let effect_x = area.take_right(if is_wide { 84.0 } else { 62.0 }).right();
         let (plot, ends) = self.draw_axis(canvas, area, footer);
         self.draw_header(canvas, header, plot.x(0.0), notes);
 

@@ -131,7 +131,10 @@ fn the_headline_asks_and_then_gives_the_finished_result() {
     let [(question, frames), (answer, _)] = &titles[..] else { panic!("{titles:?}") };
     assert!(question == "Which side waits less?" && *frames >= 43, "{titles:?}");
     assert_eq!(answer, "With backfill, these jobs wait 20 min on average, not 100 min.");
-    assert_eq!(visit.notes(), labels);
+    visit.press(Intent::SetSpeed(300.0));
+    for _ in 0..200 {
+        assert_eq!((&visit.wait(1)[0].0, &visit.notes()), (answer, &labels));
+    }
 
     // The replays leave out faults, so their result no longer describes the run.
     visit.settle(Intent::KillNode);

@@ -64,7 +64,7 @@ pub static ALL: [Example; 5] = [
         name: "slurm-lab",
         title: "slurm-scheduler-lab's run",
         question: "Does backfill help CPU jobs?",
-        credit: "Jobs, cluster and scheduler from the published run of slurm-scheduler-lab, by Zhanyl-tech.",
+        credit: "Jobs and cluster from slurm-scheduler-lab, by Zhanyl-tech.",
         recipe: ("seed-lab-v01", 300, 5),
         fleet: "seed-lab",
         policy: "seed-lab-v01",
