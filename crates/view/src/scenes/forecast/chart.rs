@@ -85,7 +85,7 @@ impl StartChart {
                     name: format!("Job {}", live.label(blocker.job)),
                     detail: count(u64::from(blocker.nodes), "node"),
                     times: [blocker.start.max(live.initial.at), blocker.end, limit],
-                    latest: "Time limit is later".to_owned(),
+                    latest: live.time(limit),
                     middle: "Could end",
                     color: Some(accounts.color_of(spec)),
                 })
@@ -254,7 +254,8 @@ impl TimeAxis<'_> {
                 "end",
                 Label::end(likely - 9.0, y).size(TEXT).bold(lane.middle, Color::OnAccount(color)).within(bar),
             );
-            let limit = if to < self.plot.right() - 0.5 { "Time limit" } else { &lane.latest };
+            let is_cut_off = lane.times[2].since(self.live.initial.at).as_secs_f64() > self.secs + 60.0;
+            let limit = if is_cut_off { "Time limit is later" } else { "Time limit" };
             canvas.label("limit", Label::end(to - 9.0, y).size(TEXT).plain(limit, Color::Muted).within(rest));
             return;
         }
