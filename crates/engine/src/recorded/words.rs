@@ -129,11 +129,11 @@ impl Check {
         }
     }
 
-    /// The sentence that `rate` makes of the recorded mean wait and the name of the fit. A sample gets its headline instead.
+    /// The sentence that `rate` makes of the recorded mean wait and the name of the fit. A sample gets a caveat instead.
     pub fn rated(&self, rate: impl FnOnce(&str, &str) -> String) -> String {
         match self.rating() {
             Some(fit) => rate(&rounded(self.overall.recorded_s), fit.name()),
-            None => self.headline(),
+            None => "Switchyard generated this sample, so it can't show how accurate a replay is.".to_owned(),
         }
     }
 
@@ -251,6 +251,9 @@ impl Check {
 
     /// A summary of the fit over time, such as `31 of 48 weeks are within 20%`.
     pub fn periods_matched(&self) -> String {
+        if self.is_sample {
+            return "Switchyard generated both lines".to_owned();
+        }
         let (period, rows) = self.timeline();
         let matched = rows.iter().filter(|row| row.matches()).count();
         let verb = if matched == 1 || rows.len() == 1 { "is" } else { "are" };

@@ -116,7 +116,8 @@ fn differences_in_fit() -> Option<String> {
     let saved = Saved::of("compare-fit", &source, &[CompareIntent::Workloads(30), CompareIntent::Run]);
     assert!(saved.shell("").contains("The waits match"));
     let headline = &saved.finished.results.headline;
-    (!headline.contains("The waits match")).then(|| format!("the fit of 30 parts in the page: {headline}"))
+    (!headline.contains("Switchyard generated this sample"))
+        .then(|| format!("the fit of 30 parts in the page: {headline}"))
 }
 
 #[test]
