@@ -76,7 +76,7 @@ impl SceneModel for Forecast {
             chart: StartChart::of(forecast, live, run.colors.accounts()),
             highlight,
             reservation_note: words::reservation_note(forecast, live, run.time.history().start()),
-            partitions: PartitionSpan::all(world),
+            partitions: PartitionSpan::all(world, world.now() == live.initial.at),
         };
         let items = [
             ("Open your own snapshot", Intent::ShowPage(Some(FullPage::Files))),

@@ -1,4 +1,4 @@
-//! Says which racks belong to each Slurm partition, and how many of its nodes are idle.
+//! Says which racks belong to each Slurm partition, and how many of its nodes are idle in the snapshot.
 
 use switchyard_actions::thing::RACKS_IN_FIRST_ROW;
 use switchyard_format::count;
@@ -15,7 +15,8 @@ pub struct PartitionSpan {
 
 impl PartitionSpan {
     /// The partitions that consist of adjacent, whole racks in a small cluster. Of two that overlap, the first is kept.
-    pub(super) fn all(world: &World) -> Vec<PartitionSpan> {
+    /// Once the scene plays, the labels leave out the idle nodes, whose number changes too fast to read.
+    pub(super) fn all(world: &World, is_at_snapshot: bool) -> Vec<PartitionSpan> {
         let (racks, mut spans) = (world.fleet().racks(), Vec::<PartitionSpan>::new());
         if racks.len() > RACKS_IN_FIRST_ROW {
             return spans;
@@ -40,13 +41,13 @@ impl PartitionSpan {
                     0 => "no idle nodes".to_owned(),
                     idle => count(idle as u64, "idle node"),
                 };
-                spans.push(PartitionSpan {
-                    racks: [first.id, last.id],
-                    labels: [
-                        format!("Partition {} has {idle}", partition.name),
-                        format!("{}: {idle}", partition.name),
-                    ],
-                });
+                let name = &partition.name;
+                let labels = if is_at_snapshot {
+                    [format!("Partition {name} has {idle}"), format!("{name}: {idle}")]
+                } else {
+                    [format!("Partition {name}"), name.to_string()]
+                };
+                spans.push(PartitionSpan { racks: [first.id, last.id], labels });
             }
         }
         spans
