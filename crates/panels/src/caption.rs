@@ -7,12 +7,16 @@ use switchyard_view::embed::Controls;
 
 use crate::control::SMALLEST_TEXT;
 use crate::header::HeaderPlaces;
-use crate::html::{self, group, text};
+use crate::html::{self, Element, Menu, group, text};
+use crate::icons::Icon;
 use crate::page::PageView;
 use crate::panel_layout::{LayoutKind, PanelLayout};
 use crate::widgets::strong_font;
 
 const LAB_LINK: &str = "Try the lab";
+const ABOUT: &str = "About this model";
+/// The width of the button that opens that note.
+const ABOUT_WIDTH: f32 = 32.0;
 
 /// Where the parts of a caption may go.
 #[derive(Clone, Copy)]
@@ -45,6 +49,20 @@ fn offers_zoom_out(view: &PageView) -> bool {
     view.options.controls == Controls::Minimal
         && !is_covered
         && (view.location.open_node().is_some() || is_close_up && view.lab.is_none())
+}
+
+/// The note belongs to the scene's story, so it makes way for a lab, a selection or a reply.
+fn has_about(view: &PageView, caption: &Caption) -> bool {
+    !view.scene.about.is_empty()
+        && view.options.controls != Controls::None
+        && view.lab.is_none()
+        && !caption.topic.is_requested()
+}
+
+fn about_button(ctx: &Context, about: &str, band: Rect) -> Element {
+    let button = group("button.about", [Icon::Info.html()]).set("aria-label", ABOUT).set("title", ABOUT);
+    let card = Menu { name: ABOUT, width: 420.0, items: &mut || vec![text("h3", ABOUT), text("p", about)] };
+    card.card_opened_by(ctx, button, band.with_min_x(band.center().x - 210.0))
 }
 
 pub(crate) fn caption_room(ctx: &Context, view: &PageView, band: Rect, layout: &PanelLayout) -> CaptionRoom {
@@ -82,13 +100,18 @@ pub(crate) fn caption_height(ctx: &Context, view: &PageView, caption: &Caption) 
     let (width, font) = (page.width() - 40.0, FontId::proportional(SMALLEST_TEXT));
     let has_link = caption.lab.is_some() && view.options.controls == Controls::Full;
     let buttons = caption.offers.len() + usize::from(offers_zoom_out(view));
+    let about = if has_about(view, caption) { ABOUT_WIDTH } else { 0.0 };
     let body = if !is_stacked(kind, page.width()) {
-        let taken = 120.0 * (buttons + usize::from(has_link)) as f32;
+        let taken = 120.0 * (buttons + usize::from(has_link)) as f32 + about;
         17.5 * lines(&caption.body, font, (width - taken).max(0.4 * width))
     } else if buttons > 0 {
-        17.5 * lines(&caption.body, font, width) + button_height(kind) + 5.0
+        17.5 * lines(&caption.body, font, width - about) + button_height(kind) + 5.0
     } else {
-        17.5 * lines(&format!("{} {}", caption.body, if has_link { LAB_LINK } else { "" }), font, width)
+        17.5 * lines(
+            &format!("{} {}", caption.body, if has_link { LAB_LINK } else { "" }),
+            font,
+            width - about,
+        )
     };
     let margins = if view.options.controls == Controls::Full { 6.0 } else { 14.0 };
     let needed = 22.0 * lines(&caption.title, strong_font(18.0), width) + body + margins;
@@ -122,7 +145,8 @@ pub(crate) fn caption_ui(
     }));
     let heading = text("h2", &caption.title).set_some("data-goal-met", caption.goal_met);
     let title = group("div.title", (!caption.title.is_empty()).then_some(heading));
-    let body = group("div.body", [text("p", &caption.body), offers]);
+    let about = has_about(view, caption).then(|| about_button(ui.ctx(), &view.scene.about, room.rect));
+    let body = group("div.body", [text("p", &caption.body), offers]).with(about);
     let mut content =
         group(if room.is_stacked { "div.caption.stacked" } else { "div.caption" }, [title, body]);
     for (name, length) in [

@@ -40,6 +40,7 @@ pub(crate) enum Icon {
     Key,
     /// A chart line that breaks off.
     NoData,
+    Info,
 }
 
 /// Draws a 14 px icon inline with text.
@@ -171,6 +172,7 @@ const fn icon_parts(icon: Icon) -> &'static [Part] {
         ],
         Icon::Close => &[Line(&[(0.15, 0.15), (0.85, 0.85)]), Line(&[(0.85, 0.15), (0.15, 0.85)])],
         Icon::Ring => &[Ring(0.5, 0.35)],
+        Icon::Info => &[Ring(0.5, 0.5), Dot(0.28, 0.07), Line(&[(0.5, 0.48), (0.5, 0.74)])],
         Icon::Dot => &[Dot(0.5, 0.39)],
         Icon::Ranking => &[
             Line(&[(0.05, 0.18), (0.95, 0.18)]),

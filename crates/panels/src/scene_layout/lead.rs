@@ -1,6 +1,6 @@
 //! A scene's leading number and its prediction, in the column beside the scene or in the strip.
 
-use egui::{Color32, FontId, Rect, Sense, Stroke, Ui, Vec2, vec2};
+use egui::{Color32, Context, FontId, Rect, Sense, Stroke, Ui, Vec2, vec2};
 use switchyard_view::legend::LegendView;
 use switchyard_view::metrics::{Metric, Sparkline};
 use switchyard_view::scenes::{Lead, LeadOfPair, StripChart};
@@ -8,7 +8,7 @@ use switchyard_view::scenes::{Lead, LeadOfPair, StripChart};
 use super::paragraphs::Paragraphs;
 use crate::access::Accessible;
 use crate::changes;
-use crate::control::{Control, Look, take_bottom, take_left, take_top};
+use crate::control::{Control, Look, take_bottom, take_left, take_top, text_size};
 use crate::drawing::{self, paint_legend};
 use crate::html::{Cells, Element, group, text, unseen};
 use crate::metric_charts::paint_sparkline;
@@ -25,12 +25,29 @@ const PART_HEIGHT: f32 = 22.0;
 /// The room that a prediction gets before the parts and the chart get theirs.
 const PREDICTION_HEIGHT: f32 = 62.0;
 
-pub(super) const fn row_height(lead: &Lead) -> f32 {
-    if lead.pair.is_some() { 56.0 } else { ROW_HEIGHT }
+pub(super) fn row_height(ctx: &Context, lead: &Lead, width: f32) -> f32 {
+    footnote_height(ctx, lead, width) + if lead.pair.is_some() { 56.0 } else { ROW_HEIGHT }
 }
 
-/// The number on the left, and the chart or the prediction on the right.
+fn footnote_height(ctx: &Context, lead: &Lead, width: f32) -> f32 {
+    if lead.footnote.is_empty() {
+        return 0.0;
+    }
+    text_size(ctx, lead.footnote, FontId::proportional(14.0), width).y + 6.0
+}
+
+/// Adds the footnote at the top of `rest`, and takes that room.
+fn add_footnote(cells: &mut Cells<'_>, lead: &Lead, rest: &mut Rect) {
+    let place = take_top(rest, footnote_height(cells.ui.ctx(), lead, rest.width()));
+    if place.is_positive() {
+        cells.add(place, text("p.muted.footnote", lead.footnote).set("data-key", "footnote"));
+    }
+}
+
+/// The number on the left, the chart or the prediction on the right, and the footnote below them.
 pub(super) fn add_row(cells: &mut Cells<'_>, lead: &Lead, mut row: Rect, is_interactive: bool) {
+    let height = footnote_height(cells.ui.ctx(), lead, row.width());
+    add_footnote(cells, lead, &mut take_bottom(&mut row, height));
     let width = (0.36 * row.width()).clamp(if lead.pair.is_some() { 160.0 } else { 144.0 }, 260.0);
     let mut numbers = take_left(&mut row, width).with_max_x(row.left() - 12.0);
     if let Some(second) = &lead.second {
@@ -88,6 +105,7 @@ fn add_column(cells: &mut Cells<'_>, view: &PageView, lead: &Lead) {
     for number in [&lead.number].into_iter().chain(&lead.second) {
         rest.min.y = add_cost(cells, number, rest, size) + gap;
     }
+    add_footnote(cells, lead, &mut rest);
     if let Some(table) = &view.scene.table {
         if is_large {
             lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
@@ -108,11 +126,8 @@ fn add_column(cells: &mut Cells<'_>, view: &PageView, lead: &Lead) {
     }
     let mut paragraphs = Paragraphs::new(ui, rest);
     paragraphs.add_advice(lead, if is_large { 15.0 } else { 14.0 }, true);
-    if is_large {
-        paragraphs.add(text("p.muted", lead.footnote), FontId::proportional(14.0), 6.0);
-        if paragraphs.rest.height() >= LAB_HEIGHT {
-            lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
-        }
+    if is_large && paragraphs.rest.height() >= LAB_HEIGHT {
+        lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
     }
     paragraphs.place(cells, rest.bottom());
 }
@@ -133,6 +148,7 @@ fn add_pair_column(
         rest,
         if is_large { 46.0 } else { 24.0 },
     ) + 6.0;
+    add_footnote(cells, lead, &mut rest);
     if let Some(chart) = &lead.chart {
         add_chart(cells, &**chart, take_top(&mut rest, if is_large { 96.0 } else { 82.0 }));
     }

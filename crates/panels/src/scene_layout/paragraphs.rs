@@ -32,20 +32,21 @@ impl<'a> Paragraphs<'a> {
         fits
     }
 
-    /// Adds the prediction, or else the explanation of the number. Clicking a prediction takes its advice.
+    /// Adds the prediction, and then the explanation of the number. Clicking a prediction takes its advice.
     pub(super) fn add_advice(&mut self, lead: &Lead, size: f32, is_interactive: bool) {
-        let Some(prediction) = &lead.prediction else {
-            self.add(text("p", &lead.explanation), FontId::proportional(size), 0.0);
-            return;
-        };
-        let advice = if is_interactive {
-            text("button.predicts", &prediction.text).sends_explained(&prediction.intent, "Make this change")
-        } else {
-            text("p.predicts", &prediction.text)
-        };
-        if self.add(advice, medium_font(size), 0.0) {
-            self.add(text("p.muted", &prediction.drawback), FontId::proportional(14.0), 0.0);
+        if let Some(prediction) = &lead.prediction {
+            let advice = if is_interactive {
+                text("button.predicts", &prediction.text)
+                    .sends_explained(&prediction.intent, "Make this change")
+            } else {
+                text("p.predicts", &prediction.text)
+            };
+            if self.add(advice, medium_font(size), 0.0) {
+                self.add(text("p.muted", &prediction.drawback), FontId::proportional(14.0), 0.0);
+            }
         }
+        let gap = if self.elements.is_empty() { 0.0 } else { 6.0 };
+        self.add(text("p", &lead.explanation), FontId::proportional(size), gap);
     }
 
     /// The cell reaches down to `bottom`, and scrolls if a translation needs more.

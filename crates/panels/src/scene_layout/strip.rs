@@ -64,7 +64,10 @@ pub(crate) fn strip_area(
         view.scene.lead.as_ref().filter(|_| {
             room.has_lead && strip.is_some() && free.height() - extra >= LOWEST_SCENE + ROW_HEIGHT
         });
-    extra += lead.map_or(0.0, row_height);
+    // This allows for the widest padding, because the chart's height decides which one the card gets.
+    let inner_width = free.width() - 2.0 * margin - if margin > 8.0 { 36.0 } else { 20.0 };
+    let lead_height = lead.map_or(0.0, |lead| row_height(ctx, lead, inner_width));
+    extra += lead_height;
     let share = if extra > ROW_HEIGHT { 0.25 } else { 0.36 };
     let chart = strip.map_or(backfill_gap::HEIGHT, |strip| {
         let offered = strip.height.min(share * (free.height() - extra)).max(92.0);
@@ -83,7 +86,7 @@ pub(crate) fn strip_area(
             card.shrink2(if margin > 8.0 && chart > 120.0 { vec2(18.0, 10.0) } else { vec2(10.0, 6.0) });
         let mut cells = Cells::new(ui);
         if let Some(lead) = lead {
-            add_row(&mut cells, lead, take_top(&mut rest, row_height(lead)), room.is_interactive);
+            add_row(&mut cells, lead, take_top(&mut rest, lead_height), room.is_interactive);
         }
         if !steppers.is_empty() {
             add_steppers(&mut cells, steppers, &mut rest, is_narrow);

@@ -1,8 +1,10 @@
 //! The ordinary cluster: the four actions, and the load.
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::kubernetes;
 use switchyard_actions::switch::{SwitchView, UsualLoad};
-use switchyard_sim::{Command, ExtendedCommand};
+use switchyard_actions::words::span;
+use switchyard_sim::{Command, ExtendedCommand, World};
 
 use super::{Button, Choice, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;
@@ -28,8 +30,23 @@ impl SceneModel for Cluster {
         if (world.submitted() as usize) < world.jobs().len() {
             controls.push(SceneControl::Slider(load(run)));
         }
-        SceneView { controls, ..SceneView::default() }
+        SceneView { controls, about: about(world), ..SceneView::default() }
     }
+}
+
+fn about(world: &World) -> String {
+    let lease = span(world.timing().lease());
+    let (elections, leases) = if kubernetes::is_in_force(world) {
+        (
+            "Kubernetes stores its state in etcd, which uses Raft too.",
+            "In Kubernetes, such a node keeps running its pods.",
+        )
+    } else {
+        ("Slurm, the scheduler we model, uses a backup controller instead.", "Slurm has no leases.")
+    };
+    format!(
+        "These replicas elect a leader with the Raft algorithm. {elections} Here, a node that loses contact for {lease} (its lease) stops its own jobs. {leases}"
+    )
 }
 
 fn load(run: Run<'_>) -> Choice {

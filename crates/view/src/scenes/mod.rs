@@ -54,6 +54,8 @@ pub struct SceneView {
     pub name: Option<&'static str>,
     /// Replaces the caption that the situation would have. Its focus directs the camera.
     pub caption: Option<Caption>,
+    /// Its "About this model" note, with the caveats that don't change how far a result can be trusted. It may be empty.
+    pub about: String,
     /// Fixes what the camera shows, which otherwise follows the caption and the selection.
     pub staging: Option<Staging>,
     /// Set if the scene covers the cluster, whose metrics, tools and Details then don't apply.
@@ -120,14 +122,14 @@ pub struct Lead {
     pub second: Option<Cost>,
     /// How the number depends on the scene's main control.
     pub chart: Option<Arc<dyn StripChart>>,
-    /// Why the number is what it is. It is shown if there is no prediction, and may be empty.
+    /// Why the number is what it is. It gets the room that the prediction leaves, and may be empty.
     pub explanation: String,
     /// A row of dots: how many are filled, and how many there are.
     pub dots: Option<(u64, u64)>,
     /// What the number is made of, each with its name and value.
     pub parts: Vec<(Swatch, &'static str, String)>,
     pub prediction: Option<Prediction>,
-    /// Small print, such as the scene's assumptions.
+    /// An assumption that limits how far the number can be trusted. It stays beside the number in every layout.
     pub footnote: &'static str,
     pub lab: LabLink,
     /// Set if the number compares two sides. The live metrics describe only one, so they make way.
