@@ -89,7 +89,6 @@ pub(super) fn update_scene(
         lab: labs.view(),
         hides_scheduler: observed.scene.hides_scheduler,
         has_details: page.details().is_some(),
-        is_operating: page.details() == Some(Tab::Terminal),
         chain: observed.scene.chain,
         topic: captions.shown().topic,
         // A hero looks the same at every size, so that one still picture matches it.

@@ -52,6 +52,8 @@ pub struct SceneState {
     pub committed: u64,
     /// Whether the blocks are GPUs rather than CPUs.
     pub has_gpus: bool,
+    /// Set if every node has GPUs, and the same number of them.
+    pub gpus_per_node: Option<u32>,
     /// Whether Kubernetes runs the cluster.
     pub is_kubernetes: bool,
     /// Racks whose leaf switch doesn't work.

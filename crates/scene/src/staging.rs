@@ -49,6 +49,8 @@ pub struct Staging {
     pub shows_pre_votes: bool,
     /// Whether to mark the nodes that the first job waits for, even if the policy doesn't reserve them.
     pub shows_gap: bool,
+    /// Whether reserved nodes have no outlines, because nothing on the page says what those would mean.
+    pub hides_reservation: bool,
     pub pinned_job: Option<JobId>,
     pub spotlight: Option<JobId>,
     /// Whether the jobs on reserved nodes share the spotlight.

@@ -7,13 +7,14 @@ use switchyard_actions::daemons::daemon_name;
 use switchyard_actions::fault_display;
 use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::mark::Mark;
+use switchyard_actions::operations::Failure;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::resolve::{has_power, nodes_of, repairs};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, node_name, rack_name};
 use switchyard_actions::your_job;
 use switchyard_sim::faults::Phase;
-use switchyard_sim::operations::Mode;
+use switchyard_sim::operations::{Daemon, Mode};
 use switchyard_sim::{Command, DecodedCommand, ExtendedCommand, Intervention, JobState, Order, World};
 
 use crate::captions::Offer;
@@ -255,6 +256,10 @@ fn request(world: &World, command: &Command) -> Option<Effect> {
                 .any(|kept| kept.name == new.name && kept.end > world.now()) =>
         {
             ("Nodes reserved".to_owned(), "Delete", Intent::Do(Command::DeleteReservation(new.name.clone())))
+        }
+        // Losing the metrics sets up the reaper too, and that is one change.
+        Command::SetDaemon { daemon: Daemon::Reaper, .. } if Failure::Metrics.is_active(world) => {
+            return None;
         }
         &Command::SetDaemon { daemon, .. } if world.operations().mode(daemon) != Mode::Off => (
             format!("{} on", capitalised(daemon_name(daemon))),

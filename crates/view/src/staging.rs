@@ -22,8 +22,6 @@ pub struct Attention<'a> {
     pub things: &'a [Thing],
     pub lab: Option<&'a LabView>,
     pub has_details: bool,
-    /// Whether the terminal is open, so that storage, accounting and the cables matter.
-    pub is_operating: bool,
     pub topic: Topic,
     /// Whether the queue and the replicas appear only when they are the subject.
     pub hides_scheduler: bool,
@@ -79,9 +77,9 @@ impl Attention<'_> {
             is_about_racks || lab.is_some_and(|lab| lab.diagram.is_some() || lab.hidden.contains(&part))
         };
         let has_columns = focus.shot == Shot::Logs || focus.shot == Shot::ControlPlane && is_narrow;
-        let shows_all = (self.is_operating || has_details && lab.is_some())
+        let shows_all = has_details
             && !has_columns
-            && lab.is_none_or(|lab| lab.hidden.is_empty() && lab.diagram.is_none());
+            && lab.is_some_and(|lab| lab.hidden.is_empty() && lab.diagram.is_none());
         Staging {
             formation: if self.shows_log && focus.shot == Shot::ControlPlane {
                 Formation::Ring
@@ -123,6 +121,12 @@ impl Attention<'_> {
             shows_cables: shows_all || is_about(|thing| matches!(thing, Thing::Spine(_) | Thing::Leaf(_))),
             shows_pre_votes: has_details || lab.is_some(),
             shows_gap: focus.shows_gap,
+            hides_reservation: !(has_details
+                || lab.is_some()
+                || focus.shows_gap
+                || focus.pinned_job.is_some()
+                || self.topic.is_requested()
+                || matches!(self.topic, Topic::Requeued | Topic::Racks(_) | Topic::Script)),
             pinned_job: focus.pinned_job,
             spotlight: focus.spotlight.filter(|_| focus.shows_gap || focus.pinned_job.is_some()),
             is_close_up: matches!(focus.shot, Shot::Close(_)),

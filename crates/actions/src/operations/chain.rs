@@ -73,25 +73,62 @@ pub struct Chain {
     pub queued_records: usize,
     /// Whether a stall has gone as far as it can, which is the accounting daemon.
     pub is_stalled: bool,
+    /// Whether it shows several failures at once. Each then keeps only the services that matter most, side by side.
+    pub is_combined: bool,
     pub nodes_have_old_key: bool,
     /// The healthy jobs that the reaper has canceled, with those of their nodes that are still drained.
     pub canceled: Vec<(JobId, Vec<NodeId>)>,
 }
 
 impl Chain {
-    /// The services that this failure involves. It is empty during an unsolved incident, whose cause it would show.
+    /// The services that this failure involves, and those of any other that is active. It is empty during an unsolved incident, whose cause it would show.
     pub fn of(world: &World, failure: Failure) -> Self {
         if world.has_hidden_faults() {
             return Chain::default();
         }
         let mut chain = Chain { nodes_have_old_key: Failure::Key.is_active(world), ..Chain::default() };
-        match failure {
-            Failure::Storage | Failure::StateDirectory => chain.add_accounting(world),
-            Failure::Key => chain.add_script(world),
-            Failure::Metrics => chain.add_reaper(world),
+        // Every chain ends with the state directory.
+        let own = if failure == Failure::StateDirectory { None } else { Some(failure) };
+        let mut shown = vec![Failure::Storage, Failure::Key, Failure::Metrics];
+        shown.retain(|one| own == Some(*one) || one.is_active(world));
+        chain.is_combined = shown.len() > 1;
+        if shown.is_empty() {
+            shown.push(Failure::Storage);
+        }
+        for failure in shown {
+            match failure {
+                Failure::Storage | Failure::StateDirectory => chain.add_accounting(world),
+                Failure::Key => chain.add_script(world),
+                Failure::Metrics => chain.add_reaper(world),
+            }
+        }
+        if chain.is_combined {
+            chain.shorten();
         }
         chain.add_controller(world);
         chain
+    }
+
+    fn shorten(&mut self) {
+        (self.is_stalled, self.queued_records) = (false, 0);
+        self.services.retain(|one| {
+            !matches!(one.id, ServiceId::Database | ServiceId::Accounting | ServiceId::Records)
+        });
+        for service in &mut self.services {
+            service.output.1 = "";
+            if service.id == ServiceId::Script {
+                service.display = "";
+            }
+        }
+    }
+
+    /// The neighbors that a pipe connects.
+    pub fn pipes(&self) -> impl Iterator<Item = &[Service; 2]> {
+        self.services.array_windows().filter(|[from, to]| match from.id {
+            ServiceId::Storage => to.id == ServiceId::Database,
+            ServiceId::Script => to.id == ServiceId::Controller,
+            _ => true,
+        })
     }
 
     fn add_accounting(&mut self, world: &World) {
@@ -119,7 +156,7 @@ impl Chain {
         };
         (self.is_stalled, self.queued_records) = (daemon.0 != Status::Normal, world.accounting_queue());
         let records = counted(self.queued_records as u64, "record");
-        let queue = if self.queued_records > 0 { "Queued, not lost" } else { "Queued" };
+        let queue = if self.queued_records > 0 { "Queued for later" } else { "Queued" };
         self.services = vec![
             Service::new(ServiceId::Storage, ["Storage"; 2], "", storage),
             Service::new(ServiceId::Database, ["Database", "DB"], "", database),
@@ -141,7 +178,7 @@ impl Chain {
             script("Key rotated.\nRestart succeeded.", (Status::Unaffected, "Reports success", "Success"))
                 .passing(Status::Unaffected, "Skips the nodes")
         } else if Failure::Key.since(world).is_some() {
-            script("Nodes restarted.", (Status::Normal, "Finished", "Finished"))
+            script("Key rolled back.", (Status::Normal, "Rolled back", "Rolled back"))
         } else {
             script("./rotate-key.sh", (Status::Normal, "Not run yet", "Ready"))
         });
@@ -163,7 +200,7 @@ impl Chain {
                 ("Off", (Status::Normal, "Not running", "Off"))
             }
             (true, true) => ("0% busy", (Status::Warning, "Treats missing data as 0%", "Assumes 0%")),
-            (true, false) => ("Unknown", (Status::Unaffected, "Waits for evidence", "Waits")),
+            (true, false) => ("Unknown", (Status::Unaffected, "Waits for data", "Waits")),
             (false, _) => ("Watching", (Status::Normal, "Looks for idle jobs", "OK")),
         };
         let is_over = !is_down && Failure::Metrics.since(world).is_some();

@@ -13,7 +13,7 @@ use switchyard_sim::{Command, Event, Intervention, Order, World};
 pub use self::reaping::Reaping;
 
 /// The name of the rule that the daemons follow by default.
-pub const RULE: &str = "Never act on absent evidence";
+pub const RULE: &str = "Don't act without data";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
@@ -114,9 +114,11 @@ impl Failure {
             (Failure::Key, false) => [
                 "Rotate the key",
                 "Rotate key",
-                "Replace Slurm's authentication key, and then run kubectl rollout restart",
+                "Replace the secret key that the controller and the nodes share",
             ],
-            (Failure::Key, true) => ["Give nodes the key", "Send key", "Make every node load the new key"],
+            (Failure::Key, true) => {
+                ["Roll back the key", "Roll back key", "Give the controller its old key again"]
+            }
             (Failure::Metrics, false) => [
                 "Lose the metrics",
                 "Lose metrics",

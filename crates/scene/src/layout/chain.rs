@@ -40,6 +40,12 @@ pub fn bounds(scene: &SceneState, id: ServiceId) -> Bounds {
         ServiceId::Controller => (1.5, 1.44, 0.54),
         ServiceId::StateDirectory => (2.5, 0.94, 0.44),
     };
+    // A combined chain gives each service one place, counting back from the state directory.
+    let place = scene.chain.services.iter().rev().position(|service| service.id == id);
+    let (position, width) = match place.filter(|place| scene.chain.is_combined && *place >= 2) {
+        Some(place) => (2.5 - place as f32, 1.3),
+        None => (position, width),
+    };
     let slide =
         if matches!(id, ServiceId::Controller | ServiceId::StateDirectory) { 0.0 } else { scene.chain_slide };
     Bounds {
@@ -79,11 +85,13 @@ pub(super) const fn thing_of(id: ServiceId) -> Option<Thing> {
 
 /// The box of the service that stands for a thing, while a chain is shown.
 pub(super) fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
-    let id = match (thing, scene.staging.chain?) {
-        (Thing::Storage, Failure::Storage) => ServiceId::Storage,
-        (Thing::Storage, _) => ServiceId::StateDirectory,
-        (Thing::Accounting, Failure::Storage | Failure::StateDirectory) => ServiceId::Accounting,
-        (Thing::Signal | Thing::Replica(_), _) => ServiceId::Controller,
+    let failure = scene.staging.chain?;
+    let has = |id| scene.chain.services.iter().any(|service| service.id == id);
+    let id = match thing {
+        Thing::Storage if has(ServiceId::Storage) && failure != Failure::StateDirectory => ServiceId::Storage,
+        Thing::Storage => ServiceId::StateDirectory,
+        Thing::Accounting if has(ServiceId::Accounting) => ServiceId::Accounting,
+        Thing::Signal | Thing::Replica(_) => ServiceId::Controller,
         _ => return None,
     };
     Some(bounds(scene, id))

@@ -19,6 +19,9 @@ const ROW: Vec3 = vec3(0.0, 0.0, 1.215);
 /// In front of a hall, the replicas and the queue are side by side.
 const ROW_IN_HALL: Vec3 = vec3(-5.2, 0.0, -1.2);
 
+/// How much farther forward a line runs to get around a partition's wall.
+const DETOUR: f32 = 0.4;
+
 const COLUMN_SCALE: f32 = 1.3;
 const COLUMN_PITCH: f32 = 0.6;
 /// The z coordinate of replicas that are stacked in columns. Taller columns stand farther forward, so that the racks show above
@@ -170,11 +173,20 @@ pub fn links(scene: &SceneState) -> Vec<[Vec3; 2]> {
     let mut lines: Vec<[Vec3; 2]> = scene.replicas.iter().map(|replica| wire(scene, replica)).collect();
     let has_columns = scene.staging.formation == Formation::Columns;
     for (index, replica) in scene.replicas.iter().enumerate() {
-        let mut later = scene.replicas[index + 1..].iter().take(if has_columns { usize::MAX } else { 1 });
-        let next = later.find(|other| {
+        let mut later = scene.replicas[index + 1..].iter().enumerate();
+        let Some((skipped, next)) = later.find(|(_, other)| {
             other.apart == replica.apart && (!has_columns || other.is_in_minority == replica.is_in_minority)
-        });
-        lines.extend(next.map(|next| [replica, next].map(|end| wire(scene, end)[1])));
+        }) else {
+            continue;
+        };
+        let [from, to] = [replica, next].map(|end| wire(scene, end)[1]);
+        if has_columns || skipped == 0 {
+            lines.push([from, to]);
+        } else if !replica.apart {
+            // The line passes in front of the wall around the replicas that are cut off.
+            let ahead = Vec3::Z * DETOUR * replica.pose.scale;
+            lines.extend([[from, from + ahead], [from + ahead, to + ahead], [to + ahead, to]]);
+        }
     }
     // After a partition has healed, the two columns are joined again.
     let top = |is_in_minority| {

@@ -54,13 +54,11 @@ pub(super) fn sides(scene: &SceneState) -> Vec<Label> {
             side.first()?,
         );
         let (name, state, kind) = match side.iter().any(|replica| replica.role == Role::Leader) {
-            true => ("Majority", format!("Committed up to entry {}.", scene.committed), LabelKind::Majority),
-            false if !apart && 2 * up > all => {
-                ("Majority", "It can elect a leader.".to_owned(), LabelKind::Majority)
-            }
+            true => ("Majority", "It can make decisions.", LabelKind::Majority),
+            false if !apart && 2 * up > all => ("Majority", "It can elect a leader.", LabelKind::Majority),
             false => (
                 if 2 * up < all { "Minority" } else { "No quorum" },
-                "It can't commit anything.".to_owned(),
+                "It can't decide anything.",
                 LabelKind::Minority,
             ),
         };
@@ -91,5 +89,5 @@ pub(super) fn next_lease(scene: &SceneState) -> Option<Callout> {
             .then(|| (lease, placed.node_front(place)))
     });
     let (lease, at) = unlabeled.rev().min_by_key(|(lease, _)| lease.secs)?;
-    Some(Callout::plain(at, format!("Lease {}", lease.text())))
+    Some(Callout::plain(at, format!("Times out in {}", lease.text())))
 }

@@ -136,12 +136,8 @@ pub fn state_callouts(scene: &SceneState, is_visible: &dyn Fn(Vec3) -> bool) -> 
 pub fn circled_jobs(scene: &SceneState, jobs: &[JobId]) -> Option<Label> {
     let mut blocks = lane_blocks(scene);
     blocks.retain(|block| jobs.contains(&block.job));
-    let middle = blocks.first()?.along.midpoint(blocks.last()?.along);
-    let text = if blocks.len() == 1 {
-        "The circled job would have started"
-    } else {
-        "The circled jobs would have started"
-    };
+    // The circles come and go, so the label has one place and one wording.
+    let (middle, text) = (blocks.first().map(|_| lane::LENGTH / 2.0)?, "Circled jobs would have started");
     Some(Label::new(below_lane(scene, middle), text, LabelKind::Circled))
 }
 
@@ -159,12 +155,19 @@ pub(super) fn score_room(scene: &SceneState) -> Option<Vec3> {
 pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
     let (mut out, hall) = (state_labels(scene), Hall::of(scene.racks.len()));
     let plan = FloorPlan::of(scene);
+    for label in out.iter_mut().filter(|label| label.kind == LabelKind::Leader && !scene.staging.is_narrow) {
+        label.text += " (starts jobs)";
+    }
     if let Some(first) = full_racks(scene).next().filter(|_| matches!(plan, FloorPlan::Arc(_))) {
         let above = first
             .place
             .pose
             .world(first.shape.size * vec3(-0.5, 1.0, -0.5) + Vec3::Y * (0.22 + clearance(scene)));
-        out.push(Label::new(above, if scene.has_gpus { "GPU nodes" } else { "Nodes" }, LabelKind::Aside));
+        let nodes = match scene.gpus_per_node {
+            Some(gpus) => format!("Nodes ({} each)", counted(gpus.into(), "GPU")),
+            None => if scene.has_gpus { "GPU nodes" } else { "Nodes" }.to_owned(),
+        };
+        out.push(Label::new(above, nodes, LabelKind::Aside));
         out.extend(nvswitch(scene));
     }
     if let Some((hall, model)) = hall.zip(nvl72::model_name(scene)) {
@@ -192,23 +195,26 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
             ),
         });
     }
+    if let Some(last) = scene
+        .replicas
+        .last()
+        .filter(|last| scene.shows_log(last) && hall.is_none() && !scene.staging.is_narrow)
+    {
+        let label = Label::new(last.pose.world(TIMER.with_x(0.95)), "Log of\ndecisions", LabelKind::Aside);
+        out.push(Label { until: Some(last.pose.world(TIMER.with_x(0.56))), ..label });
+    }
     if !scene.staging.hides_queue {
-        let (lane, shown) = (Lane::of(scene), lane_blocks(scene).len());
-        let count = if shown < scene.pending {
-            format!(" (first {shown} of {})", scene.pending)
-        } else {
-            String::new()
-        };
+        let lane = Lane::of(scene);
         out.push(Label::new(
             // Add a job is at the very end of the lane.
             below_lane(scene, lane::LENGTH - if scene.staging.is_narrow { 1.6 } else { 0.9 }),
-            format!("Job queue{count}"),
+            "Job queue",
             LabelKind::Aside,
         ));
         out.extend((!plan.is_tiered()).then(|| {
             Label::new(
                 lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),
-                "Scheduler",
+                "Next in line",
                 LabelKind::Part,
             )
         }));
@@ -230,21 +236,19 @@ fn nvswitch(scene: &SceneState) -> Option<Label> {
     let edge = chip.part(vec2(0.6, 0.0), chip.size).point(RELIEF);
     let label = Label::new(
         place.pose.world(vec3(0.47, shape.size.y + 0.33 + 1.6 * clearance(scene), edge.z)),
-        "NVSwitch",
+        "NVSwitch (links GPUs)",
         LabelKind::Pointer,
     );
     Some(Label { until: Some(place.pose.world(edge)), ..label })
 }
 
-/// A boxed label above a node's rack.
+/// A boxed label that points at a node.
 pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Callout> {
-    let rack = scene.find_node(node)?.0;
-    let PlacedRack { place, shape, .. } = *placed_racks(scene).get(rack)?;
-    let at = place.pose.world(Vec3::Y * shape.size.y);
-    Some(Callout::plain(at, text))
+    let (rack, place) = scene.find_node(node)?;
+    Some(Callout::plain(placed_racks(scene).get(rack)?.node_front(place), text))
 }
 
-/// A label naming the job with the reservation, above the rack with the most reserved nodes.
+/// A label naming the job with the reservation, on the rack with the most reserved nodes.
 pub fn reservation(scene: &SceneState) -> Option<Callout> {
     let kept = scene.kept.as_ref()?;
     let reserved = |rack: &&Rack| rack.nodes.iter().filter(|node| node.kept_for().is_some()).count();
@@ -258,7 +262,7 @@ pub fn reservation(scene: &SceneState) -> Option<Callout> {
     } else {
         format!("Reserved for {whom}, which starts by {}", kept.from)
     };
-    tag(scene, rack.nodes.first()?.id, text)
+    tag(scene, rack.nodes.iter().rfind(|node| node.kept_for().is_some())?.id, text)
 }
 
 pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {

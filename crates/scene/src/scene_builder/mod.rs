@@ -14,6 +14,7 @@ use parted::{are_partitioned, passes, reference};
 use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::intent::Coloring;
 use switchyard_actions::kubernetes::held_on;
+use switchyard_actions::operations::Failure;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, SLOTS_PER_NODE};
 use switchyard_actions::words::{rack_name, start_time};
@@ -123,7 +124,11 @@ impl SceneBuilder {
             leases: if self.staging.hides_leases { Vec::new() } else { control::leases(world) },
             names: world.names().clone(),
             palette: self.job_colors.by.palette(),
-            racks: self.racks(world, awaited.as_ref().or(reservation), &apart),
+            racks: self.racks(
+                world,
+                awaited.as_ref().or(reservation.filter(|_| !staging.hides_reservation)),
+                &apart,
+            ),
             hardware: hardware::hardware(world, &self.job_colors, self.subject, &mut self.traffic),
             node_names: world.fleet().nodes().iter().map(|node| Arc::clone(&node.name)).collect(),
             replicas: control::replicas(world, staging, first_index, &apart),
@@ -132,6 +137,7 @@ impl SceneBuilder {
             chain_slide: 0.0,
             committed: world.highest_applied(),
             has_gpus: world.fleet().has_gpus(),
+            gpus_per_node: gpus_per_node(world),
             is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
@@ -425,6 +431,11 @@ fn reserve(slots: &mut [Slot], color: u8, count: usize) -> Option<u8> {
     None
 }
 
+fn gpus_per_node(world: &World) -> Option<u32> {
+    let mut counts = world.fleet().nodes().iter().map(|node| node.capacity.gpus);
+    counts.next().filter(|first| *first > 0 && counts.all(|count| count == *first))
+}
+
 /// The power feeds and the racks that each supplies.
 fn feeds(world: &World) -> Vec<Feed> {
     let hosts = world.network().hosts();
@@ -442,7 +453,8 @@ fn health(world: &World, node: NodeId) -> Health {
     let Some(agent) = world.agents().get(node.index()) else { return Health::Down };
     match world.node_state(node) {
         _ if !agent.is_up() => Health::Down,
-        _ if agent.is_fenced() => Health::Fenced,
+        // Real Slurm nodes don't stop their jobs when they are locked out, so that story shows them only as silent.
+        _ if agent.is_fenced() && !Failure::Key.is_active(world) => Health::Fenced,
         // Declaring a node down doesn't stop its jobs.
         Some(NodeState::Suspect | NodeState::Down) => Health::Suspect,
         _ => match world.cluster_state().node(node) {

@@ -25,7 +25,7 @@ pub fn draw_chain(scene: Res<CurrentScene>, mut zone: CachedZone<(Chain, Bounds,
         (scene.chain.clone(), bounds(scene, ServiceId::Storage), FloorPlan::of(scene)),
         |list, (chain, ..)| {
             chain.services.iter().for_each(|service| draw_service(list, scene, service));
-            chain.services.array_windows().for_each(|[from, to]| draw_pipe(list, scene, from, to));
+            chain.pipes().for_each(|[from, to]| draw_pipe(list, scene, from, to));
             if chain.nodes_have_old_key {
                 draw_keys(list, scene);
             }

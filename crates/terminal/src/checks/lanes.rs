@@ -27,8 +27,8 @@ impl Lane {
     /// Its name in full and shortened, and what it checks.
     pub const fn names(&self) -> [&'static str; 3] {
         match (self.other_rule, self.check) {
-            (Some(true), _) => ["With the switch on", "Switch on", ""],
-            (Some(false), _) => ["With the switch off", "Switch off", ""],
+            (Some(true), _) => ["With the rule on", "Rule on", ""],
+            (Some(false), _) => ["With the rule off", "Rule off", ""],
             (_, Check::Sinfo) => ["sinfo", "sinfo", "Lists nodes"],
             (_, Check::Sbatch) => ["sbatch", "sbatch", "Submits a job"],
             (_, Check::TestJob) => ["Test job", "Test job", "Runs on a node"],
@@ -245,12 +245,13 @@ impl Lanes {
         let mut text = format!("{}.", Self::TITLE);
         for lane in &self.lanes {
             if let Some(&(since, outcome)) = lane.changes.last() {
-                text += &format!(
-                    " {}: {}, since {}.",
-                    lane.names()[0],
-                    lane.describe(outcome).1,
-                    moment(since, self.now)
-                );
+                // The first outcome began before the chart does.
+                let onset = if lane.changes.len() > 1 {
+                    format!(", since {}", moment(since, self.now))
+                } else {
+                    String::new()
+                };
+                text += &format!(" {}: {}{onset}.", lane.names()[0], lane.describe(outcome).1);
             }
         }
         text

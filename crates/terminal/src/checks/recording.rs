@@ -11,11 +11,12 @@ use super::{Lane, Lanes, Outcome, run};
 /// The number of events in one slice of work.
 const SLICE: u64 = 512;
 
-/// The period that the lanes show: from shortly before the leading failure until after the present. It grows in steps.
+/// The period that the lanes show: from shortly before the oldest active failure until after the present. It grows in steps.
 pub fn period(world: &World) -> Window {
     let minutes = |at: SimTime| at.as_micros() / 60_000_000;
     let (failure, now) = (Failure::leading(world), minutes(world.now()));
-    let start = failure.and_then(|failure| failure.since(world)).map_or(now / 30 * 30, minutes);
+    let starts = Failure::active(world).chain(failure).filter_map(|failure| failure.since(world));
+    let start = starts.min().map_or(now / 30 * 30, minutes);
     // In its first minute, a cluster is still electing a leader.
     let from = start.saturating_sub(2).max(minutes(world.began()) + 1);
     let shortest = if failure == Some(Failure::Metrics) { 330 } else { 8 };
