@@ -40,6 +40,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_sim::World as SimWorld;
+use switchyard_view::captions::Lifetime;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
 pub(crate) use transport::control_playback;
@@ -189,6 +190,10 @@ impl Simulation {
     /// Slows time down until a leader is elected. Returns whether there is an election to wait for.
     pub(crate) fn slow_down(&mut self) -> bool {
         self.playback.slow_down(self.timeline.world())
+    }
+
+    pub(crate) fn make_time_to_read(&mut self, lifetime: Option<Lifetime>, secs: f64) {
+        self.playback.make_time_to_read((self.timeline.world(), &self.source.scenario), lifetime, secs);
     }
 
     /// Like `slow_down`, but for a lab, which also shows the pre-votes.

@@ -6,8 +6,8 @@ use bevy::prelude::*;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scene::scene_builder::MESSAGES_UP_TO;
-use switchyard_sim::{Command, Endpoint, Progress, World};
-use switchyard_view::captions::{FASTEST_NARRATED, LEAST_SECS};
+use switchyard_sim::{Command, Endpoint, Progress, Scenario, World};
+use switchyard_view::captions::{FASTEST_NARRATED, Lifetime};
 use switchyard_view::slow_motion::{SlowMotion, next_fault};
 
 use super::frame::FrameCost;
@@ -31,8 +31,6 @@ const TOO_MUCH: &str =
     "This run was paused to avoid running out of memory. Heal the network, or start another run.";
 /// The wait for a lease to expire takes this long on the wall clock: long enough to read why, and no longer.
 const LEASE_SECS: f64 = 8.0;
-/// Part of a fact's lifetime has passed by the time it appears, so this allows a second more than reading takes.
-const READING_SECS: f64 = LEAST_SECS + 1.0;
 const DECIDING_SECS: f64 = 20.0;
 /// A rerun gets at least this much of each frame.
 const RERUN_SECS: f64 = 0.012;
@@ -117,10 +115,18 @@ impl Playback {
         self.reading = None;
     }
 
-    /// Slows down enough for a new caption to be read, if it is expected to stay true for only `lifetime`.
-    pub(crate) fn make_time_to_read(&mut self, lifetime: Option<SimDuration>) {
+    /// Slows down just enough for a caption with this `lifetime` to stay for `secs` on the wall clock.
+    pub(crate) fn make_time_to_read(
+        &mut self,
+        (world, scenario): (&World, &Scenario),
+        lifetime: Option<Lifetime>,
+        secs: f64,
+    ) {
+        let fastest = self.paced_wait.as_ref().map_or(self.speed, |(_, speed)| speed.max(self.speed));
+        let horizon = SimDuration::from_micros((fastest * secs * 1e6) as u64);
         let lifetime = lifetime.filter(|_| self.speed <= FASTEST_NARRATED);
-        self.reading = lifetime.map(|time| ((time.as_secs_f64() / READING_SECS).max(1.0), READING_SECS));
+        let lasts = lifetime.and_then(|lifetime| lifetime.measure(world, scenario, horizon));
+        self.reading = lasts.map(|time| (time.as_secs_f64() / secs, secs));
     }
 
     /// Plays in real time for a while, so that a gap doesn't close while the visitor thinks about it.

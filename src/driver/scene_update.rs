@@ -1,7 +1,7 @@
 //! Rebuilds the scene state when the world changes, or what the visitor is looking at.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{Coloring, Tab};
+use switchyard_actions::intent::Coloring;
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
 use switchyard_model::SimTime;

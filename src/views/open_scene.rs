@@ -41,6 +41,7 @@ impl Simulation {
             time: self.timeline(),
             twin: self.twin(),
             goal,
+            is_playing: self.playback.playing,
             forecast: None,
             surveys: None,
             colors: self.scene_builder.job_colors(),

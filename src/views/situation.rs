@@ -1,8 +1,8 @@
 //! Derives the situation from the world. The caption, the panels and the screen reader follow it in the same frame.
 //!
 //! The caption, its labels and the metrics describe the same instant, and update ten times per second. A sentence
-//! leaves as soon as it stops being true, so at speeds up to 600×, the clock slows down for five seconds when a
-//! short-lived one appears. While you select text in the caption, the run plays in real time. After 30 simulated
+//! leaves as soon as it stops being true, so at speeds up to 600×, the clock slows down until a short-lived
+//! one has been read, at four words a second. While you select text in the caption, the run plays in real time. After 30 simulated
 //! minutes, a finished recovery gives way to whatever is still broken.
 //!
 //! The scene, the metrics and the captions all learn which GPUs are stuck from `World::stalls`.
@@ -53,6 +53,7 @@ pub(crate) struct Inputs {
     /// When the other run diverges, and whether the scene shows it.
     comparison: Option<(SimTime, bool)>,
     is_twin_behind: Option<bool>,
+    is_playing: bool,
     is_lab: bool,
     may_follow: bool,
     price: Option<Price>,
@@ -83,6 +84,7 @@ pub(crate) fn observe(
         leaders_term: world.leader().map(|(_, term)| term),
         comparison: baseline.map(|view| (view.since, view.swapped)),
         is_twin_behind: simulation.twin().map(|_| simulation.is_twin_behind()),
+        is_playing: playback.playing,
         is_lab: page.is_in_lesson(),
         may_follow: !page.is_in_lesson() && !captions.has_looked_away,
         price: world.price(),

@@ -176,7 +176,7 @@ test('an action, what came of it and a new leader are each announced once', FULL
     for (let round = 0; round < 40 && count(pattern) === 0; round += 1) await listen();
     await listen();
   };
-  const [answer, baseline, leader] = [/^Backfill is (now )?off/, /it would be|the same as with/, /elected|new leader/];
+  const [answer, baseline, leader] = [/^Backfill is (now )?off/, /would have been/, /elected|new leader/];
   await activate(visited, 'switch', /Backfill/);
   await listenFor(baseline);
   assert.equal(count(baseline), 1, heard.join('\n'));

@@ -31,7 +31,7 @@ test('every action shows its cost and can be undone', async (t) => {
   await t.test('Kill a node: the job is stuck, is requeued after the lease, and has lost its work', async () => {
     assert.equal((await visited.pauseAt(START)).requeued, 0);
     await visited.press('Kill a node');
-    const stuck = await visited.untilCaption(/^Node n13 is down, and all 32 GPUs of job 7 are stuck\. .* the scheduler waits 5 min for its lease to expire\.$/);
+    const stuck = await visited.untilCaption(/^Node n13 is down, and all 32 GPUs of job 7 are stuck\. .* the scheduler gives it 5 min to respond\.$/);
     assert.deepEqual(stuck.nodes.filter((node) => !node.up).map((node) => node.name), ['n13']);
     await visited.untilNote(/^n13 killed at 00:10$/);
 
@@ -40,10 +40,9 @@ test('every action shows its cost and can be undone', async (t) => {
     await visited.untilText(/Lost work: 7\.\d GPU-hours.*\n.*\nGPU utilization: 88% \(224 working, 32 stuck\)/, 'Metrics');
 
     assert.equal((await visited.runTo(START + 360)).requeued, 1);
-    const { captions } = await visited.untilCaption(/^Node n13 is down, so job 7 has to start over\. Job 7 lost [\d.]+ GPU-hours and is back in the queue\.$/);
+    await visited.untilCaption(/^Node n13 is down, so job 7 has to start over\. The job never saved its progress\.$/);
     await visited.untilNote(/^Job 7 requeued at 00:1[45]$/);
     const [, hours, gpus, minutes] = await visited.untilText(/^Lost work: ([\d.]+) GPU-hours\. (\d+) GPUs × ([\d.]+) min, no checkpoint$/m, 'Metrics');
-    assert.ok(captions.body.includes(`lost ${hours} GPU-hours`), 'the caption and the metric agree');
     assert.ok(Number(gpus) > 8, 'the job spans several nodes');
     // Both the hours and the minutes are rounded to tenths.
     assert.ok(Math.abs((Number(gpus) * Number(minutes)) / 60 - Number(hours)) < 0.1, 'GPUs times minutes gives the GPU-hours');
@@ -55,16 +54,16 @@ test('every action shows its cost and can be undone', async (t) => {
   await t.test('Kill the leader: a candidate collects votes and wins', async () => {
     const before = await visited.pauseAt(START);
     await visited.press('Kill the leader');
-    await visited.untilCaption(/^There is no leader, so the heartbeats have stopped\. Each ring is an election timer/);
+    await visited.untilCaption(/^With no leader, no job can start\. Each ring counts down/);
     await visited.key('e');
-    const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\. .* Real Slurm uses a backup controller/);
+    const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\./);
     assert.notEqual(won.leader, before.leader);
     assert.ok(won.captions.title.startsWith(`Replica ${won.leader} `));
     await visited.untilNote(/^New leader$/);
-    await visited.untilText(/^Time unable to commit: [\d.]+ seconds/m, 'Metrics');
+    await visited.untilText(/^Scheduling paused: [\d.]+ seconds\. A real Slurm cluster's pause would differ/m, 'Metrics');
 
     await visited.act({ seek: { secs: won.now_micros / 1e6 - 0.002 } });
-    await visited.untilCaption(/^A replica has timed out and is requesting votes\./);
+    await visited.untilCaption(/^A replica is requesting votes to become leader\./);
     await visited.untilNote(/^(1 vote|2 votes) so far$/);
     await assertUndone(START);
   });
@@ -72,27 +71,27 @@ test('every action shows its cost and can be undone', async (t) => {
   await t.test('Partition the network: a minority of the replicas, then a rack, then all nodes', async () => {
     await visited.pauseAt(START);
     await visited.press('Partition the network');
-    const cut = await visited.untilCaption(/^The majority side hears no heartbeats/);
+    const cut = await visited.untilCaption(/^The larger side of the split has no leader/);
     await visited.runTo(690);
-    const minority = await visited.untilCaption(/^The majority elected [ABC]\. Replicas D and E can't commit\./);
+    const minority = await visited.untilCaption(/^The majority elected [ABC] and moved on without D and E\./);
     await visited.untilNote(/entry 132 reached only 2 replicas/);
     await visited.press('Heal: Network partitioned', 'Metrics');
     await visited.runTo(692);
-    await visited.untilCaption(/^Replicas D and E replaced entry 132/);
+    await visited.untilCaption(/^Replicas D and E dropped their conflicting entry/);
     await visited.act('undo');
     await visited.until('the partition is back', (state) => state.partitions === 1);
 
     await visited.press('Partition the network');
     await visited.untilCaption(/^Rack R1 is cut off, but its jobs keep running\./);
     await visited.runTo(1020);
-    const rack = await visited.untilCaption(/^Rack R1 lost its leases and stopped its jobs\./);
+    const rack = await visited.untilCaption(/^Rack R1 stayed cut off and stopped its jobs\./);
     assert.deepEqual(rack.nodes.filter((node) => node.fenced).map((node) => node.name), ['n01', 'n02', 'n03', 'n04']);
     await visited.untilText(/^Lost work: [\d.]+ GPU-hours/m, 'Metrics');
 
     await visited.press('Partition the network');
     await visited.untilCaption(/^All 32 nodes are cut off, but their jobs keep running\./);
     await visited.runTo(1380);
-    const all = await visited.untilCaption(/^All 32 nodes lost their leases and stopped their jobs\./);
+    const all = await visited.untilCaption(/^All 32 nodes stayed cut off and stopped their jobs\./);
     assert.equal(all.busy, 0);
     assert.deepEqual([minority, rack, all].map((state) => [state.partitions, ...state.violations]), [[1], [1], [1]], 'one wall at a time');
     await assertUndone(1020, 690, cut.now_micros / 1e6);
@@ -107,7 +106,7 @@ test('every action shows its cost and can be undone', async (t) => {
     assert.ok(pending > untouched.pending);
     const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
     assert.equal(baseline?.without.digest, untouched.digest);
-    await visited.untilCaption(new RegExp(`^${pending} jobs are pending\\. With backfill, it would be ${untouched.pending}\\.`));
+    await visited.untilCaption(/^By 00:\d\d, \d+ jobs were pending\. With backfill, only \d+ would have been\./);
     await visited.untilText(new RegExp(`Pending jobs: ${pending}, or ${untouched.pending} with backfill\n`), 'Metrics');
     await visited.press('Close the strip');
     await visited.press('Show the gap: Backfill off');

@@ -46,11 +46,10 @@ test('backfill off and on again: the page says the difference that the command l
     const { baseline } = await onTheCommandLine(FIRST_SCREEN, done, to, '--baseline');
     assert.deepEqual([page.sentence, page.with, page.without], [baseline.sentence, baseline.with, baseline.without]);
     assert.equal(page.without.digest, (await onTheCommandLine(FIRST_SCREEN, done.slice(0, -1), to)).digest);
-    await visited.untilText(from === 600 ? /20 jobs are pending\. With backfill, it would be 4\./ : /Without backfill, it would be \d+\./);
+    await visited.untilText(from === 600 ? /Pending jobs: 20, or 4 with backfill/ : /Pending jobs: \d+, or \d+ without backfill/);
   }
   await visited.press('The same run without backfill');
   await visited.press('Compare to the run without your changes');
-  await visited.untilCaption(/without your changes/i);
   await visited.untilText(/Pending jobs: \d+, or \d+ without your changes/, 'Metrics');
   assertNoErrors(visited);
 });
@@ -90,7 +89,7 @@ test('a phone has the explanation, the switch and the difference', FULL, async (
   await visited.untilText(/Lit tiles are GPUs at work, colored by team\. Tap a node to look inside\./);
   await visited.press('Backfill');
   await compareAt(visited, 1800);
-  await visited.untilText(/20 jobs are pending\. With backfill, it would be 4\./, 'What is happening');
+  await visited.untilText(/jobs were pending\. With backfill, only \d+ would have been\./, 'What is happening');
   await visited.untilText(/Pending jobs: 20, or 4 with backfill/, 'Metrics');
   await visited.press('Menu');
   await visited.press('Details');

@@ -62,7 +62,7 @@ test('a partition is explained on a phone and in a small frame', async (t) => {
   await visited.untilNote(/^R1 cut off$/);
   await visited.page.setViewportSize({ width: 800, height: 450 });
   await visited.runTo(920);
-  await captioned(visited, /^Rack R1 lost its leases and stopped its jobs\. .* lost [\d.]+ GPU-hours/);
+  await captioned(visited, /^Rack R1 stayed cut off and stopped its jobs\. .* never saved/);
   assertNoErrors(visited);
 });
 
@@ -92,10 +92,10 @@ test('objects explain themselves by key, hover and click; jobs that backfill wou
   await captioned(visited, /^Election timer Each message/);
 
   await visited.key('b');
-  await visited.runTo(1200);
-  await captioned(visited, /With backfill, it would be \d+\./);
+  await visited.runTo(1800);
+  await captioned(visited, /With backfill, only \d+ would have been\./);
   await visited.settle();
-  const state = await visited.until('the circles are explained', ({ captions }) => captions.labels.some((text) => /^The circled jobs? would have started$/.test(text)));
+  const state = await visited.until('the circles are explained', ({ captions }) => captions.labels.includes('Circled jobs would have started'));
   assert.ok(state.captions.ringed.length > 0 && state.captions.ringed.length < state.pending);
   assertNoErrors(visited);
 });

@@ -67,7 +67,7 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
 
 test('the hall numbers its failures, and its controls replay them', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&scene=llama3&checkpoint=2h&t=7200&paused=1' });
-  await visited.untilCaption(/^The training run had 2 failures today and lost 1 h 2\d min/);
+  await visited.untilText(/GPUs × 1 h 2\d min/);
   await pin(visited, '1');
   await pin(visited, 'n1123');
   await visited.untilNote(/of 16 spares left/);
@@ -81,7 +81,7 @@ test('the hall numbers its failures, and its controls replay them', FULL, async 
   await visited.press(/^With a checkpoint every/);
   await visited.press('Decrease spare nodes');
   await visited.until('the same moment', (state) => state.now_micros === 7200e6 && !state.playing);
-  await visited.untilCaption(/^The training run had 2 failures today and lost \d+ min/);
+  await visited.untilText(/GPUs × \d+ min/);
   await visited.untilText(/failures at 01:03 and 01:09/);
   await visited.untilNote(/of 8 spares left/);
   assertNoErrors(visited);

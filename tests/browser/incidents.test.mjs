@@ -171,7 +171,7 @@ test('without its rule the reaper hurts healthy jobs, and the baseline shows non
   await visited.press('Missing telemetry');
   await visited.act('play');
   await visited.seek(900);
-  await visited.page.getByRole('dialog').getByRole('switch', { name: 'Never act on absent evidence' }).click();
+  await visited.page.getByRole('dialog').getByRole('switch', { name: "Don't act without data" }).click();
   await visited.act({ open_tab: 'charts' });
   await visited.seek(7200);
   const { baseline } = await visited.until('both courses', (state) => (state.baseline?.at_micros ?? 0) >= 7200e6);

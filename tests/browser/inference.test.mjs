@@ -31,12 +31,12 @@ test('the example is short in the morning, and scaling up early fixes that at th
   await visited.press('Fragmentation');
   await visited.act({ show_page: 'scenes' });
   await visited.press('Inference beside training');
-  await visited.untilCaption(/^Inference needs/);
+  await visited.untilCaption(/^Inference and training share/);
   await visited.runTo(29_400);
   await visited.untilText(/Scaling up 45 min early/);
   assert.doesNotMatch(await visited.text(), /6,144 GPU-hours/, 'Details starts closed');
-  await visited.untilCaption(/^Inference needs \d+ model replicas, but only \d+ are ready\. .* takes 45 min/);
-  await visited.untilNote(/nodes? loading/);
+  await visited.untilCaption(/^Demand rose faster than inference could scale up\. .* takes 45 min/);
+  await visited.untilNote(/Loading the model/);
   await visited.untilText(/Short by up to \d+/);
   await visited.settle();
   await visited.keepPicture('inference');

@@ -8,11 +8,11 @@ for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 
   test(`a visitor's job jumps into a gap at ${viewport.width} pixels`, async (t) => {
     const visit = await visitReady(t, { hash: '#v=1&scene=cluster&t=35min&paused=1', settings: { viewport } });
     await visit.press('Add a job');
-    await visit.untilCaption(/doesn't fit in the \d+-minute gap/);
+    await visit.untilCaption(/your job could skip ahead/);
     await visit.press('Increase time limit');
     await visit.untilText(/Time limit: 90 min/);
     await visit.press(/^Shorten to/);
-    await visit.untilCaption(/jumped into the gap/);
+    await visit.untilCaption(/Your job started ahead of/);
     await visit.runTo(45 * 60);
     await visit.untilCaption(/Your job completed/);
     await visit.press('Done');

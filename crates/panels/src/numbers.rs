@@ -71,15 +71,19 @@ pub(crate) fn add_metric(
     bottom
 }
 
-/// `6 with backfill`, or a shorter form that fits in `room`, and its height. Screen readers get it with its metric.
+/// `Would be 6 with backfill`, or a shorter form that fits in `room`, and its height. Screen readers get it with its metric.
 pub(crate) fn comparison(ui: &Ui, value: &str, other: &str, room: Vec2) -> Option<(Element, f32)> {
-    [format!("{value} {other}"), format!("{value} otherwise"), format!("vs. {value}")].into_iter().find_map(
-        |words| {
-            let galley = wrapped(ui, &words, medium_font(14.0), Color32::PLACEHOLDER, room, Align::Min);
-            (!galley.elided)
-                .then(|| (text("span.other-run", words).set("aria-hidden", true), galley.size().y))
-        },
-    )
+    let height = |words: &str| {
+        let galley = wrapped(ui, words, medium_font(14.0), Color32::PLACEHOLDER, room, Align::Min);
+        (!galley.elided).then(|| galley.size().y)
+    };
+    let (full, short) = (format!("Would be {value} {other}"), format!("{value} {other}"));
+    // The two extra words aren't worth another line.
+    let first = if height(&full) == height(&short) { full } else { short };
+    [first, format!("{value} otherwise"), format!("vs. {value}")].into_iter().find_map(|words| {
+        let height = height(&words)?;
+        Some((text("span.other-run", words).set("aria-hidden", true), height))
+    })
 }
 
 /// Adds a number with its unit, and its detail and chart if they fit. Returns the bottom of its text.

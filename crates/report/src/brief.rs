@@ -130,7 +130,9 @@ pub fn what_if(answer: &Answer) -> Brief {
 
 fn fit(check: &Check) -> String {
     check.warning().unwrap_or_else(|| {
-        check.rated(|wait, fit| format!("The trace recorded {wait} on average, a {fit} fit for {}.", check.policy))
+        check.rated(|wait, fit| {
+            format!("The trace recorded {wait} on average, a {fit} fit for {}.", check.policy)
+        })
     })
 }
 

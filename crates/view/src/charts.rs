@@ -267,7 +267,7 @@ impl ChartsView {
             &|point| point.pending.into(),
         );
         let wait = chart(
-            ("Total wait time", "Do jobs wait longer?"),
+            ("Total wait since your change", "Do jobs wait longer?"),
             "Time spent pending since the two runs diverged, summed over all jobs.",
             Some(true),
             " h",

@@ -1,9 +1,7 @@
 //! What the scene, the metrics and the time strip show of each action, on runs that can be checked by hand.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use std::sync::Arc;
-
-use switchyard_actions::baseline::{BaselineView, Difference};
+use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::resolve::{Action, IntentContext, resolve};
 use switchyard_actions::testing::{job, pass, world};
@@ -134,33 +132,6 @@ fn a_reservation_on_eight_nodes_has_three_rows_and_keeps_the_job_in_the_gap() {
 }
 
 #[test]
-fn whenever_damage_looks_like_a_gain_the_caption_has_a_reason() {
-    let (mut start, mut reversals) = (yard(56, 300), 0);
-    for _ in 0..12 {
-        pass(&mut start, 600);
-        for command in [Command::SetBackfill(false), Command::CrashNode(NodeId(12))] {
-            let (mut with, mut without) = (start.clone(), start.clone());
-            with.apply(command).unwrap();
-            [&mut with, &mut without].into_iter().for_each(|world| pass(world, 900));
-            let difference = Arc::new(Difference::of(&with, &without, start.now()));
-            let view = BaselineView::of(with.fleet(), with.names(), with.interventions(), difference, false);
-            let shown = metrics(&with, Some(&view)).utilization;
-            let looks_better = with.busy_units() > without.busy_units()
-                && shown.baseline != Some(shown.value)
-                || with.counts().pending < without.counts().pending;
-            let caption = caption(&with, Some(&view));
-            assert_eq!(
-                (caption.reversal.is_some(), caption.cost.is_some()),
-                (looks_better, true),
-                "{caption:?}"
-            );
-            reversals += usize::from(looks_better);
-        }
-    }
-    assert!(reversals >= 4, "{reversals}");
-}
-
-#[test]
 fn a_job_that_skips_the_queue_beside_the_reservation_gets_a_row_of_its_own() {
     // Job 2 waits for three of the four nodes, so job 3 can have the fourth for as long as it likes.
     let mut world =
@@ -169,7 +140,7 @@ fn a_job_that_skips_the_queue_beside_the_reservation_gets_a_row_of_its_own() {
         world.apply(Command::SetBackfill(on)).unwrap();
         pass(&mut world, 40);
     }
-    insta::assert_snapshot!(caption(&world, None).text(), @"Job 3 skips the queue because it fits on idle GPUs. The reservation doesn't need them, so job 2 isn't delayed.");
+    insta::assert_snapshot!(caption(&world, None).text(), @"Job 3 skipped ahead to use idle GPUs. That won't delay job 2's reservation.");
     let strip = BackfillGap::of(&world, &Gap::of(&world, world.began()).unwrap(), &|_| 0).unwrap();
     assert_eq!((strip.rows.len(), strip.reserved_rows), (2, 1));
 }

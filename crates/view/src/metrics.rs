@@ -17,6 +17,8 @@ use crate::situation::{Fact, Situation};
 /// The other run's last value is drawn on for this share of the time axis, so that the end of its line doesn't flicker.
 const LAG: f32 = 0.06;
 
+const RESHUFFLES: &str = "A change reshuffles jobs, so the worse run can look better for a while.";
+
 /// A metric's small chart. Curves hold their value until the next point. Both coordinates go from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sparkline {
@@ -136,7 +138,7 @@ impl MetricsView {
                 |series: &Series| series.last().map(|(_, values)| quantity.format(values[quantity as usize]));
             Metric {
                 label,
-                about,
+                about: if comparison.is_some() { format!("{about} {RESHUFFLES}") } else { about },
                 value: latest(&shown).unwrap_or_default(),
                 note: (quantity == Quantity::Pending && now.unaccepted > 0)
                     .then(|| count(now.unaccepted as u32, "not accepted")),
@@ -252,7 +254,7 @@ mod tests {
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
         let line = &view.utilization.sparkline;
-        assert_eq!((&*view.other, line.marks.len()), ("with n01 working", 1));
+        assert_eq!((&*view.other, line.marks.len()), ("with n01 up", 1));
         assert_eq!(line.labels.clone().unwrap(), ["50%", "100%", "10 min ago"]);
         assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.8]), Some(&[1.0, 1.0])));
     }

@@ -1,7 +1,7 @@
 //! The notes that point into the scene, besides those of the caption: the selected job, the reservation, and the faults.
 
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{counted, counted_are, listed};
+use switchyard_actions::words::{counted_are, listed};
 use switchyard_model::{JobId, SharedSort};
 use switchyard_sim::StallCause;
 
@@ -35,7 +35,7 @@ impl SceneNote {
 
     pub fn of_callout(callout: Callout, priority: Priority) -> Self {
         let tone = if callout.is_fault { Tone::Bad } else { Tone::Plain };
-        let note = Note { anchor: Anchor::Point(callout.at), text: callout.title, tone, votes: None };
+        let note = Note::new(Anchor::Point(callout.at), tone, callout.title);
         SceneNote { note, detail: callout.detail, priority }
     }
 }
@@ -71,9 +71,12 @@ pub fn reserved_nodes(scene: &SceneState) -> Option<SceneNote> {
     // Without backfill, there is no reservation in the plan, but the nodes still wait for the first job.
     let job = scene.kept.as_ref().map(|kept| kept.job).or(scene.queue.first().map(|first| first.job))?;
     let job = scene.names.job_phrase(job);
-    let (count, at) = find(scene, &|node| node.kept_for().is_some())?;
-    let text = format!("{} reserved for {job}", counted(count, "node"));
-    Some(SceneNote::new(Note::at(at, Tone::Info, text), Priority::Optional))
+    let is_reserved = |node: &Node| node.kept_for().is_some();
+    let (_, at) = find(scene, &is_reserved)?;
+    let nodes = scene.racks.iter().flat_map(|rack| &rack.nodes).filter(|node| is_reserved(node));
+    let group = nodes.map(|node| Thing::Node(node.id)).collect();
+    let note = Note { group, ..Note::at(at, Tone::Info, format!("Reserved for {job}")) };
+    Some(SceneNote::new(note, Priority::Optional))
 }
 
 /// One note for all jobs that wait for a silent node.
@@ -106,8 +109,8 @@ pub fn fenced_nodes(scene: &SceneState) -> Option<SceneNote> {
     let lowest = middle.and_then(|rack| rack.nodes.iter().find(|node| is_fenced(node)));
     let at = lowest.map_or(highest, |node| Thing::Node(node.id));
     let text = match count {
-        1 => "Fenced: this node's lease expired".to_owned(),
-        _ => format!("Fenced: the leases of {} expired", counted(count, "node")),
+        1 => "Fenced: it lost contact, so it stopped its jobs",
+        _ => "Fenced: these lost contact, so they stopped their jobs",
     };
     Some(SceneNote::new(Note::at(at, Tone::Bad, text), Priority::Normal))
 }

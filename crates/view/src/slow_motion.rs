@@ -9,12 +9,11 @@ use switchyard_actions::timeline::Timeline;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, MessageKind, World};
 
-use crate::captions::LEAST_SECS;
 use crate::log_conflict::{LogConflict, REPLACEMENT_SHOWN};
 use crate::situation::has_new_term;
 
-/// A beat lasts a little longer than it takes to read its caption.
-const BEAT_SECS: f64 = LEAST_SECS + 0.4;
+/// A beat lasts a little longer than it takes to read a caption of 16 words.
+const BEAT_SECS: f64 = 4.4;
 /// A vote or an entry that has arrived is written to a disk before the next one leaves.
 const WRITING: SimDuration = SimDuration::from_millis(20);
 /// An outcome that takes longer is not slowed down.

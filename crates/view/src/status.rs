@@ -14,10 +14,8 @@ pub(crate) fn status(world: &World, now: &Situation) -> String {
     let mut sentences = vec![starts(world, quorum, nodes)];
     sentences.extend(running_jobs(world, nodes));
     if nodes.fenced > 0 {
-        sentences.push(format!(
-            "The lease has expired on {}, so no jobs can run there.",
-            counted(nodes.fenced, "node")
-        ));
+        sentences
+            .push(format!("No jobs can run on the {} that lost contact.", counted(nodes.fenced, "node")));
     }
     sentences.extend(nodes.has_model_replicas.then(|| KEEP_SERVING.to_owned()));
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &now.control.deciders) {
@@ -31,9 +29,12 @@ pub(crate) fn status(world: &World, now: &Situation) -> String {
 /// What will happen to the running jobs while no leader can be elected.
 pub(crate) fn running_jobs_now(world: &World, nodes: &Nodes) -> Option<String> {
     let lease = span(world.timing().lease());
-    let stopped =
-        || (nodes.fenced > 0).then(|| format!("Nodes stop their jobs after {lease} without a leader."));
-    let jobs = running_jobs(world, nodes).or_else(stopped);
+    let jobs = match fences(world) {
+        true if nodes.fenced + nodes.expiring > 0 => {
+            Some(format!("Here, nodes stop their jobs after {lease} without a leader."))
+        }
+        _ => running_jobs(world, nodes),
+    };
     match jobs {
         _ if !nodes.has_model_replicas => jobs,
         Some(jobs) => Some(format!("{jobs} {KEEP_SERVING}")),
@@ -49,7 +50,7 @@ fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
         return "No jobs can start until a leader is elected.".to_owned();
     };
     if quorum == Quorum::Electing {
-        format!("{leader} can no longer commit anything. The others can elect a new leader.")
+        format!("{leader} can no longer decide anything. The others can elect a new leader.")
     } else if world.plan().is_none() {
         format!("{leader} was just elected and is applying its log.")
     } else if nodes.connected == 0 {
@@ -73,15 +74,16 @@ fn running_jobs(world: &World, nodes: &Nodes) -> Option<String> {
         return None;
     }
     let expiring = counted(nodes.expiring, "node");
-    let fences = !world.broken_rules().any(|rule| rule == Sabotage::AgentsFenceThemselves);
-    Some(match nodes.last_lease.filter(|_| fences) {
+    Some(match nodes.last_lease.filter(|_| fences(world)) {
         // The lease can outlast this time on a node with a slow clock.
-        Some(end) if end < world.now() => format!("Jobs on {expiring} will stop when their leases expire."),
-        Some(end) => {
-            format!("Jobs on {expiring} will stop by {}, when their leases expire.", moment(end, world.now()))
-        }
+        Some(end) if end < world.now() => format!("Jobs on {expiring} are about to stop."),
+        Some(end) => format!("Jobs on {expiring} will stop by {}.", moment(end, world.now())),
         None => format!("Jobs on {expiring} keep running, even without a lease."),
     })
+}
+
+fn fences(world: &World) -> bool {
+    !world.broken_rules().any(|rule| rule == Sabotage::AgentsFenceThemselves)
 }
 
 #[cfg(test)]
@@ -127,7 +129,7 @@ mod tests {
         assert_begins(&world, &format!("{leads} Jobs on 1 node will stop by {}", moment(end, end)));
         world.run_until(end, u64::MAX);
         assert_eq!(world.busy_units(), 24);
-        assert_begins(&world, &format!("{leads} The lease has expired on 1 node"));
+        assert_begins(&world, &format!("{leads} No jobs can run on the 1 node"));
     }
 
     #[test]
@@ -136,7 +138,7 @@ mod tests {
         cut(&mut world, &ids[..2], 2);
         assert_begins(
             &world,
-            "# can no longer commit anything. The others can elect a new leader. Jobs on 2 nodes will stop",
+            "# can no longer decide anything. The others can elect a new leader. Jobs on 2 nodes will stop",
         );
         pass(&mut world, 10);
         assert!(ids[2..].contains(&world.leader().unwrap().0.id()));
@@ -151,7 +153,7 @@ mod tests {
         let split = "No leader can be elected, so no jobs can start: no side of the partition has a majority of the replicas.";
         assert_begins(&world, &format!("{split} Jobs on 4 nodes will stop"));
         pass(&mut world, 60);
-        assert_begins(&world, &format!("{split} The lease has expired on 4 nodes"));
+        assert_begins(&world, &format!("{split} No jobs can run on the 4 nodes"));
         world.apply(Command::Heal).unwrap();
         insta::assert_snapshot!(status(&world), @"No jobs can start until a leader is elected.");
         pass(&mut world, 60);

@@ -38,7 +38,7 @@ impl Labeling<'_> {
     pub(super) fn chain_notes(&mut self, started: Option<&Callout>) -> Placed {
         let (scene, chain, mut notes) = (self.scene, &self.scene.chain, Vec::new());
         let mut add = |anchor, tone, text: String| {
-            notes.push(SceneNote::new(Note { anchor, text, tone, votes: None }, Priority::Normal));
+            notes.push(SceneNote::new(Note::new(anchor, tone, text), Priority::Normal));
         };
         if chain.is_stalled {
             let Bounds { pose, size } = barrier(scene);

@@ -11,6 +11,7 @@ use switchyard_view::scene_notes::SceneNote;
 use switchyard_view::scene_state::{Role, SceneState};
 use switchyard_view::staging::Formation;
 
+use super::steady::Steady;
 use crate::output::camera::{OnPage, Projection};
 
 /// Texts with their places on the page.
@@ -20,6 +21,7 @@ pub(super) struct Labeling<'a> {
     pub(super) overlay: Overlay,
     pub(super) scene: &'a SceneState,
     pub(super) projection: &'a Projection,
+    pub(super) steady: &'a mut Steady,
 }
 
 impl Labeling<'_> {
@@ -56,14 +58,24 @@ impl Labeling<'_> {
     }
 
     pub(super) fn notes(&mut self, notes: &[SceneNote]) -> Placed {
-        let found: Vec<_> =
-            notes.iter().filter_map(|note| Some((note, self.find(note.note.anchor)?))).collect();
+        let find = |note: &SceneNote| {
+            let mut note = note.clone();
+            note.note.anchor = self.steady.anchor(&note.note);
+            let subject = self.find(note.note.anchor)?;
+            // A tally has to follow the candidate that is ahead.
+            let is_allowed = note.note.votes.is_some()
+                || self.steady.allows(&note.note.text, Some(note.note.anchor), subject.center());
+            is_allowed.then_some((note, subject))
+        };
+        let found: Vec<_> = notes.iter().filter_map(find).collect();
         if !found.is_empty() && self.overlay.scenery.is_empty() {
             self.overlay.scenery = self.project(&scenery_bounds(self.scene));
         }
         self.overlay.subjects.extend(found.iter().map(|(_, subject)| subject.expand(2.0)));
-        let place = |(note, subject): (&SceneNote, _)| {
-            Some((note.note.text.clone(), self.overlay.note(note, subject)?))
+        let place = |(note, subject): (SceneNote, egui::Rect)| {
+            let rect = self.overlay.note(&note, subject)?;
+            self.steady.record(&note.note.text, Some(note.note.anchor), subject.center());
+            Some((note.note.text, rect))
         };
         found.into_iter().filter_map(place).collect()
     }
@@ -75,8 +87,13 @@ impl Labeling<'_> {
             let room = target.map_or(f32::INFINITY, |until| at.distance(until));
             Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room, target })
         };
-        let labels: Vec<_> = labels.iter().filter_map(project).collect();
-        self.overlay.names(&labels, self.scene.palette)
+        let mut labels: Vec<_> = labels.iter().filter_map(project).collect();
+        labels.retain(|label| self.steady.allows(&label.words, None, label.at));
+        let placed = self.overlay.names(&labels, self.scene.palette);
+        for (text, rect) in &placed {
+            self.steady.record(text, None, rect.center());
+        }
+        placed
     }
 }
 

@@ -5,6 +5,7 @@ mod hall;
 mod job_letters;
 mod labeling;
 mod sides;
+mod steady;
 
 use bevy::prelude::*;
 use serde_json::json;
@@ -23,6 +24,7 @@ use switchyard_view::scene_state::SceneState;
 use self::hall::HallOverlay;
 use self::job_letters::{job_letters, job_names};
 use self::labeling::{Labeling, Placed};
+use self::steady::Steady;
 use crate::app::AppSystems;
 use crate::driver::Simulation;
 use crate::features::export::Capture;
@@ -67,24 +69,31 @@ fn draw(
     (scene, flights, subjects, rings): (Res<CurrentScene>, Res<Flights>, Res<Subjects>, Res<Ringed>),
     (projection, free, page, labs): (Res<Projection>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
-    (mut drawn, mut hall): (ResMut<Drawn>, HallOverlay),
+    (mut drawn, mut hall, mut steady): (ResMut<Drawn>, HallOverlay, Local<Steady>),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     let Some(free) = free.0.filter(|_| !simulation.is_covered() && page.page().is_none()) else {
         return Ok(());
     };
+    // A lab, a slide or a close-up refers to its labels, so it needs each one as soon as it applies.
+    let is_scripted = labs.view().is_some() || page.has_slides();
+    let plays = simulation.playback.playing && !is_scripted && !captions.shown().topic.is_requested();
+    steady.begin(time.elapsed_secs(), (captions.shown().text(), *projection), plays);
     // The caption has the reason for a job that is marked in any other way.
     let wanted = (
         capture.as_ref().is_none_or(|capture| capture.has_captions()),
         matches!(hovered.0, Some(Thing::Job(_))),
     );
-    if let Some(notes) = sides::draw(ctx, &split, (&simulation, &scene.0, &projection), wanted) {
+    if let Some(notes) = sides::draw(ctx, (&split, &mut steady), (&simulation, &scene.0, &projection), wanted)
+    {
         (drawn.notes, drawn.subjects, drawn.labels) = (notes, Vec::new(), Vec::new());
         return Ok(());
     }
     let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
     let (scene, focus, lab) = (&scene.0, &captions.shown().focus, labs.view());
-    let mut labeling = Labeling { overlay: Overlay::new(ctx, free), scene, projection: &projection };
+    let mut labeling =
+        Labeling { overlay: Overlay::new(ctx, free), scene, projection: &projection, steady: &mut steady };
+    labeling.overlay.holds_places = labeling.steady.holds_places();
     labeling.overlay.inscriptions(&inscriptions(scene, &projection));
     if capture.as_ref().is_some_and(|capture| !capture.has_captions()) {
         return Ok(());
@@ -106,7 +115,6 @@ fn draw(
     }
     labeling.protect(&subjects.0);
     labeling.protect(&subject_bounds(scene, &Vec::from_iter(rings.0.iter().copied().map(Thing::Job))));
-    let is_scripted = lab.is_some() || page.has_slides();
     drawn.caption(&mut labeling, focus, if is_scripted { Priority::Required } else { Priority::Normal });
 
     let mut obstacles = Vec::new();

@@ -9,6 +9,7 @@ use switchyard_view::scene_state::SceneState;
 use switchyard_view::scenes::side_by_side::{job_note, order_note};
 
 use super::labeling::{Labeling, Placed};
+use super::steady::Steady;
 use crate::driver::Simulation;
 use crate::output::camera::Projection;
 use crate::output::split::Split;
@@ -19,13 +20,13 @@ const ROOMY: egui::Vec2 = egui::vec2(400.0, 220.0);
 /// Returns the notes, or `None` unless both clusters are shown. `has_reason` adds why the marked job is pending.
 pub(super) fn draw(
     ctx: &egui::Context,
-    split: &Split,
+    (split, steady): (&Split, &mut Steady),
     (simulation, scene, projection): (&Simulation, &SceneState, &Projection),
     (has_notes, has_reason): (bool, bool),
 ) -> Option<Placed> {
     let ([main, other], second, twin) = (split.panes?, split.second.as_ref()?, simulation.twin()?);
     let mut labeling =
-        Labeling { overlay: Overlay::new(ctx, main.scene.union(other.scene)), scene, projection };
+        Labeling { overlay: Overlay::new(ctx, main.scene.union(other.scene)), scene, projection, steady };
     let mut placed = Vec::new();
     for (room, world, scene, projection) in [
         (main.scene, simulation.world(), scene, projection),

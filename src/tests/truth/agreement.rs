@@ -9,7 +9,7 @@ use switchyard_view::captions::Topic;
 use switchyard_view::scene_state::{Health, SceneState};
 
 use super::Visit;
-use super::claims::{captures, count};
+use super::claims::count;
 use super::oracle::Oracle;
 
 /// The picture shows a fault at once, but the terminal only knows what the leader has learned from heartbeats.
@@ -26,12 +26,8 @@ pub(super) fn comparisons(oracle: &Oracle<'_>) -> Result<(), String> {
     }
     let in_details =
         oracle.page.baseline.as_ref().unwrap().courses()[1].curve.last().unwrap().pending as usize;
-    let in_headline =
-        captures("* pending. *, it would be *.", &oracle.caption.title).map(|words| count(words[2]));
-    if in_details != in_charts || in_headline.is_some_and(|jobs| jobs != in_charts) {
-        return Err(format!(
-            "the other run has {in_charts} jobs in the charts, {in_details} in Details and {in_headline:?} in the headline"
-        ));
+    if in_details != in_charts {
+        return Err(format!("the other run has {in_charts} jobs in the charts, and {in_details} in Details"));
     }
     Ok(())
 }
@@ -71,7 +67,7 @@ fn after_two_actions_the_whole_page_compares_with_one_run() {
         visit.go_to(secs);
         visit.wait(8);
     }
-    assert!(visit.captions().shown().title.contains("Without backfill, it would be"));
+    assert_eq!(visit.metrics().other, "without backfill");
 }
 
 #[test]

@@ -4,18 +4,13 @@ use switchyard_actions::baseline::Reference;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
-use switchyard_sim::{ExtendedCommand, JobState};
+use switchyard_sim::ExtendedCommand;
 
 use super::Visit;
-use super::claims::{Claim, count, is_at, is_lease, job};
+use super::claims::{Claim, is_at, is_lease, job};
 
 pub(super) const CLAIMS: &[Claim] = &[
-    ("job *, at the front of the queue, needs *", |o, w| {
-        let job = job(o, w[0]);
-        job.state == JobState::Pending && job.spec.shape.parts().0 as usize == count(w[1])
-    }),
-    ("smaller jobs can no longer pass it", |o, _| !o.world.setting().backfill),
-    ("a new leader has to restart the * lease", is_lease),
+    ("a new leader starts the * wait again", is_lease),
     ("job * stays stuck until *", |o, w| o.stuck().iter().any(|stuck| stuck.spec.id == job(o, w[0]).spec.id)),
 ];
 
@@ -31,7 +26,7 @@ fn each_change_is_compared_listed_and_taken_back() {
     let mut visit = Visit::open("v=1&scene=cluster");
     visit.press(Intent::Pause);
     for (intent, name) in [
-        (Intent::KillNode, "with n13 working"),
+        (Intent::KillNode, "with n13 up"),
         (Intent::ToggleBackfill, "with backfill"),
         (Intent::CompareWithout(Reference::AllChanges), "without your changes"),
         (Intent::Do(ExtendedCommand::SetArrivalRate(192).into()), "at 104% load"),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
 use switchyard_raft::Role;
-use switchyard_sim::{Command, Endpoint, Event, JobRecord, JobState, Op, World};
+use switchyard_sim::{Command, Endpoint, Event, JobRecord, JobState, Op, StretchKind, World};
 use switchyard_view::backfill_gap::BarKind;
 use switchyard_view::captions::{Anchor, Topic};
 
@@ -16,23 +16,22 @@ use super::your_job;
 pub(super) type Claim = (&'static str, fn(&Oracle<'_>, &[&str]) -> bool);
 
 const CONTROL_PLANE: &[Claim] = &[
-    ("there be no leader", |o, _| o.world.leader().is_none()),
-    ("the heartbeats have stopped", |o, _| o.world.leader().is_none()),
-    ("the majority side hears no heartbeats from a leader", |o, _| o.has_quorum() && o.leader().is_none()),
-    ("a replica has timed out and be requesting votes", |o, _| o.leader().is_none() && !votes(o).is_empty()),
-    ("it needs 3 of the 5 votes, including its own", |o, _| o.world.voters().count() == 5),
+    ("with no leader, no job can start", |o, _| o.world.leader().is_none()),
+    ("the larger side of the split has no leader", |o, _| o.has_quorum() && o.leader().is_none()),
+    ("a replica be requesting votes to become leader", |o, _| o.leader().is_none() && !votes(o).is_empty()),
+    ("it needs a majority: 3 of 5", |o, _| o.world.voters().count() == 5),
     ("1 vote so far", |o, _| votes(o).contains(&1)),
     ("* votes so far", |o, w| votes(o).contains(&count(w[0]))),
     ("also a candidate", |o, _| votes(o).len() > 1),
     ("replica * won 3 of 5 votes and be the new leader", leads),
-    ("the majority elected *", leads),
+    ("the majority elected * and moved on without *", |o, w| {
+        leads(o, w) && replicas(w[1]).iter().all(|id| o.peers(*id) < 3)
+    }),
     ("new leader", |o, _| {
         o.caption.focus.notes[0].anchor == Anchor::Thing(Thing::Replica(o.leader().unwrap()))
     }),
     ("scheduling paused for *", |o, _| o.leader().is_some()),
     ("running jobs continued", |o, _| o.stuck().is_empty()),
-    ("running jobs aren't affected", |o, _| o.stuck().is_empty() && o.cut_off().is_empty()),
-    ("replica* can't commit", |o, w| replicas(w[0]).iter().all(|id| o.peers(*id) < 3)),
     ("replica* be down", |o, w| {
         replicas(w[0])
             .into_iter()
@@ -46,36 +45,37 @@ const CONTROL_PLANE: &[Claim] = &[
         o.leader().is_some() && o.cut_off().len() + o.down().len() < o.world.agents().len()
     }),
     ("the leader has a quorum", |o, _| o.leader().is_some()),
-    ("leader * can still reach * of 5 replicas", |o, w| {
-        leads(o, w) && o.peers(o.leader().unwrap()) == count(w[1])
-    }),
+    ("any 3 of the 5 replicas be enough", |o, _| o.world.voters().count() == 5),
     ("leader * can start jobs only on the * it can reach", |o, w| {
         leads(o, w) && o.world.agents().len() - o.down().len() - o.cut_off().len() == count(w[1])
     }),
     ("leader * be scheduling * normally", |o, w| leads(o, w) && o.cut_off().is_empty()),
-    ("leader * has the newer term", leads),
     ("raft needs *3*", |o, _| o.world.voters().count() == 5),
-    ("committing an entry takes 3 of the 5 replicas", |o, _| o.world.voters().count() == 5),
+    ("every decision needs 3 of 5 replicas", |o, _| o.world.voters().count() == 5),
     ("there be no quorum", |o, _| !o.has_quorum()),
     ("no new job can start", |o, _| o.leader().is_none()),
     ("only * can vote", |o, w| o.replicas_up().count() == count(w[0])),
     ("all * ha* stopped", |o, _| training_nodes(o).is_empty()),
     ("the network has healed", |o, _| o.world.network().partitions().is_empty()),
-    ("the logs differ at entry *", |o, w| terms(o, w[0]).into_iter().collect::<BTreeSet<_>>().len() > 1),
-    ("replica* replaced entry * with the leader's", |o, w| {
-        let replaced = |id: &ReplicaId| o.world.replicas()[id.index()].last_overwrite().unwrap().index;
-        replicas(w[0]).iter().all(|id| replaced(id) == count(w[1]) as u64)
+    ("the logs disagree", |o, _| {
+        let logs = o.world.replicas().iter().filter_map(|replica| Some(replica.raft()?.log()));
+        let mut pairs = logs.clone().flat_map(|one| logs.clone().map(move |other| (one, other)));
+        pairs.any(|(one, other)| {
+            let index = one.last_index();
+            other.term_at(index).is_some_and(|term| one.term_at(index) != Some(term))
+        })
     }),
-    ("this replaced the entry from term *", |o, w| {
-        o.world
-            .replicas()
-            .iter()
-            .any(|one| one.last_overwrite().is_some_and(|old| old.term == count(w[0]) as u64))
+    ("replica* dropped * conflicting entry", |o, w| {
+        replicas(w[0]).iter().all(|id| o.world.replicas()[id.index()].last_overwrite().is_some())
+    }),
+    ("the leader's entry took its place", |o, _| {
+        let Anchor::Entry(id, index) = o.caption.focus.notes[0].anchor else { return false };
+        o.world.replicas()[id.index()].last_overwrite().is_some_and(|old| old.index == index)
     }),
     ("this version of entry * reached only *", |o, w| {
         terms(o, w[0]).chunk_by(PartialEq::eq).any(|same| same.len() == count(w[1]))
     }),
-    ("it isn't committed", |o, _| {
+    ("it doesn't count", |o, _| {
         let mut cores = o.world.replicas().iter().filter_map(|replica| replica.raft());
         cores.any(|core| core.status().commit < core.log().last_index())
     }),
@@ -94,15 +94,16 @@ const NODES: &[Claim] = &[
         let is_affected = |job: &&JobRecord| job.placement.nodes().any(|node| o.cut_off().contains(&node));
         !o.cut_off().is_disjoint(&training_nodes(o)) && !o.stuck().iter().any(is_affected)
     }),
-    ("* lost * lease* and stopped * jobs", |o, w| {
+    ("* stayed cut off and stopped * jobs", |o, w| {
         names(o, w[0], &o.cut_off()) && o.cut_off().is_disjoint(&training_nodes(o))
     }),
     ("jobs on * will stop by *", |o, w| training_nodes(o).intersection(&o.cut_off()).count() == count(w[0])),
-    ("the lease has expired on *", |o, w| {
+    ("no jobs can run on the * that lost contact", |o, w| {
         o.nodes(|_, agent| agent.is_fenced()).intersection(&o.cut_off()).count() == count(w[0])
     }),
-    ("the scheduler waits * for * lease to expire", is_lease),
-    ("nodes stop their jobs after * without a leader", is_lease),
+    ("the scheduler gives it * to respond", is_lease),
+    ("the scheduler gives a silent node * to respond *", is_lease),
+    ("here, nodes stop their jobs after * without a leader", is_lease),
     ("if * can't reach the leader for *, *", |o, w| is_lease(o, &w[1..])),
     ("* gpus be out of service", |o, w| gpus_per_node(o) * o.down().len() == count(w[0])),
     ("nvswitch * on * failed", has_fault),
@@ -127,8 +128,12 @@ const VICTIMS: &[Claim] = &[
     }),
     ("* ha* to start over", |o, w| are_victims(o, w[0], |job| job.state == JobState::Pending)),
     ("* roll* back to * last checkpoint*", |o, w| are_victims(o, w[0], |job| job.state == JobState::Pending)),
-    ("* lost * gpu-hours* and be back in the queue", |o, w| {
-        are_victims(o, w[0], |job| job.state == JobState::Pending) && have_lost(o, w[0], w[1])
+    ("the* never saved * progress", |o, _| {
+        let saves = o.world.reliability().is_some_and(|settings| settings.checkpoint.is_some());
+        let has_saved = |job: &JobId| {
+            o.world.progress_strip(*job).unwrap().stretches.iter().any(|one| one.kind == StretchKind::Saved)
+        };
+        !saves || !o.losses().keys().all(has_saved)
     }),
     ("* have to redo their unsaved work", |o, w| are_victims(o, w[0], |job| job.state == JobState::Pending)),
     ("* be restarting", |o, w| are_victims(o, w[0], |job| o.is_reloading(job))),
@@ -158,12 +163,12 @@ const VICTIMS: &[Claim] = &[
     ("job * requeued at *", |o, w| {
         is_at(w[1], o.attempt(job(o, w[0]).spec.id, job(o, w[0]).attempt).unwrap().until.unwrap())
     }),
-    ("* reserved for job *, which needs *", |o, w| {
+    ("reserved for job *, which needs *", |o, w| {
         let reservation = o.world.plan().unwrap().head_reservation().unwrap();
-        reservation.job == job(o, w[1]).spec.id && needs(o, &w[1..])
+        reservation.job == job(o, w[0]).spec.id && needs(o, w)
     }),
-    ("* node* idle", |o, w| {
-        o.nodes(|_, agent| agent.is_up() && agent.running().count() == 0).len() >= count(w[0])
+    ("idle", |o, _| {
+        noted(o, "Idle").is_subset(&o.nodes(|_, agent| agent.is_up() && agent.running().count() == 0))
     }),
     ("job * needs *", needs),
 ];
@@ -175,37 +180,25 @@ const SCHEDULING: &[Claim] = &[
     ("reclaim be *", |o, w| reclaims(o) == (w[0] == "on")),
     ("teams can take their quota back", |o, _| reclaims(o)),
     ("borrowed gpus stay borrowed", |o, _| !reclaims(o)),
-    ("job * skip* the queue*", |o, w| {
+    ("job * skipped ahead*", |o, w| {
         let mut bars = o.page.gap.iter().flat_map(|gap| &gap.rows).filter_map(|row| row.bar.as_ref());
         let job = job(o, w[0]);
         job.backfilled
             && job.state == JobState::Running
             && bars.any(|bar| bar.kind == BarKind::Backfilled && count(&bar.name) == count(w[0]))
     }),
-    ("its time limit be *", |o, w| {
-        (job(o, &o.caption.title).spec.limit.as_secs_f64() - secs(w[0])).abs() <= 30.0
+    ("that won't delay job *'s reservation", |o, w| {
+        o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id
     }),
-    ("job * isn't delayed", |o, w| job(o, w[0]).state == JobState::Pending),
     ("job * be first in the queue", |o, w| {
         o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id
     }),
-    ("* be pending, the same as *", |o, w| {
-        pending(o.world) == count(w[0]) && pending(o.baseline.unwrap()) == count(w[0])
-    }),
-    ("* job* be pending", |o, w| pending(o.world) == count(w[0])),
-    ("*, it would be *", |o, w| pending(o.baseline.unwrap()) == count(w[1])),
-    ("inference needs *", |o, w| super::inference::demand(o).ceil() as usize == count(w[0])),
-    ("* be ready", |o, w| replicas_ready(o, |ready| ready <= o.world.now()) == count(w[0])),
-    ("* node* serving", |o, w| replicas_ready(o, |ready| ready <= o.world.now()) == count(w[0])),
-    ("* node* loading", |o, w| replicas_ready(o, |ready| ready > o.world.now()) == count(w[0])),
-    ("* node* evicting", |o, w| {
-        let is_evicted =
-            |job: &&JobRecord| o.world.cluster_state().preemption(job.spec.id, job.attempt).is_some();
-        o.jobs(JobState::Running).filter(is_evicted).map(|job| job.placement.0.len()).sum::<usize>()
-            >= count(w[0])
-    }),
-    ("* model replica* be pending", |o, w| {
-        o.jobs(JobState::Pending).filter(|job| o.world.is_model_replica(job.spec.id)).count() == count(w[0])
+    ("by *, * job* pending", |o, w| pending_at(o.world, w[0]) == count(w[1])),
+    ("*, * would have been", |o, w| pending_at(o.baseline.unwrap(), &o.caption.title) == count(w[1])),
+    ("* jobs have failed than *", |o, w| {
+        let [own, other] = [o.world, o.baseline.unwrap()].map(|world| world.ledger().jobs.failed);
+        // The other run may be a moment behind.
+        w[0] == "fewer" && other > 0 || own > other
     }),
     ("* model replica* stopped", |o, w| {
         let running = o.jobs(JobState::Running).filter(|job| o.world.is_model_replica(job.spec.id));
@@ -217,7 +210,6 @@ const SCHEDULING: &[Claim] = &[
 const SETTLED: &[&str] = &[
     "you *",
     "at *:*",
-    "on average, * sat idle instead of *",
     "* evicted *",
     "* (xid 45) *",
     "*the model takes *",
@@ -236,9 +228,6 @@ pub(super) fn check(oracle: &Oracle<'_>) -> Result<(), String> {
     {
         let notes = caption.focus.notes.iter().map(|note| (&note.text, false));
         for (text, may_explain) in [(&caption.title, false), (&caption.body, true)].into_iter().chain(notes) {
-            if is_followed && your_job::quotes_scheduler(oracle, text) {
-                continue;
-            }
             clauses(text).iter().try_for_each(|clause| judge(oracle, clause, may_explain))?;
         }
     }
@@ -486,7 +475,19 @@ fn pending(world: &World) -> usize {
     world.cluster_state().jobs().values().filter(|job| job.state == JobState::Pending).count()
 }
 
-fn reclaims(oracle: &Oracle<'_>) -> bool {
+/// The number of pending jobs at the start of the minute that the text names.
+fn pending_at(world: &World, text: &str) -> usize {
+    let mut minutes = world.samples().iter().filter(|sample| sample.at.as_micros() % 60_000_000 == 0);
+    minutes.rfind(|sample| is_at(text, sample.at)).unwrap().pending as usize
+}
+
+/// All the nodes that the note which begins with these words may point at.
+pub(super) fn noted(oracle: &Oracle<'_>, words: &str) -> BTreeSet<NodeId> {
+    let note = oracle.caption.focus.notes.iter().find(|note| note.text.starts_with(words)).unwrap();
+    note.group.iter().map(|thing| thing.node().unwrap()).collect()
+}
+
+pub(super) fn reclaims(oracle: &Oracle<'_>) -> bool {
     let mut events = oracle.world.landmarks().iter().rev();
     events.find_map(|record| if let Event::ReclaimSet(on) = record.event { Some(on) } else { None }).unwrap()
 }

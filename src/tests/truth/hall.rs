@@ -11,18 +11,17 @@ use super::oracle::Oracle;
 const RUN: JobId = JobId(1);
 
 pub(super) const CLAIMS: &[Claim] = &[
-    ("among llama 3's * gpus, a node fails every * hours", |o, w| {
+    ("llama 3's training was interrupted about every * hours", |o, w| {
         let per_day = o.world.reliability().unwrap().failure_rate * o.world.agents().len() as f64 / 1_000.0;
-        o.world.units() as usize == count(w[0]) && (24.0 / per_day).round() as usize == count(w[1])
+        (24.0 / per_day).round() as usize == count(w[0])
     }),
-    ("the training run had * today and lost *", |o, w| {
-        o.page.scene.numbered_nodes.len() == count(w[0]) && is_loss(o, w[1])
+    ("when * gpus work in lockstep, *", |o, w| o.world.units() as usize == count(w[0])),
+    ("a node failed", |o, _| !o.down().is_empty() && o.losses().contains_key(&RUN)),
+    ("the whole training run stopped", |o, _| {
+        run(o).state == JobState::Pending || o.stuck().iter().any(|job| job.spec.id == RUN)
     }),
-    ("the run has resumed", |o, _| run(o).attempt > 1 && !o.is_reloading(run(o))),
-    ("has lost * gpu-hours today", |o, w| o.page.scene.lead.as_ref().unwrap().number.value == w[0]),
-    ("that be the cost of * and of writing checkpoints", |o, w| {
-        o.page.scene.numbered_nodes.len() == count(w[0])
-    }),
+    ("the run be restarting on healthy nodes", |o, _| o.is_reloading(run(o))),
+    ("how often should the run save a checkpoint?", |o, _| o.world.reliability().is_some()),
     ("the training run ended at *", |o, w| {
         matches!(run(o).state, JobState::Finished(_)) && is_at(w[0], run(o).ended_at)
     }),
@@ -30,7 +29,6 @@ pub(super) const CLAIMS: &[Claim] = &[
         let lead = &o.page.scene.lead.as_ref().unwrap().number;
         lead.label.contains("estimate") && allows(w[1], secs(lead.detail.split_once("× ").unwrap().1))
     }),
-    ("the full simulation has reached *", |o, w| is_at(w[0], o.world.now())),
     ("one training run (job 1) on * of the * gpus", |o, w| {
         run(o).state == JobState::Running
             && [8 * run(o).placement.0.len(), 8 * o.world.agents().len()] == [count(w[0]), count(w[1])]

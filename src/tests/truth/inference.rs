@@ -2,31 +2,47 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_model::{NodeId, SimTime};
 use switchyard_sim::JobState;
 
-use super::claims::{Claim, count, is_at, number, replicas_ready};
+use super::claims::{Claim, is_at, noted, number, replicas_ready, secs};
 use super::oracle::Oracle;
 
 pub(super) const CLAIMS: &[Claim] = &[
-    ("has * ready", |o, w| replicas_ready(o, |at| at <= o.world.now()) == count(w[0])),
-    ("inference be on track to serve * of today's demand", |o, w| {
-        o.page.scene.lead.as_ref().unwrap().number.value == w[0]
+    ("inference and training share this cluster", |o, _| o.world.services().is_some()),
+    ("inference can't keep up with demand", |o, _| {
+        (replicas_ready(o, |at| at <= o.world.now()) as f64) < demand(o)
     }),
-    ("scaling up * early costs training about * gpu-hours", |o, w| {
-        o.page.scene.lead.as_ref().unwrap().second.as_ref().unwrap().value == w[1]
+    ("demand rose faster than inference could scale up", |o, _| {
+        let planned = &o.world.services().unwrap().services()[0];
+        let past = Vec::from_iter(planned.demand.iter().filter(|(at, _)| *at <= o.world.now()));
+        planned.service.early.is_zero() && past.array_windows().any(|[before, after]| after.1 > before.1)
     }),
+    ("inference now asks for gpus * before it needs them", |o, w| {
+        o.world.services().unwrap().services()[0].service.early.as_micros() == secs(w[0]) as u64 * 1_000_000
+    }),
+    ("serving requests", |o, _| noted(o, "Serving") == replica_nodes(o, |ready| ready <= o.world.now())),
+    ("loading the model", |o, _| noted(o, "Loading") == replica_nodes(o, |ready| ready > o.world.now())),
+    ("evicting training", |o, _| noted(o, "Evicting") == training_nodes(o, true)),
     ("simulating the day up to *", |o, w| !is_at(w[0], o.world.now())),
-    ("* node* training", |o, w| {
-        let (mut nodes, mut evicting) = (BTreeSet::new(), BTreeSet::new());
-        for job in o.jobs(JobState::Running).filter(|job| !o.world.is_model_replica(job.spec.id)) {
-            let by = o.world.cluster_state().preemption(job.spec.id, job.attempt).and_then(|terms| terms.by);
-            let group =
-                if by.is_some_and(|by| o.world.is_model_replica(by)) { &mut evicting } else { &mut nodes };
-            group.extend(job.placement.nodes());
-        }
-        nodes.difference(&evicting).count() == count(w[0])
-    }),
+    ("training", |o, _| noted(o, "Training") == &training_nodes(o, false) - &training_nodes(o, true)),
 ];
+
+fn replica_nodes(oracle: &Oracle<'_>, matches: impl Fn(SimTime) -> bool) -> BTreeSet<NodeId> {
+    let running = oracle.jobs(JobState::Running);
+    let replicas = running.filter(|job| oracle.world.replica_ready_at(job.spec.id).is_some_and(&matches));
+    replicas.flat_map(|job| job.placement.nodes()).collect()
+}
+
+/// The nodes of the training jobs that are, or aren't, being evicted for a model replica.
+fn training_nodes(oracle: &Oracle<'_>, are_evicted: bool) -> BTreeSet<NodeId> {
+    let world = oracle.world;
+    let jobs = oracle.jobs(JobState::Running).filter(|job| {
+        let by = world.cluster_state().preemption(job.spec.id, job.attempt).and_then(|terms| terms.by);
+        !world.is_model_replica(job.spec.id) && by.is_some_and(|by| world.is_model_replica(by)) == are_evicted
+    });
+    jobs.flat_map(|job| job.placement.nodes()).collect()
+}
 
 /// The service's demand, in model replicas.
 pub(super) fn demand(oracle: &Oracle<'_>) -> f64 {

@@ -12,6 +12,7 @@ mod layout;
 mod nvl72;
 mod operations;
 mod oracle;
+mod pace;
 mod quotas;
 mod sides;
 mod sliders;
@@ -297,10 +298,10 @@ fn each_stage_of_the_halls_recovery_stays_long_enough_to_read() {
     while visit.secs() < 52.0 * 60.0 {
         titles.push(visit.wait(1).remove(0).0);
     }
-    for stage in ["are stuck", "is reloading"] {
+    for stage in ["run stopped", "is restarting"] {
         assert!(titles.iter().filter(|title| title.contains(stage)).count() >= 40, "{titles:?}");
     }
-    assert!(titles.last().unwrap().contains("resumed") && visit.has_ended(), "{titles:?}");
+    assert!(titles.last().unwrap().contains("checkpoint") && visit.has_ended(), "{titles:?}");
 }
 
 #[test]
@@ -311,7 +312,7 @@ fn the_strip_shows_the_job_that_skips_the_queue() {
         visit.press(Intent::ToggleBackfill);
     }
     let titles = visit.wait(100);
-    assert!(titles.iter().any(|(title, frames)| title.contains("skips") && *frames >= 35), "{titles:?}");
+    assert!(titles.iter().any(|(title, frames)| title.contains("skipped") && *frames >= 35), "{titles:?}");
 }
 
 #[test]

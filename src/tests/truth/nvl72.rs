@@ -11,7 +11,7 @@ use switchyard_view::captions::Anchor;
 use switchyard_view::scenes::{Lead, SceneControl, SceneView};
 
 use super::Visit;
-use super::claims::{Claim, count, is_at, number};
+use super::claims::{Claim, count, is_at};
 use super::oracle::Oracle;
 
 const COMPLETED: JobState = JobState::Finished(Outcome::Completed);
@@ -36,9 +36,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("your job be running in one rack", |o, _| racks(o).filter(|nodes| held(o, nodes) > 0).count() == 1),
     ("your job spans * racks", |o, w| racks(o).filter(|nodes| held(o, nodes) > 0).count() == count(w[0])),
-    ("each step takes *% longer", |o, w| {
+    ("it runs slower", |o, _| {
         let traffic = o.world.fabric().unwrap().traffic(yours(o.world).spec.id).unwrap();
-        (100.0 + number(w[0]) - 100.0 * traffic.repaired.total() / traffic.best.total()).abs() <= 0.5
+        traffic.repaired.total() > traffic.best.total()
     }),
     ("your job finished * min after it was submitted", |o, w| turnaround(o.world) == Some(count(w[0]))),
     (

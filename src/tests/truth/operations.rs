@@ -3,11 +3,13 @@
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::operations::chain::ServiceId;
 use switchyard_actions::operations::{Check, Failure};
 use switchyard_model::stream;
 use switchyard_sim::Event::Found;
 use switchyard_sim::operations::Finding::Waste;
 use switchyard_terminal::answer;
+use switchyard_view::scene_state::Health;
 
 use super::Visit;
 use super::claims::{Claim, count, is_about};
@@ -22,34 +24,29 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("accounting be stuck", |o, _| hangs(o, "sacct -j 1")),
     ("jobs keep starting", |o, _| !has_old_key(o) && !o.world.storage_is_read_only()),
     ("the storage be back", |o, _| !hangs(o, "ssh dbd df")),
-    ("no record was lost", |o, _| {
+    ("a short stall delays records without losing them", |o, _| {
         let stored = o.world.accounting().records().iter();
         stored.zip(o.world.cluster_state().accounting()).all(|(stored, sent)| stored == sent)
     }),
-    ("the controller rejects every new job at once", |o, _| prints(o, "sbatch --wrap hostname", "error")),
+    ("the controller be rejecting new jobs", |o, _| prints(o, "sbatch --wrap hostname", "error")),
     ("the controller accepts jobs again", |o, _| !prints(o, "sbatch --wrap hostname", "I/O error")),
-    ("the health checks pass", |o, _| {
-        !prints(o, "sinfo -h -o %t", "*")
-            && prints(o, "sbatch --wrap hostname", "Submitted")
-            && !hangs(o, "sacct -j 1")
-    }),
+    ("the nodes look healthy", |o, _| !prints(o, "sinfo -h -o %t", "*")),
     ("no job can start", |o, _| prints(o, "srun hostname", "srun:")),
-    ("the script reported success", |o, _| has_old_key(o)),
-    ("the nodes have the new key", |o, _| !has_old_key(o)),
-    ("the nodes' leases expired", |o, _| {
-        o.world.agents().iter().all(|node| node.is_fenced() || !node.is_up())
+    ("now the nodes look dead", |o, _| prints(o, "sinfo -h -o %t", "*")),
+    ("they're only locked out", |o, _| has_old_key(o)),
+    ("the controller gave up on the nodes and requeued their jobs", |o, _| {
+        answer(o.world, "sinfo -h -o %t").text.lines().all(|state| state.starts_with("down"))
+            && answer(o.world, "squeue -h -t R").text.trim().is_empty()
     }),
-    ("every job has stopped", |o, _| o.working_gpus() == 0),
+    ("the keys match again", |o, _| !has_old_key(o)),
     ("the metrics be gone", |o, _| prints(o, "curl n01/metrics", "refused")),
     ("the metrics be back", |o, _| !prints(o, "curl n01/metrics", "refused")),
     ("the reaper be off", |o, _| prints(o, "daemon | grep reaper", "off")),
     ("every gpu looks idle", |o, _| o.world.operations().acts_on_absent_evidence()),
-    ("without evidence, the reaper leaves every job alone", |o, _| {
+    ("without data, the reaper leaves every job alone", |o, _| {
         !o.world.operations().acts_on_absent_evidence()
     }),
-    ("the reaper flagged * healthy job*", |o, w| verdicts(o, "alert") >= count(w[0])),
-    ("the reaper drained the nodes of * healthy job*", |o, w| verdicts(o, "drain") >= count(w[0])),
-    ("the reaper canceled * healthy job*", |o, w| verdicts(o, "cancel") >= count(w[0])),
+    ("the reaper threw away useful work", |o, _| verdicts(o, "cancel") > 0),
 ];
 
 fn prints(oracle: &Oracle<'_>, line: &str, text: &str) -> bool {
@@ -120,12 +117,12 @@ fn the_switch_replays_the_outage_with_the_predicted_result() {
     visit.press(Intent::Pause);
     visit.press(Intent::ToggleFailure(Failure::Metrics));
     visit.go_to(2_100.0);
-    assert!(visit.captions().shown().title.contains("flagged 2"));
+    assert!(visit.captions().shown().title.contains("every GPU looks idle"));
     visit.press(Intent::ReplayOutage);
     visit.catch_up();
     let predicts_harm = (0..2_000).any(|_| {
         visit.app.frame();
-        visit.scene().strip.unwrap().chart.description().contains("With the switch off: Flags 2 jobs")
+        visit.scene().strip.unwrap().chart.description().contains("With the rule off: Flags 2 jobs")
     });
     assert!(predicts_harm && visit.captions().shown().title.contains("leaves every job alone"));
     assert_eq!(visit.secs() as u64, 2_100);
@@ -145,4 +142,25 @@ fn the_released_tab_keeps_its_run_and_a_check_changes_nothing() {
         (visit.app.page().details(), visit.app.simulation().world().digest()),
         (Some(Tab::Terminal), digest)
     );
+}
+
+#[test]
+fn all_four_failures_are_drawn_counted_and_dated_without_moving_a_button() {
+    let mut visit = Visit::open("v=1&scene=operations");
+    visit.press(Intent::Pause);
+    let mut onsets = Vec::new();
+    for failure in Failure::ALL {
+        visit.press(Intent::ToggleFailure(failure));
+        visit.go_to(visit.secs() + 200.0);
+        (0..100).for_each(|_| visit.app.frame());
+        let lanes = visit.scene().strip.unwrap().chart.description();
+        onsets.push(lanes.split_once("sacct: Hangs, with no error, since ").unwrap().1[..8].to_owned());
+        assert_eq!(visit.scene().controls.len(), 4);
+    }
+    assert!(onsets.iter().all(|onset| *onset == onsets[0]), "{onsets:?}");
+    assert_eq!(visit.metrics().changes.rows.len(), 4);
+    let scene = &visit.app.app.world().resource::<CurrentScene>().0;
+    let shown = Vec::from_iter(scene.chain.services.iter().map(|service| service.id));
+    assert_eq!(shown[..4], [ServiceId::Storage, ServiceId::Script, ServiceId::Collector, ServiceId::Reaper]);
+    assert!(scene.racks.iter().flat_map(|rack| &rack.nodes).all(|node| node.health != Health::Fenced));
 }

@@ -3,48 +3,37 @@
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_queues::{Action, Cause};
-use switchyard_sim::{JobRecord, JobState, World};
+use switchyard_sim::{Command, JobRecord, JobState, World};
 use switchyard_view::captions::Topic;
 use switchyard_view::scenes::SceneControl;
 
 use super::Visit;
-use super::claims::{Claim, captures, count, is_about, is_at, job, number};
+use super::claims::{Claim, is_about, is_at, job, number};
 use super::oracle::Oracle;
 
 pub(super) const CLAIMS: &[Claim] = &[
-    ("the * team be waiting for gpus that it lent", |o, w| {
-        lender(o).is_some_and(|job| *job.spec.account == *w[0])
+    ("a team that lends its gpus may have to wait to get them back", |o, _| {
+        o.world.queues().reclaim != Some(true)
     }),
-    ("the * team was below its quota and took gpus back", |o, w| {
-        o.world.queue_decisions().iter().any(|(_, decision)| {
-            *o.world.job(decision.job).unwrap().spec.account == *w[0]
-                && matches!(decision.action, Action::Evict(_, Cause::Reclaim))
-        })
-    }),
-    ("so far, * eviction* cost the borrowers * gpu-hours of work", |o, w| have_lost(o.world, w[0], w[2])),
-    ("reclaim has cost * gpu-hours in *", |o, w| have_lost(o.world, w[1], w[0])),
-    ("no running job has been evicted so far", |o, _| have_lost(o.world, "0", "0")),
-    ("no job be waiting for lent quota right now", |o, _| lender(o).is_none()),
-    ("every team be within its quota", |o, _| {
-        o.world.queues().teams.iter().all(|team| unused(o.world, &team.name) >= 0.0)
-    }),
-    ("with reclaim, the owner *", |o, _| {
+    ("with reclaim, a team can take its quota back", |o, _| {
         o.world.queues().reclaim.unwrap_or(*o.world.asked_setting().policy == *"kai")
     }),
-    ("without reclaim, the owner *", |o, _| o.world.queues().reclaim != Some(true)),
-    ("* runs on * borrowed gpu*", |o, w| {
+    ("a team evicted a borrower to get its quota back", |o, _| {
+        let mut decisions = o.world.queue_decisions().iter();
+        decisions.any(|(_, decision)| matches!(decision.action, Action::Evict(_, Cause::Reclaim)))
+    }),
+    ("borrowed by *", |o, w| {
         let own = o.jobs(JobState::Running).filter(|job| *job.spec.account == *w[0]);
-        let shares: Vec<_> = own.flat_map(|job| job.placement.0.iter()).collect();
-        let outlined = o.caption.focus.outlined.iter().filter(|gpu| {
-            shares
-                .iter()
-                .any(|share| share.gpus.slots().any(|slot| **gpu == Thing::Slot(share.node, slot as u8)))
-        });
+        let shares = own.flat_map(|job| job.placement.0.iter());
+        let gpus =
+            shares.flat_map(|share| share.gpus.slots().map(|slot| Thing::Slot(share.node, slot as u8)));
+        let (gpus, mut notes) = (Vec::from_iter(gpus), o.caption.focus.notes.iter());
+        let borrowed = &notes.find(|note| note.text.to_lowercase().ends_with(w[0])).unwrap().group;
         // A committed quota takes effect at the scheduler's next pass.
         let queues = o.world.queue_scheduler().unwrap().status();
         let quota = queues.iter().find(|queue| *queue.name == *w[0]).unwrap().quota.unwrap() as usize;
-        outlined.count() == count(w[1])
-            && shares.iter().flat_map(|share| share.gpus.slots()).count() == quota + count(w[1])
+        borrowed.iter().all(|gpu| gpus.contains(gpu) && o.caption.focus.outlined.contains(gpu))
+            && gpus.len() == quota + borrowed.len()
     }),
 ];
 
@@ -87,45 +76,33 @@ fn lender<'a>(oracle: &Oracle<'a>) -> Option<&'a JobRecord> {
     waiting.into_iter().min_by_key(|job| job.spec.submit)
 }
 
-/// Whether Reclaim has stopped this many attempts, which had run for this many GPU-hours.
-fn have_lost(world: &World, attempts: &str, hours: &str) -> bool {
+/// The GPU-hours for which the attempts that Reclaim has stopped had run.
+fn lost_hours(world: &World) -> f64 {
     let all = (0..world.attempts().len()).map(|index| world.attempts().get(index).unwrap());
-    let lost: Vec<f64> = all
-        .filter(|one| world.eviction_cause(one.job, one.number) == Some(Cause::Reclaim))
-        .filter_map(|one| {
-            Some(
-                one.until?.since(one.from).as_secs_f64()
-                    * f64::from(world.job(one.job)?.spec.shape.total().gpus),
-            )
-        })
-        .collect();
-    lost.len() == count(attempts) && is_about(hours, lost.iter().sum::<f64>() / 3_600.0)
+    let evicted = all.filter(|one| world.eviction_cause(one.job, one.number) == Some(Cause::Reclaim));
+    let lost = evicted.filter_map(|one| {
+        Some(
+            one.until?.since(one.from).as_secs_f64() * f64::from(world.job(one.job)?.spec.shape.total().gpus),
+        )
+    });
+    lost.sum::<f64>() / 3_600.0
 }
 
 #[test]
-fn reclaim_has_the_predicted_gain_and_cost() {
+fn reclaim_gives_the_lender_its_quota_and_shows_what_the_borrowers_lost() {
     let mut visit = Visit::open(&switchyard_actions::scenes::Scene::Quotas.link());
     visit.press(Intent::Pause);
     for minutes in [0.0, 2.0, 15.0, 20.0] {
         visit.go_to(visit.secs() + 60.0 * minutes);
         assert_eq!(visit.captions().shown().topic, Topic::Lent);
-        let advice = visit.scene().lead.unwrap().prediction.unwrap();
-        let before = unused(visit.app.simulation().world(), "language");
-        let running = |world: &World| -> u32 {
-            let jobs = world.cluster_state().jobs().values().filter(|job| job.state == JobState::Running);
-            jobs.filter(|job| *job.spec.account == *"language").map(|job| job.placement.total().gpus).sum()
-        };
-        let ran = running(visit.app.simulation().world());
-        visit.press(advice.intent);
-        let start = visit.secs();
+        let (before, start) = (unused(visit.app.simulation().world(), "language"), visit.secs());
+        visit.press(Intent::Do(Command::SetReclaim(true)));
         (1..30).for_each(|step| visit.go_to(start + 0.003 * f64::from(step)));
         visit.go_to(start + 2.0);
-        let world = visit.app.simulation().world();
-        assert_eq!((before - unused(world, "language")) as usize, count(&advice.text));
-        assert_eq!((running(world) - ran) as usize, count(advice.text.rsplit("but").next().unwrap()));
-        assert!(visit.has_ended());
-        let cost = captures("* would lose *", &advice.drawback).unwrap();
-        assert!(have_lost(world, cost[0], cost[1]), "{cost:?}");
+        assert!(unused(visit.app.simulation().world(), "language") < before && !visit.has_ended());
+        visit.go_to(start + 301.0);
+        let (_, _, lost) = visit.scene().lead.unwrap().parts.remove(0);
+        assert!(visit.has_ended() && is_about(&lost, lost_hours(visit.app.simulation().world())), "{lost}");
         visit.press(Intent::Undo);
         visit.wait(50);
     }

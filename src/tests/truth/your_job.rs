@@ -12,21 +12,28 @@ use super::oracle::Oracle;
 
 pub(super) const CLAIMS: &[Claim] = &[
     ("your job", |o, _| matches!(yours(o).state, JobState::Pending | JobState::Running)),
-    ("your job be waiting because it doesn't fit in the *-minute gap", |o, w| {
-        gap(o).as_micros() / 60_000_000 == count(w[0]) as u64 && yours(o).spec.limit > gap(o)
+    ("with a shorter time limit, your job could skip ahead", |o, _| {
+        let Intent::YourJob(advice @ JobIntent::SetLimit(_)) = &o.caption.offers[0].intent else {
+            return false;
+        };
+        yours(o).spec.limit > gap(o) && advice.would_start(o.world).is_some()
     }),
-    ("your job be waiting because the gap be about to close", |o, _| gap(o) < SimDuration::from_secs(60)),
+    ("it asked for * for up to * min", |o, w| {
+        let (nodes, gpus) = (yours(o).spec.shape.parts().0, yours(o).spec.shape.total().gpus);
+        count(w[0]) as u32 == if w[0].contains("node") { nodes } else { gpus }
+            && yours(o).spec.limit == SimDuration::from_secs(60 * count(w[1]) as u64)
+    }),
     ("your job be waiting *", |o, _| yours(o).state == JobState::Pending),
     ("your job be only partly scheduled", |o, _| {
         matches!(reason(o), Some(Reason::PodsPending { bound: 1.., .. }))
     }),
     ("your job be not eligible to start yet", |o, _| matches!(reason(o), Some(Reason::BeginTime { .. }))),
     (
-        "gpus be idle until * needs them",
+        "only until * needs them",
         |o, w| matches!(reason(o), Some(Reason::WouldDelayReservation { head, .. }) if *head == job(o, w[0]).spec.id),
     ),
     ("job *", |o, w| o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id),
-    ("room on *", |o, _| {
+    ("there be room here", |o, _| {
         o.world.busy_units() < o.world.units() || o.world.policy().discipline.queue_kind().is_some()
     }),
     ("your limit * * min", |o, w| yours(o).spec.limit == SimDuration::from_secs(60 * count(w[1]) as u64)),
@@ -34,12 +41,6 @@ pub(super) const CLAIMS: &[Claim] = &[
         yours(o).state == JobState::Running && o.missing(yours(o)).len() % yours(o).placement.0.len() == 0
     }),
     ("your job started ahead of *", |o, _| yours(o).state == JobState::Running && yours(o).backfilled),
-    ("your job jumped into the gap before *", |o, w| {
-        let first = o.world.plan().unwrap().head_reservation().unwrap();
-        yours(o).backfilled
-            && first.job == job(o, w[0]).spec.id
-            && yours(o).started_at + yours(o).spec.limit <= first.at
-    }),
     ("it ha* * of work", |o, w| secs(w[1]) as u64 * 1_000_000 == runtime(o).as_micros()),
     ("it will time out at *", |o, _| yours(o).spec.limit < runtime(o)),
     ("your job completed", |o, _| yours(o).state == JobState::Finished(Outcome::Completed)),
@@ -69,19 +70,18 @@ fn gap(oracle: &Oracle<'_>) -> SimDuration {
     oracle.world.plan().unwrap().head_reservation().unwrap().at.since(oracle.world.now())
 }
 
-/// Whether the text is the scheduler's own reason, word for word.
-pub(super) fn quotes_scheduler(oracle: &Oracle<'_>, text: &str) -> bool {
-    reason(oracle).is_some_and(|reason| {
-        Wording::new(oracle.world.names(), oracle.world.now()).sentence_with_subject(reason) == text
-    })
-}
-
 pub(super) fn check_wait(oracle: &Oracle<'_>) -> Result<(), String> {
     let (Some(lead), job, now) = (&oracle.page.scene.lead, yours(oracle), oracle.world.now()) else {
         return matches!(yours(oracle).state, JobState::Finished(_))
             .then_some(())
             .ok_or("the wait is missing".to_owned());
     };
+    let wording = Wording::new(oracle.world.names(), now);
+    if !lead.explanation.is_empty()
+        && reason(oracle).is_none_or(|reason| wording.sentence_with_subject(reason) != lead.explanation)
+    {
+        return Err(format!("that isn't the scheduler's reason: {}", lead.explanation));
+    }
     if let Some((more, _)) = lead.number.detail.split_once(" more if")
         && (secs(more) - oracle.world.forecast()[&job.spec.id].since(now).as_secs_f64()).abs() > 30.0
     {
@@ -109,6 +109,7 @@ fn the_clock_waits_for_a_decision_until_escape() {
     visit.press(Intent::Escape);
     visit.wait(3);
     assert!(visit.scene().strip.is_none());
+    visit.wait(60);
     assert_eq!(visit.app.simulation().playback.pace as u32, 60);
     visit.press(visit.captions().shown().offers[0].intent.clone());
     assert!(visit.scene().strip.is_some(), "the caption leads back to the job");

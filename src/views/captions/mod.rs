@@ -51,6 +51,8 @@ pub(crate) struct Captions {
     story: Caption,
     /// The reply to the visitor's last request, and for how many more seconds it is shown.
     notice: Option<(Caption, f64)>,
+    /// When the visitor will have read the caption, until playback has been told to allow for that.
+    read_by: Option<f64>,
     /// Whether the selection is newer than the last action. If so, the caption describes it instead of the action's consequence.
     is_selection_newer: bool,
     /// Whether the visitor has done something that calls for a new caption at once.
@@ -298,12 +300,18 @@ fn narrate(
     let before = captions.shown().clone();
     let interrupts = std::mem::take(&mut captions.is_interrupted);
     let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));
-    let caption = captions.shown();
+    let caption = captions.narrator.shown();
     simulation.playback.is_held = is_selected && caption.topic.follows_run();
     if is_new && caption.topic == Topic::YourChoice {
         simulation.playback.make_time_to_decide();
-    } else if is_new {
-        simulation.playback.make_time_to_read(caption.lifetime);
+        captions.read_by = None;
+    } else if is_new || (&caption.title, &caption.body) != (&before.title, &before.body) {
+        captions.read_by = Some(now + caption.reading_secs());
+    }
+    // Finding out how long a caption lasts takes some work, so that waits until the run plays from here.
+    let plays = playing && simulation.playback.seek.is_none() && simulation.playback.goal.is_none();
+    if let Some(read_by) = captions.read_by.take_if(|_| plays) {
+        simulation.make_time_to_read(caption.lifetime, (read_by - now).max(0.0));
     }
     let is_story = page.options.captions() && caption.topic.is_announced();
     // A script's results and errors all have one topic.

@@ -63,7 +63,7 @@ const PICTURES = {
     await visited.act('partition_during_write');
     await visited.frames(5);
     await visited.runTo(900);
-    await visited.untilCaption(/can't commit/);
+    await visited.untilCaption(/moved on without/);
   },
   'node.png': async (visited) => {
     await visited.act({ open_node: 9 });

@@ -19,6 +19,9 @@ const LEAST_GAIN: SimDuration = SimDuration::from_secs(30);
 /// Maximum number of jobs listed, which is more than the scene's queue shows.
 const JOBS_NAMED: usize = 200;
 
+/// At first, a change moves the queue either way, so the runs are only contrasted this long after it.
+pub const SETTLING: SimDuration = SimDuration::from_secs(300);
+
 /// A comparison of a run with and without an action.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Difference {
@@ -30,6 +33,29 @@ pub struct Difference {
     pub jobs: u32,
     pub with: Course,
     pub without: Course,
+    pub contrast: Option<Contrast>,
+}
+
+/// The first whole minute at which the queues clearly differed, once the last action had settled. It never changes afterward.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Contrast {
+    pub at: SimTime,
+    /// The pending jobs in each run.
+    pub with: u32,
+    pub without: u32,
+}
+
+impl Contrast {
+    fn of(with: &World, without: &World) -> Option<Self> {
+        let settled = with.interventions().last()?.at + SETTLING;
+        let pairs = with.samples().iter().zip(without.samples());
+        let mut minutes = pairs
+            .filter(|(one, other)| {
+                one.at == other.at && one.at >= settled && one.at.as_micros() % 60_000_000 == 0
+            })
+            .map(|(one, other)| Contrast { at: one.at, with: one.pending, without: other.pending });
+        minutes.find(|one| one.with.abs_diff(one.without) >= one.with.max(one.without).div_ceil(2).max(3))
+    }
 }
 
 /// The metrics of one of the two runs.
@@ -48,10 +74,6 @@ pub struct Course {
     pub best_gain: Option<(JobId, SimDuration)>,
     /// The first few jobs that started in this run but are still pending in the other, with their start times.
     pub started: Vec<(JobId, SimTime)>,
-    /// The GPUs of jobs that are running here, but are still pending in the other run.
-    pub early_units: u32,
-    /// The GPUs of jobs that are running in this run, but have already ended in the other.
-    pub late_units: u32,
     /// Number of jobs that the other run rejected or never received. Wait times exclude them.
     pub own_jobs: u32,
     /// Jobs that have failed in the whole run.
@@ -94,6 +116,7 @@ impl Difference {
             jobs,
             with: with.course(&without, jobs),
             without: without.course(&with, jobs),
+            contrast: Contrast::of(with.world, without.world),
         }
     }
 }
@@ -152,21 +175,6 @@ impl<'a> Side<'a> {
         }
     }
 
-    /// The GPUs held by running jobs whose state in the `other` run satisfies `matches`.
-    fn units_of_jobs(&self, other: &Side<'_>, matches: fn(JobState) -> bool) -> u32 {
-        let (world, attempts) = (self.world, self.world.attempts());
-        let running = attempts
-            .since(world.now())
-            .into_iter()
-            .filter_map(|index| world.cluster_state().job(attempts.get(index)?.job));
-        running
-            .filter(|job| {
-                other.world.cluster_state().job(job.spec.id).is_some_and(|there| matches(there.state))
-            })
-            .map(|job| crate::words::units_of(world.fleet(), &job.placement.total()))
-            .sum()
-    }
-
     fn course(&self, other: &Side<'_>, jobs: u32) -> Course {
         let world = self.world;
         let now = self.point(&world.figures());
@@ -193,8 +201,6 @@ impl<'a> Side<'a> {
             gainers: gains.clone().count() as u32,
             best_gain: gains.max_by_key(|(_, gain)| *gain),
             started: started.take(JOBS_NAMED).collect(),
-            early_units: self.units_of_jobs(other, |state| state == JobState::Pending),
-            late_units: self.units_of_jobs(other, |state| matches!(state, JobState::Finished(_))),
             own_jobs: self.own_jobs,
             failed: world.ledger().jobs.failed,
             scheduler: crate::kubernetes::scheduler_name(&world.policy()).to_owned(),

@@ -226,11 +226,11 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         [Command::SetQueues(_)] => ["with the new queues", "with the old queues"].map(str::to_owned),
         [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
         [Command::SetScript(_)] => ["with your new script", "with the old scheduler"].map(str::to_owned),
-        [Command::CrashReplica(id)] => power(format!("replica {}", id.letter()), ["down", "working"]),
+        [Command::CrashReplica(id)] => power(format!("replica {}", id.letter()), ["down", "up"]),
         [Command::RestartReplica(id)] => {
             power(format!("replica {}", id.letter()), ["restarted", "still down"])
         }
-        [Command::CrashNode(id)] => power(node_name(fleet, *id), ["down", "working"]),
+        [Command::CrashNode(id)] => power(node_name(fleet, *id), ["down", "up"]),
         [Command::RestartNode(id)] => power(node_name(fleet, *id), ["restarted", "still down"]),
         [Command::Heal, Command::Partition(_)] => {
             ["with the new partition", "with the previous partition"].map(str::to_owned)

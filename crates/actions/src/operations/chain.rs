@@ -156,7 +156,6 @@ impl Chain {
         };
         (self.is_stalled, self.queued_records) = (daemon.0 != Status::Normal, world.accounting_queue());
         let records = counted(self.queued_records as u64, "record");
-        let queue = if self.queued_records > 0 { "Queued for later" } else { "Queued" };
         self.services = vec![
             Service::new(ServiceId::Storage, ["Storage"; 2], "", storage),
             Service::new(ServiceId::Database, ["Database", "DB"], "", database),
@@ -165,7 +164,7 @@ impl Chain {
                 ServiceId::Records,
                 [&records, &self.queued_records.to_string()],
                 "",
-                (Status::Normal, queue, "Queued"),
+                (Status::Normal, "Queued", "Queued"),
             ),
         ];
     }

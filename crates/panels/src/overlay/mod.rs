@@ -38,12 +38,14 @@ pub struct Overlay {
     pub subjects: Vec<Rect>,
     /// Racks and jobs, which a label covers only if there is no empty place nearby.
     pub scenery: Vec<Rect>,
+    /// Whether a note that can't stay in its place is left out instead of moved.
+    pub holds_places: bool,
     /// The controls and panels that reach into the scene.
     controls: Vec<Rect>,
     labels: Vec<Rect>,
     /// How many more labels may point at something.
     remaining: usize,
-    /// The start of each arrow that leads to the queue, and the point on it that gets the start's label.
+    /// The follower of each arrow between replicas, and the point on the arrow that gets its label.
     arrows: Vec<(Rect, Rect)>,
     /// Where the notes were in the last frame.
     previous: Vec<(Anchor, Slot)>,
@@ -68,6 +70,7 @@ impl Overlay {
             free,
             subjects: Vec::new(),
             scenery: Vec::new(),
+            holds_places: false,
             controls,
             labels: Vec::new(),
             limit,

@@ -22,10 +22,6 @@ impl Overlay {
     pub fn arrow(&mut self, from: Rect, to: Rect, tone: Tone) {
         let curve = paint_arrow(&self.painter, from, to, UiColors::of_context(self.painter.ctx()).tone(tone));
         let around = |share, size| Rect::from_center_size(curve.sample(share), Vec2::splat(size));
-        // The label of a node whose job went back to the queue goes beside that arrow, where the floor is empty.
-        if leads_down(from, to) {
-            self.arrows.push((from, around(0.45, 4.0)));
-        }
         self.subjects.extend((0..=24_u8).map(|step| around(f32::from(step) / 24.0, 12.0)));
     }
 
@@ -85,7 +81,10 @@ impl Overlay {
             labels: &labels,
         };
         let previous = self.previous.iter().find(|(other, _)| *other == anchor).map(|(_, slot)| *slot);
-        let (slot, rect) = around.place(size, subject, previous)?;
+        let (slot, rect) = match previous.filter(|_| self.holds_places && priority != Priority::Required) {
+            Some(slot) => around.keep(size, subject, slot)?,
+            None => around.place(size, subject, previous)?,
+        };
         let hides_subject = covered(rect, &self.subjects) + covered(rect, &[subject]) > 0.0;
         let is_acceptable = match priority {
             Priority::Required => true,
@@ -151,12 +150,7 @@ mod tests {
         let output = ctx.run_ui(egui::RawInput::default(), |ui| {
             let mut overlay = Overlay::new(ui.ctx(), Rect::from_x_y_ranges(0.0..=800.0, 0.0..=600.0));
             prepare(&mut overlay);
-            let note = Note {
-                anchor: Anchor::Thing(Thing::Signal),
-                text: "Here".to_owned(),
-                tone: Tone::Plain,
-                votes: None,
-            };
+            let note = Note::new(Anchor::Thing(Thing::Signal), Tone::Plain, "Here");
             let subject = Rect::from_center_size(pos2(400.0, 300.0), Vec2::splat(40.0));
             let notes = priorities.iter().map(|priority| SceneNote::new(note.clone(), *priority));
             placed = notes.map(|note| overlay.note(&note, subject).is_some()).collect();

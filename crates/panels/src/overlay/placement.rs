@@ -58,6 +58,12 @@ pub(crate) struct Surroundings<'a> {
 }
 
 impl Surroundings<'_> {
+    /// The label's place in this `slot`, unless another label has taken it.
+    pub(super) fn keep(&self, size: Vec2, subject: Rect, slot: Slot) -> Option<(Slot, Rect)> {
+        let rect = slot.rect(size, subject, self.within);
+        self.labels.iter().all(|label| !label.intersects(rect)).then_some((slot, rect))
+    }
+
     /// `previous` is where the label was in the last frame.
     pub(crate) fn place(&self, size: Vec2, subject: Rect, previous: Option<Slot>) -> Option<(Slot, Rect)> {
         let reach = subject.expand2(size + Vec2::splat(GAP + DISTANCES[DISTANCES.len() - 1]));

@@ -158,6 +158,9 @@ impl<'a> Parts<'a> {
             caption.offers.retain(|offer| offer.intent != Intent::ShowPage(Some(FullPage::Files)));
         }
         caption.offers.truncate(3);
+        if !caption.caveat.is_empty() && !self.layout.metrics.is_some_and(is_large_column) {
+            caption.body = format!("{} {}", caption.body, caption.caveat);
+        }
         caption
     }
 

@@ -105,7 +105,6 @@ fn add_column(cells: &mut Cells<'_>, view: &PageView, lead: &Lead) {
     for number in [&lead.number].into_iter().chain(&lead.second) {
         rest.min.y = add_cost(cells, number, rest, size) + gap;
     }
-    add_footnote(cells, lead, &mut rest);
     if let Some(table) = &view.scene.table {
         if is_large {
             lab_ui(ui, lead.lab, take_bottom(&mut rest, LAB_HEIGHT));
@@ -113,13 +112,15 @@ fn add_column(cells: &mut Cells<'_>, view: &PageView, lead: &Lead) {
         return crate::job_table::policies_ui(ui, table, rest);
     }
     let chart_height = if lead.chart.is_some() { (0.3 * rest.height()).clamp(116.0, 200.0) } else { 0.0 };
+    let below_parts = footnote_height(ui.ctx(), lead, rest.width()) + chart_height + PREDICTION_HEIGHT + 30.0;
     if !lead.parts.is_empty()
         && rest.width() >= 170.0
-        && rest.height() >= lead.parts.len() as f32 * PART_HEIGHT + chart_height + PREDICTION_HEIGHT + 30.0
+        && rest.height() >= lead.parts.len() as f32 * PART_HEIGHT + below_parts
     {
         add_parts(cells, lead, &mut rest);
         take_top(&mut rest, gap);
     }
+    add_footnote(cells, lead, &mut rest);
     if let Some(chart) = lead.chart.as_ref().filter(|_| rest.height() >= chart_height) {
         add_chart(cells, &**chart, take_top(&mut rest, chart_height));
         take_top(&mut rest, gap);

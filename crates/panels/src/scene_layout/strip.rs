@@ -68,7 +68,7 @@ pub(crate) fn strip_area(
     let inner_width = free.width() - 2.0 * margin - if margin > 8.0 { 36.0 } else { 20.0 };
     let lead_height = lead.map_or(0.0, |lead| row_height(ctx, lead, inner_width));
     extra += lead_height;
-    let share = if extra > ROW_HEIGHT { 0.25 } else { 0.36 };
+    let share = if lead.is_some() && extra > lead_height { 0.25 } else { 0.36 };
     let chart = strip.map_or(backfill_gap::HEIGHT, |strip| {
         let offered = strip.height.min(share * (free.height() - extra)).max(92.0);
         strip.chart.height(free.width() - 2.0 * margin, offered).round()

@@ -40,7 +40,9 @@ pub fn section(check: &Check) -> String {
         "<div class=\"panel\">{sizes}</div>\n<details class=\"panel\"><summary>Mean wait in each {period}</summary>{}</details>",
         table(&capital(period), timeline)
     );
-    html.extend((!gaps.is_empty()).then(|| format!("\n<p><b>What the trace doesn't record</b></p>\n<dl>{gaps}</dl>")));
+    html.extend(
+        (!gaps.is_empty()).then(|| format!("\n<p><b>What the trace doesn't record</b></p>\n<dl>{gaps}</dl>")),
+    );
     html
 }
 

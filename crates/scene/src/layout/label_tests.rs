@@ -77,7 +77,14 @@ fn services_appear_when_they_fail_and_say_what_is_wrong() {
     };
     assert_eq!(
         texts(&world),
-        ["Leader (starts jobs)", "Nodes (8 GPUs each)", "Control plane\nRaft replicas", "Log of\ndecisions", "Job queue", "Next in line"]
+        [
+            "Leader (starts jobs)",
+            "Nodes (8 GPUs each)",
+            "Control plane\nRaft replicas",
+            "Log of\ndecisions",
+            "Job queue",
+            "Next in line"
+        ]
     );
     assert_eq!(world.apply(switchyard_sim::Command::CrashAccounting), Ok(()));
     assert_eq!(texts(&world)[1..3], ["Storage", "Accounting down"]);

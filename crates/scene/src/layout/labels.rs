@@ -201,7 +201,7 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
         .filter(|last| scene.shows_log(last) && hall.is_none() && !scene.staging.is_narrow)
     {
         let label = Label::new(last.pose.world(TIMER.with_x(0.95)), "Log of\ndecisions", LabelKind::Aside);
-        out.push(Label { until: Some(last.pose.world(TIMER.with_x(0.56))), ..label });
+        out.push(Label { until: Some(last.pose.world(TIMER.with_x(0.62))), ..label });
     }
     if !scene.staging.hides_queue {
         let lane = Lane::of(scene);

@@ -36,7 +36,7 @@ pub fn pins(scene: &SceneState, projection: &Projection, numbered: &[NodeId]) ->
         return pins;
     }
     let name = |node| {
-        let lease = scene.lease(node).map(|lease| format!(", lease {}", lease.text()));
+        let lease = scene.lease(node).map(|lease| format!(", {} left", lease.text()));
         scene.node_name(node) + &lease.unwrap_or_default()
     };
     let racks = placed_racks(scene);

@@ -8,6 +8,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::{counted, deadline, minute, unit};
+use switchyard_actions::your_job::REACTION;
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 use switchyard_scene::reservation::{first_reservation, jobs_on, latest_end, pending, places, runs_anywhere};
 use switchyard_scheduler::Reservation;
@@ -128,10 +129,14 @@ impl Gap {
             first_reservation(world).filter(|first| first.at > world.now() && is_pending(first.job))?;
         let in_gap: Vec<JobId> =
             groups(world, &reservation).iter().flat_map(Group::jobs).map(|job| job.spec.id).collect();
+        // Following one pass is enough to show the idea, and keeps the caption from moving on to each later job.
+        let (attempts, is_followed) = (world.attempts(), world.now().since(since) < FOLLOWED);
+        let recent = if is_followed { attempts.since(since) } else { Vec::new() };
+        let mut started = recent.into_iter().filter_map(|place| attempts.get(place));
+        let first = started.find(|one| one.from >= since && world.passed(one.job, one.number).is_some());
         let filler = running_jobs(world)
             .filter(|job| {
-                job.started_at >= since
-                    && world.now().since(since) < FOLLOWED
+                first.is_some_and(|first| (since..first.from + REACTION).contains(&job.started_at))
                     && has_skipped(world, job, reservation.job)
             })
             .min_by_key(|job| {

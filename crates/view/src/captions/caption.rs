@@ -4,10 +4,12 @@ use glam::Vec3;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
-use switchyard_model::{JobId, NodeId, ReplicaId, SimDuration};
+use switchyard_model::{JobId, NodeId, ReplicaId};
 pub use switchyard_scene::staging::Shot;
-use switchyard_sim::JobState;
+use switchyard_sim::{JobState, World};
 
+use super::Lifetime;
+use super::nodes::highest;
 use crate::cost::Cost;
 use crate::inspector::InspectorView;
 
@@ -16,7 +18,7 @@ const FOCUS_SECS: f64 = 12.0;
 /// Text with more characters than this is too long for a title.
 const LONGEST_TITLE: usize = 90;
 
-/// What a caption is about. While the topic stays the same, its numbers may change on screen.
+/// What a caption is about.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Topic {
     #[default]
@@ -49,10 +51,10 @@ pub enum Topic {
     YourJob(JobState),
     /// The visitor's job is pending, but a change would start it.
     YourChoice,
-    /// The states of the quotas scene: a team waits for GPUs that it lent, has just taken them back, or neither.
+    /// The states of the quotas scene: Reclaim is off, it is on, or it has evicted a job.
     Lent,
-    Reclaimed,
     Sharing,
+    Reclaimed,
     /// The visitor's job in the NVL72 scene.
     Racks(JobState),
     /// The schedule in Jobs by hand.
@@ -149,11 +151,27 @@ pub struct Note {
     pub tone: Tone,
     /// The votes that a candidate has, and the votes that it needs.
     pub votes: Option<(usize, usize)>,
+    /// Everything that the text is true of. A note that is already at one of these stays there.
+    pub group: Vec<Thing>,
 }
 
 impl Note {
+    pub fn new(anchor: Anchor, tone: Tone, text: impl Into<String>) -> Self {
+        Note { anchor, text: text.into(), tone, votes: None, group: Vec::new() }
+    }
+
     pub(crate) fn at(thing: Thing, tone: Tone, text: impl Into<String>) -> Self {
-        Note { anchor: Anchor::Thing(thing), text: text.into(), tone, votes: None }
+        Note::new(Anchor::Thing(thing), tone, text)
+    }
+
+    /// A note about any of these nodes. It starts at the highest, which is closest to the empty space above the racks.
+    pub(crate) fn on_nodes(
+        world: &World,
+        nodes: impl Iterator<Item = NodeId> + Clone,
+        text: impl Into<String>,
+    ) -> Option<Self> {
+        let first = Thing::Node(highest(world, nodes.clone())?);
+        Some(Note { group: nodes.map(Thing::Node).collect(), ..Note::at(first, Tone::Plain, text) })
     }
 }
 
@@ -211,11 +229,11 @@ pub struct Caption {
     pub offers: Vec<Offer>,
     pub focus: Focus,
     pub cost: Option<Cost>,
-    /// Why a live number has moved the unexpected way. The narrator shows it in place of the supporting line.
-    pub reversal: Option<String>,
+    /// Limits how far a number in the caption can be trusted. It follows the supporting line wherever the `cost` can't show it.
+    pub caveat: &'static str,
     pub lab: Option<LabLink>,
-    /// How long it is expected to stay true, if playback should leave time to read it.
-    pub lifetime: Option<SimDuration>,
+    /// How long it stays true, if playback should leave time to read it.
+    pub lifetime: Option<Lifetime>,
 }
 
 impl Caption {
@@ -263,12 +281,16 @@ impl Caption {
     /// Explains a kind of object, and points at one of them.
     pub(super) fn explanation((name, what): (&str, &str), anchor: Anchor) -> Self {
         let subjects = if let Anchor::Thing(thing) = anchor { vec![thing] } else { Vec::new() };
-        let notes = vec![Note { anchor, text: name.to_owned(), tone: Tone::Plain, votes: None }];
+        let notes = vec![Note::new(anchor, Tone::Plain, name)];
         Self::new(Topic::Explanation, name, what).pointing(Focus { subjects, notes, ..Focus::default() })
     }
 
     pub(super) fn pointing(self, focus: Focus) -> Self {
         Caption { focus, ..self }
+    }
+
+    pub(crate) fn lasting(self, lifetime: Lifetime) -> Self {
+        Caption { lifetime: Some(lifetime), ..self }
     }
 
     pub(super) fn costing(self, cost: Option<Cost>) -> Self {

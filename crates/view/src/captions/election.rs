@@ -54,10 +54,10 @@ pub(crate) fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
 pub(super) fn no_heartbeats(world: &World, now: &Situation) -> Caption {
     let title = match world.leader() {
         _ if majority(world).1 == 1 => "The only replica is about to elect itself.",
-        None if now.control.cut_off.is_empty() => "There is no leader, so the heartbeats have stopped.",
-        _ => "The majority side hears no heartbeats from a leader.",
+        None if now.control.cut_off.is_empty() => "With no leader, no job can start.",
+        _ => "The larger side of the split has no leader.",
     };
-    let body = "Each ring is an election timer, counting down from a random timeout.";
+    let body = "Each ring counts down to an election.";
     Caption::new(Topic::Electing, title, body)
         .pointing(control_plane(world, Vec::new()))
         .costing(Some(outage(world, now)))
@@ -74,8 +74,8 @@ pub(super) fn voting(world: &World, now: &Situation) -> Caption {
         }
         None => control_plane(world, Vec::new()),
     };
-    let body = format!("It needs {needed} of the {voters} votes, including its own.");
-    Caption::new(Topic::Voting, "A replica has timed out and is requesting votes.", body)
+    let body = format!("It needs a majority: {needed} of {voters}.");
+    Caption::new(Topic::Voting, "A replica is requesting votes to become leader.", body)
         .pointing(focus)
         .costing(Some(outage(world, now)))
 }
@@ -83,34 +83,24 @@ pub(super) fn voting(world: &World, now: &Situation) -> Caption {
 pub(super) fn elected(world: &World, now: &Situation, leader: ReplicaId) -> Caption {
     let (needed, voters) = majority(world);
     let (letter, apart, cost) = (leader.letter(), &now.control.cut_off, outage(world, now));
-    let if_unharmed =
-        |text| if now.damage.victims.is_empty() && now.nodes.cut_off.is_empty() { text } else { "" };
-    let pause = format!("{} {}", cost.value, cost.unit);
     let (title, body) = if apart.is_empty() {
-        let elsewhere = if switchyard_actions::kubernetes::is_in_force(world) {
-            "Kubernetes stores its state in etcd, which uses Raft too."
-        } else {
-            "Real Slurm uses a backup controller, not Raft."
-        };
+        let is_unharmed = now.damage.victims.is_empty() && now.nodes.cut_off.is_empty();
+        let jobs = if is_unharmed { ", but running jobs continued" } else { "" };
         (
             format!("Replica {letter} won {needed} of {voters} votes and is the new leader."),
-            format!(
-                "Scheduling paused for {pause}{}. {elsewhere}",
-                if_unharmed(", but running jobs continued")
-            ),
+            format!("Scheduling paused for {} {}{jobs}.", cost.value, cost.unit),
         )
     } else {
+        let others = Vec::from_iter(apart.iter().map(|id| id.letter().to_string()));
         (
-            format!("The majority elected {letter}. {} can't commit.", letters(apart)),
-            format!(
-                "Committing an entry takes {needed} of the {voters} replicas.{}",
-                if_unharmed(" Running jobs aren't affected.")
-            ),
+            format!("The majority elected {letter} and moved on without {}.", listed(&others)),
+            format!("Every decision needs {needed} of {voters} replicas, so only one side can start jobs."),
         )
     };
     let body = recovery::longer_wait(world, now).unwrap_or(body);
     let notes = apart.is_empty().then(|| Note::at(Thing::Replica(leader), Tone::Good, "New leader"));
-    Caption::new(Topic::Elected, title, body)
+    let caveat = if apart.is_empty() { pause_caveat(world) } else { "" };
+    Caption { caveat, ..Caption::new(Topic::Elected, title, body) }
         .pointing(result(world, Vec::from_iter(notes)))
         .costing(Some(cost))
 }
@@ -121,6 +111,14 @@ fn result(world: &World, notes: Vec<Note>) -> Focus {
     Focus { secs: (focus.shot != Shot::Logs).then_some(RESULT_SECS), ..focus }
 }
 
+fn pause_caveat(world: &World) -> &'static str {
+    if switchyard_actions::kubernetes::is_in_force(world) {
+        "A real Kubernetes cluster's pause would differ."
+    } else {
+        "A real Slurm cluster's pause would differ."
+    }
+}
+
 fn outage(world: &World, now: &Situation) -> Cost {
     let Outage { from, until: end, before } = now.control.outage;
     let (value, unit) = match end.unwrap_or(world.now()).since(from).as_secs_f64() {
@@ -128,10 +126,10 @@ fn outage(world: &World, now: &Situation) -> Cost {
         secs => (grouped((secs / 60.0).round() as u64), "minutes"),
     };
     Cost {
-        label: "Time unable to commit",
+        label: "Scheduling paused",
         value,
         unit: unit.to_owned(),
-        detail: if end.is_some() { "Until a new leader was elected" } else { "So far" }.to_owned(),
+        detail: if end.is_some() { pause_caveat(world) } else { "So far" }.to_owned(),
         about: "How long the cluster went without a working leader. No job can start without one.",
         tone: if end.is_some() { Tone::Plain } else { Tone::Bad },
         chart: Some(CostChart::Outage {
@@ -141,7 +139,7 @@ fn outage(world: &World, now: &Situation) -> Cost {
     }
 }
 
-pub(super) fn quorum_kept(world: &World, now: &Situation, leader: ReplicaId) -> Caption {
+pub(super) fn quorum_kept(world: &World, now: &Situation) -> Caption {
     let ((needed, voters), dead, apart) = (majority(world), &now.control.down, &now.control.cut_off);
     let (missing, state) = if apart.is_empty() { (dead, "down") } else { (apart, "cut off") };
     let outcome = if now.nodes.connected > 0 { "scheduling continues" } else { "the leader has a quorum" };
@@ -151,10 +149,7 @@ pub(super) fn quorum_kept(world: &World, now: &Situation, leader: ReplicaId) -> 
         if missing.len() == 1 { "is" } else { "are" }
     );
     let reached = voters - dead.len() - apart.len();
-    let body = format!(
-        "Leader {} can still reach {reached} of {voters} replicas, and Raft needs only {needed}.",
-        leader.letter()
-    );
+    let body = format!("Any {needed} of the {voters} replicas are enough.");
     let cost = Cost {
         label: "Replicas in contact",
         value: reached.to_string(),

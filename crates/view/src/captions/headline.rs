@@ -4,21 +4,20 @@ use switchyard_actions::intent::{Coloring, Intent};
 use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_actions::words::{counted, counted_are, node_name, unit};
-use switchyard_model::{NodeId, Reliability};
+use switchyard_model::{NodeId, Reliability, SimDuration};
 use switchyard_settings::cluster_plan::LLAMA3_NODES;
 use switchyard_sim::World;
 
+use super::Lifetime;
 use super::caption::{Caption, Offer, Topic};
 use crate::embed::Controls;
 
 const AT_SNAPSHOT: &str = "This is your cluster at the time of the snapshot.";
 
-fn is_at_snapshot(world: &World) -> bool {
-    world
-        .environment()
-        .initial
-        .as_ref()
-        .is_some_and(|initial| world.now().since(initial.at).as_secs_f64() < 60.0)
+/// How much longer the run counts as being at the time of its snapshot.
+fn snapshot_lasts(world: &World) -> Option<SimDuration> {
+    let end = world.environment().initial.as_ref()?.at + SimDuration::from_secs(60);
+    (world.now() < end).then(|| end.since(world.now()))
 }
 
 /// `has_touch` is for pages that are probably used with a finger.
@@ -27,8 +26,8 @@ pub fn headline(world: &World, controls: Controls, coloring: Coloring, has_touch
     let key = format!("Lit tiles are {unit}s at work, colored by {}.", coloring.name());
     if world.environment().initial.is_some() {
         let body = "Press Play to see what could happen next. The forecast shows the range of start times.";
-        if is_at_snapshot(world) {
-            return Caption::new(Topic::Headline, AT_SNAPSHOT, body);
+        if let Some(time) = snapshot_lasts(world) {
+            return Caption::new(Topic::Headline, AT_SNAPSHOT, body).lasting(Lifetime::For(time));
         }
         let body = "The forecast shows the range of start times.";
         return Caption::new(Topic::Headline, "This is one possible outcome for your cluster.", body);
@@ -45,9 +44,7 @@ pub fn headline(world: &World, controls: Controls, coloring: Coloring, has_touch
         return caption;
     }
     if world.services().is_some() {
-        let body =
-            "Round GPUs serve a model. Training jobs, in color, use the GPUs that inference doesn't need.";
-        return Caption::new(Topic::Headline, "Inference and training share this cluster.", body);
+        return super::inference::sharing();
     }
     if world.policy().discipline.queue_kind().is_some() && world.queues().teams.len() > 1 {
         let body = "Each team can borrow the quota that others leave idle. With Reclaim on, the owner takes it back.";
@@ -66,15 +63,15 @@ pub fn headline(world: &World, controls: Controls, coloring: Coloring, has_touch
     Caption::new(Topic::Headline, title, body)
 }
 
-/// For a cluster of the size and failure rate of Llama 3's, says which of its numbers are published and which are assumed.
+/// The opening of a cluster with the size and failure rate of Llama 3's.
 pub(crate) fn llama3(world: &World) -> Option<Caption> {
     let reliability = world.reliability().filter(|_| world.fleet().nodes().len() == LLAMA3_NODES as usize)?;
     if reliability.failure_rate.total_cmp(&Reliability::LLAMA3_RATE).is_ne() {
         return None;
     }
     let hours = 24_000.0 / (reliability.failure_rate * f64::from(LLAMA3_NODES));
-    let title = format!("Among Llama 3's 16,384 GPUs, a node fails every {hours:.0} hours.");
-    let body = "That is Meta's published rate. The jobs, racks, checkpoints, spares, and restart and repair times here are our assumptions.";
+    let title = format!("Llama 3's training was interrupted about every {hours:.0} hours.");
+    let body = "When 16,384 GPUs work in lockstep, one failure stops them all.";
     (world.units() == 8 * LLAMA3_NODES).then(|| Caption::new(Topic::Headline, title, body))
 }
 

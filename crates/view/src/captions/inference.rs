@@ -2,25 +2,24 @@
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::switch::SwitchView;
-use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{counted, counted_are, grouped, span};
+use switchyard_actions::words::{counted, span};
 use switchyard_model::{SimDuration, SimTime, with_cost};
 use switchyard_queues::Kind;
 use switchyard_sim::{Command, World};
 
-use super::caption::{Caption, Focus, Note, Offer, Tone, Topic};
-use super::nodes::highest;
+use super::caption::{Caption, Focus, Note, Offer, Topic};
 use crate::inference::{Status, day_of, scale_up_early};
+
+/// The caption of a cluster with a service, while there is nothing else to say.
+pub(crate) fn sharing() -> Caption {
+    let body = "White circles are GPUs that answer users' requests. Training borrows the rest.";
+    Caption::new(Topic::Headline, "Inference and training share this cluster.", body)
+}
 
 pub(super) fn shortfall(world: &World, services: usize, status: &Status) -> Caption {
     let subject =
         if services > 1 { format!("The service {}", status.service.name) } else { "Inference".to_owned() };
-    let ready = match status.ready {
-        0 => "none are".to_owned(),
-        1 => "only 1 is".to_owned(),
-        ready => format!("only {} are", grouped(ready)),
-    };
-    let title = format!("{subject} needs {}, but {ready} ready.", counted(status.needed, "model replica"));
+    let title = format!("{subject} can't keep up with demand.");
     let (body, offer) = why(world, status);
     let caption =
         Caption { offers: offer.into_iter().collect(), ..Caption::new(Topic::Inference, title, body) };
@@ -36,16 +35,14 @@ fn why(world: &World, status: &Status) -> (String, Option<Offer>) {
         );
     }
     if status.stopped > 0 {
-        let body = "stopped. A replacement starts once the node's lease has expired.";
-        return (format!("{} {body}", counted(status.stopped, "model replica")), None);
+        return ("It lost a node, and the scheduler waits before it replaces a silent one.".to_owned(), None);
     }
     let is_blocked = status.pending > 0 && status.evicting_nodes.is_empty();
     if let Some(advice) = is_blocked.then(|| advice(world)).flatten() {
         return advice;
     }
     if is_blocked && status.loading_nodes.is_empty() {
-        let pending = counted_are(status.pending, "model replica");
-        return (format!("{pending} pending, and no training job is being evicted to make room."), None);
+        return ("There is no room for it, and no training job is being evicted.".to_owned(), None);
     }
     let (lead, takes) = (status.grace + service.load, scale_up_takes(status));
     let cost = extra_gpu_hours(world, status, lead - service.early);
@@ -62,8 +59,8 @@ pub(crate) fn scale_up_takes(status: &Status) -> String {
     let steps = match (status.grace.is_zero(), status.service.load.is_zero()) {
         (true, true) => return "The scheduler is starting more.".to_owned(),
         (true, false) => "Loading the model",
-        (false, true) => "Evicting training",
-        (false, false) => "Evicting training and loading the model",
+        (false, true) => "Freeing GPUs",
+        (false, false) => "Freeing GPUs and loading the model",
     };
     format!("{steps} takes {}.", span(status.grace + status.service.load))
 }
@@ -110,16 +107,10 @@ impl Focus {
 
 fn notes(world: &World, status: &Status) -> Vec<Note> {
     let groups = [
-        (&status.serving_nodes, "serving"),
-        (&status.loading_nodes, "loading"),
-        (&status.evicting_nodes, "evicting"),
+        (&status.serving_nodes, "Serving requests"),
+        (&status.loading_nodes, "Loading the model"),
+        (&status.evicting_nodes, "Evicting training"),
     ];
-    let mut notes = Vec::new();
-    for (nodes, doing) in groups {
-        let text = format!("{} {doing}", counted(nodes.len() as u64, "node"));
-        notes.extend(
-            highest(world, nodes.iter().copied()).map(|node| Note::at(Thing::Node(node), Tone::Plain, text)),
-        );
-    }
-    notes
+    let notes = groups.map(|(nodes, doing)| Note::on_nodes(world, nodes.iter().copied(), doing));
+    notes.into_iter().flatten().collect()
 }

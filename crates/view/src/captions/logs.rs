@@ -14,13 +14,13 @@ fn note(world: &World, conflict: &LogConflict, tone: Tone, text: String) -> Opti
         world.replicas().get(id.index()).is_some_and(|replica| replica.controller().is_none())
     };
     let holder = conflict.holders.iter().max_by_key(follows)?;
-    Some(Note { anchor: Anchor::Entry(*holder, conflict.index), text, tone, votes: None })
+    Some(Note::new(Anchor::Entry(*holder, conflict.index), tone, text))
 }
 
 pub(super) fn stranded_note(world: &World) -> Option<Note> {
     let conflict = LogConflict::stranded(world)?;
     let text = format!(
-        "This version of entry {} reached only {}, so it isn't committed.",
+        "This version of entry {} reached only {}, so it doesn't count.",
         conflict.index,
         counted(conflict.holders.len() as u64, "replica")
     );
@@ -31,21 +31,22 @@ fn focus(world: &World, notes: Vec<Note>) -> Focus {
     Focus { shot: Shot::Logs, ..control_plane(world, notes) }
 }
 
-pub(super) fn differ(world: &World, leader: ReplicaId, conflict: &LogConflict) -> Caption {
-    let title = format!("The network has healed, but the logs differ at entry {}.", conflict.index);
-    let body = format!("Leader {} has the newer term, so its log wins.", leader.letter());
-    Caption::new(Topic::Healing, title, body).pointing(focus(world, Vec::new()))
+pub(super) fn differ(world: &World) -> Caption {
+    Caption::new(
+        Topic::Healing,
+        "The network has healed, but the logs disagree.",
+        "The new leader's log wins.",
+    )
+    .pointing(focus(world, Vec::new()))
 }
 
 pub(crate) fn replaced(world: &World, conflict: &LogConflict) -> Caption {
-    let title =
-        format!("{} replaced entry {} with the leader's.", letters(&conflict.holders), conflict.index);
-    let caption =
-        Caption::new(Topic::Replaced, title, "The old entry was never committed, so nothing depended on it.");
+    let their = if conflict.holders.len() == 1 { "its" } else { "their" };
+    let title = format!("{} dropped {their} conflicting entry.", letters(&conflict.holders));
+    let caption = Caption::new(Topic::Replaced, title, "It had never taken effect.");
     if LogConflict::just_replaced(world).is_none() {
         return caption;
     }
-    let note =
-        note(world, conflict, Tone::Good, format!("This replaced the entry from term {}.", conflict.term));
+    let note = note(world, conflict, Tone::Good, "The leader's entry took its place.".to_owned());
     caption.pointing(focus(world, Vec::from_iter(note)))
 }

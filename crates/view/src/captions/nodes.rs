@@ -65,10 +65,9 @@ impl<'a> Subject<'a> {
 
     /// The title once all of the nodes have fenced themselves.
     pub(super) fn fenced(&self, now: &Situation) -> Option<String> {
-        let (Subject { name, its, .. }, leases) =
-            (self, if self.ids.len() == 1 { "lease" } else { "leases" });
+        let Subject { name, its, .. } = self;
         (self.trouble == Trouble::CutOff && now.nodes.fenced == self.ids.len() as u64)
-            .then(|| format!("{name} lost {its} {leases} and stopped {its} jobs."))
+            .then(|| format!("{name} stayed cut off and stopped {its} jobs."))
     }
 
     pub(super) fn things(&self) -> Vec<Thing> {
@@ -100,7 +99,7 @@ pub(super) fn is_broken(world: &World, rule: Sabotage) -> bool {
 }
 
 /// The node nearest to the top of its rack, whose label can go above the racks.
-pub(crate) fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
+pub(super) fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
     let fleet = world.fleet();
     nodes.max_by_key(|node| {
         let rack = fleet.racks().get(fleet.node(*node)?.rack.0 as usize)?;
@@ -122,7 +121,7 @@ pub(super) fn down(world: &World, now: &Situation) -> Option<Caption> {
         stopped => (
             format!("{state}, and {} stopped.", counted(stopped, "model replica")),
             format!(
-                "The scheduler waits {} for the lease to expire, and then a replacement has to load the model.",
+                "The scheduler gives a silent node {} to respond before it starts a replacement.",
                 span(world.timing().lease())
             ),
         ),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use switchyard_actions::resolve::is_busy;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
-use switchyard_actions::words::{capitalised, counted, grouped, minute, node_name, span, unit};
+use switchyard_actions::words::{capitalised, counted, minute, node_name, span, unit};
 use switchyard_model::{CollectTree, NodeId};
 use switchyard_sim::{JobState, Sabotage, World};
 
@@ -53,7 +53,7 @@ pub(super) fn recovering(
         None => format!("{}, and {}", nodes.state(), caption.title),
     };
     caption.focus.subjects.extend(nodes.things());
-    // The label goes where the arrow to the queue begins.
+    // The label names the node where the arrow to the queue begins.
     let origin = (jobs.largest.stage == Stage::Requeued).then_some(jobs.largest.lost_node);
     caption.focus.notes.splice(..0, nodes.note(world, origin));
     Some(caption)
@@ -64,7 +64,7 @@ pub(super) fn longer_wait(world: &World, now: &Situation) -> Option<String> {
     let (job, until) =
         now.restarted_lease(world).filter(|_| !is_broken(world, Sabotage::RequeueWaitsForTheLease))?;
     Some(format!(
-        "A new leader has to restart the {} lease, so {} stays stuck until {}.",
+        "A new leader starts the {} wait again, so {} stays stuck until {}.",
         span(world.timing().lease()),
         world.names().job_phrase(job),
         minute(until, world.now())
@@ -129,7 +129,7 @@ impl<'a> Jobs<'a> {
             }
             Some(_) if let Some(text) = longer_wait(world, now) => text,
             Some(_) => format!(
-                "A silent node might still be running, so the scheduler waits {} for its lease to expire.",
+                "A silent node might still be running, so the scheduler gives it {} to respond.",
                 span(world.timing().lease())
             ),
         };
@@ -151,15 +151,18 @@ impl<'a> Jobs<'a> {
     }
 
     fn requeued(&self, now: &Situation) -> Caption {
-        let Jobs { world, name, lost, largest, .. } = self;
+        let Jobs { world, name, largest, .. } = self;
         let start_over = self.agree("has to start over", "have to start over");
         let fate = self.by_checkpoint(
             start_over,
             "rolls back to its last checkpoint",
             "have to redo their unsaved work",
         );
-        let body =
-            format!("{} lost {lost} and {} back in the queue.", capitalised(name), self.agree("is", "are"));
+        let body = self.by_checkpoint(
+            self.agree("The job never saved its progress.", "They never saved their progress."),
+            "All work since that checkpoint is lost.",
+            "A job keeps only the work that it saved in a checkpoint.",
+        );
         let job = Thing::Job(largest.job);
         let requeued =
             self.note(job, Tone::Plain, &format!("requeued at {}", minute(largest.since, world.now())));
@@ -170,16 +173,16 @@ impl<'a> Jobs<'a> {
         let is_usable = |node: &NodeId| !now.nodes.down.contains(node) && !now.nodes.cut_off.contains(node);
         let idle: Vec<NodeId> =
             largest.nodes.iter().copied().filter(|node| is_usable(node) && !is_busy(world, *node)).collect();
-        let (nodes, needed) = (counted(idle.len() as u64, "node"), grouped(largest.nodes.len() as u64));
-        let name_of_largest = world.names().job_phrase(largest.job);
+        let (name_of_largest, needed) =
+            (world.names().job_phrase(largest.job), counted(largest.nodes.len() as u64, "node"));
         let text = match world.plan().and_then(|plan| plan.head_reservation()) {
             Some(first) if first.job == largest.job => {
-                format!("{nodes} reserved for {name_of_largest},\nwhich needs {needed}")
+                format!("Reserved for {name_of_largest},\nwhich needs {needed}")
             }
-            _ => format!("{nodes} idle,\nbut {name_of_largest} needs {needed}"),
+            _ => format!("Idle, but {name_of_largest}\nneeds {needed}"),
         };
-        let place = highest(world, idle.iter().copied()).filter(|_| idle.len() < largest.nodes.len());
-        focus.notes.extend(place.map(|node| Note::at(Thing::Node(node), Tone::Plain, text)));
+        let note = Note::on_nodes(world, idle.iter().copied(), text);
+        focus.notes.extend(note.filter(|_| idle.len() < largest.nodes.len()));
         focus.subjects.extend(idle.into_iter().map(Thing::Node));
         Caption::new(Topic::Requeued, format!("{name} {fate}."), body).pointing(focus)
     }

@@ -1,41 +1,29 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
-use switchyard_actions::baseline::Point;
+use switchyard_actions::baseline::{Contrast, Point};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{capitalised, counted, counted_are, grouped, minute, unit};
+use switchyard_actions::words::{capitalised, counted, grouped, minute, unit};
 use switchyard_model::{JobId, SimTime};
 use switchyard_sim::{Command, World};
 
 use super::caption::{Caption, Focus, Note, Offer, Tone, Topic};
-use super::losses::{hours, hours_unit, whole_minutes};
-use crate::backfill_gap::Gap;
+use super::losses::{hours, hours_unit};
 use crate::cost::{Cost, CostChart};
 use crate::layout::lane::lane_blocks;
 use crate::scene_state::SceneState;
 use crate::situation::{Comparison, LEAST_HOURS, Situation};
 
 pub(super) fn backfilled(world: &World, now: &Situation, job: JobId) -> Option<Caption> {
-    let Gap { reservation, is_beside, .. } = now.gap.as_ref()?;
-    let (record, names) = (world.cluster_state().job(job)?, world.names());
-    let (name, gap) = (names.job_title(job), reservation.at.since(record.started_at));
-    let title = match is_beside {
-        true => format!("{name} skips the queue because it fits on idle {}s.", unit(world.fleet())),
-        false => format!("{name} skips the queue because it fits in a gap of {}.", whole_minutes(gap)),
-    };
-    let why = match *is_beside && record.spec.limit > gap {
-        true => "The reservation doesn't need them, so".to_owned(),
-        false => format!(
-            "Its time limit is {}, so it ends before the reservation, and",
-            whole_minutes(record.spec.limit)
-        ),
-    };
-    let body = format!("{why} {} isn't delayed.", names.job_phrase(reservation.job));
+    let (reservation, names) = (&now.gap.as_ref()?.reservation, world.names());
+    let name = names.job_title(job);
+    let title = format!("{name} skipped ahead to use idle {}s.", unit(world.fleet()));
+    let body = format!("That won't delay {}'s reservation.", names.job_phrase(reservation.job));
     let first = format!("{} is first in the queue", names.job_title(reservation.job));
     let notes = vec![
-        Note::at(Thing::Job(job), Tone::Good, format!("{name} skipped the queue")),
+        Note::at(Thing::Job(job), Tone::Good, format!("{name} skipped ahead")),
         Note::at(Thing::Job(reservation.job), Tone::Plain, first),
     ];
     let focus = Focus { subjects: vec![Thing::Job(job)], notes, spotlight: Some(job), ..Focus::default() };
@@ -101,15 +89,12 @@ pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
     let (title, body) = if on {
         (
             "Backfill is on, so small jobs can skip ahead.",
-            "A job may start early only if it won't delay the first job in the queue.".to_owned(),
+            "They fill gaps while the first job waits for room.".to_owned(),
         )
     } else {
         (
             "Backfill is off, so jobs start strictly in order.",
-            format!(
-                "Small jobs now wait behind the first job in the queue, even if {}s sit idle.",
-                unit(world.fleet())
-            ),
+            format!("Small jobs can't skip ahead, even when {}s sit idle.", unit(world.fleet())),
         )
     };
     Caption::new(Topic::Setting, title, body)
@@ -140,47 +125,31 @@ pub(super) fn script_set() -> Caption {
     Caption { offers, ..Caption::new(Topic::Setting, "Your script now schedules the cluster.", body) }
 }
 
-/// `20 jobs are pending. With backfill, it would be 4.`
-pub(super) fn pending(now: &Situation) -> Option<String> {
-    let Comparison { baseline, is_behind, .. } = now.comparison.as_ref()?;
-    let ([shown, other], label) = (baseline.courses().map(|course| course.curve.last()), &baseline.label);
-    let (jobs, instead) = (counted_are(now.load.pending.into(), "job"), grouped(other?.pending.into()));
-    Some(if *is_behind {
-        let (at, jobs) = (minute(shown?.at, now.load.at), counted(shown?.pending.into(), "job"));
-        format!("At {at}, the queue had {jobs}, compared with {instead} {label}.")
-    } else if now.load.pending == other?.pending {
-        format!("{jobs} pending, the same as {label}.")
-    } else {
-        format!("{jobs} pending. {}, it would be {instead}.", capitalised(label))
-    })
-}
-
 /// The difference that the last action has made. Failed jobs matter more than pending ones: a broken GPU
 /// keeps the queue short by killing whatever lands on it.
 pub(super) fn compared(world: &World, now: &Situation) -> Option<Caption> {
     let view = &now.comparison.as_ref()?.baseline;
     let [shown, other] = view.courses();
-    let unit = unit(world.fleet());
-    let mut sentences = Vec::new();
-    let title = if shown.failed == other.failed {
-        pending(now)?
-    } else {
-        sentences.push(pending(now)?);
-        let failed = counted(shown.failed, "job");
-        format!("{failed} failed. {}, it would be {}.", capitalised(&view.label), grouped(other.failed))
-    };
-    let is_backfill_off = now.action.last().is_some_and(|last| last.command == Command::SetBackfill(false))
-        && !world.setting().backfill;
-    if let Some(Gap { reservation, .. }) = now.gap.as_ref().filter(|_| is_backfill_off) {
-        sentences.push(format!(
-            "{}, at the front of the queue, needs {}. Smaller jobs can no longer pass it.",
-            world.names().job_title(reservation.job),
-            counted(reservation.nodes.len() as u64, "node")
-        ));
-    } else if shown.idle != other.idle {
-        let idle = counted(shown.idle.into(), unit);
-        sentences.push(format!("On average, {idle} sat idle instead of {}.", grouped(other.idle.into())));
+    if shown.failed == other.failed {
+        let Contrast { at, with, without } = view.difference.contrast?;
+        let title = format!(
+            "By {}, {} {} pending. {}, {}{} would have been.",
+            minute(at, at),
+            counted(with.into(), "job"),
+            if with == 1 { "was" } else { "were" },
+            capitalised(&view.label),
+            if (1..with).contains(&without) { "only " } else { "" },
+            if without == 0 { "none".to_owned() } else { grouped(without.into()) }
+        );
+        let body = match now.action.last()?.command {
+            Command::SetBackfill(on) if on == world.setting().backfill => backfill_set(world, on).body,
+            _ => "The two runs differ only in what you changed.".to_owned(),
+        };
+        let cost = stranded(world).unwrap_or_else(|| wait_added(now.comparison.as_ref()));
+        return Some(Caption::new(Topic::Compared, title, body).costing(Some(cost)));
     }
+    let amount = if shown.failed > other.failed { "More" } else { "Fewer" };
+    let title = format!("{amount} jobs have failed than {}.", view.label);
     let failures = Cost {
         chart: None,
         label: if shown.failed > other.failed { "Extra failed jobs" } else { "Failures prevented" },
@@ -190,14 +159,8 @@ pub(super) fn compared(world: &World, now: &Situation) -> Option<Caption> {
         about: "The difference in the number of failed jobs. When a job fails, the queue gets shorter, but the job's work is lost.",
         tone: if shown.failed > other.failed { Tone::Bad } else { Tone::Good },
     };
-
-    Some(Caption::new(Topic::Compared, title, sentences.join(" ")).costing(Some(
-        if shown.failed == other.failed {
-            stranded(world).unwrap_or_else(|| wait_added(now.comparison.as_ref()))
-        } else {
-            failures
-        },
-    )))
+    let body = "A failed job leaves the queue, but its work is lost.";
+    Some(Caption::new(Topic::Compared, title, body).costing(Some(failures)))
 }
 
 /// What partially scheduled jobs have held idle under Kubernetes.
@@ -205,7 +168,7 @@ pub(super) fn stranded(world: &World) -> Option<Cost> {
     let (stranded, unit) = (world.stranded(), unit(world.fleet()));
     let time = world.ledger().stranded.as_hours_f64();
     (time >= LEAST_HOURS && kubernetes::is_in_force(world)).then(|| Cost {
-chart: None,
+        chart: None,
         label: "Allocated but idle",
         value: hours(time),
         unit: hours_unit(world, time),

@@ -9,7 +9,7 @@ use switchyard_sim::{Cause, Command, DecodedCommand, Endpoint, Event, Interventi
 
 use super::caption::{Caption, LabLink, Offer, Shot, Topic};
 use super::{
-    election, inference, logs, losses, nodes, offers, parts, queues, recovery, reversal, scheduling,
+    Lifetime, election, inference, logs, losses, nodes, offers, parts, queues, recovery, scheduling,
 };
 use crate::situation::{Comparison, Context, Fact, Situation, Trouble};
 use crate::status::status;
@@ -37,7 +37,7 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
 pub fn describe(world: &World, now: &Situation, context: Context<'_>) -> Option<Caption> {
     let fact = now.lead.as_ref()?;
     let mut caption = word(world, now, fact, context).or_else(|| word(world, now, &Fact::Done, context))?;
-    caption.lifetime = now.lifetime(world);
+    caption.lifetime = now.needs_reading_time(world).then_some(Lifetime::Story);
     match (fact, now.action.last()) {
         (Fact::ShowsBaseline | Fact::Finished(_), _) => return Some(caption),
         (Fact::RunsTwice { .. } | Fact::Violated(_), _) => {
@@ -91,7 +91,7 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
         Fact::ShowsBaseline => {
             let title = "This is the run without your last change.";
             let offers = vec![Offer::main("Back to your run", Intent::SwapBaseline)];
-            Caption { offers, ..Caption::new(Topic::Baseline, title, scheduling::pending(now)?) }
+            Caption { offers, ..Caption::new(Topic::Baseline, title, "The charts compare it with your run.") }
         }
         Fact::Finished(summary) => summary.caption(context.previous),
         Fact::RunsTwice { job, old, new } => nodes::runs_twice(world, *job, *old, *new),
@@ -107,8 +107,8 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
         Fact::NoHeartbeats => election::no_heartbeats(world, now),
         Fact::Voting => election::voting(world, now),
         Fact::Elected(leader) => election::elected(world, now, *leader),
-        Fact::QuorumKept(leader) => election::quorum_kept(world, now, *leader),
-        Fact::LogsDiffer(leader, conflict) => logs::differ(world, *leader, conflict),
+        Fact::QuorumKept => election::quorum_kept(world, now),
+        Fact::LogsDiffer => logs::differ(world),
         Fact::EntryReplaced(conflict) => logs::replaced(world, conflict),
         Fact::Nodes(Trouble::Down) => nodes::down(world, now)?,
         Fact::Nodes(Trouble::CutOff) => nodes::cut_off(world, now)?,
@@ -168,8 +168,6 @@ fn follow_action(caption: &mut Caption, world: &World, now: &Situation, action: 
     {
         caption.body.insert_str(0, "This replaced the last partition. ");
     }
-    let has_room = now.has_leader() && now.restarted_lease(world).is_none();
-    caption.reversal = comparison.filter(|_| has_room).and_then(|one| reversal::explain(action, one));
     caption.lab = lab_for(action);
 }
 
@@ -179,7 +177,7 @@ fn lab_for(action: &Command) -> Option<LabLink> {
             ("minority", "A leader in the minority", "Why does it take a majority?")
         }
         Command::CrashNode(_) | Command::Partition(_) => {
-            ("partition", "Network partitions", "Why wait for the lease?")
+            ("partition", "Network partitions", "Why wait for a silent node?")
         }
         Command::CrashReplica(_) => ("leader-lost", "Raft leader election", "How many replicas can fail?"),
         Command::SetBackfill(_) => ("backfill", "Backfill", "Which jobs can skip ahead?"),

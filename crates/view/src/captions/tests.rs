@@ -68,16 +68,16 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
     press(&mut world, &Intent::KillNode);
     let stuck = told(&world);
     insta::assert_snapshot!(stuck.title, @"Node n2 is down, and all 24 GPUs of job 2 are stuck.");
-    assert!(stuck.body.contains("waits 20 s for its lease"), "{}", stuck.body);
+    assert!(stuck.body.contains("gives it 20 s to respond"), "{}", stuck.body);
     assert_eq!(labels(&stuck), ["Repair node", "Undo"]);
     assert_eq!(stuck.cost.unwrap().value, "11.9");
 
     pass(&mut world, 60);
     let requeued = told(&world);
     // 24 GPUs from 20 s until the lease ended at about 1,820 s: half an hour.
-    insta::assert_snapshot!(requeued.text(), @"Node n2 is down, so job 2 has to start over. Job 2 lost 12.0 GPU-hours and is back in the queue.");
+    insta::assert_snapshot!(requeued.text(), @"Node n2 is down, so job 2 has to start over. The job never saved its progress.");
     insta::assert_snapshot!(requeued.cost.as_ref().unwrap().detail, @"24 GPUs × 29.9 min, no checkpoint");
-    assert_eq!(requeued.focus.notes[2].text, "2 nodes reserved for job 2,\nwhich needs 3");
+    assert_eq!(requeued.focus.notes[2].text, "Reserved for job 2,\nwhich needs 3 nodes");
     assert_eq!(requeued.focus.arrows, [(Thing::Node(NodeId(1)), Thing::Job(JobId(2)), Tone::Bad)]);
     assert_eq!(format!("{:.1}", world.ledger().interrupted.as_hours_f64()), requeued.cost.unwrap().value);
 
@@ -193,14 +193,10 @@ fn an_election_counts_the_votes_and_says_what_real_slurm_does() {
     }
     let won = told(&world);
     assert!(won.title.contains(&format!("{} won 3 of 5 votes", leader(&world).letter())), "{}", won.title);
-    assert!(
-        ["Slurm", "Raft", "backup controller"].iter().all(|term| won.body.contains(term)),
-        "{}",
-        won.body
-    );
+    assert!(won.caveat.contains("Slurm") && won.cost.as_ref().unwrap().detail == won.caveat, "{won:?}");
     let offered: Vec<_> = won.offers.iter().map(|offer| &offer.intent).collect();
     assert_eq!(offered, [&Intent::Restart(Thing::Replica(dead)), &Intent::Undo]);
-    assert_eq!(won.cost.unwrap().label, "Time unable to commit");
+    assert_eq!(won.cost.unwrap().label, "Scheduling paused");
 }
 
 #[test]
@@ -220,12 +216,12 @@ fn each_press_of_partition_puts_up_one_wall_and_teaches_the_next_idea() {
     insta::assert_snapshot!(titles[2], @"All 32 nodes are cut off, but their jobs keep running.");
     pass(&mut world, 300);
     let stopped = told(&world);
-    insta::assert_snapshot!(stopped.title, @"All 32 nodes lost their leases and stopped their jobs.");
+    insta::assert_snapshot!(stopped.title, @"All 32 nodes stayed cut off and stopped their jobs.");
     assert_eq!(labels(&stopped), ["Heal", "Draw your own", "Undo"]);
 }
 
 #[test]
-fn titles_of_the_four_actions_fit_in_sixty_characters() {
+fn titles_of_the_four_actions_are_short() {
     let mut first = RunSource::yard(None, FIRST_SEED).world().unwrap();
     first.run_until(FIRST_MOMENT, u64::MAX);
     assert!(
@@ -239,7 +235,11 @@ fn titles_of_the_four_actions_fit_in_sixty_characters() {
             pass(&mut with, secs);
             pass(&mut without, secs);
             let caption = told_beside(&with, Some(&baseline(&with, &without)));
-            assert!(caption.title.chars().count() <= 60, "{}", caption.title);
+            assert!(
+                caption.title.chars().count() <= if caption.topic == Topic::Compared { 75 } else { 60 },
+                "{}",
+                caption.title
+            );
             assert_eq!(labels(&caption).last(), Some(&"Undo"));
         }
     }
@@ -252,7 +252,7 @@ fn without_a_quorum_the_caption_says_when_running_jobs_stop() {
     let caption = told(&world);
     insta::assert_snapshot!(caption.title, @"There is no quorum, so no new job can start.");
     assert!(
-        caption.body.contains("only 2 can vote. Jobs on 4 nodes will stop by 00:30:"),
+        caption.body.contains("only 2 can vote. Here, nodes stop their jobs after 20 s"),
         "{}",
         caption.body
     );
@@ -275,10 +275,11 @@ fn a_job_that_runs_twice_takes_the_caption() {
 }
 
 #[test]
-fn backfill_is_compared_once_it_makes_a_difference() {
-    // Job 3 fits beside job 1, in front of job 2.
+fn backfill_is_compared_once_it_makes_a_clear_difference_and_then_holds_still() {
+    // Jobs 3 to 5 fit beside job 1, in front of job 2.
+    let small = (3..=5).map(|id| job(id, "a", 120, 1_800, 1));
     let mut without =
-        world(4, vec![job(1, "a", 10, 3_600, 3), job(2, "a", 20, 600, 4), job(3, "a", 120, 1_800, 1)], 60);
+        world(6, [job(1, "a", 10, 3_600, 3), job(2, "a", 20, 600, 6)].into_iter().chain(small).collect(), 60);
     let mut with = without.clone();
     press(&mut with, &Intent::ToggleBackfill);
     assert_eq!(told(&with).topic, Topic::Done, "the change isn't committed yet");
@@ -288,9 +289,9 @@ fn backfill_is_compared_once_it_makes_a_difference() {
     pass(&mut with, 780);
     pass(&mut without, 780);
     let caption = told_beside(&with, Some(&baseline(&with, &without)));
-    insta::assert_snapshot!(caption.title, @"2 jobs are pending. With backfill, it would be 1.");
-    // Job 3 has been pending from 120 s to 840 s.
-    insta::assert_snapshot!(caption.cost.map(|cost| format!("{}: {} {}", cost.label, cost.value, cost.unit)).unwrap(), @"Extra wait time: 12 minutes");
+    insta::assert_snapshot!(caption.title, @"By 00:06, 4 jobs were pending. With backfill, only 1 would have been.");
+    // Three jobs have been pending from 120 s to 840 s.
+    insta::assert_snapshot!(caption.cost.map(|cost| format!("{}: {} {}", cost.label, cost.value, cost.unit)).unwrap(), @"Extra wait time: 36 minutes");
 }
 
 #[test]
@@ -303,7 +304,7 @@ fn failed_jobs_are_the_headline_when_they_differ() {
     (difference.with.failed, difference.without.failed) = (3, 26);
     let view =
         BaselineView::of(with.fleet(), with.names(), with.interventions(), Arc::new(difference), false);
-    insta::assert_snapshot!(told_beside(&with, Some(&view)).title, @"3 jobs failed. With backfill, it would be 26.");
+    insta::assert_snapshot!(told_beside(&with, Some(&view)).title, @"Fewer jobs have failed than with backfill.");
 }
 
 #[test]

@@ -90,6 +90,11 @@ pub struct DayChart {
 }
 
 impl DayChart {
+    /// The period of the day's worst shortfall.
+    pub(crate) fn worst(&self) -> Option<Window> {
+        self.worst.map(|worst| worst.during)
+    }
+
     /// How short the service is at worst, and when.
     fn worst_words(&self) -> Option<[String; 2]> {
         let Shortfall { during: Window { from, to }, replicas, .. } = self.worst?;

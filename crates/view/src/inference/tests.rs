@@ -104,15 +104,15 @@ fn the_caption_offers_to_scale_up_early_and_that_serves_all_demand() {
     let late = CHAT.replace("10min:3", "20min:3");
     let (scenario, world) = shared("kai", &late, 1_500);
     let short = caption(&scenario, &world).unwrap();
-    assert_eq!(short.title, "Inference needs 3 model replicas, but only 1 is ready.");
+    assert_eq!(short.title, "Inference can't keep up with demand.");
     // Two replicas of 8 GPUs, each a quarter of an hour earlier.
     assert_eq!(
         short.body,
-        "Evicting training and loading the model takes 15 min. Starting that early costs about 4 GPU-hours ($10.00) a day."
+        "Freeing GPUs and loading the model takes 15 min. Starting that early costs about 4 GPU-hours ($10.00) a day."
     );
     assert_eq!(short.offers[0].intent, Intent::EditService("chat:early=15min".into()));
     let notes: Vec<_> = short.focus.notes.iter().map(|note| &*note.text).collect();
-    assert_eq!(notes, ["1 node serving", "2 nodes evicting"]);
+    assert_eq!(notes, ["Serving requests", "Evicting training"]);
     let queues = QueuesView::of(&world, SceneBuilder::for_world(&world).accounts()).unwrap();
     let eviction = format!("{:?}", queues.explanations(None)[0]);
     assert!(eviction.contains("for model replica chat-") && !eviction.contains("ob 5"), "{eviction}");

@@ -123,7 +123,9 @@ impl Results {
             calibration: check.calibration_note(),
             fit: check.rating(),
             verdict,
-            remedy: check.input_to_add().map(|missing| Remedy::of(missing, size.is_some(), source.site.is_some())),
+            remedy: check
+                .input_to_add()
+                .map(|missing| Remedy::of(missing, size.is_some(), source.site.is_some())),
         }
     }
 }

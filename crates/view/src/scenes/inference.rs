@@ -7,21 +7,21 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::resolve::repairs;
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::switch::SwitchView;
-use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, grouped, minute, span};
 use switchyard_drawing::{BarStyle, Color, Swatch};
-use switchyard_model::{Service, SimDuration, WHOLE_REPLICA};
+use switchyard_model::{Service, SimDuration, SimTime, WHOLE_REPLICA};
 use switchyard_scheduler::metrics::{Serving, Window};
 use switchyard_sim::World;
 
 use super::{Button, Lead, Prediction, Run, SceneControl, SceneModel, SceneView, Strip};
-use crate::captions::{Caption, Focus, LabLink, Note, Tone, Topic, highest, scale_up_takes};
+use crate::captions::{Caption, Focus, LabLink, Lifetime, Note, Offer, Tone, Topic, scale_up_takes, sharing};
 use crate::cost::Cost;
 use crate::inference::{
-    InferenceView, Outlook, Status, day_at, early_slider, early_steps, running_jobs, scale_up_early, served,
-    value_at,
+    DayChart, InferenceView, Outlook, Status, day_at, early_slider, early_steps, running_jobs,
+    scale_up_early, served, value_at,
 };
 use crate::scenes::own_caption::ending;
 use crate::situation::{Fact, Situation};
@@ -88,20 +88,6 @@ impl Inference {
         [day.map(|day| served(day.served_share())), cost.map(grouped)]
     }
 
-    /// The story's result, once the visitor has moved the slider or the morning's rush is over.
-    fn result(&self, world: &World, view: &InferenceView, service: &Service) -> Option<Caption> {
-        let [share, cost] = self.totals(view, service);
-        let body = match service.early.is_zero() {
-            true if world.now().since(view.day.from) < NOON => return None,
-            true => "It scales up only after demand rises, so it is late every morning.".to_owned(),
-            false => {
-                format!("Scaling up {} early costs training about {} GPU-hours.", span(service.early), cost?)
-            }
-        };
-        let title = format!("Inference is on track to serve {} of today's demand.", share?);
-        Some(Caption { offers: ending(Scene::Quotas).into(), ..Caption::new(Topic::Today, title, body) })
-    }
-
     /// Both sides of the trade-off, and the shortage at this moment.
     fn lead(&self, world: &World, view: &InferenceView, service: &Service, now: Option<&Status>) -> Lead {
         let [share, cost] = self.totals(view, service).map(|text| text.unwrap_or("…".to_owned()));
@@ -127,16 +113,16 @@ impl Inference {
             };
             (Swatch::Bar(Color::Failed, BarStyle::Solid), "Not served right now", format!("{percent}%"))
         });
-        let about = "The GPU time that inference holds today, beyond what it holds in a replay that doesn't scale up early. It is rounded to tens.";
+        let about = "The GPU time that inference holds today, beyond what it holds in a replay that doesn't scale up early. It is rounded to tens. Forecasts come from a quick replay, so today's totals can still change.";
         let second = number("Cost to training today", &cost, "GPU-hours", about);
-        let about = "The share of the day's demand for which a model replica is ready.";
+        let about = "The share of the day's demand for which a model replica is ready. Forecasts come from a quick replay, so today's totals can still change.";
         let number = Cost { detail: String::new(), ..number("Demand served today", &share, "", about) };
         Lead {
             second: Some(second),
             dots: now.map(|status| (status.ready, status.needed)),
             parts: Vec::from_iter(shortage),
             prediction: self.prediction(service),
-            footnote: "Forecasts come from a quick replay, so today's totals can still change.",
+            footnote: "These totals are estimates. Scaling up early assumes a perfect demand forecast.",
             ..Lead::new(number, LAB)
         }
     }
@@ -194,6 +180,8 @@ impl SceneModel for Inference {
         let Some(view) = InferenceView::on(self.day, world, run.time.history().world(), outlook) else {
             return SceneView::default();
         };
+        let chart = view.chart(0);
+        let worst = chart.as_ref().and_then(DayChart::worst);
         let mut caption = match (goal, &now.lead) {
             (Some(goal), _) => {
                 let body = "Until the simulation gets there, the chart shows a forecast from a quick replay.";
@@ -203,16 +191,18 @@ impl SceneModel for Inference {
                     body,
                 ))
             }
-            (_, Some(Fact::Shortfall(status))) => {
-                story.map(|story| pointing_to_slider(story.clone(), status))
+            (_, Some(Fact::Shortfall(short))) if is_impaired(world) && is_within(worst, world.now()) => {
+                story.map(|story| pointing_to_slider(story.clone(), short))
             }
-            (_, lead) if now.is_calm(world) || matches!(lead, Some(Fact::Reclaim(_))) => {
-                let mut caption = self.result(world, &view, service).unwrap_or_else(|| headline(status));
-                if world.queues().reclaim == Some(false) {
-                    "With Reclaim off, inference has to wait for training jobs to finish."
-                        .clone_into(&mut caption.body);
+            (_, lead)
+                if now.is_calm(world) || matches!(lead, Some(Fact::Reclaim(_) | Fact::Shortfall(_))) =>
+            {
+                let mut caption = own_caption(world, status, worst);
+                let kept = story.iter().flat_map(|story| story.minor_offers()).filter(Offer::reverts);
+                caption.offers.splice(..0, kept);
+                if !service.early.is_zero() || world.now().since(view.day.from) >= NOON {
+                    caption.offers.extend(ending(Scene::Quotas));
                 }
-                caption.offers.splice(..0, story.map(Caption::minor_offers).unwrap_or_default());
                 Some(caption)
             }
             _ => None,
@@ -234,7 +224,7 @@ impl SceneModel for Inference {
                 }),
             ],
             lead: Some(lead),
-            strip: view.chart(0).map(|chart| Strip {
+            strip: chart.map(|chart| Strip {
                 chart: Arc::new(chart),
                 height: 196.0,
                 period: Some(view.day),
@@ -248,27 +238,46 @@ impl SceneModel for Inference {
 
 /// The slider and the prediction take the place of the caption's own button and estimate.
 fn pointing_to_slider(mut caption: Caption, status: &Status) -> Caption {
-    if caption
-        .offers
-        .pop_if(|offer| status.index == 0 && matches!(offer.intent, Intent::EditService(_)))
-        .is_some()
-    {
-        caption.body = format!("{} Try scaling up earlier, before demand rises.", scale_up_takes(status));
+    let is_slider = |offer: &Offer| status.index == 0 && matches!(offer.intent, Intent::EditService(_));
+    if caption.offers.iter().any(is_slider) {
+        caption.offers.retain(|offer| !is_slider(offer));
+        caption.body = advice(status);
     }
     caption
 }
 
-fn headline(status: &Status) -> Caption {
-    let title = format!(
-        "Inference needs {}, and has {} ready.",
-        counted(status.needed, "model replica"),
-        grouped(status.ready)
-    );
-    let body = match status.service.early.is_zero() {
-        true => "White circles are GPUs that serve the model. Training borrows the rest until demand rises.",
-        false => "Scaling up early gets replicas ready in time, but they hold GPUs that training could use.",
+fn advice(status: &Status) -> String {
+    format!("{} Try scaling up earlier.", scale_up_takes(status))
+}
+
+/// Whether a fault, or turning Reclaim off, could be what keeps the service short.
+fn is_impaired(world: &World) -> bool {
+    world.queues().reclaim == Some(false) || !repairs(world).is_empty()
+}
+
+fn is_within(period: Option<Window>, at: SimTime) -> bool {
+    period.is_some_and(|period| (period.from..period.to).contains(&at))
+}
+
+/// Demand briefly outruns the service many times a day, so only the day's `worst` shortfall is a beat of the story.
+fn own_caption(world: &World, status: &Status, worst: Option<Window>) -> Caption {
+    let (early, begins) = (status.service.early, worst.map(|worst| worst.from));
+    let mut caption = if !early.is_zero() {
+        Caption::new(
+            Topic::Today,
+            format!("Inference now asks for GPUs {} before it needs them.", span(early)),
+            "A head start can serve more requests, but it takes GPU time from training.",
+        )
+    } else if begins.is_some_and(|begins| begins <= world.now()) && !is_impaired(world) {
+        Caption::new(Topic::Today, "Demand rose faster than inference could scale up.", advice(status))
+    } else {
+        Caption { topic: Topic::Today, ..sharing() }
     };
-    Caption::new(Topic::Today, title, body)
+    if world.queues().reclaim == Some(false) {
+        "With Reclaim off, inference has to wait for training jobs to finish.".clone_into(&mut caption.body);
+    }
+    let coming = begins.filter(|begins| *begins > world.now());
+    Caption { lifetime: coming.map(|begins| Lifetime::For(begins.since(world.now()))), ..caption }
 }
 
 fn notes(world: &World, status: &Status) -> Vec<Note> {
@@ -276,10 +285,7 @@ fn notes(world: &World, status: &Status) -> Vec<Note> {
     for job in running_jobs(world).filter(|job| !world.is_model_replica(job.spec.id)) {
         training.extend(job.placement.nodes().filter(|node| !status.evicting_nodes.contains(node)));
     }
-    let (mut notes, text) =
-        (Focus::of_service(world).notes, format!("{} training", counted(training.len() as u64, "node")));
-    notes.extend(
-        highest(world, training.iter().copied()).map(|node| Note::at(Thing::Node(node), Tone::Plain, text)),
-    );
+    let mut notes = Focus::of_service(world).notes;
+    notes.splice(..0, Note::on_nodes(world, training.iter().copied(), "Training"));
     notes
 }

@@ -227,6 +227,7 @@ pub struct Run<'a> {
     pub twin: Option<&'a Twin>,
     /// The moment that the run is hurrying to.
     pub goal: Option<SimTime>,
+    pub is_playing: bool,
     pub colors: &'a JobColors,
     /// What the forecast's worker has answered.
     pub forecast: Option<&'a Arc<NowView>>,
@@ -307,13 +308,6 @@ impl SceneViewer {
         let mut view = self.model.view(run, now, story);
         if view.panel.is_some() || view.sides.is_some() {
             return view;
-        }
-        // An aside explains the live charts' comparison, which a scene with its own leading number doesn't show.
-        if view.lead.is_some()
-            && let Some(caption) =
-                view.caption.as_ref().or(story).filter(|caption| caption.reversal.is_some())
-        {
-            view.caption = Some(Caption { reversal: None, ..caption.clone() });
         }
         if may_follow {
             self.your_job.follow(&mut view, run, now, story);

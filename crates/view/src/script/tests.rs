@@ -270,10 +270,7 @@ fn a_followed_job_starts_when_it_did_in_the_replay() {
     assert_eq!(follow.caption(&world).unwrap().title, "Job 2 is pending under your scheduler.");
     world.run_until(follow.end(), u64::MAX);
     assert_eq!(world.cluster_state().job(JobId(2)).unwrap().started_at, follow.longest.start);
-    assert_eq!(
-        follow.caption(&world).unwrap().title,
-        "Job 2 started after 1.1 hours."
-    );
+    assert_eq!(follow.caption(&world).unwrap().title, "Job 2 started after 1.1 hours.");
 }
 
 #[test]

@@ -3,12 +3,11 @@
 use std::sync::Arc;
 
 use switchyard_fabric::{Part, Traffic};
-use switchyard_model::{JobId, NodeId, ReplicaId, SimDuration};
+use switchyard_model::{JobId, NodeId, ReplicaId};
+use switchyard_sim::Violation;
 use switchyard_sim::faults::Fault;
-use switchyard_sim::{Violation, World};
 
-use super::comparison::SETTLING;
-use super::{NEWS_LASTS, Stage, Victim};
+use super::{Stage, Victim};
 use crate::inference::Status;
 use crate::log_conflict::LogConflict;
 use crate::summary::RunSummary;
@@ -28,9 +27,9 @@ pub(crate) enum Fact {
     NoHeartbeats,
     Voting,
     Elected(ReplicaId),
-    /// This leader has a quorum, although other replicas are down or cut off.
-    QuorumKept(ReplicaId),
-    LogsDiffer(ReplicaId, LogConflict),
+    /// The leader has a quorum, although other replicas are down or cut off.
+    QuorumKept,
+    LogsDiffer,
     EntryReplaced(LogConflict),
 
     /// Nodes are in trouble, but no job is recovering from that.
@@ -79,29 +78,12 @@ impl Fact {
                 | Fact::NoHeartbeats
                 | Fact::Voting
                 | Fact::Elected(_)
-                | Fact::QuorumKept(_)
+                | Fact::QuorumKept
                 | Fact::Nodes(_)
                 | Fact::Recovering(..)
                 | Fact::Aborted(..)
                 | Fact::Slowed(..)
                 | Fact::RepairedLate
         )
-    }
-
-    /// How long it can be expected to hold, if playback should leave time to read it. Elections have their own slow motion.
-    pub(super) fn lifetime(&self, world: &World) -> Option<SimDuration> {
-        match self {
-            Fact::Recovering(Stage::Stuck, ..) | Fact::Nodes(Trouble::CutOff) | Fact::NoQuorum => {
-                Some(world.timing().lease())
-            }
-            Fact::Recovering(Stage::Reloading, ..) => Some(world.reliability()?.restart),
-            // The next scheduling pass may make these facts untrue.
-            Fact::Recovering(Stage::Requeued, ..) | Fact::Backfilled(_) => Some(SimDuration::from_secs(25)),
-            Fact::Recovering(..) | Fact::Elected(_) | Fact::Aborted(..) | Fact::RepairedLate => {
-                Some(NEWS_LASTS)
-            }
-            Fact::Backfill(_) | Fact::Reclaim(_) | Fact::Evicted { .. } => Some(SETTLING),
-            _ => None,
-        }
     }
 }

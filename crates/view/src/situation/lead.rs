@@ -86,11 +86,11 @@ impl Candidates<'_> {
             Command::Partition(_) | Command::Mute(_) | Command::FailLeaf(_) => {
                 self.nodes(Trouble::CutOff, at).or_else(|| self.election(at))
             }
-            Command::Heal => (LogConflict::stranded(self.world)
-                .map(|entry| Fact::LogsDiffer(self.leader, entry)))
-            .or_else(|| LogConflict::just_replaced(self.world).map(Fact::EntryReplaced))
-            .or_else(|| self.after_repair(at))
-            .or_else(|| LogConflict::replaced(self.world, at).map(Fact::EntryReplaced)),
+            Command::Heal => (LogConflict::stranded(self.world).map(|_| Fact::LogsDiffer))
+                .or_else(|| {
+                    self.after_repair(at).filter(|_| LogConflict::just_replaced(self.world).is_none())
+                })
+                .or_else(|| LogConflict::replaced(self.world, at).map(Fact::EntryReplaced)),
             Command::RestartNode(_) | Command::RestartReplica(_) => self.after_repair(at),
             Command::Inject(fault) => self.aborted(fault.part()?, at),
             Command::SetBackfill(true) => self.now.gap.as_ref()?.filler.map(Fact::Backfilled),
@@ -123,8 +123,10 @@ impl Candidates<'_> {
                 None => None,
             },
         };
+        // Turning backfill on is about the jobs that skip ahead, so its comparison stays in the metrics.
+        let compared = self.compared().filter(|_| action.command != Command::SetBackfill(true));
         // A setting takes effect only when it is committed.
-        self.compared().or(setting.filter(|_| !self.world.login().asked().any(is_setting)))
+        compared.or(setting.filter(|_| !self.world.login().asked().any(is_setting)))
     }
 
     fn compared(&self) -> Option<Fact> {
@@ -143,7 +145,7 @@ impl Candidates<'_> {
         if control.outage.until > Some(since) && control.outage.before.is_some() {
             return Some(Fact::Elected(self.leader));
         }
-        (control.down.len() + control.cut_off.len() > 0).then_some(Fact::QuorumKept(self.leader))
+        (control.down.len() + control.cut_off.len() > 0).then_some(Fact::QuorumKept)
     }
 
     fn nodes(&self, trouble: Trouble, since: SimTime) -> Option<Fact> {

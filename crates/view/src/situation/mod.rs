@@ -18,7 +18,7 @@ pub(crate) use switchyard_scene::queries::{has_new_term, unaccepted};
 use switchyard_sim::faults::Fault;
 use switchyard_sim::{Command, Intervention, Scenario, World};
 
-pub(crate) use self::comparison::{Comparison, LEAST_HOURS, Reversal};
+pub(crate) use self::comparison::{Comparison, LEAST_HOURS, SETTLING};
 pub(crate) use self::control::{ControlPlane, Outage, majority, status_of};
 pub(crate) use self::damage::{Damage, Stage, Victim};
 pub(crate) use self::fact::{Fact, Trouble};
@@ -112,14 +112,16 @@ impl Situation {
         situation
     }
 
-    /// How long the leading fact is expected to hold, if it is worth slowing down for. Small jobs may fail by themselves all the time.
-    pub(crate) fn lifetime(&self, world: &World) -> Option<SimDuration> {
-        let has_acted = self.has_recent_action(world);
-        match self.lead.as_ref()? {
-            Fact::Recovering(_, victims, _) if !has_acted && victims.first()?.units < world.units() / 2 => {
-                None
+    /// Whether the leading fact is worth slowing down for. Elections have their own slow motion, and small jobs may fail by themselves
+    /// all the time.
+    pub(crate) fn needs_reading_time(&self, world: &World) -> bool {
+        match &self.lead {
+            None | Some(Fact::NoHeartbeats | Fact::Voting | Fact::ShowsBaseline | Fact::Finished(_)) => false,
+            Some(Fact::Recovering(_, victims, _)) => {
+                self.has_recent_action(world)
+                    || victims.iter().any(|victim| victim.units >= world.units() / 2)
             }
-            fact => fact.lifetime(world),
+            Some(_) => true,
         }
     }
 

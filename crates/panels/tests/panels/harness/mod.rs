@@ -192,6 +192,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         goal: None,
         forecast: None,
         surveys: None,
+        is_playing: false,
         colors: &JobColors::for_world(world),
     };
     let scene = SceneViewer::new(None).view(run, &now, story.as_ref(), true);

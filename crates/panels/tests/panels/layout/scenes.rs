@@ -41,6 +41,7 @@ fn every_scene_fits_every_page() {
             goal: None,
             forecast: None,
             surveys: None,
+            is_playing: false,
             colors: &colors,
         };
         while open.advance(run) {}
@@ -48,7 +49,7 @@ fn every_scene_fits_every_page() {
         screen.view.scene = open.view(run, &now, None, true);
         assert_eq!(
             screen.view.scene.lead.as_ref().unwrap().prediction.is_some(),
-            scene != Scene::Jobs,
+            !matches!(scene, Scene::Jobs | Scene::Quotas),
             "{scene:?}"
         );
         (scene.name().to_owned(), screen)

@@ -75,7 +75,8 @@ impl Summary {
 }
 
 pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
-    let Some(answer) = view.answer.as_deref() else {
+    // A snapshot opens with two questions, and the answer about the whole queue would only flash before the one about a job.
+    let Some(answer) = view.answer.as_deref().filter(|_| !(view.is_stale && view.is_about_queue)) else {
         return match &view.problem {
             Some(problem) => Caption::new(Topic::Headline, "The forecast failed.", problem),
             None => Caption::new(Topic::Headline, "Computing the forecast…", live.summary()),

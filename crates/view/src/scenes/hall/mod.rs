@@ -11,17 +11,17 @@ use std::sync::Arc;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{grouped, span};
 use switchyard_drawing::Color;
-use switchyard_model::{RecordedFault, SharedSort, SimDuration, SimTime, duration};
+use switchyard_model::{JobSpec, RecordedFault, SharedSort, SimDuration, SimTime, duration};
 use switchyard_scheduler::metrics::Window;
 use switchyard_settings::{Setting, table};
-use switchyard_sim::{Intervention, Scenario};
+use switchyard_sim::{Intervention, Scenario, World};
 
 use self::chart::RunChart;
 use self::estimate::{Estimate, USUAL_WAIT};
 use self::record::DayRecord;
 use self::trade_off::TradeOff;
 use super::{Button, Choice, Prediction, Run, SceneControl, SceneModel, SceneView, Strip};
-use crate::captions::Caption;
+use crate::captions::{Caption, Lifetime};
 use crate::day;
 use crate::situation::{Fact, Situation, Stage};
 
@@ -92,6 +92,36 @@ impl Hall {
         })
     }
 
+    /// The beat of the training run's story, unless the `story` is about another kind of fault.
+    fn caption(
+        &self,
+        world: &World,
+        (job, record): (&JobSpec, &DayRecord),
+        now: &Situation,
+        story: Option<&Caption>,
+    ) -> Option<Caption> {
+        let is_about_jobs = matches!(now.lead, Some(Fact::Recovering(..) | Fact::RepairedLate));
+        let victim = now.damage.victims.iter().find(|victim| victim.job == job.id && is_about_jobs);
+        let next_failure = self.faults.iter().map(|fault| fault.start).filter(|at| *at > world.now()).min();
+        let (caption, ends) = match victim {
+            Some(victim) if victim.stage == Stage::Reloading => {
+                (words::recovering(victim.stage, story?), Some(victim.resumes))
+            }
+            Some(victim) if victim.stage < Stage::Resumed => {
+                let failed = record.failures.last().filter(|_| now.nodes.down.contains(&victim.lost_node))?;
+                (words::recovering(victim.stage, story?), Some(*failed + world.timing().lease()))
+            }
+            Some(_) => (words::headline(world, job, record, story), None),
+            // The other jobs fail all the time, which is only news if the visitor caused it.
+            None if now.is_calm(world) || is_about_jobs && !now.has_recent_action(world) => {
+                (words::headline(world, job, record, story), None)
+            }
+            None => return None,
+        };
+        let ends = ends.into_iter().chain(next_failure).min();
+        Some(Caption { lifetime: ends.map(|ends| Lifetime::For(ends.since(world.now()))), ..caption })
+    }
+
     fn trade_off(&self, today: Window, prediction: Option<&Prediction>) -> Option<TradeOff> {
         let current = self.estimates.first().filter(|_| self.to_do.is_empty())?.settings.checkpoint;
         let mut losses: Vec<_> = self
@@ -151,29 +181,11 @@ impl SceneModel for Hall {
             .map(|(to, estimate)| estimate.record(Window { to, ..day::around(to) }, USUAL_WAIT));
         let color = Color::Account(run.colors.accounts().color_of(job));
         let chart = RunChart { record: estimated.unwrap_or(record), now: world.now(), color };
-        let is_calm = match &now.lead {
-            Some(Fact::Recovering(_, victims, _)) => {
-                victims.iter().all(|victim| victim.job != job.id) && !now.has_recent_action(world)
-            }
-            _ => now.is_calm(world),
-        };
         let caption = match self.estimates.first().filter(|_| chart.is_estimate()) {
             Some(estimate) => {
-                Some(words::catching_up(world, chart.record.period.to, estimate.loss(chart.record.period)))
+                Some(words::catching_up(chart.record.period.to, estimate.loss(chart.record.period)))
             }
-            None if is_calm => Some(words::headline(world, job, &chart.record, story)),
-            // The usual captions count a failure's cost in another way than the day's total beside them.
-            None => story.and_then(|story| match now.lead.as_ref()? {
-                Fact::Recovering(Stage::Resumed, victims, _)
-                    if victims.iter().any(|victim| victim.job == job.id) =>
-                {
-                    Some(words::resumed(job, &chart.record, story))
-                }
-                Fact::Recovering(Stage::Requeued, ..) | Fact::Aborted(..) | Fact::RepairedLate => {
-                    Some(words::without_cost(story))
-                }
-                _ => None,
-            }),
+            None => self.caption(world, (job, &chart.record), now, story),
         };
         let mut lead = words::lead(job, &chart);
         lead.prediction = self.prediction(&chart.record);
@@ -201,6 +213,7 @@ impl SceneModel for Hall {
         SceneView {
             name: run.heading(),
             caption,
+            about: words::ABOUT.to_owned(),
             controls: vec![
                 SceneControl::Slider(slider.main(lead.prediction.as_ref())),
                 SceneControl::Stepper(spares),

@@ -12,6 +12,7 @@ use crate::captions::{Caption, LabLink, Note, Tone, Topic, llama3};
 use crate::cost::Cost;
 use crate::scenes::Lead;
 use crate::scenes::own_caption::ending;
+use crate::situation::Stage;
 
 const LAB: LabLink =
     LabLink { name: "checkpoints", title: "Checkpoints", question: "How often should a job save?" };
@@ -33,24 +34,23 @@ pub(super) fn range([least, most]: [u64; 2]) -> String {
     format!("{} to {}", length(least.saturating_sub(1) / 5 * 5), length((most + 1).next_multiple_of(5)))
 }
 
-/// The hall's own caption. It keeps the buttons of the `story` that it replaces.
+pub(super) const ABOUT: &str = "We treat every interruption as one failed node.";
+
+/// The hall's own caption, while the training run is at work. It keeps the buttons of the `story` that it replaces.
 pub(super) fn headline(world: &World, job: &JobSpec, record: &DayRecord, story: Option<&Caption>) -> Caption {
-    let lost = length(record.minutes_lost());
-    let mut title = format!(
-        "The training run had {} today and lost {lost}.",
-        counted(record.failures.len() as u64, "failure")
-    );
-    let mut body =
-        "One failed node stops the whole run, which then repeats the work since its last checkpoint.";
-    if let Some(ended) =
-        world.cluster_state().job(job.id).filter(|job| matches!(job.state, JobState::Finished(_)))
-    {
-        title = format!("The training run ended at {}.", minute(ended.ended_at, world.now()));
-        body = "Move the slider to replay it with the same failures.";
+    let ended = world.cluster_state().job(job.id).filter(|job| matches!(job.state, JobState::Finished(_)));
+    let mut caption = if let Some(ended) = ended {
+        let title = format!("The training run ended at {}.", minute(ended.ended_at, world.now()));
+        Caption::new(Topic::Today, title, "Move the slider to replay it with the same failures.")
     } else if let Some(opening) = llama3(world).filter(|_| record.failures.is_empty()) {
-        title = opening.title;
-    }
-    let mut caption = Caption::new(Topic::Today, title, body);
+        Caption { topic: Topic::Today, ..opening }
+    } else {
+        Caption::new(
+            Topic::Today,
+            "How often should the run save a checkpoint?",
+            "Save too often and you waste time. Save too rarely and failures cost more.",
+        )
+    };
     caption.offers = story.map(Caption::minor_offers).unwrap_or_default();
     if !record.failures.is_empty() {
         caption.offers.extend(ending(Scene::Inference));
@@ -59,37 +59,27 @@ pub(super) fn headline(world: &World, job: &JobSpec, record: &DayRecord, story: 
     caption
 }
 
-/// The end of a failure's story, with the same figure as the leading number.
-pub(super) fn resumed(job: &JobSpec, record: &DayRecord, story: &Caption) -> Caption {
-    Caption {
-        title: format!("The run has resumed, and has lost {} GPU-hours today.", gpu_hours(job, record)),
-        body: format!(
-            "That is the cost of {} and of writing checkpoints.",
-            counted(record.failures.len() as u64, "failure")
-        ),
-        offers: story.minor_offers().into_iter().chain(ending(Scene::Inference)).collect(),
-        ..story.clone()
-    }
-}
-
-pub(super) fn without_cost(story: &Caption) -> Caption {
-    Caption {
-        body: "The work since the last checkpoint is lost, and has to be done again.".to_owned(),
-        ..story.clone()
-    }
+/// The training run's recovery from a failed node. It points at whatever the `story` does.
+pub(super) fn recovering(stage: Stage, story: &Caption) -> Caption {
+    let (topic, title, body) = if stage == Stage::Reloading {
+        (Topic::Reloading, "The run is restarting on healthy nodes.", "It has to redo its unsaved work.")
+    } else {
+        (
+            Topic::Waiting,
+            "A node failed, and the whole training run stopped.",
+            "All work since its last saved checkpoint is lost.",
+        )
+    };
+    Caption { topic, title: title.to_owned(), body: body.to_owned(), ..story.clone() }
 }
 
 fn gpu_hours(job: &JobSpec, record: &DayRecord) -> String {
     grouped((u64::from(job.shape.total().gpus) * record.minutes_lost() + 30) / 60)
 }
 
-pub(super) fn catching_up(world: &World, goal: SimTime, loss: [u64; 2]) -> Caption {
+pub(super) fn catching_up(goal: SimTime, loss: [u64; 2]) -> Caption {
     let title = format!("By {}, the run is expected to lose {}.", minute(goal, goal), range(loss));
-    let body = format!(
-        "That is an estimate from a quick replay. The full simulation has reached {}.",
-        minute(world.now(), goal)
-    );
-    Caption::new(Topic::Today, title, body)
+    Caption::new(Topic::Today, title, "That is an estimate from a quick replay.")
 }
 
 fn notes(world: &World, job: &JobSpec) -> Vec<Note> {
@@ -113,7 +103,8 @@ fn notes(world: &World, job: &JobSpec) -> Vec<Note> {
         other_jobs = from_rack(7 * RACKS_PER_POD + 15).find(|node| !is_own(node));
     }
     if let Some(spares) = world.reliability().map(|settings| settings.spares).filter(|spares| *spares > 0) {
-        let last = world.spares().last().or(world.fleet().nodes().last().map(|node| node.id));
+        // The label stays on one node while the spares are used up.
+        let last = world.fleet().nodes().last().map(|node| node.id);
         add(last, format!("{} of {} left", world.spares().count(), counted(spares.into(), "spare")));
     }
     add(other_jobs, "Other jobs".to_owned());

@@ -70,6 +70,7 @@ impl SceneModel for Nvl72 {
         });
         SceneView {
             name: run.heading(),
+            about: words::ABOUT.to_owned(),
             caption: unless_upstaged(words::caption(world, job, &racks), world, now, story, |command| {
                 matches!(command, Command::SetPolicy(_) | Command::Repair(_))
             }),

@@ -13,13 +13,15 @@ use switchyard_sim::{JobState, World};
 
 use super::RackUse;
 use super::trials::{Trial, minutes};
-use crate::captions::{Caption, LabLink, Note, Offer, Tone, Topic};
+use crate::captions::{Caption, LabLink, Lifetime, Note, Offer, Tone, Topic};
 use crate::cost::Cost;
 use crate::scenes::own_caption::ending;
 use crate::scenes::{Lead, Prediction};
 
 const LAB: LabLink =
     LabLink { name: "placement", title: "Placement", question: "When does waiting pay off?" };
+
+pub(super) const ABOUT: &str = "We assume a mixture-of-experts job that takes an hour in one rack. A job may span extra racks if it can't be halved, or if its scheduler ignores racks.";
 
 pub(super) fn caption(world: &World, job: RackJob, racks: &[RackUse]) -> Caption {
     let Some(record) = world.cluster_state().job(RackJob::ID) else {
@@ -34,12 +36,14 @@ pub(super) fn caption(world: &World, job: RackJob, racks: &[RackUse]) -> Caption
                 "Your job finished {} min after it was submitted.",
                 minutes(record.ended_at.since(record.spec.submit))
             ),
-            "Waiting for one rack pays off only if the wait is short. Try another job size.",
+            "Waiting for one rack pays off only if the wait is short.",
         ),
         JobState::Finished(_) => ("Your job ended before its work was done.".to_owned(), ""),
     };
-    let mut caption = Caption::new(Topic::Racks(record.state), title, body);
+    let mut caption =
+        Caption::new(Topic::Racks(record.state), title, body).lasting(Lifetime::Job(RackJob::ID));
     if let JobState::Finished(_) = record.state {
+        caption.lifetime = None;
         caption.offers.push(Offer::new("Watch again", Intent::SameStartAgain));
         caption.offers.extend(ending(Scene::Raft));
     }
@@ -88,18 +92,8 @@ fn running(world: &World, job: RackJob, racks: &[RackUse]) -> (String, &'static 
     }
     let traffic = world.fabric().and_then(|fabric| fabric.traffic(RackJob::ID));
     let longer = traffic.map(|traffic| 100.0 * (traffic.repaired.total() / traffic.best.total() - 1.0));
-    let title = match longer.filter(|percent| *percent >= 1.0) {
-        Some(percent) => format!("Your job spans {count} racks, so each step takes {percent:.0}% longer."),
-        None => format!("Your job spans {count} racks."),
-    };
-    let body = match count > job.racks as usize {
-        true if job.racks > 1 && !job.has_halves() => {
-            "It can't be split evenly, so it takes idle nodes from any rack."
-        }
-        true => "The scheduler that placed it ignores racks, unlike Slurm with block topology.",
-        false => "It didn't have to wait for one rack, but traffic between racks can't use NVLink.",
-    };
-    (title, body)
+    let effect = if longer.is_some_and(|percent| percent >= 1.0) { ", so it runs slower" } else { "" };
+    (format!("Your job spans {count} racks{effect}."), "Traffic between racks can't use NVLink.")
 }
 
 pub(super) fn lead(world: &World, job: RackJob, results: Option<&[Trial; 2]>) -> Lead {
@@ -113,7 +107,7 @@ pub(super) fn lead(world: &World, job: RackJob, results: Option<&[Trial; 2]>) ->
         tone: Tone::Plain,
         chart: None,
     };
-    let footnote = "We assume a mixture-of-experts job that takes an hour in one rack.";
+    let footnote = "Assumes a communication-heavy job.";
     let mut lead = Lead { footnote, ..Lead::new(number, LAB) };
     let Some(results) = results else { return lead };
     let (own, number) = (&results[chosen], &mut lead.number);

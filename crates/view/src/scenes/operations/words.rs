@@ -10,14 +10,11 @@ use switchyard_sim::operations::{Daemon, Mode};
 use switchyard_sim::{JobState, NodeState, World};
 use switchyard_terminal::checks::{self, Outcome};
 
-use crate::captions::{Caption, LabLink, Offer, Tone, Topic, hours, hours_unit};
+use crate::captions::{Caption, LabLink, Lifetime, Offer, Tone, Topic, hours, hours_unit};
 use crate::cost::Cost;
 use crate::scenes::{Lead, Prediction, ending};
 
-const NODE_SET: &str =
-    "The script's kubectl rollout restart skipped Slinky's compute nodes, because a NodeSet owns them.";
-const REAPER: &str =
-    "The reaper is a daemon that cancels idle jobs. Without metrics, busy GPUs look idle too.";
+pub(super) const ABOUT: &str = "These failures follow published reports, with some timings assumed. In the key incident, a restart script skipped the nodes. In real Slurm, locked-out nodes may keep running their jobs, and a long enough stall loses records.";
 
 /// Screen readers hear each `stage` once.
 fn stage(stage: u8, title: &str, body: &str) -> Caption {
@@ -29,14 +26,14 @@ pub(super) fn caption(world: &World, leading: Option<Failure>) -> Caption {
         None => stage(
             0,
             "Which failure stops jobs from starting?",
-            "Break a service, and see what an operator's checks notice. Choose a check to read its output.",
+            "The controller starts every job. Break something around it, and see which checks notice.",
         ),
         Some(failure) if !failure.is_active(world) => repaired(world, failure),
         Some(Failure::Storage) => storage(world),
         Some(Failure::StateDirectory) => stage(
             0,
-            "The controller rejects every new job at once.",
-            "It can't save their scripts, so sbatch fails with an I/O error. Accepted jobs still start.",
+            "The controller is rejecting new jobs.",
+            "It can't save them to disk. Jobs it already accepted still start.",
         ),
         Some(Failure::Key) => key(world),
         Some(Failure::Metrics) => metrics(world),
@@ -49,6 +46,16 @@ pub(super) fn caption(world: &World, leading: Option<Failure>) -> Caption {
             Failure::Metrics => "metrics",
         })
     }));
+    // A control that appeared in the bar would push the other buttons out from under the pointer.
+    if Failure::Metrics.is_active(world) {
+        let offer = match world.operations().acts_on_absent_evidence() {
+            true => {
+                Offer { is_main: leading == Some(Failure::Metrics), ..Offer::new(RULE, Intent::ReplayOutage) }
+            }
+            false => Offer::new("Turn the rule off", Intent::ReplayOutage),
+        };
+        caption.offers.insert(0, offer);
+    }
     if !others.is_empty() {
         caption.body = format!("{} Also broken: the {}.", caption.body, listed(&others));
     }
@@ -60,72 +67,61 @@ fn storage(world: &World) -> Caption {
         let caption = stage(
             0,
             "The storage has stalled. How far will that spread?",
-            "The database needs the storage, and accounting needs the database. The controller is next in line.",
+            "It holds the accounting database, which records who ran what.",
         );
-        return Caption { lifetime: Some(SimDuration::from_secs(60)), ..caption };
+        return caption.lasting(Lifetime::For(SimDuration::from_secs(60)));
     }
     let title = "Accounting is stuck, but jobs keep starting.";
-    stage(1, title, "The controller queues its accounting records instead of waiting for the database.")
+    stage(1, title, "The controller queues its records instead of waiting for the database.")
 }
 
 fn key(world: &World) -> Caption {
-    let passes = |check| checks::run(check, world) == Outcome::Passes;
-    if world.agents().iter().all(|agent| agent.is_fenced() || !agent.is_up()) {
-        stage(2, "The nodes' leases expired, so every job has stopped.", NODE_SET)
-    } else if [Check::Sinfo, Check::Sbatch, Check::Sacct].into_iter().all(passes) {
-        stage(0, "The health checks pass, but no job can start.", &format!("{NODE_SET} Which check notices?"))
+    let body = "The controller has a new secret key. The nodes can't talk to it with the old one.";
+    let state = world.cluster_state();
+    if state.nodes().iter().all(|node| node.state == NodeState::Down) && world.counts().running == 0 {
+        stage(2, "The controller gave up on the nodes and requeued their jobs.", body)
+    } else if checks::run(Check::Sinfo, world) == Outcome::Passes {
+        stage(0, "The nodes look healthy, but no job can start.", body)
     } else {
-        stage(1, "The script reported success, but no job can start.", NODE_SET)
+        let wait = world.timing().lease() - SimDuration::from_micros(world.timing().suspect_micros);
+        stage(1, "Now the nodes look dead, but they're only locked out.", body).lasting(Lifetime::For(wait))
     }
 }
 
 fn metrics(world: &World) -> Caption {
-    let (reaping, operations) = (Reaping::of(world), world.operations());
-    let harm = [
-        (Verdict::Cancel, "canceled"),
-        (Verdict::Drain, "drained the nodes of"),
-        (Verdict::Alert, "flagged"),
-    ];
-    let harm = harm.into_iter().find_map(|(verdict, verb)| {
-        let jobs = reaping.healthy_jobs(verdict).len() as u64;
-        (jobs > 0).then(|| {
-            stage(verdict as u8, &format!("The reaper {verb} {}.", counted(jobs, "healthy job")), REAPER)
-        })
-    });
-    harm.unwrap_or_else(|| {
-        if operations.mode(Daemon::Reaper) == Mode::Off {
-            stage(
-                0,
-                "The metrics are gone, and the reaper is off.",
-                "You can turn it on in the cluster's settings.",
-            )
-        } else if operations.acts_on_absent_evidence() {
-            stage(0, "The metrics are gone, so every GPU looks idle.", REAPER)
-        } else {
-            let mut caption = stage(
-                4,
-                "Without evidence, the reaper leaves every job alone.",
-                "Missing data means unknown, not idle. The other daemons follow the same rule.",
-            );
-            caption.offers.push(Offer::new("Try the other daemons", Intent::OpenTab(Tab::Policy)));
-            caption
-        }
-    })
+    let operations = world.operations();
+    if !Reaping::of(world).healthy_jobs(Verdict::Cancel).is_empty() {
+        stage(3, "The reaper threw away useful work.", "It mistook missing data for zero activity.")
+    } else if operations.mode(Daemon::Reaper) == Mode::Off {
+        stage(
+            0,
+            "The metrics are gone, and the reaper is off.",
+            "You can turn it on in the cluster's settings.",
+        )
+    } else if operations.acts_on_absent_evidence() {
+        stage(
+            0,
+            "The metrics are gone, so every GPU looks idle.",
+            "The reaper, a cleanup tool, can cancel jobs that look idle for four hours.",
+        )
+    } else {
+        let mut caption = stage(
+            4,
+            "Without data, the reaper leaves every job alone.",
+            "Missing data means unknown, not idle.",
+        );
+        caption.offers.push(Offer::new("Try the other daemons", Intent::OpenTab(Tab::Policy)));
+        caption
+    }
 }
 
 fn repaired(world: &World, failure: Failure) -> Caption {
     let (title, body) = match failure {
-        Failure::Storage => (
-            "The storage is back, and no record was lost.",
-            "Queued records reach the database at the controller's next retry.",
-        ),
+        Failure::Storage => ("The storage is back.", "A short stall delays records without losing them."),
         Failure::StateDirectory => {
             ("The controller accepts jobs again.", "Any job that it rejected has to be submitted again.")
         }
-        Failure::Key => (
-            "The nodes have the new key.",
-            "A check only covers the path that it takes. Of these four, only the test job contacts a node.",
-        ),
+        Failure::Key => ("The keys match again.", "Of these checks, only the test job contacts a node."),
         Failure::Metrics => ("The metrics are back.", "The reaper can tell busy GPUs from idle ones again."),
     };
     let mut caption = stage(5, title, body);
@@ -215,7 +211,7 @@ fn deadlines(world: &World, rotated: SimTime) -> Option<Prediction> {
     let (at, event) = if world.now() < noticed && checks::run(Check::Sinfo, world) == Outcome::Passes {
         (noticed, "sinfo will notice")
     } else {
-        (rotated + world.timing().lease(), "every running job will stop")
+        (rotated + world.timing().lease(), "the controller will give up on the nodes")
     };
     let left = SimDuration::from_micros(at.since(world.now()).as_micros().next_multiple_of(10_000_000));
     (!left.is_zero() && world.agents().iter().any(|agent| agent.running().next().is_some())).then(|| {
@@ -231,7 +227,7 @@ fn lost_work(world: &World, other_loss: Option<f64>) -> Lead {
     let reaping = Reaping::of(world);
     let (lost, jobs) = (reaping.lost_hours(world), reaping.healthy_jobs(Verdict::Cancel).len() as u64);
     let amount = |lost: f64| if lost > 0.0 { hours(lost) } else { "0".to_owned() };
-    let about = "The GPU time that healthy jobs had used when the reaper canceled them.";
+    let about = "The GPU time that healthy jobs had used when the reaper canceled them. It skips short jobs, and jobs that share a node.";
     let (detail, tone) =
         (format!("{} canceled", counted(jobs, "healthy job")), if jobs > 0 { Tone::Bad } else { Tone::Good });
     let number = Cost {
@@ -244,12 +240,10 @@ fn lost_work(world: &World, other_loss: Option<f64>) -> Lead {
         drawback: String::new(),
         intent: Intent::ReplayOutage,
     });
-    let explanation = "The reaper cancels a job that has looked idle for four hours.".to_owned();
     let lab = LabLink {
         name: "absent-evidence",
         title: "Missing telemetry",
         question: "What should automation do?",
     };
-    let footnote = "The reaper skips short jobs, and jobs that share a node.";
-    Lead { prediction, explanation, footnote, ..Lead::new(number, lab) }
+    Lead { prediction, ..Lead::new(number, lab) }
 }

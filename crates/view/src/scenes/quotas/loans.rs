@@ -1,21 +1,17 @@
-//! Which teams have lent and borrowed GPUs, and what taking them back has cost or would cost.
+//! Which teams have lent and borrowed GPUs, and what taking them back has cost.
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::your_job::REACTION;
-use switchyard_model::{SimDuration, SimTime};
-use switchyard_queues::{Action, Cause};
-use switchyard_sim::{Command, JobRecord, JobState, World};
+use switchyard_model::SimTime;
+use switchyard_queues::Cause;
+use switchyard_sim::{JobRecord, JobState, World};
 
 use crate::queues::{QueueRow, QueuesView};
-
-/// How long the caption keeps reporting an eviction.
-pub(super) const RECENT: SimDuration = SimDuration::from_secs(300);
 
 pub(super) struct Loans<'a> {
     pub world: &'a World,
     pub teams: Vec<QueueRow>,
-    accounts: &'a Accounts,
 }
 
 /// The running jobs that Reclaim has evicted, and the GPU-hours that they lost.
@@ -42,10 +38,10 @@ impl Evictions {
 
 impl<'a> Loans<'a> {
     /// `None` while no leader is scheduling.
-    pub(super) fn of(world: &'a World, accounts: &'a Accounts) -> Option<Self> {
+    pub(super) fn of(world: &'a World, accounts: &Accounts) -> Option<Self> {
         let mut teams = QueuesView::unexplained(world, accounts)?.rows;
         teams.retain(|row| row.is_leaf);
-        Some(Loans { world, teams, accounts })
+        Some(Loans { world, teams })
     }
 
     /// The oldest job that fits in its team's unused quota, but not in what the borrowers have left over.
@@ -70,17 +66,6 @@ impl<'a> Loans<'a> {
             .min_by_key(|job| job.spec.submit)
     }
 
-    /// The job that most recently evicted a borrower, if that is still news.
-    pub(super) fn reclaimer(&self) -> Option<&'a JobRecord> {
-        let last_action = self.world.interventions().last().map_or(SimTime::ZERO, |last| last.at);
-        let decisions = self.world.queue_decisions().iter().rev();
-        let mut recent =
-            decisions.take_while(|(at, _)| self.world.now().since(*at) < RECENT && *at >= last_action);
-        let (_, decision) =
-            recent.find(|(_, decision)| matches!(decision.action, Action::Evict(_, Cause::Reclaim)))?;
-        self.world.cluster_state().job(decision.job)
-    }
-
     /// The GPUs at work beyond a team's quota. A quota is only a number, so these are the GPUs of its newest jobs.
     pub(super) fn borrowed_gpus(&self, team: &QueueRow) -> Vec<Thing> {
         let jobs = team.holding.iter().rev().filter_map(|block| self.world.cluster_state().job(block.job?));
@@ -91,18 +76,5 @@ impl<'a> Loans<'a> {
         }
         gpus.truncate((team.working - team.quota) as usize);
         gpus
-    }
-
-    /// Turns Reclaim on in a copy of the world. Returns how many more GPUs the team is admitted for, if any, how many
-    /// more it has at work, and the cost.
-    pub(super) fn try_reclaim(&self, team: &QueueRow) -> Option<(f64, f64, Evictions)> {
-        let mut trial = self.world.clone();
-        trial.stop_checking();
-        trial.apply(Command::SetReclaim(true)).ok()?;
-        trial.run_until(self.world.now() + REACTION, u64::MAX);
-        let after = Loans::of(&trial, self.accounts)?.teams.into_iter().find(|row| row.name == team.name)?;
-        (after.used > team.used).then(|| {
-            (after.used - team.used, after.working - team.working, Evictions::since(&trial, self.world.now()))
-        })
     }
 }

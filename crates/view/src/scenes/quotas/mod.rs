@@ -39,7 +39,12 @@ impl SceneModel for Quotas {
             return Cluster.view(run, now, story);
         }
         let switch = SwitchView::of(world);
-        let mut view = SceneView { name: run.heading(), hides_scheduler: true, ..SceneView::default() };
+        let mut view = SceneView {
+            name: run.heading(),
+            about: words::ABOUT.to_owned(),
+            hides_scheduler: true,
+            ..SceneView::default()
+        };
         if let Some(loans) = Loans::of(world, run.colors.accounts()) {
             view.caption = unless_upstaged(words::caption(&loans, switch.on), world, now, story, |command| {
                 matches!(
@@ -50,7 +55,7 @@ impl SceneModel for Quotas {
                         | Command::Order(_)
                 )
             });
-            view.lead = Some(words::lead(&loans, !switch.on && switch.asked.is_none()));
+            view.lead = Some(words::lead(&loans));
             let chart = Arc::new(chart::TeamChart(loans.teams));
             view.strip = Some(Strip { chart, height: 156.0, period: None, steppers: Vec::new() });
         }

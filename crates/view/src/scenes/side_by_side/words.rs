@@ -12,7 +12,7 @@ use switchyard_sim::{Agent, Command, JobState, World};
 use super::SidesView;
 use super::divergence::Divergence;
 use super::results::{Results, durations};
-use crate::captions::{Caption, Note, Offer, Tone, Topic};
+use crate::captions::{Caption, Lifetime, Note, Offer, Tone, Topic};
 use crate::scenes::Run;
 use crate::situation::Situation;
 
@@ -27,7 +27,7 @@ pub(super) fn caption(
     now: &Situation,
     story: Option<&Caption>,
 ) -> Caption {
-    if let Some(first) = first.filter(|first| first.at == run.world().now()) {
+    if let Some(first) = first.filter(|first| first.at == run.world().now() && !run.is_playing) {
         return view.divergence_caption(run, first);
     }
     let mut caption = match story {
@@ -104,7 +104,7 @@ impl SidesView {
             }
             _ => return None,
         };
-        Some(Caption { lifetime: Some(NEWS), ..Caption::new(Topic::Change, title, body) })
+        Some(Caption::new(Topic::Change, title, body).lasting(Lifetime::For(NEWS)))
     }
 
     fn divergence_caption(&self, run: Run<'_>, Divergence { job, is_on_main, .. }: Divergence) -> Caption {

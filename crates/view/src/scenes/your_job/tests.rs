@@ -32,6 +32,7 @@ fn shown(source: &RunSource, world: &World) -> SceneView {
         goal: None,
         forecast: None,
         surveys: None,
+        is_playing: false,
         colors: &JobColors::default(),
     };
     SceneViewer::new(None).view(run, &Situation::of(world, Context::of(&source.scenario, None)), None, true)
@@ -54,11 +55,9 @@ fn advised(policy: &str, moments: usize) -> usize {
         let mut world = untouched.clone();
         press(&mut world, &Intent::YourJob(JobIntent::Add));
         let view = shown(&source, &world);
-        if let Some(reason) =
-            your_job::reason(&world).filter(|reason| !matches!(reason, Reason::WouldDelayReservation { .. }))
-        {
+        if let Some(reason) = your_job::reason(&world) {
             assert_eq!(
-                view.caption.unwrap().body,
+                view.lead.as_ref().unwrap().explanation,
                 Wording::new(world.names(), world.now()).sentence_with_subject(reason)
             );
         }

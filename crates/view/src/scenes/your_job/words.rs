@@ -4,15 +4,15 @@ use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::queue::{Cause, Why};
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{minute, node_names, unit};
-use switchyard_actions::your_job::{self, minutes};
+use switchyard_actions::words::{minute, unit};
+use switchyard_actions::your_job::{self, JobSize, minutes};
 use switchyard_model::{Outcome, SimDuration};
 use switchyard_scheduler::Wording;
 use switchyard_sim::{StretchKind, World};
 
 use super::advice::{Advice, Change};
 use super::{EPILOGUE, Stage, Status};
-use crate::captions::{Caption, Focus, LabLink, Note, Offer, Shot, Tone, Topic, whole_minutes};
+use crate::captions::{Caption, Focus, LabLink, Lifetime, Note, Offer, Shot, Tone, Topic, whole_minutes};
 use crate::cost::Cost;
 use crate::scenes::own_caption::ending;
 use crate::scenes::{Lead, Prediction};
@@ -20,8 +20,8 @@ use crate::scenes::{Lead, Prediction};
 const LAB: LabLink =
     LabLink { name: "time-limits", title: "Time limits", question: "Why ask for less time?" };
 
-/// How long a pending reason is expected to stay true. Any job that ends can change the reason.
-const PENDING_LASTS: SimDuration = SimDuration::from_secs(25);
+/// For this long after the job is added, any advice is worth slowing down for.
+const NEW_FOR: SimDuration = SimDuration::from_secs(25);
 
 /// A gap is rounded down, so that a limit of its stated length fits.
 pub(super) fn gap_minutes(gap: SimDuration) -> u64 {
@@ -38,21 +38,22 @@ pub(super) fn without_leader(world: &World, story: &Caption) -> Caption {
 
 pub(super) fn caption(status: &Status<'_>, advice: Option<&Advice>) -> Caption {
     let cancel = Offer::new("Cancel job", Intent::YourJob(JobIntent::Cancel));
-    let ((title, body), mut offers, lifetime) = match &status.stage {
-        Stage::Pending { why, .. } => (
-            pending(status, why),
-            advice.map(offer).into_iter().chain([cancel]).collect(),
-            Some(PENDING_LASTS),
-        ),
-        Stage::Running => (running(status), vec![cancel], Some(status.runtime.min(status.job.spec.limit))),
+    let ((title, body), mut offers) = match &status.stage {
+        Stage::Pending { why, .. } => {
+            (pending(status, why, advice), advice.map(offer).into_iter().chain([cancel]).collect())
+        }
+        Stage::Running => (running(status), vec![cancel]),
         Stage::Ended(outcome) => (
             ended(status, *outcome),
             [Offer::new("Done", Intent::Home)].into_iter().chain(ending(Scene::Llama3)).collect(),
-            Some(EPILOGUE),
         ),
     };
+    let lifetime = match status.stage {
+        Stage::Ended(_) => Lifetime::For(EPILOGUE),
+        _ => Lifetime::Job(status.job.spec.id),
+    };
     // A smaller job fits most of the time, so that is only worth slowing down for at first.
-    let is_new = status.world.now().since(status.job.spec.submit) < PENDING_LASTS;
+    let is_new = status.world.now().since(status.job.spec.submit) < NEW_FOR;
     let is_choice = advice.is_some_and(|advice| is_new || matches!(advice.change, Change::Shorten(_)));
     if offers.len() == 1 {
         offers.insert(0, Offer::new("Stop following", Intent::Home));
@@ -63,7 +64,7 @@ pub(super) fn caption(status: &Status<'_>, advice: Option<&Advice>) -> Caption {
     offers.push(Offer::new("Undo", Intent::Undo));
     Caption {
         offers,
-        lifetime,
+        lifetime: Some(lifetime),
         focus: focus(status, advice),
         ..Caption::new(
             if is_choice { Topic::YourChoice } else { Topic::YourJob(status.job.state) },
@@ -81,44 +82,37 @@ fn offer(advice: &Advice) -> Offer {
     Offer::main(label, Intent::YourJob(advice.change.intent()))
 }
 
-fn pending(status: &Status<'_>, why: &Why) -> (String, String) {
-    let (names, now, unit) = (status.world.names(), status.world.now(), unit(status.world.fleet()));
-    if let Some(gap) = status.gap {
-        let title = match gap_minutes(gap.at.since(now)) {
-            0 => "Your job is waiting because the gap is about to close.".to_owned(),
-            length => format!("Your job is waiting because it doesn't fit in the {length}-minute gap."),
-        };
-        let (first, limit) = (names.job_phrase(gap.reserved_for), status.limit_minutes());
-        return (title, format!("{unit}s are idle until {first} needs them, but your limit is {limit} min."));
+fn pending(status: &Status<'_>, why: &Why, advice: Option<&Advice>) -> (String, String) {
+    let (world, unit) = (status.world, unit(status.world.fleet()));
+    if let Some(gap) =
+        status.gap.filter(|_| advice.is_some_and(|one| matches!(one.change, Change::Shorten(_))))
+    {
+        let first = world.names().job_phrase(gap.reserved_for);
+        return (
+            "With a shorter time limit, your job could skip ahead.".to_owned(),
+            format!("Some {unit}s are idle, but only until {first} needs them."),
+        );
     }
     let state = match Cause::of(why) {
-        Cause::Busy => "waiting for room in the cluster".to_owned(),
-        Cause::Scattered => format!("waiting because the idle {unit}s are scattered"),
-        Cause::Priority => "waiting for its turn".to_owned(),
-        Cause::Limit => "waiting because it would exceed a quota or limit".to_owned(),
-        Cause::NodesAway => "waiting for nodes that are unavailable".to_owned(),
-        Cause::HalfStarted => "only partly scheduled".to_owned(),
-        Cause::Never => "unable to run on this cluster".to_owned(),
-        Cause::Dependency | Cause::Held => "not eligible to start yet".to_owned(),
-        Cause::Undecided => "waiting for the scheduler".to_owned(),
+        Cause::Busy | Cause::Scattered | Cause::Priority | Cause::Undecided => "waiting in the queue",
+        Cause::Limit => "waiting because it would exceed a quota or limit",
+        Cause::NodesAway => "waiting for nodes that are unavailable",
+        Cause::HalfStarted => "only partly scheduled",
+        Cause::Never => "unable to run on this cluster",
+        Cause::Dependency | Cause::Held => "not eligible to start yet",
     };
-    let reason = match why {
-        Why::Reason(reason) => Wording::new(names, now).sentence_with_subject(reason),
-        _ => String::new(),
-    };
-    (format!("Your job is {state}."), reason)
+    let size = JobSize::of(world, &status.job.spec).words();
+    (
+        format!("Your job is {state}."),
+        format!("It asked for {size} for up to {} min.", status.limit_minutes()),
+    )
 }
 
 fn running(status: &Status<'_>) -> (String, String) {
     let Status { world, job, runtime, .. } = *status;
-    let title = match (status.gap, world.passed(job.spec.id, job.attempt)) {
-        (Some(gap), _) => {
-            format!("Your job jumped into the gap before {}.", world.names().job_phrase(gap.reserved_for))
-        }
-        (None, Some(passed)) => {
-            format!("Your job started ahead of {}.", world.names().job_phrase(passed.job))
-        }
-        (None, None) => "Your job is running.".to_owned(),
+    let title = match world.passed(job.spec.id, job.attempt) {
+        Some(passed) => format!("Your job started ahead of {}.", world.names().job_phrase(passed.job)),
+        None => "Your job is running.".to_owned(),
     };
     let (needs, end) = (whole_minutes(runtime), minute(job.started_at + job.spec.limit, world.now()));
     let body = match job.spec.limit < runtime && job.attempt == 1 {
@@ -151,9 +145,7 @@ fn focus(status: &Status<'_>, advice: Option<&Advice>) -> Focus {
     }
     let mut notes = vec![Note::at(Thing::Job(job), Tone::Plain, "Your job")];
     let room = advice.map_or(&[][..], |advice| &advice.nodes);
-    notes.extend(room.last().map(|node| {
-        Note::at(Thing::Node(*node), Tone::Plain, format!("Room on {}", node_names(world.fleet(), room)))
-    }));
+    notes.extend(Note::on_nodes(world, room.iter().copied(), "There is room here"));
     notes.extend(status.gap.map(|gap| {
         Note::at(Thing::Job(gap.reserved_for), Tone::Plain, world.names().job_title(gap.reserved_for))
     }));
@@ -185,7 +177,7 @@ pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
         secs @ ..36_000.0 => (secs / 60.0, "min"),
         secs => (secs / 3_600.0, "h"),
     };
-    let about = "The time in the queue. The scheduler can only plan with time limits, because it doesn't know how long jobs will really run.";
+    let about = "The time in the queue. The scheduler can only plan with time limits, because it doesn't know how long jobs will really run. Most jobs end before their limit, so the real wait is often shorter than its estimate.";
     let number = Cost {
         label,
         value: format!("{value:.0}"),
@@ -195,14 +187,14 @@ pub(super) fn lead(status: &Status<'_>, advice: Option<&Advice>) -> Lead {
         tone: Tone::Plain,
         chart: None,
     };
-    let explanation = match status.stage {
-        Stage::Pending { expected_start: Some(_), .. } => {
-            "Most jobs end before their limit, so the real wait is often shorter."
+    let explanation = match &status.stage {
+        Stage::Pending { why, .. } if let Why::Reason(reason) = &**why => {
+            Wording::new(status.world.names(), now).sentence_with_subject(reason)
         }
-        _ => "",
+        _ => String::new(),
     };
     Lead {
-        explanation: explanation.to_owned(),
+        explanation,
         prediction: advice.map(|advice| prediction(status, advice)),
         ..Lead::new(number, LAB)
     }
