@@ -187,7 +187,7 @@ impl MetricsView {
 }
 
 /// Formats a whole percentage. Only a full cluster is 100%, and only an idle one 0%.
-pub(crate) fn whole_percent(percent: f64) -> String {
+fn whole_percent(percent: f64) -> String {
     let rounded = if percent > 0.0 && percent < 100.0 { percent.round().clamp(1.0, 99.0) } else { percent };
     format!("{rounded:.0}%")
 }

@@ -109,8 +109,8 @@ pub fn fenced_nodes(scene: &SceneState) -> Option<SceneNote> {
     let lowest = middle.and_then(|rack| rack.nodes.iter().find(|node| is_fenced(node)));
     let at = lowest.map_or(highest, |node| Thing::Node(node.id));
     let text = match count {
-        1 => "Fenced: it lost contact, so it stopped its jobs",
-        _ => "Fenced: these lost contact, so they stopped their jobs",
+        1 => "This node lost contact and stopped its jobs",
+        _ => "These nodes lost contact and stopped their jobs",
     };
     Some(SceneNote::new(Note::at(at, Tone::Bad, text), Priority::Normal))
 }

@@ -14,8 +14,7 @@ pub(crate) fn status(world: &World, now: &Situation) -> String {
     let mut sentences = vec![starts(world, quorum, nodes)];
     sentences.extend(running_jobs(world, nodes));
     if nodes.fenced > 0 {
-        sentences
-            .push(format!("No jobs can run on the {} that lost contact.", counted(nodes.fenced, "node")));
+        sentences.push(format!("{} lost contact, so no jobs can run there.", counted(nodes.fenced, "node")));
     }
     sentences.extend(nodes.has_model_replicas.then(|| KEEP_SERVING.to_owned()));
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &now.control.deciders) {
@@ -129,7 +128,7 @@ mod tests {
         assert_begins(&world, &format!("{leads} Jobs on 1 node will stop by {}", moment(end, end)));
         world.run_until(end, u64::MAX);
         assert_eq!(world.busy_units(), 24);
-        assert_begins(&world, &format!("{leads} No jobs can run on the 1 node"));
+        assert_begins(&world, &format!("{leads} 1 node lost contact"));
     }
 
     #[test]
@@ -153,7 +152,7 @@ mod tests {
         let split = "No leader can be elected, so no jobs can start: no side of the partition has a majority of the replicas.";
         assert_begins(&world, &format!("{split} Jobs on 4 nodes will stop"));
         pass(&mut world, 60);
-        assert_begins(&world, &format!("{split} No jobs can run on the 4 nodes"));
+        assert_begins(&world, &format!("{split} 4 nodes lost contact"));
         world.apply(Command::Heal).unwrap();
         insta::assert_snapshot!(status(&world), @"No jobs can start until a leader is elected.");
         pass(&mut world, 60);

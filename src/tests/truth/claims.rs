@@ -98,7 +98,7 @@ const NODES: &[Claim] = &[
         names(o, w[0], &o.cut_off()) && o.cut_off().is_disjoint(&training_nodes(o))
     }),
     ("jobs on * will stop by *", |o, w| training_nodes(o).intersection(&o.cut_off()).count() == count(w[0])),
-    ("no jobs can run on the * that lost contact", |o, w| {
+    ("* lost contact", |o, w| {
         o.nodes(|_, agent| agent.is_fenced()).intersection(&o.cut_off()).count() == count(w[0])
     }),
     ("the scheduler gives it * to respond", is_lease),

@@ -302,10 +302,11 @@ fn narrate(
     let is_new = captions.narrator.update(wanted, interrupts, playing.then_some(wall_secs));
     let caption = captions.narrator.shown();
     simulation.playback.is_held = is_selected && caption.topic.follows_run();
-    if is_new && caption.topic == Topic::YourChoice {
+    let is_unread = is_new || (&caption.title, &caption.body) != (&before.title, &before.body);
+    if is_unread && caption.topic == Topic::YourChoice {
         simulation.playback.make_time_to_decide();
         captions.read_by = None;
-    } else if is_new || (&caption.title, &caption.body) != (&before.title, &before.body) {
+    } else if is_unread {
         captions.read_by = Some(now + caption.reading_secs());
     }
     // Finding out how long a caption lasts takes some work, so that waits until the run plays from here.

@@ -36,7 +36,8 @@ pub struct Difference {
     pub contrast: Option<Contrast>,
 }
 
-/// The first whole minute at which the queues clearly differed, once the last action had settled. It never changes afterward.
+/// The first whole minute at which the queues clearly differed, once the last action had settled. It stays the same
+/// until the run is so long that its samples are thinned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contrast {
     pub at: SimTime,

@@ -7,30 +7,32 @@ use switchyard_sim::{Progress, Scenario, World};
 use super::story;
 use crate::situation::{Context, SETTLING};
 
-/// A caption that ends sooner isn't worth stopping the clock for. This is also the first step of looking ahead.
+/// A caption that ends sooner isn't worth slowing the clock for. This is also the first step of looking ahead.
 const LEAST: SimDuration = SimDuration::from_millis(50);
 /// Looking ahead takes part of one frame, so it gives up after this many events.
 const MOST_EVENTS: u64 = 40_000;
+/// A large cluster doesn't get far with those, so its captions are assumed to last at least this long.
+const ASSUMED: SimDuration = SimDuration::from_secs(30);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lifetime {
     /// The caption stays at least this long.
     For(SimDuration),
-    /// It stays until the run's [`story`] changes.
+    /// It stays until the run's [`story`] changes, and is counted on for five minutes at most.
     Story,
     /// It stays until this job starts or stops, or waits for another reservation.
     Job(JobId),
 }
 
 impl Lifetime {
-    /// A time for which the caption is sure to stay, or `None` if it needs no slowing down: it either outlasts the `horizon`, or is
+    /// A time for which the caption can be counted on, or `None` if it needs no slowing down: it either outlasts the `horizon`, or is
     /// already ending.
     pub fn measure(self, world: &World, scenario: &Scenario, horizon: SimDuration) -> Option<SimDuration> {
         let lasts = match self {
             Lifetime::For(time) => time,
             Lifetime::Story => {
                 let text = |world: &World| story(world, Context::of(scenario, None)).map(|told| told.text());
-                // The copy has no baseline, so it can't see a comparison that replaces the caption once the run has settled.
+                // The copy can't see a comparison or a scene's own caption take over, which happens minutes after an action.
                 unchanged_for(world, horizon.min(SETTLING), &text)
             }
             Lifetime::Job(job) => {
@@ -61,7 +63,10 @@ fn unchanged_for<T: PartialEq>(
     while known < horizon {
         let next = SimDuration::from_micros(known.as_micros() / 4 * 5).max(known + LEAST).min(horizon);
         let budget = MOST_EVENTS.saturating_sub(ahead.steps() - world.steps());
-        if ahead.run_until(world.now() + next, budget) == Progress::OutOfBudget || observe(&ahead) != before {
+        if ahead.run_until(world.now() + next, budget) == Progress::OutOfBudget {
+            return known.max(ASSUMED).min(horizon);
+        }
+        if observe(&ahead) != before {
             break;
         }
         known = next;

@@ -20,7 +20,7 @@ use super::{Button, Lead, Prediction, Run, SceneControl, SceneModel, SceneView, 
 use crate::captions::{Caption, Focus, LabLink, Lifetime, Note, Offer, Tone, Topic, scale_up_takes, sharing};
 use crate::cost::Cost;
 use crate::inference::{
-    DayChart, InferenceView, Outlook, Status, day_at, early_slider, early_steps, running_jobs,
+    DayChart, InferenceView, Outlook, Status, day_at, day_of, early_slider, early_steps, running_jobs,
     scale_up_early, served, value_at,
 };
 use crate::scenes::own_caption::ending;
@@ -250,9 +250,11 @@ fn advice(status: &Status) -> String {
     format!("{} Try scaling up earlier.", scale_up_takes(status))
 }
 
-/// Whether a fault, or turning Reclaim off, could be what keeps the service short.
+/// Whether a fault or another action, even one that is over, could be what left the service short today.
 fn is_impaired(world: &World) -> bool {
-    world.queues().reclaim == Some(false) || !repairs(world).is_empty()
+    world.queues().reclaim == Some(false)
+        || !repairs(world).is_empty()
+        || world.interventions().last().is_some_and(|last| last.at >= day_of(world).from)
 }
 
 fn is_within(period: Option<Window>, at: SimTime) -> bool {
