@@ -148,7 +148,7 @@ export const WAYS = {
   ],
   'broken-fabric': [['look', 'Next'], ['guess', 'None of them'], ['act', 'Degrade the port'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Test yourself']],
   'key-rotation': [
-    ['guess', 'Running jobs'], ...meet('runbook', 'Alert on: Test job', 'Then: Send key'), ['see', 'Next'], ...miss('lease'),
+    ['guess', 'Running jobs'], ...meet('runbook', 'Alert on: Test job', 'Then: Roll back the key'), ['see', 'Next'],
     ['why', 'Test yourself'],
   ],
   'absent-evidence': [

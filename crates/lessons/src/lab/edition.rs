@@ -24,9 +24,9 @@ const REVISED: [(&str, u8); 20] = [
     ("figure-8", 2),
     ("gangs", 2),
     ("quotas", 2),
-    ("five-schedulers", 2),
+    ("five-schedulers", 3),
     ("broken-storage", 2),
-    ("key-rotation", 2),
+    ("key-rotation", 3),
     ("absent-evidence", 2),
 ];
 

@@ -8,8 +8,8 @@ use switchyard_actions::intent::{LabIntent, RaftIntent};
 use switchyard_sim::Intervention;
 
 use super::*;
-use crate::lab::{LabList, LabView, Move, Player, RoundRule, Transcript, latest_edition, place_piece};
-use crate::testing::{Page, assert_fits, lab, text_of};
+use crate::lab::{LabList, LabView, Move, Player, RoundRule, Transcript, base_name, place_piece};
+use crate::testing::{Page, assert_fits, editions, lab, text_of};
 
 const NEXT: Move = Move::Press(LabIntent::Next);
 
@@ -82,7 +82,9 @@ fn each_goal_of_an_elective_can_be_met_but_not_with_the_first_button() {
     list.retain(|entry| entry.elective);
     assert!((1..=10).contains(&list.len()));
     let (mut report, mut unfair) = (String::new(), Vec::new());
-    for name in list.iter().map(|entry| latest_edition(&entry.name)) {
+    // An elective's first edition has no goals, and old assignments still grade the later ones.
+    let is_graded = |name: &String| name.contains('.') && list.iter().any(|entry| entry.name == base_name(name));
+    for name in editions().into_iter().filter(is_graded) {
         let lab = Arc::new(Lab::read(&read(&format!("../../traces/labs/{name}.json"))).unwrap());
         let mut answers = lab.steps.iter().flat_map(|step| &step.answers);
         assert!(answers.all(|answer| answer.is_correct() == (answer.correct == Some(true))), "{name}");
