@@ -65,6 +65,20 @@ test('one tap on Run it runs the number that was just typed', FULL, async (t) =>
   assertNoErrors(visited);
 });
 
+test('a typed number runs as it is, and one that can’t is refused without using up the round', async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&lab=partition.4&step=rounds' });
+  const [stop, restart] = ['Node stops', 'Scheduler restarts'].map((name) => visited.page.getByRole('spinbutton', { name }));
+  const run = () => visited.page.getByRole('button', { name: 'Run it' }).click();
+  await stop.fill('93');
+  await restart.fill('105.5');
+  await run();
+  await visited.untilText(/Enter a whole number from 5 to 180/, CAPTION);
+  await restart.fill('106');
+  await run();
+  await visited.untilText(/Job 1 survived the glitch/, CAPTION);
+  assertNoErrors(visited);
+});
+
 test('the rule passes the rounds on a phone, despite double-clicks and reloads', FULL, async (t) => {
   const visited = await visitQuickly(t, { hash: 'v=1&lab=inference.3&step=rounds', settings: { ...PHONE, deviceScaleFactor: 1 } });
   const { page } = visited;

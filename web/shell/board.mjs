@@ -27,13 +27,11 @@ export function watchBoard() {
   board.addEventListener('change', moveHandle);
 }
 
-/** A slider moves its handle at once, and a typed number once it is complete. @param {Event} event */
+/** A slider moves its handle at once, and a typed number once it is complete. The app explains one that it can't run. @param {Event} event */
 function moveHandle({ target, type }) {
-  if (!(target instanceof HTMLInputElement) || !target.dataset.handle || !target.value) return;
+  if (!(target instanceof HTMLInputElement) || !target.dataset.handle) return;
   if (type !== (target.type === 'range' ? 'input' : 'change')) return;
-  const [min, max, step] = [target.min, target.max, target.step].map(Number);
-  target.valueAsNumber = Math.min(max, Math.max(min, Math.round(target.valueAsNumber / step) * step));
-  send({ drag: [Number(target.dataset.handle), [target.valueAsNumber, 0]] });
+  send({ drag: [Number(target.dataset.handle), target.value && target.validity.valid ? [target.valueAsNumber, 0] : null] });
 }
 
 /**

@@ -92,8 +92,9 @@ impl FairShare {
         (self.their_usage() * self.shares).saturating_sub(EXTRA_NODES * self.extra) / self.nodes
     }
 
+    /// The most is the slider's last position before the tie, and a typed answer can be a little more.
     fn percent_of_most(&self, length: u32) -> u32 {
-        100 * length / self.solution()[0]
+        (100 * length / self.solution()[0]).min(100)
     }
 }
 

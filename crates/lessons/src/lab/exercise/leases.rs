@@ -17,7 +17,7 @@ const SPAN: u32 = 210;
 /// When the link is cut, by the simulation's clock.
 const CUT: u32 = 3;
 
-/// The glitch and the clock error fall between two positions of a handle, so no answer is a tie.
+/// The glitch and the clock error fall between two positions of a slider, so only a typed answer can be a tie, which loses.
 #[derive(Debug)]
 pub(super) struct Leases {
     glitch: u32,
@@ -52,7 +52,7 @@ pub(super) fn draw(dice: &mut Dice) -> Leases {
     }
 }
 
-/// Exactly one answer wins.
+/// Exactly one position of the sliders wins.
 pub(super) fn vary(situation: usize, dice: &mut Dice) -> Leases {
     let situation = match situation {
         0 => Situation::EarliestRestart,
@@ -165,7 +165,7 @@ impl Problem for Leases {
                 restart_by - clock_error
             ),
             Situation::EarliestRestart | Situation::Drift(_) => format!(
-                "A deadline of {stop} s outlasts the glitch. The node can stop {clock_error} s late, so the restart had to come just after {} s.",
+                "A deadline of {stop} s outlasts the glitch. The node can miss it by {clock_error} s, so that deadline needs a restart just after {} s.",
                 stop + clock_error
             ),
         }
@@ -214,9 +214,12 @@ impl Problem for Leases {
         Some((0, 2))
     }
 
-    fn run(&self, answer @ [stop, _]: Positions) -> Result<Picture, String> {
+    fn run(&self, answer @ [stop, restart]: Positions) -> Result<Picture, String> {
         // An exact clock is the worst case in a glitch, and a slow one in a long cut.
         let interrupted = Self::simulate(answer, 0, self.glitch)?.into_iter().flatten().min();
+        // In a tie, a race decides the outcome, so one lucky run proves nothing.
+        let interrupted = interrupted.or((stop == self.glitch).then_some(stop));
+        let has_margin = restart != stop + self.lag(stop);
         let [stopped, restarted] = Self::simulate(answer, self.lag(stop), SPAN)?.map(|at| at.unwrap_or(SPAN));
         let twice = stopped.saturating_sub(restarted);
         let overlap = format!("Ran twice for {twice} s");
@@ -242,7 +245,8 @@ impl Problem for Leases {
         scheduler.add(BarKind::Yours, restarted.max(stopped)..SPAN, "Job 1 runs elsewhere");
 
         picture.judge(0, interrupted.is_none(), &fate);
-        picture.judge(1, twice == 0, if twice == 0 { "The node stopped first" } else { &overlap });
+        let order = if has_margin { "The node stopped first" } else { "Both acted at the same moment" };
+        picture.judge(1, twice == 0 && has_margin, if twice == 0 { order } else { &overlap });
         picture.judge(2, restarted <= self.restart_by, &format!("Restarted at {restarted} s"));
         picture.measure(twice == 0, &twice);
         let [old, new] = if twice > 0 { [BarKind::Bad; 2] } else { [BarKind::Waiting, BarKind::Yours] };
@@ -259,6 +263,11 @@ impl Problem for Leases {
             (
                 "Job 1 ran twice, because the node's clock was slow.",
                 "Each side counts on its own clock. How much of a margin does that take?",
+            )
+        } else if !has_margin {
+            (
+                "Job 1 restarted with no margin, so it could run twice.",
+                "The node stopped it at that same moment. Which side has to act first?",
             )
         } else if interrupted.is_some() {
             (

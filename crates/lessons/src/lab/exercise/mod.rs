@@ -90,6 +90,10 @@ pub(super) struct Exercise {
     is_complete: bool,
     /// Whether the student pressed Run it without moving anything.
     needs_answer: bool,
+    /// The handle whose typed value was just refused.
+    refused: Option<usize>,
+    /// Whether to ignore the next Run it, which may be the click that completed that value.
+    skips_run: bool,
     /// Whether these rounds follow a finished set, so that an assignment no longer grades them.
     is_retry: bool,
 }
@@ -120,6 +124,8 @@ impl Exercise {
             held: None,
             is_complete: is_solved,
             needs_answer: false,
+            refused: None,
+            skips_run: false,
             is_retry: false,
         }
     }
@@ -177,6 +183,7 @@ impl Exercise {
     /// Makes a move, and returns whether it was allowed.
     pub(super) fn apply(&mut self, adjustment: Adjustment) -> bool {
         let has_rounds = self.spec.has_rounds();
+        (self.refused, self.skips_run) = (None, false);
         match adjustment {
             Adjustment::Run(answer) if !self.is_locked() && self.problem().allows(answer) => {
                 (self.positions, self.has_run, self.result) = (answer, true, None);

@@ -10,8 +10,13 @@ impl Exercise {
     pub(in crate::lab) fn hold(&mut self, intent: BoardIntent) -> Option<LabIntent> {
         match intent {
             _ if self.is_locked() => None,
-            BoardIntent::Drag(index, Some((value, _))) => {
-                let value = self.problem().handles().get(index)?.snap(value.try_into().unwrap_or(0));
+            BoardIntent::Drop if std::mem::take(&mut self.skips_run) => None,
+            BoardIntent::Drag(index, cell) => {
+                let handle = self.problem().handles().get(index)?;
+                let value =
+                    cell.and_then(|(value, _)| value.try_into().ok()).filter(|value| handle.allows(*value));
+                (self.refused, self.skips_run) = (value.is_none().then_some(index), value.is_none());
+                let value = value?;
                 if self.positions[index] != value {
                     if self.held.replace(index) != Some(index) {
                         self.earlier_positions.push(self.positions);
@@ -27,17 +32,22 @@ impl Exercise {
             }
             BoardIntent::Undo => {
                 self.positions = self.earlier_positions.pop()?;
+                (self.refused, self.skips_run) = (None, false);
                 (self.has_run, self.result, self.needs_answer, self.held) = (false, None, false, None);
                 None
             }
             BoardIntent::Drop => {
                 // Run it takes the place of Next round, so pressing Enter twice would otherwise forfeit a round.
-                self.needs_answer =
-                    self.has_run || self.spec.has_rounds() && self.positions == self.problem().start();
+                (self.needs_answer, self.refused) = (!self.has_new_answer(), None);
                 (!self.needs_answer).then(|| Adjustment::Run(self.positions).intent())
             }
             _ => None,
         }
+    }
+
+    /// Whether Run it would run anything.
+    pub(super) fn has_new_answer(&self) -> bool {
+        !self.has_run && (!self.spec.has_rounds() || self.positions != self.problem().start())
     }
 }
 
@@ -56,11 +66,11 @@ impl Player {
     pub(in crate::lab) fn update_exercise(&mut self, seen_seed: &mut Option<u32>) -> Result<(), String> {
         let Some(exercise) = &mut self.exercise else { return Ok(()) };
         if exercise.has_run && exercise.result.is_none() {
-            exercise.result = Some(exercise.problem().run(exercise.positions)?);
+            exercise.result = Some(exercise.problem().result(exercise.positions)?);
         }
         if exercise.spec.mode == Mode::Rounds && exercise.round > 1 && exercise.last_result.is_none() {
             exercise.last_result =
-                Some(exercise.problems[exercise.round - 1].run(exercise.answers[exercise.round - 2])?);
+                Some(exercise.problems[exercise.round - 1].result(exercise.answers[exercise.round - 2])?);
         }
         if !exercise.answers.is_empty() {
             *seen_seed = Some(exercise.seed);

@@ -21,6 +21,7 @@ pub struct Handle {
     pub unit: &'static str,
     pub min: u32,
     pub max: u32,
+    /// How far apart the slider's positions are. A typed answer can be any whole number between them.
     pub step: u32,
     pub(super) start: u32,
 }
@@ -30,8 +31,8 @@ impl Handle {
         format!("{value} {}", self.unit)
     }
 
-    pub(super) fn snap(&self, value: u32) -> u32 {
-        value.clamp(self.min, self.max) / self.step * self.step
+    pub(super) fn allows(&self, value: u32) -> bool {
+        (self.min..=self.max).contains(&value)
     }
 }
 
@@ -90,9 +91,23 @@ impl dyn Problem {
     }
 
     pub(super) fn allows(&self, answer: Positions) -> bool {
-        answer == [0, 1].map(|index| self.handles().get(index).map_or(0, |handle| handle.snap(answer[index])))
+        (0..2).all(|index| {
+            self.handles().get(index).map_or(answer[index] == 0, |handle| handle.allows(answer[index]))
+        })
     }
 
+    /// Simulates an answer. A losing one often meets the other goals only because of its mistake, so they stay undecided.
+    pub(super) fn result(&self, answer: Positions) -> Result<Picture, String> {
+        let mut picture = self.run(answer)?;
+        if !self.wins(answer) {
+            for goal in &mut picture.goals {
+                goal.result.take_if(|(is_met, _)| *is_met);
+            }
+        }
+        Ok(picture)
+    }
+
+    /// Every position of the sliders.
     pub(super) fn all_answers(&self) -> Vec<Positions> {
         let values = |index: usize| match self.handles().get(index) {
             Some(handle) => (handle.min..=handle.max).step_by(handle.step as usize),

@@ -4,7 +4,7 @@
 use switchyard_actions::intent::LabIntent;
 
 use super::problem::SITUATIONS;
-use super::tests::{TOPICS, drag, exercise};
+use super::tests::{TOPICS, drag, exercise, typed_near};
 use super::*;
 use crate::lab::{BoardContent, LabView, Phrase};
 use crate::testing::{Page, assert_fits};
@@ -28,7 +28,7 @@ fn rounds_to_pass(topic: Topic, player: Strategy<'_>) -> Vec<usize> {
         (1..=ROUNDS_PLAYED).find(|round| {
             let mut answer = player((round - 1) % SITUATIONS, &numbers(exercise.problem()));
             for (value, handle) in answer.iter_mut().zip(exercise.problem().handles()) {
-                *value = handle.snap(*value);
+                *value = (*value).clamp(handle.min, handle.max);
             }
             assert!(exercise.apply(Adjustment::Run(answer)) && exercise.apply(Adjustment::NextRound));
             exercise.is_complete
@@ -103,7 +103,7 @@ fn leases_need_the_clock_lag() {
             _ => given[1],
         };
         if situation == 1 {
-            [given[0].saturating_sub(lag), given[0]]
+            [given[0].saturating_sub(lag + 1), given[0]]
         } else {
             [stop, (stop + lag).next_multiple_of(5)]
         }
@@ -130,6 +130,80 @@ fn inference_needs_a_decision_as_well_as_the_lead_time() {
     );
 }
 
+/// Whether an answer follows the topic's rule exactly, or `None` where the grading allows some slack.
+fn follows_rule(topic: Topic, situation: usize, given: &[u32], [first, second]: Positions) -> Option<bool> {
+    let judge = |is_exact: bool, is_wrong: bool| (is_exact || is_wrong).then_some(is_exact);
+    match (topic, situation) {
+        (Topic::TimeLimits, 0) => {
+            let slowest = given[..3].iter().max()? * (100 + given[3]) / 100;
+            judge((slowest..=slowest + 5).contains(&first), first < slowest || first >= slowest + 10)
+        }
+        (Topic::TimeLimits, 1) => Some(first == given[2] - given[0]),
+        (Topic::TimeLimits, _) => {
+            Some(first == if given[2] == 4 { given[0].min(given[1]) } else { given[0].max(given[1]) })
+        }
+        (Topic::FairShare, _) => {
+            let extra = |when| if situation == when { given[5] * given[6] } else { 0 };
+            let goes_first = |length| {
+                (given[2] * length + extra(1)) * given[0] < (given[4] * given[3] + extra(2)) * given[1]
+            };
+            let most = (0..600).rfind(|length| goes_first(*length))?;
+            judge(first <= most && 10 * first >= 9 * most, first > most || 10 * (first + 10) < 9 * most)
+        }
+        (Topic::Checkpoints, _) => {
+            let product =
+                [given[0] * given[1], given[0] / given[1] * given[2], given[0] * given[1] / given[2]];
+            let young = f64::from(2 * product[situation]).sqrt().round() as u32;
+            judge(first == young, !(young / 2..2 * young).contains(&first))
+        }
+        (Topic::Leases, _) => {
+            let margin = if situation == 2 { first * given[1] } else { 100 * given[1] };
+            let is_safe = 100 * second > 100 * first + margin;
+            let is_tight = 100 * (second - 1) <= 100 * first + margin;
+            if situation == 1 {
+                judge(
+                    is_safe && is_tight && second == given[0],
+                    !is_safe || second > given[0] || first + given[1] + 6 <= given[0],
+                )
+            } else {
+                judge(
+                    is_safe && is_tight && first == given[0] + 1,
+                    !is_safe || first <= given[0] || first > given[0] + 6,
+                )
+            }
+        }
+        (Topic::Inference, _) => {
+            let penalty = |asked: u32| {
+                let (ready, rises) = (asked + given[0] + given[1], &given[2..6]);
+                let late: u32 = rises.iter().map(|rise| ready.saturating_sub(*rise)).sum();
+                let idle: u32 = rises.iter().map(|rise| rise.saturating_sub(ready)).sum();
+                match situation {
+                    0 => (rises.iter().filter(|rise| ready <= **rise).count() < given[6] as usize, idle),
+                    1 => (idle > given[6], late),
+                    _ => (false, given[6] * late + given[7] * idle),
+                }
+            };
+            Some(penalty(first) == (0..200).map(penalty).min()?)
+        }
+    }
+}
+
+#[test]
+fn every_whole_number_is_judged_by_the_rule() {
+    for topic in TOPICS {
+        for index in 0..150 {
+            let problem = topic.varied(index as u32, "streak", index);
+            let (given, mut has_winner) = (numbers(&*problem), false);
+            for answer in typed_near(&*problem, 15) {
+                let expected = follows_rule(topic, index % SITUATIONS, &given, answer);
+                assert!(expected.is_none_or(|wins| wins == problem.wins(answer)), "{problem:?}, {answer:?}");
+                has_winner |= expected == Some(true);
+            }
+            assert!(has_winner, "{problem:?}");
+        }
+    }
+}
+
 /// The chance of a streak of this length, given the chance of winning in each situation.
 fn chance_of_streak(length: usize, chances: [f64; SITUATIONS]) -> f64 {
     // The chance of being on a streak of each shorter length.
@@ -150,7 +224,12 @@ fn the_best_guesser_passes_under_a_fifth_of_the_time_but_would_pass_a_shorter_st
         std::array::from_fn(|situation| {
             let problems: Vec<_> = (0..SAMPLES).map(|seed| topic.varied(seed, "streak", situation)).collect();
             let wins = |answer| problems.iter().filter(|problem| problem.wins(answer)).count();
-            problems[0].all_answers().into_iter().map(wins).max().unwrap() as f64 / f64::from(SAMPLES)
+            // A restart between two of the slider's positions wins no more often than the later one.
+            let typed = |[first, second]: Positions| {
+                (first..first + problems[0].handles()[0].step).map(move |first| [first, second])
+            };
+            problems[0].all_answers().into_iter().flat_map(typed).map(wins).max().unwrap() as f64
+                / f64::from(SAMPLES)
         })
     });
     let [shorter, actual] =

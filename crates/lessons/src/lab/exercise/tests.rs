@@ -42,6 +42,13 @@ fn the_rule_passes_but_guessing_and_repeating_do_not() {
     }
 }
 
+/// Every whole number within `reach` of the solution, for each handle.
+pub(super) fn typed_near(problem: &(dyn Problem + 'static), reach: u32) -> Vec<Positions> {
+    let [firsts, seconds] = problem.solution().map(|value| value.saturating_sub(reach)..=value + reach);
+    let pairs = firsts.flat_map(|first| seconds.clone().map(move |second| [first, second]));
+    pairs.filter(|answer| problem.allows(*answer)).collect()
+}
+
 /// Tries the answers around the solution, where the verdict changes, and the extremes.
 fn assert_simulation_agrees(topic: Topic) {
     let varied = (0..9).map(|index| topic.varied(0, "streak", index));
@@ -50,12 +57,26 @@ fn assert_simulation_agrees(topic: Topic) {
         let is_near = |answer: &&Positions| {
             answer[0].abs_diff(solution[0]) + answer[1].abs_diff(solution[1]) <= 3 * problem.handles()[0].step
         };
-        for &answer in
-            answers.iter().filter(is_near).chain([&answers[0], answers.last().unwrap(), &problem.start()])
-        {
-            let result = problem.run(answer).unwrap();
-            let is_met = result.goals.iter().all(|goal| goal.result.as_ref().unwrap().0);
-            assert_eq!(is_met, problem.wins(answer), "{problem:?}, {answer:?}: {result:?}");
+        // Between the slider's positions, these are the answers on each side of a change in the verdict.
+        let mut typed = typed_near(&*problem, problem.handles()[0].step);
+        typed.retain(|&[first, second]| {
+            let neighbors = [
+                [first + 1, second],
+                [first.saturating_sub(1), second],
+                [first, second + 1],
+                [first, second.saturating_sub(1)],
+            ];
+            neighbors.into_iter().any(|other| problem.wins(other) != problem.wins([first, second]))
+        });
+        let extremes = [answers[0], *answers.last().unwrap(), problem.start()];
+        for &answer in answers.iter().filter(is_near).chain(&extremes).chain(&typed) {
+            let result = problem.result(answer).unwrap();
+            let marks: Vec<bool> =
+                result.goals.iter().filter_map(|goal| Some(goal.result.as_ref()?.0)).collect();
+            assert!(
+                !marks.is_empty() && marks.iter().all(|is_met| *is_met == problem.wins(answer)),
+                "{problem:?}, {answer:?}: {result:?}"
+            );
             assert!(problem.plan(answer).goals.iter().all(|goal| goal.result.is_none()));
             let text = format!("{} {}", result.verdict.0, problem.explanation());
             assert_fits(&LabView { text, ..LabView::default() });
@@ -176,4 +197,18 @@ fn undo_takes_back_a_whole_drag_but_not_an_answer() {
     assert_eq!(exercise(page.send(&undo)).positions, [90, 0]);
     assert_eq!(exercise(page.press("Run it").send(&undo)).positions, [90, 0]);
     assert!(page.press("Next round").view().tools.is_empty());
+}
+
+#[test]
+fn a_typed_number_runs_as_it_is_or_is_refused_without_using_up_the_round() {
+    let mut page = Page::open("fair-share.4");
+    for refused in [None, Some((531, 0)), Some((-1, 0))] {
+        drag(&mut page, 200).send(&LabIntent::Board(BoardIntent::Drag(0, refused))).press("Run it");
+        assert!(page.view().text.starts_with("Enter a whole number from 10 to 530."));
+        assert_eq!(page.session.path(), []);
+    }
+    for (length, is_won) in [(320, false), (319, true)] {
+        assert_eq!(drag(&mut page, length).press("Run it").view().goal_met, Some(is_won));
+        assert_eq!(page.session.path().last().unwrap().adjustment(), Some(Adjustment::Run([length, 0])));
+    }
 }

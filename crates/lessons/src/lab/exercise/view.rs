@@ -163,7 +163,10 @@ impl Exercise {
         if self.spec.is_varied() {
             view.text = format!("{} {}", view.text, self.problem().task());
         }
-        if let Some(Picture { verdict: (headline, hint), .. }) = &self.result {
+        if let Some(index) = self.refused {
+            let Handle { min, max, .. } = self.problem().handles()[index];
+            view.lead_with(Some(&format!("Enter a whole number from {min} to {max}.")));
+        } else if let Some(Picture { verdict: (headline, hint), .. }) = &self.result {
             let (is_won, explanation) = (self.problem().wins(self.positions), self.problem().explanation());
             view.goal_met = Some(is_won);
             view.text = match self.spec.mode {

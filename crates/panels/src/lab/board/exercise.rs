@@ -72,9 +72,7 @@ fn facts(view: &ExerciseView) -> Element {
 fn answer(view: &ExerciseView) -> Element {
     let field = |(index, handle): (usize, &Handle)| {
         let input = handle_input(view, index, "number").set_some("disabled", view.is_locked.then_some(""));
-        let is_stepped = handle.step > 1 && index + 1 == view.handles.len();
-        let steps = if is_stepped { format!(", in steps of {}", handle.step) } else { String::new() };
-        group("label", [text("span", handle.name), input, text("span", format!("{}{steps}", handle.unit))])
+        group("label", [text("span", handle.name), input, text("span", handle.unit)])
     };
     group("div.typed", view.formula.map(|formula| text("p.formula", formula)))
         .with(view.handles.iter().enumerate().map(field))
@@ -86,7 +84,6 @@ fn handle_input(view: &ExerciseView, index: usize, kind: &str) -> Element {
         .set("type", kind)
         .set("min", handle.min)
         .set("max", handle.max)
-        .set("step", handle.step)
         .set("data-controlled", "")
         .set("value", view.positions[index])
         .set("data-handle", index)
@@ -189,6 +186,7 @@ fn handle(view: &ExerciseView, lane: &Lane) -> Option<Element> {
     let (handle, value) = (view.handles[index], view.positions[index]);
     let place = |value: u32| if lane.is_reversed { origin - value } else { origin + value };
     let input = handle_input(view, index, "range")
+        .set("step", handle.step)
         .set("dir", if lane.is_reversed { "rtl" } else { "ltr" })
         .set("aria-label", handle.name)
         .set("aria-valuetext", handle.text(value))
