@@ -5,7 +5,6 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
 use switchyard_actions::location::Navigate;
 use switchyard_actions::pace;
-use switchyard_lessons::lab::LabView;
 use switchyard_link::Presentation;
 use switchyard_model::SimTime;
 use switchyard_view::announce::Topic;
@@ -188,7 +187,7 @@ fn read_clicker(
             continue;
         }
         let intent = match (labs.view(), is_forward) {
-            (Some(lab), true) => next_in_lab(lab),
+            (Some(lab), true) => lab.clicked().map(|button| button.intent.clone()),
             (Some(_), false) => Some(Intent::Lab(LabIntent::Back)),
             (None, _) if let Some(clicker) = &observed.scene.clicker => {
                 Some(if is_forward { &clicker.next } else { &clicker.back }.clone())
@@ -198,12 +197,6 @@ fn read_clicker(
         };
         intents.write_batch(intent.map(IntentMessage));
     }
-}
-
-/// The gold button, or else the one that skips a question. A step that needs a choice has neither.
-fn next_in_lab(lab: &LabView) -> Option<Intent> {
-    let skip = || lab.buttons.iter().find(|button| button.intent == Intent::Lab(LabIntent::Next));
-    Some(lab.buttons.iter().find(|button| button.is_main).or_else(skip)?.intent.clone())
 }
 
 /// Turns one slide at a time toward the wanted one, because a slide on the way may act on the run.

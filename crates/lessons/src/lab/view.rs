@@ -28,6 +28,8 @@ pub struct Control {
     pub is_main: bool,
     /// Whether it ends the step.
     pub leads_on: bool,
+    /// Whether it only leads to another try, or needs an answer first. A clicker passes it over.
+    pub is_retry: bool,
 }
 
 impl Control {
@@ -45,7 +47,15 @@ impl Control {
     }
 
     pub(crate) fn sending(text: &str, intent: Intent) -> Self {
-        Control { text: text.to_owned(), intent, phrase: None, key: None, is_main: false, leads_on: true }
+        Control {
+            text: text.to_owned(),
+            intent,
+            phrase: None,
+            key: None,
+            is_main: false,
+            leads_on: true,
+            is_retry: false,
+        }
     }
 }
 
@@ -173,6 +183,21 @@ impl LabView {
             || matches!(self.diagram, Some(Diagram::Slider | Diagram::Curve))
     }
 
+    pub fn hide_unearned_solution(&mut self) {
+        if self.has_unearned_solution {
+            self.board = None;
+        }
+    }
+
+    /// The button that a clicker presses. Where it has to choose, that is the last one, which skips or finishes.
+    pub fn clicked(&self) -> Option<&Control> {
+        let mut onward = self.buttons.iter().filter(|button| !button.is_retry);
+        (onward.clone().find(|button| button.is_main))
+            .or_else(|| onward.clone().find(|button| button.intent == Intent::Lab(LabIntent::Next)))
+            .or_else(|| onward.rfind(|button| button.leads_on && !self.is_last))
+            .or_else(|| self.buttons.iter().find(|button| button.is_main))
+    }
+
     pub fn has_open_board(&self) -> bool {
         self.board.as_ref().is_some_and(|board| board.is_open)
     }
@@ -237,6 +262,9 @@ impl Player {
         let control = |button: &Button, intent| Control {
             key: if let [only] = &button.intents[..] { key_for(only) } else { None },
             leads_on: !button.stay,
+            is_retry: self
+                .target_of(button)
+                .is_some_and(|target| target <= self.index && self.visits[target] > 0),
             // An author's own "Continue" button is translated too.
             phrase: Phrase::with_key(&button.text.fill(facts).to_lowercase().replace(' ', "_")),
             ..Control::new(&button.text.fill(facts), intent)

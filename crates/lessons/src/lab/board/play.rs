@@ -217,6 +217,7 @@ impl Player {
             view.buttons.push(Control {
                 is_main: true,
                 leads_on: false,
+                is_retry: sheet.verdict.is_some() || board.refusal.is_some(),
                 ..Control::saying(Phrase::CheckAnswer, sheet.check())
             });
         }
@@ -235,6 +236,7 @@ impl Player {
                 Control {
                     is_main: true,
                     leads_on: false,
+                    is_retry: true,
                     ..Control::saying(Phrase::TryAgain, Adjustment::StartOver.intent())
                 },
             );

@@ -199,7 +199,10 @@ impl Exercise {
             if is_won {
                 staying(Phrase::NextProblem, Adjustment::NextRound.intent(), !is_last)
             } else {
-                staying(Phrase::RunIt, LabIntent::Board(BoardIntent::Drop), true)
+                Control {
+                    is_retry: !self.has_new_answer(),
+                    ..staying(Phrase::RunIt, LabIntent::Board(BoardIntent::Drop), true)
+                }
             },
             Control { is_main: is_won && is_last, ..Control::saying(onward, LabIntent::Next) },
         ];
@@ -249,6 +252,8 @@ impl Exercise {
         for button in &mut view.buttons {
             button.is_main = is_done;
         }
-        view.buttons.insert(0, Control { is_main: !is_done, leads_on: false, ..own });
+        let has_won_round = !is_practice && !is_over && self.has_run && self.problem().wins(self.positions);
+        let is_retry = !self.has_new_answer() && !has_won_round;
+        view.buttons.insert(0, Control { is_main: !is_done, leads_on: false, is_retry, ..own });
     }
 }

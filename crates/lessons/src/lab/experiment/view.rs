@@ -96,7 +96,11 @@ impl Experiment {
                 view.goal_met = Some(miss.is_none());
                 view.buttons.insert(
                     0,
-                    Control { is_main: miss.is_some(), ..Control::saying(Phrase::TryAgain, TRY_AGAIN) },
+                    Control {
+                        is_main: miss.is_some(),
+                        is_retry: true,
+                        ..Control::saying(Phrase::TryAgain, TRY_AGAIN)
+                    },
                 );
             }
         }

@@ -196,3 +196,24 @@ fn a_repeated_instruction_is_announced_only_once_in_a_step() {
     assert_eq!(first.news(None).unwrap(), "Job 5 fits. Drag another.");
     assert_eq!(second.news(Some(&first)).unwrap(), "Job 6 fits.");
 }
+
+#[test]
+fn a_clicker_gets_through_every_lab() {
+    let mut stuck = Vec::new();
+    for name in editions() {
+        let mut page = Page::open(&name);
+        for _ in 0..3 * page.session.lab().steps.len() {
+            let Some(Control { intent: Intent::Lab(intent), .. }) = page.view().clicked().cloned() else {
+                break;
+            };
+            page.send(&intent);
+            // Skipping a free run takes the page several frames.
+            while page.playing.is_some() && page.session.player.step().is_free() && intent == LabIntent::Next
+            {
+                page.frame(600.0);
+            }
+        }
+        stuck.extend((!page.view().is_last).then(|| format!("{name} at {}", page.view().step)));
+    }
+    assert!(stuck.is_empty(), "{stuck:?}");
+}
