@@ -70,7 +70,8 @@ pub(super) fn take_input(
         match (message, &mut labs.current) {
             (LabMessage::Intent(LabIntent::ShowList), _) => labs.show_list(),
             (LabMessage::Intent(LabIntent::CloseList), _) => {
-                (labs.wants_list, labs.wanted) = (Some(false), None);
+                labs.wants_list = Some(false);
+                labs.cancel_loading();
             }
             (LabMessage::Intent(LabIntent::Open(name)), _) => {
                 // Only Learn resumes a lab. A script that opens one expects its first step.
@@ -95,7 +96,9 @@ pub(super) fn take_input(
                 investigation.enter(line, simulation.world());
             }
             (LabMessage::Intent(LabIntent::Incident), _) => {
-                open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
+                let index = labs.incidents.want();
+                labs.fetch(index);
+                labs.wants_incident = true;
             }
             (LabMessage::Intent(LabIntent::Leave), current)
                 if current.is_some() || labs.investigation.is_some() =>
@@ -131,5 +134,9 @@ pub(super) fn take_input(
             }
             _ => {}
         }
+    }
+    // Choosing a suitable incident takes their files.
+    if !labs.incidents.is_loading() && std::mem::take(&mut labs.wants_incident) {
+        open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
     }
 }

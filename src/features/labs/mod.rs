@@ -64,6 +64,8 @@ pub(crate) struct Labs {
     wants_list: Option<bool>,
     /// The name of the lab that is being fetched.
     wanted: Option<String>,
+    /// Whether to open an incident once their files have arrived.
+    wants_incident: bool,
     /// Why a lab or the lab list failed to load.
     problem: Option<String>,
     /// Whether screen readers have been told the problem.
@@ -98,6 +100,7 @@ impl FromWorld for Labs {
             glossary: default(),
             wants_list: None,
             wanted: None,
+            wants_incident: false,
             problem: None,
             is_problem_told: false,
             is_confirming: false,
@@ -120,7 +123,8 @@ impl Labs {
     }
 
     pub(crate) fn learn_view(&self) -> LearnView<'_> {
-        let is_loading = self.problem.is_none() && (self.wanted.is_some() || self.list.0.is_empty());
+        let is_loading = self.problem.is_none()
+            && (self.wanted.is_some() || self.wants_incident || self.list.0.is_empty());
         LearnView { list: &self.list, glossary: &self.glossary, is_loading, problem: self.problem.as_deref() }
     }
 
@@ -144,9 +148,9 @@ impl Labs {
         }
     }
 
-    /// Stops waiting for the lab that is being fetched.
+    /// Stops waiting for the lab or the incident that is being fetched.
     pub(crate) fn cancel_loading(&mut self) {
-        self.wanted = None;
+        (self.wanted, self.wants_incident) = (None, false);
     }
 
     /// The most recently opened lab and its link base. Its runs may continue after its card is closed.
@@ -244,7 +248,7 @@ impl Labs {
         match LabList::path_of(name) {
             Ok(path) => {
                 self.load_list();
-                self.wanted = Some(name.to_owned());
+                (self.wanted, self.wants_incident) = (Some(name.to_owned()), false);
                 self.fetch([path]);
             }
             Err(problem) => self.refuse("with that name", &problem),
@@ -465,7 +469,7 @@ fn follow_page(mut labs: ResMut<Labs>, page: Res<Page>, mut commands: Commands, 
     let is_open = request.unwrap_or(page.page().is_some_and(FullPage::lists_labs));
     match (std::mem::replace(&mut *was_open, is_open), is_open, request) {
         (false, true, None) => labs.load_list(),
-        (true, false, _) => labs.wanted = None,
+        (true, false, _) => labs.cancel_loading(),
         _ => {}
     }
 }

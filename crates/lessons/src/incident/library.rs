@@ -1,7 +1,7 @@
 //! The website's incidents. They are all fetched together, so that network requests don't reveal which one is
 //! being played.
 
-use switchyard_incident::{Case, Catalog, Incident, Score, Ticket};
+use switchyard_incident::{Case, Catalog, Component, Incident, Score, Ticket};
 
 const FOLDER: &str = "incidents/";
 const INDEX: &str = "incidents/index.json";
@@ -23,11 +23,15 @@ pub struct Library {
 impl Library {
     /// The first file to fetch, or `None` if everything is loaded or loading.
     pub fn want(&mut self) -> Option<String> {
-        if !self.awaited.is_empty() || self.problem.is_none() && !self.catalog.all().is_empty() {
+        if self.is_loading() || self.problem.is_none() && !self.catalog.all().is_empty() {
             return None;
         }
         (self.catalog, self.problem, self.awaited) = (Catalog::default(), None, vec![INDEX.to_owned()]);
         Some(INDEX.to_owned())
+    }
+
+    pub const fn is_loading(&self) -> bool {
+        !self.awaited.is_empty()
     }
 
     pub fn awaits(&self, path: &str) -> bool {
@@ -52,17 +56,20 @@ impl Library {
     }
 
     /// The first ticket from `seed` on whose incident hasn't been played in this visit. Falls back to `seed`
-    /// if there is none nearby.
+    /// if there is none nearby. The first incident of a visit has a cause to find.
     pub fn unplayed(&self, seed: u64) -> Ticket {
         let is_new = |ticket: &Ticket| {
-            self.catalog.find(*ticket).is_none_or(|incident| !self.played.contains(&incident.canary))
+            self.catalog.find(*ticket).is_none_or(|incident| {
+                let is_too_hard = self.played.is_empty() && incident.cause() == Component::Unknown;
+                !is_too_hard && !self.played.contains(&incident.canary)
+            })
         };
         (seed..seed + 200).map(Ticket::any).find(is_new).unwrap_or(Ticket::any(seed))
     }
 
     /// The case for a ticket, or `None` while files are loading.
     pub fn case(&mut self, ticket: Ticket) -> Option<Result<Case, String>> {
-        if !self.awaited.is_empty() {
+        if self.is_loading() {
             return None;
         }
         let case =

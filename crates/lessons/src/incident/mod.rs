@@ -154,6 +154,16 @@ impl Investigation {
         Some(Answer::new(self.cause?, f64::from(self.confidence) / 100.0))
     }
 
+    /// Whether the student answered without running a check, or said that the evidence isn't enough without having seen any of
+    /// its key clues. Such an answer earns nothing.
+    fn is_guess(&self) -> bool {
+        let has_seen_clue =
+            self.findings.iter().any(|one| matches!(one, Finding::Found(_) | Finding::Overlooked(_)));
+        let has_missed_clue = self.findings.iter().any(|one| matches!(one, Finding::NotChecked(_)));
+        self.own_notes.as_ref().is_some_and(|notes| notes.added == 0)
+            || self.cause == Some(Component::Unknown) && has_missed_clue && !has_seen_clue
+    }
+
     const fn reveal(&mut self, place: Place) {
         (self.reveal, self.shows_all_checks) = ((self.reveal.0 + 1, place), false);
     }
@@ -225,9 +235,9 @@ impl Investigation {
             (Step::Choose, LabIntent::Back) => Step::Look,
             (Step::Look, LabIntent::Next) => Step::Choose,
             (Step::Choose, LabIntent::Next) if self.cause.is_some() => {
-                score.add(&case.incident, self.answer().as_ref());
                 self.own_notes = Some(self.notebook.clone());
                 self.grade_clues(page);
+                score.add(&case.incident, self.answer().filter(|_| !self.is_guess()).as_ref());
                 Step::Verdict
             }
             (Step::Verdict, LabIntent::Next) | (Step::Repair(None), LabIntent::Back) if distractors > 0 => {

@@ -21,6 +21,7 @@ pub(super) const CAUSES: [(&str, &[(&str, Component)]); 6] = [
 ];
 /// The confidence levels that the student can choose from, in percent.
 pub(super) const CONFIDENCES: [u8; 4] = [25, 50, 75, 95];
+const GUESSED: &str = "You answered without seeing the evidence, so this earns no points.";
 
 fn next(text: &str) -> Control {
     Control { is_main: true, ..Control::new(text, LabIntent::Next) }
@@ -83,7 +84,10 @@ impl Investigation {
             let blind = best_constant(&library.catalog.runnable().collect::<Vec<_>>()).1;
             let row = |label: &str, value: f64| vec![label.to_owned(), format!("{value:.2}")];
             view.rows = vec![
-                row("Your score (higher is better)", incident.credit(answer.component)),
+                row(
+                    "Your score (higher is better)",
+                    if self.is_guess() { 0.0 } else { incident.credit(answer.component) },
+                ),
                 row(
                     &format!("Your average score over {}", counted(score.tasks.into(), "incident")),
                     score.depth(),
@@ -203,14 +207,16 @@ impl Investigation {
 
     fn verdict(&self) -> String {
         let incident = &self.case.incident;
-        let verdict = match self.cause.map_or(0.0, |answer| incident.credit(answer)) {
+        let credit = self.cause.map_or(0.0, |answer| incident.credit(answer));
+        let why = if credit >= 0.3 && self.is_guess() { GUESSED } else { self.why(incident.cause()) };
+        let verdict = match credit {
             1.0.. => "Yes,",
             0.3.. => "No, but you were close:",
             _ => "No,",
         };
         match incident.cause() {
-            Unknown => format!("{verdict} there isn't enough evidence to tell. {}", self.why(Unknown)),
-            cause => format!("{verdict} it was {}. {}", cause.name(), self.why(cause)),
+            Unknown => format!("{verdict} there isn't enough evidence to tell. {why}"),
+            cause => format!("{verdict} it was {}. {why}", cause.name()),
         }
     }
 

@@ -68,6 +68,7 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
     let mut library = library();
     let (case, _, mut world) = reported(&library.catalog.all()[0]);
     let mut game = Investigation::new(Arc::clone(&case));
+    game.enter("sinfo", &world);
     let mut press = |intent: LabIntent| {
         game.press(&intent, &world, &mut library.score);
         let (view, shown) = settle(&mut game, &mut world);
@@ -169,6 +170,35 @@ fn the_card_offers_every_component_and_a_visit_repeats_no_incident() {
     let played: std::collections::BTreeSet<_> =
         BUILT_IN.iter().map(|_| library.case(library.unplayed(1)).unwrap().unwrap().incident.id).collect();
     assert_eq!(played.len(), BUILT_IN.len());
+}
+
+#[test]
+fn the_first_incident_has_a_cause_to_find() {
+    let library = library();
+    let cause = |seed| library.catalog.find(library.unplayed(seed)).unwrap().cause();
+    assert!((7_300..7_400).all(|seed| cause(seed) != Component::Unknown));
+}
+
+#[test]
+fn a_right_answer_earns_nothing_without_a_look_at_the_evidence() {
+    let incidents = crate::testing::incidents();
+    let unknown = incidents.iter().filter(|incident| incident.cause() == Component::Unknown);
+    for incident in unknown.chain(&incidents[..1]) {
+        let (case, _, world) = reported(incident);
+        let earned = |commands: &[&str]| {
+            let (mut game, mut score) = (Investigation::new(Arc::clone(&case)), Score::default());
+            for command in commands {
+                game.enter(command, &world);
+            }
+            (game.step, game.cause) = (Step::Choose, Some(incident.cause()));
+            game.press(&LabIntent::Next, &world, &mut score);
+            assert_eq!(game.view(&world).text.contains("no points"), score.depth() < 0.5);
+            score.depth() > 0.5
+        };
+        let checks: Vec<&str> = case.incident.confirmed_by.iter().map(|check| &*check.run).collect();
+        let expected = [false, incident.cause() != Component::Unknown, true];
+        assert_eq!([&[][..], &["hostname"], &checks].map(earned), expected, "{}", incident.id);
+    }
 }
 
 #[test]
