@@ -58,6 +58,7 @@ test('a pasted round robin exercise is revealed with a clicker, and survives a r
   await page.getByLabel('Wait of job P3').fill('4');
   await visited.press('Check my answer');
   await visited.untilText(/Goal met/);
+  await page.locator('.answer-sheet svg text', { hasText: 'P3' }).first().waitFor();
   assertNoErrors(visited);
 });
 

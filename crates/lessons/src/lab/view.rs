@@ -99,6 +99,8 @@ pub struct LabView {
     /// An incident's evidence, which takes most of the page.
     pub investigation: Option<crate::incident::InvestigationView>,
     pub board: Option<super::BoardView>,
+    /// Whether the board can give away the answer to a goal that the student skipped.
+    pub has_unearned_solution: bool,
     pub experiment: Option<super::ExperimentView>,
     /// The scene that describes the lab's run.
     pub scene: Option<Scene>,
@@ -319,6 +321,7 @@ impl Player {
         for activity in &step.activities {
             activity.view(self, world, &mut view);
         }
+        self.add_closing_board(world, &mut view);
         if view.quiz.is_none() && view.board.is_none() && view.diagram.is_none() && view.task.is_none() {
             view.scene = self.lab.scene.map(Scene::from);
             view.sides.clone_from(&step.sides);

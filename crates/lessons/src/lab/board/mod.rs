@@ -102,7 +102,7 @@ pub enum BoardContent {
 impl BoardView {
     /// Whether the lab's run has nothing to do with what the board shows.
     pub const fn replaces_run(&self) -> bool {
-        self.is_open || matches!(self.content, BoardContent::Raft(_))
+        self.is_open || matches!(self.content, BoardContent::Raft(_) | BoardContent::Sheet(_))
     }
 
     /// Whether the 3D cluster is in view next to the board.

@@ -127,6 +127,25 @@ impl Player {
             .map(|board| board.seed)
     }
 
+    /// A board with its own goal has nothing to do with the lab's cluster, so a closing step that only has text shows its outcome.
+    pub(in crate::lab) fn add_closing_board(&self, world: &World, view: &mut LabView) {
+        let step = self.step();
+        let is_plain = step.activities.is_empty()
+            && step.intents.is_empty()
+            && step.point.is_empty()
+            && step.rows.is_empty()
+            && step.diagram.is_none();
+        if let Some(board) = &self.board
+            && self.is_last()
+            && is_plain
+            && board.step + 1 == self.index
+            && self.lab.steps[board.step].has_own_goal()
+        {
+            self.add_board(Shown::All, world, view);
+            view.has_unearned_solution = !board.meets_own_goal();
+        }
+    }
+
     pub(in crate::lab) fn add_board(&self, shown: Shown, world: &World, view: &mut LabView) {
         let (step, Some(board)) = (self.step(), &self.board) else { return };
         let is_open = step.board().is_some();
@@ -151,6 +170,7 @@ impl Player {
                 let headline = raft.is_met().then(|| view.phrases.get(Phrase::GoalMet).to_owned());
                 (BoardContent::Raft(raft.clone()), headline, raft.is_met())
             }
+            Kind::Sheet(question) if !is_open => (BoardContent::Sheet(Sheet::solved(question)), None, true),
             Kind::Sheet(question) => {
                 let sheet = Sheet::new(question, &board.choices);
                 if sheet.verdict == Some(false) {

@@ -122,6 +122,10 @@ impl Sheet {
         Sheet { question: Arc::clone(question), places, verdict }
     }
 
+    pub(super) fn solved(question: &Arc<SheetQuestion>) -> Self {
+        Sheet { question: Arc::clone(question), places: question.solution(), verdict: Some(true) }
+    }
+
     pub fn wait(&self, job: usize) -> Option<Minutes> {
         Some(Minutes(self.places[job].checked_sub(1)? as u32))
     }
@@ -161,27 +165,22 @@ impl Sheet {
         }
     }
 
-    /// The caption after a wrong answer. It names the likely mistake without giving the answer away.
+    /// The caption after a wrong answer. It never says which row is wrong, or the student could count up to each answer.
     pub(super) fn feedback(&self) -> String {
         match &*self.question {
-            SheetQuestion::Waits(table, schedule) => {
-                let jobs = 0..self.places.len();
-                let matches = |times: &[Minutes], job: usize| self.wait(job) == Some(times[job]);
-                let are = |times: &[Minutes]| jobs.clone().all(|job| matches(times, job));
-                let wrong = jobs.clone().filter(|job| !matches(&schedule.waits, *job));
-                let first = wrong.min_by_key(|job| schedule.ends[*job]).unwrap_or(0);
+            SheetQuestion::Waits(_, schedule) => {
+                let are = |times: &[Minutes]| times.iter().enumerate().all(|(job, time)| self.wait(job) == Some(*time));
                 let mistake = if are(&schedule.turnarounds) {
-                    "those are the turnaround times".to_owned()
+                    "those are the turnaround times"
                 } else if are(&schedule.responses) {
-                    "a job also waits while it is preempted".to_owned()
+                    "a job also waits while it is preempted"
                 } else if are(&schedule.starts) {
-                    "those are the start times".to_owned()
+                    "those are the start times"
                 } else {
-                    format!("take another look at {}'s wait", table.names.get(first))
+                    "at least one wait is wrong"
                 };
                 format!("No, {mistake}. A job's wait is its end, minus its arrival, minus its runtime.")
             }
-            // A hint that depended on the answer would let the student test one replica at a time.
             SheetQuestion::Candidates(_) => "No, check your replicas and their votes. A replica votes for any log that is at least as up to date as its own: compare the last term, and then the length.".to_owned(),
         }
     }

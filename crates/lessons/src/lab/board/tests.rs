@@ -285,7 +285,8 @@ fn an_answer_sheet_names_the_mistake_once_it_is_checked() {
     for (waits, reply) in [
         ([13, 7, 3], "turnaround"),
         ([0, 1, 2], "preempted"),
-        ([5, 5, 2], "B's wait"),
+        ([5, 4, 2], "No, at least one wait is wrong."),
+        ([4, 5, 2], "No, at least one wait is wrong."),
         ([4, 4, 2], "Goal met"),
     ] {
         for (job, wait) in waits.into_iter().enumerate() {
@@ -296,6 +297,24 @@ fn an_answer_sheet_names_the_mistake_once_it_is_checked() {
         assert!(view.text.contains(reply), "{}", view.text);
     }
     assert!(String::from(lab("polcy=rr").rehearse().unwrap_err()).contains("polcy"));
+}
+
+#[test]
+fn a_handout_ends_on_its_solution_unless_that_would_give_away_a_point() {
+    let lab =
+        Arc::new(lab_with_board(&serde_json::json!({ "waits": "nodes=1&jobs=0:1:9,1:1:3&policy=fcfs" })));
+    let mut skipped = Page::of(Arc::clone(&lab)).press("Skip the challenge").view();
+    let board = skipped.board.clone().unwrap();
+    assert!(!board.is_open && !board.keeps_scene());
+    assert!(matches!(board.content, BoardContent::Sheet(sheet) if sheet.wait(1).unwrap().to_string() == "8"));
+    skipped.hide_unearned_solution();
+    assert_eq!(skipped.board, None);
+
+    let mut page = Page::of(lab);
+    page.send(&place_piece(0, 1)).send(&place_piece(1, 801)).press("Check my answer").press("Next");
+    let mut solved = page.view();
+    solved.hide_unearned_solution();
+    assert!(solved.board.is_some());
 }
 
 #[test]

@@ -24,7 +24,7 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
         BoardContent::Raft(board) => {
             return html::show(ui, "board", ui.max_rect(), raft::board(ui, board, view.is_open));
         }
-        BoardContent::Sheet(sheet) => sheet::board(ui, sheet),
+        BoardContent::Sheet(sheet) => sheet::board(ui, sheet, view.is_open),
         BoardContent::Faults(faults) => faults::board(faults, view.is_open),
     };
     html::show(ui, "board", ui.max_rect(), content.repeats());

@@ -2,26 +2,37 @@
 
 use egui::Ui;
 use switchyard_actions::intent::Intent;
-use switchyard_actions::job_table::JobTable;
+use switchyard_actions::job_table::{JobTable, Schedule};
 use switchyard_actions::raft_by_hand::Session;
 use switchyard_actions::words::counted;
 use switchyard_lessons::lab::{Sheet, SheetQuestion, place_piece};
-use switchyard_view::scenes::raft;
+use switchyard_view::scenes::{TableView, raft};
 
 use crate::html::{self, Element, group, text};
 use crate::job_table::job_heading;
 use crate::raft_by_hand::replicas;
 
-pub(super) fn board(ui: &Ui, sheet: &Sheet) -> Element {
+pub(super) fn board(ui: &Ui, sheet: &Sheet, is_open: bool) -> Element {
     let is_solved = sheet.verdict == Some(true);
     let content = match &*sheet.question {
-        SheetQuestion::Waits(table, _) => waits(ui, sheet, table, is_solved),
-        SheetQuestion::Candidates(session) => candidates(ui, sheet, session, is_solved),
+        SheetQuestion::Waits(table, schedule) => {
+            waits(ui, sheet, table, is_solved).with(is_solved.then(|| solution(ui, table, schedule)))
+        }
+        SheetQuestion::Candidates(session) => candidates(ui, sheet, session, is_solved, is_open),
     };
     // Enter in the last field clicks this.
     let submit =
         text("button", "").set("type", "submit").set("hidden", "").sends(&Intent::Lab(sheet.check()));
-    content.with([submit]).set("data-solved", is_solved)
+    content.with(is_open.then_some(submit)).set("data-solved", is_solved)
+}
+
+/// The chart of Jobs by hand. The table has the same times as text, for screen readers.
+fn solution(ui: &Ui, table: &JobTable, schedule: &Schedule) -> Element {
+    let draw = |mut canvas| {
+        TableView::draw_solution(table, schedule, &mut canvas);
+        vec![html::svg(ui.ctx(), canvas)]
+    };
+    html::chart(ui.ctx(), "solution", &draw).set("--nodes", table.nodes)
 }
 
 fn answer_field(row: usize, label: &str, value: Option<String>) -> Element {
@@ -59,7 +70,7 @@ fn waits(ui: &Ui, sheet: &Sheet, table: &JobTable, is_solved: bool) -> Element {
         .set("--rows", table.rows.len() + 1)
 }
 
-fn candidates(ui: &Ui, sheet: &Sheet, session: &Session, is_solved: bool) -> Element {
+fn candidates(ui: &Ui, sheet: &Sheet, session: &Session, is_solved: bool, is_open: bool) -> Element {
     let cluster = session.group();
     let switches = cluster.peers().filter(|peer| cluster.member(*peer).node.is_some()).map(|peer| {
         let (name, is_selected) = (cluster.name(peer), sheet.is_selected(peer));
@@ -67,6 +78,7 @@ fn candidates(ui: &Ui, sheet: &Sheet, session: &Session, is_solved: bool) -> Ele
             .set("role", "switch")
             .set("aria-label", format!("{name} could win"))
             .set("aria-checked", is_selected)
+            .set_some("disabled", (!is_open).then_some(""))
             .sends(&Intent::Lab(place_piece(peer as usize, (!is_selected).into())));
         // A small diagram has no room to label its cut links, and the answer depends on them.
         let cuts = cluster.those(&|other| cluster.is_cut(peer, other));

@@ -2,6 +2,7 @@
 
 mod chart;
 mod slide;
+mod solution;
 mod words;
 
 use std::sync::Arc;
