@@ -17,6 +17,9 @@ pub struct Checked {
     pub(crate) date: String,
     /// The score for each lab. Empty unless the file is verified.
     pub(crate) labs: Vec<LabScore>,
+    /// Its index in the gradebook.
+    #[serde(skip)]
+    pub(crate) index: usize,
 }
 
 #[derive(Default)]

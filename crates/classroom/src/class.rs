@@ -8,6 +8,7 @@ use switchyard_actions::words::counted;
 use switchyard_model::SharedSort;
 
 use crate::check::Checked;
+use crate::gradebook::Grade;
 use crate::score::{Kind, LabScore, Response, grades_first_tries};
 use crate::submission::Author;
 
@@ -39,6 +40,8 @@ pub struct Student {
     pub date: String,
     /// The points for each lab. None if the student did none of its graded work.
     pub points: Vec<Option<usize>>,
+    /// For each lab, how many different tries the student made at its goals, up to the ones that met them.
+    pub tries: Vec<usize>,
     pub score: usize,
     /// The maximum score. In version 1, this depends on the student's path through each lab.
     pub possible: usize,
@@ -46,6 +49,9 @@ pub struct Student {
     pub details: Vec<Vec<Detail>>,
     #[serde(skip)]
     labs: Vec<LabScore>,
+    /// The gradebook's index of each of the student's files.
+    #[serde(skip)]
+    pub(crate) sources: Vec<usize>,
 }
 
 /// One student's work on a question or a goal.
@@ -211,11 +217,30 @@ impl Student {
             files: files.len(),
             date: last.date.clone(),
             points: labs.iter().map(|lab| is_tried(lab).then(|| lab.points())).collect(),
+            tries: labs.iter().map(|lab| lab.responses.iter().map(|one| one.tries.len()).sum()).collect(),
+            sources: files.iter().map(|file| file.index).collect(),
             possible: labs.iter().map(|lab| lab.possible).sum(),
             score: labs.iter().map(LabScore::points).sum(),
             details: labs.iter().map(Detail::all).collect(),
             labs,
         }
+    }
+
+    /// Empty if the student skipped the lab.
+    pub(crate) fn points_cell(&self, lab: usize) -> String {
+        self.points[lab].map(|points| points.to_string()).unwrap_or_default()
+    }
+
+    /// Empty if there were no tries to count.
+    pub(crate) fn tries_cell(&self, lab: usize) -> String {
+        if self.tries[lab] == 0 { String::new() } else { self.tries[lab].to_string() }
+    }
+
+    /// The last columns of the table of all files.
+    pub(crate) fn grade(&self, lab: usize) -> Grade {
+        let [lab_possible, score, possible] =
+            [self.labs[lab].possible, self.score, self.possible].map(|number| number.to_string());
+        [self.id.clone(), self.points_cell(lab), lab_possible, self.tries_cell(lab), score, possible]
     }
 }
 

@@ -86,15 +86,12 @@ impl Class {
     fn csv(&self) -> String {
         let mut header = owned(["id", "name", "assignment", "date", "files", "score", "possible"]);
         header.extend(self.labs.iter().map(|lab| lab.title.clone()));
+        header.extend(self.labs.iter().map(|lab| format!("{} (tries)", lab.title)));
         let rows = self.students.iter().map(|student| {
             let mut row = owned([&student.id, &student.name, &self.title, &student.date]);
             row.extend([student.files, student.score, student.possible].map(|number| number.to_string()));
-            row.extend(
-                student
-                    .points
-                    .iter()
-                    .map(|points| points.map(|points| points.to_string()).unwrap_or_default()),
-            );
+            row.extend((0..self.labs.len()).map(|lab| student.points_cell(lab)));
+            row.extend((0..self.labs.len()).map(|lab| student.tries_cell(lab)));
             row
         });
         format!("\u{feff}{}", csv([header].into_iter().chain(rows)))

@@ -6,10 +6,10 @@ use switchyard_format::csv::{line, quoted_line};
 use switchyard_workload::text_cell;
 
 use crate::check::Checked;
-use crate::class::Class;
+use crate::class::{Class, folded};
 
 /// The columns of the CSV, in the order of [`Row::cells`].
-pub const COLUMNS: [&str; 16] = [
+pub const COLUMNS: [&str; 22] = [
     "name",
     "assignment",
     "lab",
@@ -26,7 +26,16 @@ pub const COLUMNS: [&str; 16] = [
     "challenges_met",
     "challenges",
     "scripts",
+    "id",
+    "points",
+    "points_possible",
+    "tries",
+    "score",
+    "possible",
 ];
+
+/// A student's cells from `id` on. Like the class page, they count all of that student's files.
+pub(crate) type Grade = [String; 6];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Status {
@@ -69,14 +78,23 @@ pub struct Row {
     pub challenges: Option<[usize; 2]>,
     /// The result of each script.
     pub scripts: String,
+    /// One for each author, in the order of their names.
+    #[serde(skip)]
+    pub(crate) grades: Vec<Grade>,
 }
 
 impl Row {
-    pub fn cells(&self) -> [String; 16] {
+    pub fn cells(&self) -> [String; COLUMNS.len()] {
         let [attempts, correct, questions] =
             self.counts.map(|counts| counts.map(|count| count.to_string())).unwrap_or_default();
         let [met, challenges] =
             self.challenges.map(|counts| counts.map(|count| count.to_string())).unwrap_or_default();
+        // Partners only differ if one of them has handed in another file.
+        let [id, points, points_possible, tries, score, possible] = std::array::from_fn(|column| {
+            let mut cells: Vec<&str> = self.grades.iter().map(|grade| &*grade[column]).collect();
+            cells.dedup();
+            cells.join(" and ")
+        });
         let Row { name, assignment, lab, answers, problem, labs_id, file, .. } = self;
         [
             name,
@@ -95,6 +113,12 @@ impl Row {
             &met,
             &challenges,
             &self.scripts,
+            &id,
+            &points,
+            &points_possible,
+            &tries,
+            &score,
+            &possible,
         ]
         .map(|cell| cell.replace(char::is_control, " "))
     }
@@ -115,7 +139,7 @@ impl Gradebook {
                 .filter(|row| row.problem.is_empty())
                 .for_each(|row| row.problem.clone_from(&problem));
         }
-        self.files.push(file);
+        self.files.push(Checked { index: self.files.len(), ..file });
     }
 
     /// Finds a submission that was uploaded twice, or copied.
@@ -156,8 +180,17 @@ impl Gradebook {
 
     /// All rows. Rows with a problem come first, so that they aren't overlooked.
     pub fn rows(&self) -> Vec<Row> {
+        let mut files = self.compared();
+        for student in self.classes().iter().flat_map(|class| &class.students) {
+            for &index in &student.sources {
+                let is_first = folded(&self.files[index].authors[0].id) == folded(&student.id);
+                for (lab, row) in files[index].iter_mut().enumerate() {
+                    row.grades.insert(if is_first { 0 } else { row.grades.len() }, student.grade(lab));
+                }
+            }
+        }
         let (verified, others): (Vec<Row>, Vec<Row>) =
-            self.compared().into_iter().flatten().partition(|row| row.problem.is_empty());
+            files.into_iter().flatten().partition(|row| row.problem.is_empty());
         [others, verified].concat()
     }
 

@@ -85,7 +85,7 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Fa
 fn scores(class: &Class) -> String {
     let plain = |text: &String| text.replace(char::is_control, " ");
     let rows = class.students.iter().map(|student| {
-        let score = format!("{} of {}", student.score, class.possible);
+        let score = format!("{} of {}", student.score, student.possible);
         [&student.id, &student.name, &class.title, &student.files.to_string(), &score].map(plain).into()
     });
     let table = switchyard_format::left_aligned(

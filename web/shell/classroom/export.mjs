@@ -127,11 +127,11 @@ export function showFiles({ summary, columns, rows, csv }) {
     const score = Number(row.questions) > 0 ? `${row.correct} of ${row.questions}` : '';
     const notes = row.problem ? `${row.file}: ${row.problem}` : [row.scripts, row.answers].filter(Boolean).join('; ');
     const challenges = hasChallenges ? [row.challenges && `${row.challenges_met} of ${row.challenges}`] : [];
-    const shown = [row.name, row.lab, row.status, row.progress, row.attempts, score, ...challenges, notes];
+    const shown = [row.name, row.lab, row.status, row.progress, row.points && `${row.points} of ${row.points_possible}`, row.attempts, score, ...challenges, notes];
     return make('tr', { className: row.problem ? 'problem' : '' }, ...shown.map((text) => make('td', {}, text)));
   });
   const last = hasChallenges ? ['Challenges met', 'Scripts and first answers'] : ['First answers'];
-  const heads = ['Name', 'Lab', 'Status', 'Progress', 'Attempts', 'Correct', ...last].map((text) => make('th', {}, text));
+  const heads = ['Name', 'Lab', 'Status', 'Progress', 'Points', 'Attempts', 'Correct', ...last].map((text) => make('th', {}, text));
   const table = make('table', {}, make('tr', {}, ...heads), ...lines);
   const saveAll = button('Download CSV', () => save('submissions', csv), { ...MAIN, autofocus: true });
   showDialog('All files', hint(summary), make('div', { className: 'table', tabIndex: 0 }, table), buttons(saveAll)).className = 'widest';

@@ -135,17 +135,18 @@ function columnPager(scroller, heads) {
 /** @param {Class} shown */
 function studentTable(shown) {
   const { students, labs, possible, version } = shown;
-  const rows = students.map(({ id, name, partner, files, date, points, score, possible }, student) => {
+  const rows = students.map(({ id, name, partner, files, date, points, tries, score, possible }, student) => {
     const cells = points.map((earned, index) => {
-      if (earned === null) return make('small', {}, 'Skipped');
-      return labs[index].possible === 1 ? mark(earned === 1) : `${earned} of ${labs[index].possible}`;
+      if (earned === null) return [make('small', {}, 'Skipped')];
+      const count = tries[index] > 0 ? make('small', { className: 'tries' }, tries[index] === 1 ? '1 try' : `${tries[index]} tries`) : '';
+      return [labs[index].possible === 1 ? mark(earned === 1) : `${earned} of ${labs[index].possible}`, count];
     });
     const title = date ? `${name}, saved ${new Date(date).toLocaleString()}` : name;
     const names = id && make('small', { className: 'who' }, make('bdi', {}, name), partner ? `, with ${partner}` : '');
     // Its click reaches the row.
     const open = make('button', { ...QUIET, ariaLabel: `Show the work of ${id || name}` }, make('bdi', {}, id || name));
     const who = make('th', { scope: 'row', title }, open, files > 1 ? make('small', {}, ` ${files} files`) : '', names);
-    return make('tr', { onclick: () => showStudent(shown, student) }, who, ...[...cells, `${score} of ${possible}`].map((cell) => make('td', {}, cell)));
+    return make('tr', { onclick: () => showStudent(shown, student) }, who, ...[...cells, [`${score} of ${possible}`]].map((cell) => make('td', {}, ...cell)));
   });
   const heads = [version > 1 ? 'Student' : 'Name', ...labs.map((lab) => lab.title), 'Score'].map((text) => make('th', { scope: 'col' }, text));
   const [body, status] = [make('tbody', {}), make('span', { role: 'status' })];

@@ -25,7 +25,7 @@ export interface Class {
   headline: string;
   possible: number;
   files: number;
-  students: { id: string; name: string; partner: string | null; files: number; date: string; points: (number | null)[]; score: number; possible: number; details: Detail[][] }[];
+  students: { id: string; name: string; partner: string | null; files: number; date: string; points: (number | null)[]; tries: number[]; score: number; possible: number; details: Detail[][] }[];
   labs: { title: string; possible: number; perfect: number; charts: Chart[] }[];
   review: number | null;
   warnings: string[];

@@ -128,7 +128,7 @@ fn exports_without_a_roster_keep_names_as_text() {
         ]
     );
     assert_eq!([&moodle[0], &moodle[2]], ["ID number|Full name|Week 3|Week 3 (%)", "s2|'=1+1|1|100"]);
-    assert_eq!(plain[2], "s2|'=1+1|Week 3|2026-03-02T10:00:00Z|2|1|1|1");
+    assert_eq!(plain[2], "s2|'=1+1|Week 3|2026-03-02T10:00:00Z|2|1|1|1|");
 }
 
 #[test]

@@ -226,7 +226,11 @@ fn released_submissions_give_the_released_csv_and_are_written_as_before() {
     for name in ["hand-in-1.html", "hand-in-1-scripts.html"] {
         book.add(checker.check(name, Ok(stored(name).as_bytes())));
     }
-    assert_eq!(book.csv(), stored("gradebook-1.csv"));
+    let (csv, released) = (book.csv(), stored("gradebook-1.csv"));
+    assert_eq!(csv.lines().count(), released.lines().count());
+    for (line, old) in csv.lines().zip(released.lines()) {
+        assert!(line.starts_with(&format!("{old},")), "{line}");
+    }
     let page = stored("hand-in-1-scripts.html");
     assert_eq!(HandIn::read(page.as_bytes()).unwrap().0.write(&mut checker.replays).unwrap(), page);
 }

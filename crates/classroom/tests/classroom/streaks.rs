@@ -1,6 +1,6 @@
 //! Version 4: a streak earns its point at any time, and no first try is graded.
 
-use switchyard_classroom::{Assigned, Assignment, HandIn, Kind, Replays};
+use switchyard_classroom::{Assigned, Assignment, Author, COLUMNS, Format, HandIn, Kind, Replays};
 use switchyard_lessons::lab::{Adjustment, BoardContent};
 use switchyard_lessons::testing::text_of;
 use switchyard_link::write_moves;
@@ -79,6 +79,31 @@ fn the_teacher_sees_each_round_and_a_closing_question_that_no_student_reached() 
     let [rounds, closing] = &class.labs[0].charts[..] else { unreachable!() };
     assert_eq!((&*rounds.mistakes[0].text, &rounds.mistakes[0].students), ("saved too often", &vec![0]));
     assert_eq!((closing.kind, closing.missing.len(), class.students[0].score), (Kind::Closing, 2, 1));
+}
+
+#[test]
+fn the_table_of_all_files_has_the_ids_points_and_tries_of_the_class_page() {
+    let file = |id, day, results, partner: Option<&str>| {
+        let partner = partner.map(|id| Author { name: id.to_owned(), id: id.to_owned() });
+        let mut file = HandIn {
+            version: 4,
+            partner,
+            ..hand_in(id, id, day, work(LAB, vec![play(LAB, 5, results, &[])]))
+        };
+        file.write(&mut Replays::default()).unwrap()
+    };
+    let files = [file("b", 1, "LL", Some("a")), file("a", 2, "LLWWWW", None), "%PDF".to_owned()];
+    let book = super::checked(&files.each_ref().map(String::as_bytes));
+    let first = COLUMNS.iter().position(|column| *column == "id").unwrap();
+    assert_eq!(
+        book.rows().iter().map(|row| row.cells()[first..].join("|")).collect::<Vec<_>>(),
+        ["|||||", "b and a|0 and 1|1|2 and 6|0 and 1|1", "a|1|1|6|1|1"]
+    );
+    let csv = book.classes()[0].export(Format::Csv, None).unwrap().csv.replace('"', "");
+    assert!(
+        csv.contains(",score,possible,Checkpoints,Checkpoints (tries)\n") && csv.contains(",1,1,1,6\n"),
+        "{csv}"
+    );
 }
 
 #[test]
