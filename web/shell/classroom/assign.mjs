@@ -67,9 +67,7 @@ export function assign(recorded) {
   attempt(async () => {
     for (const { name, title, chapter, edition } of await (await fetchLab('index')).json()) {
       // The edition is pinned, so that the whole class plays the same lab.
-      offer(chapter ?? 'Other labs', title, { name: edition ? `${name}.${edition}` : name });
+      if (chapter) offer(chapter, title, { name: edition ? `${name}.${edition}` : name });
     }
-    const others = groups.get('Other labs');
-    if (others) list.append(others);
   });
 }
