@@ -156,6 +156,9 @@ impl Player {
             let facts = Facts { world, visits };
             let is_over = run.until.as_ref().is_some_and(|until| until.holds(facts));
             let pause = run.pauses.get(self.pauses.len()).filter(|(when, _)| !is_over && when.holds(facts));
+            if pause.is_some() && step.stage().is_some() {
+                self.attempt.paused = Some(Arc::new(world.clone()));
+            }
             self.pauses.extend(pause.map(|(_, text)| (world.now(), text.fill(facts))));
             is_over
         };

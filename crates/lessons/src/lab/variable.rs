@@ -67,7 +67,7 @@ enum Argument {
 type Read = fn(Facts<'_>, &str) -> Option<u64>;
 
 #[rustfmt::skip]
-static VARIABLES: [(&str, Argument, Unit, Read); 43] = [
+static VARIABLES: [(&str, Argument, Unit, Read); 44] = [
     ("time", Argument::None, Unit::Moment, |f, _| Some(f.world.now().as_micros())),
     ("since_act", Argument::None, Unit::Duration, |f, _| Some(f.world.now().since(f.world.interventions().last()?.at).as_micros())),
     ("visits", Argument::None, Unit::Count, |f, _| Some(f.visits)),
@@ -81,6 +81,7 @@ static VARIABLES: [(&str, Argument, Unit, Read); 43] = [
     ("mean_wait", Argument::Account, Unit::Duration, mean_wait),
     ("mean_wait_secs", Argument::Account, Unit::Count, |f, account| Some(mean_wait(f, account)? / 1_000_000)),
     ("priority", Argument::Account, Unit::Count, top_priority),
+    ("outranked_by", Argument::Job, Unit::Count, outranked_by),
     ("start", Argument::Job, Unit::Moment, |f, job| started(record(f, job)?).map(SimTime::as_micros)),
     ("wait", Argument::Job, Unit::Duration, |f, job| Some(wait(f, record(f, job)?))),
     ("limit", Argument::Job, Unit::Duration, |f, job| Some(record(f, job)?.spec.limit.as_micros())),
@@ -276,6 +277,12 @@ fn top_priority(facts: Facts<'_>, account: &str) -> Option<u64> {
     };
     let first = facts.world.pending_queue().iter().find(is_wanted)?;
     priority_of(facts.world, first)?.try_into().ok()
+}
+
+/// Undefined while a job is being started, because it is still in the queue but has no priority anymore.
+fn outranked_by(Facts { world, .. }: Facts<'_>, job: &str) -> Option<u64> {
+    let own = priority_of(world, job_id(job)?)?;
+    world.pending_queue().iter().map(|other| Some(u64::from(priority_of(world, other)? > own))).sum()
 }
 
 /// The number of a job's attempts that are really running on nodes, regardless of what the control plane

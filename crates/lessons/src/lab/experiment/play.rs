@@ -30,6 +30,8 @@ pub(in crate::lab) struct Attempt {
     /// The world before the run.
     start: Option<Arc<World>>,
     pub(super) alert: Alert,
+    /// The world at the run's last pause. From then on, the rows that aren't goals keep its values.
+    pub paused: Option<Arc<World>>,
 }
 
 /// An alert divides the run in two, and the player enters the run's step once for each part.
@@ -161,7 +163,7 @@ impl Player {
     pub(in crate::lab) fn try_again(&mut self) {
         let Some(start) = self.attempt.start.take() else { return };
         (self.index, self.deadline, self.attempt.alert) = (self.attempt.step, start.now(), Alert::None);
-        (self.world, self.ahead) = (World::clone(&start), None);
+        (self.world, self.ahead, self.attempt.paused) = (World::clone(&start), None, None);
         self.visits[self.index] += 1;
         self.pauses.clear();
     }

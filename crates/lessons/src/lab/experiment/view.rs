@@ -74,7 +74,17 @@ impl Experiment {
             view.settings.push((name.clone(), controls.collect()));
         }
         let goals = self.goals.iter().filter(|goal| goal.when.is_some() || stage != Stage::Setup);
-        let gauges = goals.map(|goal| goal.gauge(stage, facts)).collect();
+        let paused = player.attempt.paused.as_deref().filter(|paused| paused.now() < world.now());
+        let gauge = |goal: &Target| match paused.filter(|_| goal.when.is_none()) {
+            Some(paused) => Gauge {
+                label: format!("{} at {}", goal.text, Unit::Moment.words(paused.now().as_micros())),
+                metric: None,
+                ..goal.gauge(stage, player.facts(paused))
+            },
+            None => goal.gauge(stage, facts),
+        };
+        let is_blank = |gauge: &Gauge| stage == Stage::Verdict && !gauge.is_goal && gauge.value.is_empty();
+        let gauges = goals.map(gauge).filter(|gauge| !is_blank(gauge)).collect();
         view.experiment =
             Some(ExperimentView { stage, is_hands_on: player.step().is_free(), gauges, at: world.now() });
         match stage {
