@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { checkLabels } from '../../web/shell/classroom/editor/labels.mjs';
 import { completed, contradiction } from '../../web/shell/classroom/editor/replies.mjs';
 import { addPrediction, addStep, canRecordInto, emptyLab, ensureClosingStep, moveUp, removeQuestion, removeStep, replaceRecorded } from '../../web/shell/classroom/editor/steps.mjs';
 import { useBrowser } from './harness/browser.mjs';
@@ -82,6 +83,32 @@ test('a copied lab gets a Raft exercise and Spanish phrases, and its goal earns 
   await click('Show assignment');
   await sees('Nota: 1 de 2');
   assertNoErrors(visited);
+});
+
+test('an edited experiment keeps its labels true, and warns if it can’t be won', async (t) => {
+  const visited = await visitReady(t);
+  const { click, field, sees } = user(visited);
+  await visited.act({ teach: 'edit' });
+  await visited.page.getByRole('combobox', { name: 'Lab' }).selectOption('Job priority');
+  await click('Copy and edit this lab');
+  await click('Edit step 4');
+  await field('Setting 2, option 3').fill('1');
+  await click('Save step');
+  await sees('would still run as “10”');
+  await field('Setting 2, option 3').fill('10 points');
+  await field('Condition of goal 2').fill('mean_wait < 5 min');
+  await click('Save step');
+  await click('Get file and link');
+  await sees('No combination of settings meets the goals');
+  assertNoErrors(visited);
+});
+
+test('a number in a goal has to agree with its condition', () => {
+  const withGoal = (/** @type {string} */ text, limit = 45) => ({ goals: [{ text, when: `mean_wait < ${limit} min` }], running: '', met: '' });
+  assert.throws(() => checkLabels(withGoal('Under {limit}'), withGoal('Under 30 min')), /says 30/);
+  assert.throws(() => checkLabels(withGoal('Under 45 min'), withGoal('Under 45 min', 30)), /says 45/);
+  checkLabels(withGoal('Under 45 min'), withGoal('Under 30 min', 30));
+  checkLabels(withGoal('Job 7 under {limit}'), withGoal('作业７少于{limit}', 30));
 });
 
 test('every path passes an added step, and removing it restores the lab', () => {

@@ -20,6 +20,8 @@ enum Request {
     ReadLab,
     /// Reads the lab file that is attached, for the editor. The flag says whether to click through it too.
     CheckLab(bool),
+    /// Lists warnings about the experiments of the lab file that is attached.
+    TryExperiments,
     /// Makes a board from a link to a scene.
     Handout(String),
     MeanWaits(TableSpec),
@@ -81,13 +83,16 @@ fn answer(
             }
             Value::Null
         }
+        Request::TryExperiments => Lab::read_generated(file?)?.try_experiments()?.into(),
         Request::Handout(link) => json!(Handout::of_link(&link)?),
         Request::MeanWaits(table) => json!(table.mean_waits()?),
         Request::CheckStart(link) => check_start(&link)?.into(),
         Request::Record(recording) => json!(recording.build()?),
         Request::Phrases => PHRASES
             .iter()
-            .map(|(phrase, key, english)| json!([key, english, phrase.is_for_assignments()]))
+            .map(|(phrase, key, english)| {
+                json!([key, english, phrase.is_for_assignments(), phrase.is_retired()])
+            })
             .collect(),
         Request::Score(work, version) => json!(checker.replays.standing(work, version)?),
         Request::PackWork(labs) => work_link(labs)?.into(),

@@ -5,7 +5,7 @@ import { ask } from './service.mjs';
 /** @type {Record<string, string>} */
 let phrases = {};
 
-/** Each phrase's key, its English, and whether it is for assignments. @returns {Promise<[string, string, boolean][]>} */
+/** Each phrase's key, its English, whether it is for assignments, and whether only old ones show it. @returns {Promise<[string, string, boolean, boolean][]>} */
 export const listPhrases = () => ask('phrases');
 
 /** A phrase comes from the first lab that has it. The site's own labs are in English. @param {{ file?: string }[]} labs */

@@ -23,6 +23,8 @@ struct Comparison {
     variable: Variable,
     allowed: &'static [Ordering],
     value: u64,
+    /// The value as the author wrote it.
+    written: String,
 }
 
 impl Condition {
@@ -34,6 +36,12 @@ impl Condition {
     /// The first value that the condition compares this variable with.
     pub(super) fn limit_of(&self, variable: &Variable) -> Option<u64> {
         self.0.iter().flatten().find(|one| one.variable == *variable).map(|one| one.value)
+    }
+
+    /// The value in the first comparison, for a label.
+    pub(super) fn limit_in_words(&self) -> Option<String> {
+        let Comparison { variable, value, written, .. } = self.0.first()?.first()?;
+        Some(if variable.unit == Unit::Moment { variable.unit.words(*value) } else { written.clone() })
     }
 
     pub(super) fn holds(&self, facts: Facts<'_>) -> bool {
@@ -77,10 +85,11 @@ fn comparison(text: &str) -> Result<Comparison, String> {
             "10 min",
         ),
     };
+    let written = value.to_owned();
     let value = number.ok_or_else(|| {
         format!("invalid value \"{value}\" in \"{text}\"; expected something like {example}")
     })?;
-    Ok(Comparison { variable, allowed, value })
+    Ok(Comparison { variable, allowed, value, written })
 }
 
 /// A text template with variables from the run, such as `{waiting} jobs are pending.`

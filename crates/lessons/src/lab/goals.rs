@@ -111,7 +111,7 @@ impl Lab {
     }
 }
 
-fn name_of(step: &Step) -> String {
+pub(super) fn name_of(step: &Step) -> String {
     let view = LabView { text: step.text.without_values(), ..LabView::default() };
     view.caption().0.trim_end_matches(['.', '?', '!', '。']).to_owned()
 }

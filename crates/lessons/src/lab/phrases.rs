@@ -147,6 +147,21 @@ impl Phrase {
         self as usize >= Phrase::LabsFinished as usize
     }
 
+    /// Whether only assignments before version 4 show it.
+    pub const fn is_retired(self) -> bool {
+        matches!(
+            self,
+            Self::GradedQuestion
+                | Self::GradedRounds
+                | Self::RoundsOver
+                | Self::QuestionRules
+                | Self::GoalRules
+                | Self::RoundsMissed
+                | Self::QuestionMissed
+                | Self::QuestionSkipped
+        )
+    }
+
     pub const fn english(self) -> &'static str {
         PHRASES[self as usize].2
     }

@@ -8,9 +8,21 @@ use super::board::Board;
 use super::{Lab, Move, Player, StepError};
 
 impl Lab {
-    /// Takes a different way out of a step on each visit, until the lab ends or seems to go in circles. Returns the text
-    /// of each step on the way.
+    /// Returns the text of each step on the way through the lab.
     pub fn rehearse(self) -> Result<Vec<String>, StepError> {
+        let mut texts = Vec::new();
+        self.click_through(&mut |player| {
+            texts.push(player.view().text);
+            Ok(())
+        })?;
+        Ok(texts)
+    }
+
+    /// Takes a different way out of a step on each visit, until the lab ends or seems to go in circles.
+    pub(super) fn click_through(
+        self,
+        visit: &mut dyn FnMut(&Player) -> Result<(), StepError>,
+    ) -> Result<(), StepError> {
         let mut player = Player::new(Arc::new(self), None).map_err(StepError::Invalid)?;
         // The way through the lab may not pass these boards.
         for step in &player.lab.steps {
@@ -20,11 +32,10 @@ impl Lab {
                     .map_err(|problem| StepError::Invalid(step.error(&problem)))?;
             }
         }
-        let mut texts = Vec::new();
         for _ in 0..4 * player.lab.steps.len() {
             while !player.prepare()? {}
+            visit(&player)?;
             let view = player.view();
-            texts.push(view.text);
             if view.is_last {
                 break;
             }
@@ -41,6 +52,6 @@ impl Lab {
             };
             player.make(next).map_err(StepError::Invalid)?;
         }
-        Ok(texts)
+        Ok(())
     }
 }

@@ -36,7 +36,7 @@ export function showForm(title, ...contents) {
 /** @param {Translation} translation @param {(translation: Translation) => unknown} save @param {() => unknown} cancel */
 export async function editPhrases({ language = '', phrases = {} }, save, cancel) {
   const tag = make('input', { value: language, placeholder: 'Such as de or zh-Hans', maxLength: 35 });
-  const rows = (await listPhrases()).map(([key, english, isForAssignments]) => {
+  const rows = (await listPhrases()).filter(([key, , , isRetired]) => !isRetired || key in phrases).map(([key, english, isForAssignments]) => {
     const input = make('input', { name: key, placeholder: `Key: ${key}`, maxLength: 300, dir: 'auto', value: phrases[key] ?? '' });
     const shown = field(english, input);
     shown.classList.toggle('long', english.length > 40);
@@ -54,12 +54,13 @@ export async function editPhrases({ language = '', phrases = {} }, save, cancel)
   ).className = 'wide';
 }
 
-/** @param {Lab} lab @param {() => unknown} edit */
-export function showResult(lab, edit) {
+/** @param {Lab} lab @param {() => unknown} edit @param {string[]} [warnings] */
+export function showResult(lab, edit, warnings = []) {
+  const notes = warnings.map((warning) => make('p', { className: 'warning' }, warning));
   const others = [button('Download lab file', () => download(lab.title, 'json', lab.file)), button('Edit this lab', edit)];
-  if (!lab.link) return showDialog(lab.title, hint('This lab is too large for a link. To play it, drop its file on the page.'), buttons(...others));
+  if (!lab.link) return showDialog(lab.title, ...notes, hint('This lab is too large for a link. To play it, drop its file on the page.'), buttons(...others));
   const { shown, copy } = linkField(lab.link);
-  showDialog(lab.title, hint('To play the lab, open its link or drop its file on the page.'), shown, buttons(copy, button('Share as assignment', () => assign(lab)), ...others));
+  showDialog(lab.title, ...notes, hint('To play the lab, open its link or drop its file on the page.'), shown, buttons(copy, button('Share as assignment', () => assign(lab)), ...others));
 }
 
 /** @param {Lab} lab */

@@ -77,5 +77,11 @@ export async function parse(file) {
 /** @param {LabFile} lab @param {boolean} rehearses whether to click through it too, which can take seconds */
 export const check = (lab, rehearses) => ask({ check_lab: rehearses }, new Blob([fileOf(lab)]));
 
+/** Runs each combination of settings, which can take seconds. @param {LabFile} lab @returns {Promise<string[]>} warnings */
+export async function tryExperiments(lab) {
+  if (!lab.steps.some(({ experiment }) => experiment)) return [];
+  return ask('try_experiments', new Blob([fileOf(lab)])).catch(({ message }) => [`The experiments can’t be run: ${message}.`]);
+}
+
 /** @param {LabFile} lab @returns {Promise<Lab>} */
 export const publish = (lab) => ask('read_lab', new Blob([fileOf(lab)]));

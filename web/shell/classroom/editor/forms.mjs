@@ -4,6 +4,7 @@ import { make } from '../../make.mjs';
 import { button, buttons, field, hint, MAIN, QUIET } from '../widgets.mjs';
 import { showForm } from './dialogs.mjs';
 import { goalForm } from './goals.mjs';
+import { checkLabels } from './labels.mjs';
 import { ARROW, completed, contradiction, isCorrect } from './replies.mjs';
 
 /** @import { Board, Button, Experiment, Question, Step } from './types.js' */
@@ -79,6 +80,7 @@ function experimentFields(experiment) {
     ]),
   ]);
   return [
+    hint('In a goal, {limit} stands for the first number that its condition compares with.'),
     ...goals,
     ...settings ?? [],
     ...ifPresent('Text during the run', experiment, 'running'),
@@ -131,6 +133,7 @@ export async function showStep(original, { title, label = 'Save step', note, boa
   const answers = step.answers || mayAsk ? answerForm(step.answers ?? [], false) : undefined;
   function submit() {
     goal?.check?.();
+    if (original.experiment && step.experiment) checkLabels(original.experiment, step.experiment);
     if (!step.text) throw new Error('Write the step’s text.');
     if (answers && !(mayAsk && answers.isEmpty())) step.answers = answers.read();
     else delete step.answers;

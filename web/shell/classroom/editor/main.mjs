@@ -7,7 +7,7 @@ import { isAssigned } from '../student.mjs';
 import { counted } from '../summary.mjs';
 import { attempt, button, buttons, closeDialog, confirmDialog, field, hint, MAIN, pick, QUIET, say, showBar, showDialog } from '../widgets.mjs';
 import { editPhrases, previewLink, showForm, showResult, stepRow } from './dialogs.mjs';
-import { check, deleteDraft, draft, fileOf, isSaved, openDraft, parse, publish, recording, savedDrafts, setDraft } from './draft.mjs';
+import { check, deleteDraft, draft, fileOf, isSaved, openDraft, parse, publish, recording, savedDrafts, setDraft, tryExperiments } from './draft.mjs';
 import { showQuestion, showStep } from './forms.mjs';
 import { applyStops, pausedLink, showStop } from './recording.mjs';
 import { firstContradiction } from './replies.mjs';
@@ -303,6 +303,13 @@ function editFile(lab) {
   showForm('Edit the file', about, warning, field('Lab file', text), buttons(button('Save file', submit, MAIN), button('Cancel', showSteps))).className = 'widest';
 }
 
+/** @param {LabFile} lab */
+async function finish(lab) {
+  say('Checking the lab…');
+  const warnings = await tryExperiments(lab);
+  showResult(await publish(lab), showSteps, warnings);
+}
+
 /** The list returns to where it was scrolled, and to the button that was last used. */
 let place = { top: 0, label: '' };
 
@@ -336,7 +343,7 @@ function showSteps() {
       button('Translate', () => editPhrases(lab, translate, showSteps), QUIET),
       button('Edit the file', () => editFile(lab), QUIET),
     ),
-    buttons(button('Get file and link', async () => showResult(await publish(lab), showSteps), MAIN), button('Preview', () => preview(lab)), button('Stop editing', close)),
+    buttons(button('Get file and link', () => finish(lab), MAIN), button('Preview', () => preview(lab)), button('Stop editing', close)),
     hint('The list includes steps that students only watch or may not reach. A step without a Delete button can only be removed in the file.'),
     isSaved() ? hint('Your draft is saved in this browser, under Edit a lab. To keep it for good, get its file or link.') : make('p', { className: 'fine warning' }, 'This browser can’t save your draft. Get its file or link before you close this tab.'),
   ).className = 'wide editor';

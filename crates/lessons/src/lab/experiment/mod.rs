@@ -6,6 +6,7 @@
 mod play;
 #[cfg(test)]
 mod tests;
+mod trial;
 mod view;
 
 use std::sync::Arc;
@@ -72,7 +73,7 @@ struct SettingOption {
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 struct Target {
-    /// The label.
+    /// The label, in which `{limit}` stands for the first value in `when`.
     text: String,
     /// The condition to meet. Without one, the row only shows its metric.
     when: Option<Condition>,

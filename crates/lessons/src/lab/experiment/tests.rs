@@ -83,7 +83,8 @@ fn each_goal_of_an_elective_can_be_met_but_not_with_the_first_button() {
     assert!((1..=10).contains(&list.len()));
     let (mut report, mut unfair) = (String::new(), Vec::new());
     // An elective's first edition has no goals, and old assignments still grade the later ones.
-    let is_graded = |name: &String| name.contains('.') && list.iter().any(|entry| entry.name == base_name(name));
+    let is_graded =
+        |name: &String| name.contains('.') && list.iter().any(|entry| entry.name == base_name(name));
     for name in editions().into_iter().filter(is_graded) {
         let lab = Arc::new(Lab::read(&read(&format!("../../traces/labs/{name}.json"))).unwrap());
         let mut answers = lab.steps.iter().flat_map(|step| &step.answers);
@@ -165,4 +166,39 @@ fn the_stored_experiment_keeps_its_moves_and_its_score() {
     let moves = [NEXT, NEXT, again, turn_on, NEXT, NEXT];
     let attempts = [&moves[..2], &moves].map(|moves| Transcript::replay(Arc::clone(&lab), moves).unwrap());
     assert_eq!(lab.goal_results(&attempts, RoundRule::Streak)[0].met_in, Some(1));
+}
+
+fn edited_priorities(condition: &str, with: &str) -> Lab {
+    Lab::read(text_of("traces/labs/priorities.2.json").replace(condition, with).as_bytes()).unwrap()
+}
+
+#[test]
+fn an_author_is_warned_if_no_combination_wins_or_every_one_does() {
+    let warnings = |lab: Lab| lab.try_experiments().unwrap().concat();
+    assert_eq!(warnings(edited_priorities("< 45 min", "< 40 min")), "");
+    assert!(warnings(edited_priorities("< 45 min", "< 5 min")).contains("No combination"));
+    assert!(warnings(edited_priorities(" < ", " != ")).contains("Every combination"));
+}
+
+#[test]
+fn a_goal_states_the_limit_of_its_condition() {
+    let mut page = Page::of(Arc::new(edited_priorities("< 45 min", "< 30 min")));
+    page.press("Skip the question").press("Skip ahead").press("Next");
+    assert_eq!(page.view().experiment.unwrap().gauges[1].label, "Mean wait under 30 min");
+}
+
+#[test]
+fn job_priority_stops_when_the_large_job_overtakes_and_keeps_both_priorities() {
+    let mut page = Page::open("priorities.2");
+    page.press("Skip the question").press("Skip ahead").press("Next");
+    page.send(&place_piece(0, 1)).send(&place_piece(1, 2)).press("Run it").frame(60.0);
+    let priorities = |page: &Page| -> Vec<u32> {
+        let gauges = page.view().experiment.unwrap().gauges;
+        gauges[2..].iter().map(|gauge| gauge.value.replace(',', "").parse().unwrap()).collect()
+    };
+    assert!(page.view().text.starts_with("The large job has overtaken"));
+    assert_fits(&page.view());
+    let at_pause = priorities(&page);
+    assert!(at_pause[0] >= at_pause[1]);
+    assert_eq!(priorities(page.watch(60.0).is_at("weights-result")), at_pause);
 }

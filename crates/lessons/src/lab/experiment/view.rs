@@ -7,7 +7,7 @@ use switchyard_sim::World;
 use super::play::Alert;
 use super::{Experiment, Stage, TRY_AGAIN, Target};
 use crate::lab::variable::Facts;
-use crate::lab::{Control, LabView, Phrase, Player, Unit, Variable, place_piece};
+use crate::lab::{Condition, Control, LabView, Phrase, Player, Unit, Variable, place_piece};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExperimentView {
@@ -49,8 +49,13 @@ impl Target {
         let value = metric.and_then(|metric| metric.value(facts)).unwrap_or(0);
         let limit =
             self.when.as_ref().zip(self.shows.as_ref()).and_then(|(when, shown)| when.limit_of(shown));
+        let label = self
+            .when
+            .as_ref()
+            .and_then(Condition::limit_in_words)
+            .map(|limit| self.text.replace("{limit}", &limit));
         Gauge {
-            label: self.text.clone(),
+            label: label.unwrap_or_else(|| self.text.clone()),
             is_goal: self.when.is_some(),
             is_met: self.when.as_ref().filter(|_| stage == Stage::Verdict).map(|when| when.holds(facts)),
             value: value_text(metric, facts),
