@@ -18,7 +18,7 @@ test('an assigned lab ends with the way to the submission, not to the next lab o
   await page.goto(await page.locator('#classroom textarea').inputValue());
   await page.getByRole('button', { name: 'Start: MIG' }).click();
   await visited.until('the lab has begun', ({ lab }) => lab?.name === 'mig' && lab.ready);
-  await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig.2&path=n,n,s201.1,s202.2,n,n,n,n'));
+  await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig.3&path=n,n,s200.7,s201.5,s202.1,n,n'));
   await visited.until('the closing question', ({ lab }) => lab?.step === 'question' && lab.ready);
   await visited.act({ lab: { answer: 0 } });
   await visited.untilText(/All labs/);
@@ -27,7 +27,7 @@ test('an assigned lab ends with the way to the submission, not to the next lab o
 
   await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=backfill&step=answer'));
   await visited.untilText(/Next lab/);
-  await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig.2&step=answer'));
+  await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig.3&step=answer'));
   await visited.until('the assigned lab is back', ({ lab }) => lab?.name === 'mig' && lab.ready);
 
   await page.getByRole('button', { name: 'Close assignment' }).click();

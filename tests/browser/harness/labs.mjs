@@ -66,7 +66,8 @@ export const WAYS = {
     ['started', 'Next', /49% longer/, CAPTION], ['see', 'Next', /still finished first/, CAPTION], ['why', 'Test yourself'],
   ],
   mig: [
-    ['guess', 'It fits exactly'], ['see', 'Next'], ...meet('request', 'Fine-tune: 4g.40gb', '2 servers: 3g.40gb'),
+    ['guess', 'It fits exactly'], ['see', 'Next'], ['place', 'Start at slot 6'], ['place', 'Start at slot 4'], ['place', 'Start at slot 0'],
+    ['place', 'Next', /Goal met/, CAPTION],
     ['why', 'Test yourself'],
   ],
   checkpoints: [

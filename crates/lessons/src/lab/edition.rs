@@ -20,7 +20,7 @@ const REVISED: [(&str, u8); 20] = [
     // The electives.
     ("priorities", 2),
     ("placement", 2),
-    ("mig", 2),
+    ("mig", 3),
     ("figure-8", 2),
     ("gangs", 2),
     ("quotas", 2),

@@ -42,7 +42,7 @@ mod view;
 pub use adjustment::Adjustment;
 pub use board::{
     Block, BlockKind, BoardContent, BoardView, Chart, FaultsView, Host, PackingView, Pod, QueuedJob,
-    RaftBoard, ScheduleView, Sheet, SheetQuestion, TableSpec, Toggle, place_piece,
+    RaftBoard, ScheduleView, Sheet, SheetQuestion, SlotsView, TableSpec, Toggle, place_piece,
 };
 pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig, Period};

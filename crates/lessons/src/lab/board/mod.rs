@@ -10,6 +10,7 @@ mod rounds;
 mod schedule;
 mod schedule_view;
 mod sheet;
+mod slots;
 mod summary;
 mod table;
 #[cfg(test)]
@@ -23,6 +24,7 @@ pub use raft::RaftBoard;
 pub use schedule_view::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
 use serde::Deserialize;
 pub use sheet::{Sheet, SheetQuestion};
+pub use slots::SlotsView;
 use switchyard_actions::intent::LabIntent;
 use switchyard_model::{Fleet, SimDuration};
 use switchyard_sim::{Command, DetailedJob, World};
@@ -31,6 +33,7 @@ pub use table::TableSpec;
 use self::faults::Faults;
 use self::packing::Packing;
 use self::schedule::Puzzle;
+use self::slots::Slots;
 
 /// A piece, and its place starting at 1. Place 0 takes the piece off the board.
 type Choice = (usize, usize);
@@ -60,6 +63,8 @@ pub(super) enum BoardSpec {
     #[cfg_attr(feature = "schemars", schemars(with = "Vec<std::num::NonZeroU32>"))]
     Packing(Vec<u32>),
     Faults(Faults),
+    /// The profiles of the MIG instances to create on one H100, in order.
+    Mig(Vec<String>),
 }
 
 impl BoardSpec {
@@ -67,7 +72,11 @@ impl BoardSpec {
     pub(super) const fn stands_alone(&self) -> bool {
         matches!(
             self,
-            BoardSpec::Table(_) | BoardSpec::Raft(_) | BoardSpec::Waits(_) | BoardSpec::Candidates(_)
+            BoardSpec::Table(_)
+                | BoardSpec::Raft(_)
+                | BoardSpec::Waits(_)
+                | BoardSpec::Candidates(_)
+                | BoardSpec::Mig(_)
         )
     }
 }
@@ -95,6 +104,7 @@ pub enum BoardContent {
     Packing(PackingView),
     Faults(FaultsView),
     Sheet(Sheet),
+    Slots(SlotsView),
     Raft(RaftBoard),
     Exercise(Box<super::ExerciseView>),
 }
@@ -102,7 +112,8 @@ pub enum BoardContent {
 impl BoardView {
     /// Whether the lab's run has nothing to do with what the board shows.
     pub const fn replaces_run(&self) -> bool {
-        self.is_open || matches!(self.content, BoardContent::Raft(_) | BoardContent::Sheet(_))
+        self.is_open
+            || matches!(self.content, BoardContent::Raft(_) | BoardContent::Sheet(_) | BoardContent::Slots(_))
     }
 
     /// Whether the 3D cluster is in view next to the board.
@@ -117,6 +128,7 @@ enum Kind {
     Schedule(Arc<Puzzle>),
     Packing(Packing),
     Sheet(Arc<SheetQuestion>),
+    Slots(Slots),
     Raft(RaftBoard),
     Faults(Faults),
 }
@@ -154,6 +166,7 @@ impl Board {
                 Kind::Schedule(Arc::new(rounds::generate(*level, seed, &board_fleet(world)?)?))
             }
             BoardSpec::Packing(pods) => Kind::Packing(Packing::new(pods, board_fleet(world)?)?),
+            BoardSpec::Mig(profiles) => Kind::Slots(Slots::new(profiles)?),
             BoardSpec::Faults(faults) => Kind::Faults(faults.check(world).map(|()| faults.clone())?),
         };
         Ok(Board { step, seed, kind, choices: Vec::new(), held: None, refusal: None })
@@ -166,6 +179,7 @@ impl Board {
             Kind::Sheet(question) => Sheet::new(question, &self.choices).refusal(choice),
             Kind::Schedule(puzzle) => puzzle.refusal(&self.choices, choice),
             Kind::Packing(packing) => packing.refusal(&self.choices, choice),
+            Kind::Slots(slots) => slots.refusal(&self.choices, choice),
             Kind::Faults(faults) => faults.refusal(&self.choices, choice),
         };
         let stays = matches!(self.kind, Kind::Schedule(_)) && place_of(&self.choices, choice.0) == choice.1
@@ -185,9 +199,9 @@ impl Board {
         Some(Sheet::new(question, &self.choices))
     }
 
-    /// Whether its answers were correct, if the student has just had them checked.
+    /// Whether its answers were correct, if the student has just had them checked or has no move left.
     pub(super) fn verdict(&self) -> Option<bool> {
-        self.sheet()?.verdict
+        if let Kind::Slots(slots) = &self.kind { slots.verdict(&self.choices) } else { self.sheet()?.verdict }
     }
 
     /// Keeps only the first choices, and returns whether there were more.
@@ -200,7 +214,7 @@ impl Board {
 
     fn commands(&self) -> Vec<Command> {
         match &self.kind {
-            Kind::Raft(_) | Kind::Sheet(_) => Vec::new(),
+            Kind::Raft(_) | Kind::Sheet(_) | Kind::Slots(_) => Vec::new(),
             Kind::Schedule(puzzle) => puzzle.commands(&self.choices),
             Kind::Packing(packing) => packing.commands(&self.choices),
             Kind::Faults(faults) => faults.commands(&self.choices),

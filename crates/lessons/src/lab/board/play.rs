@@ -183,6 +183,11 @@ impl Player {
                     is_met,
                 )
             }
+            Kind::Slots(slots) => {
+                let is_met = board.meets_own_goal();
+                let headline = is_met.then(|| view.phrases.get(Phrase::GoalMet).to_owned());
+                (BoardContent::Slots(slots.view(&board.choices)), headline, is_met)
+            }
             Kind::Faults(faults) => {
                 (BoardContent::Faults(faults.view(&board.choices, is_open, world)), None, true)
             }
@@ -241,8 +246,12 @@ impl Player {
                 ..Control::saying(Phrase::CheckAnswer, sheet.check())
             });
         }
-        let miss = if let Kind::Raft(raft) = &board.kind { raft.miss() } else { None };
-        if let Some(reason) = miss {
+        let miss = match &board.kind {
+            Kind::Raft(raft) => raft.miss().cloned(),
+            Kind::Slots(slots) => slots.miss(&board.choices),
+            _ => None,
+        };
+        if let Some(reason) = &miss {
             (view.text, view.goal_met) = (reason.clone(), Some(false));
         }
         if miss.is_some()

@@ -19,7 +19,7 @@ impl Board {
                 (puzzle.reserves() || self.is_touched()) && puzzle.meets_goal(&puzzle.outcome(&self.choices))
             }
             Kind::Raft(raft) => raft.is_met(),
-            Kind::Sheet(_) => self.verdict() == Some(true),
+            Kind::Sheet(_) | Kind::Slots(_) => self.verdict() == Some(true),
             Kind::Packing(_) | Kind::Faults(_) => false,
         }
     }
@@ -52,6 +52,7 @@ impl Board {
                 sums.collect()
             }
             Kind::Sheet(question) => Sheet::new(question, &self.choices).summary(),
+            Kind::Slots(slots) => slots.summary(&self.choices),
             Kind::Faults(faults) => faults.summary(&self.choices),
             Kind::Raft(_) => super::raft::summary(&self.choices),
         }

@@ -365,3 +365,23 @@ fn a_limit_that_no_student_could_meet_is_refused() {
         assert_eq!(lab.rehearse().is_ok(), is_solvable, "{goal} in {most}");
     }
 }
+
+#[test]
+fn a_mig_board_explains_illegal_places_and_needs_instances_that_fit() {
+    let lab = |profiles: &[&str]| lab_with_board(&serde_json::json!({ "mig": profiles }));
+    let mut page = Page::of(Arc::new(lab(&["1g.10gb", "3g.40gb", "2g.20gb"])));
+    for (piece, place, headline) in [
+        (0, 99, NO_SUCH_MOVE),
+        (1, 1, NO_SUCH_MOVE),
+        (0, 4, "Solve this."),
+        (1, 2, "A 3g.40gb can only start at slot 0 or 4."),
+        (1, 1, "Slot 3 is in use."),
+        (1, 5, "Solve this."),
+        (2, 1, "Goal met."),
+    ] {
+        assert_eq!(page.send(&place_piece(piece, place)).view().caption().0, headline);
+    }
+    for profiles in [&[][..], &["5g.50gb"], &["4g.40gb"; 2], &["1g.10gb"; 40]] {
+        assert!(lab(profiles).rehearse().is_err(), "{profiles:?}");
+    }
+}

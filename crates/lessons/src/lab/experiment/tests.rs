@@ -45,7 +45,7 @@ fn combinations(setup: &Player) -> Vec<Player> {
     players
 }
 
-/// Each action is a Raft move, seconds to wait, or an intent that one of the scene's controls sends.
+/// Each action is a Raft move, a piece and its place, seconds to wait, or an intent that one of the scene's controls sends.
 fn act(mut player: Player, actions: &Value) -> Player {
     if player.step().stage().is_some() {
         make(&mut player, NEXT);
@@ -54,6 +54,8 @@ fn act(mut player: Player, actions: &Value) -> Player {
         let at = player.world.now();
         if let Some(secs) = action.as_u64() {
             make(&mut player, Move::Wait(at + SimDuration::from_secs(secs)));
+        } else if let Ok((piece, place)) = serde_json::from_str(&action.to_string()) {
+            make(&mut player, Move::Press(place_piece(piece, place)));
         } else if player.step().has_board() {
             let placed = player.steer_raft(&RaftIntent::Do(action.as_str().unwrap().into())).unwrap();
             make(&mut player, Move::Press(placed));

@@ -6,6 +6,7 @@ mod packing;
 mod raft;
 mod schedule;
 mod sheet;
+mod slots;
 
 use egui::Ui;
 use switchyard_lessons::lab::{BoardContent, BoardView};
@@ -25,6 +26,7 @@ pub(crate) fn board_ui(ui: &Ui, view: &BoardView) {
             return html::show(ui, "board", ui.max_rect(), raft::board(ui, board, view.is_open));
         }
         BoardContent::Sheet(sheet) => sheet::board(ui, sheet, view.is_open),
+        BoardContent::Slots(slots) => slots::board(ui, slots, view.is_open),
         BoardContent::Faults(faults) => faults::board(faults, view.is_open),
     };
     html::show(ui, "board", ui.max_rect(), content.repeats());
