@@ -84,7 +84,7 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
     await sees('4 wins in a row, at any time');
     const [a, b, c] = (await page.locator('.givens b').allTextContents()).map((text) => Number.parseInt(text, 10));
     const interval = round === 1 ? 2 : Math.sqrt(2 * [a * b, a / b * c, a * b / c][(round - 1) % 3]);
-    await page.getByRole('spinbutton', { name: 'Save every' }).fill(interval.toFixed(3));
+    await page.getByRole('spinbutton', { name: 'Save every' }).fill(interval.toFixed(0));
     await click('Run it');
     await click(round < 5 ? 'Next round' : 'Test yourself');
   }
@@ -107,7 +107,7 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
   await page.setInputFiles('#file-picker', { name: 'ada.html', mimeType: 'text/html', buffer: await readFile(await file.path()) });
   await sees('1 submission from 2 students');
   await sees('Wrong first try: killed C');
-  assert.deepEqual(await page.locator('#class tbody tr').allTextContents(), ['s1Ada, with Bo2 of 2', 's2Bo, with Ada2 of 2']);
+  assert.deepEqual(await page.locator('#class tbody tr').allTextContents(), ['s1Ada, with Bo2 tries5 tries2 of 2', 's2Bo, with Ada2 tries5 tries2 of 2']);
   await sees('Missed a round: saved too often');
   const teacher = user(visited);
   await teacher.click('Show the work of s2');
