@@ -72,7 +72,7 @@ fn column_names() {
             names.map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
         })
     });
-    assert_current("rules/traces.md", &[("names", table(["Standard names", "Common names"], rows))]);
+    assert_current("reference/formats.md", &[("names", table(["Standard names", "Common names"], rows))]);
 }
 
 /// Gives each of the library's declarations a heading, and turns the comment above it into a paragraph.

@@ -80,7 +80,7 @@ fn known_settings() {
         let rows = KNOWN_SETTINGS.iter().filter(|known| known.scheduler == kind).map(row);
         (kind.project(), table(["Prefix or object", "Names", "Use"], rows))
     });
-    assert_current("cluster/kubernetes.md", &parts);
+    assert_current("models/dumps.md", &parts);
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn text_of(path: &str) -> String {
 
 /// The paths of the Markdown files in `docs/` and its folders, relative to `docs/`.
 fn pages() -> impl Iterator<Item = String> {
-    let paths = ["", "open/", "teach/", "embed/", "cluster/", "models/", "reference/", "rules/", "evidence/"]
+    let paths = ["", "open/", "teach/", "embed/", "cluster/", "models/", "reference/", "evidence/"]
         .into_iter()
         .flat_map(|folder| {
             let entries = fs::read_dir(root().join("docs").join(folder)).unwrap();
