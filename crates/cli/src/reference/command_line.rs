@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use clap::{Arg, Command};
 
-use super::{assert_current, table};
+use super::{anchor, assert_current, table};
 use crate::{exit, help};
 
 const HEADS: [&str; 2] = ["argument", "meaning"];
@@ -72,8 +72,7 @@ fn section(
         let own: BTreeSet<_> = own.filter_map(|arg| arg.get_long()).collect();
         let missing = &groups[heading] - &own;
         let list = |names: &BTreeSet<&str>| Vec::from_iter(names.iter().copied()).join("` `--");
-        let anchor = heading.to_lowercase().replace([',', '(', ')'], "").replace(' ', "-");
-        let link = format!("[{heading}](#{anchor})");
+        let link = format!("[{heading}](#{})", anchor(heading));
         if missing.is_empty() {
             link
         } else if missing.len() < own.len() {

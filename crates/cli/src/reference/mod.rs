@@ -65,6 +65,10 @@ fn table<const N: usize>(heads: [&str; N], rows: impl IntoIterator<Item = [Strin
     )
 }
 
+fn anchor(heading: &str) -> String {
+    heading.to_lowercase().replace([',', '(', ')'], "").replace(' ', "-")
+}
+
 #[test]
 fn known_settings() {
     let row = |known: &KnownSettings| {
@@ -131,13 +135,21 @@ fn settings() {
         (FrontEnd::WhatIf, "what-if"),
         (FrontEnd::Page, "form, links"),
     ];
+    let command_line = text_of("docs/reference/cli.md");
     let row = |setting: &Setting| {
+        // The shared options come last, after the commands that have a flag of the same name.
+        let section = command_line.rsplit("\n### ").find(|text| text.contains(&format!("| `--{setting} <")));
+        let heading = section.and_then(|text| text.lines().next()).expect("every setting is a flag");
         let unsupported = front_ends.iter().filter(|(front_end, _)| !setting.supports(*front_end));
         let unsupported: Vec<&str> = unsupported.map(|(_, name)| *name).collect();
-        let summary = setting.summary().split(" [default").next().unwrap_or_default();
-        [format!("`{setting}`"), summary.into(), format!("`{}`", setting.example), unsupported.join(", ")]
+        [
+            format!("`{setting}`"),
+            format!("[{heading}](cli.md#{})", anchor(heading)),
+            format!("`{}`", setting.example),
+            unsupported.join(", "),
+        ]
     };
-    let all = table(["setting", "meaning", "example", "not supported in"], Setting::all().map(row));
+    let all = table(["setting", "described under", "example", "not supported in"], Setting::all().map(row));
     assert_current("reference/settings.md", &[("settings", all)]);
 }
 
