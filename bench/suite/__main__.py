@@ -36,7 +36,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "drawing": web.drawing,
     "what-if": web.what_if,
     "levers": web.levers,
-    "sliders": partial(web.results_of, "sliders"),
+    "sliders": web.sliders,
     "memory": web.memory,
     "submissions": web.submissions,
     "figures": partial(web.results_of, "figures"),

@@ -42,8 +42,8 @@ def wasm() -> Table:
     native = examples() / "measure"
     build("-p", "switchyard-sim", "--example", "measure_wasm", "--target", WASM)
     module = TARGET / WASM / "release/examples/measure_wasm.wasm"
-    table = Table("Case", "Native, ms", "WebAssembly, ms", "Ratio")
-    for what, workload, *cells in parse(run([*script, module, native, "3"]).output):
+    table = Table("Case", "Native, ms", "WebAssembly, ms")
+    for what, workload, *cells, _ratio in parse(run([*script, module, native, "3"]).output):
         table.add(f"{what}: {workload}", cells)
     return table
 
@@ -92,6 +92,14 @@ def memory() -> Table:
     columns = ["Simulated hours", "Page, MB", "Workers, MB", "Slowest seek, ms", "Slider, ms"]
     table = Table("Scene", *columns)
     for name, *cells in parse(in_browser("memory")):
+        table.add(name, cells)
+    return table
+
+
+def sliders() -> Table:
+    frames = ["Median frame", "Longest frame", "Longest frame, CPU time"]
+    table = Table("Scene", "Answer", "Simulation caught up", *frames)
+    for name, *cells in parse(in_browser("sliders")):
         table.add(name, cells)
     return table
 

@@ -1,4 +1,4 @@
-// Moves the sliders of the hall and of the inference scene at noon, and prints how long the page takes to respond.
+// Moves the sliders of the Llama 3 and inference scenes at noon, and prints how long the page takes to respond.
 // cargo xtask dist && node tests/browser/tools/sliders.mjs
 
 import { launch } from '../harness/browser.mjs';
@@ -9,7 +9,7 @@ import { Visit } from '../harness/visit.mjs';
 
 const NOON_MICROS = 43_200e6;
 const SCENES = [
-  { name: 'Hall', scene: 'llama3', move: { edit_setting: { key: 'checkpoint', value: '10min' } }, answer: 'lost \\(estimate\\): \\d' },
+  { name: 'Llama 3', scene: 'llama3', move: { edit_setting: { key: 'checkpoint', value: '10min' } }, answer: 'lost \\(estimate\\): \\d' },
   { name: 'Inference, as advised', scene: 'inference', move: { edit_service: 'chat:early=45min' }, answer: 'Cost to training today: [1-9]' },
   // The page hasn't replayed this step in the background yet.
   { name: 'Inference, another value', scene: 'inference', move: { edit_service: 'chat:early=30min' }, answer: 'Cost to training today: [1-9]' },
@@ -40,7 +40,7 @@ async function measure({ move, answer }) {
 
 const [site, browser] = await Promise.all([serveSite(), launch()]);
 try {
-  console.log('| Measure | Result |\n|---|--:|');
+  console.log('| Scene | Answer | Simulation caught up | Median frame | Longest frame | Longest frame, CPU time |\n|---|--:|--:|--:|--:|--:|');
   for (const scene of SCENES) {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
     await page.addInitScript(deferDrawing);
@@ -52,9 +52,8 @@ try {
     /** @type {Record<string, number>} */
     const times = {};
     times['longest frame, CPU time'] = await longestFrame(browser, visit, async () => Object.assign(times, await page.evaluate(measure, scene)));
-    for (const [what, millis] of Object.entries(times)) {
-      console.log(`| ${scene.name}: ${what} | ${Math.round(millis).toLocaleString('en-US')} ms |`);
-    }
+    const cells = Object.values(times).map((millis) => Math.round(millis).toLocaleString('en-US'));
+    console.log(`| ${scene.name} | ${cells.join(' | ')} |`);
     await page.close();
   }
 } finally {
