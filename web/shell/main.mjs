@@ -1,5 +1,12 @@
 // The page's own script: everything around the canvas. It runs before the app is fetched and offers the app,
-// the loader and the tests one object, `window.switchyardShell`.
+// the loader and the tests one object, `window.switchyardShell`. Only these members aren't internal:
+//
+// - `fail(kind, detail)` shows a failure page: `no-webgl2`, `context-lost`, `panic` or `start`.
+// - `pickFile()` opens the file dialog.
+// - `mayStart()` and `loading` are for start.mjs, and for web/loader.mjs, which starts the page under Trunk.
+//
+// The app must set `data-ready="1"` on the root element once it has drawn, and export `switchyard_open_file` and
+// `switchyard_report`. Screen reader announcements go to `#live`.
 
 import { watchBoard } from './board.mjs';
 import { classroom, watchClassroom } from './classroom/loader.mjs';
