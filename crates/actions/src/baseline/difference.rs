@@ -96,9 +96,6 @@ pub struct Point {
     pub pending: u32,
     pub running: u32,
     pub busy: u32,
-    /// The GPUs that do useful work, and those that stalled jobs hold.
-    pub working: u32,
-    pub stuck: u32,
     /// Total wait time of all jobs since the action.
     pub waited: SimDuration,
     /// The GPU-seconds of useful work since the action, estimated from all samples.
@@ -163,14 +160,11 @@ impl<'a> Side<'a> {
     fn point(&self, &Sample { at, pending, running, busy, .. }: &Sample) -> Point {
         let waited =
             self.shared.iter().fold(SimDuration::ZERO, |sum, wait| sum + wait.between(self.since, at));
-        let stuck = self.world.stuck_at(at);
         Point {
             at,
             pending,
             running,
             busy,
-            working: busy.saturating_sub(stuck.busy),
-            stuck: stuck.all,
             waited,
             worked_secs: self.worked.get(&at).copied().unwrap_or(0),
         }
