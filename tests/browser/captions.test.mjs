@@ -36,7 +36,7 @@ test('a caption stays during a pause, and goes with a seek or its key', FULL, as
   const visited = await visitReady(t);
   await visited.pauseAt(600);
   await visited.key('k');
-  await captioned(visited, /^There is no leader/);
+  await captioned(visited, /^With no leader/);
   await visited.key('e');
   const won = /^Replica [A-E] won 3 of 5 votes/;
   await captioned(visited, won);

@@ -128,7 +128,7 @@ test('a phone in landscape labels the scene, says Tap, and names the fences when
   await label('Job queue');
   for (const replica of [0, 1, 2]) await visited.act({ kill: { replica } });
   await visited.runTo(Math.ceil((await visited.state()).now_micros / 1e6) + 400);
-  await label('Fenced');
+  await label('These nodes lost contact');
   await visited.keepPicture('fences-landscape');
   assertNoErrors(visited);
 });

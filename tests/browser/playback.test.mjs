@@ -61,7 +61,7 @@ test('without a majority the caption promises no election, and jobs run until th
   await visited.act({ partition: ['A', 'B'] });
   await visited.act({ partition: ['C', 'D'] });
   await visited.runTo(880);
-  const split = await visited.untilCaption(/^There is no quorum, so no new job can start\..* no side has that many\..* stop by 00:1[45]/);
+  const split = await visited.untilCaption(/^There is no quorum, so no new job can start\..* no side has that many\..* stop their jobs after 5 min/);
   assert.ok(split.busy > 0);
   await visited.settle();
   await visited.keepPicture('no-majority');

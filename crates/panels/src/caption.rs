@@ -146,7 +146,7 @@ pub(crate) fn caption_ui(
     let heading = text("h2", &caption.title).set_some("data-goal-met", caption.goal_met);
     let title = group("div.title", (!caption.title.is_empty()).then_some(heading));
     let about = has_about(view, caption).then(|| about_button(ui.ctx(), &view.scene.about, room.rect));
-    let body = group("div.body", [text("p", &caption.body), offers]).with(about);
+    let body = group("div.body", [text("p", &caption.body)]).with(about).with([offers]);
     let mut content =
         group(if room.is_stacked { "div.caption.stacked" } else { "div.caption" }, [title, body]);
     for (name, length) in [

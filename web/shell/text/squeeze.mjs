@@ -24,7 +24,7 @@ export function squeezeCells(block) {
   all('.cells > .picture-text').forEach(squeezeLine);
   // The blank space below a large number may reach past its cell.
   for (const figure of all('.cells > .figure')) squeezeBox(figure, 8);
-  for (const control of all('.cells .control')) squeezeBox(control, 2);
+  for (const box of all('.cells .control, .cells > :is(.footnote, .other-run)')) squeezeBox(box, 2);
 }
 
 /** @param {HTMLElement} label */
