@@ -160,14 +160,7 @@ impl<'a> Side<'a> {
     fn point(&self, &Sample { at, pending, running, busy, .. }: &Sample) -> Point {
         let waited =
             self.shared.iter().fold(SimDuration::ZERO, |sum, wait| sum + wait.between(self.since, at));
-        Point {
-            at,
-            pending,
-            running,
-            busy,
-            waited,
-            worked_secs: self.worked.get(&at).copied().unwrap_or(0),
-        }
+        Point { at, pending, running, busy, waited, worked_secs: self.worked.get(&at).copied().unwrap_or(0) }
     }
 
     fn course(&self, other: &Side<'_>, jobs: u32) -> Course {
