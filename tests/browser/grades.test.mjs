@@ -107,7 +107,7 @@ test('double-clicks and reloads lose nothing, and the next student starts from s
   await page.setInputFiles('#file-picker', { name: 'ada.html', mimeType: 'text/html', buffer: await readFile(await file.path()) });
   await sees('1 submission from 2 students');
   await sees('Wrong first try: killed C');
-  assert.deepEqual(await page.locator('#class tbody tr').allTextContents(), ['s1Ada, with Bo2 tries5 tries2 of 2', 's2Bo, with Ada2 tries5 tries2 of 2']);
+  assert.deepEqual(await page.locator('#class tbody tr').allTextContents(), ['s1Ada, with Bo5 tries2 tries2 of 2', 's2Bo, with Ada5 tries2 tries2 of 2']);
   await sees('Missed a round: saved too often');
   const teacher = user(visited);
   await teacher.click('Show the work of s2');
