@@ -120,3 +120,28 @@ test('menus and dialogs work by keyboard, return the focus, and pass axe-core', 
   assert.ok(state.backfill && state.replicas.every((replica) => replica.up), 'letters in a field are not shortcuts');
   assertNoErrors(visited);
 });
+
+test("Undo is whole on a small phone, after a restart and in the forecast's what-if", async (t) => {
+  const visited = await visitReady(t, { hash: PAUSED, settings: { viewport: { width: 360, height: 700 } } });
+  const hiddenPixels = () => visited.page.getByRole('button', { name: /^Undo/ }).evaluate((button) => {
+    const edges = [];
+    for (let parent = button.parentElement; parent; parent = parent.parentElement) {
+      if (getComputedStyle(parent).overflowY !== 'visible' && parent.clientHeight > 0) edges.push(parent.getBoundingClientRect().bottom);
+    }
+    return Math.max(0, button.getBoundingClientRect().bottom - Math.min(...edges));
+  });
+  await visited.act('kill_node');
+  await visited.runTo(700);
+  await visited.act('same_start_again');
+  await visited.untilCaption(/has restarted/);
+  await visited.frames(3);
+  assert.equal(await hiddenPixels(), 0);
+
+  await visited.act({ open_scene: 'forecast' });
+  await visited.untilCaption(/could start between/);
+  await visited.press('What if');
+  await visited.press('Oldest first');
+  await visited.untilCaption(/^With your changes/);
+  await visited.frames(3);
+  assert.equal(await hiddenPixels(), 0);
+});

@@ -105,7 +105,7 @@ pub(crate) fn caption_height(ctx: &Context, view: &PageView, caption: &Caption) 
         let taken = 120.0 * (buttons + usize::from(has_link)) as f32 + about;
         17.5 * lines(&caption.body, font, (width - taken).max(0.4 * width))
     } else if buttons > 0 {
-        17.5 * lines(&caption.body, font, width - about) + button_height(kind) + 5.0
+        17.5 * lines(&caption.body, font, width - about) + button_height(kind) + 6.0
     } else {
         17.5 * lines(
             &format!("{} {}", caption.body, if has_link { LAB_LINK } else { "" }),

@@ -67,7 +67,11 @@ pub(crate) fn add_list(cells: &mut Cells<'_>, changes: &Changes, rest: &mut Rect
 pub(crate) fn add_menu_button(cells: &mut Cells<'_>, view: &PageView, mut rect: Rect) {
     let (ui, changes) = (cells.ui, &view.metrics.changes);
     if !changes.can_undo && view.baseline.is_none() {
-        return cells.note(rect.shrink2(vec2(8.0, 0.0)), Align::Max, "No changes yet");
+        // A scene with its own panel or table keeps its changes there.
+        if view.scene.panel.is_none() && view.scene.table.is_none() {
+            cells.note(rect.shrink2(vec2(8.0, 0.0)), Align::Max, "No changes yet");
+        }
+        return;
     }
     let label = if changes.can_undo {
         format!("Your changes ({})", changes.rows.len())

@@ -6,7 +6,7 @@ mod list;
 
 use egui::{Align, Context, Painter, Rect, Stroke, pos2};
 use switchyard_actions::intent::{Intent, NowIntent};
-use switchyard_view::now::{Answer, LiveCluster, NowView};
+use switchyard_view::now::{Answer, ChangeKind, LiveCluster, NowView, POLICIES, QUEUE_POLICIES};
 use switchyard_view::scenes::forecast::{ForecastScene, advice, try_label};
 
 pub(crate) use self::bar::controls_ui;
@@ -120,10 +120,13 @@ fn remedy(view: &NowView, live: &LiveCluster, answer: &Answer) -> Element {
 
 fn changes(view: &NowView) -> Element {
     let rows = view.changes.iter().enumerate().map(|(index, change)| {
+        let mut policies = POLICIES.iter().chain(&QUEUE_POLICIES);
+        let listed = policies.find(|(_, value)| change.0 == ChangeKind::Policy && *value == change.1);
+        let name = listed.map_or_else(|| change.to_string(), |(name, _)| (*name).to_owned());
         let undo = text("button.outlined", "Undo").sends(&Intent::Now(NowIntent::Undo(index)));
         group(
             "div.change",
-            [text("span", change.to_string()), undo.set("aria-label", format!("Undo {change}"))],
+            [text("span", name), undo.set("aria-label", format!("Undo {change}"))],
         )
     });
     let effect =
