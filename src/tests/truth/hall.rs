@@ -15,7 +15,9 @@ pub(super) const CLAIMS: &[Claim] = &[
         let per_day = o.world.reliability().unwrap().failure_rate * o.world.agents().len() as f64 / 1_000.0;
         (24.0 / per_day).round() as usize == count(w[0])
     }),
-    ("when * gpus work in lockstep, *", |o, w| o.world.units() as usize == count(w[0])),
+    ("when * gpus work in lockstep, *", |o, w| {
+        o.world.job(RUN).unwrap().spec.shape.total().gpus as usize == count(w[0])
+    }),
     ("a node failed", |o, _| !o.down().is_empty() && o.losses().contains_key(&RUN)),
     ("the whole training run stopped", |o, _| {
         run(o).state == JobState::Pending || o.stuck().iter().any(|job| job.spec.id == RUN)

@@ -39,7 +39,7 @@ pub(super) const CLAIMS: &[Claim] = &[
 
 pub(super) fn is_lead_true(oracle: &Oracle<'_>) -> bool {
     let lead = oracle.page.scene.lead.as_ref().map(|lead| &lead.number);
-    if let Some(shown) = lead.filter(|shown| shown.label == "An admitted job's wait") {
+    if let Some(shown) = lead.filter(|shown| shown.label == "Wait despite quota") {
         let job = job(oracle, &shown.detail);
         return job.state == JobState::Pending
             && is_at(&shown.detail, job.spec.submit)

@@ -124,10 +124,7 @@ fn changes(view: &NowView) -> Element {
         let listed = policies.find(|(_, value)| change.0 == ChangeKind::Policy && *value == change.1);
         let name = listed.map_or_else(|| change.to_string(), |(name, _)| (*name).to_owned());
         let undo = text("button.outlined", "Undo").sends(&Intent::Now(NowIntent::Undo(index)));
-        group(
-            "div.change",
-            [text("span", name), undo.set("aria-label", format!("Undo {change}"))],
-        )
+        group("div.change", [text("span", name), undo.set("aria-label", format!("Undo {change}"))])
     });
     let effect =
         view.answer.iter().flat_map(|answer| match (answer.team_costs(0), answer.what_ifs.first()) {

@@ -3,7 +3,7 @@
 use switchyard_actions::intent::{Coloring, Intent};
 use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
-use switchyard_actions::words::{counted, counted_are, node_name, unit};
+use switchyard_actions::words::{counted, counted_are, grouped, node_name, unit};
 use switchyard_model::{NodeId, Reliability, SimDuration};
 use switchyard_settings::cluster_plan::LLAMA3_NODES;
 use switchyard_sim::World;
@@ -71,7 +71,8 @@ pub(crate) fn llama3(world: &World) -> Option<Caption> {
     }
     let hours = 24_000.0 / (reliability.failure_rate * f64::from(LLAMA3_NODES));
     let title = format!("Llama 3's training was interrupted about every {hours:.0} hours.");
-    let body = "When 16,384 GPUs work in lockstep, one failure stops them all.";
+    let gpus = world.jobs().iter().map(|job| job.spec.shape.total().gpus).max()?;
+    let body = format!("When {} GPUs work in lockstep, one failure stops them all.", grouped(gpus.into()));
     (world.units() == 8 * LLAMA3_NODES).then(|| Caption::new(Topic::Headline, title, body))
 }
 

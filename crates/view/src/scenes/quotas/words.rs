@@ -4,7 +4,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::scenes::Scene;
 use switchyard_actions::words::{capitalised, minute};
 use switchyard_drawing::{BarStyle, Color, Swatch};
-use switchyard_model::SimTime;
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Op};
 
 use super::loans::{Evictions, Loans};
@@ -12,9 +12,11 @@ use crate::captions::{Caption, LabLink, Lifetime, Note, Offer, Tone, Topic, hour
 use crate::cost::Cost;
 use crate::scenes::Lead;
 use crate::scenes::own_caption::ending;
-use crate::situation::SETTLING;
 
 const LAB: LabLink = LabLink { name: "quotas", title: "Quotas", question: "Can a team get its GPUs back?" };
+
+/// Evictions begin at once, so the caption first explains the rule for this long.
+const RULE_SHOWN: SimDuration = SimDuration::from_secs(70);
 
 pub(super) const ABOUT: &str =
     "A quota doesn't reserve particular GPUs, so a job within quota may still wait for room.";
@@ -29,7 +31,7 @@ pub(super) fn caption(loans: &Loans<'_>, reclaims: bool) -> Caption {
             "A team that lends its GPUs may have to wait to get them back.",
             "Each team has a quota and can borrow what others leave idle. Try Reclaim.",
         )
-    } else if world.now() >= since + SETTLING && Evictions::since(world, since).jobs > 0 {
+    } else if world.now() >= since + RULE_SHOWN && Evictions::since(world, since).jobs > 0 {
         let caption = Caption::new(
             Topic::Reclaimed,
             "A team evicted a borrower to get its quota back.",
@@ -39,7 +41,7 @@ pub(super) fn caption(loans: &Loans<'_>, reclaims: bool) -> Caption {
     } else {
         let body = "Jobs on borrowed GPUs can be evicted.";
         Caption::new(Topic::Sharing, "With Reclaim, a team can take its quota back.", body)
-            .lasting(Lifetime::For((since + SETTLING).since(world.now())))
+            .lasting(Lifetime::For((since + RULE_SHOWN).since(world.now())))
     };
     // A commit takes milliseconds, so this is only seen during a pause.
     if world.login().asked().any(|op| matches!(op, Op::SetReclaim(_) | Op::SetQueues(_))) {
@@ -82,7 +84,7 @@ pub(super) fn lead(loans: &Loans<'_>) -> Lead {
     };
     let mut lead = Lead::new(number, LAB);
     if let Some(job) = unplaced {
-        lead.number.label = "An admitted job's wait";
+        lead.number.label = "Wait despite quota";
         lead.number.about =
             "The age of the oldest job that has been admitted, but whose pods don't all fit on nodes yet.";
         lead.explanation = format!(
