@@ -15,6 +15,8 @@ pub struct ExperimentView {
     /// Whether the student is acting with the scene's own controls.
     pub is_hands_on: bool,
     pub gauges: Vec<Gauge>,
+    /// Every gauge as the run left it, for the command's table. In `gauges`, a metric may be from a pause instead.
+    pub results: Vec<Gauge>,
     /// The time that the gauges describe.
     at: SimTime,
 }
@@ -89,9 +91,10 @@ impl Experiment {
             None => goal.gauge(stage, facts),
         };
         let is_blank = |gauge: &Gauge| stage == Stage::Verdict && !gauge.is_goal && gauge.value.is_empty();
+        let results = goals.clone().filter(|_| stage == Stage::Verdict).map(|goal| goal.gauge(stage, facts)).collect();
         let gauges = goals.map(gauge).filter(|gauge| !is_blank(gauge)).collect();
         view.experiment =
-            Some(ExperimentView { stage, is_hands_on: player.step().is_free(), gauges, at: world.now() });
+            Some(ExperimentView { stage, is_hands_on: player.step().is_free(), gauges, results, at: world.now() });
         match stage {
             Stage::Setup => {
                 let phrase = if self.settings.is_empty() { Phrase::StartClock } else { Phrase::RunIt };
