@@ -108,6 +108,8 @@ test('a number in a goal has to agree with its condition', () => {
   assert.throws(() => checkLabels(withGoal('Under {limit}'), withGoal('Under 30 min')), /says 30/);
   assert.throws(() => checkLabels(withGoal('Under 45 min'), withGoal('Under 45 min', 30)), /says 45/);
   checkLabels(withGoal('Under 45 min'), withGoal('Under 30 min', 30));
+  const aboutJob = (/** @type {string} */ text) => ({ goals: [{ text, when: 'wait 2 < 150 min' }], running: '', met: '' });
+  assert.throws(() => checkLabels(aboutJob('Waits under {limit}'), aboutJob('Waits under 2 min')), /says 2/);
   checkLabels(withGoal('Job 7 under {limit}'), withGoal('作业７少于{limit}', 30));
 });
 

@@ -5,12 +5,16 @@
 /** @param {string} text @returns {string[]} */
 const numbersIn = (text = '') => text.normalize('NFKC').replace(/(?<=\d),/g, '.').match(/\d+(\.\d+)?/g) ?? [];
 
+/** A condition's other numbers are the IDs of jobs. @param {string} condition @returns {string[]} */
+const limitsIn = (condition = '') => Array.from(condition.matchAll(/[<>=]\s*(\d+(?:\.\d+)?)/g), ([, limit]) => limit);
+
 /**
  * A number in the edited label that no longer describes the run. A translation may add digits to a label that had none.
  * @param {{ text: string, when?: string }} before @param {{ text: string, when?: string }} after
  */
 function strayNumber(before, after) {
-  const [oldLabel, oldCondition, condition] = [before.text, before.when, after.when].map(numbersIn);
+  const oldLabel = numbersIn(before.text);
+  const [oldCondition, condition] = [before.when, after.when].map(limitsIn);
   if (oldLabel.length === 0 && !before.text.includes('{limit}')) return undefined;
   return numbersIn(after.text).find((number) => !condition.includes(number) && (!oldLabel.includes(number) || oldCondition.includes(number)));
 }
