@@ -99,6 +99,11 @@ pub fn answer(world: &World, line: &str) -> Answer {
     respond(&Context::new(world, None, None), line)
 }
 
+/// Whether the line names any program that the terminal has, unlike a typo.
+pub fn has_known_program(line: &str) -> bool {
+    line.split_whitespace().any(|word| commands::Program::named(word).is_some())
+}
+
 fn respond(context: &Context<'_>, line: &str) -> Answer {
     let printed = run(context, line);
     let unknown = context.unknown_fields.take();

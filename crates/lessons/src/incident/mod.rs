@@ -159,8 +159,9 @@ impl Investigation {
     fn is_guess(&self) -> bool {
         let has_seen_clue =
             self.findings.iter().any(|one| matches!(one, Finding::Found(_) | Finding::Overlooked(_)));
+        let is_check = |card: &Arc<Card>| switchyard_terminal::has_known_program(&card.command);
         let has_missed_clue = self.findings.iter().any(|one| matches!(one, Finding::NotChecked(_)));
-        self.own_notes.as_ref().is_some_and(|notes| notes.added == 0)
+        self.own_notes.as_ref().is_some_and(|notes| !notes.cards.iter().any(is_check))
             || self.cause == Some(Component::Unknown) && has_missed_clue && !has_seen_clue
     }
 

@@ -196,8 +196,8 @@ fn a_right_answer_earns_nothing_without_a_look_at_the_evidence() {
             score.depth() > 0.5
         };
         let checks: Vec<&str> = case.incident.confirmed_by.iter().map(|check| &*check.run).collect();
-        let expected = [false, incident.cause() != Component::Unknown, true];
-        assert_eq!([&[][..], &["hostname"], &checks].map(earned), expected, "{}", incident.id);
+        let expected = [false, false, incident.cause() != Component::Unknown, true];
+        assert_eq!([&[][..], &["x"], &["sinfo --version"], &checks].map(earned), expected, "{}", incident.id);
     }
 }
 
