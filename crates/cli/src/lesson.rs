@@ -154,8 +154,7 @@ fn describe(lab: &Lab, view: &LabView, lines: &mut Vec<String>) {
     view.goals
         .iter()
         .for_each(|(goal, is_met)| add(format!("{}: {goal}", if *is_met { "met" } else { "not met" })));
-    for gauge in view.experiment.iter().flat_map(|one| &one.results)
-    {
+    for gauge in view.experiment.iter().flat_map(|one| &one.results) {
         let verdict = gauge.is_met.map_or("", |is_met| if is_met { "met: " } else { "not met: " });
         let separator = if gauge.value.is_empty() { "" } else { " | " };
         add(format!("{verdict}{}{separator}{}", gauge.label, gauge.value));

@@ -135,7 +135,7 @@ pub(super) fn take_input(
             _ => {}
         }
     }
-    // Choosing a suitable incident takes their files.
+    // The incidents' files have to load before one can be chosen.
     if !labs.incidents.is_loading() && std::mem::take(&mut labs.wants_incident) {
         open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
     }

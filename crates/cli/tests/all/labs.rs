@@ -106,7 +106,9 @@ fn an_error_ends_with_its_location() {
 
 #[test]
 fn released_editions_keep_their_options_and_rows() {
-    let printed = output("switchyard lab traces/labs/key-rotation.2.json --press 'Alert on: Test job' --press 'Then: Send key'");
+    let printed = output(
+        "switchyard lab traces/labs/key-rotation.2.json --press 'Alert on: Test job' --press 'Then: Send key'",
+    );
     assert!(printed.contains("The test job caught it"), "{printed}");
     let printed = output("switchyard lab traces/labs/priorities.2.json");
     assert!(printed.contains("Large job's priority"), "{printed}");

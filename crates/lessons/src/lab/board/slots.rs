@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use switchyard_fabric::{Hardware, MigProfile};
+use switchyard_format::listed_up_to;
 
 use super::{Choice, NO_SUCH_MOVE};
 
@@ -47,7 +48,10 @@ impl Slots {
         let mut span = self.span(choice);
         if !profile.starts().contains(&span.start) {
             let starts: Vec<String> = profile.starts().iter().map(ToString::to_string).collect();
-            return Some(format!("A {profile} can only start at slot {}.", starts.join(" or ")));
+            return Some(format!(
+                "A {profile} can only start at slot {}.",
+                listed_up_to(SLOTS as usize, starts, "or")
+            ));
         }
         let busy = span.find(|slot| choices.iter().any(|earlier| self.span(*earlier).contains(slot)))?;
         Some(format!("Slot {busy} is in use."))

@@ -92,7 +92,7 @@ impl FairShare {
         (self.their_usage() * self.shares).saturating_sub(EXTRA_NODES * self.extra) / self.nodes
     }
 
-    /// The most is the slider's last position before the tie, and a typed answer can be a little more.
+    /// This is relative to the slider's last winning position, so that stored answers keep their grades.
     fn percent_of_most(&self, length: u32) -> u32 {
         (100 * length / self.solution()[0]).min(100)
     }
@@ -191,7 +191,7 @@ impl Problem for FairShare {
             nodes,
             vec![night, usage],
             ["Your next job waited", "min"],
-            &["Go first at 09:00", "Use at least 90% of what you could"],
+            &["Go first at 09:00", "Use nearly all that you could"],
         )
     }
 
@@ -235,7 +235,7 @@ impl Problem for FairShare {
         picture.strips[1].span = self.usage(length).max(self.their_usage());
         let (is_first, percent) = (next_jobs[1].start < next_jobs[0].start, self.percent_of_most(length));
         picture.judge(0, is_first, &format!("Started at {}", clock(minutes(next_jobs[1].start))));
-        picture.judge(1, percent >= 90, &format!("You used {percent}%"));
+        picture.judge(1, percent >= 90, &format!("Your job ran {}", in_minutes(length)));
         picture.measure(is_first, &(minutes(next_jobs[1].start) - MORNING));
         let (headline, hint) = match (is_first, percent >= 90) {
             (false, _) if length == self.tie() => {

@@ -15,7 +15,10 @@ impl Exercise {
                 let handle = self.problem().handles().get(index)?;
                 let value =
                     cell.and_then(|(value, _)| value.try_into().ok()).filter(|value| handle.allows(*value));
-                (self.refused, self.skips_run) = (value.is_none().then_some(index), value.is_none());
+                // A valid value in another field doesn't make up for a refused one.
+                if value.is_none() || self.refused == Some(index) {
+                    (self.refused, self.skips_run) = (value.is_none().then_some(index), value.is_none());
+                }
                 let value = value?;
                 if self.positions[index] != value {
                     if self.held.replace(index) != Some(index) {

@@ -91,10 +91,16 @@ impl Experiment {
             None => goal.gauge(stage, facts),
         };
         let is_blank = |gauge: &Gauge| stage == Stage::Verdict && !gauge.is_goal && gauge.value.is_empty();
-        let results = goals.clone().filter(|_| stage == Stage::Verdict).map(|goal| goal.gauge(stage, facts)).collect();
+        let results =
+            goals.clone().filter(|_| stage == Stage::Verdict).map(|goal| goal.gauge(stage, facts)).collect();
         let gauges = goals.map(gauge).filter(|gauge| !is_blank(gauge)).collect();
-        view.experiment =
-            Some(ExperimentView { stage, is_hands_on: player.step().is_free(), gauges, results, at: world.now() });
+        view.experiment = Some(ExperimentView {
+            stage,
+            is_hands_on: player.step().is_free(),
+            gauges,
+            results,
+            at: world.now(),
+        });
         match stage {
             Stage::Setup => {
                 let phrase = if self.settings.is_empty() { Phrase::StartClock } else { Phrase::RunIt };
