@@ -165,7 +165,7 @@ impl Problem for Leases {
                 restart_by - clock_error
             ),
             Situation::EarliestRestart | Situation::Drift(_) => format!(
-                "A deadline of {stop} s outlasts the glitch. The node can miss it by {clock_error} s, so that deadline needs a restart just after {} s.",
+                "For example, a deadline of {stop} s outlasts the glitch. The node can miss it by {clock_error} s, so that deadline needs a restart just after {} s.",
                 stop + clock_error
             ),
         }
@@ -198,9 +198,9 @@ impl Problem for Leases {
         ];
         let [survival, deadline] = match self.situation {
             Situation::BothGiven => ["Survive the glitch", &in_time],
-            Situation::LongestLease => ["Longest safe lease", &in_time],
+            Situation::LongestLease => ["Near the longest lease", &in_time],
             Situation::EarliestRestart | Situation::Drift(_) => {
-                ["Survive the glitch", "Earliest safe restart"]
+                ["Survive the glitch", "Near the earliest restart"]
             }
         };
         let goals = [survival, "Never run twice", deadline];
