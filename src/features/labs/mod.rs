@@ -420,9 +420,8 @@ fn show(
         if view.quiz.is_some() && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| button.phrase != Some(Phrase::SkipQuestion));
         }
-        // A student could go back and copy it.
-        if view.has_unearned_solution && browser.is_assigned(&current.session.lab().text) {
-            view.hide_unearned_solution();
+        if view.has_unearned_solution {
+            view.treat_unearned_solution(browser.is_assigned(&current.session.lab().text));
         }
         // The list may only arrive after the last step has begun, when a link leads there.
         let is_finished = |view: &LabView| view.is_last && view.is_listed;

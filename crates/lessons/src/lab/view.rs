@@ -185,9 +185,13 @@ impl LabView {
             || matches!(self.diagram, Some(Diagram::Slider | Diagram::Curve))
     }
 
-    pub fn hide_unearned_solution(&mut self) {
-        if self.has_unearned_solution {
-            self.board = None;
+    /// A solution that the student didn't find is named as one. In an assignment it is hidden, because they could go back and
+    /// copy it.
+    pub fn treat_unearned_solution(&mut self, is_assigned: bool) {
+        match (self.has_unearned_solution, is_assigned) {
+            (true, true) => self.board = None,
+            (true, false) => self.text += " This is its solution.",
+            (false, _) => {}
         }
     }
 

@@ -307,13 +307,15 @@ fn a_handout_ends_on_its_solution_unless_that_would_give_away_a_point() {
     let board = skipped.board.clone().unwrap();
     assert!(!board.is_open && !board.keeps_scene());
     assert!(matches!(board.content, BoardContent::Sheet(sheet) if sheet.wait(1).unwrap().to_string() == "8"));
-    skipped.hide_unearned_solution();
+    skipped.treat_unearned_solution(false);
+    assert!(skipped.text.ends_with("This is its solution."));
+    skipped.treat_unearned_solution(true);
     assert_eq!(skipped.board, None);
 
     let mut page = Page::of(lab);
     page.send(&place_piece(0, 1)).send(&place_piece(1, 801)).press("Check my answer").press("Next");
     let mut solved = page.view();
-    solved.hide_unearned_solution();
+    solved.treat_unearned_solution(true);
     assert!(solved.board.is_some());
 }
 
