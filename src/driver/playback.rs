@@ -126,7 +126,15 @@ impl Playback {
         let horizon = SimDuration::from_micros((fastest * secs * 1e6) as u64);
         let lifetime = lifetime.filter(|_| self.speed <= FASTEST_NARRATED);
         let lasts = lifetime.and_then(|lifetime| lifetime.measure(world, scenario, horizon));
-        self.reading = lasts.map(|time| (time.as_secs_f64() / secs, secs));
+        // The wait for a lease is already timed for its caption, apart from the second that it takes to notice one.
+        let is_timed = |lasts: f64| {
+            self.paced_wait.as_ref().is_some_and(|(wait, speed)| {
+                let left = wait.end.since(world.now()).as_secs_f64();
+                lasts >= 0.75 * left && left / speed >= secs - 1.0
+            })
+        };
+        let lasts = lasts.map(SimDuration::as_secs_f64).filter(|lasts| !is_timed(*lasts));
+        self.reading = lasts.map(|lasts| (lasts / secs, secs));
     }
 
     /// Plays in real time for a while, so that a gap doesn't close while the visitor thinks about it.
