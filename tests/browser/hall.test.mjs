@@ -30,7 +30,7 @@ test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and o
   const visited = await visitReady(t);
   await visited.act({ show_page: 'scenes' });
   await visited.press("Llama 3's 16,384 GPUs");
-  await visited.untilCaption(/every 3 hours\. One failed node stops the whole run/);
+  await visited.untilCaption(/every 3 hours\. When 14,336 GPUs work in lockstep/);
   await visited.runTo(1200);
   await visited.settle();
   await visited.untilNote(/^One training run/);

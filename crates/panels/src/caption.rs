@@ -51,12 +51,12 @@ fn offers_zoom_out(view: &PageView) -> bool {
         && (view.location.open_node().is_some() || is_close_up && view.lab.is_none())
 }
 
-/// The note belongs to the scene's story, so it makes way for a lab, a selection or a reply.
+/// The note belongs to the scene's story, so it waits until that has begun, and makes way for a lab, a selection or a reply.
 fn has_about(view: &PageView, caption: &Caption) -> bool {
     !view.scene.about.is_empty()
         && view.options.controls != Controls::None
         && view.lab.is_none()
-        && !caption.topic.is_requested()
+        && caption.topic.follows_run()
 }
 
 fn about_button(ctx: &Context, about: &str, band: Rect) -> Element {

@@ -86,17 +86,13 @@ fn add_column(cells: &mut Cells<'_>, view: &PageView, lead: &Lead) {
     if let Some(pair) = &lead.pair {
         return add_pair_column(cells, &view.legend, (lead, pair), rest, is_large);
     }
+    let mut metric_rows = None;
     if view.scene.name.is_none() && is_large {
         cells.add(take_bottom(&mut rest, KEY_HEIGHT), scene_key(colors, &view.legend, true));
         let height = (rest.height() - LEAD_HEIGHT - LAB_HEIGHT).min(280.0);
         add_charts(cells, &view.metrics, take_bottom(&mut rest, height).shrink2(vec2(0.0, 4.0)));
     } else {
-        let height = if is_large { 28.0 } else { 22.0 };
-        let mut rows = take_bottom(&mut rest, 2.0 * height + 8.0);
-        ui.painter().hline(rows.x_range(), take_top(&mut rows, 6.0).top(), Stroke::new(1.0, colors.line));
-        for metric in [&view.metrics.pending, &view.metrics.utilization] {
-            add_metric_row(cells, metric, take_top(&mut rows, height));
-        }
+        metric_rows = Some(take_bottom(&mut rest, if is_large { 64.0 } else { 52.0 }));
     }
     let (size, gap) = match is_large {
         true => (if lead.second.is_some() { 32.0 } else { 42.0 }, 10.0),
@@ -104,6 +100,22 @@ fn add_column(cells: &mut Cells<'_>, view: &PageView, lead: &Lead) {
     };
     for number in [&lead.number].into_iter().chain(&lead.second) {
         rest.min.y = add_cost(cells, number, rest, size) + gap;
+    }
+    match metric_rows {
+        // In a very low column, the footnote matters more than the usual metrics.
+        Some(rows)
+            if !lead.footnote.is_empty() && footnote_height(ui.ctx(), lead, rest.width()) > rest.height() =>
+        {
+            rest.max.y = rows.bottom();
+        }
+        Some(mut rows) => {
+            let height = (rows.height() - 8.0) / 2.0;
+            ui.painter().hline(rows.x_range(), take_top(&mut rows, 6.0).top(), Stroke::new(1.0, colors.line));
+            for metric in [&view.metrics.pending, &view.metrics.utilization] {
+                add_metric_row(cells, metric, take_top(&mut rows, height));
+            }
+        }
+        None => {}
     }
     if let Some(table) = &view.scene.table {
         if is_large {
