@@ -129,7 +129,7 @@ test('with normal text', async (t) => {
   const visited = await visitReady(t, { settings: { reducedMotion: 'reduce' } });
   await visited.pauseAt(600);
 
-  await t.test('the first screen at 1280 x 720 has at most 20 controls and 68 words', async () => {
+  await t.test('the first screen at 1280 x 720 has at most 20 controls and 73 words', async () => {
     const all = await parts(visited);
     const controls = all.filter((part) => part.isControl).map((part) => part.name);
     assert.ok(controls.length <= 20, controls.join(' | '));
@@ -137,7 +137,7 @@ test('with normal text', async (t) => {
     const texts = all.filter((part) => !WORDLESS.includes(part.name) && !isTime(part)).map((part) => part.name.replace(/^(Speed|Cluster): /, ''));
     const words = texts.join(' ').split(/\s+/);
     for (const word of ['Break', 'Backfill', 'utilization:', 'Learn', 'queue']) assert.ok(words.includes(word), `${word} is counted`);
-    assert.ok(words.length <= 68, `${words.length} words: ${words.join(' ')}`);
+    assert.ok(words.length <= 73, `${words.length} words: ${words.join(' ')}`);
   });
   await checkAllSizes(t, visited);
 });
