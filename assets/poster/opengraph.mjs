@@ -1,4 +1,5 @@
 // Draws the picture of link previews from the poster: `node assets/poster/opengraph.mjs` rewrites opengraph.png. Needs Chromium.
+// Compress the result with zopflipng, because it counts toward the size limit of the minimal folder.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { PNG } from 'pngjs';
