@@ -33,9 +33,6 @@ pub(super) const CLAIMS: &[Claim] = &[
         |o, w| matches!(reason(o), Some(Reason::WouldDelayReservation { head, .. }) if *head == job(o, w[0]).spec.id),
     ),
     ("job *", |o, w| o.world.plan().unwrap().head_reservation().unwrap().job == job(o, w[0]).spec.id),
-    ("there be room here", |o, _| {
-        o.world.busy_units() < o.world.units() || o.world.policy().discipline.queue_kind().is_some()
-    }),
     ("your limit * * min", |o, w| yours(o).spec.limit == SimDuration::from_secs(60 * count(w[1]) as u64)),
     ("your job be running", |o, _| {
         yours(o).state == JobState::Running && o.missing(yours(o)).len() % yours(o).placement.0.len() == 0

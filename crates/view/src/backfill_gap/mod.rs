@@ -132,8 +132,14 @@ impl Gap {
         // Following one pass is enough to show the idea, and keeps the caption from moving on to each later job.
         let (attempts, is_followed) = (world.attempts(), world.now().since(since) < FOLLOWED);
         let recent = if is_followed { attempts.since(since) } else { Vec::new() };
-        let mut started = recent.into_iter().filter_map(|place| attempts.get(place));
-        let first = started.find(|one| one.from >= since && world.passed(one.job, one.number).is_some());
+        let started = recent.into_iter().filter_map(|place| attempts.get(place));
+        let mut skipped =
+            started.filter(|one| one.from >= since && world.passed(one.job, one.number).is_some());
+        // Once a job of that pass has ended, the caption would move on to the next one.
+        let first = skipped.next().filter(|first| {
+            first.until.is_none()
+                && skipped.all(|one| one.from >= first.from + REACTION || one.until.is_none())
+        });
         let filler = running_jobs(world)
             .filter(|job| {
                 first.is_some_and(|first| (since..first.from + REACTION).contains(&job.started_at))

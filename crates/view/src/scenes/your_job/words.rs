@@ -145,7 +145,6 @@ fn focus(status: &Status<'_>, advice: Option<&Advice>) -> Focus {
     }
     let mut notes = vec![Note::at(Thing::Job(job), Tone::Plain, "Your job")];
     let room = advice.map_or(&[][..], |advice| &advice.nodes);
-    notes.extend(Note::on_nodes(world, room.iter().copied(), "There is room here"));
     notes.extend(status.gap.map(|gap| {
         Note::at(Thing::Job(gap.reserved_for), Tone::Plain, world.names().job_title(gap.reserved_for))
     }));
