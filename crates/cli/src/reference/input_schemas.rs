@@ -20,7 +20,7 @@ pub(super) fn scenario() -> Value {
 }
 
 pub(super) fn lab() -> Value {
-    let about = "An interactive lesson made of a scenario and a list of steps. See teach/labs.md.";
+    let about = "An interactive lesson made of a scenario and a list of steps. See reference/labs.md.";
     let (mut lab, shared) = (generate::<Lab>("Switchyard lab", about), &scenario()["definitions"]);
     let definitions = lab.get_mut("definitions").unwrap().as_object_mut().unwrap();
     definitions.retain(|name, _| name != "scenario" && shared.get(name).is_none());

@@ -40,7 +40,7 @@ fn lab_keys() {
         ("tuning", "/definitions/tuning"),
         ("challenge", "/definitions/challenge"),
     ];
-    assert_tables("teach/labs.md", &input_schemas::lab(), &tables);
+    assert_tables("reference/labs.md", &input_schemas::lab(), &tables);
 }
 
 #[test]

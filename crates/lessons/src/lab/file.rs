@@ -1,4 +1,4 @@
-//! A lab file: its shape, and what is checked as it is read. `docs/teach/labs.md` explains each key.
+//! A lab file: its shape, and what is checked as it is read. `docs/reference/labs.md` explains each key.
 
 use serde::Deserialize;
 use switchyard_actions::intent::Intent;
@@ -61,11 +61,11 @@ pub struct Lab {
     /// A list of what to leave out of the scene: `replicas`, `queue` or both.
     #[serde(default)]
     pub(super) hide: Vec<ScenePart>,
-    /// The [diagram](teach/labs.md#diagrams) of every step that has none.
+    /// The [diagram](reference/labs.md#diagrams) of every step that has none.
     ///
     /// It is moved into those steps once the file is read.
     diagram: Option<Diagram>,
-    /// The runs behind a [slider](teach/labs.md#sliders) or a bar chart.
+    /// The runs behind a [slider](reference/labs.md#sliders) or a bar chart.
     pub(super) sweep: Option<Sweep>,
     /// The language of its text, as a tag such as `de` or `zh-Hans`. Screen readers and translators use it.
     pub language: Option<super::Language>,
@@ -76,10 +76,10 @@ pub struct Lab {
     /// accounts. It starts at time 0.
     #[serde(default)]
     jobs: Vec<String>,
-    /// The [steps](teach/labs.md#steps), from first to last.
+    /// The [steps](reference/labs.md#steps), from first to last.
     #[cfg_attr(feature = "schemars", schemars(length(min = 1)))]
     pub(super) steps: Vec<Step>,
-    /// [Results](teach/labs.md#measured-results) shown with the last of `steps`.
+    /// [Results](reference/labs.md#measured-results) shown with the last of `steps`.
     pub measured: Option<Measured>,
     /// A closing question that applies the idea to a new case, with `text` and two or more `answers`. Exactly one of
     /// them is correct. It adds two steps, with the ids `question` and `answer`, in which the answers cover the scene.
@@ -107,7 +107,7 @@ impl PartialEq for Lab {
 pub(super) struct Step {
     /// The name by which other steps and links refer to it.
     pub id: String,
-    /// The caption, which can include [metrics](teach/labs.md#metrics) in braces.
+    /// The caption, which can include [metrics](reference/labs.md#metrics) in braces.
     pub text: Text,
     /// Restarts the scenario without the visitor's actions, and advances to this time.
     #[serde(default, with = "scenario_syntax::perhaps_moment")]
@@ -115,7 +115,7 @@ pub(super) struct Step {
     pub start_at: Option<SimTime>,
     /// Returns to where the step with this id last began, in place of `start_at`.
     pub resume: Option<String>,
-    /// Runs [intents](teach/labs.md#intents).
+    /// Runs [intents](reference/labs.md#intents).
     #[serde(default, rename = "do")]
     #[cfg_attr(feature = "schemars", schemars(with = "Vec<super::intents::LabIntent>"))]
     pub intents: Vec<Intent>,
@@ -123,22 +123,22 @@ pub(super) struct Step {
     #[serde(default, with = "scenario_syntax::duration")]
     #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub advance: SimDuration,
-    /// A [board](teach/labs.md#boards) to play on.
+    /// A [board](reference/labs.md#boards) to play on.
     board: Option<BoardSpec>,
-    /// An [exercise](teach/labs.md#exercises) on a timeline.
+    /// An [exercise](reference/labs.md#exercises) on a timeline.
     exercise: Option<ExerciseSpec>,
-    /// A [goal to meet in the scene](teach/labs.md#experiments) during this step's `run`.
+    /// A [goal to meet in the scene](reference/labs.md#experiments) during this step's `run`.
     pub experiment: Option<Experiment>,
     /// Two names, to show the run without any actions and this run side by side.
     pub sides: Option<(String, String)>,
-    /// `true` carries out the choices on the latest [board](teach/labs.md#boards).
+    /// `true` carries out the choices on the latest [board](reference/labs.md#boards).
     #[serde(default)]
     apply_board: bool,
     /// Shows the latest board again.
     show_board: Option<Shown>,
     /// `true` or `false` colors the headline as a success or a failure.
     pub goal_met: Option<bool>,
-    /// Stops with an error unless this [condition](teach/labs.md#conditions) holds.
+    /// Stops with an error unless this [condition](reference/labs.md#conditions) holds.
     pub assert: Option<Condition>,
     /// Pairs of object and label. An object is `{"job": 3}`, `"accounting"`, `"storage"`, `"signal"` (the scheduler),
     /// or, numbered from 0, `{"node": 0}`, `{"slot": [0, 7]}` (a GPU), `{"rack": 0}`, `{"leaf": 0}`, `{"spine": 0}` or
@@ -147,7 +147,7 @@ pub(super) struct Step {
     /// parts must exist.
     #[serde(default)]
     pub point: Vec<(Thing, Text)>,
-    /// A [drawing](teach/labs.md#diagrams) that takes the scene's place.
+    /// A [drawing](reference/labs.md#diagrams) that takes the scene's place.
     pub diagram: Option<Diagram>,
     /// Strings. Lines of terminal output that contain one of them are highlighted.
     #[serde(default)]
@@ -178,9 +178,9 @@ pub(super) struct Step {
     /// Pairs of text and condition, checked off while true.
     #[serde(default)]
     pub goals: Vec<(Text, Condition)>,
-    /// A [tuning challenge](teach/labs.md#tuning).
+    /// A [tuning challenge](reference/labs.md#tuning).
     tuning: Option<Tuning>,
-    /// The script editor, with a [goal for the visitor's scheduler](teach/labs.md#scheduler-challenges).
+    /// The script editor, with a [goal for the visitor's scheduler](reference/labs.md#scheduler-challenges).
     challenge: Option<Challenge>,
     /// Pairs of condition and step id. The first condition that holds selects the next step.
     #[serde(default)]
@@ -204,7 +204,7 @@ pub(super) struct Run {
     #[serde(rename = "for", with = "scenario_syntax::duration")]
     #[cfg_attr(feature = "schemars", schemars(with = "switchyard_sim::schema::Time"))]
     pub lasts: SimDuration,
-    /// A [condition](teach/labs.md#conditions) that ends the step sooner.
+    /// A [condition](reference/labs.md#conditions) that ends the step sooner.
     pub until: Option<Condition>,
     /// Pairs of condition and text. The clock stops when each first holds, in order, and the caption shows its text
     /// until the next one.
@@ -224,7 +224,7 @@ pub(super) struct Run {
 pub(super) struct Button {
     /// The label.
     pub text: Text,
-    /// The [intents](teach/labs.md#intents) to run.
+    /// The [intents](reference/labs.md#intents) to run.
     #[serde(default, rename = "do")]
     #[cfg_attr(feature = "schemars", schemars(with = "Vec<super::intents::LabIntent>"))]
     pub intents: Vec<Intent>,

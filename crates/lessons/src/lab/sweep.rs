@@ -49,8 +49,8 @@ pub(super) struct Sweep {
     /// What follows each result, such as `%`.
     #[serde(default)]
     unit: String,
-    /// 1 to 3 pairs of label and [metric](teach/labs.md#metrics), read at the end of each run. The metrics must have
-    /// the same unit. A metric of an account has that account's color.
+    /// 1 to 3 pairs of label and [metric](reference/labs.md#metrics), read at the end of each run. The metrics must
+    /// have the same unit. A metric of an account has that account's color.
     #[cfg_attr(feature = "schemars", schemars(length(max = 3)))]
     series: Vec<(String, Variable)>,
     /// The words for a metric without a value, which is drawn as a cross.

@@ -210,7 +210,7 @@ fn documented_lab() -> String {
 
 #[test]
 fn the_documentation_lists_every_variable() {
-    let docs = text_of("docs/teach/labs.md");
+    let docs = text_of("docs/reference/labs.md");
     for name in Variable::names() {
         assert!(docs.contains(&format!("`{name}`")) || docs.contains(&format!("`{name} ")), "{name}");
     }

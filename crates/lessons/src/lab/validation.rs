@@ -28,7 +28,7 @@ impl Lab {
         let problem = if self.index_of(&step.id) != Some(index) {
             "another step has the same id; step ids must be unique"
         } else if !step.all_intents().all(is_allowed) {
-            "\"do\" contains an intent that a lab can't send; see docs/teach/labs.md for the allowed intents"
+            "\"do\" contains an intent that a lab can't send; see docs/reference/labs.md for the allowed intents"
         } else if targets.any(|id| self.is_within_experiment(id)) {
             "a step can't lead to the middle of an experiment; name the step that has the \"experiment\""
         } else if step.answers.iter().any(|answer| answer.reply.is_none() && answer.then.is_none()) {

@@ -165,7 +165,7 @@ fn the_references_name_every_key_and_word() {
         "topology_unit",
     ];
     for (file, page) in
-        [("scenario.schema.json", "docs/reference/scenario.md"), ("lab.schema.json", "docs/teach/labs.md")]
+        [("scenario.schema.json", "docs/reference/scenario.md"), ("lab.schema.json", "docs/reference/labs.md")]
     {
         let (root, text) = (schema(file), text_of(page));
         let parts = root["definitions"].as_object().unwrap().iter();

@@ -4,7 +4,7 @@ use super::*;
 
 /// The manual's sweep, in the manual's lab.
 fn with_sweep() -> String {
-    let manual = text_of("docs/teach/labs.md");
+    let manual = text_of("docs/reference/labs.md");
     let sweep = manual.split("```json\n").find(|block| block.starts_with("\"sweep\"")).unwrap();
     let sweep = sweep.split("```").next().unwrap();
     let lab = documented_lab().replace("\"steps\":", &format!("{sweep}, \"steps\":"));
