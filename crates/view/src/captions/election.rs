@@ -97,9 +97,11 @@ pub(super) fn elected(world: &World, now: &Situation, leader: ReplicaId) -> Capt
             format!("Every decision needs {needed} of {voters} replicas, so only one side can start jobs."),
         )
     };
-    let body = recovery::longer_wait(world, now).unwrap_or(body);
+    let longer_wait = recovery::longer_wait(world, now);
+    // The caveat follows the sentence about the pause, and makes no sense after any other.
+    let caveat = if apart.is_empty() && longer_wait.is_none() { pause_caveat(world) } else { "" };
+    let body = longer_wait.unwrap_or(body);
     let notes = apart.is_empty().then(|| Note::at(Thing::Replica(leader), Tone::Good, "New leader"));
-    let caveat = if apart.is_empty() { pause_caveat(world) } else { "" };
     Caption { caveat, ..Caption::new(Topic::Elected, title, body) }
         .pointing(result(world, Vec::from_iter(notes)))
         .costing(Some(cost))

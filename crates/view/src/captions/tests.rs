@@ -200,6 +200,19 @@ fn an_election_counts_the_votes_and_says_what_real_slurm_does() {
 }
 
 #[test]
+fn a_sentence_about_a_longer_wait_gets_no_caveat_about_the_pause() {
+    let mut world = RunSource::yard(None, FIRST_SEED).world().unwrap();
+    world.run_until(FIRST_MOMENT, u64::MAX);
+    press(&mut world, &Intent::KillNode);
+    pass(&mut world, 10);
+    press(&mut world, &Intent::KillLeader);
+    pass(&mut world, 20);
+    let won = told(&world);
+    assert_eq!((won.topic, won.caveat), (Topic::Elected, ""));
+    assert!(won.body.contains("stays stuck"), "{}", won.body);
+}
+
+#[test]
 fn each_press_of_partition_puts_up_one_wall_and_teaches_the_next_idea() {
     let mut world = RunSource::yard(None, FIRST_SEED).world().unwrap();
     world.run_until(FIRST_MOMENT, u64::MAX);
