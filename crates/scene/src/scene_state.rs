@@ -48,8 +48,6 @@ pub struct SceneState {
     pub chain: Chain,
     /// How far the chain still has to slide in, from 1 to 0.
     pub chain_slide: f32,
-    /// Highest log index that a majority has written, as far as any replica that is up knows.
-    pub committed: u64,
     /// Whether the blocks are GPUs rather than CPUs.
     pub has_gpus: bool,
     /// Set if every node has GPUs, and the same number of them.

@@ -135,7 +135,6 @@ impl SceneBuilder {
             services,
             chain: Default::default(),
             chain_slide: 0.0,
-            committed: world.highest_applied(),
             has_gpus: world.fleet().has_gpus(),
             gpus_per_node: gpus_per_node(world),
             is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
