@@ -3,6 +3,7 @@
 use egui::{Align, Context, FontId, Frame, LayerId, Rangef, Rect, Stroke, pos2, vec2};
 use switchyard_actions::scenes::side_by_side::{LEFT, Pair};
 use switchyard_actions::words::grouped;
+use switchyard_view::layout::labels::NEXT_IN_LINE;
 use switchyard_view::scenes::side_by_side::{SideOption, SidesView};
 use switchyard_view::staging::Pane;
 
@@ -185,7 +186,7 @@ impl SidesUi<'_> {
                     ui.painter().vline(at, top..=top + 7.0, Stroke::new(1.2, UiColors::of(ui).line_strong));
                     rect.max.x = rect.right().min(at + 38.0);
                     let name = take_right(&mut rect, 76.0).with_min_y(rect.top() + baseline_shift(rect));
-                    cells.note(name, Align::Center, "Scheduler");
+                    cells.note(name, Align::Center, NEXT_IN_LINE);
                     rect.max.x -= 16.0;
                 }
                 if let Some(Rangef { min, max }) = queue.jobs {

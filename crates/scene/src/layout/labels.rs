@@ -20,6 +20,8 @@ use super::services::service_bounds;
 use crate::scene_state::{Health, Node, Rack, SceneState, Service, ServiceKind, ServiceState};
 use crate::words::score_text;
 
+/// The label of the signal at the front of the queue.
+pub const NEXT_IN_LINE: &str = "Next in line";
 /// Where the labels of the queue are, relative to the lane.
 const BEFORE_LANE: Vec3 = vec3(0.0, -0.13, lane::DEPTH / 2.0 + 0.05);
 
@@ -214,7 +216,7 @@ pub fn overview_labels(scene: &SceneState) -> Vec<Label> {
         out.extend((!plan.is_tiered()).then(|| {
             Label::new(
                 lane.signal().pose.world(BEFORE_LANE - Vec3::Y * 0.6 * clearance(scene)),
-                "Next in line",
+                NEXT_IN_LINE,
                 LabelKind::Part,
             )
         }));
