@@ -90,3 +90,5 @@ sessions!(results_913973ea formats_913973ea classroom);
 sessions!(results_e6a25588 formats_e6a25588 classroom_e6a25588);
 // Recorded from commit b4471711.
 sessions!(results_b4471711 failover_b4471711 classroom_b4471711);
+// Recorded from 0.7.0.
+sessions!(results_0_7 classroom_0_7);

@@ -63,4 +63,5 @@ mod raft;
 mod scheduler;
 mod sim;
 mod v0_2;
+mod v0_7;
 mod workload;
