@@ -96,7 +96,7 @@ const PICTURES = {
     await openLink(visited, 'v=1&scene=inference&paused=1');
     await visited.untilText(/Scaling up \d/);
     await visited.runTo(29_400);
-    await visited.untilCaption(/^Inference needs/);
+    await visited.untilCaption(/^Demand rose/);
   },
   'incident.webp': async (visited) => {
     await openLink(visited, 'v=1&incident=3130&paused=1');
@@ -149,7 +149,7 @@ async function picture(browser, address, name) {
 }
 
 /** The cards of the Scenes page: the window's height, and the width, height, left and top of the part that the card shows. */
-const CARDS = { cluster: { height: 720, crop: '960:436:10:92' }, llama3: { height: 780, crop: '1012:460:0:84' } };
+const CARDS = { cluster: { height: 720, crop: '976:443:6:85' }, llama3: { height: 780, crop: '1012:460:0:84' } };
 
 /**
  * @param {import('playwright-core').Browser} browser
