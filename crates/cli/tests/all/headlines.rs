@@ -117,6 +117,7 @@ fn a_scheduler_that_drops_jobs_never_wins() {
 fn a_difference_within_the_noise_has_no_winner() {
     let text = headline("compare --generate yard:100:0 --seeds 0..5 --policies easy,conservative", &[]);
     assert!(text.starts_with("There is no clear difference in waits: "), "{text}");
+    assert!(text.ends_with("which could be due to chance."), "{text}");
 }
 
 #[test]
