@@ -8,7 +8,7 @@ use crate::sheet::heading::{is_among, key};
 pub(crate) type Foreign = (&'static str, &'static str);
 
 const SAVE: &str = "save the sheet with the jobs as CSV";
-const UNPACK: &str = "extract it and use the file that contains the jobs";
+const UNPACK: &str = "extract it and use what it contains";
 const ORIGINAL: &str = "provide the jobs as text, either a CSV table or the output of sacct --parsable2";
 const SACCT: &str = "export the jobs with sacct --allusers --parsable2 --format=ALL";
 const TABLE: &str = "convert it to CSV with the columns submit, runtime (or start and end) and procs";
