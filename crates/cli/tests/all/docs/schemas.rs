@@ -164,9 +164,10 @@ fn the_references_name_every_key_and_word() {
         "fault_kind",
         "topology_unit",
     ];
-    for (file, page) in
-        [("scenario.schema.json", "docs/reference/scenario.md"), ("lab.schema.json", "docs/reference/labs.md")]
-    {
+    for (file, page) in [
+        ("scenario.schema.json", "docs/reference/scenario.md"),
+        ("lab.schema.json", "docs/reference/labs.md"),
+    ] {
         let (root, text) = (schema(file), text_of(page));
         let parts = root["definitions"].as_object().unwrap().iter();
         let parts = parts.filter(|(name, _)| !elsewhere.contains(&name.as_str())).map(|(_, part)| part);
