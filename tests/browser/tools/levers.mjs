@@ -19,7 +19,7 @@ async function measure() {
   for (const intent of ['play', { edit_setting: { key: 'strip', value: 'levers' } }]) window.wasmBindings.switchyard_act(JSON.stringify(intent));
   while (performance.now() - began < 120_000) {
     await new Promise(requestAnimationFrame);
-    if (/matters? most\./.test(document.querySelector('.title h2')?.textContent ?? '')) return performance.now() - began;
+    if (/had the largest effect/.test(document.querySelector('.title h2')?.textContent ?? '')) return performance.now() - began;
   }
   throw new Error('the levers were never ranked');
 }
