@@ -38,7 +38,7 @@ Options:
   --crates      Break the size down by crate
   --skip-short  With --gate, leave out the tests that a plain `test` runs
 
-On two cores, the first build takes about 12 minutes. Set CARGO_TARGET_DIR to choose where build artifacts are kept.";
+The first build takes several minutes. Set CARGO_TARGET_DIR to choose where build artifacts are kept.";
 
 /// The default port for serving the site.
 const PORT: u16 = 8080;
