@@ -17,6 +17,7 @@ import { assertNoErrors, Visit } from '../harness/visit.mjs';
  * @property {number} hours how far the run gets in an hour at the scene's speed, or about when it ends
  * @property {Intent[]} actions repeated as often as needed
  * @property {Intent} [slider]
+ * @property {boolean} [isSnapshot]
  */
 
 const WAIT_MS = 900_000;
@@ -37,7 +38,7 @@ const CASES = {
   compare: { name: 'Side by side', hours: 12, actions: FAULTS, slider: setting('load', '110') },
   nvl72: { name: 'NVL72 racks', hours: 12, actions: FAULTS, slider: setting('job_racks', '2') },
   operations: { name: 'What really breaks', hours: 16, actions: [fault('storage_stall'), 'repair_all', fault('stale_keys'), 'undo'] },
-  forecast: { name: 'When will my job start?', hours: 24, actions: FAULTS },
+  forecast: { name: 'When will my job start?', hours: 24, actions: FAULTS, isSnapshot: true },
   scheduler: { name: 'Write a scheduler', hours: 55, actions: [{ script: { run: 'fn priority(job) { -job.limit_minutes }' } }, ...FAULTS] },
   jobs: { name: 'Jobs by hand', hours: 2, actions: [{ job_table: 'add' }, { job_table: { remove: 0 } }] },
   raft: { name: 'Raft by hand', hours: 0, actions: [{ raft: 'next' }] },
@@ -117,10 +118,15 @@ async function play(visit, actions, count, end) {
   return Math.max(workers, await workerMegabytes(visit.page));
 }
 
-/** The golden ratio spreads the targets over the run without lining them up with its copies. @param {Visit} visit @param {number} end */
-async function seekAround(visit, end) {
+/**
+ * The golden ratio spreads the targets over the run without lining them up with its copies.
+ * @param {Visit} visit
+ * @param {number} start
+ * @param {number} end
+ */
+async function seekAround(visit, start, end) {
   for (let seek = 1; seek <= SEEKS; seek += 1) {
-    const secs = Math.round(end * ((seek * 0.618034) % 1));
+    const secs = Math.round(start + (end - start) * ((seek * 0.618034) % 1));
     await act(visit, { seek: { secs } });
     await visit.until(`second ${secs}`, (state) => state.now_micros === secs * 1e6, WAIT_MS);
   }
@@ -134,11 +140,14 @@ const [site, browser] = await Promise.all([serveSite(), launch()]);
 try {
   console.log('| Scene | Simulated hours | Page, MB | Workers, MB | Slowest seek, ms | Slider, ms |\n|---|--:|--:|--:|--:|--:|');
   for (const key of positionals.length > 0 ? positionals : Object.keys(CASES)) {
-    const { name, actions, slider } = CASES[key];
+    const { name, actions, slider, isSnapshot } = CASES[key];
     const hours = CASES[key].hours && Number(values.hours ?? CASES[key].hours);
     const visit = await open(browser, site.address + (key === 'default' ? '' : `#v=1&scene=${key}`));
-    const workers = await play(visit, actions, Number(values.actions ?? 50), hours * 3600);
-    const seek = hours && (await longestFrame(browser, visit, () => seekAround(visit, hours * 3600)));
+    // A snapshot's run begins at its time of day, and a seek can't go back further.
+    const start = isSnapshot ? (await visit.state()).now_micros / 1e6 : 0;
+    const end = start + hours * 3600;
+    const workers = await play(visit, actions, Number(values.actions ?? 50), end);
+    const seek = hours && (await longestFrame(browser, visit, () => seekAround(visit, start, end)));
     const move = slider && (await longestFrame(browser, visit, () => act(visit, slider, 40)));
     const cells = [hours, await visit.page.evaluate(megabytes), workers, seek, move];
     assertNoErrors(visit);
