@@ -118,7 +118,7 @@ test('a scheduler sees the IDs of the input table', BUILT, async () => {
   assert.deepEqual(jobs.map((job) => job.start_s), [0, 17, 8, 21, 26]);
 });
 
-// The test below, and calls 4 to 7 in library.json, are from commit b4471711. The first three are from 0.7.0.
+// The test below, and the first four calls in library.json, are from commit b4471711.
 
 test('a scheduler survives its leader', BUILT, async () => {
   const api = await library();

@@ -143,8 +143,7 @@ def test_a_scheduler_sees_the_ids_of_the_input_table() -> None:
     assert result.jobs["start_s"] == [0, 17, 8, 21, 26]
 
 
-# The test below, and calls 4 to 7 in library.json, are from commit b4471711.
-# The first three are from 0.7.0.
+# The test below, and the first four calls in library.json, are from commit b4471711.
 
 
 def test_a_scheduler_survives_its_leader() -> None:
