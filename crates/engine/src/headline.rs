@@ -255,13 +255,7 @@ impl Comparison<'_> {
 fn unclear(noun: &str, [other, name]: [&String; 2], pair: &Pair<'_>) -> String {
     let [theirs, own] = pair.means.map(rounded);
     let (wins, runs) = (pair.paired.better, count(pair.paired.difference.n, "run"));
-    let ending = if pair.verdict == Verdict::Uneven {
-        ", but by very uneven amounts"
-    } else if pair.paired.interval.is_some_and(|interval| interval.excludes(0.0)) {
-        ", but by too little to matter"
-    } else {
-        doubt(pair)
-    };
+    let ending = if pair.verdict == Verdict::Uneven { ", but by very uneven amounts" } else { doubt(pair) };
     format!(
         "There is no clear difference in {noun}: {own} on average under {name}, and {theirs} under {other}. \
          It was lower under {name} in {wins} of {runs}{ending}."
