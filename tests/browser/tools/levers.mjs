@@ -11,7 +11,8 @@ const CHART_TARGET_MS = 3_000;
 const FRAME_TARGET_MS = 50;
 
 /**
- * Runs in the page. It reads the headline, because publishing the state would slow the frames down.
+ * Runs in the page. It watches for a percentage on the chart's buttons, because the headline holds its question for a few seconds,
+ * and publishing the state would slow the frames down.
  * @returns {Promise<number>} the milliseconds until the levers are ranked
  */
 async function measure() {
@@ -19,7 +20,7 @@ async function measure() {
   for (const intent of ['play', { edit_setting: { key: 'strip', value: 'levers' } }]) window.wasmBindings.switchyard_act(JSON.stringify(intent));
   while (performance.now() - began < 120_000) {
     await new Promise(requestAnimationFrame);
-    if (/had the largest effect/.test(document.querySelector('.title h2')?.textContent ?? '')) return performance.now() - began;
+    if (document.querySelector('[aria-label^="Make limits exact: +"]')) return performance.now() - began;
   }
   throw new Error('the levers were never ranked');
 }
