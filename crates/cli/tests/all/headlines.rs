@@ -121,6 +121,13 @@ fn a_difference_within_the_noise_has_no_winner() {
 }
 
 #[test]
+fn a_headline_says_why_winning_every_run_is_not_enough() {
+    let text = headline("compare --generate yard:50:0 --seeds 0..6 --policies fcfs,easy", &[]);
+    assert!(text.starts_with("There is no clear difference in waits: "), "{text}");
+    assert!(text.ends_with("in 7 of 7 runs, but by very uneven amounts."), "{text}");
+}
+
+#[test]
 fn a_parameter_is_named_as_it_was_typed() {
     let text =
         headline("compare --generate yard:10:1 --seeds 0 --policy slurm --what-if bf_window=2880", &[]);
