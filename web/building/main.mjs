@@ -10,7 +10,7 @@
 
 const POLL_MS = 1000;
 const TEXT = {
-  building: ['Building Switchyard', 'On two fast cores, the first build takes about 8 minutes. This page reloads when it’s ready.'],
+  building: ['Building Switchyard', 'The first build takes several minutes. This page reloads when it’s ready.'],
   failed: ['The build failed', 'It restarts when you save a source file. Your terminal has the full output.'],
   stopped: ['The server has stopped', 'Run “cargo xtask serve” again, and this page will reconnect.'],
   ready: ['Opening Switchyard', 'The app is ready.'],
