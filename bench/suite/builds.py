@@ -1,4 +1,4 @@
-"""Times the two builds that a new user starts with, each in a fresh clone."""
+"""Times the builds that a new user starts with, each in a fresh clone."""
 
 import json
 import socket
@@ -37,9 +37,14 @@ def is_served(port: int) -> bool:
     return bool(status["state"] == "ready")
 
 
+def dist(clone: Path, variables: dict[str, str]) -> Usage:
+    return run(["cargo", "xtask", "dist"], clone, variables)
+
+
 BUILDS = [
     ("`cargo install` of the command", install),
     ("`cargo xtask serve`, until the page is served", serve),
+    ("`cargo xtask dist`, for the published site", dist),
 ]
 
 
