@@ -27,8 +27,11 @@ def processor() -> str:
     if platform.system() == "Darwin":
         name = run(["sysctl", "-n", "machdep.cpu.brand_string"]).output.strip()
         return f"{name} under macOS"
-    names = re.findall(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text())
-    return f"{names[0] if names else platform.machine()} under Linux"
+    info = dict(re.findall(r"^(.*?)\t+: (.*)", Path("/proc/cpuinfo").read_text(), re.MULTILINE))
+    name = info.get("model name", platform.machine())
+    # A virtual machine may give several generations of processor the same name.
+    family = f" (family {info['cpu family']})" if "cpu family" in info else ""
+    return f"{name}{family} under Linux"
 
 
 def parts(text: str) -> list[str]:
