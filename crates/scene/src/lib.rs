@@ -33,4 +33,5 @@ pub mod palette;
 pub mod render;
 #[cfg(feature = "plugins")]
 pub mod second_cluster;
+#[cfg(feature = "plugins")]
 pub mod shapes;

@@ -29,6 +29,9 @@ pub(super) fn rust(release: bool, results: &mut Results) {
     let mut native = clippy(&["--workspace", "--all-targets", EXTENSION]);
     results.record(lint("native code", for_check(&mut native)));
 
+    // The workspace always turns the plugins on, but `cargo test -p switchyard-cli` builds the scene without them.
+    results.record(lint("the scene without its plugins", for_check(&mut clippy(&["-pswitchyard-scene"]))));
+
     // With the site's own profile, build scripts and macros are compiled once for both.
     let profile = if release { "wasm-published" } else { "wasm-release" };
     // The other crates have no code that is only for the browser, so the first run has covered them.
