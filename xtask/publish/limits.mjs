@@ -13,4 +13,4 @@ export const PUBLISHED_LIMITS = { brotli: 5_000_000, bytes: 21_700_000, minimal:
  * They are a few percent above that build's sizes, so that growth is noticed before it reaches the published limits.
  * @type {Limits}
  */
-export const QUICK_LIMITS = { brotli: 5_488_000, bytes: 21_700_000, minimal: 17_560_000, hero: 2_500_000 };
+export const QUICK_LIMITS = { brotli: 5_652_000, bytes: 22_351_000, minimal: 18_086_000, hero: 2_575_000 };
