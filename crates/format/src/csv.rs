@@ -2,14 +2,14 @@
 
 use csv::{QuoteStyle, ReaderBuilder, WriterBuilder};
 
-/// One row without its line ending. Fields are quoted where they need it.
-pub fn line(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    write(fields, QuoteStyle::Necessary)
-}
-
-/// Like [`line()`], with every field quoted, so that a spreadsheet can't split one at a semicolon or a tab.
+/// One row without its line ending. Every field is quoted, so that a spreadsheet can't split one at a semicolon or a tab.
 pub fn quoted_line(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    write(fields, QuoteStyle::Always)
+    let mut writer = WriterBuilder::new().quote_style(QuoteStyle::Always).from_writer(Vec::new());
+    // Writing one record to a vector can't fail.
+    let _ = writer.write_record(&fields.into_iter().collect::<csv::StringRecord>());
+    let mut line = String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned();
+    line.pop();
+    line
 }
 
 /// The rows of a table whose fields are separated by commas, semicolons or tabs, whichever its first line has most of.
@@ -25,15 +25,6 @@ pub fn rows(text: &str) -> Vec<Vec<String>> {
     reader.into_records().flatten().map(|row| row.iter().map(str::to_owned).collect()).collect()
 }
 
-fn write(fields: impl IntoIterator<Item = impl AsRef<str>>, style: QuoteStyle) -> String {
-    let mut writer = WriterBuilder::new().quote_style(style).from_writer(Vec::new());
-    // Writing one record to a vector can't fail.
-    let _ = writer.write_record(&fields.into_iter().collect::<csv::StringRecord>());
-    let mut line = String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned();
-    line.pop();
-    line
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -41,7 +32,6 @@ mod tests {
     #[test]
     fn separators_and_quotes_stay_inside_their_field() {
         let fields = ["a;b", "", "c,\"d\""];
-        assert_eq!(line(fields), r#"a;b,,"c,""d""""#);
         assert_eq!(quoted_line(fields), r#""a;b","","c,""d""""#);
     }
 }

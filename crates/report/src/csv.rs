@@ -9,7 +9,14 @@ use switchyard_engine::trial::Trial;
 use switchyard_format::seconds;
 use switchyard_model::{Names, SharedSort, SimTime};
 use switchyard_scheduler::Run;
-use switchyard_workload::text_cell;
+use switchyard_workload::csv_row;
+
+const STARTS_HEADER: &str = "job_id,submit,start,end,nodes";
+
+/// Whether a file that starts with `head` came from [`starts`].
+pub fn is_starts(head: &str) -> bool {
+    matches!(head.lines().next().and_then(|header| header.strip_prefix(STARTS_HEADER)), Some("" | ",name"))
+}
 
 /// The schedule, in the order of submission.
 ///
@@ -17,28 +24,19 @@ use switchyard_workload::text_cell;
 /// `0-3 7`. A running attempt ends at [`SimTime::MAX`], which is written as an empty cell. Job names, if any,
 /// are in an extra last column.
 pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run, names: &Names) -> io::Result<()> {
-    let mut table = csv::Writer::from_writer(out);
     let has_names = names.jobs().next().is_some();
-    table.write_record(
-        ["job_id", "submit", "start", "end", "nodes"].into_iter().chain(has_names.then_some("name")),
-    )?;
+    writeln!(out, "{STARTS_HEADER}{}", if has_names { ",name" } else { "" })?;
     let mut spans: Vec<_> = run.spans.iter().collect();
     spans.shared_sort_by_key(|span| (span.submit, span.job, span.attempt));
     for span in spans {
         let [submit, start, end] =
             [span.submit, span.start, span.end].map(|at| seconds(at + origin.since(SimTime::ZERO)));
         let end = if span.end == SimTime::MAX { String::new() } else { end };
-        let name = has_names.then(|| text_cell(&names.job(span.job)).into_owned());
-        table.write_record(
-            [span.job.to_string(), submit, start, end, span.placement.to_string()].into_iter().chain(name),
-        )?;
+        let cells = [span.job.to_string(), submit, start, end, span.placement.to_string()];
+        let name = has_names.then(|| names.job(span.job).to_string());
+        writeln!(out, "{}", csv_row(cells.into_iter().chain(name)))?;
     }
-    table.flush()
-}
-
-/// One row without its line ending. Text that a spreadsheet would take for a formula stays text.
-fn row(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    switchyard_format::csv::line(fields.into_iter().map(|field| text_cell(field.as_ref()).into_owned()))
+    Ok(())
 }
 
 /// A row for each run, with the keys that `compare --json` has under `runs`.
@@ -72,12 +70,13 @@ pub fn single_run(policy: &str, seed: Option<u64>, trial: &Trial, more: Vec<(Str
 }
 
 fn header(more: Vec<String>) -> String {
-    row(["policy", "seed", "slice"].into_iter().chain(summary_columns()).map(str::to_owned).chain(more))
+    csv_row(["policy", "seed", "slice"].into_iter().chain(summary_columns()).map(str::to_owned).chain(more))
         + "\n"
 }
 
 fn run_row(policy: &str, seed: Option<u64>, slice: String, trial: &Trial, more: Vec<String>) -> String {
-    row([policy.to_owned(), or_empty(seed), slice].into_iter().chain(summary_cells(trial)).chain(more)) + "\n"
+    csv_row([policy.to_owned(), or_empty(seed), slice].into_iter().chain(summary_cells(trial)).chain(more))
+        + "\n"
 }
 
 /// The names of the [`summary_cells`].
@@ -109,7 +108,7 @@ mod tests {
     #[test]
     fn a_name_stays_one_field_of_text() {
         assert_eq!(
-            super::row(["easy+limits=exact", "a,\"b\"", "=1", "-0.5", "two\nlines"]),
+            super::csv_row(["easy+limits=exact", "a,\"b\"", "=1", "-0.5", "two\nlines"]),
             "easy+limits=exact,\"a,\"\"b\"\"\",'=1,-0.5,\"two\nlines\""
         );
     }

@@ -149,7 +149,7 @@ impl Options {
         if table.is_empty() {
             return Err(Error::new(crate::ErrorKind::Input, "the table of jobs has no rows"));
         }
-        self.session.add_file(TABLE_FILE.into(), table.to_csv().into_bytes().into());
+        self.session.add_file(TABLE_FILE.into(), table.to_input().into_bytes().into());
         Ok(vec![TABLE_FILE.into()])
     }
 

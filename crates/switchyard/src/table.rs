@@ -2,6 +2,7 @@
 
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
+use switchyard_workload::csv_row;
 
 use crate::{Error, ErrorKind};
 
@@ -34,8 +35,18 @@ impl Table {
         self.columns.iter().map(|(name, values)| (name.as_str(), &values[..]))
     }
 
-    /// The table as CSV with a header.
+    /// The table as CSV with a header. Text that a spreadsheet would take for a formula gets an apostrophe in front.
     pub fn to_csv(&self) -> String {
+        let rows = (0..self.len()).map(|row| csv_row(self.columns().map(|(_, values)| text(&values[row]))));
+        [csv_row(self.columns().map(|(name, _)| name))]
+            .into_iter()
+            .chain(rows)
+            .map(|row| row + "\n")
+            .collect()
+    }
+
+    /// The table as CSV for the trace reader, with every value unchanged.
+    pub(crate) fn to_input(&self) -> String {
         let mut writer = csv::Writer::from_writer(Vec::new());
         // Rows of equal length can always be written to a vector.
         let _ = writer.write_record(self.columns().map(|(name, _)| name));

@@ -1,15 +1,21 @@
 //! The table of a sweep as text: a header and one line for each run, in the order of the runs.
 
-use switchyard_workload::text_cell;
+use switchyard_workload::csv_row;
 
 /// The first columns of every table, which identify the sweep and the run.
 pub(crate) const KEY: [&str; 3] = ["experiment", "run", "runs"];
 /// The last column of a shard's table.
 pub(crate) const SHARD: &str = "shard";
 
+/// Whether a file that starts with `head` is a sweep's table, and not a shard.
+pub(crate) fn is_whole_sweep(head: &str) -> bool {
+    let columns: Vec<&str> = head.lines().next().unwrap_or_default().split(',').collect();
+    columns.starts_with(&KEY) && columns.last() != Some(&SHARD)
+}
+
 /// Formats a CSV row without a newline. Line breaks in values become spaces, so that an incomplete row can be detected.
 pub(crate) fn line(fields: &[String]) -> String {
-    switchyard_format::csv::line(fields.iter().map(|field| text_cell(field).replace(['\n', '\r'], " ")))
+    csv_row(fields).replace(['\n', '\r'], " ")
 }
 
 /// Parses a CSV line, or returns `None` if it is invalid.
@@ -61,7 +67,7 @@ mod tests {
     fn a_row_is_one_line_and_round_trips() {
         let row = ["a", "1", "2", "x,y", "say \"so\"", "two\nlines", ""].map(str::to_owned);
         let said = line(&row);
-        insta::assert_snapshot!(said, @r#"a,1,2,"x,y","say ""so""",two lines,"#);
+        insta::assert_snapshot!(said, @r#"a,1,2,"x,y","say ""so""","two lines","#);
         let back = fields(&said).unwrap_or_default();
         assert_eq!((back.len(), back.get(4)), (7, row.get(4)));
         assert_eq!(Key::of(&back), Some(Key { experiment: "a".to_owned(), run: 1, runs: 2 }));

@@ -15,6 +15,12 @@ use crate::write::{Lost, WriteReport, given_limit, seconds};
 /// The header labels that are regenerated.
 const OWN_LABELS: [&str; 2] = ["maxjobs", "maxrecords"];
 const UNKNOWN: &str = "-1";
+/// The start of the comment that tells our files from the traces that they were converted from.
+const CONVERSION: &str = " Conversion: switchyard, from ";
+
+pub(crate) fn is_written(head: &str) -> bool {
+    head.lines().map_while(|line| line.strip_prefix(';')).any(|comment| comment.starts_with(CONVERSION))
+}
 
 pub(crate) fn write(workload: &Workload, out: &mut dyn Write) -> io::Result<WriteReport> {
     let numbers = Numbers::of(workload);
@@ -37,16 +43,18 @@ fn header(workload: &Workload, numbers: &Numbers, out: &mut dyn Write) -> io::Re
     for comment in comments.iter().filter(|comment| !is_own(comment)) {
         writeln!(out, ";{comment}")?;
     }
+    if !labels.contains("version") {
+        writeln!(out, "; Version: 2.2")?;
+    }
+    if !comments.iter().any(|comment| comment.starts_with(CONVERSION)) {
+        writeln!(out, ";{CONVERSION}{}", workload.name.replace(char::is_control, " "))?;
+    }
     let mut say = |name: &str, value: &str| {
         if labels.contains(&name.to_ascii_lowercase()) && !OWN_LABELS.contains(&&*name.to_ascii_lowercase()) {
             return Ok(());
         }
         writeln!(out, "; {name}: {value}")
     };
-    say("Version", "2.2")?;
-    if comments.is_empty() {
-        say("Conversion", &format!("switchyard, from {}", workload.name.replace(char::is_control, " ")))?;
-    }
     say("MaxJobs", &jobs.to_string())?;
     say("MaxRecords", &jobs.to_string())?;
     if let Some(unix_start) = workload.unix_start {

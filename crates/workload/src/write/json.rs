@@ -93,6 +93,10 @@ fn is_default(terms: &JobConstraints) -> bool {
     *terms == JobConstraints::default()
 }
 
+pub(super) fn is_written(head: &str) -> bool {
+    head.starts_with(&format!("{{\"format\":\"{FORMAT}\","))
+}
+
 pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<WriteReport> {
     let declared = declared_nodes(workload);
     let head = Head {

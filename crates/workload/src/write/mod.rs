@@ -19,7 +19,7 @@ use crate::limits::LEAST_LIMIT;
 use crate::swf;
 use crate::workload::{Recorded, Workload};
 
-pub use formula::text_cell;
+pub use formula::{csv_row, text_cell};
 pub use report::{Lost, WriteReport};
 
 pub(crate) use json::{FORMAT as JSON_FORMAT, JsonFile, JsonJob};
@@ -85,6 +85,11 @@ pub fn write(workload: &Workload, format: WriteFormat, out: &mut dyn io::Write) 
     out.flush()?;
     report.machine = machine::lost(workload, format);
     Ok(report)
+}
+
+/// Whether a file that starts with `head` came from [`write()`], in any format.
+pub fn is_written(head: &str) -> bool {
+    swf::write::is_written(head) || table::is_written(head) || json::is_written(head)
 }
 
 /// A job's time limit in seconds, unless it only stands in for one that the trace doesn't give.

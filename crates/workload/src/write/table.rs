@@ -4,26 +4,23 @@ use std::io;
 
 use switchyard_model::{JobOption, Oracle, Resources, Shape, SimDuration};
 
-use super::{Lost, WriteReport, given_limit, seconds, text_cell};
+use super::{Lost, WriteReport, csv_row, given_limit, seconds};
 use crate::workload::{Status, Workload};
 
 const HEADER: &str = "job_id,submit,runtime,limit,nodes,tasks,cpus,gpus,memory_mib,user,account,partition,qos,qos_factor,status,wait";
+const OPTIONAL: [&str; 2] = ["profile", "fewest_nodes"];
 
-/// Unwraps the underlying I/O error, so that callers can tell a closed pipe from a full disk.
-fn plain(error: csv::Error) -> io::Error {
-    match error.into_kind() {
-        csv::ErrorKind::Io(error) => error,
-        other => io::Error::other(format!("{other:?}")),
-    }
+pub(super) fn is_written(head: &str) -> bool {
+    let rest = head.lines().next().and_then(|header| header.strip_prefix(HEADER));
+    rest.is_some_and(|rest| rest.split(',').all(|column| column.is_empty() || OPTIONAL.contains(&column)))
 }
 
 pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<WriteReport> {
-    let mut table = csv::Writer::from_writer(out);
     let oracle = Oracle::new();
     let has_profiles = workload.jobs.iter().any(|job| oracle.profile(&job.truth).is_some());
     let has_fewest_nodes = workload.jobs.iter().any(|job| job.spec.terms.flag(JobOption::FEWEST_NODES));
-    let optional = [has_profiles.then_some("profile"), has_fewest_nodes.then_some("fewest_nodes")];
-    table.write_record(HEADER.split(',').chain(optional.into_iter().flatten())).map_err(plain)?;
+    let optional = [has_profiles.then_some(OPTIONAL[0]), has_fewest_nodes.then_some(OPTIONAL[1])];
+    writeln!(out, "{}", csv_row(HEADER.split(',').chain(optional.into_iter().flatten())))?;
     let mut report = WriteReport::default();
     let origin = SimDuration::from_micros(workload.origin.as_micros());
     for (index, job) in workload.jobs.iter().enumerate() {
@@ -50,17 +47,16 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
             cpus.to_string(),
             gpus.to_string(),
             memory_mib.to_string(),
-            text_cell(&spec.user).into_owned(),
-            text_cell(&spec.account).into_owned(),
-            text_cell(spec.terms.partition.as_deref().unwrap_or_default()).into_owned(),
-            text_cell(spec.terms.qos.as_deref().unwrap_or_default()).into_owned(),
+            spec.user.to_string(),
+            spec.account.to_string(),
+            spec.terms.partition.as_deref().unwrap_or_default().to_owned(),
+            spec.terms.qos.as_deref().unwrap_or_default().to_owned(),
             factor,
             named(recorded.status).to_owned(),
             recorded.wait.map(|wait| seconds(wait.as_micros())).unwrap_or_default(),
         ];
-        table.write_record(cells.into_iter().chain(profile).chain(fewest_nodes)).map_err(plain)?;
+        writeln!(out, "{}", csv_row(cells.into_iter().chain(profile).chain(fewest_nodes)))?;
         report.count(job, &[Lost::OtherTerms]);
     }
-    table.flush()?;
     Ok(report)
 }

@@ -66,7 +66,7 @@ fn unused_swf_fields_are_preserved() {
     let text = SWF.replace("3 20 0 0 -1 -1 -1 -1 60 -1 5", "3 20 0 0 -1 -1 -1 -1 60 -1 1");
     let out = written(&back(&text), WriteFormat::Swf);
     let expected = "; Version: 2.2\n; UnixStartTime: 843480013\n; MaxProcs: 100\n\
-        ; MaxJobs: 3\n; MaxRecords: 3\n; MaxNodes: 100\n; Partition: 7 gpu\n";
+        ; Conversion: switchyard, from test\n; MaxJobs: 3\n; MaxRecords: 3\n; MaxNodes: 100\n; Partition: 7 gpu\n";
     assert_eq!(out, expected.to_owned() + text.split_once("gpu\n").unwrap().1);
 }
 
