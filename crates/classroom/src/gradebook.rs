@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_actions::words::counted;
-use switchyard_format::csv::{line, quoted_line};
+use switchyard_format::csv::quoted_line;
 use switchyard_workload::text_cell;
 
 use crate::check::Checked;
@@ -33,6 +33,13 @@ pub const COLUMNS: [&str; 22] = [
     "score",
     "possible",
 ];
+
+/// Whether a file that starts with `head` came from [`Gradebook::csv`]. Earlier versions wrote only the first columns.
+pub fn is_gradebook(head: &str) -> bool {
+    let header = head.trim_start_matches('\u{feff}').lines().next().unwrap_or_default();
+    let columns: Vec<&str> = header.split(',').collect();
+    columns.contains(&"labs_id") && COLUMNS.starts_with(&columns)
+}
 
 /// A student's cells from `id` on. Like the class page, they count all of that student's files.
 pub(crate) type Grade = [String; 6];
@@ -212,7 +219,7 @@ impl Gradebook {
 
     /// The gradebook as CSV. It has a byte order mark, without which Excel garbles names that aren't ASCII.
     pub fn csv(&self) -> String {
-        let mut csv = format!("\u{feff}{}\n", line(COLUMNS));
+        let mut csv = format!("\u{feff}{}\n", COLUMNS.join(","));
         for row in self.rows() {
             // Some spreadsheets drop leading spaces before they look for a formula.
             csv += &quoted_line(row.cells().iter().map(|cell| text_cell(cell.trim())));

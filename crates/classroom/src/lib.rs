@@ -44,7 +44,7 @@ pub use assignment::{Assigned, Assignment, VERSION, lab_link};
 pub use check::{Checked, Checker};
 pub use class::{Bar, Chart, Class, Detail, LabSummary, Student};
 pub use export::{Export, Format};
-pub use gradebook::{COLUMNS, Gradebook, Row, Status};
+pub use gradebook::{COLUMNS, Gradebook, Row, Status, is_gradebook};
 pub use handout::Handout;
 pub use recording::{Listed, Recorded, Recording, Stop, StopAnswer, check_start};
 pub use replays::Replays;

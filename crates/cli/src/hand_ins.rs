@@ -1,6 +1,5 @@
 //! Checks students' submissions by replaying them, and prints a table.
 
-use std::fs::File;
 use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
@@ -10,7 +9,8 @@ use switchyard_classroom::{
 
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::{open, output, show};
+use crate::output::{Kind, Output};
+use crate::{open, session, show};
 
 /// Course systems put each student's upload in a folder of its own. The limit also ends a cycle of symbolic links.
 const MOST_DEPTH: usize = 4;
@@ -28,15 +28,18 @@ pub(crate) fn is_one(path: &Path) -> bool {
 
 fn read(path: &Path, most: usize) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    File::open(path)?.take(most as u64).read_to_end(&mut bytes)?;
+    session::new().raw(path)?.take(most as u64).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
 pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure> {
+    let csv = Output::named("--output", csv, Kind::Gradebook)?;
     let mut files = Vec::new();
     for path in paths {
         collect(path, 0, &mut files)?;
     }
+    // The table of an earlier check may be among the submissions.
+    files.retain(|file| !csv.as_ref().is_some_and(|csv| csv.is_at(file)));
     if files.is_empty() {
         return Err(Failure::invalid(&paths[0], &"the folder contains no submissions"));
     }
@@ -60,14 +63,14 @@ pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure
     let exit = if problems.is_empty() { Exit::Ok } else { Exit::Input };
     lines.extend(problems);
     lines.push(format!("{} {DISCLAIMER}", book.summary()));
-    if let Some(path) = csv {
-        output::replace(path, book.csv())?;
+    if let Some(file) = &csv {
+        file.replace(book.csv())?;
     }
     show::result(&lines.join("\n"))?;
     Ok(exit)
 }
 
-/// Adds the submission files under `path` to `files`. Skips hidden files, and the CSV of an earlier check.
+/// Adds the submission files under `path` to `files`. Skips hidden files and CSV files.
 fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
     if !path.is_dir() || depth == MOST_DEPTH {
         files.push(path.to_owned());

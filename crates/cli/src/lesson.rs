@@ -72,8 +72,7 @@ pub(crate) fn run(args: &LessonArgs, file: &str, bytes: &[u8]) -> Result<Exit, F
     }
     let (mut lines, mut scripts) = (Vec::new(), Vec::new());
     for path in &args.script {
-        let text = std::fs::read_to_string(path).map_err(|error| Failure::invalid(path, &error))?;
-        scripts.push(Arc::from(text));
+        scripts.push(Arc::from(crate::open::text_of(path)?));
     }
     let played = play(&lab, None, &args.press, &scripts, &mut |_, view| {
         describe(&lab, view, &mut lines);

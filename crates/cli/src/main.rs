@@ -1,4 +1,5 @@
 //! The `switchyard` command, which replays traces and runs the simulated cluster headlessly.
+#![cfg_attr(test, allow(clippy::disallowed_methods))]
 
 mod builtin;
 mod commands;
@@ -14,7 +15,6 @@ mod lesson;
 mod open;
 mod options;
 mod output;
-mod paths;
 mod picture;
 #[cfg(test)]
 mod reference;
@@ -24,10 +24,15 @@ mod store;
 mod sweep;
 mod usage;
 
+use std::ffi::OsString;
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use commands::Command;
+use output::Output;
 use switchyard_format::quoted;
+use switchyard_inputs::input_file::with_base_names;
+use switchyard_report::report::Source;
 
 fn main() -> ExitCode {
     let result = usage::parse().and_then(|args| match args.command {
@@ -58,9 +63,12 @@ fn main() -> ExitCode {
     ExitCode::from(exit as u8)
 }
 
-/// The current command line, quoted for a shell.
-fn command_line() -> String {
-    let arguments = std::env::args_os().skip(1);
-    let arguments: Vec<String> = arguments.map(|argument| quoted(&argument.to_string_lossy())).collect();
-    format!("switchyard {}", arguments.join(" "))
+/// This call, as a report shows it.
+fn report_source(report: &Output) -> Source {
+    let files = session::files_read();
+    let paths = files.iter().map(PathBuf::as_path).chain([report.path()]);
+    let paths: Vec<String> = paths.map(|path| path.display().to_string()).collect();
+    let argument = |argument: OsString| quoted(&with_base_names(&argument.to_string_lossy(), &paths));
+    let arguments: Vec<String> = std::env::args_os().skip(1).map(argument).collect();
+    Source { command: format!("switchyard {}", arguments.join(" ")), paths }
 }

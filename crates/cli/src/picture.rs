@@ -3,12 +3,16 @@
 use std::path::Path;
 
 use crate::failure::Failure;
-use crate::{output, show};
+use crate::output::Output;
+use crate::show;
+
+/// The keyword and the text of the chunk that marks our PNG files.
+const SOFTWARE: [&str; 2] = ["Software", "Switchyard"];
 
 /// Renders a PNG at 2× scale, so that it is sharp in print and on high-DPI screens.
 #[cfg(feature = "png")]
 fn png(svg: &str) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
-    use resvg::tiny_skia::{Pixmap, Transform};
+    use resvg::tiny_skia::{Pixmap, PremultipliedColorU8, Transform};
     use resvg::usvg;
 
     const SCALE: u8 = 2;
@@ -23,14 +27,22 @@ fn png(svg: &str) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
     let mut pixels = pixels.ok_or("the chart is too large for PNG; use a .svg file name")?;
     let scale = Transform::from_scale(SCALE.into(), SCALE.into());
     resvg::render(&tree, scale, &mut pixels.as_mut());
-    Ok(pixels.encode_png()?)
+    let colors = pixels.pixels().iter().map(PremultipliedColorU8::demultiply);
+    let data: Vec<u8> =
+        colors.flat_map(|color| [color.red(), color.green(), color.blue(), color.alpha()]).collect();
+    let mut bytes = Vec::new();
+    let mut encoder = png::Encoder::new(&mut bytes, pixels.width(), pixels.height());
+    encoder.set_color(png::ColorType::Rgba);
+    encoder.add_text_chunk(SOFTWARE[0].to_owned(), SOFTWARE[1].to_owned())?;
+    encoder.write_header()?.write_image_data(&data)?;
+    Ok(bytes)
 }
 
 fn is_png(path: &Path) -> bool {
     path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("png"))
 }
 
-/// Fails if this build can't write the file's format. Commands call it before they start their work.
+/// Fails if this build can't write the file's format.
 pub(crate) fn check_format(path: &Path) -> Result<(), Failure> {
     if is_png(path) && !cfg!(feature = "png") {
         return Err(Failure::MissingFeature { task: "writing PNG instead of SVG", feature: "png" });
@@ -38,16 +50,19 @@ pub(crate) fn check_format(path: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
+/// Whether a file that starts with `head` came from [`write()`].
+pub(crate) fn is_written(head: &str) -> bool {
+    switchyard_drawing::svg::is_document(head) || head.contains(&format!("tEXt{}", SOFTWARE.join("\0")))
+}
+
 /// Writes a PNG if the file name ends in `.png`, and an SVG otherwise.
-pub(crate) fn write(path: &Path, svg: &str) -> Result<(), Failure> {
-    check_format(path)?;
+pub(crate) fn write(output: &Output, svg: &str) -> Result<(), Failure> {
     // XML doesn't allow control characters.
     let svg = show::visible(svg);
     #[cfg(feature = "png")]
-    if is_png(path) {
-        let failed = |source| Failure::Write { path: path.to_owned(), source };
-        let bytes = png(&svg).map_err(|error| failed(std::io::Error::other(error.to_string())))?;
-        return output::replace(path, bytes);
+    if is_png(output.path()) {
+        let bytes = png(&svg).map_err(|error| output.failed(std::io::Error::other(error.to_string())))?;
+        return output.replace(bytes);
     }
-    output::replace(path, svg.into_bytes())
+    output.replace(svg.into_bytes())
 }

@@ -1,13 +1,19 @@
-//! The command's [`Session`], which prints its notes right away.
+//! The command's [`Session`], which prints its notes right away and remembers every file that it reads.
 
-use std::path::Path;
+use std::path::PathBuf;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use switchyard_inputs::{Error, Session};
+use switchyard_inputs::Session;
 
-use crate::{paths, show};
+use crate::show;
 
-/// A session that prints each note once, and refuses to read a file that this call writes.
+/// A session that prints each note once. All of the command's inputs are read through one.
 pub(crate) fn new() -> Session {
-    let guard = |path: &Path| paths::check_found(path).map_err(|failure| Error::Usage(failure.to_string()));
-    Session::default().with_listener(show::say).with_guard(guard)
+    Session::default().with_listener(show::say).with_read_listener(|path| files_read().push(path.to_owned()))
+}
+
+/// The files that this call has opened so far. `-` is standard input.
+pub(crate) fn files_read() -> MutexGuard<'static, Vec<PathBuf>> {
+    static FILES: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
+    FILES.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -7,10 +7,15 @@ use switchyard_workload::{Workload, WriteFormat, write};
 
 use crate::failure::Failure;
 use crate::options::formats::{OutputArgs, RewriteArgs};
-use crate::{output, show};
+use crate::output::Output;
+use crate::show;
 
 /// Applies the requested transformations and writes the jobs.
-pub(crate) fn rewritten(mut workload: Workload, args: &RewriteArgs) -> Result<(), Failure> {
+pub(crate) fn rewritten(
+    mut workload: Workload,
+    args: &RewriteArgs,
+    file: Option<&Output>,
+) -> Result<(), Failure> {
     let spec = args.settings.spec()?;
     spec.load_warning().iter().for_each(|warning| show::say(warning));
     args.selection.cut(&mut workload)?;
@@ -19,13 +24,14 @@ pub(crate) fn rewritten(mut workload: Workload, args: &RewriteArgs) -> Result<()
     spec.load.iter().try_for_each(|load| load.apply_on(&mut workload, procs, gpus))?;
     spec.shake.iter().for_each(|shake| shake.apply(&mut workload));
     spec.limits.iter().for_each(|limits| limits.apply(&mut workload));
-    write_to(&args.output, &workload)
+    write_to(&args.output, file, &workload)
 }
 
-fn write_to(args: &OutputArgs, workload: &Workload) -> Result<(), Failure> {
+fn write_to(args: &OutputArgs, file: Option<&Output>, workload: &Workload) -> Result<(), Failure> {
     let format = args.named_format().unwrap_or(WriteFormat::Swf);
-    let written = match &args.output {
-        Some(path) if path.as_os_str() != "-" => {
+    let written = match file {
+        Some(file) => {
+            let path = file.path();
             if args.named_format().is_none()
                 && let Some(ending) = path.extension()
             {
@@ -35,7 +41,7 @@ fn write_to(args: &OutputArgs, workload: &Workload) -> Result<(), Failure> {
                     ending.display()
                 ));
             }
-            output::write(path, |out| write(workload, format, out))
+            file.write(|out| write(workload, format, out))
         }
         _ if io::stdout().is_terminal() => {
             let mut page = Vec::new();

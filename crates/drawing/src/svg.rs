@@ -30,13 +30,20 @@ pub fn picture(title: &str, canvas: Canvas, theme: Theme) -> String {
     document(title, "", canvas.bounds, theme, &(background + &markup(&canvas.finish())))
 }
 
+const DOCUMENT_ATTRIBUTES: &str = "role=\"img\" fill=\"none\" stroke-linecap=\"round\" stroke-linejoin=\"round\" \
+    font-family=\"Helvetica, Arial, sans-serif\"";
+
+/// Whether a file that starts with `head` came from [`document`].
+pub fn is_document(head: &str) -> bool {
+    head.lines().next().is_some_and(|tag| tag.starts_with("<svg ") && tag.contains(DOCUMENT_ATTRIBUTES))
+}
+
 /// A self-contained document around `body`, which comes from [`markup`]. The title and description are for screen readers.
 pub fn document(title: &str, description: &str, bounds: Rect, theme: Theme, body: &str) -> String {
     let Rect { width, height, .. } = bounds;
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
-         role=\"img\" fill=\"none\" stroke-linecap=\"round\" stroke-linejoin=\"round\" \
-         font-family=\"Helvetica, Arial, sans-serif\">\n<title>{}</title>\n<desc>{}</desc>\n<style>{}</style>\n{body}</svg>\n",
+         {DOCUMENT_ATTRIBUTES}>\n<title>{}</title>\n<desc>{}</desc>\n<style>{}</style>\n{body}</svg>\n",
         escaped(title),
         escaped(description),
         style_sheet(theme, body),

@@ -26,16 +26,12 @@ pub fn of_text(path: &Path, text: &str, args: &SlurmArgs, session: &Session) -> 
 
 /// Parses `text` as a `topology.conf` or `topology.yaml`.
 pub fn topology_of_text(path: &Path, text: &str, session: &Session) -> Result<TopologyConf, Error> {
-    let mut neighbors = Neighbors::around(path, session);
-    let read = site_files::read_topology(&open::name_of(path), text, &mut neighbors)?;
-    neighbors.check_opened().map(|()| read)
+    Ok(site_files::read_topology(&open::name_of(path), text, &mut Neighbors::around(path, session))?)
 }
 
 /// Parses `text` as a `gres.conf`.
 pub fn gres_of_text(path: &Path, text: &str, session: &Session) -> Result<GresConf, Error> {
-    let mut neighbors = Neighbors::around(path, session);
-    let read = site_files::read_gres(&open::name_of(path), text, &mut neighbors)?;
-    neighbors.check_opened().map(|()| read)
+    Ok(site_files::read_gres(&open::name_of(path), text, &mut Neighbors::around(path, session))?)
 }
 
 /// Finds files relative to a configuration file.
@@ -44,12 +40,11 @@ struct Neighbors<'a> {
     session: &'a Session,
     /// A note for each file that was found somewhere other than its `Include` path.
     moved: Vec<String>,
-    opened: Vec<PathBuf>,
 }
 
 impl<'a> Neighbors<'a> {
     const fn around(file: &'a Path, session: &'a Session) -> Neighbors<'a> {
-        Neighbors { file, session, moved: Vec::new(), opened: Vec::new() }
+        Neighbors { file, session, moved: Vec::new() }
     }
 
     fn conf(&mut self, text: &str, args: &SlurmArgs) -> Result<SlurmConf, Error> {
@@ -61,13 +56,8 @@ impl<'a> Neighbors<'a> {
             named.topology = Some(topology_of_text(path, &self.session.text_of(path)?, self.session)?);
         }
         let mut conf = site_files::read_conf(&open::name_of(self.file), text, self, named)?;
-        self.check_opened()?;
         self.moved.drain(..).for_each(|note| conf.remark(note));
         Ok(conf)
-    }
-
-    fn check_opened(&self) -> Result<(), Error> {
-        self.opened.iter().try_for_each(|path| self.session.check_found(path))
     }
 
     fn path(&self, path: &str) -> PathBuf {

@@ -43,7 +43,6 @@ pub fn add_beside_conf(
         if session.is_file(&path) && tables.iter().all(|named| named.table != table) {
             let file = session.open(&path)?;
             if Table::of(&file.head) == Some(table) {
-                session.check_found(&path)?;
                 tables.push(read(file)?);
             }
         }

@@ -8,7 +8,7 @@ use std::time::SystemTime;
 
 use switchyard_workload::Keep;
 
-use crate::{Error, WarningKind, WarningListener};
+use crate::{WarningKind, WarningListener};
 
 const BUFFER_BYTES: usize = 1 << 18;
 const HAS_SYSTEM: bool = cfg!(not(target_family = "wasm"));
@@ -23,7 +23,7 @@ pub struct Session {
     in_memory: BTreeMap<PathBuf, Arc<[u8]>>,
     notes: Vec<String>,
     listener: fn(&str),
-    guard: fn(&Path) -> Result<(), Error>,
+    on_read: fn(&Path),
     should_stop: StopCheck,
     on_warning: WarningListener,
     keep: Keep,
@@ -36,7 +36,7 @@ impl Default for Session {
             in_memory: BTreeMap::new(),
             notes: Vec::new(),
             listener: |_| (),
-            guard: |_| Ok(()),
+            on_read: |_| (),
             should_stop: Arc::new(|| false),
             on_warning: Arc::new(|_, _| ()),
             keep: Keep::Nothing,
@@ -52,10 +52,10 @@ impl Session {
         Session { listener, ..self }
     }
 
-    /// Lets `guard` refuse the files that are read although no option names them, such as included ones.
+    /// Passes the path of each file that is opened to `on_read`.
     #[must_use]
-    pub fn with_guard(self, guard: fn(&Path) -> Result<(), Error>) -> Session {
-        Session { guard, ..self }
+    pub fn with_read_listener(self, on_read: fn(&Path)) -> Session {
+        Session { on_read, ..self }
     }
 
     pub fn set_stop_check(&mut self, should_stop: StopCheck) {
@@ -130,10 +130,6 @@ impl Session {
         self.in_memory.contains_key(path) || path.exists()
     }
 
-    pub fn check_found(&self, path: &Path) -> Result<(), Error> {
-        (self.guard)(path)
-    }
-
     /// A folder's entries, if it exists.
     pub fn entries_of(&self, folder: &Path) -> Option<Vec<PathBuf>> {
         let own: Vec<_> =
@@ -152,13 +148,15 @@ impl Session {
         Some(written.duration_since(SystemTime::UNIX_EPOCH).ok()?.as_secs())
     }
 
-    /// Opens a file for reading, without decoding it.
+    /// Opens a file for reading, without decoding it. Every input is opened here.
     pub fn raw(&self, path: &Path) -> io::Result<Box<dyn BufRead>> {
         if let Some(contents) = self.in_memory.get(path) {
             return Ok(Box::new(Cursor::new(Arc::clone(contents))));
         } else if !HAS_SYSTEM {
             return Err(io::Error::new(io::ErrorKind::NotFound, "no file with this name was passed in"));
-        } else if path.as_os_str() == "-" {
+        }
+        (self.on_read)(path);
+        if path.as_os_str() == "-" {
             return Ok(Box::new(BufReader::with_capacity(BUFFER_BYTES, io::stdin())));
         }
         let file = std::fs::File::open(path)?;

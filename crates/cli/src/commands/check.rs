@@ -13,6 +13,7 @@ use switchyard_sim::{Sabotage, Scenario};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::output::{self, Kind, Output};
 use crate::show;
 use crate::show::progress::Runs;
 
@@ -116,8 +117,7 @@ pub(crate) fn run(args: &CheckArgs) -> Result<Exit, Failure> {
     let threads = pool::threads(args.threads);
     // Fail on an unwritable folder before the long search starts.
     if let Some(folder) = &args.scenarios {
-        let failed = |source| Failure::Write { path: folder.clone(), source };
-        std::fs::create_dir_all(folder).map_err(failed)?;
+        output::create_folder(folder)?;
     }
     match &args.sabotage {
         Some(rules) => sabotage(&rules.0, args, threads),
@@ -177,7 +177,7 @@ fn told(searched: &Searched) -> String {
 fn write(folder: &Path, name: &str, shrunk: &Shrunk) -> Result<PathBuf, Failure> {
     let path = folder.join(format!("{name}.json"));
     let scenario = Scenario { name: name.into(), ..shrunk.scenario.clone() };
-    crate::output::replace(&path, scenario.to_json())?;
+    Output::new("check", &path, Kind::FailingScenario)?.replace(scenario.to_json())?;
     Ok(path)
 }
 

@@ -17,9 +17,10 @@ use switchyard_settings::PolicySpec;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::options::settings::SettingArgs;
+use crate::output::{Kind, Output};
+use crate::session;
 use crate::show::progress::Runs;
 use crate::show::{self, compare_json, compare_table};
-use crate::{paths, session};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -85,10 +86,7 @@ impl CompareArgs {
 }
 
 pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
-    paths::check(
-        &[paths::read_by(&args.input, &args.settings), args.what_if.files()].concat(),
-        &[("--html", args.html.as_deref())],
-    )?;
+    let html = Output::named("--html", args.html.as_deref(), Kind::Report)?;
     let request = RunRequest {
         policies: args.policies.clone(),
         replicates: args.replicates.clone(),
@@ -96,7 +94,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
         ..RunRequest::new(args.settings.spec()?, args.input.clone())
     };
     if !args.what_if.what_if.is_empty() {
-        return what_if::run(args, request);
+        return what_if::run(args, request, html.as_ref());
     }
     let mut session = session::new();
     let mut files = Files::open(&request.input, &mut session)?;
@@ -111,9 +109,8 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
         return Ok(Exit::NoProgress);
     }
     let comparison = Comparison { recorded: recorded.as_ref(), ..Comparison::new(&design, &trials) };
-    if let Some(path) = &args.html {
-        let page = report::page(&comparison, &crate::command_line());
-        crate::output::replace(path, page)?;
+    if let Some(file) = &html {
+        file.replace(report::page(&comparison, &crate::report_source(file)))?;
     }
     show::result(&if args.json {
         show::json(&compare_json::object(&comparison, &compare.unused))

@@ -8,7 +8,7 @@ use switchyard_inputs::options::FormatArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::options::formats::RewriteArgs;
-use crate::{paths, store};
+use crate::store;
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -24,7 +24,8 @@ pub(crate) struct ConvertArgs {
 }
 
 pub(crate) fn run(args: &ConvertArgs) -> Result<Exit, Failure> {
-    paths::check(&[&args.file], &[("--output", args.rewrite.output.output.as_deref())])?;
-    store::rewritten(load::file(&args.file, &args.format, &mut crate::session::new())?, &args.rewrite)?;
+    let output = args.rewrite.output.file()?;
+    let workload = load::file(&args.file, &args.format, &mut crate::session::new())?;
+    store::rewritten(workload, &args.rewrite, output.as_ref())?;
     Ok(Exit::Ok)
 }

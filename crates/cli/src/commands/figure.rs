@@ -6,7 +6,8 @@ use switchyard_figure::{Attributes, Figure, FigureError, Theme, figures_in, find
 
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
-use crate::{open, paths, picture, show};
+use crate::output::{Kind, Output};
+use crate::{open, picture, show};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct FigureArgs {
@@ -36,14 +37,7 @@ pub(crate) struct FigureArgs {
 
 pub(crate) fn run(args: &FigureArgs) -> Result<Exit, Failure> {
     let folder = args.output.as_deref().filter(|path| path.is_dir());
-    let file = args.output.as_deref().filter(|path| folder.is_none() && path.as_os_str() != "-");
-    if let Some(extension) = file.and_then(Path::extension)
-        && !["svg", "png"].iter().any(|known| extension.eq_ignore_ascii_case(known))
-    {
-        return refuse!("--output can't be a .{} file; use .svg or .png", extension.to_string_lossy());
-    }
-    paths::check(&[&args.article], &[("--output", file)])?;
-    file.map_or(Ok(()), picture::check_format)?;
+    let file = Output::or_stdout(args.output.as_deref().filter(|_| folder.is_none()), Kind::Picture)?;
     let figures = chosen(args)?;
     if figures.len() > 1 && folder.is_none() {
         let ids: Vec<_> = figures.iter().map(|(id, _)| id.as_str()).collect();
@@ -55,9 +49,15 @@ pub(crate) fn run(args: &FigureArgs) -> Result<Exit, Failure> {
     // A mistake in any figure leaves all files as they were.
     let pictures: Vec<String> =
         figures.iter().map(|(id, attributes)| draw(args, id, attributes)).collect::<Result<_, _>>()?;
-    for ((id, _), svg) in figures.iter().zip(&pictures) {
-        match folder.map(|folder| folder.join(format!("{id}.svg"))).as_deref().or(file) {
-            Some(path) => picture::write(path, svg)?,
+    let in_folder = |folder: &Path| {
+        let file =
+            |(id, _): &(String, _)| Output::new("--output", &folder.join(format!("{id}.svg")), Kind::Picture);
+        figures.iter().map(file).collect::<Result<Vec<_>, _>>()
+    };
+    let files = folder.map_or(Ok(Vec::from_iter(file)), in_folder)?;
+    for (index, svg) in pictures.iter().enumerate() {
+        match files.get(index) {
+            Some(file) => picture::write(file, svg)?,
             None => show::result(svg.trim_end())?,
         }
     }

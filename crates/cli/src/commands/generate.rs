@@ -5,7 +5,7 @@ use switchyard_workload::Recipe;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::options::formats::RewriteArgs;
-use crate::{paths, store};
+use crate::store;
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -27,7 +27,7 @@ pub(crate) struct GenerateArgs {
 }
 
 pub(crate) fn run(args: &GenerateArgs) -> Result<Exit, Failure> {
-    paths::check(&[], &[("--output", args.rewrite.output.output.as_deref())])?;
-    store::rewritten(args.recipe.generate(args.procs)?, &args.rewrite)?;
+    let output = args.rewrite.output.file()?;
+    store::rewritten(args.recipe.generate(args.procs)?, &args.rewrite, output.as_ref())?;
     Ok(Exit::Ok)
 }

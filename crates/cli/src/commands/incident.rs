@@ -12,8 +12,8 @@ use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
 use crate::incident::console::Console;
 use crate::incident::{self, Task, answers, evidence, program, walk};
+use crate::output::{Kind, Output};
 use crate::show::{self, incident_page, incident_scores};
-use crate::{output, paths};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct IncidentArgs {
@@ -227,16 +227,13 @@ fn benchmark(args: &RunArgs) -> Result<String, Failure> {
     if args.abstain_below.is_some() && args.config != Config::E {
         return refuse!("--abstain-below requires --config E");
     }
-    if args.output.as_ref().is_some_and(|path| path.as_os_str() == "-") {
-        return Err(Failure::OnlyFiles { option: "--output" });
-    }
-    paths::check(&[], &[("--output", args.output.as_deref())])?;
+    let output = Output::named("--output", args.output.as_deref(), Kind::Answers)?;
     let catalog = incident::catalog(&args.set.folder)?;
     let incidents = incident::chosen(&catalog, &args.set)?;
     let tasks = incident::tasks(&incidents, args.set.seeds);
     let given = tasks.iter().map(|task| answer(args, &incidents, *task)).collect::<Result<Vec<_>, _>>()?;
-    if let Some(path) = &args.output {
-        output::replace(path, answers::write(&tasks, &given))?;
+    if let Some(file) = &output {
+        file.replace(answers::write(&tasks, &given))?;
     }
     Ok(incident_scores::page(&incidents, Some((&tasks, &given)), args.json))
 }

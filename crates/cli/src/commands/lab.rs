@@ -27,7 +27,7 @@ pub(crate) struct LabArgs {
 }
 
 pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
-    args.comparison.check_paths(&args.files)?;
+    args.comparison.check_output_name()?;
     if args.files.iter().any(|path| hand_ins::is_one(path)) {
         if let Some(option) = args
             .comparison

@@ -7,10 +7,11 @@ use switchyard_format::counted;
 
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::output::{Kind, Output};
 use crate::sweep::error::TableError;
 use crate::sweep::shard::Shard;
 use crate::sweep::table::{self, Key};
-use crate::{open, output, paths, show};
+use crate::{open, show};
 
 /// Results go to standard output or to --output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -38,8 +39,7 @@ struct Merged {
 
 pub(crate) fn run(args: &MergeArgs) -> Result<Exit, Failure> {
     let files = open::expand_wildcards(&args.shards);
-    let shards: Vec<&Path> = files.iter().map(PathBuf::as_path).collect();
-    paths::check(&shards, &[("--output", args.output.as_deref())])?;
+    let output = Output::or_stdout(args.output.as_deref(), Kind::Sweep)?;
     let mut merged = Merged::default();
     for path in &files {
         let bytes = open::bytes_of(path)?;
@@ -50,10 +50,10 @@ pub(crate) fn run(args: &MergeArgs) -> Result<Exit, Failure> {
     merged.check()?;
     let header = merged.first.as_ref().map_or("", |(_, header)| header);
     let page = table::page(header, merged.rows.values().map(|(_, row)| row));
-    match args.output.as_deref().filter(|path| path.as_os_str() != "-") {
-        Some(path) => {
-            output::replace(path, &page)?;
-            show::say(&format!("{}: {}.", path.display(), counted(merged.rows.len(), "run")));
+    match output {
+        Some(file) => {
+            file.replace(&page)?;
+            show::say(&format!("{}: {}.", file.path().display(), counted(merged.rows.len(), "run")));
         }
         None => show::result(page.trim_end_matches('\n'))?,
     }

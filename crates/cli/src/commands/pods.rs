@@ -11,8 +11,9 @@ use switchyard_workload::{inflate, openb, shuffled};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::open;
+use crate::output::{Kind, Output};
 use crate::show::{self, placements, pods_json, pods_table};
-use crate::{open, paths};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -118,7 +119,7 @@ pub(crate) struct Setting {
 }
 
 pub(crate) fn run(args: &PodsArgs) -> Result<Exit, Failure> {
-    paths::check(&[&args.pods, &args.nodes], &[("--placements", args.placements.as_deref())])?;
+    let output = Output::named("--placements", args.placements.as_deref(), Kind::Placements)?;
     let name = open::name_of(&args.nodes);
     let nodes = load::reported(
         &name,
@@ -137,8 +138,8 @@ pub(crate) fn run(args: &PodsArgs) -> Result<Exit, Failure> {
     let options = PodOptions { seed: args.seed, ties: args.ties().rule(), typical };
     let run = run_pods(&setting.nodes, &setting.pods, args.policy, &options);
     say_not_scheduled(&setting, &run);
-    if let Some(path) = &args.placements {
-        placements::write(path, &setting, &run)?;
+    if let Some(file) = &output {
+        file.write(|out| placements::write(out, &setting, &run))?;
     }
     let page = if args.json {
         pods_json::page(args, &setting, &run)

@@ -15,9 +15,10 @@ use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::options::metrics::MetricArgs;
 use crate::options::settings::SettingArgs;
+use crate::output::{self, Kind, Output};
+use crate::session;
 use crate::show::progress::with_replay_bar;
 use crate::show::{self, pictures, replay_json, replay_table};
-use crate::{output, paths, session};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -66,9 +67,11 @@ pub(crate) struct ReplayResults {
 }
 
 pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
-    let outputs = [("--starts", &args.starts), ("--curves", &args.curves), ("--gantt", &args.gantt)];
-    let outputs = outputs.map(|(option, path)| (option, path.as_deref()));
-    paths::check(&paths::read_by(&args.input, &args.settings), &outputs)?;
+    let starts = Output::named("--starts", args.starts.as_deref(), Kind::Schedule)?;
+    let curves = Output::named("--curves", args.curves.as_deref(), Kind::Picture)?;
+    let gantt = Output::named("--gantt", args.gantt.as_deref(), Kind::Picture)?;
+    let outputs = [&starts, &curves, &gantt];
+    output::check_distinct(&outputs)?;
     let mut session = session::new();
     let spec = with_default_policy(args.settings.spec_for(args.input.scenario.as_deref())?, &args.input);
     let mut single = SingleRun::open(RunRequest::new(spec, args.input.clone()), &Ok, &mut session)?;
@@ -79,11 +82,11 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let run = &replayed.run;
     notes::after_replay(&single, &replayed, &mut session);
     if !run.spans.is_empty() {
-        if let Some(path) = &args.starts {
-            output::write(path, |out| csv::starts(out, workload.origin, run, &single.names))?;
+        if let Some(file) = &starts {
+            file.write(|out| csv::starts(out, workload.origin, run, &single.names))?;
         }
-        pictures::write(args, &single, &replayed)?;
-    } else if outputs.iter().any(|(_, path)| path.is_some()) {
+        pictures::write(curves.as_ref(), gantt.as_ref(), &single, &replayed)?;
+    } else if outputs.iter().any(|file| file.is_some()) {
         show::say("No job ran, so no files were written.");
     }
     let exit = if run.spans.is_empty() || notes::given_up(replayed.stopped).is_some() {

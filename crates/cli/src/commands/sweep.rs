@@ -21,13 +21,14 @@ use switchyard_settings::{Variant, table};
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::options::settings::SettingArgs;
+use crate::output::{Kind, Output};
+use crate::show;
 use crate::sweep::axis::Axis;
 use crate::sweep::fill::Table;
 use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
 use crate::sweep::shard::Shard;
 use crate::sweep::submit;
-use crate::{paths, show};
 
 const SAME_RUNTIMES: &str = "Varying the hardware has no effect on how fast jobs compute: they keep their runtimes, apart from \
     placement slowdowns. `compare --what-if hardware=...` scales them by peak TFLOP/s instead, so its results differ. To use \
@@ -119,8 +120,9 @@ pub(crate) enum Submit {
 }
 
 pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
-    let inputs = [paths::read_by(&args.input, &args.settings), args.varied_files().collect()].concat();
-    paths::check(&inputs, &[("--output", args.output.as_deref())])?;
+    // With --submit, the script merges its shards into the file.
+    let kind = if args.spread.submit.is_some() { Kind::Sweep } else { Kind::ResumedSweep };
+    let output = Output::or_stdout(args.output.as_deref(), kind)?;
     if args.spread.submit.is_some() {
         submit::check(args)?;
     }
@@ -171,7 +173,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
         let experiment = experiments.get(point.machines);
         experiment.map_or(Ok(()), |experiment| experiment.say_about_qos(&point.variant, &mut session))?;
     }
-    fill(args, &plan)?;
+    fill(args, &plan, output.as_ref())?;
     Ok(Exit::Ok)
 }
 
@@ -208,7 +210,7 @@ fn experiments(
 const SCRIPT_NOTES: &str =
     "Your script has output or warnings, which a sweep doesn't show. Use replay to see them.";
 
-fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
+fn fill(args: &SweepArgs, plan: &Plan<'_>, output: Option<&Output>) -> Result<(), Failure> {
     let work = |run: usize| {
         let Some((point, experiment, replicate)) = plan.run(run) else {
             return Ok((String::new(), (None, None, Vec::new())));
@@ -227,8 +229,7 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
         notes.extend((!trial.script_notes.is_empty()).then(|| SCRIPT_NOTES.to_owned()));
         Ok((row, (trial.never.map(|first| (run, trial.summary.never_started, first)), given_up, notes)))
     };
-    let (shard, output, threads) =
-        (args.spread.shard, args.output.as_deref(), pool::threads(args.replicates.jobs));
+    let (shard, threads) = (args.spread.shard, pool::threads(args.replicates.jobs));
     let table =
         Table { header: plan.header(), experiment: &plan.digest, runs: plan.runs(), shard, output, threads };
     let (mut refused, mut given_up, mut notes) = (None, Vec::new(), BTreeSet::new());
@@ -238,7 +239,7 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
         refused = refused.take().into_iter().chain(never).min();
         given_up.extend(why);
     })?;
-    if let Some(text) = text.filter(|_| output.is_none_or(|path| path.as_os_str() == "-")) {
+    if output.is_none() {
         show::result(text.trim_end_matches('\n'))?;
     }
     notes.iter().for_each(|note| show::say(note));

@@ -28,6 +28,14 @@ pub(crate) fn write(tasks: &[Task<'_>], answers: &[Option<Answer>]) -> String {
     tasks.iter().zip(answers).filter_map(line).collect()
 }
 
+/// Whether a file that starts with `head` came from [`write()`].
+pub(crate) fn is_written(head: &str) -> bool {
+    let first = head.lines().next().and_then(|line| serde_json::from_str::<Map<String, Value>>(line).ok());
+    first.is_some_and(|mut object| {
+        object.remove("task").is_some() && object.remove("seed").is_some() && parse(object.into()).is_ok()
+    })
+}
+
 /// The answer to each task, where there is one.
 pub(crate) fn read(
     path: &Path,

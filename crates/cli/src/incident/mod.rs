@@ -18,7 +18,7 @@ use switchyard_sim::World;
 
 use crate::commands::incident::{FolderArgs, SetArgs};
 use crate::failure::{Failure, refuse};
-use crate::{open, paths};
+use crate::open;
 
 /// What an agent is told about the hosts of every incident.
 pub(crate) const HOSTS: &str = "ctl (slurmctld), dbd (slurmdbd and its database), and the nodes n01 to n32. slurmctld has five \
@@ -37,7 +37,6 @@ pub(crate) fn catalog(args: &FolderArgs) -> Result<Catalog, Failure> {
         return Ok(catalog);
     };
     for file in files_in(path)? {
-        paths::check_found(&file)?;
         catalog.add(&open::name_of(&file), open::text_of(&file)?.as_bytes()).map_err(Failure::Incident)?;
     }
     if catalog.all().is_empty() {

@@ -29,10 +29,11 @@ use switchyard_workload::{Recipe, text_of};
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
 use crate::open::{self, Opened};
+use crate::output::{self, Kind, Output};
+use crate::show;
 use crate::sweep::fill::Table;
 use crate::sweep::shard::Shard;
 use crate::sweep::table::Key;
-use crate::{output, paths, show};
 
 /// The module's comment describes them.
 #[derive(Debug, clap::Args)]
@@ -67,10 +68,7 @@ pub(crate) struct ComparisonArgs {
 }
 
 impl ComparisonArgs {
-    pub(crate) fn check_paths(&self, files: &[PathBuf]) -> Result<(), Failure> {
-        let inputs: Vec<&Path> =
-            files.iter().chain(&self.fleet).chain(&self.scheduler_config).map(PathBuf::as_path).collect();
-        paths::check(&inputs, &[("--output", self.output.as_deref()), ("--html", self.html.as_deref())])?;
+    pub(crate) fn check_output_name(&self) -> Result<(), Failure> {
         match self.output.as_ref().and_then(|path| path.to_str()) {
             Some(form @ ("json" | "yaml" | "wide")) => refuse!(
                 "-o takes a file name, such as runs.csv, not a format such as {form}; use --json for JSON output"
@@ -112,6 +110,9 @@ impl ComparisonArgs {
 }
 
 pub(crate) fn run(args: &ComparisonArgs, mut files: Vec<Opened>) -> Result<Exit, Failure> {
+    let output = Output::or_stdout(args.output(), Kind::ResumedSweep)?;
+    let html = Output::named("--html", args.html.as_deref(), Kind::Report)?;
+    output::check_distinct(&[&output, &html])?;
     let results = if let Some(place) = files.iter().position(|file| rows::is_table(&file.head)) {
         let file = files.swap_remove(place);
         args.refuse_beside(&file, "a table of results", (!files.is_empty()).then_some("other files"))?;
@@ -131,7 +132,7 @@ pub(crate) fn run(args: &ComparisonArgs, mut files: Vec<Opened>) -> Result<Exit,
         let (configurations, notes) = configurations(args, &trace.scheduler)?;
         trace.notes.extend(notes.into_iter().chain(pod_input::light_load(&trace)));
         trace.notes.iter().for_each(|note| show::say(note));
-        let text = table_of(args, &trace, &configurations)?;
+        let text = table_of(args, &trace, &configurations, output.as_ref())?;
         let is_to_stdout = args.output.as_ref().map_or(args.shard.is_some(), |path| path.as_os_str() == "-");
         if is_to_stdout {
             show::result(text.trim_end_matches('\n'))?;
@@ -147,8 +148,8 @@ pub(crate) fn run(args: &ComparisonArgs, mut files: Vec<Opened>) -> Result<Exit,
         );
         return Ok(Exit::NoProgress);
     }
-    if let Some(path) = &args.html {
-        output::replace(path, results.report(&crate::command_line()))?;
+    if let Some(file) = &html {
+        file.replace(results.report(&crate::report_source(file)))?;
     }
     show::result(&if args.json { json::page(&results) } else { table::page(&results) })?;
     Ok(Exit::Ok)
@@ -188,6 +189,7 @@ fn table_of(
     args: &ComparisonArgs,
     trace: &PodTrace,
     configurations: &[Configuration],
+    output: Option<&Output>,
 ) -> Result<String, Failure> {
     let identity = (args.seed, args.repeats, configurations, &trace.name, &trace.nodes, &trace.budgets);
     let (experiment, runs) =
@@ -212,7 +214,7 @@ fn table_of(
         let texts = [workload.clone(), fleet.clone(), configuration.name.clone(), repeat.to_string(), notes];
         Ok((rows::row(&Key { experiment: experiment.clone(), run, runs }, texts, &values), ()))
     };
-    let (shard, output, threads) = (args.shard, args.output.as_deref(), pool::threads(args.jobs));
+    let (shard, threads) = (args.shard, pool::threads(args.jobs));
     let table = Table { header: rows::header(), experiment: &experiment, runs, shard, output, threads };
-    table.fill(work, drop)?.map_or_else(|| output.map_or(Ok(String::new()), open::text_of), Ok)
+    table.fill(work, drop)
 }

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use switchyard_inputs::options::SelectionArgs;
 use switchyard_workload::WriteFormat;
 
+use crate::failure::Failure;
 use crate::options::settings::{ForRewrite, SettingArgs};
+use crate::output::{Kind, Output};
 
 /// What is changed about jobs before they are written, and where they are written.
 #[derive(Debug, clap::Args)]
@@ -35,6 +37,11 @@ pub(crate) struct OutputArgs {
 }
 
 impl OutputArgs {
+    /// The file to write, or `None` for standard output.
+    pub(crate) fn file(&self) -> Result<Option<Output>, Failure> {
+        Output::or_stdout(self.output.as_deref(), Kind::Jobs)
+    }
+
     /// The requested format, or else the one implied by the file extension.
     pub(crate) fn named_format(&self) -> Option<WriteFormat> {
         let ending = self

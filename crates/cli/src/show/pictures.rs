@@ -8,22 +8,27 @@ use switchyard_report::chart::{Chart, gantt, sheet};
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Curves, Series};
 
-use crate::commands::replay::ReplayArgs;
 use crate::failure::Failure;
+use crate::output::Output;
 use crate::picture;
 
 const WIDTH: u32 = 1200;
 
 /// Writes the charts that the arguments request.
-pub(crate) fn write(args: &ReplayArgs, single: &SingleRun, replayed: &Replayed) -> Result<(), Failure> {
+pub(crate) fn write(
+    curves_file: Option<&Output>,
+    gantt_file: Option<&Output>,
+    single: &SingleRun,
+    replayed: &Replayed,
+) -> Result<(), Failure> {
     let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
-    if let Some(path) = &args.curves {
+    if let Some(file) = curves_file {
         let curves = replayed.curves(&workload.jobs);
-        picture::write(path, &sheet(&panels(single, &curves, &replayed.run), &[], WIDTH))?;
+        picture::write(file, &sheet(&panels(single, &curves, &replayed.run), &[], WIDTH))?;
     }
-    if let Some(path) = &args.gantt {
+    if let Some(file) = gantt_file {
         let caption = format!("{} on {}, {}", workload.name, described(fleet), policy.name);
-        picture::write(path, &gantt(replayed.occupancy(), fleet, &caption, WIDTH))?;
+        picture::write(file, &gantt(replayed.occupancy(), fleet, &caption, WIDTH))?;
     }
     Ok(())
 }

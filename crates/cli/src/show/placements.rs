@@ -1,33 +1,20 @@
-//! Where each pod went, as a table: `seq,pod,node,gpu_index,fragmented_gpu_milli,used_gpu_milli,reason`.
+//! Where each pod went, as a CSV table.
 //!
 //! Pods are listed in arrival order. GPUs are numbered from 0 and joined by `-`. The fragmented and used
 //! amounts are cluster totals after the pod is placed. A pod with no node has a reason.
 
 use std::io;
-use std::path::Path;
 
 use switchyard_model::GpuSet;
 use switchyard_scheduler::PodRun;
-use switchyard_workload::text_cell;
+use switchyard_workload::csv_row;
 
 use crate::commands::pods::Setting;
-use crate::failure::Failure;
 
-pub(crate) fn write(path: &Path, setting: &Setting, run: &PodRun) -> Result<(), Failure> {
-    crate::output::write(path, |out| write_to(out, setting, run))
-}
+pub(crate) const HEADER: &str = "seq,pod,node,gpu_index,fragmented_gpu_milli,used_gpu_milli,reason";
 
-fn write_to(out: impl io::Write, setting: &Setting, run: &PodRun) -> io::Result<()> {
-    let mut table = csv::Writer::from_writer(out);
-    table.write_record([
-        "seq",
-        "pod",
-        "node",
-        "gpu_index",
-        "fragmented_gpu_milli",
-        "used_gpu_milli",
-        "reason",
-    ])?;
+pub(crate) fn write(out: &mut dyn io::Write, setting: &Setting, run: &PodRun) -> io::Result<()> {
+    writeln!(out, "{HEADER}")?;
     let results = run.outcomes.iter().zip(&run.steps);
     for (seq, (pod, (outcome, step))) in setting.pods.iter().zip(results).enumerate() {
         let (node, gpus, reason) = match outcome {
@@ -37,17 +24,15 @@ fn write_to(out: impl io::Write, setting: &Setting, run: &PodRun) -> io::Result<
             }
             Err(reason) => ("", String::new(), reason.code()),
         };
-        table.write_record([
-            &seq.to_string(),
-            &*text_cell(&pod.name),
-            &*text_cell(node),
-            &gpus,
-            &format!("{:.2}", step.fragmented_gpu_milli),
-            &step.used_gpu_milli.to_string(),
-            reason,
-        ])?;
+        let fragmented = format!("{:.2}", step.fragmented_gpu_milli);
+        let used = step.used_gpu_milli.to_string();
+        writeln!(
+            out,
+            "{}",
+            csv_row([&*seq.to_string(), &pod.name, node, &gpus, &fragmented, &used, reason])
+        )?;
     }
-    table.flush()
+    Ok(())
 }
 
 fn slots(gpus: GpuSet) -> String {

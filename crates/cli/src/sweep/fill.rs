@@ -1,7 +1,6 @@
 //! Does the runs of a table that are still missing, and keeps their rows.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use switchyard_format::counted;
 use switchyard_inputs::pool;
@@ -10,9 +9,10 @@ use super::shard::Shard;
 use super::store::Store;
 use super::table;
 use crate::failure::Failure;
+use crate::interrupt;
+use crate::output::Output;
 use crate::show::progress::Runs;
 use crate::show::{self};
-use crate::{interrupt, output};
 
 pub(crate) struct Table<'a> {
     pub(crate) header: String,
@@ -20,8 +20,7 @@ pub(crate) struct Table<'a> {
     pub(crate) experiment: &'a str,
     pub(crate) runs: usize,
     pub(crate) shard: Option<Shard>,
-    /// The output file. `-` means standard output.
-    pub(crate) output: Option<&'a Path>,
+    pub(crate) output: Option<&'a Output>,
     pub(crate) threads: usize,
 }
 
@@ -35,19 +34,17 @@ impl Table<'_> {
         self.shard.is_none_or(|shard| shard.holds(run))
     }
 
-    /// Performs the missing runs. `work` returns a run's row and a value to pass to `remark`. Returns the table,
-    /// unless it was written to a resumable file.
+    /// Performs the missing runs. `work` returns a run's row and a value to pass to `remark`. Returns the table.
     pub(crate) fn fill<T: Send>(
         &self,
         work: impl Fn(usize) -> Result<(String, T), Failure> + Sync,
         mut remark: impl FnMut(T),
-    ) -> Result<Option<String>, Failure> {
+    ) -> Result<String, Failure> {
         let Table { runs, shard, .. } = *self;
-        let path = self.output.filter(|path| path.as_os_str() != "-");
         // A table in a pipe or a device can't be resumed.
-        let kept = path.filter(|path| !path.exists() || path.is_file());
-        let mut store = kept.map(|path| Store::open(path, self)).transpose()?;
-        interrupt::announce(match kept {
+        let kept = self.output.filter(|file| !file.is_stream());
+        let mut store = kept.map(|file| Store::open(file, self)).transpose()?;
+        interrupt::announce(match kept.map(Output::path) {
             Some(path) => format!(
                 "Interrupted. Completed runs are saved in {}; run the same command again to resume.",
                 path.display()
@@ -70,14 +67,14 @@ impl Table<'_> {
             Ok(())
         })?;
         progress.clear();
-        if let Some((store, path)) = store.zip(kept) {
+        if let Some((store, path)) = store.zip(kept.map(Output::path)) {
             let before = store.len() - tasks.len();
             let known = if before > 0 { format!(" ({before} already complete)") } else { String::new() };
             show::say(&format!("{}: {}{known}.", path.display(), counted(store.len(), "run")));
-            return store.finish().map(|()| None);
+            return store.finish();
         }
         let text = table::page(&self.full_header(), rows.values());
-        path.map_or(Ok(()), |path| output::replace(path, &text))?;
-        Ok(Some(text))
+        self.output.map_or(Ok(()), |stream| stream.replace(&text))?;
+        Ok(text)
     }
 }

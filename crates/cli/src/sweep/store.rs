@@ -4,28 +4,28 @@
 use std::collections::BTreeMap;
 use std::fs::{File, TryLockError};
 use std::io::{Read, Seek, SeekFrom, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use super::error::TableError;
 use super::fill::Table;
 use super::table::{self, Key};
 use crate::failure::Failure;
-use crate::{output, show};
+use crate::output::Output;
+use crate::show;
 
 /// The output file and its completed rows.
-pub(crate) struct Store {
-    path: PathBuf,
+pub(crate) struct Store<'a> {
+    output: &'a Output,
     file: File,
     header: String,
     rows: BTreeMap<usize, String>,
 }
 
-impl Store {
+impl<'a> Store<'a> {
     /// Opens or creates the file. Keeps this sweep's existing rows and truncates an incomplete last line.
-    pub(crate) fn open(path: &Path, expected: &Table<'_>) -> Result<Store, Failure> {
-        let failed = |source| Failure::Write { path: path.to_owned(), source };
-        let options = File::options().read(true).write(true).create(true).truncate(false).open(path);
-        let mut file = options.map_err(failed)?;
+    pub(crate) fn open(output: &'a Output, expected: &Table<'_>) -> Result<Self, Failure> {
+        let (path, failed) = (output.path(), |source| output.failed(source));
+        let mut file = output.open_to_resume()?;
         // Not every file system has locks.
         if let Err(TryLockError::WouldBlock) = file.try_lock() {
             return Err(TableError::Locked { path: path.to_owned() }.into());
@@ -58,7 +58,7 @@ impl Store {
             ));
         }
         file.seek(SeekFrom::End(0)).map_err(failed)?;
-        Ok(Store { path: path.to_owned(), file, header: header.to_owned(), rows })
+        Ok(Store { output, file, header: header.to_owned(), rows })
     }
 
     /// Whether the run's row is there.
@@ -73,14 +73,15 @@ impl Store {
     /// Appends a row to the file.
     pub(crate) fn add(&mut self, run: usize, row: String) -> Result<(), Failure> {
         let written = self.file.write_all(format!("{row}\n").as_bytes());
-        written.map_err(|source| Failure::Write { path: self.path.clone(), source })?;
+        written.map_err(|source| self.output.failed(source))?;
         self.rows.insert(run, row);
         Ok(())
     }
 
-    /// Puts the rows in order.
-    pub(crate) fn finish(self) -> Result<(), Failure> {
-        output::replace(&self.path, table::page(&self.header, self.rows.values()))
+    /// Puts the rows in order, and returns the table.
+    pub(crate) fn finish(self) -> Result<String, Failure> {
+        let text = table::page(&self.header, self.rows.values());
+        self.output.replace(&text).map(|()| text)
     }
 }
 
@@ -140,6 +141,7 @@ fn known(path: &Path, rows: &[&str], expected: &Table<'_>) -> Result<BTreeMap<us
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
+    use crate::output::Kind;
 
     fn expected() -> Table<'static> {
         Table {
@@ -152,10 +154,10 @@ mod tests {
         }
     }
 
-    fn scratch(name: &str) -> PathBuf {
+    fn scratch(name: &str) -> Output {
         let path = std::env::temp_dir().join(format!("switchyard-{}-{name}", std::process::id()));
         let _ = std::fs::remove_file(&path);
-        path
+        Output::new("--output", &path, Kind::ResumedSweep).unwrap()
     }
 
     fn text(path: &Path) -> String {
@@ -165,30 +167,32 @@ mod tests {
     /// A new row must not be joined to an incomplete one, in case the sweep is interrupted again.
     #[test]
     fn a_torn_row_is_cut_off_before_anything_is_added() {
-        let path = scratch("torn.csv");
-        std::fs::write(&path, "experiment,run,runs,x\ne,2,3,c\ne,0,3").unwrap();
-        let mut store = Store::open(&path, &expected()).unwrap();
+        let output = scratch("torn.csv");
+        let path = output.path();
+        std::fs::write(path, "experiment,run,runs,x\ne,2,3,c\ne,0,3").unwrap();
+        let mut store = Store::open(&output, &expected()).unwrap();
         assert_eq!([0, 1, 2].map(|run| store.has(run)), [false, false, true]);
         store.add(1, "e,1,3,b".to_owned()).unwrap();
         drop(store);
-        assert_eq!(text(&path), "experiment,run,runs,x\ne,2,3,c\ne,1,3,b\n");
-        let mut store = Store::open(&path, &expected()).unwrap();
+        assert_eq!(text(path), "experiment,run,runs,x\ne,2,3,c\ne,1,3,b\n");
+        let mut store = Store::open(&output, &expected()).unwrap();
         store.add(0, "e,0,3,a".to_owned()).unwrap();
         store.finish().unwrap();
-        assert_eq!(text(&path), "experiment,run,runs,x\ne,0,3,a\ne,1,3,b\ne,2,3,c\n");
-        std::fs::remove_file(&path).unwrap();
+        assert_eq!(text(path), "experiment,run,runs,x\ne,0,3,a\ne,1,3,b\ne,2,3,c\n");
+        std::fs::remove_file(path).unwrap();
     }
 
     #[test]
     fn two_sweeps_do_not_write_into_one_file() {
-        let path = scratch("locked.csv");
-        let first = Store::open(&path, &expected()).unwrap();
-        let second = Store::open(&path, &expected()).err().unwrap().to_string();
+        let output = scratch("locked.csv");
+        let path = output.path();
+        let first = Store::open(&output, &expected()).unwrap();
+        let second = Store::open(&output, &expected()).err().unwrap().to_string();
         assert!(second.ends_with(
             "is being written by another sweep; wait for it to finish, or choose a different file"
         ));
         drop(first);
-        assert!(Store::open(&path, &expected()).is_ok());
-        std::fs::remove_file(&path).unwrap();
+        assert!(Store::open(&output, &expected()).is_ok());
+        std::fs::remove_file(path).unwrap();
     }
 }

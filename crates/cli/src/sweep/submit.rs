@@ -7,7 +7,6 @@ use switchyard_format::quoted;
 use super::plan::Plan;
 use crate::commands::sweep::{Submit, SweepArgs};
 use crate::failure::{Failure, refuse};
-use crate::paths;
 
 /// Maximum number of shards unless `--shards` is given.
 const SHARDS_USUAL: usize = 16;
@@ -59,7 +58,10 @@ pub(crate) fn check(args: &SweepArgs) -> Result<(), Failure> {
 
 /// The files that the runs read.
 fn files(args: &SweepArgs) -> impl Iterator<Item = &Path> {
-    paths::read_by(&args.input, &args.settings).into_iter().chain(args.varied_files())
+    let input = &args.input;
+    let named = input.trace.iter().chain(&input.scheduler_config).chain(input.slurm.files());
+    let named = named.chain(&input.scenario).chain(&input.events).chain(&input.reservations);
+    named.map(PathBuf::as_path).chain(args.settings.files()).chain(args.varied_files())
 }
 
 pub(crate) fn page(args: &SweepArgs, submit: Submit, plan: &Plan<'_>) -> String {

@@ -32,7 +32,7 @@ fn it_says_what_is_wrong() {
     let (good, bad) = (file("figure-good.md", POST), file("figure-bad.md", &POST.replace("1h", "60")));
     let gif = scratch("figure.gif");
     let cases: [(&[&str], &str); 5] = [
-        (&[&good, "--id", "gap", "-o", gif.to_str().unwrap()], "can't be a .gif file; use .svg or .png"),
+        (&[&good, "--id", "gap", "-o", gif.to_str().unwrap()], "only writes .svg or .png files"),
         (&[&good], "several figures (gap, figure-2)"),
         (&[&good, "--id", "3"], "choose one of gap, figure-2"),
         (&[&bad, "--id", "gap"], "gap: jobs, line 1, runs: \"60\" is not valid"),

@@ -1,5 +1,5 @@
 //! Tests of the command. They share one executable, because compiling and linking one for each file takes minutes.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+#![allow(clippy::disallowed_methods, clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod cells;
 mod check;

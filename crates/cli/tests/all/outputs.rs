@@ -1,22 +1,96 @@
 //! Tests that outputs don't damage other files, and that user text is escaped.
 #![cfg(unix)]
 
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-const FILES: &str = r"printf 'submit,runtime,procs\n0,60,1\n' > jobs.csv; echo old > out.csv
+const FILES: &str = r"printf 'submit,runtime,procs\n0,60,1\n' > jobs.csv; switchyard convert jobs.csv -o out.csv
 sweep='switchyard sweep --procs 1 --vary policy=easy'";
 
 /// Runs a shell script in a fresh folder and returns its output.
 fn shell(name: &str, script: &str) -> String {
     let folder = crate::common::scratch(&format!("outputs-{name}"));
-    let _ = std::fs::remove_dir_all(&folder);
-    std::fs::create_dir_all(&folder).unwrap();
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).unwrap();
     let program = Path::new(env!("CARGO_BIN_EXE_switchyard")).parent().unwrap();
     let path = format!("{}:.:{}", program.display(), std::env::var("PATH").unwrap());
     let mut bash = Command::new("bash");
     bash.arg("-c").arg(format!("{FILES}\n{script}")).current_dir(folder).env("PATH", path).env("LC_ALL", "C");
     String::from_utf8(bash.output().unwrap().stdout).unwrap()
+}
+
+/// Files as people keep them, which look a little like one of our outputs.
+const FOREIGN: [&str; 8] = [
+    "Notes\n",
+    "job_id,submit,runtime,nodes\n1,0,60,1\n",
+    "name,assignment,lab,grade\nAda,1,2,A\n",
+    "; Version: 2.2\n; MaxJobs: 1\n1 0 0 60 1 -1 -1 1 60 -1 1 1 1 1 1 1 -1 -1\n",
+    "{\"name\": \"mine\"}\n",
+    "<!doctype html>\n<html lang=\"en\">\n<head>\n",
+    "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"1\" height=\"1\"/>\n",
+    "\u{89}PNG\r\n\u{1a}\n\0\0\0\rIHDR",
+];
+
+#[test]
+fn every_output_replaces_only_its_own_kind_of_file() {
+    let files = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compatibility/files");
+    let article = "<switch-yard figure=gantt id=one jobs=\"nodes=1 runs=5min\"></switch-yard>";
+    shell("kinds", &format!("cp '{}'/* .; mkdir out; echo '{article}' > article.html", files.display()));
+    let folder = crate::common::scratch("outputs-kinds");
+    let run = |call: &str| {
+        Command::new(env!("CARGO_BIN_EXE_switchyard"))
+            .args(call.split(' '))
+            .current_dir(&folder)
+            .output()
+            .unwrap()
+    };
+    let rows = include_str!("outputs.txt").lines().filter(|line| !line.starts_with('#'));
+    let rows: Vec<[&str; 4]> = rows.map(|row| Vec::from_iter(row.split(" | ")).try_into().unwrap()).collect();
+
+    let mut samples: Vec<(&str, Vec<u8>)> =
+        FOREIGN.iter().map(|text| ("", text.as_bytes().to_vec())).collect();
+    samples.push(("shard", fs::read(files.join("shard-1.csv")).unwrap()));
+    samples.push(("submission", fs::read(files.join("hand-in-1.html")).unwrap()));
+    for [_, kind, file, call] in &rows {
+        // The second call replaces the output of the first.
+        for output in [run(call), run(call)] {
+            assert!(output.status.success(), "{call}: {}", String::from_utf8_lossy(&output.stderr));
+        }
+        samples.push((kind, fs::read(folder.join(file)).unwrap()));
+        fs::remove_file(folder.join(file)).unwrap();
+    }
+    for [_, kind, file, call] in &rows {
+        for (other, bytes) in samples.iter().filter(|(other, _)| other != kind) {
+            fs::write(folder.join(file), bytes).unwrap();
+            let code = run(call).status.code();
+            assert!(fs::read(folder.join(file)).unwrap() == *bytes, "{call} destroyed the {other} file");
+            // A sweep has its own code for a table that it can't resume.
+            assert_eq!(
+                code,
+                Some(if call.starts_with("sweep") { 4 } else { 2 }),
+                "{call} over the {other} file"
+            );
+        }
+        fs::remove_file(folder.join(file)).unwrap();
+    }
+}
+
+#[test]
+fn an_input_is_not_replaced_even_by_its_own_kind() {
+    let script = r#"cp out.csv old.csv; touch empty.conf
+        echo 'NodeName=n1' > slurm.conf; echo 'Include empty.conf' >> slurm.conf
+        switchyard convert out.csv --to swf -o out.csv; echo $?
+        switchyard convert - --to swf -o out.csv < out.csv; echo $?
+        switchyard replay jobs.csv --slurm-conf slurm.conf --starts empty.conf; echo $? $(cat empty.conf)
+        cmp out.csv old.csv"#;
+    assert_eq!(shell("own-kind", script), "2\n2\n2\n");
+}
+
+#[test]
+fn writing_to_standard_output_by_name_keeps_a_log() {
+    let script = "echo first > log; switchyard convert jobs.csv --to csv -o /dev/stdout >> log; cut -c-5 log";
+    assert_eq!(shell("log", script), "first\njob_i\n1,0,6\n");
 }
 
 #[test]
@@ -32,8 +106,9 @@ fn no_input_is_overwritten_under_any_name() {
 #[test]
 fn a_failed_write_or_an_empty_run_leaves_the_old_file_and_nothing_else() {
     let script = "(trap '' XFSZ; ulimit -f 1; switchyard generate yard:200:1 -o out.csv); echo $?
-        switchyard replay --generate yard:1:1 --procs 1 --policy easy --starts out.csv > /dev/null; echo $?; cat out.csv; ls -A";
-    assert_eq!(shell("failed", script), "4\n5\nold\njobs.csv\nout.csv\n");
+        switchyard replay --generate yard:1:1 --procs 1 --policy easy --starts new.csv > /dev/null; echo $?
+        switchyard convert jobs.csv --to csv | cmp - out.csv; ls -A";
+    assert_eq!(shell("failed", script), "4\n5\njobs.csv\nout.csv\n");
 }
 
 #[test]

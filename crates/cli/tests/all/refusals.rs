@@ -66,10 +66,9 @@ fn outputs_never_overwrite_inputs_or_each_other() {
     let svg = crate::common::scratch("refusals.svg").to_str().unwrap().to_owned();
     let over = |command: &[&str], option: &str| {
         let err = refused(&[command, &[&trace], &MACHINE, &[option, &dotted]].concat());
-        assert!(err.contains(&format!("{option} would overwrite the input file {dotted}")), "{err}");
+        assert!(err.contains(&format!("{option} would overwrite")) && err.contains(&dotted), "{err}");
     };
     over(&["replay", "--policy", "easy"], "--starts");
-    over(&["replay", "--policy", "easy"], "--gantt");
     over(&["compare", "--policies", "easy"], "--html");
     over(&["sweep", "--policy", "easy"], "--output");
     let err = refused(&["convert", &trace, "--output", &dotted]);

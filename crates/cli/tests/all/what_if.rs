@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 use switchyard::Simulation;
 use switchyard_engine::what_if::Answer;
-use switchyard_report::report::what_if_page;
+use switchyard_report::report::{Source, what_if_page};
 
 use crate::common::{Said, scratch, switchyard};
 
@@ -93,7 +93,8 @@ fn the_report_escapes_the_users_text() {
     (answer.labels, answer.headline) = ([hostile(), hostile()], format!("{0} {0}", hostile()));
     (answer.detail, answer.method, answer.bottleneck) = (hostile(), hostile(), Some(hostile()));
     (answer.notes, answer.caveats, answer.causes) = (vec![hostile()], vec![hostile()], answer.bars.clone());
-    let page = what_if_page(&answer, None, &hostile());
+    let page =
+        what_if_page(&answer, None, &Source { command: hostile(), paths: Vec::new() }, &Default::default());
     assert!(page.contains("<h1>&lt;script&gt;&amp;</h1>") && !page.contains("<script"), "{page}");
 }
 

@@ -1,11 +1,9 @@
 //! `switchyard compare --what-if`: the same jobs and failures, with something changed.
 
-use std::path::Path;
-
 use serde::Serialize;
 use switchyard_engine::RunRequest;
 use switchyard_engine::comparison::Comparison;
-use switchyard_engine::what_if::{Answer, Question, WhatIf};
+use switchyard_engine::what_if::{Answer, WhatIf};
 use switchyard_inputs::pool;
 use switchyard_report::{brief, report};
 use switchyard_settings::Unused;
@@ -13,9 +11,10 @@ use switchyard_settings::Unused;
 use super::CompareArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::output::Output;
+use crate::show;
 use crate::show::progress::Runs;
 use crate::show::{compare_json, compare_table};
-use crate::{output, show};
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "What if")]
@@ -34,14 +33,6 @@ pub(crate) struct WhatIfArgs {
     pub(crate) what_if: Vec<String>,
 }
 
-impl WhatIfArgs {
-    /// The files that the changes name.
-    pub(super) fn files(&self) -> Vec<&Path> {
-        let changes = self.what_if.iter().flat_map(|text| Question::split_changes(text));
-        changes.map(|change| Path::new(Question::split(change).1)).filter(|path| path.is_file()).collect()
-    }
-}
-
 #[derive(Serialize)]
 struct Json<'a, C> {
     #[serde(flatten)]
@@ -55,7 +46,7 @@ struct Json<'a, C> {
     comparison: Option<C>,
 }
 
-pub(super) fn run(args: &CompareArgs, request: RunRequest) -> Result<Exit, Failure> {
+pub(super) fn run(args: &CompareArgs, request: RunRequest, html: Option<&Output>) -> Result<Exit, Failure> {
     let what_if = WhatIf::open(request, &args.what_if.what_if, &Ok, &mut crate::session::new())?;
     let WhatIf { study, question, unused, .. } = &what_if;
     let text = args.what_if.what_if.join(" and ");
@@ -65,7 +56,7 @@ pub(super) fn run(args: &CompareArgs, request: RunRequest) -> Result<Exit, Failu
     runs.clear();
     let mut answer = answer.map_err(|problem| Failure::Question(format!("--what-if {text}: {problem}")))?;
 
-    let wants_report = args.metrics || args.html.is_some();
+    let wants_report = args.metrics || html.is_some();
     let compared = if wants_report {
         what_if.comparison(&answer, args.keep(), &mut |count, task| args.execute(count, task))?
     } else {
@@ -75,8 +66,9 @@ pub(super) fn run(args: &CompareArgs, request: RunRequest) -> Result<Exit, Failu
         show::say("The search found no value, so there is no comparison for --metrics.");
     }
     let comparison = compared.as_ref().map(|(design, trials)| Comparison::new(design, trials));
-    if let Some(path) = &args.html {
-        output::replace(path, report::what_if_page(&answer, comparison.as_ref(), &crate::command_line()))?;
+    if let Some(file) = html {
+        let (source, names) = (crate::report_source(file), what_if.file_names(&answer));
+        file.replace(report::what_if_page(&answer, comparison.as_ref(), &source, &names))?;
     }
     let comparison = comparison.as_ref().filter(|_| args.metrics);
     show::result(&if args.json {
