@@ -186,7 +186,7 @@ fn update(
     if planning.due.take_if(|due| *due <= now).is_some()
         && let Some((source, question)) = planner.work()
     {
-        planning.link = link::plan_link(&source, Some(question.clone()));
+        planning.link = link::plan_link(&source, &simulation.imports.import, Some(question.clone()));
         planning.pool = Some(Pool::start(&out.browser, &source, &question, now));
     }
     if let Some(pool) = planning.pool.as_mut().filter(|_| planner.is_working()) {
@@ -268,7 +268,10 @@ fn handle_intent(
         }
         PlannerIntent::CopyLink => {
             let source = planner.source().map_err(refused)?;
-            link::share_plan(&out.browser, &source, planner.question().ok(), &planner.report());
+            if let Some(link) = link::plan_link(&source, &simulation.imports.import, planner.question().ok())
+            {
+                link::share_plan(&out.browser, &link, &planner.report());
+            }
         }
         PlannerIntent::CopyCommand => {
             let command = planner.command().ok_or("Fix the errors in your settings and question first.")?;

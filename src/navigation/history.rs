@@ -213,7 +213,8 @@ fn update(
     }
     address::move_to(&browser, &page, arrival.text, adds_entry, has_arrived || has_changed_screen);
     // Browsers store and sync titles too, so that of a dropped lab stays out.
-    let is_dropped = labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked_base);
+    let is_dropped =
+        labs.last().is_some_and(|(base, _)| base.is_file() && *base != opener.linked.origin.base);
     browser.run(Command::SetTitle(&title(&page, is_dropped)));
 }
 

@@ -121,7 +121,7 @@ fn the_forecast_opens_on_its_sample_and_a_reload_keeps_the_what_if() {
 }
 
 #[test]
-fn a_what_if_on_the_visitors_snapshot_is_shared_but_stays_out_of_the_address() {
+fn a_what_if_on_the_visitors_snapshot_is_in_the_link_and_the_address() {
     let mut app = TestApp::paused();
     offer_file("own.txt", include_str!("../../traces/snapshots/example.txt").replace("4661", "4999").into());
     app.settle();
@@ -130,7 +130,7 @@ fn a_what_if_on_the_visitors_snapshot_is_shared_but_stays_out_of_the_address() {
     app.press(Intent::Share);
     let changes = |link: &str| switchyard_link::Link::read(link).unwrap().forecast.changes.len();
     let shared = app.browser.contents().shared_links[0].clone();
-    assert_eq!([changes(&shared), changes(&address(&app))], [1, 0]);
+    assert_eq!([changes(&shared), changes(&address(&app))], [1, 1]);
     app.press(Intent::Escape).press(Intent::Escape);
     assert_eq!(app.page().scene(), Some(Scene::Forecast));
 }

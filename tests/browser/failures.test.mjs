@@ -63,6 +63,26 @@ test('a panic gives a page with a report that can be copied', async (t) => {
   await visited.keepPicture('failure-panic');
 });
 
+test('neither the report nor the address has anything from the visitor’s files', async (t) => {
+  const visited = await visitReady(t);
+  await visited.dropBytes('secret.txt', `# switchyard-snapshot 1 Time=1773146400 Zone=+0000
+[partitions]
+PartitionName=secretpart Default=YES MaxTime=1-00:00:00 Nodes=secrethost1 State=UP
+[nodes]
+NodeName=secrethost1 CPUAlloc=0 CPUTot=8 RealMemory=1000 State=IDLE+DRAIN Reason=secretreason
+[jobs]
+JobId=2 JobName=secretjob UserId=secretuser Account=secretaccount JobState=PENDING TimeLimit=01:00:00 SubmitTime=1773141000 Partition=secretpart NumNodes=1 NumCPUs=8
+[end]
+`, { wait: false });
+  await visited.act({ run_imported: { fleet: 'now' } });
+  await visited.until('the snapshot', (state) => state.nodes.length === 1);
+  await visited.page.waitForFunction(() => location.hash.includes('trace_snapshot=') && /^nodes 1$/m.test(window.wasmBindings.switchyard_report()));
+  await visited.page.evaluate(() => console.error('panicked at src/x.rs:1:1:\nno node named secrethost1'));
+  const { report } = await failure(visited);
+  assert.match(report, /src\/x\.rs:1:1[^]*^jobs 1$/m);
+  assert.doesNotMatch(`${report} ${visited.page.url()}`, /secret/);
+});
+
 test('a failure in a frame leaves the focus with the host', async (t) => {
   const { page } = await visitHost(t, '<input><iframe src="/switchyard/"></iframe>', { prepare: (page) => page.route('**/*.wasm', () => {}) });
   await page.focus('input');

@@ -16,6 +16,20 @@ fn root() -> PathBuf {
     Path::new(&package).ancestors().nth(2).unwrap().to_owned()
 }
 
+/// Starts every name in a [`marked`] file.
+pub const MARKER: &str = "zzsecret";
+
+/// A sample in `traces/`, such as `sample/jobs.txt`, with [`MARKER`] in front of every name in it.
+pub fn marked(sample: &str) -> String {
+    let names = [
+        "user0", "user1", "vision", "climate", "language", "robotics", "genomics", "batch", "sample", "gpu[",
+        "gpu-", "h100", "align", "fold", "dock", "ocean", "screen",
+    ];
+    let text = fs::read_to_string(root().join("traces").join(sample)).unwrap();
+    let text = text.replace("Gres=gpu:8", "Gres=gpu:h100:8 Feature=ocean");
+    names.iter().fold(text, |text, name| text.replace(name, &format!("{MARKER}{name}")))
+}
+
 /// The path of a recording that is stored uncompressed, such as `slurm/slurm.conf`, or of a folder of recordings.
 pub fn recording_path(name: &str) -> PathBuf {
     root().join("tests/data").join(name)

@@ -2,6 +2,7 @@
 // The first failure counts; what follows from it goes into the report.
 
 import { element, find } from './elements.mjs';
+import { hasOpenedFiles } from './files.mjs';
 import { keepRun } from './kept.mjs';
 import { composeReport, copyText } from './report.mjs';
 import { build } from './site.mjs';
@@ -37,7 +38,7 @@ const details = [];
  * @param {unknown} [detail]
  */
 export function fail(kind, detail) {
-  if (detail !== undefined) details.push(describe(detail));
+  if (detail !== undefined) details.push(hasOpenedFiles() ? placesIn(describe(detail)) : describe(detail));
   const root = document.documentElement;
   root.dataset.failed ??= kind;
   const page = PAGES[root.dataset.failed] ?? PAGES.panic;
@@ -127,6 +128,14 @@ function describe(detail) {
   const stack = (detail instanceof Error && detail.stack) || '';
   // Only V8 starts the stack with the message.
   return stack.startsWith(message) ? stack : `${message}\n${stack}`.trimEnd();
+}
+
+/**
+ * Only the places in the code that an error names, because its message can quote the visitor's files.
+ * @param {string} error
+ */
+function placesIn(error) {
+  return (error.match(/[\w./-]+\.(rs|m?js):\d+(:\d+)?|wasm-function\[\d+]/g) ?? []).map((place) => `at ${place}`).join('\n');
 }
 
 async function copyReport() {

@@ -19,6 +19,11 @@ const veil = element('drop-veil');
 /** Files reach the app in the order in which they were given, however long each takes to load. */
 let delivered = Promise.resolve();
 
+let hasFiles = false;
+
+/** Whether the visitor has given the page any file since it loaded. */
+export const hasOpenedFiles = () => hasFiles;
+
 /** Resolves once the app has all files that were dropped or picked so far. */
 export const whenFilesDelivered = () => delivered;
 
@@ -122,6 +127,7 @@ async function collect(entry, files) {
 
 /** @param {() => Promise<Named[]>} list */
 function open(list) {
+  hasFiles = true;
   delivered = delivered.then(list).then(deliver).catch(reportError);
 }
 

@@ -8,6 +8,7 @@ use switchyard_scheduler::metrics::{Interval, Paired, Sample};
 use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
+use crate::cluster::Cluster;
 use crate::metric::{Metric, MetricUnit, ReleasedKey};
 use crate::quantity::{self, Quantity, Value};
 use crate::recorded::Check;
@@ -21,6 +22,8 @@ pub const NOTHING: &str = "-";
 
 /// The policies, cluster and workloads of a comparison.
 pub struct Design {
+    /// The baseline's cluster.
+    pub cluster: Cluster,
     /// The first policy is the baseline.
     pub policies: Vec<Policy>,
     pub fleet: Arc<Fleet>,

@@ -99,6 +99,12 @@ impl Portable {
         self.check(&scenario, None, &numbers).map(|()| scenario)
     }
 
+    /// Like [`self_contained`](Self::self_contained), for a link. It has pseudonyms, and only numbers for the jobs' names.
+    pub fn with_pseudonyms(&self) -> Result<Scenario, String> {
+        let unnamed = Portable { names: Names::default(), ..self.clone() };
+        crate::pseudonyms::apply(&unnamed.self_contained(true)?, self.start.jobs())
+    }
+
     /// A scenario that reads its jobs from `file`, and the contents of that file.
     pub fn with_jobs_file(&self, file: &str) -> Result<(Scenario, String), String> {
         let mut scenario = self.scenario.clone();

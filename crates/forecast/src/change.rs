@@ -72,6 +72,25 @@ impl Change {
     pub fn check(&self, live: &LiveCluster) -> Result<(), NowError> {
         Case::requested(live, std::slice::from_ref(self)).map(drop)
     }
+
+    /// The same change, with each node, job and partition under its full name. Slurm's job IDs stay as they are.
+    #[must_use]
+    pub fn spelled_out(&self, live: &LiveCluster) -> Change {
+        let (list, value) =
+            self.1.split_once('=').map_or((&*self.1, None), |(list, value)| (list, Some(value)));
+        let names: Option<Vec<&str>> = match self.0 {
+            ChangeKind::Policy | ChangeKind::Reclaim => return self.clone(),
+            ChangeKind::Drain | ChangeKind::Resume => nodes(live, list.trim())
+                .ok()
+                .map(|nodes| nodes.iter().map(|node| &*live.fleet.nodes()[node.index()].name).collect()),
+            _ if !live.evidence.is_kubernetes => None,
+            _ => jobs(live, list.trim())
+                .ok()
+                .map(|jobs| jobs.into_iter().filter_map(|job| Some(&*live.reported(job)?.id)).collect()),
+        };
+        let list = names.map_or_else(|| list.to_owned(), |names| names.join(","));
+        Change(self.0, value.map_or_else(|| list.clone(), |value| format!("{list}={}", value.trim())))
+    }
 }
 
 impl fmt::Display for Change {

@@ -90,6 +90,11 @@ impl LiveCluster {
         self.reported.get(self.reported.binary_search_by_key(&job, |one| one.job).ok()?)
     }
 
+    /// The names of a Kubernetes cluster's jobs. Slurm's jobs are known by their numbers.
+    pub fn job_names(&self) -> impl Iterator<Item = &str> {
+        self.reported.iter().filter(|_| self.evidence.is_kubernetes).map(|one| &*one.id)
+    }
+
     /// What the cluster's users call a job: `4711_3` or `training/j09`.
     pub fn label(&self, job: JobId) -> String {
         self.initial.names.job(job)

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use switchyard_workload::SlurmConf;
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
 
+use crate::input_file::base_name;
 use crate::options::SlurmArgs;
 use crate::site_files::{Beside, Folder};
 use crate::{Error, Session, open, site_files};
@@ -78,9 +79,11 @@ impl Folder for Neighbors<'_> {
         };
         let found = ends(path).find(is_other).unwrap_or(path);
         if found != path {
-            self.moved.push(format!("{path} was not found, so the local {found} is used instead."));
+            self.moved.push(format!(
+                "{} was not found at its Include path, so the local {found} is used instead.",
+                base_name(path)
+            ));
         }
-        self.opened.push(self.path(found));
         self.session.text_of(&self.path(found)).map_err(|error| match error {
             Error::Open { source, .. } => source.to_string(),
             other => other.to_string(),

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::RunDigest;
+use switchyard_model::{RunDigest, SharedSort};
 use switchyard_workload::{ReadOptions, text_of};
 
 use crate::Error;
@@ -106,6 +106,16 @@ impl PartialEq for InputFile {
 
 pub fn base_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
+}
+
+/// `text` with each of these paths shortened to its base name.
+pub fn with_base_names(text: &str, paths: &[impl AsRef<str>]) -> String {
+    // `./` gives nothing away, and keeps a name that starts with a dash from being an option.
+    let has_folder = |path: &&str| path.strip_prefix("./") != Some(base_name(path));
+    let mut paths: Vec<&str> = paths.iter().map(AsRef::as_ref).filter(has_folder).collect();
+    // One path can be the end of another.
+    paths.shared_sort_by_key(|path| std::cmp::Reverse(path.len()));
+    paths.into_iter().fold(text.to_owned(), |text, path| text.replace(path, base_name(path)))
 }
 
 pub fn checksums(bytes: &[u8]) -> Checksums {

@@ -16,6 +16,9 @@ mod packing;
 mod parts;
 #[cfg(test)]
 mod plan_tests;
+mod positions;
+#[cfg(test)]
+mod positions_tests;
 mod read;
 mod released;
 mod samples;
@@ -36,6 +39,7 @@ pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};
 pub use packing::{deflate, inflate_up_to};
 pub use parts::{pack, read_moves, unpack, write_moves};
+pub use positions::Positions;
 pub use released::implied_scene;
 pub use samples::SAMPLE_SNAPSHOT;
 pub use share::report;
@@ -48,6 +52,7 @@ use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_actions::timeline::Timeline;
 use switchyard_engine::compare::Compared;
 use switchyard_engine::what_if::Question;
+use switchyard_fabric::Hardware;
 use switchyard_forecast::Change;
 use switchyard_lessons::lab::{Move, Session};
 use switchyard_model::SimTime;
@@ -104,6 +109,21 @@ pub struct ForecastQuestion {
 }
 
 impl Link {
+    /// The hardware files that the link contains.
+    pub fn hardware_files(&self) -> Vec<Hardware> {
+        let mut specs = Vec::new();
+        if let Base::Plan(planned) = &self.origin.base {
+            specs.push(planned.plan.spec.clone());
+        }
+        if let Some(Question::Change(change)) = &self.what_if {
+            specs.push(change.spec());
+        }
+        if let Some(mut scene) = self.origin.scene.clone() {
+            scene.edit_changes(&mut |change| specs.push(change.spec()));
+        }
+        specs.into_iter().filter_map(|spec| spec.hardware?).filter(|hardware| !hardware.is_preset()).collect()
+    }
+
     /// Records the actions of the visible branch, including those after the current time. Pass `swap` if the
     /// branch is a baseline.
     pub fn set_course(&mut self, time: &Timeline, scenario: &Scenario, swap: Option<&Swap>) {

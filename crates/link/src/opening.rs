@@ -16,7 +16,7 @@ use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, LateStart};
 
-use super::{Camera, Display, Files, Link, LinkError, SPEED, implied_scene};
+use super::{Camera, Display, Files, Link, LinkError, Positions, SPEED, implied_scene};
 
 const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages in flight");
 
@@ -52,7 +52,10 @@ impl Opening {
     ///
     /// # Errors
     /// When its scenario, its lab or its comparison can't be run.
-    pub fn new(link: Link, mut source: RunSource, files: Files<'_>) -> Result<Self, LinkError> {
+    pub fn new(mut link: Link, mut source: RunSource, files: Files<'_>) -> Result<Self, LinkError> {
+        let positions = Positions::of(&link.origin, files, Some(&source));
+        positions.reveal(&mut link);
+        link.origin.positions = positions;
         if let Some(compared) = &link.compared {
             compared.plan.check(&Subject::of(&source))?;
         }

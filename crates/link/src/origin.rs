@@ -16,6 +16,7 @@ use switchyard_model::{Price, SimTime};
 use switchyard_sim::{DecodedCommand, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
 
+use super::Positions;
 use super::released::is_shorthand;
 
 // The link format's defaults for the sample cluster and traces. They must not change with the first screen.
@@ -135,6 +136,8 @@ pub struct Origin {
     /// The start time of a run opened from the full comparison. `limits` is its time limit model.
     pub from: Option<SimTime>,
     pub limits: Option<LimitModel>,
+    /// The names that are replaced when the link is written.
+    pub positions: Arc<Positions>,
 }
 
 /// The files that the page was given.
@@ -270,6 +273,12 @@ impl Origin {
     /// # Errors
     /// When a file is missing or doesn't match. The message says which.
     pub fn source(&self, files: Files<'_>) -> Result<RunSource, &'static str> {
+        let mut named = self.clone();
+        Positions::of(self, files, None).reveal_origin(&mut named);
+        named.build_source(files)
+    }
+
+    fn build_source(&self, files: Files<'_>) -> Result<RunSource, &'static str> {
         let mut source = match &self.base {
             &Base::Yard(nodes) => {
                 with_defaults(RunSource::yard((nodes != NODES).then_some(nodes), self.seed.unwrap_or(SEED)))
@@ -315,6 +324,13 @@ impl Origin {
             source = Subject::of(&source).opened_at(&source.scenario.policy, limits, from);
         }
         Ok(source.calibrated(self.calibration.clone()))
+    }
+
+    /// The origin of a form that hasn't been started.
+    pub fn of_plan(source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        let base = Base::Plan(Arc::new(source.plan()?));
+        let origin = Origin { base, calibration: source.calibration.clone(), ..Origin::default() };
+        Some(Origin { positions: Positions::of(&origin, files, None), ..origin })
     }
 
     /// Like [`Origin::of`], for a run that may be in a scene.
@@ -398,7 +414,7 @@ impl Origin {
             },
             &source.scenario,
         );
-        let plain = origin.source(files).ok()?.scenario;
+        let plain = origin.build_source(files).ok()?.scenario;
         origin.seed = (own.seed != plain.seed).then_some(own.seed);
         origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
         origin.price = (own.price() != plain.price()).then(|| own.price());
@@ -408,12 +424,12 @@ impl Origin {
         {
             origin.limits = model.parse().ok();
         }
-        let made = origin.source(files).ok()?;
+        let made = origin.build_source(files).ok()?;
         let has_same_jobs = match &made.jobs {
             JobSource::File(file) => source.files().next().is_some_and(|own| own.checksums == file.checksums),
             _ => true,
         };
         (has_same_jobs && made.site_files().len() == source.site_files().len() && made.scenario == *own)
-            .then_some(origin)
+            .then(|| Origin { positions: Positions::of(&origin, files, Some(source)), ..origin })
     }
 }

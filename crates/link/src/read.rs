@@ -194,6 +194,7 @@ impl Keys {
             },
             from: self.get("from", SECONDS, moment)?,
             limits: self.get("from_limits", "a time limit model, such as exact", |text| text.parse().ok())?,
+            positions: Arc::default(),
         })
     }
 

@@ -5,7 +5,7 @@ use switchyard_actions::words::{clock_millis, counted, day, percent, span, unit}
 use switchyard_sim::World;
 
 use super::values::text_of;
-use super::{Base, Machines, Origin};
+use super::{Base, Origin};
 
 /// The maximum number of interventions listed in a report. The link still has all of them.
 const MOST_LISTED: usize = 50;
@@ -14,6 +14,9 @@ impl Origin {
     /// Tells the sender what the link contains.
     pub fn about(&self) -> &'static str {
         match &self.base {
+            Base::Plan(planned) if planned.plan.hardware().is_some_and(|hardware| !hardware.is_preset()) => {
+                "The link contains your entire hardware file and all your changes. For other files, it only has checksums."
+            }
             Base::Yard(_) | Base::Scene | Base::Plan(_) | Base::Trace(..)
                 if !self.base.needs_files() || self.is_sample() =>
             {
@@ -29,24 +32,9 @@ impl Origin {
                 "The link contains your entire lab file, including its jobs, and your answers and changes."
             }
             Base::Scenario(_) => "The link contains your entire scenario file and all your changes.",
-            Base::Plan(planned) if !planned.plan.teams().is_empty() => {
-                "Your files stay private. The link contains only their checksums, the names and quotas of your teams, \
-                 and your changes, including any drain reasons you typed. The recipient needs the same files."
-            }
-            Base::Trace(_, Machines::Derived | Machines::Guessed | Machines::Sized(_) | Machines::Yard)
-                if self.queues.is_none() =>
-            {
-                "Your trace stays private. The link contains only its checksum and your changes, including any drain \
-                 reasons you typed. It has no file names, users or accounts. The recipient needs the same file."
-            }
-            Base::Trace(_, Machines::Snapshot) => {
-                "Your snapshot stays private. The link contains only its checksum and your changes, including the \
-                 names of the jobs and nodes in them. The recipient needs the same files."
-            }
             _ => {
-                "Your job and cluster files stay private. The link contains only their checksums and your changes, \
-                 including any drain reasons you typed. It has no file names, users or accounts. The recipient needs \
-                 the same files."
+                "Your files stay private. The link contains their checksums and your changes, but none of the names \
+                 in them. The recipient needs the same files."
             }
         }
     }
@@ -69,6 +57,12 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
         Some(Base::Trace(..)) | None => "a private trace".to_owned(),
     };
     let (counts, done) = (world.counts(), world.interventions());
+    // Without an origin, the files are gone, and their names can't be told from other text.
+    let positions = origin.map(|origin| &origin.positions);
+    let listed: Vec<_> =
+        done.iter().take(MOST_LISTED).filter_map(|act| Some(positions?.hide_in(act))).collect();
+    let policy =
+        positions.map_or("not shared".to_owned(), |positions| positions.hide_policy(&world.policy().name));
     let when = |at| format!("day {}, {}", day(at), clock_millis(at));
     let mut lines = vec![
         format!(
@@ -78,7 +72,7 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
             world.seed()
         ),
         format!("Time: {}", when(world.now())),
-        format!("Policy: {}", world.policy().name),
+        format!("Policy: {policy}"),
         format!("Jobs: {} pending, {} running, {} finished", counts.pending, counts.running, counts.finished),
         format!(
             "Utilization: {} of {}",
@@ -89,9 +83,7 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
         format!("Invariant violations: {}", world.violations().len()),
         format!("Interventions: {}", done.len()),
     ];
-    lines.extend(
-        done.iter().take(MOST_LISTED).map(|act| format!("  {}  {}", when(act.at), text_of(&act.command))),
-    );
+    lines.extend(listed.iter().map(|act| format!("  {}  {}", when(act.at), text_of(&act.command))));
     lines.extend((done.len() > MOST_LISTED).then(|| format!("  and {} more", done.len() - MOST_LISTED)));
     lines.push(format!("Digest: {}", world.digest()));
     lines.join("\n")

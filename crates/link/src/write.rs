@@ -180,7 +180,7 @@ impl Writer {
     /// When the link exceeds a limit, so that the recipient couldn't open it.
     pub fn write(&mut self, link: &Link) -> Result<String, LinkError> {
         limits::check(link)?;
-        let Parts { readable, bulk } = Parts::of(link);
+        let Parts { readable, bulk } = Parts::of(&link.origin.positions.hide(link));
         if bulk.len() > MOST_INFLATED {
             return Err(TOO_LARGE);
         }

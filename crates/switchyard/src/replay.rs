@@ -29,7 +29,7 @@ pub struct Replay {
     pub(crate) trial: Trial,
     pub(crate) recorded: Option<Check>,
     pub(crate) curves: OnceLock<Curves>,
-    pub(crate) call: String,
+    pub(crate) call: switchyard_report::report::Source,
     origin: Origin,
 }
 

@@ -37,7 +37,8 @@ impl Scene {
         Ok(Scene { run, at })
     }
 
-    /// A link to the run on the page at this address, such as [`LOCAL_PAGE`]. It contains the jobs, including their users.
+    /// A link to the run on the page at this address, such as [`LOCAL_PAGE`]. It contains the jobs,
+    /// with pseudonyms for users, accounts, partitions and nodes.
     ///
     /// # Errors
     /// When the run doesn't fit in a link. It may still fit in [`files`](Self::files).
@@ -48,7 +49,7 @@ impl Scene {
             ))
         };
         let mut link = Link::default();
-        link.origin.base = Base::Scenario(Arc::new(self.run.self_contained(true).map_err(refusal)?));
+        link.origin.base = Base::Scenario(Arc::new(self.run.with_pseudonyms().map_err(refusal)?));
         (link.moment.at, link.paused) = (self.at, self.at.map(|_| true));
         let fragment = Writer::default().write(&link).map_err(|error| match error {
             LinkError::Limit(what) => refusal(format!("links don't support {what}")),

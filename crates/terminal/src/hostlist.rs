@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use switchyard_model::SharedSort;
 
 /// Sorts the names and compresses them into a host list.
-pub(super) fn hostlist(names: &[&str]) -> String {
+pub fn hostlist(names: &[&str]) -> String {
     let mut names = names.to_vec();
     names.shared_sort_by(|one, other| name_order(one, other));
     let names: Vec<_> = names.into_iter().map(cut).collect();

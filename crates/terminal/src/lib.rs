@@ -58,6 +58,7 @@ use switchyard_sim::World;
 use context::Context;
 
 pub use help::{TOOLS, Tool, options_of_commands};
+pub use hostlist::hostlist;
 pub use session::{PROMPT, Session, TerminalView, explain_terms};
 
 /// Limits the number of orders, since each becomes a log entry and part of the run's link.

@@ -1,15 +1,15 @@
 //! The link to the current view. It is updated every frame but serialized only on demand.
 
 use std::cell::{Cell, RefCell};
-use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::intent::Tab;
 use switchyard_actions::location::Workspace;
+use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::Question;
 use switchyard_lessons::lab::Session;
-use switchyard_link::{Base, Camera, Display, Files, ForecastQuestion, Link, Origin, Writer, report};
+use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
 use switchyard_model::Price;
 
 use super::{Opener, Share, address};
@@ -35,6 +35,8 @@ pub(crate) struct RunLink {
     pub(crate) run_id: u64,
     /// Whether the link contains a demand curve from the visitor's file.
     pub(crate) has_dropped_demand: bool,
+    /// Whether it contains that or any other file of the visitor's, rather than a checksum.
+    pub(crate) contains_own_file: bool,
     /// See [`is_private`].
     pub(crate) is_private: bool,
 }
@@ -81,36 +83,28 @@ pub(crate) fn has_own_files() -> bool {
     is_private() && !SHOWN.with_borrow(|shown| shown.as_ref().is_some_and(|run| run.link.origin.is_sample()))
 }
 
-/// The fragment for the address bar. Browsers store and sync URLs, so only Share puts a user's file in a link, or the names
-/// of their jobs and nodes.
+/// The fragment for the address bar. Browsers store and sync URLs, so only Share puts a user's file in a link.
 pub(super) fn for_address() -> String {
-    let Some(RunLink { link, has_dropped_demand, .. }) = shown() else { return String::new() };
-    if (link.origin.base.is_file() || has_dropped_demand) && is_private() {
-        return String::new();
-    }
-    let forecast = if has_own_files() { ForecastQuestion::default() } else { link.forecast.clone() };
-    write_link(&FORM.with_borrow(Clone::clone).unwrap_or(Link { forecast, ..link })).unwrap_or_default()
+    let link = shown()
+        .filter(|run| !run.contains_own_file)
+        .map(|run| FORM.with_borrow(Clone::clone).unwrap_or(run.link));
+    link.and_then(|link| write_link(&link).ok()).unwrap_or_default()
 }
 
 /// The link to a cluster that hasn't been started, with its form open.
-pub(crate) fn plan_link(source: &RunSource, what_if: Option<Question>) -> Option<Link> {
-    let origin = Origin {
-        base: Base::Plan(Arc::new(source.plan()?)),
-        calibration: source.calibration.clone(),
-        ..default()
-    };
-    Some(Link { origin, what_if, ..default() })
+pub(crate) fn plan_link(source: &RunSource, import: &Import, what_if: Option<Question>) -> Option<Link> {
+    Some(Link { origin: Origin::of_plan(source, Files::of(import, None))?, what_if, ..default() })
 }
 
 /// Opens the Share dialog with such a link.
-pub(crate) fn share_plan(browser: &Browser, source: &RunSource, what_if: Option<Question>, report: &str) {
-    let Some(link) = plan_link(source, what_if) else { return };
-    let about = if link.origin.base.needs_files() && !link.origin.is_sample() {
+pub(crate) fn share_plan(browser: &Browser, link: &Link, report: &str) {
+    let has_files = link.origin.base.needs_files() && !link.origin.is_sample();
+    let about = if has_files || !link.hardware_files().is_empty() {
         link.origin.about()
     } else {
         "The link opens this form with your settings and your question."
     };
-    share(browser, &link, about, report);
+    share(browser, link, about, report);
 }
 
 /// Opens the Share dialog with a link to a lab's current round.
@@ -148,6 +142,7 @@ pub(super) struct Cache {
     course: Option<(usize, [usize; 2], bool)>,
     scene_revision: u64,
     link: Option<Link>,
+    contains_own_file: bool,
     camera: Option<Camera>,
 }
 
@@ -171,14 +166,12 @@ pub(super) fn update(
     if cache.run.replace(run) != Some(run) {
         let origin =
             Origin::in_scene(simulation.scene(), source, Files::of(&simulation.imports.import, labs.last()));
-        PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
-            _ if simulation.has_dropped_demand => true,
-            Some(Base::Yard(_) | Base::Scene | Base::Lab(_) | Base::Incident(_)) => false,
-            Some(base @ Base::Plan(_)) => base.needs_files(),
-            Some(Base::Trace(..)) | None => true,
-            Some(base) => !base.is_variant_of(&opener.linked_base),
-        });
         (cache.link, cache.course, touched) = (origin.map(|origin| Link { origin, ..default() }), None, true);
+        cache.contains_own_file = simulation.has_dropped_demand
+            || cache.link.as_ref().is_some_and(|link| opener.is_new_file_in(link));
+        PRIVATE.set(
+            cache.contains_own_file || cache.link.as_ref().is_none_or(|link| link.origin.base.needs_files()),
+        );
     }
     let revision = simulation.scene_revision();
     if std::mem::replace(&mut cache.scene_revision, revision) != revision
@@ -203,10 +196,11 @@ pub(super) fn update(
         link.forecast = forecast.question(link.origin.is_sample());
         link.finish(time, labs.session(simulation.run_id), playback.speed, playback.playing);
     }
-    let form = planning.link().filter(|_| page.has_builder()).map(|form| {
-        let has_replay_check = page.workspace() == Some(Workspace::WhatIf);
-        Link { display: Display { has_replay_check, ..default() }, ..form.clone() }
-    });
+    let form =
+        planning.link().filter(|form| page.has_builder() && !opener.is_new_file_in(form)).map(|form| {
+            let has_replay_check = page.workspace() == Some(Workspace::WhatIf);
+            Link { display: Display { has_replay_check, ..default() }, ..form.clone() }
+        });
     if !is_opening {
         address::follow(
             &browser,
@@ -217,7 +211,14 @@ pub(super) fn update(
     }
     FORM.set(form);
     let (run_id, has_dropped_demand) = (simulation.run_id, simulation.has_dropped_demand);
-    set(link.map(|link| RunLink { link, run_id, has_dropped_demand, is_private: is_private() }));
+    let contains_own_file = cache.contains_own_file;
+    set(link.map(|link| RunLink {
+        link,
+        run_id,
+        has_dropped_demand,
+        contains_own_file,
+        is_private: is_private(),
+    }));
     if let Some(tab) = share_tab {
         let scene = simulation.scene();
         let options = &serde_json::json!({

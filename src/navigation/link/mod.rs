@@ -29,7 +29,7 @@ thread_local! {
 
 /// The system that updates the current link.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Updating;
+pub(crate) struct Updating;
 
 /// Opens Share or export for what is shown, at this tab.
 #[derive(Message, Clone, Copy, PartialEq, Eq)]

@@ -40,8 +40,8 @@ pub(crate) struct Opener {
     arrival: Option<Arrival>,
     holds_first_picture: bool,
     failure: Option<Refusal>,
-    /// The base of the last link that was opened.
-    pub(crate) linked_base: Base,
+    /// The last link that was opened. The files in it aren't the visitor's own.
+    pub(crate) linked: Link,
 }
 
 impl Opener {
@@ -53,7 +53,7 @@ impl Opener {
             arrival: None,
             holds_first_picture: false,
             failure: None,
-            linked_base: default(),
+            linked: default(),
         };
         let fragment = browser.first_link();
         if !fragment.is_empty()
@@ -65,20 +65,24 @@ impl Opener {
             && !request.keeps_run
         {
             opener.holds_first_picture = true;
-            let base = &request.link.origin.base;
-            let is_in_address = |given: Link| base.is_variant_of(&given.origin.base);
             // The link only restores a visitor's file after a crash.
-            if base.is_file() && !Link::read(&browser.link_in_address()).is_ok_and(is_in_address) {
+            if has_new_file(&request.link, &Link::read(&browser.link_in_address()).unwrap_or_default()) {
                 (request.arrival.text, request.is_private) = (None, true);
             }
             current::set(Some(RunLink {
                 link: Link::clone(&request.link),
                 run_id: 0,
                 has_dropped_demand: false,
+                contains_own_file: request.is_private,
                 is_private: request.is_private,
             }));
         }
         opener
+    }
+
+    /// Whether the link contains a file that the visitor has dropped.
+    pub(super) fn is_new_file_in(&self, link: &Link) -> bool {
+        has_new_file(link, &self.linked)
     }
 
     /// Starts opening a link, in place of any that is under way.
@@ -128,6 +132,13 @@ impl Opener {
         self.browser.run(Command::ShowLinkError(&refusal.message));
         self.failure = Some(refusal);
     }
+}
+
+/// Whether `link` contains a whole file that `known` doesn't.
+fn has_new_file(link: &Link, known: &Link) -> bool {
+    let base = &link.origin.base;
+    base.is_file() && !base.is_variant_of(&known.origin.base)
+        || link.hardware_files().iter().any(|hardware| !known.hardware_files().contains(hardware))
 }
 
 /// The resources that opening a link changes.
@@ -237,7 +248,7 @@ pub(super) fn work(mut opener: NonSendMut<Opener>, browser: Res<Browser>, mut sh
         Ok(Outcome::Pending) => return opener.state = State::Working(request, pending),
         Ok(Outcome::Ready) => {
             if !request.is_private {
-                opener.linked_base = request.link.origin.base.clone();
+                opener.linked = Link::clone(&request.link);
             }
             shown.take_run(*pending, &request);
             opener.arrival = Some(shown.move_to(*request));

@@ -10,6 +10,7 @@ use switchyard_engine::run_source::JobSource;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
+use crate::navigation::link;
 
 /// Seconds between report updates.
 const EVERY_SECS: f32 = 2.0;
@@ -21,7 +22,8 @@ thread_local! {
     static RUN: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// The latest report on the run: scenario, seed, interventions and recent events.
+/// The latest report on the run: scenario, seed, interventions and recent events. For a run from the visitor's
+/// files, it has only counts and checksums.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_report() -> String {
     REPORT.with_borrow(String::clone)
@@ -34,7 +36,7 @@ pub fn switchyard_run() -> String {
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, renew.in_set(AppSystems::Publish));
+    app.add_systems(Update, renew.after(link::Updating).in_set(AppSystems::Publish));
 }
 
 fn renew(
@@ -50,24 +52,32 @@ fn renew(
     *due_secs = now + EVERY_SECS;
     let world = simulation.world();
     let json = |value: Result<String, serde_json::Error>| value.unwrap_or_else(|error| error.to_string());
-    // Once per run, because a site with an initial state can be large.
-    if scenario.0 != Some(simulation.run_id) {
-        let full = simulation.source.full_scenario();
-        let text = full.map_or_else(|error| error.to_string(), |full| json(serde_json::to_string(&full)));
-        *scenario = (Some(simulation.run_id), text);
-    }
+    let public = link::shown().filter(|run| run.run_id == simulation.run_id && !run.is_private);
+    let details = if public.is_some() {
+        // Once per run, because a site with an initial state can be large.
+        if scenario.0 != Some(simulation.run_id) {
+            let full = simulation.source.full_scenario();
+            let text = full.map_or_else(|error| error.to_string(), |full| json(serde_json::to_string(&full)));
+            *scenario = (Some(simulation.run_id), text);
+        }
+        format!(
+            "scenario {}\ninterventions {}\n",
+            scenario.1,
+            json(serde_json::to_string(world.interventions()))
+        )
+    } else {
+        counts(&simulation)
+    };
     let mut report = format!(
-        "version {}\nscenario {}\ninterventions {}\nat {} ({} µs)\n",
+        "version {}\n{details}at {} ({} µs)\n",
         switchyard_engine::VERSION,
-        scenario.1,
-        json(serde_json::to_string(world.interventions())),
         world.now(),
-        world.now().as_micros(),
+        world.now().as_micros()
     );
     if let Some(from) = simulation.source.from {
         report.push_str(&format!("from {from} ({} µs)\n", from.as_micros()));
     }
-    for record in world.events().iter().rev().take(EVENTS) {
+    for record in world.events().iter().rev().take(EVENTS).filter(|_| public.is_some()) {
         report.push_str(&format!("{} {}\n", record.at, sentence(world, &record.event)));
     }
     REPORT.with_borrow_mut(|kept| *kept = report);
@@ -86,4 +96,19 @@ fn renew(
         _ => String::new(),
     };
     RUN.with_borrow_mut(|kept| *kept = run);
+}
+
+/// All that the report says about a run from the visitor's files.
+fn counts(simulation: &Simulation) -> String {
+    let world = simulation.world();
+    let checksums: String =
+        simulation.source.files().map(|file| format!(" {:08x}", file.checksums.lf)).collect();
+    format!(
+        "private files{checksums}\nnodes {}\njobs {}\ninterventions {}\nseed {}\ndigest {}\n",
+        world.fleet().nodes().len(),
+        world.jobs().len(),
+        world.interventions().len(),
+        world.seed(),
+        world.digest()
+    )
 }

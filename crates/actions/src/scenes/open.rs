@@ -3,7 +3,9 @@
 use std::any::Any;
 
 use switchyard_engine::run_source::RunSource;
+use switchyard_engine::what_if::{Change, Question};
 
+use super::side_by_side::{SIDE_KEYS, read_change};
 use super::{KeyError, KeyLookup, Scene, SceneRun, SceneSession, Worlds};
 
 /// A scene with its session, if it has one.
@@ -90,6 +92,17 @@ impl SceneKeys {
 
     pub fn get(&self, key: &str) -> Option<&str> {
         self.pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.as_str())
+    }
+
+    /// Visits the what-if change of each side in Side by side.
+    pub fn edit_changes(&mut self, edit: &mut dyn FnMut(&mut Change)) {
+        for (_, text) in self.pairs.iter_mut().filter(|(key, _)| SIDE_KEYS.iter().any(|keys| keys.1 == *key))
+        {
+            if let Ok(mut change) = read_change(text) {
+                edit(&mut change);
+                *text = Question::Change(change).for_link();
+            }
+        }
     }
 
     pub fn open(&self) -> Option<OpenScene> {

@@ -33,6 +33,7 @@ mod parts;
 mod pictures;
 mod pods;
 mod price;
+mod privacy;
 mod readme;
 mod recorded;
 mod refusals;

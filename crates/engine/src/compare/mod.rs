@@ -200,6 +200,7 @@ impl Compare {
         let notes = run.pods().map_or(&[][..], |pods| &pods.notes);
         let unreserved = policies.iter().filter_map(|policy| reservations_caveat(policy, &run.cluster.site));
         Design {
+            cluster: run.cluster.clone(),
             not_modeled: PodTrace::cautions_among(notes).cloned().chain(unreserved).collect(),
             policies,
             fleet: Arc::clone(&run.fleet),

@@ -15,6 +15,7 @@ use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Stop, Study};
 use crate::compare::{Keep, Wanted};
 use crate::comparison::Design;
 use crate::executor::Executor;
+use crate::file_names::FileNames;
 use crate::replay::has_teams;
 use crate::replicate::Replicate;
 use crate::resolve::{Customize, Files, Inputs};
@@ -118,6 +119,14 @@ impl WhatIf {
         Ok(WhatIf { study, question, unused, baseline })
     }
 
+    /// The names in the files of both sides.
+    pub fn file_names(&self, answer: &Answer) -> FileNames {
+        let jobs = self.baseline.trace.as_ref().map(|trace| &*trace.workload);
+        let names = FileNames::of_run(jobs, &self.baseline.cluster);
+        let sides = self.study.sides(&self.question, answer);
+        sides.iter().fold(names, |names, [_, changed]| names.merged(&FileNames::of_run(None, changed)))
+    }
+
     /// The two sides of an answer as the policies of a comparison, unless it is from a search that found nothing. They are
     /// replayed again, because an answer keeps only a few metrics of each run. Without `keep.metrics`, the first run is enough.
     pub fn comparison(
@@ -131,6 +140,7 @@ impl WhatIf {
         let labeled =
             |side: usize| Policy { name: answer.labels[side].as_str().into(), ..sides[side].policy.clone() };
         let design = Design {
+            cluster: self.baseline.cluster.clone(),
             policies: vec![labeled(0), labeled(1)],
             fleet: Arc::clone(&self.baseline.fleet),
             trace: (spec.mix.is_none() && input.generate.is_none())

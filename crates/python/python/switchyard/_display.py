@@ -124,7 +124,7 @@ class Plotted(Displayed):
     def link(self, page: str = _native.LOCAL_PAGE) -> Link:
         """Return a link that opens the run in 3D, or raise `ValueError` with the reason why not.
 
-        The link contains the jobs, including the names of their users and accounts.
+        The link contains the jobs, with pseudonyms for users, accounts, partitions and nodes.
 
         Args:
             page: The address of Switchyard's page. The default is that of `cargo xtask serve`.

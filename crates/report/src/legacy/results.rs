@@ -179,7 +179,7 @@ impl Results {
     }
 
     /// The HTML report of `compare`, with these figures.
-    pub fn report(&self, command: &str) -> String {
+    pub fn report(&self, source: &crate::report::Source) -> String {
         let schedulers: String =
             self.names.iter().map(|name| term(name, &Configuration::about(name))).collect();
         let notes: String = self.notes.iter().map(|note| Tag("p").with(note)).collect();
@@ -198,7 +198,7 @@ impl Results {
             pairs: String::new(),
             details: format!("{}<h2>Setup</h2>\n<dl>{schedulers}</dl>{notes}", Tag("p").with(RULES)),
         };
-        report.html(command)
+        report.html(source, &Default::default())
     }
 
     /// Warnings about differences between the configurations that could make the metrics misleading.

@@ -1,16 +1,19 @@
 //! A comparison as a self-contained HTML report that works offline.
 
+mod forward;
 mod glance;
 mod pairs;
 pub mod recorded;
 mod replay;
 mod what_if;
 
+pub use forward::Source;
 use glance::{class, key, panel};
 pub use replay::replay_page;
 use switchyard_drawing::Color;
 use switchyard_engine::comparison::{Compared, Comparison, Row, interval};
 use switchyard_engine::digest;
+use switchyard_engine::file_names::FileNames;
 use switchyard_engine::teams::{Headings, TeamTable};
 use switchyard_engine::verdict::ENOUGH;
 use switchyard_format::html::{Table, cells, escaped};
@@ -23,6 +26,10 @@ use crate::html::{Forest, Tag, term};
 
 const CSS: &str = include_str!("report.css");
 const WIDTH: u32 = 920;
+const PSEUDONYMS: &str = "<p class=\"small\">Users, accounts, partitions and nodes from the input files have pseudonyms, \
+    which are numbered in the alphabetical order of their names.</p>";
+const REPRODUCE: &str = "<h2>Reproduce these results</h2>\n<p>The simulation is deterministic, so the same command always \
+    gives the same results.</p>\n";
 
 /// What every report shows.
 pub(crate) struct Report<'a> {
@@ -39,8 +46,8 @@ pub(crate) struct Report<'a> {
     pub(crate) details: String,
 }
 
-/// Renders the report. `command` is the command line that reproduces it.
-pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
+/// Renders the report.
+pub fn page(comparison: &Comparison<'_>, source: &Source) -> String {
     let cluster = described(&comparison.design.fleet);
     let subtitle = format!(
         "{} Simulated on {cluster}. Workload: {}.",
@@ -48,7 +55,8 @@ pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
         comparison.workloads()
     );
     let cautions = [comparison.poor_fit(), comparison.unmodeled_settings(), comparison.cautions()].concat();
-    Report::of(comparison, subtitle, cautions, &chart::overlaid(comparison)).html(command)
+    let names = FileNames::of_run(comparison.design.trace.as_deref(), &comparison.design.cluster);
+    Report::of(comparison, subtitle, cautions, &chart::overlaid(comparison)).html(source, &names)
 }
 
 impl<'a> Report<'a> {
@@ -75,7 +83,7 @@ impl<'a> Report<'a> {
         }
     }
 
-    pub(crate) fn html(&self, command: &str) -> String {
+    pub(crate) fn html(&self, source: &Source, names: &FileNames) -> String {
         let title = match self.names.len() {
             1..=4 => listed(self.names.iter().map(|&name| name.to_owned()).collect(), "and"),
             _ => format!("{} scheduling policies", self.names.len()),
@@ -92,21 +100,17 @@ impl<'a> Report<'a> {
             self.figures.iter().map(|compared| table(&self.names, compared)).collect(),
             self.details.clone(),
             definitions(self),
-            reproduce(command),
         ];
-        document(&title, &body)
+        document(&title, &body, source, names)
     }
 }
 
-fn reproduce(command: &str) -> String {
-    format!(
-        "<h2>Reproduce these results</h2>\n<p>The simulation is deterministic, so the same command always \
-         gives the same results.</p>\n{}",
-        Tag("pre").with(command)
-    )
+/// Whether this HTML is one of these reports.
+pub fn is_report(html: &str) -> bool {
+    html.contains(REPRODUCE)
 }
 
-fn document(title: &str, body: &[String]) -> String {
+fn document(title: &str, body: &[String], source: &Source, names: &FileNames) -> String {
     let [light, dark]: [String; 2] = [false, true].map(|is_dark| {
         let colors = (0..Color::SERIES).map(Color::Series).chain([Color::Ink]);
         colors.map(|color| format!("--{}:{};", color.name(), color.hex(is_dark))).collect()
@@ -115,9 +119,10 @@ fn document(title: &str, body: &[String]) -> String {
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <title>{}</title>\n<style>\n{css}</style>\n</head>\n<body>\n<main>\n{}\n</main>\n</body>\n</html>\n",
-        escaped(title),
-        body.join("\n")
+         <title>{}</title>\n<style>\n{css}</style>\n</head>\n<body>\n<main>\n{}\n{REPRODUCE}{}\n{PSEUDONYMS}\n</main>\n</body>\n</html>\n",
+        forward::forwardable(&escaped(title), source, names),
+        forward::forwardable(&body.join("\n"), source, names),
+        Tag("pre").with(&source.command)
     )
 }
 

@@ -1,15 +1,22 @@
 //! One replay as a report: its summary, and its charts.
 
 use switchyard_drawing::svg;
+use switchyard_engine::file_names::FileNames;
 use switchyard_format::html::{Table, escaped};
 
-use super::{document, reproduce};
+use super::{Source, document};
 use crate::brief::Brief;
 use crate::html::Tag;
 use crate::notebook::Plots;
 
-/// Renders a replay's report. `command` is the call that reproduces it.
-pub fn replay_page(title: &str, brief: &Brief, plots: &Plots<'_>, command: &str) -> String {
+/// Renders a replay's report.
+pub fn replay_page(
+    title: &str,
+    brief: &Brief,
+    plots: &Plots<'_>,
+    source: &Source,
+    names: &FileNames,
+) -> String {
     let mut rows = [vec![vec!["Metric".to_owned(), "Value".to_owned()]], brief.rows.clone()].concat();
     // HTML would ignore the spaces that indent a row.
     rows.iter_mut().flatten().for_each(|text| *text = text.replace("  ", "\u{2003}"));
@@ -29,6 +36,5 @@ pub fn replay_page(title: &str, brief: &Brief, plots: &Plots<'_>, command: &str)
         let notes: String = brief.cautions.iter().map(|note| Tag("li").with(note)).collect();
         body.push(format!("<h2>Notes</h2>\n<ul>{notes}</ul>"));
     }
-    body.push(reproduce(command));
-    document(title, &body)
+    document(title, &body, source, names)
 }

@@ -1,17 +1,23 @@
 //! A what-if's answer as a report: the finding and its cost first, and the statistics behind them last.
 
 use switchyard_engine::comparison::Comparison;
+use switchyard_engine::file_names::FileNames;
 use switchyard_engine::recorded::Fit;
 use switchyard_engine::what_if::{Answer, Bar, Curve, Metric};
 use switchyard_format::described;
 use switchyard_format::html::{Table, cells, escaped};
 
-use super::{all_figures, curves, document, recorded, reproduce, setup};
+use super::{Source, all_figures, curves, document, recorded, setup};
 use crate::chart;
 use crate::html::{Tag, term};
 
 /// The report on an answer. In `comparison`, its two sides take the place of policies; a search that found nothing has none.
-pub fn what_if_page(answer: &Answer, comparison: Option<&Comparison<'_>>, command: &str) -> String {
+pub fn what_if_page(
+    answer: &Answer,
+    comparison: Option<&Comparison<'_>>,
+    source: &Source,
+    names: &FileNames,
+) -> String {
     let is_poor = answer.check.as_ref().is_some_and(|check| check.rating() == Some(Fit::Poor));
     let title = answer.finding().to_owned() + if is_poor { " The replay fits the trace poorly." } else { "" };
     let mut body = vec![Tag("h1").with(&title)];
@@ -50,8 +56,7 @@ pub fn what_if_page(answer: &Answer, comparison: Option<&Comparison<'_>>, comman
     if !terms.is_empty() {
         body.push(format!("<h2>Definitions</h2>\n<dl>{terms}</dl>"));
     }
-    body.push(reproduce(command));
-    document(&title, &body)
+    document(&title, &body, source, names)
 }
 
 fn paragraph(class: &str, text: &str) -> String {

@@ -2,14 +2,18 @@
 
 use std::borrow::Cow;
 use std::fmt;
+use std::path::Path;
 use std::sync::OnceLock;
 
 use serde_json::Value;
 use switchyard_engine::compare::{Keep, Runs};
 use switchyard_engine::comparison::{self, Design};
+use switchyard_engine::file_names::FileNames;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::what_if::{self, Answer};
 use switchyard_format::{count, described, percent, span};
+use switchyard_inputs::Session;
+use switchyard_inputs::input_file::with_base_names;
 use switchyard_inputs::pool::Pool;
 use switchyard_model::{ColumnValue, Job, Names, Resources, SimTime};
 use switchyard_report::brief::{self, Brief, Headings};
@@ -29,15 +33,37 @@ const FIRST_ROWS: usize = 8;
 const MOST_NAMED: usize = 5_000;
 
 /// A call with its settings, for a report to say how to reproduce it.
-pub(crate) fn call(name: &str, simulation: &Simulation, changes: &[String]) -> String {
-    let setting = |(key, value): &(String, Value)| {
-        let is_table = key == "trace" && (value.is_object() || value[0].is_object());
-        if is_table { format!("{key}=<table>") } else { format!("{key}={value}") }
-    };
-    let mut settings: Vec<String> = simulation.settings.iter().map(setting).collect();
-    settings.extend((!changes.is_empty()).then(|| format!("changes={}", Value::from(changes))));
+pub(crate) fn call(name: &str, simulation: &Simulation, changes: &[String]) -> report::Source {
+    let is_table = |key: &str, value: &Value| key == "trace" && (value.is_object() || value[0].is_object());
+    let changes = (!changes.is_empty()).then(|| ("changes".to_owned(), Value::from(changes)));
+    let (mut settings, mut paths) = (Vec::new(), Vec::new());
+    for (key, value) in simulation.settings.iter().chain(&changes) {
+        let shown = if is_table(key, value) {
+            "<table>".to_owned()
+        } else {
+            without_directories(value, &simulation.session, &mut paths).to_string()
+        };
+        settings.push(format!("{key}={shown}"));
+    }
     settings.extend(simulation.schedulers.iter().map(|own| format!("scheduler=<{}>", own.name)));
-    format!("switchyard.{name}({})", settings.join(", "))
+    report::Source { command: format!("switchyard.{name}({})", settings.join(", ")), paths }
+}
+
+/// A setting with the base names of its files, whose paths are added to `paths`.
+fn without_directories(value: &Value, session: &Session, paths: &mut Vec<String>) -> Value {
+    match value {
+        Value::String(text) => {
+            // A path can be part of a value, as in a service's `demand=FILE`.
+            let candidates = text.split(['=', ',']).chain([&**text]);
+            paths.extend(candidates.filter(|path| session.is_file(Path::new(path))).map(str::to_owned));
+            with_base_names(text, paths).into()
+        }
+        Value::Array(items) => items.iter().map(|item| without_directories(item, session, paths)).collect(),
+        Value::Object(items) => {
+            items.iter().map(|(key, item)| (key.clone(), without_directories(item, session, paths))).collect()
+        }
+        other => other.clone(),
+    }
 }
 
 /// What to call the jobs: their names in a dump, or else their IDs in the input table.
@@ -81,7 +107,10 @@ impl Parts for Replay {
 
     fn page(&self) -> Result<String, Error> {
         let title = format!("{} under {}", self.single.instance.workload.name, self.policy());
-        Ok(report::replay_page(&title, &super::without_repeats(self.brief()), &self.plots()?, &self.call))
+        let (plots, run) = (self.plots()?, &self.single.run);
+        let mut names = FileNames::of_run(run.trace.as_ref().map(|trace| &*trace.workload), &run.cluster);
+        names.add("job", &mut plots.names.jobs().map(|(_, name)| name));
+        Ok(report::replay_page(&title, &super::without_repeats(self.brief()), &plots, &self.call, &names))
     }
 }
 
@@ -89,7 +118,7 @@ impl Parts for Replay {
 pub(crate) struct ComparedRuns {
     pub(crate) runs: Runs,
     pub(crate) names: Names,
-    pub(crate) call: String,
+    pub(crate) call: report::Source,
     pub(crate) with_curves: OnceLock<Vec<Vec<Trial>>>,
 }
 
@@ -116,7 +145,7 @@ impl ComparedRuns {
 
 impl fmt::Debug for ComparedRuns {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.call)
+        f.write_str(&self.call.command)
     }
 }
 
@@ -167,7 +196,7 @@ pub(crate) struct AskedRuns {
     pub(crate) asked: what_if::WhatIf,
     pub(crate) answer: Answer,
     pub(crate) pool: Pool,
-    pub(crate) call: String,
+    pub(crate) call: report::Source,
     pub(crate) sides: OnceLock<BothSides>,
 }
 
@@ -186,7 +215,7 @@ impl AskedRuns {
 
 impl fmt::Debug for AskedRuns {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.call)
+        f.write_str(&self.call.command)
     }
 }
 
@@ -213,7 +242,8 @@ impl Parts for WhatIf {
     fn page(&self) -> Result<String, Error> {
         let sides = self.kept.sides()?.as_ref();
         let comparison = sides.map(|(design, trials)| comparison::Comparison::new(design, trials));
-        Ok(report::what_if_page(&self.kept.answer, comparison.as_ref(), &self.kept.call))
+        let AskedRuns { asked, answer, call, .. } = &*self.kept;
+        Ok(report::what_if_page(answer, comparison.as_ref(), call, &asked.file_names(answer)))
     }
 }
 

@@ -5,6 +5,7 @@ use switchyard_actions::intent::Download;
 use switchyard_engine::compare::{Compare, Keep, Outcome, Plan, Runs, Subject};
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::executor::Task;
+use switchyard_inputs::input_file::with_base_names;
 use switchyard_inputs::{Error, Session, refuse};
 use switchyard_model::{Names, Price};
 use switchyard_report::{chart, csv, report};
@@ -134,7 +135,12 @@ fn file(
         Comparison { recorded: runs.recorded.as_ref(), ..Comparison::new(&runs.design, &runs.trials) };
     let (run, source, mut bytes) = (&compare.experiment.run, subject.source(), Vec::new());
     Ok(match download {
-        Download::Report => report::page(&comparison, &command::line(subject, plan)),
+        Download::Report => {
+            // The files of a dropped folder have it in their names.
+            let paths: Vec<String> = subject.source().files().map(|file| file.name.to_string()).collect();
+            let command = with_base_names(&command::line(subject, plan), &paths);
+            report::page(&comparison, &report::Source { command, paths })
+        }
         Download::Charts => {
             chart::sheet(&chart::overlaid(&comparison), &comparison.names().collect::<Vec<_>>(), 1_200)
         }

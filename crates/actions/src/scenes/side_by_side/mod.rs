@@ -20,6 +20,7 @@ use switchyard_sim::{Command, DecodedCommand};
 use self::examples::ExampleRun;
 pub use self::names::{SETTINGS, SideName};
 pub use self::side::Side;
+pub(super) use self::side::read_change;
 use super::{
     Definition, Driver, KeyError, KeyLookup, OpenScene, Response, Scene, SceneRun, SceneSession, Worlds,
 };
@@ -46,7 +47,7 @@ pub const RIGHT: usize = 1;
 pub const OTHER_WORKLOADS: u32 = 10;
 
 /// The keys of each side's policy and change.
-const SIDE_KEYS: [(&str, &str); 2] = [("left", "left_change"), ("right", "right_change")];
+pub(super) const SIDE_KEYS: [(&str, &str); 2] = [("left", "left_change"), ("right", "right_change")];
 /// A link with one of these keys describes its own run, so it doesn't open an example.
 const RUN_KEYS: [&str; 5] = ["hardware", "trace", "lab", "lab_file", "scenario"];
 /// The key of the one intent that only moves the clock.
@@ -148,7 +149,7 @@ impl Pair {
         match (key, &mut self.example) {
             ("left" | "right", _) => *side = Side::from_link(value).map_err(invalid)?,
             ("left_change" | "right_change", _) => {
-                side.change = Some(side::read_change(value).map_err(invalid)?);
+                side.change = Some(read_change(value).map_err(invalid)?);
             }
             ("run", _) => self.workload = values::whole(value, 0, OTHER_WORKLOADS).map_err(invalid)?,
             ("strip", _) => self.shows_levers = value == "levers",

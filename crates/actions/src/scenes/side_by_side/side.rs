@@ -85,7 +85,7 @@ impl Side {
     }
 }
 
-pub(super) fn read_change(text: &str) -> Result<Change, String> {
+pub(crate) fn read_change(text: &str) -> Result<Change, String> {
     // A script is taken whole, even if part of it looks like a second change.
     if let Some(("script", script)) = text.split_once(['=', ':']) {
         let mut spec = RunSpec::default();

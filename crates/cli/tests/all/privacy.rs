@@ -1,0 +1,69 @@
+//! With a marker in every name and folder of the input, no HTML report or library link has the marker.
+
+use std::fs;
+
+use switchyard::{LOCAL_PAGE, Show, Simulation};
+use switchyard_link::{Base, Link};
+use switchyard_test_data::{MARKER, marked};
+
+use crate::common::{scratch, switchyard};
+
+const QUEUES: &str = "apiVersion: scheduling.volcano.sh/v1beta1\nkind: Queue\nmetadata:\n  name: @vision\n  \
+    annotations: {owner: @ann}\nspec:\n  weight: 1\n";
+
+/// The paths of a day's trace, its `slurm.conf` and a queue manifest.
+fn inputs(test: &str) -> [String; 3] {
+    let folder = scratch(&format!("{MARKER}-{test}"));
+    fs::create_dir_all(&folder).unwrap();
+    let jobs: String = marked("sample/jobs.txt").split_inclusive('\n').take(60).collect();
+    let conf = marked("sample/slurm.conf") + &format!("Include /etc/{MARKER}/more.conf\n");
+    fs::write(folder.join("more.conf"), format!("JobSubmitPlugins={MARKER}\n")).unwrap();
+    [("jobs.txt", jobs), ("slurm.conf", conf), ("queues.yaml", QUEUES.replace('@', MARKER))].map(
+        |(name, text)| {
+            fs::write(folder.join(name), text).unwrap();
+            folder.join(name).to_str().unwrap().to_owned()
+        },
+    )
+}
+
+#[track_caller]
+fn assert_unmarked(text: &str) {
+    assert_eq!(text.lines().find(|line| line.contains(MARKER)), None);
+}
+
+#[test]
+fn the_reports_of_the_command() {
+    let [jobs, conf, queues] = inputs("command");
+    let (report, other_conf) = (scratch("unmarked.html"), format!("slurm-conf={conf}"));
+    let questions: [&[&str]; 4] = [
+        &["--slurm-conf", &conf, "--policies", "fcfs,easy"],
+        &["--slurm-conf", &conf, "--what-if", "nodes=-4"],
+        &["--nodes", "12", "--gpus", "8", "--policies", "easy", "--what-if", &other_conf],
+        &["--nodes", "16", "--gpus", "8", "--queues", &queues, "--policies", "volcano,fcfs"],
+    ];
+    for question in questions {
+        let said = switchyard(&[&["compare", &jobs, "--html", report.to_str().unwrap()], question].concat());
+        assert_eq!(said.code, 0, "{}", said.err);
+        let html = fs::read_to_string(&report).unwrap();
+        assert!(html.contains("switchyard compare jobs.txt"), "{question:?}");
+        assert_unmarked(&html);
+    }
+}
+
+#[test]
+fn the_reports_and_links_of_the_library() {
+    let [jobs, conf, queues] = inputs("library");
+    let trace = Simulation::new().set("trace", jobs);
+    let on_slurm = trace.clone().set("slurm_conf", conf);
+    let on_volcano = trace.set("nodes", 16).set("gpus", 8).set("queues", queues);
+    assert_unmarked(&on_slurm.clone().set("policies", "fcfs,easy").compare().unwrap().report().unwrap());
+    assert_unmarked(&on_slurm.what_if("nodes=-4").unwrap().report().unwrap());
+    for simulation in [on_slurm, on_volcano] {
+        let replay = simulation.replay().unwrap();
+        assert_unmarked(&replay.report().unwrap());
+        let link = Link::read(&replay.scene().unwrap().link(LOCAL_PAGE).unwrap()).unwrap();
+        let Base::Scenario(scenario) = link.origin.base else { panic!("the link has no scenario") };
+        assert!(scenario.to_json().contains("user-"));
+        assert_unmarked(&scenario.to_json());
+    }
+}

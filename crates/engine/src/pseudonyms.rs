@@ -1,0 +1,66 @@
+//! Gives the users, accounts, nodes and everything else that a scenario names a pseudonym.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde_json::{Map, Value};
+use switchyard_model::Job;
+use switchyard_sim::{Scenario, WorkloadSource};
+
+use crate::file_names::{FileNames, rename_parts};
+
+/// What separates a name from the rest of a text, as in `recorded:NAME#2`, `gpu:NAME`, `NAME|NAME` or a script's literal.
+const SEPARATORS: [char; 4] = [':', '#', '|', '"'];
+/// The keys whose values are always Switchyard's own words, even if something is named the same.
+const FIXED: [&str; 8] =
+    ["policy", "hardware", "profile", "profiles", "naming", "kind", "order", "discipline"];
+/// The keys of the maps whose own keys are names.
+const BY_NAME: [&str; 4] = ["licences", "licenses", "resources", "partition_qos"];
+/// The keys that hold free text, which doesn't affect the run.
+const NOTES: [&str; 2] = ["annotations", "managedFields"];
+
+/// `jobs` are those that the scenario lists or generates.
+pub(crate) fn apply(scenario: &Scenario, jobs: &[Job]) -> Result<Scenario, String> {
+    let queues = scenario.queues().map(Arc::as_ref);
+    let mut pseudonyms =
+        FileNames::of(jobs, &scenario.environment().site, scenario.fleet.as_ref(), queues).pseudonyms();
+    if matches!(scenario.jobs(), WorkloadSource::Generate { .. }) {
+        // The generator would go on using its own names.
+        for name in jobs.iter().flat_map(|job| [&job.spec.user, &job.spec.account]) {
+            pseudonyms.remove(name);
+        }
+    }
+    let mut json = serde_json::to_value(scenario).map_err(|error| error.to_string())?;
+    let mut actions = json.as_object_mut().and_then(|keys| keys.remove("interventions"));
+    rename(&mut json, &pseudonyms);
+    // An action calls the fourth node `n3`, whatever its name is.
+    pseudonyms.retain(|_, pseudonym| !pseudonym.starts_with("node-"));
+    actions.iter_mut().for_each(|actions| rename(actions, &pseudonyms));
+    json.as_object_mut()
+        .into_iter()
+        .zip(actions)
+        .for_each(|(keys, actions)| drop(keys.insert("interventions".to_owned(), actions)));
+    Scenario::from_json(&json.to_string())
+        .map_err(|error| format!("its names can't be replaced by pseudonyms: {error}"))
+}
+
+fn rename(value: &mut Value, pseudonyms: &BTreeMap<Arc<str>, String>) {
+    let renamed = |text: &str| rename_parts(text, &SEPARATORS, &|name| pseudonyms.get(name).cloned());
+    match value {
+        Value::String(text) => *text = renamed(text),
+        Value::Array(items) => items.iter_mut().for_each(|item| rename(item, pseudonyms)),
+        Value::Object(keys) => {
+            keys.retain(|key, _| !NOTES.contains(&&**key));
+            for (key, value) in keys.iter_mut().filter(|(key, _)| !FIXED.contains(&key.as_str())) {
+                if let Some(map) = value.as_object_mut().filter(|_| BY_NAME.contains(&&**key)) {
+                    *map = std::mem::take(map)
+                        .into_iter()
+                        .map(|(name, value)| (renamed(&name), value))
+                        .collect::<Map<_, _>>();
+                }
+                rename(value, pseudonyms);
+            }
+        }
+        _ => {}
+    }
+}
