@@ -73,13 +73,13 @@ NodeName=secrethost1 CPUAlloc=0 CPUTot=8 RealMemory=1000 State=IDLE+DRAIN Reason
 [jobs]
 JobId=2 JobName=secretjob UserId=secretuser Account=secretaccount JobState=PENDING TimeLimit=01:00:00 SubmitTime=1773141000 Partition=secretpart NumNodes=1 NumCPUs=8
 [end]
-`, { wait: false });
-  await visited.act({ run_imported: { fleet: 'now' } });
+`);
+  await visited.press('Open the forecast');
   await visited.until('the snapshot', (state) => state.nodes.length === 1);
   await visited.page.waitForFunction(() => location.hash.includes('trace_snapshot=') && /^nodes 1$/m.test(window.wasmBindings.switchyard_report()));
   await visited.page.evaluate(() => console.error('panicked at src/x.rs:1:1:\nno node named secrethost1'));
   const { report } = await failure(visited);
-  assert.match(report, /src\/x\.rs:1:1[^]*^jobs 1$/m);
+  assert.match(report, /src\/x\.rs:1:1.*^jobs 1$/ms);
   assert.doesNotMatch(`${report} ${visited.page.url()}`, /secret/);
 });
 

@@ -31,6 +31,7 @@ pub(crate) fn apply(scenario: &Scenario, jobs: &[Job]) -> Result<Scenario, Strin
         }
     }
     let mut json = serde_json::to_value(scenario).map_err(|error| error.to_string())?;
+    json.pointer_mut("/fleet/name").into_iter().for_each(|name| *name = "cluster".into());
     let mut actions = json.as_object_mut().and_then(|keys| keys.remove("interventions"));
     rename(&mut json, &pseudonyms);
     // An action calls the fourth node `n3`, whatever its name is.

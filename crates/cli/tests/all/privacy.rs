@@ -8,8 +8,12 @@ use switchyard_test_data::{MARKER, marked};
 
 use crate::common::{scratch, switchyard};
 
-const QUEUES: &str = "apiVersion: scheduling.volcano.sh/v1beta1\nkind: Queue\nmetadata:\n  name: @vision\n  \
-    annotations: {owner: @ann}\nspec:\n  weight: 1\n";
+fn queue(team: &str) -> String {
+    format!(
+        "apiVersion: scheduling.volcano.sh/v1beta1\nkind: Queue\nmetadata:\n  name: {MARKER}{team}\n  \
+        annotations: {{owner: {MARKER}}}\nspec:\n  weight: 1\n"
+    )
+}
 
 /// The paths of a day's trace, its `slurm.conf` and a queue manifest.
 fn inputs(test: &str) -> [String; 3] {
@@ -18,12 +22,11 @@ fn inputs(test: &str) -> [String; 3] {
     let jobs: String = marked("sample/jobs.txt").split_inclusive('\n').take(60).collect();
     let conf = marked("sample/slurm.conf") + &format!("Include /etc/{MARKER}/more.conf\n");
     fs::write(folder.join("more.conf"), format!("JobSubmitPlugins={MARKER}\n")).unwrap();
-    [("jobs.txt", jobs), ("slurm.conf", conf), ("queues.yaml", QUEUES.replace('@', MARKER))].map(
-        |(name, text)| {
-            fs::write(folder.join(name), text).unwrap();
-            folder.join(name).to_str().unwrap().to_owned()
-        },
-    )
+    let queues = ["vision", "climate", "language", "robotics"].map(queue).join("---\n");
+    [("jobs.txt", jobs), ("slurm.conf", conf), ("queues.yaml", queues)].map(|(name, text)| {
+        fs::write(folder.join(name), text).unwrap();
+        folder.join(name).to_str().unwrap().to_owned()
+    })
 }
 
 #[track_caller]
@@ -38,8 +41,8 @@ fn the_reports_of_the_command() {
     let questions: [&[&str]; 4] = [
         &["--slurm-conf", &conf, "--policies", "fcfs,easy"],
         &["--slurm-conf", &conf, "--what-if", "nodes=-4"],
-        &["--nodes", "12", "--gpus", "8", "--policies", "easy", "--what-if", &other_conf],
-        &["--nodes", "16", "--gpus", "8", "--queues", &queues, "--policies", "volcano,fcfs"],
+        &["--nodes", "12", "--cpus", "64", "--gpus", "8", "--policies", "easy", "--what-if", &other_conf],
+        &["--nodes", "16", "--cpus", "64", "--gpus", "8", "--queues", &queues, "--policies", "volcano,fcfs"],
     ];
     for question in questions {
         let said = switchyard(&[&["compare", &jobs, "--html", report.to_str().unwrap()], question].concat());
@@ -53,9 +56,8 @@ fn the_reports_of_the_command() {
 #[test]
 fn the_reports_and_links_of_the_library() {
     let [jobs, conf, queues] = inputs("library");
-    let trace = Simulation::new().set("trace", jobs);
-    let on_slurm = trace.clone().set("slurm_conf", conf);
-    let on_volcano = trace.set("nodes", 16).set("gpus", 8).set("queues", queues);
+    let on_slurm = Simulation::new().set("trace", jobs).set("slurm_conf", conf);
+    let on_volcano = on_slurm.clone().set("queues", queues).set("policy", "volcano");
     assert_unmarked(&on_slurm.clone().set("policies", "fcfs,easy").compare().unwrap().report().unwrap());
     assert_unmarked(&on_slurm.what_if("nodes=-4").unwrap().report().unwrap());
     for simulation in [on_slurm, on_volcano] {
