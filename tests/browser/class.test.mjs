@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { deflateSync } from 'node:zlib';
 import { mergeAttempts } from '../../web/shell/classroom/attempts.mjs';
 import { listUploads } from '../../web/shell/classroom/uploads.mjs';
 import { listZip } from '../../web/unzip/main.mjs';
@@ -156,6 +157,46 @@ test('a lab is recorded in Chinese, done in a sandboxed frame and from a bookmar
   await teacher.sees('Choose the Canvas assignment');
   await desk.page.getByLabel('Assignment in Canvas').selectOption('Homework (9)');
   assert.equal(await teacher.download('Download 1 grade'), '"Student","ID","SIS Login ID","Section","Homework (9)"\n"Points Possible","","","","50"\n"李, 明","71","s1","A","50"\n');
+  assertNoErrors(desk);
+});
+
+test('a class with an edited lab asks for its assignment, and lasts until a new one starts', async (t) => {
+  const honest = await readFile(new URL('../compatibility/files/hand-in-4-editions.html', import.meta.url), 'utf8');
+  const work = JSON.parse(honest.match(/<script[^>]*>(.*)<\/script>/s)?.[1] ?? '');
+  work.labs[0].file = work.labs[0].file.replace('"nodes": 1,\n', '"nodes": 2,\n');
+  const packed = (/** @type {object} */ value) => deflateSync(JSON.stringify(value));
+  const edited = `BEGIN-SWITCHYARD-SUBMISSION\n${packed({ ...work, name: 'Cy', id: 's3' }).toString('base64')}\nEND-SWITCHYARD-SUBMISSION`;
+  const labs = ['mig.3', 'key-rotation.3', 'five-schedulers.3', 'partition.4'].map((name) => ({ name }));
+
+  const desk = await visitReady(t, { hash: 'v=1&paused=1' });
+  const { click, field, sees, download } = user(desk);
+  const scores = async () => (await desk.page.locator('#class tbody tr > :last-child').allTextContents()).join();
+  await desk.dropBytes('ada.html', honest);
+  await sees('1 submission from 1 student');
+  await desk.page.keyboard.press('Escape');
+  await sees('has 1 file');
+  await desk.dropBytes('cy.txt', edited);
+  await sees('Which labs did you assign?');
+  await click('Add the assignment');
+  await field('Link').fill(`https://example.org/#assignment=${packed({ version: 4, title: 'Week 9', labs }).toString('base64url')}&v=1`);
+  await click('Grade');
+  await sees('cy.txt: “MIG” isn\'t the assigned lab');
+  assert.equal(await scores(), '5 of 6,4 of 6');
+
+  await desk.page.reload();
+  await sees('2 submissions from 2 students');
+  assert.equal(await scores(), '5 of 6,4 of 6');
+  await desk.page.getByLabel('Moodle').check();
+  await click('Export 2 grades');
+  await field('Maximum grade in Moodle').fill('1,000');
+  await click('Download without a roster');
+  await sees('without a thousands separator');
+  await field('Maximum grade in Moodle').fill('1,5');
+  assert.match(await download('Download without a roster'), /"Ada","1.25".*"Cy","1"/s);
+  await desk.page.keyboard.press('Escape');
+  await click('New class');
+  await click('Remove the results');
+  await sees('Drop the zip');
   assertNoErrors(desk);
 });
 

@@ -4,8 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::gradebook::{Row, Status};
 use crate::replays::{Grades, Replayed, Replays, verdict};
+use crate::rubric::Rubric;
 use crate::score::{Kind, LabScore};
-use crate::submission::{Author, HandIn, outcomes};
+use crate::submission::{Author, HandIn};
 
 /// The result for one file.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -15,11 +16,25 @@ pub struct Checked {
     pub(crate) version: u64,
     pub(crate) authors: Vec<Author>,
     pub(crate) date: String,
-    /// The score for each lab. Empty unless the file is verified.
+    /// The assignment that the file answers, unless it isn't scored.
+    pub(crate) rubric: Option<Rubric>,
+    /// The score for each lab. Empty if the file isn't scored.
     pub(crate) labs: Vec<LabScore>,
+    /// One for each lab in which some moves couldn't be replayed.
+    pub(crate) warnings: Vec<String>,
     /// Its index in the gradebook.
     #[serde(skip)]
     pub(crate) index: usize,
+}
+
+impl Checked {
+    pub(crate) fn rejected(&self, status: Status, problem: String) -> Checked {
+        Checked {
+            rows: vec![self.rows[0].rejected(status, problem)],
+            index: self.index,
+            ..Checked::default()
+        }
+    }
 }
 
 #[derive(Default)]
@@ -33,39 +48,43 @@ impl Checker {
     pub fn check(&mut self, file: &str, bytes: Result<&[u8], String>) -> Checked {
         let mut row = Row { file: file.to_owned(), ..Row::default() };
         let checked = bytes.and_then(HandIn::read).and_then(|(hand_in, is_intact)| {
-            (row.labs_id, row.status) = (hand_in.labs_id(), Status::Altered);
+            row.labs_id = hand_in.labs_id();
             (row.name, row.assignment) = (hand_in.credit(|author| author.name), hand_in.title.clone());
             if !is_intact {
+                row.status = Status::Altered;
                 return Err("The file was changed after it was saved.".to_owned());
             }
-            self.replay(hand_in, &row)
+            self.replay(&hand_in, &row)
         });
         checked.unwrap_or_else(|problem| Checked { rows: vec![Row { problem, ..row }], ..Checked::default() })
     }
 
-    fn replay(&mut self, hand_in: HandIn, file: &Row) -> Result<Checked, String> {
-        let (authors, HandIn { version, date, labs, .. }) = (hand_in.authors(), hand_in);
-        let mut checked = Checked { version, authors, date, ..Checked::default() };
-        for work in &labs {
+    fn replay(&mut self, hand_in: &HandIn, file: &Row) -> Result<Checked, String> {
+        let (version, mut identities) = (hand_in.version, Vec::new());
+        let mut checked =
+            Checked { version, authors: hand_in.authors(), date: hand_in.date.clone(), ..Checked::default() };
+        for work in &hand_in.labs {
+            let mut valid = work.clone();
             let lab = self
                 .replays
-                .replay(work)
+                .salvage(&mut valid)
                 .map_err(|problem| format!("The replay failed because {problem}."))?;
-            if outcomes(&lab) != work.outcomes {
-                return Err(format!(
-                    "Replaying \"{}\" doesn't give the results in the file. It was edited, or saved by a version with different simulation behavior.",
-                    lab.title
-                ));
-            }
             let score = if version == 1 {
                 LabScore::of_version_1(&lab, &mut self.grades)
             } else {
                 LabScore::of(&lab, version)
             };
-            checked.rows.push(self.row(file, &lab, &score, version));
+            let mut row = self.row(file, &lab, &score, version);
+            if valid.attempts != work.attempts {
+                row.problem =
+                    format!("An attempt at “{}” only counts up to a move that can't be replayed.", lab.title);
+                checked.warnings.push(format!("{}: {}", row.file, row.problem));
+            }
+            checked.rows.push(row);
             checked.labs.push(score);
+            identities.push(lab.identity);
         }
-        Ok(checked)
+        Ok(Checked { rubric: Some(Rubric::new(hand_in, identities)), ..checked })
     }
 
     fn row(&mut self, file: &Row, lab: &Replayed, score: &LabScore, version: u64) -> Row {

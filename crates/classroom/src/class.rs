@@ -9,7 +9,7 @@ use switchyard_model::SharedSort;
 
 use crate::check::Checked;
 use crate::gradebook::Grade;
-use crate::score::{Kind, LabScore, Response, grades_first_tries};
+use crate::score::{Kind, LabScore, Response};
 use crate::submission::Author;
 
 #[derive(Debug, Serialize)]
@@ -137,11 +137,11 @@ fn grouped<'a, Key: Ord>(
 }
 
 impl Class {
-    /// Files belong together if they have the same title and labs. The wording within a lab may change during a course.
+    /// Files belong together if they have the same rubric, and each lab is worth the same.
     pub(crate) fn all(files: &[Checked]) -> Vec<Class> {
-        let assignments = grouped(files.iter().filter(|file| !file.labs.is_empty()), |file| {
-            let labs = file.labs.iter().map(|lab| (&lab.title, (file.version > 1).then_some(lab.possible)));
-            (&file.rows[0].assignment, grades_first_tries(file.version), labs.collect::<Vec<_>>())
+        let assignments = grouped(files.iter().filter(|file| file.rubric.is_some()), |file| {
+            let possible = file.labs.iter().map(|lab| (file.version > 1).then_some(lab.possible));
+            (&file.rubric, possible.collect::<Vec<_>>())
         });
         let mut classes: Vec<Class> = assignments.into_iter().map(Class::of).collect();
         classes.shared_sort_by_key(|class| Reverse(class.students.len()));
@@ -178,7 +178,11 @@ impl Class {
             version: first.version,
             files: files.len(),
             possible: labs.iter().map(|lab| lab.possible).sum(),
-            warnings: owners.iter().filter_map(|files| warning(files)).collect(),
+            warnings: owners
+                .iter()
+                .filter_map(|files| warning(files))
+                .chain(files.iter().flat_map(|file| file.warnings.clone()))
+                .collect(),
             headline,
             students,
             labs,
@@ -256,7 +260,7 @@ impl LabSummary {
         }
         let scores: Vec<&LabScore> = students.iter().map(|student| &student.labs[index]).collect();
         LabSummary {
-            title: scores[0].title.clone(),
+            title: files[0].labs[index].title.clone(),
             possible: scores.iter().map(|score| score.possible).max().unwrap_or(0),
             perfect: scores.iter().filter(|score| score.points() == score.possible).count(),
             charts: asked.into_iter().map(|question| Chart::of(question, &scores)).collect(),

@@ -1,12 +1,17 @@
 //! Collects checked submissions in a table, with a row for each lab of each file.
 
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 use switchyard_actions::words::counted;
 use switchyard_format::csv::quoted_line;
+use switchyard_model::CollectTree;
 use switchyard_workload::text_cell;
 
 use crate::check::Checked;
 use crate::class::{Class, folded};
+use crate::rubric::{Rubric, enforce};
 
 /// The columns of the CSV, in the order of [`Row::cells`].
 pub const COLUMNS: [&str; 22] = [
@@ -47,8 +52,10 @@ pub(crate) type Grade = [String; 6];
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Status {
     Verified,
-    /// The runs replay, but most submissions for this assignment have different lab files.
+    /// The lab, or the whole file, isn't what was assigned.
     OtherLabs,
+    /// It can't be scored without the assignment.
+    NeedsAssignment,
     Altered,
     #[default]
     Unreadable,
@@ -59,6 +66,7 @@ impl Status {
         match self {
             Status::Verified => "verified",
             Status::OtherLabs => "different labs",
+            Status::NeedsAssignment => "needs assignment",
             Status::Altered => "altered",
             Status::Unreadable => "unreadable",
         }
@@ -91,6 +99,12 @@ pub struct Row {
 }
 
 impl Row {
+    /// The row without its lab and results.
+    pub(crate) fn rejected(&self, status: Status, problem: String) -> Row {
+        let Row { file, name, assignment, labs_id, .. } = self.clone();
+        Row { file, name, assignment, labs_id, status, problem, ..Row::default() }
+    }
+
     pub fn cells(&self) -> [String; COLUMNS.len()] {
         let [attempts, correct, questions] =
             self.counts.map(|counts| counts.map(|count| count.to_string())).unwrap_or_default();
@@ -134,9 +148,16 @@ impl Row {
 #[derive(Debug, Default)]
 pub struct Gradebook {
     files: Vec<Checked>,
+    assigned: Vec<Rubric>,
+    enforced: OnceCell<Vec<Checked>>,
 }
 
 impl Gradebook {
+    /// A gradebook that only gives points for these assignments. Without any, files must agree with each other.
+    pub fn new(assigned: Vec<Rubric>) -> Gradebook {
+        Gradebook { assigned, ..Gradebook::default() }
+    }
+
     pub fn add(&mut self, mut file: Checked) {
         // Since version 2, a student's files are combined, so a second one is no problem.
         if let Some(earlier) = self.verified_file_like(&file.rows[0]).filter(|_| file.version == 1) {
@@ -147,6 +168,7 @@ impl Gradebook {
                 .for_each(|row| row.problem.clone_from(&problem));
         }
         self.files.push(Checked { index: self.files.len(), ..file });
+        self.enforced.take();
     }
 
     /// Finds a submission that was uploaded twice, or copied.
@@ -156,38 +178,14 @@ impl Gradebook {
         Some(&verified.find(|other| (&other.name, &other.assignment) == (&row.name, &row.assignment))?.file)
     }
 
-    /// The rows of each file, in the order in which they were added.
-    fn compared(&self) -> Vec<Vec<Row>> {
-        let mut versions: Vec<(&Row, usize)> = Vec::new();
-        for row in self.files.iter().map(|file| &file.rows[0]).filter(|row| row.status == Status::Verified) {
-            match versions
-                .iter_mut()
-                .find(|(other, _)| (&other.assignment, &other.labs_id) == (&row.assignment, &row.labs_id))
-            {
-                Some((_, count)) => *count += 1,
-                None => versions.push((row, 1)),
-            }
-        }
-        let mut files: Vec<Vec<Row>> = self.files.iter().map(|file| file.rows.clone()).collect();
-        for row in files.iter_mut().flatten().filter(|row| row.status == Status::Verified) {
-            let most = |is_own: bool| {
-                let versions = versions.iter().filter(|(other, _)| {
-                    other.assignment == row.assignment && (other.labs_id == row.labs_id) == is_own
-                });
-                versions.map(|(_, count)| *count).max()
-            };
-            if most(false) >= most(true) {
-                row.status = Status::OtherLabs;
-                "Its lab files differ from those in other submissions with this title."
-                    .clone_into(&mut row.problem);
-            }
-        }
-        files
+    /// The files as they count, in the order in which they were added.
+    fn enforced(&self) -> &[Checked] {
+        self.enforced.get_or_init(|| enforce(&self.files, &self.assigned))
     }
 
     /// All rows. Rows with a problem come first, so that they aren't overlooked.
     pub fn rows(&self) -> Vec<Row> {
-        let mut files = self.compared();
+        let mut files: Vec<Vec<Row>> = self.enforced().iter().map(|file| file.rows.clone()).collect();
         for student in self.classes().iter().flat_map(|class| &class.students) {
             for &index in &student.sources {
                 let is_first = folded(&self.files[index].authors[0].id) == folded(&student.id);
@@ -202,19 +200,29 @@ impl Gradebook {
     }
 
     pub fn summary(&self) -> String {
-        let verified = self.compared().iter().filter(|rows| rows[0].status == Status::Verified).count();
+        let verified = self
+            .enforced()
+            .iter()
+            .filter(|file| file.rows.iter().all(|row| row.status == Status::Verified))
+            .count();
         format!("Verified {verified} of {}.", counted(self.files.len() as u64, "submission"))
     }
 
     /// A summary for each assignment, starting with the one that has the most students.
     pub fn classes(&self) -> Vec<Class> {
-        Class::all(&self.files)
+        Class::all(self.enforced())
     }
 
-    /// The first row of each file that isn't verified.
-    pub fn problems(&self) -> Vec<Row> {
-        let first = self.compared().into_iter().filter_map(|rows| rows.into_iter().next());
-        first.filter(|row| row.status != Status::Verified).collect()
+    /// The rows that aren't verified, other than those that wait for their assignment.
+    pub fn problems(&self) -> Vec<&Row> {
+        let rows = self.enforced().iter().flat_map(|file| &file.rows);
+        rows.filter(|row| !matches!(row.status, Status::Verified | Status::NeedsAssignment)).collect()
+    }
+
+    /// For each assignment that the teacher has to give, a sentence that says why.
+    pub fn missing_assignments(&self) -> BTreeSet<&str> {
+        let rows = self.enforced().iter().map(|file| &file.rows[0]);
+        rows.filter(|row| row.status == Status::NeedsAssignment).map(|row| &*row.problem).collect_tree()
     }
 
     /// The gradebook as CSV. It has a byte order mark, without which Excel garbles names that aren't ASCII.

@@ -11,9 +11,10 @@
 //! JSON with `name`, `title` and `labs`, and since version 2, `version`, `id` and `date` (UTC). Since version 3, it may
 //! have a `partner` with a `name` and an `id`. Version 4 only changes the scoring. Each lab has these keys:
 //!
-//! - **`file`:** The whole lab file, so that checking doesn't depend on the site's labs.
+//! - **`file`:** The whole lab file, so that checking doesn't depend on the site's labs. It only counts if its rules are those of the
+//!   assigned lab.
 //! - **`attempts`:** Lists of moves, as in a link's `path`.
-//! - **`outcomes`:** For each attempt, its digest and its number of correct answers.
+//! - **`outcomes`:** For each attempt, its digest and its number of correct answers. Checking ignores them.
 //! - **`times`:** Since version 2: when each attempt was last played, in milliseconds since 1970.
 //! - **`scripts`:** Since version 2: for each challenge, its `step`, the best `script`, its `time`, and whether it `missed`
 //!   the goal. A script that missed isn't run again.
@@ -37,6 +38,7 @@ mod recording;
 mod replays;
 mod report;
 mod roster;
+mod rubric;
 mod score;
 mod submission;
 
@@ -49,6 +51,7 @@ pub use handout::Handout;
 pub use recording::{Listed, Recorded, Recording, Stop, StopAnswer, check_start};
 pub use replays::Replays;
 pub use roster::Column;
+pub use rubric::{Rubric, fingerprint};
 pub use score::{GradedStep, Kind, Standing};
 pub use submission::{
     Author, HEAD_BYTES, HandIn, MOST_BYTES, Solution, Work, is_hand_in, work_in_link, work_link,

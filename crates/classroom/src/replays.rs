@@ -5,6 +5,7 @@ use std::sync::Arc;
 use switchyard_lessons::lab::{Grade, Lab, Move, Question, RunCache, Task, Transcript};
 use switchyard_link::read_moves;
 
+use crate::rubric::identify;
 use crate::submission::{Solution, Work};
 
 /// Each script takes a replay, so a file can't ask for any number of them.
@@ -16,6 +17,7 @@ pub struct Replays(Vec<KnownLab>);
 
 struct KnownLab {
     file: String,
+    identity: String,
     cache: RunCache,
     transcripts: Vec<Transcript>,
     /// The attempts that failed, each with its number of valid moves. Finding that can take seconds.
@@ -52,6 +54,8 @@ impl KnownLab {
 #[derive(Debug)]
 pub(crate) struct Replayed {
     pub(crate) title: String,
+    /// The lab as a rubric lists it.
+    pub(crate) identity: String,
     pub(crate) attempts: Vec<Transcript>,
     /// The graded questions in the whole lab.
     questions: usize,
@@ -65,10 +69,10 @@ impl Replays {
         let index = self.0.iter().position(|known| known.file == file).unwrap_or(self.0.len());
         if index == self.0.len() {
             let lab = Lab::read(file.as_bytes()).map_err(|problem| format!("a lab is invalid: {problem}"))?;
-            let cache = RunCache::new(Arc::new(lab));
             self.0.push(KnownLab {
                 file: file.to_owned(),
-                cache,
+                identity: identify(&lab),
+                cache: RunCache::new(Arc::new(lab)),
                 transcripts: Vec::new(),
                 failed: Vec::new(),
             });
@@ -85,7 +89,7 @@ impl Replays {
         self.replay(work)
     }
 
-    pub(crate) fn replay(&mut self, work: &Work) -> Result<Replayed, String> {
+    fn replay(&mut self, work: &Work) -> Result<Replayed, String> {
         let known = self.lab(&work.file)?;
         let lab = Arc::clone(known.cache.lab());
         if work.scripts.len() > MOST_SCRIPTS {
@@ -101,6 +105,7 @@ impl Replays {
         }
         Ok(Replayed {
             title: lab.title.clone(),
+            identity: known.identity.clone(),
             attempts,
             questions: lab.graded_steps().count(),
             best: lab

@@ -202,6 +202,11 @@ impl LabScore {
         }
     }
 
+    /// The score of a student who hasn't opened this lab.
+    pub(crate) fn untried(&self) -> LabScore {
+        LabScore { responses: Vec::new(), goals: Vec::new(), is_finished: false, ..self.clone() }
+    }
+
     pub(crate) fn points(&self) -> usize {
         self.responses.iter().filter(|response| response.earns_point()).count().min(self.possible)
     }

@@ -80,7 +80,7 @@ pub fn is_hand_in(head: &[u8]) -> bool {
     text.contains("data-switchyard-hand-in") || text.contains(pasted::BEGIN)
 }
 
-pub(crate) fn outcomes(replayed: &Replayed) -> Vec<String> {
+fn outcomes(replayed: &Replayed) -> Vec<String> {
     let outcomes = replayed.attempts.iter().map(|attempt| {
         let answers = attempt.questions.iter().filter_map(|question| question.answer());
         format!("{} {}", attempt.digest, answers.filter(|answer| answer.is_correct()).count())
@@ -197,7 +197,7 @@ impl HandIn {
         self.authors().into_iter().map(part).collect::<Vec<_>>().join(" and ")
     }
 
-    /// Identifies the assignment's lab files, so that a submission with an edited lab stands out.
+    /// Identifies the lab files, including their wording.
     pub fn labs_id(&self) -> String {
         let files = self.labs.iter().flat_map(|work| work.file.lines()).collect::<Vec<_>>().join("\n");
         format!("labs-{:08x}", checksum(files.as_bytes()))

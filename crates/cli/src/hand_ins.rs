@@ -4,11 +4,12 @@ use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
 use switchyard_classroom::{
-    COLUMNS, Checker, Class, DISCLAIMER, Gradebook, HEAD_BYTES, MOST_BYTES, Row, Status, is_hand_in,
+    Assignment, COLUMNS, Checker, Class, DISCLAIMER, Gradebook, HEAD_BYTES, HandIn, MOST_BYTES, Row, Rubric,
+    is_hand_in,
 };
 
 use crate::exit::Exit;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::output::{Kind, Output};
 use crate::{open, session, show};
 
@@ -20,6 +21,7 @@ const PRINTED: [&str; 7] = ["name", "lab", "status", "progress", "attempts", "co
 const OF_CHALLENGES: [&str; 2] = ["challenges_met", "challenges"];
 /// A lab's title can have any length, and `format!` panics at a width above 65,535.
 const MOST_WIDTH: usize = 100;
+const ASK_FOR_ASSIGNMENT: &str = "Add --assignment 'LINK', with the link that your students opened.";
 
 /// Whether a path is a folder or a submission. It doesn't read from a pipe, which would consume it.
 pub(crate) fn is_one(path: &Path) -> bool {
@@ -32,7 +34,24 @@ fn read(path: &Path, most: usize) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure> {
+/// Reads an assignment's link, or a file with that link or with the teacher's own submission.
+fn rubric(given: &str) -> Result<Rubric, Failure> {
+    let of_link = |link: &str| Rubric::of_assignment(&Assignment::of_link(link.trim())?);
+    if given.contains("assignment=") {
+        return of_link(given).or_else(|problem| refuse!("--assignment: {problem}"));
+    }
+    let path = Path::new(given);
+    let text = session::new().text_of(path)?;
+    let rubric = if is_hand_in(text.as_bytes()) {
+        HandIn::read(text.as_bytes()).and_then(|(hand_in, _)| Rubric::of_submission(&hand_in))
+    } else {
+        of_link(&text)
+    };
+    rubric.map_err(|problem| Failure::invalid(path, &problem))
+}
+
+pub(crate) fn run(paths: &[PathBuf], assignments: &[String], csv: Option<&Path>) -> Result<Exit, Failure> {
+    let assigned = assignments.iter().map(|given| rubric(given)).collect::<Result<_, _>>()?;
     let csv = Output::named("--output", csv, Kind::Gradebook)?;
     let mut files = Vec::new();
     for path in paths {
@@ -43,7 +62,7 @@ pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure
     if files.is_empty() {
         return Err(Failure::invalid(&paths[0], &"the folder contains no submissions"));
     }
-    let (mut book, mut checker) = (Gradebook::default(), Checker::default());
+    let (mut book, mut checker) = (Gradebook::new(assigned), Checker::default());
     for path in &files {
         let bytes = read(path, MOST_BYTES + 1);
         book.add(checker.check(
@@ -54,14 +73,11 @@ pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure
     let rows = book.rows();
     let mut lines = vec![table(&rows), String::new()];
     lines.extend(book.classes().iter().filter(|class| class.version > 1).map(scores));
-    let mut problems: Vec<String> = rows
-        .iter()
-        .filter(|row| row.status != Status::Verified)
-        .map(|row| format!("{}: {}", row.file, row.problem).replace(char::is_control, " "))
-        .collect();
-    problems.dedup();
+    let mut problems: Vec<String> =
+        book.problems().iter().map(|row| format!("{}: {}", row.file, row.problem)).collect();
+    problems.extend(book.missing_assignments().iter().map(|why| format!("{why} {ASK_FOR_ASSIGNMENT}")));
     let exit = if problems.is_empty() { Exit::Ok } else { Exit::Input };
-    lines.extend(problems);
+    lines.extend(problems.iter().map(|problem| problem.replace(char::is_control, " ")));
     lines.push(format!("{} {DISCLAIMER}", book.summary()));
     if let Some(file) = &csv {
         file.replace(book.csv())?;

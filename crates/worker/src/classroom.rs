@@ -4,7 +4,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use switchyard_classroom::{
     Assignment, COLUMNS, Checked, Checker, Class, Column, DISCLAIMER, Format, Gradebook, HandIn, Handout,
-    Recording, Row, Work, check_start, lab_link, work_in_link, work_link,
+    Recording, Row, Rubric, Work, check_start, lab_link, work_in_link, work_link,
 };
 use switchyard_lessons::lab::{Lab, PHRASES, TableSpec};
 
@@ -42,7 +42,9 @@ enum Request {
         name: String,
         problem: Option<String>,
     },
-    Summarize(Vec<Checked>),
+    /// The assignment has the text of each lab.
+    Rubric(Assignment),
+    Summarize(Vec<Checked>, Vec<Rubric>),
     /// Exports a class of the last summary. The flag says whether a roster is attached, and the column gets the grades.
     Export(usize, Format, bool, Option<Column>),
 }
@@ -106,13 +108,15 @@ fn answer(
             (_, false) => return Err("The file was changed after it was saved.".to_owned()),
         },
         Request::Check { name, problem } => json!(checker.check(&name, problem.map_or(file, Err))),
-        Request::Summarize(files) => {
-            let mut book = Gradebook::default();
+        Request::Rubric(assignment) => json!(Rubric::of_assignment(&assignment)?),
+        Request::Summarize(files, assigned) => {
+            let mut book = Gradebook::new(assigned);
             files.into_iter().for_each(|file| book.add(file));
             *classes = book.classes();
             let rows: Vec<_> = book.rows().iter().map(Row::cells).collect();
             let summary = format!("{} {DISCLAIMER}", book.summary());
-            json!({ "classes": classes, "problems": book.problems(), "summary": summary, "columns": COLUMNS, "rows": rows, "csv": book.csv() })
+            json!({ "classes": classes, "problems": book.problems(), "missing": book.missing_assignments(),
+                "summary": summary, "columns": COLUMNS, "rows": rows, "csv": book.csv() })
         }
         Request::Export(class, format, has_roster, column) => {
             let class = classes.get(class).ok_or("Add the submissions again.")?;

@@ -1,7 +1,7 @@
 // The teacher picks labs and gets a link.
 
 import { make } from '../make.mjs';
-import { showClass } from './collect.mjs';
+import { openClass } from './collect.mjs';
 import { ask, fetchLab, keep, load } from './service.mjs';
 import { attempt, button, buttons, field, hint, linkField, MAIN, pick, showDialog } from './widgets.mjs';
 
@@ -59,7 +59,7 @@ export function assign(recorded) {
     hint('The link contains the whole assignment, so it needs no server and no accounts.'),
     field('Title', title),
     list,
-    buttons(button('Create link', share, MAIN), button('Add a lab file', addFiles), button('Check submissions', () => showClass())),
+    buttons(button('Create link', share, MAIN), button('Add a lab file', addFiles), button('Check submissions', openClass)),
   );
   dialog.className = 'wide';
   for (const lab of own) offer('Your labs', lab.title, { file: lab.file });

@@ -1,93 +1,90 @@
-// The class page: the teacher adds submissions, and several workers check them.
+// The class page: the teacher adds submissions, and sees their summary.
 
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
-import { cores } from '../workers.mjs';
+import { options } from '../options.mjs';
+import { assignmentIn } from './address.mjs';
+import { checkAll } from './checking.mjs';
 import { exportControls, showFiles } from './export.mjs';
+import { emptyClass, keepClass, loadClass } from './kept-class.mjs';
 import { isClassOpen } from './loader.mjs';
-import { ask, connect } from './service.mjs';
+import { ask, fetchLab, keep } from './service.mjs';
 import { counted, summary } from './summary.mjs';
 import { isZip, LIMITS, listUploads } from './uploads.mjs';
-import { button, buttons, closeDialog, field, hint, MAIN, pick, showDialog, showPage } from './widgets.mjs';
+import { button, buttons, closeDialog, confirmDialog, field, hint, MAIN, pick, showBar, showDialog, showPage } from './widgets.mjs';
 
+/** @import { Kept } from './kept-class.mjs' */
 /** @import { Book } from './types.js' */
 /** @import { Named } from './uploads.mjs' */
-/** @import { Entry } from './zip.mjs' */
 
-const MOST_WORKERS = 8;
-/** Each worker starts by simulating the labs for itself, which only pays off with this many files. */
-const FILES_PER_WORKER = 10;
+/** @typedef {'page' | 'bar' | null} View how the class is shown, which a reload restores */
 
-/** The result of each file as JSON, so that a file that is added twice counts once. @type {Set<string>} */
-const results = new Set();
-/** The name of the zip, while all results come from it. */
-let source = '';
+let kept = emptyClass();
+let isStored = true;
 /** @type {Book | undefined} */
 let book;
-/** @type {Promise<unknown>} */
-let queue = Promise.resolve();
+/** @type {Promise<unknown> | undefined} */
+let queue;
 
-/** Adds files to the class page. If it was closed, they start a new class. @param {Named[]} files */
-export function collect(files) {
-  queue = queue.then(async () => {
-    await whenReady;
-    if (!isClassOpen()) {
-      results.clear();
-      book = undefined;
-    }
-    const entries = await listUploads(files);
-    if (entries.length === 0) throw new Error('No submissions were found. To use a roster, click Export.');
-    source = results.size === 0 && files.length === 1 && isZip(files[0]) ? files[0].name : '';
-    const checked = await checkAll(entries);
-    for (const result of checked) results.add(result);
-    book = await ask({ summarize: [...results].map((result) => JSON.parse(result)) });
-    if (isClassOpen()) showClass(0, checked.length < entries.length ? `Stopped after ${checked.length} of ${entries.length} files, so these results are incomplete.` : '');
-  }).catch((error) => showClass(0, error.message));
+/** Runs one task at a time, after restoring this tab's class. @param {() => unknown} task */
+function inTurn(task) {
+  const report = (/** @type {Error} */ error) => showClass(0, error.message);
+  queue ??= whenReady.then(loadClass).then(update).catch(report);
+  queue = queue.then(task).catch(report);
+  return queue;
 }
 
-/** @param {Entry[]} entries */
-async function checkAll(entries) {
-  const bar = make('progress', { max: entries.length, value: 0, ariaLabel: 'Files checked' });
-  const count = make('p', {}, `0 of ${counted(entries.length, 'file')}`);
-  const pool = Array.from({ length: Math.min(cores(), MOST_WORKERS, Math.ceil(entries.length / FILES_PER_WORKER)) }, connect);
-  const pending = entries.entries();
-  /** @type {string[]} */
-  const checked = [];
-  /** @param {ReturnType<typeof connect>} worker */
-  async function work(worker) {
-    for (const [index, { name, read }] of pending) {
-      if (!bar.isConnected) return;
-      const refuse = (/** @type {Error} */ error) => worker.ask({ check: { name, problem: error.message } });
-      const check = (/** @type {Blob} */ file) => bar.isConnected && worker.ask({ check: { name } }, file).catch((error) => {
-        // The file may have crashed the worker, so the others get a fresh one.
-        worker.stop();
-        return refuse(error);
-      });
-      const result = await read().then(check, refuse);
-      checked[index] = JSON.stringify(result);
-      bar.value += 1;
-      count.textContent = `${bar.value} of ${counted(entries.length, 'file')}`;
-    }
-  }
-  try {
-    await new Promise((resolve, reject) => {
-      const stop = button('Stop', () => resolve(undefined));
-      frame('Checking submissions…', 'Each one is replayed to verify its score.', make('div', { className: 'empty' }, bar, count, stop)).addEventListener('close', resolve);
-      Promise.all(pool.map(work)).then(resolve, reject);
+/** @param {Partial<Kept>} changes */
+async function update(changes) {
+  kept = { ...kept, ...changes };
+  isStored = await keepClass(kept);
+  book = kept.results.length > 0 ? await ask({ summarize: [kept.results.map((result) => JSON.parse(result)), kept.rubrics] }) : undefined;
+}
+
+export const openClass = () => inTurn(() => showClass());
+
+/** @param {View} view */
+export const resumeClass = (view) => inTurn(() => (view === 'page' ? showClass() : showClassBar()));
+
+/** Adds files to the class. @param {Named[]} files */
+export function collect(files) {
+  inTurn(async () => {
+    const entries = await listUploads(files);
+    if (entries.length === 0) throw new Error('No submissions were found. To use a roster, click Export.');
+    const checked = await checkAll(entries, (progress) => frame('Checking submissions…', 'Each one is replayed to verify its score.', progress));
+    await update({
+      results: [...new Set([...kept.results, ...checked])],
+      source: kept.results.length === 0 && files.length === 1 && isZip(files[0]) ? files[0].name : '',
+      warning: checked.length < entries.length ? `Stopped after ${checked.length} of ${entries.length} files, so these results are incomplete.` : '',
     });
-  } finally {
-    bar.remove();
-    for (const worker of pool) worker.stop();
-  }
-  return checked.filter(Boolean);
+    const titles = new Set(checked.map((result) => JSON.parse(result).rows[0].assignment));
+    if (isClassOpen()) showClass(Math.max(0, book?.classes.findIndex(({ title }) => titles.has(title)) ?? 0));
+    else showClassBar();
+  });
+}
+
+/** @param {View} view @param {(Node | string)[]} bar */
+function setView(view, ...bar) {
+  if (!options.framed) keep('sessionStorage', 'class-view', view);
+  showBar('Class', ...bar);
+}
+
+/** Leads back to the class while its page is closed. */
+function showClassBar() {
+  if (!book) return setView(null);
+  const text = make('p', {}, make('b', {}, 'Your class'), ` has ${counted(kept.results.length, 'file')}.`);
+  setView('bar', text, button('Show class', openClass), button('×', () => setView(null), { ariaLabel: 'Hide' }));
 }
 
 /** @param {string} title @param {string} subtitle @param {(Node | string)[]} contents */
 function frame(title, subtitle, ...contents) {
   closeDialog();
+  setView('page');
   window.wasmBindings.switchyard_act('"pause"');
   const leave = () => window.wasmBindings.switchyard_act('{"lab":"show_list"}');
-  return showPage({ id: 'class', title, subtitle, back: 'Back to Learn', leave }, ...contents);
+  const page = showPage({ id: 'class', title, subtitle, back: 'Back to Learn', leave }, ...contents);
+  page.addEventListener('close', showClassBar);
+  return page;
 }
 
 function paste() {
@@ -95,19 +92,37 @@ function paste() {
   function add() {
     const parts = text.value.split(/(?=BEGIN-SWITCHYARD-SUBMISSION)/).filter((part) => part.startsWith('BEGIN-'));
     if (parts.length === 0) throw new Error('A submission starts with the line BEGIN-SWITCHYARD-SUBMISSION.');
-    collect(parts.map((part, index) => ({ name: `Pasted text ${results.size + index + 1}`, file: new Blob([part]) })));
+    collect(parts.map((part, index) => ({ name: `Pasted text ${kept.results.length + index + 1}`, file: new Blob([part]) })));
   }
   showDialog('Paste submissions', hint('Students who can’t download a file send text instead. You can paste several at once.'), field('Text', text), buttons(button('Add', add, MAIN)));
 }
 
-/** The files that don't count, and other reasons to look twice. @param {string[]} warnings */
+function askForAssignment() {
+  const link = make('textarea', { className: 'link', rows: 4 });
+  async function grade() {
+    const given = assignmentIn(link.value.trim());
+    if (!given) throw new Error('That isn’t an assignment’s link. The right one contains “assignment=”.');
+    const assignment = await ask({ open: given });
+    const withFile = async (/** @type {{ name?: string }} */ lab) => (lab.name ? { file: await (await fetchLab(lab.name)).text() } : lab);
+    const rubric = await ask({ rubric: { ...assignment, labs: await Promise.all(assignment.labs.map(withFile)) } });
+    await inTurn(() => update({ rubrics: [...kept.rubrics, rubric] }).then(() => showClass()));
+  }
+  const help = hint('Paste the link that your students opened. A lab then only earns points if it has the same goals as yours.');
+  showDialog('Add the assignment', help, field('Link', link), buttons(button('Grade', grade, MAIN)));
+}
+
+function startNewClass() {
+  const start = () => inTurn(() => update(emptyClass()).then(() => showClass()));
+  confirmDialog('Start a new class?', 'This removes all results from this page, including pasted submissions. Export the grades first if you need them.', 'Remove the results', closeDialog, start);
+}
+
+/** The work that doesn't count, and other reasons to look twice. @param {string[]} warnings */
 function problems(warnings) {
-  const files = book?.problems ?? [];
-  const lost = files.filter(({ status }) => status !== 'OtherLabs').map(({ file, problem }) => `${file}: ${problem}`);
-  const doubts = [...files.filter(({ status }) => status === 'OtherLabs').map(({ file, problem }) => `${file} is counted. ${problem}`), ...warnings];
-  const all = [...lost, ...doubts];
+  const rows = book?.problems ?? [];
+  const lost = new Set(rows.map(({ file }) => file)).size;
+  const all = [...rows.map(({ file, problem }) => `${file}: ${problem}`), ...warnings];
   if (all.length === 0) return '';
-  const title = [lost.length > 0 && `${counted(lost.length, 'file')} couldn’t be counted`, doubts.length > 0 && counted(doubts.length, 'warning')].filter(Boolean).join(', ');
+  const title = [lost > 0 && `${counted(lost, 'file')} with a problem`, warnings.length > 0 && counted(warnings.length, 'warning')].filter(Boolean).join(', ');
   return make('details', { className: 'problems', open: all.length <= 3 || !book?.classes.length }, make('summary', {}, title), make('ul', { tabIndex: 0 }, ...all.map((text) => make('li', {}, text))));
 }
 
@@ -115,15 +130,19 @@ function problems(warnings) {
  * @param {number} [index] of the assignment, if the files belong to several
  * @param {string} [problem]
  */
-export function showClass(index = 0, problem = '') {
+function showClass(index = 0, problem = kept.warning) {
   const shown = book?.classes[index];
-  const add = button('Add submissions', () => pick({}, (files) => collect(files.map((file) => ({ name: file.name, file })))), shown ? {} : MAIN);
-  const tools = [add, button('Paste text', paste), book?.rows.length ? button('All files', () => book && showFiles(book)) : ''];
+  const missing = book?.missing.join(' ');
+  const add = button('Add submissions', () => pick({}, (files) => collect(files.map((file) => ({ name: file.name, file })))), shown || missing ? {} : MAIN);
+  const assignment = button('Add the assignment', askForAssignment, missing ? MAIN : {});
+  const tools = [add, button('Paste text', paste), book ? button('All files', () => book && showFiles(book)) : '', kept.results.length > 0 ? button('New class', startNewClass) : ''];
   const notes = [problem && make('p', { className: 'problems', role: 'alert' }, problem), problems(shown?.warnings ?? [])];
-  const privacy = 'These files never leave this browser.';
+  const privacy = `These files never leave this browser.${isStored ? '' : ' It can’t store them, so export the grades before you reload.'}`;
   if (!book || !shown) {
-    const drop = make('div', { className: 'empty' }, make('h2', {}, 'Drop the zip from your course site here'), make('p', {}, `Single files and folders work too. ${LIMITS}`), buttons(...tools));
-    return frame('Check submissions', privacy, ...notes, drop);
+    const prompt = missing
+      ? [make('h2', {}, 'Which labs did you assign?'), make('p', {}, missing), assignment]
+      : [make('h2', {}, 'Drop the zip from your course site here'), make('p', {}, `Single files and folders work too. ${LIMITS}`)];
+    return frame('Check submissions', privacy, ...notes, make('div', { className: 'empty' }, ...prompt, buttons(...tools)));
   }
   const files = `${counted(shown.files, 'submission')} from ${counted(shown.students.length, 'student')}`;
   const choice = make('select', { onchange: () => showClass(choice.selectedIndex).querySelector('select')?.focus() },
@@ -131,10 +150,11 @@ export function showClass(index = 0, problem = '') {
   const isOnly = book.classes.length === 1;
   return frame(
     shown.headline,
-    `${(isOnly && source) || shown.title} has ${files}. Each student is counted once.`,
+    `${(isOnly && !missing && kept.source) || shown.title} has ${files}. Each student is counted once.`,
     isOnly ? '' : make('label', { className: 'problems' }, `These files belong to ${book.classes.length} assignments. Show `, choice),
+    missing ? make('p', { className: 'problems', role: 'alert' }, `${missing} Add the assignment to score them.`) : '',
     ...notes,
     summary(shown),
-    make('footer', {}, ...tools, make('p', {}, privacy), ...exportControls(shown, index)),
+    make('footer', {}, ...tools, assignment, make('p', {}, privacy), ...exportControls(shown, index)),
   );
 }

@@ -81,6 +81,8 @@ export function watchClassroom() {
   const stored = (/** @type {string} */ key) => (options.framed ? null : load('sessionStorage', key));
   if (stored('draft')) run((tools) => tools.resumeEditing());
   if (options.hero) return;
+  const view = stored('class-view');
+  if (view) run((tools) => tools.resumeClass(view));
   const follow = () => openAssignment(location.hash, !/&(lab|lab_file|z|t|page)=/.test(location.hash));
   if (assignmentIn(location.hash)) follow();
   else openAssignment(stored('assignment') ?? '', false);

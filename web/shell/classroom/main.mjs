@@ -2,6 +2,6 @@
 // Only loader.mjs may import this file, or it would become part of the first visit's download.
 
 export { assign } from './assign.mjs';
-export { collect } from './collect.mjs';
+export { collect, resumeClass } from './collect.mjs';
 export { editLab, handOut, record, resumeEditing } from './editor/main.mjs';
 export { assignedScript, isAssigned, leftLab, open as openAssignment, played } from './student.mjs';

@@ -33,7 +33,9 @@ export interface Class {
 
 export interface Book {
   classes: Class[];
-  problems: { file: string; status: string; problem: string }[];
+  problems: { file: string; problem: string }[];
+  /** For each assignment that the teacher has to add, a sentence that says why. */
+  missing: string[];
   summary: string;
   columns: string[];
   rows: string[][];

@@ -64,21 +64,21 @@ export function confirmDialog(title, text, label, cancel, action, cancelLabel = 
   showDialog(title, make('p', {}, text), buttons(button(cancelLabel, cancel), button(label, action)));
 }
 
+addEventListener('popstate', () => [...document.querySelectorAll('dialog')].filter((dialog) => dialog.matches('.class-page')).at(-1)?.close());
+
 /**
- * Shows a page that covers the app, or replaces its contents. The browser's Back button closes it too.
+ * Shows a page that covers the app, or replaces its contents. The browser's Back button closes the topmost one.
  * @param {{ id: string, title: string, subtitle: string, back: string, leave?: () => unknown }} page
  * @param {(Node | string)[]} contents
  */
 export function showPage({ id, title, subtitle, back, leave }, ...contents) {
   const open = document.getElementById(id);
   const page = open instanceof HTMLDialogElement ? open : openDialog(make('dialog', { id, className: 'class-page' }));
-  const close = () => page.close();
   page.onclose = () => page.remove();
-  if (!open) addEventListener('popstate', close, { once: true });
   const brand = make('b', {}, ...element('title').cloneNode(true).childNodes);
   const heading = make('h1', { tabIndex: -1 }, title);
   const exit = button(back, () => {
-    close();
+    page.close();
     leave?.();
   });
   page.ariaLabel = title;

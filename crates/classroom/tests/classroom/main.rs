@@ -4,6 +4,7 @@
 mod class;
 mod goals;
 mod recording;
+mod rubrics;
 mod streaks;
 
 use std::sync::Arc;
@@ -143,14 +144,9 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
         .encode_utf16()
         .flat_map(u16::to_le_bytes)
         .collect();
-    let edited_lab = hand_in_of(&LAB.replace("\"No.\"", "\"Yes.\""), "Zoë", vec![moves("a0,a0,n,a1")]);
     let cases = [
         (page.replace("incorrect", "correct"), Status::Altered, "was changed"),
         (page.replace("Zoë", "Zed"), Status::Altered, "was changed"),
-        (with_new_checksum(&page.replace("[\"a0\",", "[\"a1\",")), Status::Altered, "doesn't give"),
-        (with_new_checksum(&page.replace("\"a0\",\"n\"", "\"a1\",\"n\"")), Status::Altered, "doesn't give"),
-        (with_new_checksum(&page.replace("[\"a0\",", "[\"a7\",")), Status::Altered, "no answer 7"),
-        (edited_lab, Status::OtherLabs, "lab files differ"),
         (page[..page.len() - 200].to_owned(), Status::Unreadable, "incomplete"),
         (page.replace("hand-in=\"1\"", "hand-in=\"5\""), Status::Unreadable, "version 5"),
         ("%PDF-1.7".to_owned(), Status::Unreadable, "isn't a submission"),
@@ -161,12 +157,26 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
     let rows = book.rows();
     for (row, (_, status, problem)) in rows.iter().zip(&cases) {
         assert!(row.status == *status && row.problem.contains(problem), "{row:?}");
-        assert_eq!(row.counts.is_some(), *status == Status::OtherLabs);
+        assert_eq!(row.counts, None);
     }
     assert!(
         rows[cases.len()..].iter().all(|row| row.name.starts_with("Zoë") && row.counts == Some([1, 0, 2]))
     );
-    assert_eq!(book.summary(), "Verified 2 of 11 submissions.");
+    assert_eq!(book.summary(), "Verified 2 of 7 submissions.");
+}
+
+#[test]
+fn the_moves_decide_the_score_whatever_digest_is_stored() {
+    let page = hand_in("A", &["a1,a0,n,a0"]);
+    let (before, after) = page.split_once("\"outcomes\":[\"").unwrap();
+    let other_digest = with_new_checksum(&format!("{before}\"outcomes\":[\"0{after}"));
+    let row = checked(&[other_digest.as_bytes()]).rows().remove(0);
+    assert_eq!((row.status, row.counts, &*row.problem), (Status::Verified, Some([1, 2, 2]), ""));
+
+    let impossible_end = with_new_checksum(&page.replace("\"n\",\"a0\"", "\"n\",\"a7\""));
+    let row = checked(&[impossible_end.as_bytes()]).rows().remove(0);
+    assert_eq!((row.status, row.counts), (Status::Verified, Some([1, 1, 2])));
+    assert!(row.problem.contains("only counts up to a move"), "{row:?}");
 }
 
 #[test]

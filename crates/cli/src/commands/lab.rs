@@ -18,6 +18,13 @@ pub(crate) struct LabArgs {
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
 
+    /// The assignment that submissions are graded against
+    ///
+    /// Give its link in quotes, or a file with that link or a submission of your own. Repeat it for several assignments.
+    /// Without it, submissions with the same title are only scored if they have the same labs.
+    #[arg(long, value_name = "LINK|FILE")]
+    assignment: Vec<String>,
+
     #[command(flatten)]
     lesson: LessonArgs,
 
@@ -36,7 +43,10 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
         {
             return refuse!("{option} can't be used with submissions; use -o FILE to save a CSV");
         }
-        return hand_ins::run(&args.files, args.comparison.output());
+        return hand_ins::run(&args.files, &args.assignment, args.comparison.output());
+    }
+    if !args.assignment.is_empty() {
+        return refuse!("--assignment needs submissions to grade; give their files or their folder");
     }
     let mut files =
         args.files.iter().map(|path| crate::session::new().open(path)).collect::<Result<Vec<_>, _>>()?;

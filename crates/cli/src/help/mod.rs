@@ -48,9 +48,9 @@ fn with_help(mut command: Command) -> Command {
     if name == "lab" {
         // The other options are those of the older comparison form, which `compare` has replaced.
         command = command.mut_args(|arg| {
-            let is_for_lessons = arg
-                .get_long()
-                .is_none_or(|long| ["press", "script", "measure", "seeds", "output"].contains(&long));
+            let is_for_lessons = arg.get_long().is_none_or(|long| {
+                ["assignment", "press", "script", "measure", "seeds", "output"].contains(&long)
+            });
             arg.hide(!is_for_lessons)
         });
     }

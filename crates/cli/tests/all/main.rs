@@ -17,6 +17,7 @@ mod explain;
 mod figure;
 mod fleets;
 mod forecasts;
+mod grading;
 mod headlines;
 mod incidents;
 mod inspect;

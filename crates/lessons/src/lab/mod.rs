@@ -24,6 +24,7 @@ mod question;
 mod rehearsal;
 mod reservation;
 mod retrace;
+mod rules;
 mod run_cache;
 #[cfg(feature = "schemars")]
 mod schema;
