@@ -3,7 +3,7 @@
 use switchyard_actions::intent::Intent;
 use switchyard_classroom::{Author, HandIn, Handout, Replays, Work};
 use switchyard_lessons::lab::{Adjustment, BoardContent};
-use switchyard_lessons::testing::{Page, lab_with_board, text_of};
+use switchyard_lessons::testing::{Page, board_moves, lab_with_board, text_of};
 use switchyard_link::write_moves;
 
 use super::class::{class_of, hand_in};
@@ -38,6 +38,19 @@ fn clicking_through_a_lab_earns_none_of_its_goals() {
         let mut replays = Replays::default();
         let [old, new] = [2, 3].map(|version| replays.standing(work.clone(), version).unwrap());
         assert_eq!((old.possible, new.possible, new.points), (1, 1 + goals, 0), "{lab}");
+    }
+}
+
+#[test]
+fn a_board_earns_its_point_with_the_move_that_meets_its_goal() {
+    for lab in ["packing.2", "backfill.2"] {
+        let mut page = click_through(lab, "place");
+        for one in &board_moves(&page.view())[1] {
+            let is_met = page.send(one).view().goal_met == Some(true);
+            let standing = Replays::default().standing(work(lab, vec![write_moves(page.session.path())]), 4);
+            assert_eq!(standing.unwrap().points, usize::from(is_met), "{lab}");
+        }
+        assert_eq!(page.view().goal_met, Some(true), "{lab}");
     }
 }
 

@@ -172,12 +172,13 @@ impl Activity {
     pub(super) fn score(&self, player: &Player, next: Option<&Move>) -> Option<Try> {
         match self {
             Self::Board(spec) => {
-                let board =
-                    player.board.as_ref().filter(|board| spec.stands_alone() && board.is_touched())?;
+                let board = player.board.as_ref().filter(|board| board.is_touched())?;
                 let gives_up =
                     next.and_then(Move::adjustment).is_none_or(|next| next == Adjustment::StartOver);
+                // A miss on any other board is up to the steps that follow it.
+                let is_missed = spec.stands_alone() && (gives_up || board.verdict().is_some());
                 let is_won = board.meets_own_goal();
-                (is_won || gives_up || board.verdict().is_some()).then(|| board.as_try(is_won))
+                (is_won || is_missed).then(|| board.as_try(is_won))
             }
             Self::Exercise(_) => player.exercise.as_ref()?.judged_round(player.index),
             Self::Experiment(spec, stage) => (*stage == Stage::Verdict).then(|| spec.as_try(player)),

@@ -12,7 +12,7 @@ impl Board {
         Try { step: self.step, is_won, kind: TryKind::Board(words) }
     }
 
-    /// The other kinds of boards are judged by the steps that follow them.
+    /// A board of faults is judged by the steps that follow it.
     pub(in crate::lab) fn meets_own_goal(&self) -> bool {
         match &self.kind {
             Kind::Schedule(puzzle) => {
@@ -20,7 +20,8 @@ impl Board {
             }
             Kind::Raft(raft) => raft.is_met(),
             Kind::Sheet(_) | Kind::Slots(_) => self.verdict() == Some(true),
-            Kind::Packing(_) | Kind::Faults(_) => false,
+            Kind::Packing(packing) => packing.view(&self.choices).next.is_none(),
+            Kind::Faults(_) => false,
         }
     }
 
