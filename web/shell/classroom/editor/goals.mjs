@@ -1,6 +1,7 @@
 // The fields that set the goal of a board from Raft or Jobs by hand. They change the board in place.
 
 import { make } from '../../make.mjs';
+import { typedNumber } from '../../number.mjs';
 import { ask } from '../service.mjs';
 import { counted } from '../summary.mjs';
 import { field, hint } from '../widgets.mjs';
@@ -78,21 +79,27 @@ function raftGoal(board) {
 /** @param {TableBoard} board @param {number} [roundedTo] @returns {Promise<GoalForm>} */
 async function tableGoal(board, roundedTo) {
   const [fcfs, backfill, best] = await ask({ mean_waits: board });
-  // A goal from a file may come from a better schedule than the search finds.
-  const least = Math.min(best, board.goal);
   const goal = make('input', { inputMode: 'decimal', value: String(board.goal) });
-  goal.oninput = () => { board.goal = Number(goal.value.trim().replace(',', '.') || Number.NaN); };
+  const warning = make('p', { className: 'fine warning', ariaLive: 'polite' });
+  function follow() {
+    board.goal = typedNumber(goal.value);
+    // The search may miss the best schedule, so a lower target isn't refused.
+    warning.textContent = board.goal < best ? 'Switchyard found no schedule that reaches this target. Solve it yourself before you share it.' : '';
+  }
+  goal.oninput = follow;
+  follow();
   const waits = best < fcfs
     ? `The mean wait is ${fcfs} under FCFS, ${backfill} under backfill with exact time limits, and ${best} in the best schedule that Switchyard found.`
     : 'Switchyard found nothing better than FCFS for these jobs, so students will have nothing to improve.';
   return {
     fields: [
       field('Target mean wait, in minutes', goal),
+      warning,
       hint(`${waits} Students see the jobs in order of arrival, and can’t preempt them.${roundedTo ? ` Times are rounded up to ${roundedTo}-minute steps.` : ''}`),
     ],
     sentence: () => `Get the mean wait down to ${board.goal || 0} min. Drag the jobs onto the nodes. No job can start before it arrives.`,
     check() {
-      if (board.goal !== least && !(board.goal > least && board.goal < fcfs)) throw new Error(least < fcfs ? `Enter a mean wait of at least ${least} and below ${fcfs}.` : `For these jobs, the mean wait must be ${least}.`);
+      if (board.goal !== best && !(board.goal < fcfs)) throw new Error(`Enter a mean wait below ${fcfs}, with up to two decimals.`);
     },
   };
 }

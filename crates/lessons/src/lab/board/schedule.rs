@@ -166,7 +166,7 @@ impl Puzzle {
     }
 
     /// Completes the student's schedule: the other jobs start in order, as soon as they fit around the placed ones.
-    fn plan(&self, choices: &[Choice]) -> Vec<Slot> {
+    pub(super) fn plan(&self, choices: &[Choice]) -> Vec<Slot> {
         let (mut slots, mut start) = (self.fixed(choices), 0);
         for (job, size) in self.jobs.iter().enumerate() {
             while slots[job].is_none() {

@@ -7,6 +7,7 @@ use switchyard_actions::job_table::{JobTable, Minutes};
 use switchyard_actions::names::Names;
 use switchyard_model::{FleetSpec, NodeClass, Resources, SharedSort};
 
+use super::Choice;
 use super::schedule::{BACKFILL, Puzzle, Size, Slot, simulate};
 
 /// A job's arrival, nodes and minutes.
@@ -60,7 +61,7 @@ impl TableSpec {
     /// The mean wait under FCFS, under backfill, and in the best schedule that a search finds.
     pub fn mean_waits(&self) -> Result<[f64; 3], String> {
         let puzzle = self.puzzle()?;
-        Ok([&puzzle.fcfs, &puzzle.backfill, &best_schedule(&puzzle)]
+        Ok([&puzzle.fcfs, &puzzle.backfill, &puzzle.plan(&best_moves(&puzzle))]
             .map(|slots| f64::from(puzzle.mean_wait(slots).0) / 100.0))
     }
 
@@ -129,38 +130,38 @@ fn node(number: u32) -> NodeClass {
     NodeClass { names: vec![Arc::clone(&class.name)], features: vec![Arc::clone(&class.name)], ..class }
 }
 
-/// A schedule that a student can make. It moves one job in the order for as long as that helps, so it may not be optimal.
-pub(super) fn best_schedule(puzzle: &Puzzle) -> Vec<Slot> {
-    let (count, mut best) = (puzzle.jobs.len(), puzzle.outcome(&[]));
+/// The moves of a good schedule. It moves one job in the order for as long as that helps, so it may not be optimal.
+pub(super) fn best_moves(puzzle: &Puzzle) -> Vec<Choice> {
+    let count = puzzle.jobs.len();
+    let (mut best, mut least) = (Vec::new(), puzzle.mean_wait(&puzzle.plan(&[])));
     let (mut order, mut has_improved) = (Vec::from_iter(0..count), true);
     while std::mem::take(&mut has_improved) {
         for (from, to) in (0..count).flat_map(|from| (0..count).map(move |to| (from, to))) {
             let mut other = order.clone();
             let job = other.remove(from);
             other.insert(to, job);
-            if let Some(slots) = place_in_order(puzzle, &other)
-                .filter(|slots| puzzle.mean_wait(slots) < puzzle.mean_wait(&best))
-            {
-                (order, best, has_improved) = (other, slots, true);
+            let moves = place_in_order(puzzle, &other);
+            let wait = puzzle.mean_wait(&puzzle.plan(&moves));
+            if wait < least {
+                (order, best, least, has_improved) = (other, moves, wait, true);
             }
         }
     }
     best
 }
 
-/// Starts each job as early as it fits on adjacent nodes, unless one would end beyond the grid.
-fn place_in_order(puzzle: &Puzzle, order: &[usize]) -> Option<Vec<Slot>> {
-    let (mut slots, mut busy) = (vec![Slot::default(); order.len()], vec![0_u32; puzzle.columns() as usize]);
-    for &job in order {
+/// Starts each job as early as it fits on adjacent nodes. One that would end beyond the grid stays in the queue.
+fn place_in_order(puzzle: &Puzzle, order: &[usize]) -> Vec<Choice> {
+    let mut busy = vec![0_u32; puzzle.columns() as usize];
+    let place = |&job: &usize| {
         let size = puzzle.jobs[job];
-        let slot = (size.arrival..=busy.len() as u32 - size.columns).find_map(|start| {
-            let end = start + size.columns;
-            let taken = busy[start as usize..end as usize].iter().fold(0_u32, |all, nodes| all | nodes);
-            let mut rows = (0..=puzzle.rows() - size.nodes).map(|row| ((1_u32 << size.nodes) - 1) << row);
-            Some(Slot { start, end, nodes: rows.find(|nodes| nodes & taken == 0)? })
+        let (columns, nodes) = (size.columns as usize, (1_u32 << size.nodes) - 1);
+        let (start, row) = (size.arrival as usize..=busy.len() - columns).find_map(|start| {
+            let taken = busy[start..start + columns].iter().fold(0, |all, nodes| all | nodes);
+            Some((start, (0..=puzzle.rows() - size.nodes).find(|row| nodes << row & taken == 0)?))
         })?;
-        busy[slot.start as usize..slot.end as usize].iter_mut().for_each(|nodes| *nodes |= slot.nodes);
-        slots[job] = slot;
-    }
-    Some(slots)
+        busy[start..start + columns].iter_mut().for_each(|taken| *taken |= nodes << row);
+        Some((job, puzzle.place_near(job, (start as u32).cast_signed(), row.cast_signed())))
+    };
+    order.iter().filter_map(place).collect()
 }

@@ -219,14 +219,23 @@ fn any_table_can_be_handed_out_and_won() {
         let Some(Board { kind: Kind::Schedule(puzzle), .. }) = page.session.player.board.clone() else {
             panic!()
         };
-        for (job, slot) in table::best_schedule(&puzzle).into_iter().enumerate() {
-            page.send(&place_piece(
-                job,
-                puzzle.place_near(job, slot.start.cast_signed(), slot.nodes.trailing_zeros().cast_signed()),
-            ));
+        // A board only counts once it has been touched.
+        let first = (0, puzzle.place_near(0, puzzle.jobs[0].arrival.cast_signed(), 0));
+        let moves = Some(table::best_moves(&puzzle)).filter(|moves| !moves.is_empty());
+        for (job, place) in moves.unwrap_or(vec![first]) {
+            page.send(&place_piece(job, place));
         }
         assert_eq!(page.view().goal_met, Some(true), "{keys}");
     }
+}
+
+#[test]
+fn the_goal_may_leave_a_node_idle_for_a_short_job() {
+    // Waits of 10, 0, 16 and 2 minutes.
+    let mut page = handed_out("nodes=1&jobs=0:1:8,1:1:4,2:1:9,3:1:5");
+    let board = page.view().board.unwrap();
+    assert!(matches!(board.content, BoardContent::Schedule(view) if view.goal.to_string() == "7"));
+    assert_eq!(page.send(&place_piece(1, 2)).send(&place_piece(3, 6)).view().goal_met, Some(true));
 }
 
 #[test]
