@@ -1,5 +1,6 @@
 // Dragging and the arrow keys on a lab's board. The app decides where a job can go: see crates/lessons/src/lab/board/.
 
+import { typedNumber } from './number.mjs';
 import { blockNamed } from './text/main.mjs';
 
 /** A pointer that has moved fewer pixels than this is still clicking. */
@@ -153,8 +154,8 @@ function copyOf(job) {
 /** Sends a field of an answer sheet in hundredths. Anything but a number counts as a blank. @param {Event} event */
 function reportAnswer({ target }) {
   if (!(target instanceof HTMLInputElement) || !target.dataset.answer) return;
-  const number = target.value.normalize('NFKC').replace(',', '.').match(/^\s*(\d{1,5}(\.\d*)?|\.\d+)\s*[a-z]*$/)?.[1];
-  const drag = [Number(target.dataset.answer), number ? [Math.round(100 * Number(number)), 0] : null];
+  const number = typedNumber(target.value.normalize('NFKC').replace(/[a-z]*$/, ''));
+  const drag = [Number(target.dataset.answer), number < 100_000 ? [Math.round(100 * number), 0] : null];
   // This uses the same queue as the buttons, so that checking can't overtake the last keystroke.
   window.wasmBindings.switchyard_html('intents', '', JSON.stringify([{ lab: { board: { drag } } }]));
 }

@@ -1,6 +1,7 @@
 // Exports a class's grades for Canvas, Moodle or a spreadsheet, and shows the table of all files.
 
 import { make } from '../make.mjs';
+import { typedNumber } from '../number.mjs';
 import { options } from '../options.mjs';
 import { ask } from './service.mjs';
 import { counted } from './summary.mjs';
@@ -47,6 +48,13 @@ export function exportControls(shown, index) {
   ];
 }
 
+/** @param {HTMLInputElement} input */
+function pointsIn({ value, readOnly }) {
+  const points = readOnly ? Number(value) : typedNumber(value);
+  if (Number.isNaN(points)) throw new Error('Enter the points without a thousands separator, as in 1000 or 12.5.');
+  return points;
+}
+
 /**
  * Canvas imports scores into an existing assignment without scaling them, so the teacher has to say which one it is.
  * @param {Class} shown @param {Column[]} columns of the roster @param {number | null} sameTitle the index of the default
@@ -67,10 +75,10 @@ function columnFields({ title, possible }, columns, sameTitle) {
     showPoints();
   }
   return {
-    fields: [make('div', { className: 'pair' }, field('Assignment in Canvas', name), field('Points in Canvas', points)), hint('Scores are scaled to these points.')],
+    fields: [make('div', { className: 'pair' }, field('Assignment in Canvas', name), field('Points in Canvas', points)), hint('Scores are scaled to these points. Set the assignment to display its grade as Points, because Complete/Incomplete gives full credit for any score above zero.')],
     chosen() {
       if (!name.value && columns.length > 0) throw new Error('Choose the Canvas assignment that gets these grades.');
-      return { header: name.value, points: Number(points.value.replace(',', '.')) };
+      return { header: name.value, points: pointsIn(points) };
     },
   };
 }
@@ -81,10 +89,10 @@ function columnFields({ title, possible }, columns, sameTitle) {
  */
 function gradeItemFields({ title }, identifier) {
   const points = make('input', { inputMode: 'decimal', value: moodleMaximum, oninput: () => { moodleMaximum = points.value; } });
-  const users = identifier ? `When you import, identify users by “${identifier}”` : 'No column identifies every student, so fill in the missing IDs';
+  const users = identifier ? `Under Identify user by, choose “${identifier}” for both Map from and Map to.` : 'No column identifies every student, so fill in the missing IDs.';
   return {
-    fields: [field('Maximum grade in Moodle', points), hint(`Scores are scaled to this maximum. ${users}, and map “${title}” to your grade item.`)],
-    chosen: () => ({ header: title, points: Number(points.value.replace(',', '.')) }),
+    fields: [field('Maximum grade in Moodle', points), hint(`Scores are scaled to this maximum. ${users} Then map “${title}” to your grade item.`)],
+    chosen: () => ({ header: title, points: pointsIn(points) }),
   };
 }
 
