@@ -136,6 +136,10 @@ impl Problem for FairShare {
         [(self.tie() - 1) / LENGTH.step * LENGTH.step, 0]
     }
 
+    fn exact_solution(&self) -> Positions {
+        [self.tie() - 1, 0]
+    }
+
     fn explanation(&self) -> String {
         let (usage, FairShare { shares, nodes, .. }) = (self.their_usage(), self);
         let allowance = match EXTRA_NODES * self.extra {

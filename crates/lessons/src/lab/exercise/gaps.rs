@@ -126,6 +126,10 @@ impl Problem for Gap {
         [self.needed().next_multiple_of(LIMIT.step), 0]
     }
 
+    fn exact_solution(&self) -> Positions {
+        [self.needed(), 0]
+    }
+
     fn explanation(&self) -> String {
         let needed = self.needed();
         match *self {

@@ -154,6 +154,15 @@ impl Problem for Leases {
         [stop, (stop + self.clock_error).next_multiple_of(RESTART.step)]
     }
 
+    fn exact_solution(&self) -> Positions {
+        let stop = match self.situation {
+            Situation::BothGiven => self.glitch + 1,
+            Situation::LongestLease => self.restart_by - self.clock_error - 1,
+            Situation::EarliestRestart | Situation::Drift(_) => self.solution()[0],
+        };
+        [stop, stop + self.lag(stop) + 1]
+    }
+
     fn explanation(&self) -> String {
         let (Leases { glitch, clock_error, restart_by, .. }, [stop, _]) = (self, self.solution());
         match self.situation {

@@ -59,8 +59,12 @@ pub(super) trait Problem: Debug + Send + Sync {
     fn wins(&self, answer: Positions) -> bool {
         self.mistake(answer).is_none()
     }
-    /// The answer that the lab's rule gives.
+    /// The answer that the lab's rule gives, at a position of the sliders.
     fn solution(&self) -> Positions;
+    /// That answer as the explanation works it out, which a student can type.
+    fn exact_solution(&self) -> Positions {
+        self.solution()
+    }
     /// The rule, worked out for these numbers.
     fn explanation(&self) -> String;
     /// An answer before it has run, which must not give away its result.
@@ -84,7 +88,7 @@ impl dyn Problem {
 
     /// An answer next to the rule's.
     pub(super) fn compare(&self, answer: Positions) -> [String; 2] {
-        [answer, self.solution()].map(|[first, second]| match self.handles() {
+        [answer, self.exact_solution()].map(|[first, second]| match self.handles() {
             [_, last] => format!("{first} and {second}\u{a0}{}", last.unit),
             handles => format!("{first}\u{a0}{}", handles[0].unit),
         })

@@ -42,6 +42,19 @@ fn the_rule_passes_but_guessing_and_repeating_do_not() {
     }
 }
 
+#[test]
+fn the_answer_by_the_rule_is_the_one_that_is_explained() {
+    for topic in TOPICS {
+        let varied = (0..300).map(|index| topic.varied(0, "streak", index));
+        for problem in (0..20).flat_map(|seed| topic.rounds(seed)).chain(varied) {
+            let exact = problem.exact_solution();
+            assert!(problem.allows(exact) && problem.wins(exact), "{problem:?}");
+        }
+    }
+    let doubled = gaps::Gap::LargerInput { runtimes: [36, 30, 26], percent: 100 };
+    assert_eq!((&doubled as &dyn Problem).compare([72, 0]), ["72\u{a0}min"; 2]);
+}
+
 /// Every whole number within `reach` of the solution, for each handle.
 pub(super) fn typed_near(problem: &(dyn Problem + 'static), reach: u32) -> Vec<Positions> {
     let [firsts, seconds] = problem.solution().map(|value| value.saturating_sub(reach)..=value + reach);

@@ -59,6 +59,10 @@ impl Problem for TimeLimits {
         [self.longest.next_multiple_of(LIMIT.step), 0]
     }
 
+    fn exact_solution(&self) -> Positions {
+        [self.longest, 0]
+    }
+
     fn explanation(&self) -> String {
         format!("The limit had to cover {} minutes and fit in the {}-minute gap.", self.longest, self.gap)
     }
