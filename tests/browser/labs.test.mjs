@@ -37,7 +37,11 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await visited.press('Backfill');
   await reach(visited, 'backfill', 'look');
 
-  await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig&step=answer'));
+  await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=time-limits.4&step=answer'));
+  await reach(visited, 'time-limits', 'answer');
+  await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig&step=question'));
+  await reach(visited, 'mig', 'question');
+  await visited.press('Slots 5 and 6');
   await reach(visited, 'mig', 'answer');
   assert.match((await visited.page.getByRole('link', { name: "NVIDIA's MIG user guide" }).getAttribute('href')) ?? '', /^https:\/\/docs\.nvidia\.com\//);
   await visited.press('Next lab');
@@ -46,7 +50,7 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await visited.page.reload();
   await visited.ready();
   await visited.press('Learn');
-  await visited.untilText(/Up next\sTime limits.+Backfill \(started\).+MIG \(done\).+0 of 10 labs done/s);
+  await visited.untilText(/Up next\sFair share.+Backfill \(started\).+Time limits \(started\).+MIG \(done\).+0 of 10 labs done/s);
   await visited.press('Reset progress');
   await visited.untilText(/Start here.+0 of \d+ labs done/s);
   assertNoErrors(visited);

@@ -427,6 +427,7 @@ fn show(
         let is_finished = |view: &LabView| view.is_last && view.is_listed;
         if is_finished(&view)
             && !shown.as_ref().is_some_and(|old| is_finished(old) && old.title == view.title)
+            && current.session.is_complete()
         {
             browser.run(Command::MarkLab { name: &current.name, stage: "done" });
         }

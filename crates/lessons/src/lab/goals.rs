@@ -2,9 +2,11 @@
 //!
 //! Submissions are scored by these rules, so a change to the points of any released lab needs a new submission version.
 
+use std::sync::Arc;
+
 use super::exercise::{ExerciseSpec, ROUNDS, STREAK, WINS_TO_PASS};
 use super::file::Step;
-use super::{Lab, LabView, Move, Player, Transcript};
+use super::{Lab, LabView, Move, Player, RunCache, Transcript};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Try {
@@ -97,17 +99,20 @@ impl GoalResult<'_> {
 impl Lab {
     /// The result of each step that has a scored activity.
     pub fn goal_results<'a>(&'a self, attempts: &'a [Transcript], rule: RoundRule) -> Vec<GoalResult<'a>> {
-        let goals = self.steps.iter().enumerate().filter_map(|(index, step)| {
-            let is_goal = step.activities.iter().any(|one| one.is_scored(&self.steps[index + 1..]));
-            is_goal.then(|| GoalResult {
-                step: &step.id,
-                name: name_of(step),
-                has_rounds: step.exercise().is_some_and(ExerciseSpec::has_rounds),
-                has_sets: step.exercise().is_some_and(ExerciseSpec::has_sets),
-                ..result_of(index, attempts, rule)
-            })
-        });
-        goals.collect()
+        let result = |(index, step): (usize, &'a Step)| GoalResult {
+            step: &step.id,
+            name: name_of(step),
+            has_rounds: step.exercise().is_some_and(ExerciseSpec::has_rounds),
+            has_sets: step.exercise().is_some_and(ExerciseSpec::has_sets),
+            ..result_of(index, attempts.iter().map(|attempt| &*attempt.tries), rule)
+        };
+        self.goal_steps().map(result).collect()
+    }
+
+    fn goal_steps(&self) -> impl Iterator<Item = (usize, &Step)> {
+        let steps = self.steps.iter().enumerate();
+        steps
+            .filter(|(index, step)| step.activities.iter().any(|one| one.is_scored(&self.steps[index + 1..])))
     }
 }
 
@@ -116,10 +121,10 @@ pub(super) fn name_of(step: &Step) -> String {
     view.caption().0.trim_end_matches(['.', '?', '!', '。']).to_owned()
 }
 
-fn result_of(step: usize, attempts: &[Transcript], rule: RoundRule) -> GoalResult<'_> {
+fn result_of<'a>(step: usize, attempts: impl Iterator<Item = &'a [Try]>, rule: RoundRule) -> GoalResult<'a> {
     let mut result = GoalResult::default();
-    for (index, attempt) in attempts.iter().enumerate() {
-        for one in attempt.tries.iter().filter(|one| one.step == step) {
+    for (index, tries) in attempts.enumerate() {
+        for one in tries.iter().filter(|one| one.step == step) {
             result.is_tried = true;
             // Attempts that branch off from each other share their first tries.
             if !result.tries.contains(&one) {
@@ -154,6 +159,31 @@ fn result_of(step: usize, attempts: &[Transcript], rule: RoundRule) -> GoalResul
 }
 
 impl Player {
+    pub(super) fn all_tries(&self) -> Vec<Try> {
+        self.tries.iter().cloned().chain(self.judged_try(None)).collect()
+    }
+
+    /// Whether the student has met every goal and answered the closing question. This replays each of their scripts.
+    pub(super) fn is_complete(&self) -> bool {
+        let (lab, tries) = (&self.lab, self.all_tries());
+        let is_met = |(index, _)| {
+            let rules = [RoundRule::Streak, RoundRule::FirstTries];
+            rules.into_iter().any(|rule| result_of(index, [&*tries].into_iter(), rule).met_in.is_some())
+        };
+        let mut cache = RunCache::new(Arc::clone(lab));
+        let solves = |(step, script): (&Step, &Option<Arc<str>>)| {
+            step.challenge().is_none()
+                || script
+                    .as_ref()
+                    .and_then(|script| cache.grade(&step.id, script))
+                    .is_some_and(|grade| grade.is_met)
+        };
+        let has_goals = lab.goal_steps().next().is_some();
+        (if has_goals { lab.goal_steps().all(is_met) } else { !self.has_skipped })
+            && lab.question_index().is_none_or(|index| self.guess.is_some_and(|(step, _)| step == index))
+            && lab.steps.iter().zip(&self.scripts).all(solves)
+    }
+
     /// The try whose result the current step shows, or that the student gives up with the `next` move.
     pub(super) fn judged_try(&self, next: Option<&Move>) -> Option<Try> {
         let step = self.step();

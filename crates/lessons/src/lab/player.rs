@@ -14,6 +14,7 @@ use super::board::Board;
 use super::exercise::Exercise;
 use super::experiment::{Attempt, TRY_AGAIN};
 use super::file::{Button, Lab, Step};
+use super::goals::Try;
 use super::lookahead::{Lookahead, run_to};
 use super::retrace::Move;
 use super::sweep::Sweep;
@@ -74,6 +75,10 @@ pub struct Player {
     pub(super) kept: Vec<Option<Arc<World>>>,
     /// The moves that led here.
     pub(super) path: Vec<Move>,
+    /// The student's tries at goals, other than one that the current step still shows.
+    pub(super) tries: Vec<Try>,
+    /// Whether the student has skipped a goal other than a script's.
+    pub(super) has_skipped: bool,
 }
 
 impl Player {
@@ -91,6 +96,8 @@ impl Player {
         let world = source.loaded_world().map_err(|error| error.to_string())?;
         let mut player = Player {
             path: Vec::new(),
+            tries: Vec::new(),
+            has_skipped: false,
             beginning: Arc::new(world.clone()),
             world,
             visits: vec![0; lab.steps.len()],

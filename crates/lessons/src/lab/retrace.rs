@@ -33,6 +33,7 @@ impl Player {
         if is_experiment && !self.step().is_free() && !matches!(next, Move::Press(_)) {
             return Err(self.step().error("only its settings can change this run"));
         }
+        self.tries.extend(self.judged_try(Some(&next)));
         match &next {
             Move::Press(intent @ LabIntent::Set(..)) if self.step().has_board() || is_experiment => {
                 if !self.apply(intent)? {

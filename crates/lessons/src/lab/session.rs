@@ -1,6 +1,9 @@
 //! Runs a lab in the page. It keeps the page's run in sync with the player, and turns the student's actions
 //! into lab moves.
 
+mod back;
+
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_actions::intent::{Intent, LabIntent};
@@ -64,6 +67,8 @@ pub struct Session {
     sweep: SweepRuns,
     /// The seed of the last rounds whose results the student saw.
     seen_seed: Option<u32>,
+    /// The moves in the rounds that the student left with Back, by the index of their step.
+    left_rounds: BTreeMap<usize, Vec<Move>>,
 }
 
 impl Session {
@@ -87,6 +92,7 @@ impl Session {
             stray: Vec::new(),
             sweep: SweepRuns::default(),
             seen_seed: None,
+            left_rounds: BTreeMap::new(),
         }
     }
 
@@ -116,6 +122,11 @@ impl Session {
             matches!(one, Move::Press(LabIntent::Answer(_) | LabIntent::Set(..) | LabIntent::Script(_)))
         };
         !self.player.is_last() && self.path().iter().any(is_work)
+    }
+
+    /// Whether nothing was skipped on the way here. It can take a replay of each script, so don't call it in every frame.
+    pub fn is_complete(&self) -> bool {
+        self.player.is_complete()
     }
 
     pub fn step_id(&self) -> &str {
@@ -204,7 +215,7 @@ impl Session {
                     .steer_raft(intent)
                     .map_or(Ok(()), |made| self.player.make(Move::Press(made)));
             }
-            LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
+            LabIntent::Back => self.go_back(),
             LabIntent::Return => {}
             LabIntent::Continue => {
                 if self.is_at_pause(page) {
@@ -241,6 +252,7 @@ impl Session {
                 }
                 next.make(Move::Press(intent.clone()))?;
                 self.go_on(next);
+                self.resume_rounds()?;
             }
         }
         self.sync_again();
@@ -362,6 +374,8 @@ impl Session {
         let left = std::mem::replace(&mut self.player, next);
         let sweep = left.sweep_view(&self.sweep);
         self.interim = LabView { can_go_back: !self.earlier.is_empty(), ..left.view_of(&left.world, sweep) };
+        self.player.has_skipped |=
+            self.path().last() == Some(&Move::Press(LabIntent::Next)) && left.would_skip_goal(&self.interim);
         if left.step().run.is_none() && left.visits != self.player.visits {
             if self.earlier.len() == MOST_BACK {
                 self.earlier.remove(0);

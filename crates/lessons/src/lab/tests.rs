@@ -73,6 +73,46 @@ fn explore(name: &str) -> Vec<LabView> {
     views
 }
 
+/// Clicks through to the last step, without trying any goal.
+fn finish(mut page: Page, answers: bool) -> Page {
+    while !page.watch(15.0).view().is_last {
+        let view = page.view();
+        let onward = view.buttons.iter().rfind(|button| button.leads_on);
+        page.press(&view.answers.first().filter(|_| answers).or(onward).unwrap().text);
+    }
+    page
+}
+
+#[test]
+fn a_lab_is_complete_only_with_its_goal_and_its_closing_question() {
+    let is_complete = |page: &Page, answers| finish(page.clone(), answers).session.is_complete();
+    assert!(!is_complete(&Page::open("checkpoints.4"), true));
+    let mut page = Page::open("packing.2");
+    while !page.view().has_open_board() {
+        page.send(&LabIntent::Next);
+    }
+    assert!(!is_complete(&page, true));
+    for one in &board_moves(&page.view())[1] {
+        page.send(one);
+    }
+    assert!(is_complete(&page, true) && !is_complete(&page, false));
+}
+
+#[test]
+fn only_a_metric_in_braces_is_replaced() {
+    let shown = |text: &str| Text::try_from(text.to_owned()).map(|text| text.without_values());
+    for plain in ["The group {A, B, C}.", "{alice, bob} or {x} or {}", "A {", "{多数}"] {
+        assert_eq!(shown(plain).as_deref(), Ok(plain));
+    }
+    assert_eq!(shown("{{leader} is { leader }").as_deref(), Ok("{leader} is …"));
+}
+
+#[test]
+fn the_editor_names_a_step_by_its_number() {
+    let text = documented_lab().replace("\"speed\": 5", "\"speed\": 0");
+    assert!(Lab::read_generated(text.as_bytes()).unwrap_err().starts_with("step 3: "));
+}
+
 #[test]
 fn every_step_is_reached_and_every_answer_gets_its_reply() {
     let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();

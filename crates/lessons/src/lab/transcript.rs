@@ -94,7 +94,7 @@ impl Transcript {
 
     fn replay_counting(cache: &mut RunCache, moves: &[Move], valid: &mut usize) -> Result<Self, String> {
         let mut player = cache.player()?;
-        let (mut skips_goal, mut tries) = (false, Vec::new());
+        let mut skips_goal = false;
         let (mut questions, mut goals, mut table) = (Vec::new(), Vec::<(String, bool)>::new(), Vec::new());
         let (mut budget, mut events, mut is_finished) = (MOST_EVENTS, 0, false);
         let mut scripts = Vec::<Task>::new();
@@ -105,7 +105,6 @@ impl Transcript {
             let spent = steps.checked_sub(std::mem::replace(&mut events, steps)).unwrap_or(steps);
             budget = budget.checked_sub(spent).filter(|_| !is_flooded(&player.world)).ok_or(TOO_LONG)?;
             *valid = position;
-            tries.extend(player.judged_try(moves.get(position)));
             // A board's view takes a replay, and only its last one matters.
             if let Some(next @ Move::Press(LabIntent::Set(..))) = moves.get(position)
                 && player.step().has_board()
@@ -169,7 +168,7 @@ impl Transcript {
             questions,
             results: goals.chain(table).collect(),
             scripts,
-            tries,
+            tries: player.all_tries(),
             is_finished,
             skips_goal,
             digest: player.world.digest().to_string(),
@@ -233,7 +232,7 @@ impl Lab {
 
 impl Player {
     /// Whether Next would skip a goal. Scripts are scored separately, Backfill's rounds are optional, and a slider only has to be tried.
-    fn would_skip_goal(&self, view: &LabView) -> bool {
+    pub(super) fn would_skip_goal(&self, view: &LabView) -> bool {
         if self.step().has_slider() && self.lab.sweep.as_ref().is_some_and(Sweep::has_goal) {
             return !self.path.iter().any(Move::is_slide);
         }

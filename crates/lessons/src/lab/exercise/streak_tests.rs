@@ -312,6 +312,7 @@ fn checkpoints_plot_the_tries_and_keep_the_formula_in_view() {
     assert_eq!(shown(page.press("Start the rounds")), (vec![], false, true));
     assert_eq!(shown(drag(&mut page, 3).press("Run it")), (vec![3], true, true));
 
-    let seen = exercise(&page).seed;
-    assert_ne!(exercise(page.send(&LabIntent::Back).press("Start the rounds")).seed, seen);
+    let second_round = page.press("Next round").view();
+    page.send(&LabIntent::Back).send(&LabIntent::Back).press("Practice on new numbers");
+    assert_eq!(page.send(&LabIntent::Next).view(), second_round);
 }

@@ -167,9 +167,9 @@ pub(super) fn drag(page: &mut Page, value: u32) -> &mut Page {
 }
 
 #[test]
-fn a_round_takes_one_answer_and_going_back_brings_new_numbers() {
+fn a_round_takes_one_answer_and_going_back_keeps_it() {
     let mut page = at_rounds();
-    let (first, solution) = (page.view().board, exercise(&page).problem().solution());
+    let solution = exercise(&page).problem().solution();
     page.press("Run it");
     for refused in [Adjustment::NextRound, Adjustment::Run([999, 0]), Adjustment::Run([20, 20])] {
         page.send(&refused.intent());
@@ -178,8 +178,9 @@ fn a_round_takes_one_answer_and_going_back_brings_new_numbers() {
     assert_eq!(page.session.path().len(), 2);
     drag(&mut page, 150).press("Run it").send(&Adjustment::Run(solution).intent());
     assert_eq!(drag(&mut page, solution[0]).view().goal_met, Some(false));
-    assert_ne!(page.send(&LabIntent::Back).press("Play three rounds").view().board, first);
-    assert_eq!(page.session.path()[2].adjustment(), Some(Adjustment::NewRounds(2)));
+    let before = (page.view(), page.session.path().to_vec());
+    page.send(&LabIntent::Back).press("Play three rounds");
+    assert_eq!((page.view(), page.session.path().to_vec()), before);
 }
 
 #[test]

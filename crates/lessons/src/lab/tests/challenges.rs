@@ -32,6 +32,8 @@ fn the_hints_lead_to_scripts_that_pass_on_the_labs_jobs_and_on_others() {
             assert!(grade.is_met, "{step}: {}", grade.text);
         }
     }
+    let finished = |page: &Page| finish(page.clone(), true).session.is_complete();
+    assert!(finished(&page) && !finished(page.clone().send(&LabIntent::Script(SHORTEST.into()))));
     let task = Task { script: DEADLINE.into(), ..page.session.task().unwrap() };
     assert!(task.grade(&lab).text.ends_with("no schedule function") && !task.grade(&lab).is_met);
 }
