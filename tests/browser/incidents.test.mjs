@@ -74,7 +74,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.until('the refusal', ({ notice }) => notice.includes("You can't change the cluster"));
   for (const control of ['Name the cause', 'Database', '50%', 'Submit answer']) await visited.press(control);
   await visited.untilText(/you were close: it was the shared storage/, CAPTION);
-  await visited.untilText(/Your answer: Database.+You found 1 of 2 key clues.+Found in “Database processes”.+Missed: .+\| Commit /s, 'Evidence');
+  await visited.untilText(/Your answer: Database.+You scored 0\.45 and found 1 of 2 key clues.+Found in “Database processes”.+Missed: .+\| Commit /s, 'Evidence');
   assert.doesNotMatch(await visited.text(), /Brier/);
   await visited.until('the replay', ({ playing, now_micros }) => playing && now_micros < reported_s * 1e6);
   await visited.press('Score details');
@@ -96,6 +96,11 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.untilText(/wrap +main .+ RUNNING/);
   await visited.press('Finish');
   assert.equal(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), `v=1&incident=${number}`);
+  await visited.page.reload();
+  await visited.ready();
+  await reach(visited, 'lesson');
+  await visited.press('Score details');
+  await visited.untilText(/average score over 1 incident, 0\.45/, 'Lab');
   await visited.press('Another incident');
   const next = await reach(visited, 'look');
   assert.notEqual((await incident('show', next.incident?.number ?? '', '--reveal')).answer.id, 'S12');
@@ -155,7 +160,9 @@ test("the list begins one; the manual's file plays when it is dropped, and its m
   await visited.dropBytes('mine.json', example);
   await visited.untilText(/can't talk to the database/, CAPTION);
   for (const control of ['slurmdbd status', /^Pin: Active: failed/, 'Name the cause', 'slurmdbd', 'Submit answer']) await visited.press(control);
-  await visited.untilText(/Yes, it was slurmdbd.+You found 1 of 1 key clue/s);
+  await visited.untilText(/Yes, it was slurmdbd.+You scored 1\.00 and found 1 of 1 key clue/s);
+  await visited.press('Learn');
+  await visited.untilText(/Diagnose an incident \(done\)/);
   await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&incident=7-000000'));
   await visited.page.getByText(/incident 7-000000 not found/).first().waitFor({ state: 'attached' });
   assertNoErrors(visited);

@@ -125,7 +125,7 @@ pub(super) fn take_input(
                 }
             }
             (LabMessage::Intent(intent), None) if let Some((investigation, _)) = &mut labs.investigation => {
-                investigation.press(intent, simulation.world(), &mut labs.incidents.score);
+                investigation.press(intent, simulation.world(), &mut labs.incidents.scores);
             }
             (LabMessage::Restart, None) if let Some((investigation, _)) = &labs.investigation => {
                 let name = &investigation.case.ticket.to_string();

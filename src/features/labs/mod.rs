@@ -11,8 +11,10 @@ use bevy::prelude::*;
 use serde_json::json;
 use switchyard_actions::intent::{FullPage, Intent, LabIntent};
 use switchyard_inputs::input_file::InputFile;
-use switchyard_lessons::incident::{Case, Investigation, Library};
-use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Phrase, Session, base_name};
+use switchyard_lessons::incident::{Investigation, Library};
+use switchyard_lessons::lab::{
+    Effect, Glossary, Lab, LabList, LabView, LearnStage, Phrase, Session, base_name,
+};
 use switchyard_link::{Base, Display};
 use switchyard_model::SimTime;
 use switchyard_panels::LearnView;
@@ -25,7 +27,7 @@ use crate::features::script::Scripting;
 use crate::input::intents::IntentMessage;
 use crate::navigation::{Navigator, Page};
 use crate::output::accessibility::Announce;
-use crate::platform::browser::{Browser, Command, Download, LoadError, Saved};
+use crate::platform::browser::{Browser, Command, Download, LoadError};
 use crate::platform::redraw::RedrawState;
 use crate::platform::web::StateExtras;
 
@@ -57,6 +59,7 @@ pub(crate) struct Labs {
     /// The incident that is active instead of a lab, with its run number.
     investigation: Option<(Investigation, u64)>,
     pub(crate) incidents: Library,
+    incident_stage: LearnStage,
     view: Option<LabView>,
     list: LabList,
     glossary: Glossary,
@@ -90,11 +93,13 @@ struct Current {
 
 impl FromWorld for Labs {
     fn from_world(world: &mut World) -> Self {
+        let browser = world.resource::<Browser>();
         Labs {
-            browser: world.resource::<Browser>().clone(),
+            browser: browser.clone(),
             current: None,
             investigation: None,
-            incidents: default(),
+            incidents: resume::library(browser),
+            incident_stage: default(),
             view: None,
             list: default(),
             glossary: default(),
@@ -125,7 +130,13 @@ impl Labs {
     pub(crate) fn learn_view(&self) -> LearnView<'_> {
         let is_loading = self.problem.is_none()
             && (self.wanted.is_some() || self.wants_incident || self.list.0.is_empty());
-        LearnView { list: &self.list, glossary: &self.glossary, is_loading, problem: self.problem.as_deref() }
+        LearnView {
+            list: &self.list,
+            glossary: &self.glossary,
+            is_loading,
+            problem: self.problem.as_deref(),
+            incident: self.incident_stage,
+        }
     }
 
     /// The lab or the incident that is being played.
@@ -190,14 +201,6 @@ impl Labs {
         }
     }
 
-    /// Starts investigating a case that a link has opened.
-    pub(crate) fn investigate(&mut self, case: Arc<Case>, simulation: &Simulation) {
-        let saved = self.browser.saved_place(Saved::Incident, &case.ticket.to_string());
-        let mut investigation = Investigation::new(case);
-        investigation.restore(&saved, simulation.world());
-        self.investigation = Some((investigation, simulation.run_id));
-    }
-
     fn begin(&mut self, name: &str, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
         let session = lab.and_then(Session::new);
         if let Ok(lab) = session.as_ref().map(Session::lab) {
@@ -224,7 +227,9 @@ impl Labs {
     }
 
     fn load_progress(&mut self) {
-        self.list.set_progress(&self.browser.labs("started"), &self.browser.labs("done"));
+        let (started, done) = (self.browser.labs("started"), self.browser.labs("done"));
+        self.list.set_progress(&started, &done);
+        self.incident_stage = LearnStage::of(resume::INCIDENTS, &started, &done);
     }
 
     fn load_list(&mut self) {

@@ -1,7 +1,7 @@
 //! The website's incidents. They are all fetched together, so that network requests don't reveal which one is
 //! being played.
 
-use switchyard_incident::{Case, Catalog, Component, Incident, Score, Ticket};
+use switchyard_incident::{Case, Catalog, Component, Incident, Ticket};
 
 const FOLDER: &str = "incidents/";
 const INDEX: &str = "incidents/index.json";
@@ -16,8 +16,8 @@ pub struct Library {
     dropped: Option<Incident>,
     /// The canary strings of the incidents played in this visit.
     played: Vec<String>,
-    /// The score for the incidents played in this visit.
-    pub score: Score,
+    /// The score of each answer in this visit.
+    pub scores: Vec<f64>,
 }
 
 impl Library {

@@ -40,7 +40,7 @@ pub use saved::Progress;
 use switchyard_actions::intent::{Intent, InvestigateIntent, LabIntent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
-use switchyard_incident::{Answer, Component, Score};
+use switchyard_incident::{Answer, Component};
 pub use switchyard_incident::{Case, Incident, Ticket};
 use switchyard_sim::World;
 use symptom::Start;
@@ -165,6 +165,16 @@ impl Investigation {
             || self.cause == Some(Component::Unknown) && has_missed_clue && !has_seen_clue
     }
 
+    /// What the answer earns, from 0 to 1.
+    fn score(&self) -> f64 {
+        self.cause.filter(|_| !self.is_guess()).map_or(0.0, |cause| self.case.incident.credit(cause))
+    }
+
+    /// Whether starting over would lose the student's work.
+    pub fn is_under_way(&self) -> bool {
+        self.step != Step::Lesson && self.progress().is_some()
+    }
+
     const fn reveal(&mut self, place: Place) {
         (self.reveal, self.shows_all_checks) = ((self.reveal.0 + 1, place), false);
     }
@@ -216,8 +226,8 @@ impl Investigation {
         }
     }
 
-    /// Does what a control asks for. An answer is added to `score`.
-    pub fn press(&mut self, intent: &LabIntent, page: &World, score: &mut Score) {
+    /// Does what a control asks for. An answer's score is added to `scores`.
+    pub fn press(&mut self, intent: &LabIntent, page: &World, scores: &mut Vec<f64>) {
         let case = Arc::clone(&self.case);
         let distractors = case.incident.distractors.len();
         let repairs = case.incident.repairs.as_ref().map_or(0, |repairs| repairs.options.len());
@@ -238,7 +248,7 @@ impl Investigation {
             (Step::Choose, LabIntent::Next) if self.cause.is_some() => {
                 self.own_notes = Some(self.notebook.clone());
                 self.grade_clues(page);
-                score.add(&case.incident, self.answer().filter(|_| !self.is_guess()).as_ref());
+                scores.push(self.score());
                 Step::Verdict
             }
             (Step::Verdict, LabIntent::Next) | (Step::Repair(None), LabIntent::Back) if distractors > 0 => {

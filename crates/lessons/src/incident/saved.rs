@@ -13,8 +13,8 @@ use super::steps::{CAUSES, CONFIDENCES};
 use super::{Card, ClueKind, Investigation, Notebook, Replay, Step};
 
 /// A red herring or a repair resumes at its list.
-const STEPS: [Step; 5] =
-    [Step::Look, Step::Choose, Step::Verdict, Step::Distractors(None), Step::Repair(None)];
+const STEPS: [Step; 6] =
+    [Step::Look, Step::Choose, Step::Verdict, Step::Distractors(None), Step::Repair(None), Step::Lesson];
 
 /// What is saved of an investigation. It is cheap to compare.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ impl Progress {
 }
 
 impl Investigation {
-    /// `None` if the student hasn't begun, or has finished.
+    /// `None` if the student hasn't begun.
     pub fn progress(&self) -> Option<Progress> {
         let step = STEPS.iter().position(|step| discriminant(step) == discriminant(&self.step))?;
         let notes = self.own_notes.as_ref().unwrap_or(&self.notebook);

@@ -80,17 +80,14 @@ impl Investigation {
         view.buttons.push(Control::sending("Back to the evidence", Intent::CloseDetails));
         view.can_go_back = false;
         if let Some(answer) = self.answer().filter(|_| self.is_answered()) {
-            let (incident, score) = (&self.case.incident, library.score);
+            let (incident, scores) = (&self.case.incident, &library.scores);
             let blind = best_constant(&library.catalog.runnable().collect::<Vec<_>>()).1;
             let row = |label: &str, value: f64| vec![label.to_owned(), format!("{value:.2}")];
             view.rows = vec![
+                row("Your score (higher is better)", self.score()),
                 row(
-                    "Your score (higher is better)",
-                    if self.is_guess() { 0.0 } else { incident.credit(answer.component) },
-                ),
-                row(
-                    &format!("Your average score over {}", counted(score.tasks.into(), "incident")),
-                    score.depth(),
+                    &format!("Your average score over {}", counted(scores.len() as u64, "incident")),
+                    scores.iter().sum::<f64>() / scores.len().max(1) as f64,
                 ),
                 row("Average score of the best blind guess", blind),
                 row("Your Brier score (lower is better)", answer.brier(incident)),
@@ -162,6 +159,7 @@ impl Investigation {
                 Panel::Verdict(
                     wrong.map(|cause| (label(cause).to_owned(), self.why(cause).to_owned())),
                     self.hops(),
+                    self.score(),
                 )
             }
             Step::Distractors(chosen) => {
@@ -172,7 +170,7 @@ impl Investigation {
                 Panel::Choices("Red herrings", controls.collect(), self.result.clone())
             }
             Step::Repair(chosen) => self.repair_panel(chosen),
-            Step::Lesson => Panel::Verdict(None, self.hops()),
+            Step::Lesson => Panel::Verdict(None, self.hops(), self.score()),
         }
     }
 

@@ -70,7 +70,7 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
     let mut game = Investigation::new(Arc::clone(&case));
     game.enter("sinfo", &world);
     let mut press = |intent: LabIntent| {
-        game.press(&intent, &world, &mut library.score);
+        game.press(&intent, &world, &mut library.scores);
         let (view, shown) = settle(&mut game, &mut world);
         (view, shown, world.now().since(case.fault_at()).as_micros() / 1_000_000)
     };
@@ -83,7 +83,7 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
     assert!(verdict.text.starts_with("No, it was the database.") && verdict.rows.is_empty());
     let panel = verdict.investigation.unwrap().panel;
     assert!(
-        matches!(panel, Panel::Verdict(Some((answer, _)), hops) if answer == "slurmdbd" && hops.len() == 3)
+        matches!(panel, Panel::Verdict(Some((answer, _)), hops, 0.2) if answer == "slurmdbd" && hops.len() == 3)
     );
     assert!(matches!(shown[..], [Some(Thing::Accounting), Some(Thing::Accounting), Some(Thing::Replica(_))]));
     assert_eq!((at, press(LabIntent::Investigate(InvestigateIntent::Replay)).1), (900, shown));
@@ -186,14 +186,14 @@ fn a_right_answer_earns_nothing_without_a_look_at_the_evidence() {
     for incident in unknown.chain(&incidents[..1]) {
         let (case, _, world) = reported(incident);
         let earned = |commands: &[&str]| {
-            let (mut game, mut score) = (Investigation::new(Arc::clone(&case)), Score::default());
+            let (mut game, mut scores) = (Investigation::new(Arc::clone(&case)), Vec::new());
             for command in commands {
                 game.enter(command, &world);
             }
             (game.step, game.cause) = (Step::Choose, Some(incident.cause()));
-            game.press(&LabIntent::Next, &world, &mut score);
-            assert_eq!(game.view(&world).text.contains("no points"), score.depth() < 0.5);
-            score.depth() > 0.5
+            game.press(&LabIntent::Next, &world, &mut scores);
+            assert_eq!(game.view(&world).text.contains("no points"), scores[0] < 0.5);
+            scores[0] > 0.5
         };
         let checks: Vec<&str> = case.incident.confirmed_by.iter().map(|check| &*check.run).collect();
         let expected = [false, false, incident.cause() != Component::Unknown, true];
@@ -223,10 +223,17 @@ fn a_restored_investigation_keeps_its_answer_and_its_verdict() {
     assert_eq!(game.progress(), None);
     game.enter("sinfo", &report);
     for intent in [LabIntent::Next, LabIntent::Set(3, 1), LabIntent::Set(6, 0), LabIntent::Next] {
-        game.press(&intent, &report, &mut Score::default());
+        game.press(&intent, &report, &mut Vec::new());
     }
     let mut restored = Investigation::new(case);
     restored.restore(&game.progress().unwrap().to_json(), &report);
     assert_eq!(settle(&mut restored, &mut report.clone()).0.step, "verdict");
-    assert_eq!((restored.progress(), restored.findings), (game.progress(), game.findings));
+    assert_eq!((restored.progress(), &restored.findings), (game.progress(), &game.findings));
+
+    while game.is_under_way() {
+        game.press(&LabIntent::Next, &report, &mut Vec::new());
+    }
+    let mut finished = Investigation::new(restored.case);
+    finished.restore(&game.progress().unwrap().to_json(), &report);
+    assert_eq!((finished.step, finished.score()), (Step::Lesson, game.score()));
 }

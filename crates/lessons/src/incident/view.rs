@@ -36,8 +36,8 @@ pub enum Panel {
     MoreChecks(Vec<(String, Vec<Tool>)>),
     /// Rows of options, and what the chosen cause means.
     Causes(Vec<(String, Vec<Control>)>, &'static str),
-    /// Why the student's answer was wrong, if it was, and the chain of events.
-    Verdict(Option<(String, String)>, Vec<HopView>),
+    /// Why the student's answer was wrong, if it was, the chain of events, and the score from 0 to 1.
+    Verdict(Option<(String, String)>, Vec<HopView>, f64),
     /// A heading, red herrings or repairs, and the check for the one that was chosen.
     Choices(&'static str, Vec<Control>, Option<Arc<Card>>),
 }

@@ -29,11 +29,28 @@ pub struct ListEntry {
     pub elective: bool,
     /// Its latest edition, if it has several.
     pub edition: Option<u8>,
-    /// Whether the visitor has played it to its end.
     #[serde(skip)]
-    pub is_done: bool,
-    #[serde(skip)]
-    pub is_started: bool,
+    pub stage: LearnStage,
+}
+
+/// How far the visitor has come in a lab, or in the incidents.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LearnStage {
+    #[default]
+    New,
+    Started,
+    Done,
+}
+
+impl LearnStage {
+    /// Both lists are names, separated by spaces.
+    pub fn of(name: &str, started: &str, done: &str) -> Self {
+        match [started, done].map(|names| names.split(' ').any(|other| other == name)) {
+            [_, true] => LearnStage::Done,
+            [true, _] => LearnStage::Started,
+            _ => LearnStage::New,
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -104,8 +121,7 @@ impl LabList {
     /// Marks the visitor's progress. Both arguments are lab names, separated by spaces.
     pub fn set_progress(&mut self, started: &str, done: &str) {
         for entry in &mut self.0 {
-            [entry.is_started, entry.is_done] =
-                [started, done].map(|names| names.split(' ').any(|name| name == entry.name));
+            entry.stage = LearnStage::of(&entry.name, started, done);
         }
     }
 

@@ -57,7 +57,7 @@ pub use expression::{Condition, Text};
 pub use file::{Lab, Measured, ScenePart};
 pub use fragmentation::Fragmentation;
 pub use goals::{GoalResult, RoundRule};
-pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
+pub use list::{CHAPTERS, Glossary, LabList, LearnStage, ListEntry};
 pub use phrases::{Language, PHRASES, Phrase, Phrases};
 pub use player::{Player, StepError};
 pub use retrace::{Move, Retrace};

@@ -1,7 +1,7 @@
 //! Learn: the course as a page of chapters, and its glossary.
 
 use switchyard_actions::intent::{FullPage, Intent, LabIntent, TeachIntent};
-use switchyard_lessons::lab::{CHAPTERS, Glossary, LabList, ListEntry};
+use switchyard_lessons::lab::{CHAPTERS, Glossary, LabList, LearnStage, ListEntry};
 
 use super::{Contents, leaves};
 use crate::html::{Element, group, picture, text};
@@ -11,6 +11,7 @@ use crate::page::PageView;
 pub struct LearnView<'a> {
     pub list: &'a LabList,
     pub glossary: &'a Glossary,
+    pub incident: LearnStage,
     pub is_loading: bool,
     /// Why a lab or the list can't be opened.
     pub problem: Option<&'a str>,
@@ -33,7 +34,7 @@ pub(super) fn course(view: LearnView<'_>, behind: &PageView) -> Contents {
             group("div.suggestions", [suggestion(&labs)])
                 .with(behind.has_essay.then(essays).into_iter().flatten()),
         );
-        body.push(group("div.chapters", (0..CHAPTERS.len()).map(|index| chapter(view.list, index))));
+        body.push(group("div.chapters", (0..CHAPTERS.len()).map(|index| chapter(view, index))));
     } else if !view.is_loading {
         body.push(text("button", "Try again").sends(&Intent::Lab(LabIntent::ShowList)));
     }
@@ -48,8 +49,8 @@ pub(super) fn course(view: LearnView<'_>, behind: &PageView) -> Contents {
 
 /// Suggests the first lab that is new, then one that is unfinished, and after the last one an incident.
 fn suggestion(labs: &[&ListEntry]) -> Element {
-    let is_visited = |lab: &&ListEntry| lab.is_done || lab.is_started;
-    let next = labs.iter().filter(|lab| !lab.is_done).min_by_key(|lab| lab.is_started);
+    let is_visited = |lab: &&ListEntry| lab.stage != LearnStage::New;
+    let next = labs.iter().filter(|lab| lab.stage != LearnStage::Done).min_by_key(|lab| lab.stage);
     let Some(lab) = next else {
         let words = lines(
             "You've finished the course",
@@ -91,16 +92,17 @@ fn lines(label: &str, title: &str, about: &str) -> Element {
     group("div", [text("p.muted", label), text("h3", title), text("p.muted", about)])
 }
 
-fn chapter(list: &LabList, index: usize) -> Element {
+fn chapter(view: LearnView<'_>, index: usize) -> Element {
     let (title, about) = CHAPTERS[index];
-    let (electives, labs): (Vec<_>, Vec<_>) = list.chapter(title).into_iter().partition(|lab| lab.elective);
-    let done = labs.iter().filter(|lab| lab.is_done).count();
+    let (electives, labs): (Vec<_>, Vec<_>) =
+        view.list.chapter(title).into_iter().partition(|lab| lab.elective);
+    let done = labs.iter().filter(|lab| lab.stage == LearnStage::Done).count();
     let count = (!labs.is_empty()).then(|| text("p.muted", format!("{done} of {}", labs.len())));
     let heading = group("div.heading", [text("h3", format!("{} {title}", index + 1))]).with(count);
     let mut course = group("ul.required", lab_links(&labs));
     // Incidents conclude the course.
     if index + 1 == CHAPTERS.len() {
-        let incident = group("button", [text("span.mark", ""), text("span", "Diagnose an incident")]);
+        let incident = marked("button", "Diagnose an incident", view.incident);
         course.children.push(group("li", [incident.sends(&Intent::Lab(LabIntent::Incident))]));
     }
     let electives = (!electives.is_empty())
@@ -112,16 +114,19 @@ fn chapter(list: &LabList, index: usize) -> Element {
     .with(electives.into_iter().flatten())
 }
 
+fn marked(tag: &'static str, title: &str, stage: LearnStage) -> Element {
+    let (mark, state) = match stage {
+        LearnStage::Done => ("span.mark.done", Some("done")),
+        LearnStage::Started => ("span.mark.started", Some("started")),
+        LearnStage::New => ("span.mark", None),
+    };
+    group(tag, [text(mark, ""), text("span", title)])
+        .set_some("aria-label", state.map(|state| format!("{title} ({state})")))
+}
+
 fn lab_links(labs: &[&ListEntry]) -> Vec<Element> {
     let links = labs.iter().map(|lab| {
-        let (mark, state) = match (lab.is_done, lab.is_started) {
-            (true, _) => ("span.mark.done", Some("done")),
-            (false, true) => ("span.mark.started", Some("started")),
-            (false, false) => ("span.mark", None),
-        };
-        let link = group("a", [text(mark, ""), text("span", &lab.title)])
-            .set("title", &lab.about)
-            .set_some("aria-label", state.map(|state| format!("{} ({state})", lab.title)));
+        let link = marked("a", &lab.title, lab.stage).set("title", &lab.about);
         group("li", [link.lab_link(&lab.name)])
     });
     links.collect()
@@ -133,12 +138,12 @@ fn meter(done: usize, all: usize) -> Element {
 
 fn progress(list: &LabList) -> Element {
     let labs = list.course();
-    let done = labs.iter().filter(|lab| lab.is_done).count();
-    let started = labs.iter().filter(|lab| lab.is_started && !lab.is_done).count();
+    let done = labs.iter().filter(|lab| lab.stage == LearnStage::Done).count();
+    let started = labs.iter().filter(|lab| lab.stage == LearnStage::Started).count();
     let rest = if started > 0 { format!(", {started} started") } else { String::new() };
     let reset = || text("button.quiet", "Reset progress").sends(&Intent::Lab(LabIntent::ResetProgress));
     group("div", [text("p", format!("{done} of {} labs done{rest}", labs.len()))])
-        .with(list.0.iter().any(|lab| lab.is_done || lab.is_started).then(reset))
+        .with(list.0.iter().any(|lab| lab.stage != LearnStage::New).then(reset))
 }
 
 fn other_links(behind: &PageView) -> Element {

@@ -65,14 +65,14 @@ pub(super) fn panel(cards: &mut Cards<'_>) -> Element {
                     .with([footer.with([text("p.meaning", *meaning).set("role", "status")])]),
             );
         }
-        Panel::Verdict(reply, hops) => {
+        Panel::Verdict(reply, hops, score) => {
             parts.extend(reply.as_ref().map(|(answer, why)| {
                 group(
                     "div.verdict.wrong",
                     [text("p.small", format!("Your answer: {answer}")), text("p", why)],
                 )
             }));
-            parts.push(chain(hops, notebook));
+            parts.push(chain(hops, notebook, *score));
         }
         Panel::Choices(label, controls, result) => {
             parts.push(group("div.sheet", [text("h3", *label), options(label, controls)]));
@@ -85,23 +85,20 @@ pub(super) fn panel(cards: &mut Cards<'_>) -> Element {
     group("div.step", parts)
 }
 
-fn chain(hops: &[HopView], notebook: &Notebook) -> Element {
+fn chain(hops: &[HopView], notebook: &Notebook, score: f64) -> Element {
     let found = hops.iter().filter(|hop| matches!(hop.finding, Finding::Found(_))).count();
-    let title = match hops
-        .iter()
-        .filter(|hop| !matches!(hop.finding, Finding::NotVisible | Finding::Reported))
-        .count()
-    {
-        0 => "What happened".to_owned(),
-        all => format!("You found {found} of {}", counted(all as u64, "key clue")),
+    let clues = hops.iter().filter(|hop| !matches!(hop.finding, Finding::NotVisible | Finding::Reported));
+    let title = match clues.count() {
+        0 => format!("You scored {score:.2}"),
+        all => format!("You scored {score:.2} and found {found} of {}", counted(all as u64, "key clue")),
     };
-    let score = text("button.quiet", "Score details").sends(&Intent::OpenTab(Tab::Events));
+    let details = text("button.quiet", "Score details").sends(&Intent::OpenTab(Tab::Events));
     let items = hops.iter().map(|hop| {
         let story = group("div", [text("b", &hop.title), text("p", &hop.text)]);
         group("li", [text("samp.muted", &hop.time), story, finding(hop.finding, notebook)])
             .set_some("aria-current", hop.is_current.then_some("step"))
     });
-    group("div.sheet", [group("div.summary", [text("h3", title), score]), group("ol.chain", items)])
+    group("div.sheet", [group("div.summary", [text("h3", title), details]), group("ol.chain", items)])
 }
 
 fn finding(finding: Finding, notebook: &Notebook) -> Element {

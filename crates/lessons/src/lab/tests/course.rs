@@ -22,8 +22,9 @@ fn the_next_lab_follows_the_chapters_and_skips_labs_outside_them() {
     };
     assert_eq!(placed("b"), (true, Intent::Lab(LabIntent::Open("a".into()))));
     assert_eq!(placed("c"), (false, Intent::Lab(LabIntent::ShowList)));
-    list.set_progress("", "a removed bb");
-    assert_eq!(list.0.iter().map(|entry| entry.is_done).collect::<Vec<_>>(), [true, false, false]);
+    list.set_progress("a c", "a removed bb");
+    let stages = Vec::from_iter(list.0.iter().map(|entry| entry.stage));
+    assert_eq!(stages, [LearnStage::Done, LearnStage::New, LearnStage::Started]);
     let unknown = LabList::read(format!("[{}]", entry("a", "\"raft\"")).as_bytes());
     assert!(unknown.unwrap_err().contains("choose one of Scheduling, "));
 }
