@@ -138,16 +138,13 @@ impl TryFrom<String> for Text {
         while let Some((before, after)) = rest.split_once('{') {
             words += before;
             plain += before;
-            if let Some(after) = after.strip_prefix('{') {
+            let Some((variable, after)) = metric_at(after)? else {
                 words.push('{');
                 plain.push('{');
-                rest = after;
+                rest = after.strip_prefix('{').unwrap_or(after);
                 continue;
-            }
-            let (variable, after) = after
-                .split_once('}')
-                .ok_or("unclosed {; end the metric name with }, or write {{ for a brace")?;
-            parts.push((std::mem::take(&mut words), Variable::parse(variable)?));
+            };
+            parts.push((std::mem::take(&mut words), variable));
             plain.push('0');
             rest = after;
         }
@@ -159,6 +156,20 @@ impl TryFrom<String> for Text {
             )),
         }
     }
+}
+
+/// The metric that follows an opening brace, and the text after it. Other braces, as in `{A, B}`, are ordinary text.
+fn metric_at(text: &str) -> Result<Option<(Variable, &str)>, String> {
+    let name = text.trim_start().split([' ', '}', '.']).next().unwrap_or_default();
+    if Variable::names().contains(&name) {
+        let (variable, after) =
+            text.split_once('}').ok_or("unclosed {; end the metric name with }, or write {{ for a brace")?;
+        return Ok(Some((Variable::parse(variable)?, after)));
+    }
+    if name.len() > 2 && name.chars().all(|letter| letter.is_ascii_lowercase() || letter == '_') {
+        return Err(format!("unknown metric \"{name}\"; check its spelling, or write {{{{ for a brace"));
+    }
+    Ok(None)
 }
 
 fn check_length(text: &str) -> Result<(), String> {

@@ -190,6 +190,9 @@ pub(super) struct Step {
     /// The private fields move here when the file is read.
     #[serde(skip)]
     pub activities: Vec<Activity>,
+    /// Its number in the editor's list, if the editor wrote it.
+    #[serde(skip)]
+    pub number: Option<usize>,
 }
 
 /// How time passes during a step.
@@ -264,15 +267,15 @@ impl Lab {
     /// # Errors
     /// When the file is invalid. The message locates the first problem and says how to fix it.
     pub fn read(bytes: &[u8]) -> Result<Lab, String> {
-        Self::parse(bytes, switchyard_workload::json_message)
+        Self::parse(bytes, false)
     }
 
-    /// Like [`Lab::read`], for a file that its author never sees, so errors have no line or column.
+    /// Like [`Lab::read`], for a file that its author never sees, so errors have a step's number instead of its ID or line.
     pub fn read_generated(bytes: &[u8]) -> Result<Lab, String> {
-        Self::parse(bytes, switchyard_workload::json_problem)
+        Self::parse(bytes, true)
     }
 
-    fn parse(bytes: &[u8], describe: fn(&str, &serde_json::Error) -> String) -> Result<Lab, String> {
+    fn parse(bytes: &[u8], is_generated: bool) -> Result<Lab, String> {
         if bytes.len() > MOST_BYTES {
             return Err(format!(
                 "a lab file can be at most {} KiB; use fewer jobs or steps",
@@ -280,6 +283,8 @@ impl Lab {
             ));
         }
         let text = decode(bytes);
+        let describe =
+            if is_generated { switchyard_workload::json_problem } else { switchyard_workload::json_message };
         let mut lab: Lab = serde_json::from_str(&text).map_err(|error| describe(&text, &error))?;
         lab.text = text;
         check_source(&lab.source())?;
@@ -287,7 +292,8 @@ impl Lab {
             return Err("steps: a lab needs at least one step".to_owned());
         }
         let default = lab.diagram.take();
-        for step in &mut lab.steps {
+        for (step, number) in lab.steps.iter_mut().zip(1..) {
+            step.number = is_generated.then_some(number);
             step.decode(default.as_ref());
         }
         lab.expand_experiments()?;
@@ -411,7 +417,10 @@ impl Step {
     }
 
     pub(super) fn error(&self, problem: &str) -> String {
-        format!("step \"{}\": {problem}", self.id)
+        match self.number {
+            Some(number) => format!("step {number}: {problem}"),
+            None => format!("step \"{}\": {problem}", self.id),
+        }
     }
 
     /// Checks that the cluster has everything the step points at, shows or selects. Jobs aren't checked,

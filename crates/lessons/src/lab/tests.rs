@@ -269,7 +269,7 @@ fn errors_give_a_location_and_a_fix() {
     assert_eq!(play(&documented_lab()), Ok(true));
     for (old, new, place, remedy) in [
         ("\"lab\": 1", "\"lab\": 2", "line 1,", "reads version 1"),
-        ("{since_act}", "{since}", "line 13,", "choose one of time, since_act"),
+        ("{since_act}", "{since}", "line 13,", "write {{ for a brace"),
         ("{since_act}", "{since_act", "line 13,", "end the metric name with }"),
         ("{since_act}", &"word ".repeat(50), "line 13,", "shorten it to 50"),
         ("start 1 > 30 s", "start > 30 s", "line 12,", "needs a job ID"),

@@ -113,11 +113,12 @@ function otherTexts({ buttons: own = [], point = [], rows = [], goals = [], side
  * @property {number} [roundedTo] the step in minutes, if a schedule's times had to be rounded
  * @property {boolean} [mayAsk] whether answers can be added to the step, or all be removed
  * @property {(step: Step) => unknown} save
+ * @property {[string, (step: Step) => unknown]} [other] the label and the action of a second way to save
  * @property {() => unknown} cancel
  */
 
 /** @param {Step} original @param {StepForm} form */
-export async function showStep(original, { title, label = 'Save step', note, boards, roundedTo, mayAsk, save, cancel }) {
+export async function showStep(original, { title, label = 'Save step', note, boards, roundedTo, mayAsk, save, other, cancel }) {
   const step = structuredClone(original);
   const goal = await goalForm(step, boards, roundedTo);
   let suggested = goal?.sentence() ?? '';
@@ -131,13 +132,13 @@ export async function showStep(original, { title, label = 'Save step', note, boa
     if (isSuggested) [step.text, text.value] = [suggested, suggested];
   };
   const answers = step.answers || mayAsk ? answerForm(step.answers ?? [], false) : undefined;
-  function submit() {
+  function submit(action = save) {
     goal?.check?.();
     if (original.experiment && step.experiment) checkLabels(original.experiment, step.experiment);
     if (!step.text) throw new Error('Write the step’s text.');
     if (answers && !(mayAsk && answers.isEmpty())) step.answers = answers.read();
     else delete step.answers;
-    return save(step);
+    return action(step);
   }
   showForm(
     title,
@@ -147,12 +148,9 @@ export async function showStep(original, { title, label = 'Save step', note, boa
     hint('The first sentence becomes the headline. Names in braces, such as {time}, are replaced by their values, so don’t translate them.'),
     answers && !step.answers ? make('details', {}, make('summary', {}, 'Add answers'), answers.shown) : answers?.shown ?? '',
     ...otherTexts(step),
-    buttons(button(label, submit, MAIN), button('Cancel', cancel)),
+    buttons(button(label, submit, MAIN), other ? button(other[0], () => submit(other[1])) : '', button('Cancel', cancel)),
   ).className = answers || step.experiment ? 'wide' : '';
 }
-
-/** Doubles each brace that can't start a value's name, as in a set such as {A, B}. @param {string} text */
-const escaped = (text) => text.replace(/\{\{|\{(?![a-z]{2})/g, '{{');
 
 /** @param {Question | undefined} original @param {boolean} isClosing @param {(question: Question) => unknown} save @param {() => unknown} cancel */
 export function showQuestion(original, isClosing, save, cancel) {
@@ -160,8 +158,7 @@ export function showQuestion(original, isClosing, save, cancel) {
   const form = answerForm(question.answers ?? [], isClosing);
   function submit() {
     if (!question.text || form.isEmpty()) throw new Error('Write the question and its answers.');
-    const answers = form.read().map((answer) => ({ ...answer, text: escaped(answer.text), reply: answer.reply && escaped(answer.reply) }));
-    return save({ ...question, text: escaped(question.text), answers });
+    return save({ ...question, answers: form.read() });
   }
   showForm(
     isClosing ? 'Closing question' : 'Prediction',

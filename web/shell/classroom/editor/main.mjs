@@ -14,6 +14,7 @@ import { firstContradiction } from './replies.mjs';
 import { addPrediction, addStep, canRecordInto, emptyLab, ensureClosingStep, hasOwnGoal, isAddedPrediction, isIndependent, moveUp, removeQuestion, removeStep } from './steps.mjs';
 
 /** @import { Translation } from './dialogs.mjs' */
+/** @import { StepForm } from './forms.mjs' */
 /** @import { LabFile, Listed, Recording, SavedDraft, Step, Stop } from './types.js' */
 
 const ASSIGNED = 'The editor shows a lab’s answers, so close the assignment first.';
@@ -51,7 +52,9 @@ export function handOut() {
       await check(lab, true);
       showResult(await publish(lab), () => begin({ lab }));
     }
-    const form = draft ? { title: `Add to “${draft.title}”`, save: add } : { title: 'Hand out', label: 'Create link', save: share };
+    /** @type {StepForm['other']} */
+    const other = ['Create a separate link', share];
+    const form = draft ? { title: `Add to “${draft.title}”`, save: add, other } : { title: 'Hand out', label: 'Create link', save: share };
     await showStep({ id: '', text: '' }, { ...form, boards: [question, board].filter(Boolean), roundedTo, note: warning, cancel: closeDialog });
   }));
 }
@@ -306,7 +309,8 @@ function editFile(lab) {
 /** @param {LabFile} lab */
 async function finish(lab) {
   say('Checking the lab…');
-  const warnings = await tryExperiments(lab);
+  const contradictions = [...lab.steps, lab.question].map((step) => firstContradiction(step?.answers)).filter(Boolean);
+  const warnings = [...contradictions, ...await tryExperiments(lab)];
   showResult(await publish(lab), showSteps, warnings);
 }
 

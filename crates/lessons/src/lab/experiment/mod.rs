@@ -158,7 +158,8 @@ impl Lab {
                 (step.id, step.text) = (format!("{}-{suffix}", setup.id), text.clone());
                 (step.diagram, step.sides, step.frame) =
                     (setup.diagram.clone(), setup.sides.clone(), setup.frame);
-                (step.activities, step.point) = (activities(stage), spec.point.clone());
+                (step.activities, step.point, step.number) =
+                    (activities(stage), spec.point.clone(), setup.number);
                 step
             };
             let mut run = later("run", &spec.running, Stage::Run);
