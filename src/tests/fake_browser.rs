@@ -180,6 +180,10 @@ impl Platform for FakeBrowser {
         String::new()
     }
 
+    fn script_draft(&self) -> Option<String> {
+        None
+    }
+
     fn assigned_script(&self, _: &str, _: &str) -> Option<String> {
         None
     }

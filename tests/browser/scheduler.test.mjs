@@ -27,6 +27,29 @@ async function run(visited, script) {
   await visited.page.keyboard.press('Control+Enter');
 }
 
+test("a shared link has the editor's text, and doesn't replace the recipient's draft", async (t) => {
+  const friend = await visitReady(t, { hash: OPEN });
+  await run(friend, SHORTEST);
+  await friend.page.waitForFunction(() => location.hash.includes('z='));
+  const unfinished = `${SHORTEST}\n// 100% & more`;
+  await editorOf(friend).fill(unfinished);
+  await friend.act('share');
+  const link = await friend.page.locator('#share[open] textarea').first().inputValue();
+
+  const visited = await visitReady(t, { hash: OPEN });
+  const shows = (/** @type {string} */ text) => visited.page.waitForFunction((text) => document.querySelector('#script')?.querySelector('textarea')?.value === text, text);
+  await editorOf(visited).fill('// mine');
+  await visited.page.goto(link.replace(/^[^#]*/, visited.page.url().split('#')[0]));
+  await shows(unfinished);
+  await editorOf(visited).fill('// theirs, edited');
+  await visited.page.waitForFunction(() => location.hash.slice(1) === window.wasmBindings.switchyard_link());
+  await visited.page.reload();
+  await shows('// theirs, edited');
+  await visited.page.getByRole('button', { name: 'Back to your draft' }).click();
+  await shows('// mine');
+  assertNoErrors(visited);
+});
+
 test('the editor behaves like a text field, and keeps its text', FULL, async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1' });
   const { page } = visited;

@@ -84,6 +84,8 @@ pub struct Link {
     /// The New cluster form opens with this question.
     pub what_if: Option<Question>,
     pub forecast: ForecastQuestion,
+    /// The text in the script editor, if it hasn't been run.
+    pub draft: Option<String>,
     /// A link to a page says nothing else, and leaves the run behind the page alone.
     pub page: Option<FullPage>,
     pub present: Option<Presentation>,

@@ -212,6 +212,7 @@ impl<'a> Renamer<'a> {
             self.change(change);
         }
         link.origin.scene.iter_mut().for_each(|scene| scene.edit_changes(&mut |change| self.change(change)));
+        link.draft = link.draft.as_deref().map(|text| self.script(text));
         let policies = link.compared.iter_mut().flat_map(|compared| &mut compared.plan.policies);
         policies.for_each(|policy| *policy = self.parts(policy, &['+']));
         link.forecast

@@ -82,8 +82,11 @@ fn actions_on_a_trace_have_positions() {
     let mut link = link_to(&source, &import);
     link.set_course(&time, &source.scenario, None);
     link.finish(&time, None, SPEED, false);
+    link.draft = Some(mark("fn priority(job) {\n  // 100% + more & \"@climate\""));
 
-    let received = send(&link, &import).link.acts.unwrap();
+    let received = send(&link, &import).link;
+    assert_eq!(received.draft, link.draft);
+    let received = received.acts.unwrap();
     let received: Vec<&Command> = received.iter().map(|act| &act.command).collect();
     assert_eq!(received[..3], Vec::from_iter(&commands[..3]));
     assert!(matches!(received[3], Command::Drain { reason, .. } if &**reason == "not shared"));

@@ -349,6 +349,7 @@ impl Link {
             compared: keys.compared()?,
             what_if: keys.question()?,
             forecast: keys.forecast()?,
+            draft: keys.text("draft").map(str::to_owned),
             page: None,
             present,
             slide: keys.get("slide", "a slide number, starting at 1", |text| {

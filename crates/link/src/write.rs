@@ -11,6 +11,7 @@
 //! - **`check`:** 1 opens the replay check. With `what_if`, it opens What if.
 //! - **`forecast_changes`:** The forecast's what-if, as JSON such as `[["drain","gpu[01-04]"]]`.
 //! - **`forecast_find`:** The forecast's search. The page writes it only for the sample.
+//! - **`draft`:** The text in the script editor, if it hasn't been run. Only Share writes it.
 //! - **`entry`:** The index and term of the selected entry in the Raft log.
 //! - **`jobs_filter`, `jobs_sort`:** The job list's filter and sort column. A leading `-` sorts in descending order.
 //! - **`lease`:** The node lease in seconds, if not 300 or the file's.
@@ -150,6 +151,7 @@ impl Parts {
         let ForecastQuestion { find, changes } = &link.forecast;
         parts.put("forecast_find", (!find.is_empty()).then(|| find.clone()));
         parts.put("forecast_changes", serde_json::to_string(changes).ok().filter(|_| !changes.is_empty()));
+        parts.put("draft", link.draft.clone());
         parts.number("check", display.has_replay_check.then_some(1));
         parts.list("tab", display.tab.map(|tab| tab.iter().map(text_of).collect()));
         parts.put("behind", display.behind.as_ref().map(text_of));

@@ -59,6 +59,11 @@ fn write() -> Result<String, String> {
     write_link(&shown().ok_or(FILES_GONE)?.link)
 }
 
+/// The link with the script editor's text, which the address leaves out.
+fn for_sharing(browser: &Browser) -> Result<String, String> {
+    write_link(&Link { draft: browser.script_draft(), ..shown().ok_or(FILES_GONE)?.link })
+}
+
 fn write_link(link: &Link) -> Result<String, String> {
     WRITER.with_borrow_mut(|writer| writer.write(link)).map_err(|error| error.to_string())
 }
@@ -231,7 +236,7 @@ pub(super) fn update(
         let origin = cache.link.as_ref().map(|link| &link.origin);
         let report = &report(origin, time.world());
         let about = origin.map_or("", Origin::about);
-        match written() {
+        match for_sharing(&browser) {
             Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report, options }),
             Err(why) => browser.run(Command::Share { fragment: "", about: &why, report, options }),
         }

@@ -16,6 +16,7 @@ use crate::features::compare::Comparison;
 use crate::features::forecast::Forecast;
 use crate::features::labs::Labs;
 use crate::features::present::Presenter;
+use crate::features::script::Scripting;
 use crate::navigation::modes::{LinkState, SwitchState};
 use crate::navigation::{self, Navigator, Page};
 use crate::output::camera::LookAt;
@@ -150,6 +151,7 @@ pub(super) struct Shown<'w, 's> {
     planning: ResMut<'w, Planning>,
     forecast: ResMut<'w, Forecast>,
     presenter: ResMut<'w, Presenter>,
+    scripting: ResMut<'w, Scripting>,
     page: Res<'w, Page>,
     commands: Commands<'w, 's>,
 }
@@ -160,7 +162,7 @@ impl Shown<'_, '_> {
             return debug_assert!(false, "a link is ready without a run");
         };
         // A lab has filled in the display.
-        let Link { display, compared, what_if, forecast, .. } = opening.link.clone();
+        let Link { display, compared, what_if, forecast, draft, .. } = opening.link.clone();
         let session = self.simulation.take_link(opening);
         self.simulation.has_dropped_demand |= request.has_dropped_demand;
         self.simulation.scene_builder.color_by(display.colors.unwrap_or(Display::COLORS));
@@ -170,6 +172,11 @@ impl Shown<'_, '_> {
         }
         self.comparison.take_link(compared);
         self.forecast.take_link(forecast);
+        if let Some(draft) = draft {
+            self.scripting.state.take_draft(draft);
+            // Otherwise a reload would put the link's text over later edits.
+            address::mark_stale();
+        }
         let has_builder = what_if.is_some();
         self.planning.take_link(what_if);
         self.commands.queue(move |world: &mut World| {

@@ -84,6 +84,8 @@ pub(crate) trait Platform: Send + Sync {
     fn rasterize(&self, image: &TextImage<'_>) -> Vec<u8>;
     /// Whether the lab with this file is part of the open assignment.
     fn is_assigned(&self, lab_file: &str) -> bool;
+    /// The text in the script editor, if that is open and the text hasn't been run.
+    fn script_draft(&self) -> Option<String>;
     /// The student's best script so far for this step of an assigned lab.
     fn assigned_script(&self, lab_file: &str, step: &str) -> Option<String>;
 

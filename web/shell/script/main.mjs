@@ -1,12 +1,12 @@
 // The script editor and its scores. They are HTML over the canvas, so that editing works as it does in any text field. src/features/script.rs drives them.
 
-import { keep, load as stored } from '../classroom/service.mjs';
 import { element } from '../elements.mjs';
 import { manualPage } from '../link.mjs';
 import { make } from '../make.mjs';
 import { options } from '../options.mjs';
 import { attemptList, showAttempts } from './attempts.mjs';
 import { chart } from './chart.mjs';
+import { givenText, ownDraft, saveDraft } from './draft-store.mjs';
 import { edit, editor, field, load, replaceAll, showError, showSample } from './editor.mjs';
 import { hintButton, hintList, nextHint, setHints } from './hints.mjs';
 import { scores, showScores } from './scores.mjs';
@@ -18,6 +18,7 @@ import { scores, showScores } from './scores.mjs';
 /**
  * @typedef {object} View
  * @property {{ text: string, serial: number }} given the script of the link, scenario or lab that was opened; empty if none
+ * @property {{ text: string, serial: number }} linked_draft the text of a link that was shared before it was run
  * @property {string} working the last script that ran
  * @property {number} reverts how often the user has asked for that one back
  * @property {number} focuses how often the user has asked to edit
@@ -46,6 +47,7 @@ const isTouch = matchMedia('(pointer: coarse)');
 const runButton = make('button', { type: 'button', className: 'gold', title: 'Run the script (Ctrl+Enter or Cmd+Enter)', onclick: run }, 'Run');
 runButton.setAttribute('aria-keyshortcuts', 'Control+Enter Meta+Enter');
 const done = make('button', { type: 'button', className: 'done', onclick: () => setTyping(false) }, 'Done');
+const ownButton = make('button', { type: 'button', className: 'own', hidden: true, onclick: showOwnDraft }, 'Back to your draft');
 const namesLabel = make('p', {});
 const names = make('div', {});
 const manual = manualPage('teach/schedulers.html');
@@ -53,7 +55,7 @@ const help = make('a', { href: manual ?? RHAI_BOOK, target: '_blank', rel: 'noop
 const attemptName = make('span', {});
 /** Repeats the page's title while the editor covers it. */
 const headline = make('p', { className: 'headline' });
-const code = make('div', { className: 'code pane' }, make('header', {}, make('h2', {}, 'Your scheduler'), attemptName, help, hintButton, done, runButton), hintList, editor);
+const code = make('div', { className: 'code pane' }, make('header', {}, make('h2', {}, 'Your scheduler'), attemptName, ownButton, help, hintButton, done, runButton), hintList, editor);
 const section = make(
   'section',
   { id: 'script', ariaLabel: 'Write a scheduler', hidden: true },
@@ -67,6 +69,8 @@ editor.append(output, make('div', { className: 'fields' }, namesLabel, names));
 let view;
 /** The script that the text in the editor was derived from. */
 let base = '';
+/** Whether that text is the visitor's draft, rather than one from a link or a lab. */
+let isOwn = true;
 let wantsFocus = false;
 
 /** @param {string} json a {@link View} */
@@ -76,8 +80,9 @@ export function show(json) {
   const next = JSON.parse(json);
   view = next;
   if (!before) element('stage').after(section);
-  if (next.given.serial !== before?.given.serial) open(next);
-  else if (next.working !== before.working && next.working !== base) saveDraft(next.working);
+  if (next.linked_draft.serial !== (before?.linked_draft.serial ?? 0)) open(next, next.linked_draft.text);
+  else if (next.given.serial !== before?.given.serial) open(next, givenText(next.given.text));
+  else if (next.working !== before.working && next.working !== base) save(next.working);
   if (before && next.reverts !== before.reverts) replaceAll(next.working || next.given.text || next.starter);
   if (JSON.stringify([next.error, next.runs]) !== JSON.stringify([before?.error, before?.runs])) showError(next.error);
   if (next.output !== before?.output) output.textContent = next.output;
@@ -130,18 +135,30 @@ function takeFocus() {
   if (!isTouch.matches) field.focus({ preventScroll: true });
 }
 
-/** A reload keeps the edits to the script that it opens. A run without a script gets the latest draft. @param {View} view */
-function open({ given, starter }) {
-  const [ofTab, ofBrowser] = options.framed ? [] : [stored('sessionStorage', 'script'), stored('localStorage', 'script')];
-  const draft = given.text ? [ofTab].find((one) => one?.base === given.text) : (ofTab ?? ofBrowser);
+/** @param {View} view @param {string | undefined} text from a link or a lab */
+function open({ given, starter, is_challenge }, text) {
+  const own = ownDraft()?.text;
   base = given.text;
-  load(typeof draft?.text === 'string' ? draft.text : given.text || starter);
+  isOwn = text === undefined || (!is_challenge && (own ?? text).trimEnd() === text.trimEnd());
+  ownButton.hidden = isOwn || is_challenge;
+  load(text ?? own ?? starter);
+  if (text !== undefined) save();
 }
 
-function saveDraft(from = base) {
+function save(from = base) {
   base = from;
-  if (options.framed) return;
-  for (const storage of /** @type {const} */ (['sessionStorage', 'localStorage'])) keep(storage, 'script', { base, text: field.value });
+  saveDraft({ base, text: field.value }, isOwn);
+}
+
+function showOwnDraft() {
+  [isOwn, ownButton.hidden] = [true, true];
+  replaceScript(ownDraft()?.text ?? '');
+}
+
+/** The text in the open editor, if a link to the run wouldn't have it. */
+export function draft() {
+  const known = view && (view.working || view.given.text || view.starter);
+  return section.hidden || field.value.trimEnd() === known?.trimEnd() ? undefined : field.value;
 }
 
 /** Updates what depends on the text and the caret, such as the fields that the function can use. */
@@ -221,7 +238,7 @@ section.addEventListener('keydown', (event) => {
 // The app listens for these on the document.
 for (const kind of ['copy', 'cut', 'paste']) section.addEventListener(kind, (event) => event.stopPropagation());
 field.addEventListener('input', () => {
-  saveDraft();
+  save();
   followText();
 });
 // On a click, and not on focus: the layout must not change under the finger.

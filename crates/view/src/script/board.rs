@@ -63,6 +63,7 @@ impl ScriptState {
         };
         json!({
             "given": { "text": &*self.given.0, "serial": self.given.1 },
+            "linked_draft": { "text": self.linked_draft.0, "serial": self.linked_draft.1 },
             "working": self.working.as_ref().map_or("", Script::text),
             "reverts": self.reverts,
             "focuses": self.focuses,

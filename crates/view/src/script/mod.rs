@@ -118,6 +118,8 @@ impl Candidate {
 pub struct ScriptState {
     /// The script that last came from a link, a scenario or a lab, and how many have come.
     given: (Arc<str>, u32),
+    /// Likewise for a link's text that hasn't been run.
+    linked_draft: (String, u32),
     /// The last script that was scored without an error.
     working: Option<Script>,
     /// How the `working` script fails the challenge's test of reservations.
@@ -200,6 +202,12 @@ impl ScriptState {
             effects.extend(self.refresh(setting));
         }
         effects
+    }
+
+    /// Puts a link's text in the editor, without running it.
+    pub fn take_draft(&mut self, text: String) {
+        self.linked_draft = (text, self.linked_draft.1 + 1);
+        self.revision += 1;
     }
 
     fn give(&mut self, script: &str) {

@@ -214,6 +214,10 @@ impl Platform for Shell {
         shell::rasterize(&serde_json::json!(image).to_string())
     }
 
+    fn script_draft(&self) -> Option<String> {
+        shell::script_draft()
+    }
+
     fn assigned_script(&self, lab_file: &str, step: &str) -> Option<String> {
         shell::assigned_script(lab_file, step)
     }

@@ -97,6 +97,8 @@ extern "C" {
     pub(super) fn show_script(json: &str);
     #[wasm_bindgen(js_name = place)]
     pub(super) fn place_script(json: &str);
+    #[wasm_bindgen(js_name = draft)]
+    pub(super) fn script_draft() -> Option<String>;
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "messages"])]
