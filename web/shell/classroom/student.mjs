@@ -153,7 +153,6 @@ export function played(file, moves, step, hasEnded) {
   previousFile = lab?.file ?? '';
   currentStep = step;
   isAtEnd = Boolean(lab) && hasEnded;
-  if (!lab && hasJustOpened) notify(phrase('not_counted'));
   const record = () => (lab && moves.length > 0 && current?.record(lab, moves, step, hasEnded) ? rescore() : updateBar());
   // A link to the end of a lab may be someone else's, and the first answer to the closing question is final.
   if (hasJustOpened && isAtEnd && current.version > 1 && !lab?.attempts.some((one) => one.hasEnded)) {
@@ -179,9 +178,11 @@ function updateBar() {
   const show = button(isDone ? phrase('submit_work') : hasMore ? phrase('choose_next_lab') : phrase('show_assignment'), showLabs, isDone || isAtEnd ? MAIN : {});
   const warning = work.isStored ? '' : make('b', { className: 'warning' }, ` ${phrase('not_saved')}`);
   const rule = work.version > 1 && labOf(previousFile ?? '')?.standing?.graded.find(({ step }) => step === currentStep);
-  const graded = rule ? make('b', { className: 'warning' }, `${phrase(rule.phrase, rule)} `) : '';
+  const isUncounted = Boolean(currentStep) && previousFile === '';
+  const note = isUncounted ? phrase('not_counted') : rule && phrase(rule.phrase, rule);
+  const graded = note ? make('b', { className: 'warning' }, `${note} `) : '';
   const name = work.student.name && ` (${work.student.name})`;
-  showBar('Assignment', make('p', {}, graded, make('b', {}, phrase('labs_finished', { count: finished, total: work.labs.length })), warning, ` ${work.title}${name}`), show, closeButton());
+  showBar('Assignment', make('p', { className: isUncounted ? 'wraps' : '' }, graded, make('b', {}, phrase('labs_finished', { count: finished, total: work.labs.length })), warning, ` ${work.title}${name}`), show, closeButton());
 }
 
 /** @param {Work} work @param {LabWork} lab */

@@ -127,7 +127,7 @@ phrases! {
     NoName: "no_name", "No name yet";
     NewStudent: "new_student", "Start as someone else";
     OtherStudent: "other_student", "That attempt belongs to another student. Start your own from Show assignment.";
-    NotCounted: "not_counted", "This run doesn’t count toward your assignment. To get credit, start the lab from Show assignment.";
+    NotCounted: "not_counted", "This run doesn’t count. To get credit, start the lab from your assignment.";
     DamagedAttempt: "damaged_attempt", "Part of an attempt can’t be replayed, and is left out. The rest of your work counts.";
     AnswersTitle: "answers_title", "Are these your answers?";
     AnswersHelp: "answers_help", "This link leads to the end of a lab. If you add its answers to your work, they will be graded as yours.";
