@@ -60,7 +60,7 @@ impl Checker {
     }
 
     fn replay(&mut self, hand_in: &HandIn, file: &Row) -> Result<Checked, String> {
-        let (version, mut identities) = (hand_in.version, Vec::new());
+        let (version, mut fingerprints) = (hand_in.version, Vec::new());
         let mut checked =
             Checked { version, authors: hand_in.authors(), date: hand_in.date.clone(), ..Checked::default() };
         for work in &hand_in.labs {
@@ -82,9 +82,9 @@ impl Checker {
             }
             checked.rows.push(row);
             checked.labs.push(score);
-            identities.push(lab.identity);
+            fingerprints.push(lab.fingerprint);
         }
-        Ok(Checked { rubric: Some(Rubric::new(hand_in, identities)), ..checked })
+        Ok(Checked { rubric: Some(Rubric::new(hand_in, fingerprints)), ..checked })
     }
 
     fn row(&mut self, file: &Row, lab: &Replayed, score: &LabScore, version: u64) -> Row {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_lessons::lab::{Grade, Lab, Move, Question, RunCache, Task, Transcript};
 use switchyard_link::read_moves;
 
-use crate::rubric::identify;
+use crate::rubric::fingerprint;
 use crate::submission::{Solution, Work};
 
 /// Each script takes a replay, so a file can't ask for any number of them.
@@ -17,7 +17,7 @@ pub struct Replays(Vec<KnownLab>);
 
 struct KnownLab {
     file: String,
-    identity: String,
+    fingerprint: String,
     cache: RunCache,
     transcripts: Vec<Transcript>,
     /// The attempts that failed, each with its number of valid moves. Finding that can take seconds.
@@ -54,8 +54,7 @@ impl KnownLab {
 #[derive(Debug)]
 pub(crate) struct Replayed {
     pub(crate) title: String,
-    /// The lab as a rubric lists it.
-    pub(crate) identity: String,
+    pub(crate) fingerprint: String,
     pub(crate) attempts: Vec<Transcript>,
     /// The graded questions in the whole lab.
     questions: usize,
@@ -71,7 +70,7 @@ impl Replays {
             let lab = Lab::read(file.as_bytes()).map_err(|problem| format!("a lab is invalid: {problem}"))?;
             self.0.push(KnownLab {
                 file: file.to_owned(),
-                identity: identify(&lab),
+                fingerprint: fingerprint(&lab),
                 cache: RunCache::new(Arc::new(lab)),
                 transcripts: Vec::new(),
                 failed: Vec::new(),
@@ -105,7 +104,7 @@ impl Replays {
         }
         Ok(Replayed {
             title: lab.title.clone(),
-            identity: known.identity.clone(),
+            fingerprint: known.fingerprint.clone(),
             attempts,
             questions: lab.graded_steps().count(),
             best: lab

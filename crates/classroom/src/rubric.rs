@@ -34,18 +34,23 @@ fn built_in_labs() -> impl Iterator<Item = (&'static str, &'static str)> {
     BUILT_IN.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(' '))
 }
 
-pub(crate) fn identify(lab: &Lab) -> String {
-    let fingerprint = fingerprint(lab);
-    let built_in = built_in_labs().find(|(_, versions)| versions.contains(&fingerprint));
+/// The lab as the rubric of an assignment in this format version lists it.
+fn identify(fingerprint: String, version: u64) -> String {
+    let counts = |entry: &str| match entry.split_once(':') {
+        Some((retired, last)) => retired == fingerprint && last.parse().is_ok_and(|last| version <= last),
+        None => entry == fingerprint,
+    };
+    let built_in = built_in_labs().find(|(_, entries)| entries.split(' ').any(counts));
     built_in.map_or(fingerprint, |(name, _)| name.to_owned())
 }
 
-fn identify_file(text: &str) -> Result<String, String> {
-    Ok(identify(&Lab::read(text.as_bytes()).map_err(|problem| format!("A lab is invalid: {problem}."))?))
+fn fingerprint_of_file(text: &str) -> Result<String, String> {
+    Ok(fingerprint(&Lab::read(text.as_bytes()).map_err(|problem| format!("A lab is invalid: {problem}."))?))
 }
 
 impl Rubric {
-    pub(crate) fn new(hand_in: &HandIn, labs: Vec<String>) -> Rubric {
+    pub(crate) fn new(hand_in: &HandIn, fingerprints: Vec<String>) -> Rubric {
+        let labs = fingerprints.into_iter().map(|lab| identify(lab, hand_in.version)).collect();
         Rubric { title: hand_in.title.clone(), version: hand_in.version, labs }
     }
 
@@ -53,7 +58,7 @@ impl Rubric {
     /// When the assignment names a lab that isn't built in.
     pub fn of_assignment(assignment: &Assignment) -> Result<Rubric, String> {
         let labs = assignment.labs.iter().map(|lab| match lab {
-            Assigned::File(text) => identify_file(text),
+            Assigned::File(text) => Ok(identify(fingerprint_of_file(text)?, assignment.version)),
             Assigned::Name(name) if built_in_labs().any(|(own, _)| own == name) => Ok(name.clone()),
             Assigned::Name(name) => Err(format!(
                 "The lab \"{name}\" isn't built in. Give a submission of your own in place of the link."
@@ -68,7 +73,7 @@ impl Rubric {
     /// # Errors
     /// When one of its labs is invalid.
     pub fn of_submission(hand_in: &HandIn) -> Result<Rubric, String> {
-        let labs = hand_in.labs.iter().map(|work| identify_file(&work.file));
+        let labs = hand_in.labs.iter().map(|work| fingerprint_of_file(&work.file));
         Ok(Rubric::new(hand_in, labs.collect::<Result<_, _>>()?))
     }
 
@@ -94,7 +99,7 @@ pub(crate) fn enforce(files: &[Checked], assigned: &[Rubric]) -> Vec<Checked> {
             Some(rubric) if rubric.shared_labs(claim).is_some() => graded_on(rubric, claim, file, files),
             Some(_) => file.rejected(
                 Status::OtherLabs,
-                "It has another number of labs or other scoring rules than the assignment.".to_owned(),
+                "Its number of labs or its format version differs from the assignment's.".to_owned(),
             ),
             None if !assigned.is_empty() => file.rejected(
                 Status::NeedsAssignment,
@@ -114,15 +119,19 @@ fn graded_on(rubric: &Rubric, claim: &Rubric, file: &Checked, all: &[Checked]) -
     let mut graded = Checked { rubric: Some(rubric.clone()), ..file.clone() };
     for (index, assigned) in rubric.labs.iter().enumerate().filter(|&(index, lab)| *lab != claim.labs[index])
     {
+        let problem = format!("“{}” isn't the assigned lab", file.rows[index].lab);
         // The edited lab can't say what the assigned one is worth.
         let genuine = all.iter().find_map(|other| {
             let theirs = other.rubric.as_ref().filter(|theirs| theirs.version == rubric.version)?;
             other.labs.get(theirs.labs.iter().position(|lab| lab == assigned)?)
         });
-        graded.labs[index] = genuine.unwrap_or(&file.labs[index]).untried();
+        let Some(genuine) = genuine else {
+            return file
+                .rejected(Status::OtherLabs, format!("{problem}, and no other submission has that lab."));
+        };
+        graded.labs[index] = genuine.untried();
         let row = &mut graded.rows[index];
-        let problem = format!("“{}” isn't the assigned lab, so it earns no points.", row.lab);
-        *row = row.rejected(Status::OtherLabs, problem);
+        *row = row.rejected(Status::OtherLabs, format!("{problem}, so it earns no points."));
         row.lab.clone_from(&graded.labs[index].title);
     }
     graded

@@ -39,6 +39,9 @@ fn a_majority_for_an_edited_lab_decides_nothing() {
     assert_eq!(scores(&told), ["Ada 1 of 2", "Bob 0 of 2", "Cy 0 of 2"]);
     assert_eq!(Vec::from_iter(told.problems().iter().map(|row| row.status)), [Status::OtherLabs; 2]);
     assert_eq!(told.summary(), "Verified 1 of 3 submissions.");
+
+    let alone = book(&[&rubric(1, "Week 3", vec![Assigned::File(LAB.to_owned())])], &[&bob]);
+    assert_eq!((alone.rows()[0].status, scores(&alone).len()), (Status::OtherLabs, 0));
 }
 
 #[test]
@@ -64,6 +67,11 @@ fn only_the_wording_of_a_lab_may_differ() {
     let mig = text_of("traces/labs/mig.3.json");
     assert_eq!(id(&mig.replace("Fit all three", "Platziere alle")), id(&mig));
     assert_ne!(id(&mig.replace("\"2g.20gb\", \"4g.40gb\"]", "\"2g.20gb\"]")), id(&mig));
+
+    let limits = text_of("traces/labs/time-limits.2.json");
+    let mut without_goal: serde_json::Value = serde_json::from_str(&limits).unwrap();
+    without_goal["sweep"].as_object_mut().unwrap().remove("verdicts");
+    assert_ne!(id(&without_goal.to_string()), id(&limits));
 
     let reworded = hand_in_of(&LAB.replace("Why?", "Warum?"), "Bob", vec![moves("a1,a0,n,a0")]);
     let original = hand_in_of(LAB, "Ada", vec![moves("a1")]);
@@ -99,7 +107,7 @@ fn a_stored_submission_is_graded_against_the_names_of_its_labs() {
 fn every_built_in_lab_has_its_own_fingerprints() {
     let listed = text_of("crates/classroom/src/built_in_labs.txt");
     let lines = || listed.lines().filter(|line| !line.starts_with('#'));
-    let all = Vec::from_iter(lines().flat_map(|line| line.split(' ').skip(1)));
+    let all = Vec::from_iter(lines().flat_map(|line| line.split(' ').skip(1)).map(|entry| &entry[..16]));
     assert_eq!(BTreeSet::from_iter(&all).len(), all.len());
     for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/labs")).unwrap() {
         let file = entry.unwrap().file_name().into_string().unwrap();
@@ -109,6 +117,6 @@ fn every_built_in_lab_has_its_own_fingerprints() {
         };
         let now = fingerprint(&Lab::read(text_of(&format!("traces/labs/{file}")).as_bytes()).unwrap());
         let line = lines().find(|line| line.split(' ').next() == Some(name));
-        assert!(line.is_some_and(|line| line.contains(&now)), "add {now} to {name} in built_in_labs.txt");
+        assert!(line.is_some_and(|line| line.ends_with(&now)), "add {now} to {name} in built_in_labs.txt");
     }
 }

@@ -175,7 +175,7 @@ impl Activity {
                 let board = player.board.as_ref().filter(|board| board.is_touched())?;
                 let gives_up =
                     next.and_then(Move::adjustment).is_none_or(|next| next == Adjustment::StartOver);
-                // A miss on any other board is up to the steps that follow it.
+                // On other boards, the following steps decide whether the try missed.
                 let is_missed = spec.stands_alone() && (gives_up || board.verdict().is_some());
                 let is_won = board.meets_own_goal();
                 (is_won || is_missed).then(|| board.as_try(is_won))

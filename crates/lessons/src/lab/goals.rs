@@ -1,6 +1,6 @@
 //! The goals that earn points in an assignment, and a student's tries at them.
 //!
-//! Submissions are scored by these rules, so a change to the points of any released lab needs a new submission version.
+//! Submissions are scored by these rules, so a change must never lower an honest submission's score.
 
 use std::sync::Arc;
 
@@ -164,6 +164,7 @@ impl Player {
     }
 
     /// Whether the student has met every goal and answered the closing question. This replays each of their scripts.
+    /// Learn only knows this attempt, whereas an assignment combines all of them by the rules of its version.
     pub(super) fn is_complete(&self) -> bool {
         let (lab, tries) = (&self.lab, self.all_tries());
         let is_met = |(index, _)| {

@@ -4,6 +4,8 @@ use serde_json::{Map, Value};
 use switchyard_incident::says_yes;
 
 use super::Lab;
+use super::file::Step;
+use super::sweep::Sweep;
 
 /// The keys that only affect what the student sees. Any other key counts, so a new one can't be used to change a score.
 const PRESENTATION: [&str; 30] = [
@@ -47,7 +49,13 @@ impl Lab {
         let mut rules = serde_json::from_str(&self.text).unwrap_or_default();
         strip(&mut rules);
         rules.sort_all_objects();
-        rules.to_string()
+        // A slider's values are presentation, but not whether it must be tried.
+        let sliders = self.steps.iter().filter(|step| self.requires_slider(step));
+        sliders.fold(rules.to_string(), |rules, step| format!("{rules} {}", step.id))
+    }
+
+    pub(super) fn requires_slider(&self, step: &Step) -> bool {
+        step.has_slider() && self.sweep.as_ref().is_some_and(Sweep::has_goal)
     }
 }
 

@@ -8,7 +8,6 @@ use switchyard_sim::{Intervention, Progress};
 
 use super::goals::Try;
 use super::lookahead::MOST_EVENTS_ON_COURSE;
-use super::sweep::Sweep;
 use super::{Lab, LabView, Move, Phrase, Player, RunCache, Task};
 
 /// The moves come from a file, so the events of one attempt are limited: a late start, and then about a day on 32 nodes.
@@ -233,7 +232,7 @@ impl Lab {
 impl Player {
     /// Whether Next would skip a goal. Scripts are scored separately, Backfill's rounds are optional, and a slider only has to be tried.
     pub(super) fn would_skip_goal(&self, view: &LabView) -> bool {
-        if self.step().has_slider() && self.lab.sweep.as_ref().is_some_and(Sweep::has_goal) {
+        if self.lab.requires_slider(self.step()) {
             return !self.path.iter().any(Move::is_slide);
         }
         view.task.is_none()
