@@ -23,9 +23,15 @@ const OF_CHALLENGES: [&str; 2] = ["challenges_met", "challenges"];
 const MOST_WIDTH: usize = 100;
 const ASK_FOR_ASSIGNMENT: &str = "Add --assignment 'LINK', with the link that your students opened.";
 
-/// Whether a path is a folder or a submission. It doesn't read from a pipe, which would consume it.
+/// Whether a path is a folder or a submission. It doesn't read from a pipe, which would consume it, or from a CSV file,
+/// which may be the table of an earlier check that is about to be replaced.
 pub(crate) fn is_one(path: &Path) -> bool {
-    path.is_dir() || path.is_file() && read(path, HEAD_BYTES).is_ok_and(|head| is_hand_in(&head))
+    path.is_dir()
+        || path.is_file() && !is_csv(path) && read(path, HEAD_BYTES).is_ok_and(|head| is_hand_in(&head))
+}
+
+fn is_csv(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("csv"))
 }
 
 fn read(path: &Path, most: usize) -> io::Result<Vec<u8>> {
@@ -72,7 +78,12 @@ pub(crate) fn run(paths: &[PathBuf], assignments: &[String], csv: Option<&Path>)
     }
     let rows = book.rows();
     let mut lines = vec![table(&rows), String::new()];
-    lines.extend(book.classes().iter().filter(|class| class.version > 1).map(scores));
+    for class in book.classes() {
+        let has_scores = class.version > 1;
+        lines.extend(has_scores.then(|| scores(&class)));
+        let notes = class.warnings.iter().chain(has_scores.then_some(&class.headline));
+        lines.extend(notes.map(|note| note.replace(char::is_control, " ")));
+    }
     let mut problems: Vec<String> =
         book.problems().iter().map(|row| format!("{}: {}", row.file, row.problem)).collect();
     problems.extend(book.missing_assignments().iter().map(|why| format!("{why} {ASK_FOR_ASSIGNMENT}")));
@@ -95,7 +106,7 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Fa
     let mut entries = open::entries_of(path)?;
     entries.retain(|entry| {
         let is_hidden = entry.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
-        !is_hidden && entry.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("csv"))
+        !is_hidden && !is_csv(entry)
     });
     entries.iter().try_for_each(|entry| collect(entry, depth + 1, files))
 }
@@ -107,13 +118,8 @@ fn scores(class: &Class) -> String {
         let score = format!("{} of {}", student.score, student.possible);
         [&student.id, &student.name, &class.title, &student.files.to_string(), &score].map(plain).into()
     });
-    let table = switchyard_format::left_aligned(
-        &["id", "name", "assignment", "files", "score"],
-        rows.collect(),
-        MOST_WIDTH,
-    );
-    let notes: Vec<String> = class.warnings.iter().chain([&class.headline]).map(plain).collect();
-    format!("{table}\n\n{}", notes.join("\n"))
+    let heads = ["id", "name", "assignment", "files", "score"];
+    switchyard_format::left_aligned(&heads, rows.collect(), MOST_WIDTH) + "\n"
 }
 
 fn table(rows: &[Row]) -> String {

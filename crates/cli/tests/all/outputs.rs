@@ -88,6 +88,15 @@ fn an_input_is_not_replaced_even_by_its_own_kind() {
 }
 
 #[test]
+fn grades_can_be_written_again_among_the_submissions() {
+    let submission = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/files/hand-in-1.html");
+    let script = format!(
+        "mkdir in; cp '{submission}' in; for run in 1 2; do switchyard lab in/* -o in/all.csv > log; echo $?; done"
+    );
+    assert_eq!(shell("grades", &script), "0\n0\n");
+}
+
+#[test]
 fn writing_to_standard_output_by_name_keeps_a_log() {
     let script = "echo first > log; switchyard convert jobs.csv --to csv -o /dev/stdout >> log; cut -c-5 log";
     assert_eq!(shell("log", script), "first\njob_i\n1,0,6\n");
