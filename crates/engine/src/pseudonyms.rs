@@ -31,16 +31,17 @@ pub(crate) fn apply(scenario: &Scenario, jobs: &[Job]) -> Result<Scenario, Strin
         }
     }
     let mut json = serde_json::to_value(scenario).map_err(|error| error.to_string())?;
-    json.pointer_mut("/fleet/name").into_iter().for_each(|name| *name = "cluster".into());
-    let mut actions = json.as_object_mut().and_then(|keys| keys.remove("interventions"));
+    if let Some(name) = json.pointer_mut("/fleet/name") {
+        *name = "cluster".into();
+    }
+    let actions = json.as_object_mut().and_then(|keys| keys.remove("interventions"));
     rename(&mut json, &pseudonyms);
-    // An action calls the fourth node `n3`, whatever its name is.
-    pseudonyms.retain(|_, pseudonym| !pseudonym.starts_with("node-"));
-    actions.iter_mut().for_each(|actions| rename(actions, &pseudonyms));
-    json.as_object_mut()
-        .into_iter()
-        .zip(actions)
-        .for_each(|(keys, actions)| drop(keys.insert("interventions".to_owned(), actions)));
+    if let Some(mut actions) = actions {
+        // An action calls the fourth node `n3`, whatever its name is.
+        pseudonyms.retain(|_, pseudonym| !pseudonym.starts_with("node-"));
+        rename(&mut actions, &pseudonyms);
+        json["interventions"] = actions;
+    }
     Scenario::from_json(&json.to_string())
         .map_err(|error| format!("its names can't be replaced by pseudonyms: {error}"))
 }

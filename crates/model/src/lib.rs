@@ -28,8 +28,7 @@
 //!
 //! # Newer data in released structs
 //!
-//! A new field would break struct literals, so some fields of this crate and the other stable ones also store newer
-//! data. Use these methods instead of reading them directly:
+//! Some fields also store newer data. Use these methods instead of reading them directly:
 //!
 //! | field | also stores | read it with | change it with |
 //! |---|---|---|---|

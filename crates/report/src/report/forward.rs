@@ -7,23 +7,10 @@ use switchyard_engine::file_names::FileNames;
 use switchyard_format::html::escaped;
 use switchyard_inputs::input_file::with_base_names;
 
-/// A partition can be called `long` or `all`, so a name that is a plain word only counts as one after these.
-const BEFORE_NAME: [&str; 12] = [
-    "&quot;",
-    "account ",
-    "from ",
-    "job ",
-    "license ",
-    "node ",
-    "partition ",
-    "qos ",
-    "queue ",
-    "reservation ",
-    "team ",
-    "user ",
-];
-/// Or before this.
-const AFTER_TEAM: &str = " waits ";
+/// A partition can be called `long` or `all`. Such a name reveals nothing, and replacing it would garble the sentences.
+const COMMON_WORDS: &str = "all amp an and any as at backfill batch be by cluster cpu default fair first gpu high idle if in \
+    inference interactive is it job jobs large long low max mean memory min no node nodes none normal of on or other \
+    partition preempt priority queue run share shared short slurm small standard team test the time to training up user wait";
 
 /// Where a report comes from.
 #[derive(Clone, Debug, Default)]
@@ -38,7 +25,7 @@ pub struct Source {
 pub(super) fn forwardable(html: &str, source: &Source, names: &FileNames) -> String {
     let typed: Vec<&str> = source.command.split(|letter| !is_in_name(letter)).collect();
     let mut pseudonyms = names.pseudonyms();
-    pseudonyms.retain(|name, _| !typed.contains(&&**name));
+    pseudonyms.retain(|name, _| !typed.contains(&&**name) && !is_common(name));
     let paths: Vec<String> = source.paths.iter().map(|path| escaped(path).to_string()).collect();
     let renamer = Renamer::new(pseudonyms);
     let between_tags = |piece: &str| {
@@ -46,6 +33,10 @@ pub(super) fn forwardable(html: &str, source: &Source, names: &FileNames) -> Str
         renamer.text(&with_base_names(text, &paths)) + tag
     };
     html.split_inclusive('>').map(between_tags).collect()
+}
+
+fn is_common(name: &str) -> bool {
+    name.len() == 1 || COMMON_WORDS.split(' ').any(|word| word.eq_ignore_ascii_case(name))
 }
 
 fn is_in_name(letter: char) -> bool {
@@ -79,18 +70,8 @@ impl Renamer {
     /// The end and the pseudonym of the longest name that begins at `start`.
     fn name_at(&self, text: &str, start: usize) -> Option<(usize, &str)> {
         (start + 1..=text.len().min(start + self.longest)).rev().find_map(|end| {
-            let (before, name, after) = (&text[..start], text.get(start..end)?, &text[end..]);
-            let pseudonym = self.pseudonyms.get(name).filter(|_| !after.starts_with(is_in_name))?;
-            let follows = |word: &&str| {
-                before
-                    .get(before.len().saturating_sub(word.len())..)
-                    .is_some_and(|end| end.eq_ignore_ascii_case(word))
-            };
-            let is_name = !name.bytes().all(|letter| letter.is_ascii_alphabetic())
-                || text.trim() == name
-                || BEFORE_NAME.iter().any(follows)
-                || after.starts_with(AFTER_TEAM);
-            is_name.then_some((end, &**pseudonym))
+            let pseudonym = self.pseudonyms.get(text.get(start..end)?)?;
+            (!text[end..].starts_with(is_in_name)).then_some((end, &**pseudonym))
         })
     }
 }
@@ -103,21 +84,18 @@ mod tests {
     fn names_are_replaced_but_ordinary_words_are_not() {
         let mut names = FileNames::default();
         names.add("user", &mut ["ann", "o'b <x>", "7", "typed"].into_iter());
-        names.add("partition", &mut ["long", "p"].into_iter());
+        names.add("partition", &mut ["long", "physics"].into_iter());
         let source = Source {
             command: "compare --team typed=8".to_owned(),
-            paths: vec!["/home/a&b/c.conf".to_owned()],
+            paths: vec!["/data/a&b/c.conf".to_owned()],
         };
         let text = |text: &str| forwardable(&format!("<p>{}</p>", escaped(text)), &source, &names);
-        assert_eq!(
-            text("A long wait in partition \"long\""),
-            "<p>A long wait in partition &quot;partition-1&quot;</p>"
-        );
+        assert_eq!(text("A long wait, mostly in physics"), "<p>A long wait, mostly in partition-2</p>");
         assert_eq!(
             text("7 jobs of user ann, o'b <x> and user anna"),
             "<p>7 jobs of user user-2, user-3 and user anna</p>"
         );
         assert_eq!(text("ann"), "<p>user-2</p>");
-        assert_eq!(text("With /home/a&b/c.conf, typed waits 1 h"), "<p>With c.conf, typed waits 1 h</p>");
+        assert_eq!(text("With /data/a&b/c.conf, typed waits 1 h"), "<p>With c.conf, typed waits 1 h</p>");
     }
 }

@@ -27,7 +27,7 @@ use crate::html::{Forest, Tag, term};
 const CSS: &str = include_str!("report.css");
 const WIDTH: u32 = 920;
 const PSEUDONYMS: &str = "<p class=\"small\">Users, accounts, partitions and nodes from the input files have pseudonyms, \
-    which are numbered in the alphabetical order of their names.</p>";
+    which are numbered in the alphabetical order of their names. Common words such as “default” stay.</p>";
 const REPRODUCE: &str = "<h2>Reproduce these results</h2>\n<p>The simulation is deterministic, so the same command always \
     gives the same results.</p>\n";
 
@@ -116,10 +116,11 @@ fn document(title: &str, body: &[String], source: &Source, names: &FileNames) ->
         colors.map(|color| format!("--{}:{};", color.name(), color.hex(is_dark))).collect()
     });
     let css = CSS.replace("/*light*/", &light).replace("/*dark*/", &dark);
+    let pseudonyms = if names.pseudonyms().is_empty() { "" } else { PSEUDONYMS };
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <title>{}</title>\n<style>\n{css}</style>\n</head>\n<body>\n<main>\n{}\n{REPRODUCE}{}\n{PSEUDONYMS}\n</main>\n</body>\n</html>\n",
+         <title>{}</title>\n<style>\n{css}</style>\n</head>\n<body>\n<main>\n{}\n{REPRODUCE}{}\n{pseudonyms}\n</main>\n</body>\n</html>\n",
         forward::forwardable(&escaped(title), source, names),
         forward::forwardable(&body.join("\n"), source, names),
         Tag("pre").with(&source.command)

@@ -104,7 +104,7 @@ impl Spot {
 impl fmt::Display for Spot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // Notes go into reports, which are forwarded, so the file's folder stays out.
-        write!(f, "{}, line {}", self.file.rsplit('/').next().unwrap_or_default(), self.line)
+        write!(f, "{}, line {}", self.file.rsplit(['/', '\\']).next().unwrap_or_default(), self.line)
     }
 }
 
