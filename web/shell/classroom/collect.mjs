@@ -105,7 +105,8 @@ function askForAssignment() {
     const assignment = await ask({ open: given });
     const withFile = async (/** @type {{ name?: string }} */ lab) => (lab.name ? { file: await (await fetchLab(lab.name)).text() } : lab);
     const rubric = await ask({ rubric: { ...assignment, labs: await Promise.all(assignment.labs.map(withFile)) } });
-    await inTurn(() => update({ rubrics: [...kept.rubrics, rubric] }).then(() => showClass()));
+    // A second link with the same title corrects the first.
+    await inTurn(() => update({ rubrics: [...kept.rubrics.filter(({ title }) => title !== rubric.title), rubric] }).then(() => showClass()));
   }
   const help = hint('Paste the link that your students opened. A lab then only earns points if it has the same goals as yours.');
   showDialog('Add the assignment', help, field('Link', link), buttons(button('Grade', grade, MAIN)));
@@ -137,7 +138,7 @@ function showClass(index = 0, problem = kept.warning) {
   const assignment = button('Add the assignment', askForAssignment, missing ? MAIN : {});
   const tools = [add, button('Paste text', paste), book ? button('All files', () => book && showFiles(book)) : '', kept.results.length > 0 ? button('New class', startNewClass) : ''];
   const notes = [problem && make('p', { className: 'problems', role: 'alert' }, problem), problems(shown?.warnings ?? [])];
-  const privacy = `These files never leave this browser.${isStored ? '' : ' It can’t store them, so export the grades before you reload.'}`;
+  const privacy = `These files never leave this browser.${isStored ? '' : ' The results can’t be saved, so export the grades before you reload.'}`;
   if (!book || !shown) {
     const prompt = missing
       ? [make('h2', {}, 'Which labs did you assign?'), make('p', {}, missing), assignment]
