@@ -23,6 +23,6 @@ export function givenText(base) {
 /** @param {Draft} draft @param {boolean} isOwn */
 export function saveDraft(draft, isOwn) {
   if (options.framed) return;
-  keep('sessionStorage', 'given-script', isOwn ? null : draft);
-  if (isOwn) for (const storage of /** @type {const} */ (['sessionStorage', 'localStorage'])) keep(storage, 'script', draft);
+  keep('sessionStorage', isOwn ? 'script' : 'given-script', draft);
+  if (isOwn) keep('localStorage', 'script', draft);
 }

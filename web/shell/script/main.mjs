@@ -151,8 +151,9 @@ function save(from = base) {
 }
 
 function showOwnDraft() {
-  [isOwn, ownButton.hidden] = [true, true];
-  replaceScript(ownDraft()?.text ?? '');
+  const own = ownDraft();
+  [isOwn, ownButton.hidden, base] = [true, true, own?.base ?? ''];
+  replaceScript(own?.text ?? '');
 }
 
 /** The text in the open editor, if a link to the run wouldn't have it. */
