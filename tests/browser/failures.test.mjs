@@ -76,7 +76,7 @@ JobId=2 JobName=secretjob UserId=secretuser Account=secretaccount JobState=PENDI
 `);
   await visited.press('Open the forecast');
   await visited.until('the snapshot', (state) => state.nodes.length === 1);
-  await visited.page.waitForFunction(() => location.hash.includes('trace_snapshot=') && /^nodes 1$/m.test(window.wasmBindings.switchyard_report()));
+  await visited.page.waitForFunction(() => location.hash.includes('trace_now=1') && /^nodes 1$/m.test(window.wasmBindings.switchyard_report()));
   await visited.page.evaluate(() => console.error('panicked at src/x.rs:1:1:\nno node named secrethost1'));
   const { report } = await failure(visited);
   assert.match(report, /src\/x\.rs:1:1.*^jobs 1$/ms);

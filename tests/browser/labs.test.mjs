@@ -23,7 +23,8 @@ for (const [device, settings] of /** @type {const} */ ([['desktop', {}], ['phone
     for (const { name } of labs) problems.push(...(await playLab(visited, name, { opposite })));
     assert.deepEqual(problems, []);
     await visited.press('All labs');
-    await visited.untilText(/You've finished the course/);
+    // `WAYS` skips this lab's rounds, so it isn't done.
+    await visited.untilText(new RegExp(`Up next\\s${labs[0].title}.+${labs[0].title} \\(started\\)`, 's'));
     assertNoErrors(visited);
   });
 }
@@ -53,6 +54,11 @@ test('Learn suggests where to start, remembers finished labs, and has a glossary
   await visited.untilText(/Up next\sFair share.+Backfill \(started\).+Time limits \(started\).+MIG \(done\).+0 of 10 labs done/s);
   await visited.press('Reset progress');
   await visited.untilText(/Start here.+0 of \d+ labs done/s);
+
+  await visited.page.evaluate((names) => localStorage.setItem('switchyard-labs-done', names), LABS.map(({ name }) => name).join(' '));
+  await visited.page.reload();
+  await visited.ready();
+  await visited.untilText(/You've finished the course/);
   assertNoErrors(visited);
 });
 
