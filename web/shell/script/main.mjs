@@ -153,7 +153,9 @@ function save(from = base) {
 function showOwnDraft() {
   const own = ownDraft();
   [isOwn, ownButton.hidden, base] = [true, true, own?.base ?? ''];
-  replaceScript(own?.text ?? '');
+  // Undo must not bring the other script back, or it would be saved as the visitor's own.
+  load(own?.text ?? '');
+  field.dispatchEvent(new Event('input'));
 }
 
 /** The text in the open editor, if a link to the run wouldn't have it. */
