@@ -183,9 +183,13 @@ impl<'a> Renamer<'a> {
         rename_parts(text, separators, &self.0)
     }
 
-    /// Only the string literals of a script can be names.
+    /// Replaces the names in a script's string literals and comments. Elsewhere, the same word would be code.
     fn script(&self, text: &str) -> String {
-        self.parts(text, &['"'])
+        let in_line = |line: &str| {
+            let (code, comment) = line.split_at(line.find("//").unwrap_or(line.len()));
+            self.parts(code, &['"', '`']) + &self.parts(comment, &['"', '`', '/', ' ', ',', '.', ':', '\'', '\n'])
+        };
+        text.split_inclusive('\n').map(in_line).collect()
     }
 
     fn origin(&self, origin: &mut Origin) {

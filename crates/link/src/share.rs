@@ -34,7 +34,7 @@ impl Origin {
             Base::Scenario(_) => "The link contains your entire scenario file and all your changes.",
             _ => {
                 "Your files stay private. The link contains their checksums and your changes, but none of the names \
-                 in them. The recipient needs the same files."
+                 in them. A script keeps any other text that you typed. The recipient needs the same files."
             }
         }
     }
