@@ -15,6 +15,9 @@ use crate::submission::HandIn;
 /// Each built-in lab, with the fingerprint of every version of it that a student may have played.
 const BUILT_IN: &str = include_str!("built_in_labs.txt");
 
+const UNCHECKED: &str =
+    "This submission has a lab that isn't built in, and may have been edited. Add the assignment to check it.";
+
 /// What an assignment asks for, or what a submission claims that it asks for.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Rubric {
@@ -109,7 +112,15 @@ pub(crate) fn enforce(files: &[Checked], assigned: &[Rubric]) -> Vec<Checked> {
                 Status::NeedsAssignment,
                 format!("The submissions for “{title}” aren't scored yet, because their labs differ."),
             ),
-            None => file.clone(),
+            None => {
+                let mut file = file.clone();
+                let is_alone = files.iter().filter(|other| other.rubric.is_some()).count() == 1;
+                let is_built_in = |lab: &String| built_in_labs().any(|(name, _)| name == lab);
+                if is_alone && !claim.labs.iter().all(is_built_in) {
+                    file.warnings.push(UNCHECKED.to_owned());
+                }
+                file
+            }
         }
     };
     files.iter().map(enforced).collect()
@@ -119,20 +130,21 @@ fn graded_on(rubric: &Rubric, claim: &Rubric, file: &Checked, all: &[Checked]) -
     let mut graded = Checked { rubric: Some(rubric.clone()), ..file.clone() };
     for (index, assigned) in rubric.labs.iter().enumerate().filter(|&(index, lab)| *lab != claim.labs[index])
     {
-        let problem = format!("“{}” isn't the assigned lab", file.rows[index].lab);
         // The edited lab can't say what the assigned one is worth.
         let genuine = all.iter().find_map(|other| {
             let theirs = other.rubric.as_ref().filter(|theirs| theirs.version == rubric.version)?;
             other.labs.get(theirs.labs.iter().position(|lab| lab == assigned)?)
         });
         let Some(genuine) = genuine else {
-            return file
-                .rejected(Status::OtherLabs, format!("{problem}, and no other submission has that lab."));
+            let lab = &file.rows[index].lab;
+            let problem = format!("“{lab}” isn't the assigned lab, and no other submission has that lab.");
+            return file.rejected(Status::OtherLabs, problem);
         };
         graded.labs[index] = genuine.untried();
         let row = &mut graded.rows[index];
-        *row = row.rejected(Status::OtherLabs, format!("{problem}, so it earns no points."));
-        row.lab.clone_from(&graded.labs[index].title);
+        let title = &graded.labs[index].title;
+        *row = row.rejected(Status::OtherLabs, format!("“{title}” was edited or replaced, so it earns no points."));
+        row.lab.clone_from(title);
     }
     graded
 }

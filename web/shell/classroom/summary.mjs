@@ -137,7 +137,7 @@ function studentTable(shown) {
   const { students, labs, possible, version } = shown;
   const rows = students.map(({ id, name, partner, files, date, points, tries, score, possible }, student) => {
     const cells = points.map((earned, index) => {
-      if (earned === null) return [make('small', {}, 'Skipped')];
+      if (earned === null) return [make('small', {}, 'No score')];
       const count = tries[index] > 0 ? make('small', { className: 'tries' }, tries[index] === 1 ? '1 try' : `${tries[index]} tries`) : '';
       return [labs[index].possible === 1 ? mark(earned === 1) : `${earned} of ${labs[index].possible}`, count];
     });
