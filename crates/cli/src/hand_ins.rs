@@ -9,7 +9,7 @@ use switchyard_classroom::{
 };
 
 use crate::exit::Exit;
-use crate::failure::{Failure, refuse};
+use crate::failure::Failure;
 use crate::output::{Kind, Output};
 use crate::{open, session, show};
 
@@ -44,7 +44,7 @@ fn read(path: &Path, most: usize) -> io::Result<Vec<u8>> {
 fn rubric(given: &str) -> Result<Rubric, Failure> {
     let of_link = |link: &str| Rubric::of_assignment(&Assignment::of_link(link.trim())?);
     if given.contains("assignment=") {
-        return of_link(given).or_else(|problem| refuse!("--assignment: {problem}"));
+        return of_link(given).map_err(|problem| Failure::Question(format!("--assignment: {problem}")));
     }
     let path = Path::new(given);
     let text = session::new().text_of(path)?;
