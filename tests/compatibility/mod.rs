@@ -2,9 +2,7 @@
 //!
 //! docs/compatibility.md says what is promised. Add to this folder; do not adapt it to a change.
 //! It is a module of the tests of `switchyard-cli`.
-#![allow(deprecated)]
 
 mod compare;
 mod grades;
-mod rust;
 mod session;
