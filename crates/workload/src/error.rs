@@ -260,9 +260,30 @@ pub enum ReadError {
         /// The possible interpretations, and how to choose one.
         problem: &'static str,
     },
+    /// A whole column has two plausible readings, and only its name can settle which one is meant.
+    #[error("{file}: the column \"{column}\" {why}; rename it to \"{}\" or \"{}\"", .names[0], .names[1])]
+    TwoReadings {
+        file: String,
+        /// The column's name.
+        column: String,
+        /// What is in doubt, as a clause that follows the column's name.
+        why: String,
+        /// A name for each reading.
+        names: Box<[String; 2]>,
+    },
 }
 
 impl ReadError {
+    pub(crate) fn two_readings(file: &str, column: &str, why: &str, names: [String; 2]) -> ReadError {
+        let (file, column) = (file.to_owned(), shown(column));
+        ReadError::TwoReadings { file, column, why: why.to_owned(), names: Box::new(names) }
+    }
+
+    /// The error for a column that could be in either of two units.
+    pub(crate) fn two_units(file: &str, column: &str, why: &str, units: [&str; 2]) -> ReadError {
+        ReadError::two_readings(file, column, why, units.map(|unit| format!("{} ({unit})", shown(column))))
+    }
+
     /// The `kind` of [`ReadError::OtherKind`] for a JSON site file.
     pub const SITE_FILE: &str = "a site file";
 

@@ -271,7 +271,7 @@ pub fn read_keeping<'a>(
     if workload.jobs.is_empty() {
         return Err(ReadError::NoJobs { file: name.to_owned(), why: why_none(&report) });
     }
-    plausible::check(&workload, &mut report);
+    plausible::warn(&workload, &mut report);
     Ok((workload, report))
 }
 

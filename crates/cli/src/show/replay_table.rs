@@ -95,6 +95,9 @@ fn never_started(results: &ReplayResults) -> String {
 
 fn length(secs: f64) -> String {
     let said = SimDuration::from_secs_f64(secs).unwrap_or_default();
-    // Under a minute, the formatted duration would only repeat the seconds.
-    if secs < 60.0 { format!("{secs:.1} s") } else { format!("{secs:.1} s ({said})") }
+    match secs {
+        f64::MIN_POSITIVE..1.0 => format!("{secs:.4} s ({:.1} ms)", 1_000.0 * secs),
+        ..60.0 => format!("{secs:.1} s"),
+        _ => format!("{secs:.1} s ({said})"),
+    }
 }

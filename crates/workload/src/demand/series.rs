@@ -78,7 +78,7 @@ pub(super) fn total(
     let mut unit = periods.first().map_or("requests".to_owned(), |per| format!("requests per {per}"));
     if periods.is_empty() && chosen.iter().all(|metric| names::counts_replicas(metric)) {
         REPLICAS.clone_into(&mut unit);
-    } else if periods.is_empty() && are_counters(&chosen, &parts, notes) {
+    } else if periods.is_empty() && are_counters(&chosen, &parts, notes)? {
         PER_SECOND.clone_into(&mut unit);
         parts = parts.iter().map(|samples| rates(samples)).collect();
     } else if chosen.iter().all(|metric| names::is_cloudwatch_count(metric, is_from_cloudwatch)) {
@@ -184,7 +184,7 @@ fn without_repeats(all: Vec<Vec<Sample>>, notes: &mut Vec<String>) -> Result<Vec
 }
 
 /// Whether the values are running totals, judging by their names and by how rarely they fall.
-fn are_counters(metrics: &[&str], parts: &[Vec<Sample>], notes: &mut Vec<String>) -> bool {
+fn are_counters(metrics: &[&str], parts: &[Vec<Sample>], notes: &mut Vec<String>) -> Result<bool, String> {
     let steps = || parts.iter().flat_map(|samples| samples.array_windows()).map(|[from, to]| to.1 - from.1);
     let (count, rises, falls) = (
         steps().count(),
@@ -206,14 +206,11 @@ fn are_counters(metrics: &[&str], parts: &[Vec<Sample>], notes: &mut Vec<String>
         rises > 2 * falls
     } else if keeps_rising && count >= MIN_COUNTER_STEPS && (span >= 20 * HOUR || metrics != ["requests"]) {
         true
+    } else if keeps_rising && parts.iter().any(|samples| samples.len() > 3) {
+        return Err("the values keep rising, so they could be a rate or a running total; rename the column to \"rate\" or \
+                    \"requests_total\""
+            .to_owned());
     } else {
-        if keeps_rising {
-            notes.push(
-                "Warning: the values keep rising, but are read as rates. If they are a running total, rename the column to \
-                 requests_total."
-                    .to_owned(),
-            );
-        }
         false
     };
     if is_counter {
@@ -223,7 +220,7 @@ fn are_counters(metrics: &[&str], parts: &[Vec<Sample>], notes: &mut Vec<String>
              are, rename the column to rate."
         ));
     }
-    is_counter
+    Ok(is_counter)
 }
 
 /// The increase per second of a counter. What happened around a reset is unknown.

@@ -17,12 +17,12 @@
 //!   optionally with a time (or time column), AM or PM, and an offset, UTC or GMT; serial dates; Unix seconds to
 //!   nanoseconds.
 //! - **Durations:** `[D-]HH:MM:SS`, `D+HH:MM:SS`, `12:30:00 AM`, `PT30M`, `90 second(s)`; fractions of a day in dated
-//!   files. `1:30` is minutes and seconds unless the header ends in `(hh:mm)`. Submit, start and end dates determine
+//!   files. `1:30` needs `(hh:mm)` or `(mm:ss)` in the header, unless the column also has hours. Submit, start and end dates determine
 //!   the unit of runtimes, waits and a table's limits.
 //! - **Step IDs:** a step `123.0` saved as `123`, and the reverse.
 //!
 //! The file's other values resolve ambiguities: `3.600` next to `60` (or in SWF) is 3600 if nothing has decimals and
-//! the separator is a tab or semicolon.
+//! the separator isn't a comma.
 //!
 //! # Values with two readings
 //!
@@ -32,12 +32,9 @@
 //! |---|---|---|
 //! | `05/01/2026` | rejected; day first with periods | `dates=day-first`, `dates=month-first` |
 //! | `1,500` | rejected; 1500 if comma-separated | `decimal=point`, `decimal=comma` |
-//! | `1.500` | 1.5; rejected if semicolon-separated | the same |
+//! | `1.500` | rejected; 1.5 if comma-separated | the same |
 //! | `46027` | rejected if all times fit three years between 2010 and 2035, else seconds | `dates=serial`, `dates=seconds` |
 //! | `20260105` | a date | `dates=yyyymmdd`, `dates=seconds` |
-//!
-//! If standard names or `--columns` give the submit time, runtime and size, `46027` and `20260105` are seconds, and
-//! `3.600` is 3.6 unless another cell has a decimal comma.
 
 mod evidence;
 mod layout;
@@ -98,7 +95,10 @@ impl<'s, 'a> Sheet<'s, 'a> {
         while sheet.ahead.len() < SAMPLE_ROWS && sheet.look_ahead(Cells::default())? {}
         while sheet.notation.needs_all_rows() && sheet.look_ahead(Cells::default())? {}
         let sample = sheet.ahead.iter().take(SAMPLE_ROWS).filter(|row| row.len() == roles.len());
-        sheet.notation.find_units(&sample.collect::<Vec<_>>());
+        let found = sheet.notation.find_units(&sample.collect::<Vec<_>>());
+        found.map_err(|doubt| {
+            ReadError::two_units(&sheet.file, layout.name(doubt.place), doubt.why, doubt.units)
+        })?;
         Ok(sheet)
     }
 
@@ -154,6 +154,11 @@ impl<'s, 'a> Sheet<'s, 'a> {
     pub(crate) fn ambiguous(&self, row: &Cells, column: usize, problem: &'static str) -> ReadError {
         let (name, found) = (shown(self.layout.name(column)), shown(row.get(column)));
         ReadError::Ambiguous { file: self.file.clone(), line: row.line, name, found, problem }
+    }
+
+    /// The columns of bare numbers whose unit neither their name nor another column shows.
+    pub(crate) fn columns_without_unit(&self) -> &[usize] {
+        &self.notation.without_unit
     }
 
     /// Whether the times were calendar dates.

@@ -126,6 +126,12 @@ impl<'l> Columns<'l> {
         columns.step_marker = columns.find_step_marker();
         columns.has_gres = slurm::gres_scope(columns.column_name(Meaning::Gpus)).is_some();
         columns.scopes = AMOUNTS.map(|meaning| columns.scope(meaning));
+        if let Some(place) = columns.place(Meaning::Procs).filter(|&place| columns.may_be_cpu_time(place)) {
+            let (why, names) =
+                ("could be a number of CPUs or CPU time", ["procs", "cpu_time"].map(str::to_owned));
+            return Err(ReadError::two_readings(&file, layout.name(place), why, names));
+        }
+        columns.check_scopes(&file)?;
         Ok(columns)
     }
 
@@ -251,12 +257,6 @@ impl<'l> Columns<'l> {
         heading::key(self.layout.name(place)) == "cpu"
             && !self.is_named(Meaning::Procs)
             && self.layout.values(place).filter_map(number::any).any(|number| number > 1024.0)
-    }
-
-    fn has_bursts_in_milliseconds(&self) -> bool {
-        let mut bursts = self.place(Meaning::Runtime).into_iter().flat_map(|place| self.layout.values(place));
-        matches!(heading::parse(self.column_name(Meaning::Runtime)).1, Unit::Seconds(secs) if secs < 1.0)
-            || bursts.any(|text| text.ends_with("ms"))
     }
 
     fn take_known(&mut self, pairs: &str) {
@@ -427,20 +427,6 @@ impl<'l> Columns<'l> {
                         .to_owned()
                 }
             });
-        }
-        if self.is_textbook && self.has_bursts_in_milliseconds() {
-            notes.push(
-                "Warning: text output rounds times to tenths of a second. For exact results, read the metrics as JSON, or remove the \
-                 units from the table and read each second as one unit."
-                    .to_owned(),
-            );
-        }
-        if let Some(place) = self.place(Meaning::Procs).filter(|&place| self.may_be_cpu_time(place)) {
-            notes.push(format!(
-                "Warning: the column {} is read as a number of CPUs, but its values look like CPU time. To ignore it, \
-                 rename it to cpu_time.",
-                shown(self.layout.name(place))
-            ));
         }
         if self.place(Meaning::Tres).is_some_and(|place| self.layout.values(place).any(pbs::is_request)) {
             notes.push("Each chunk of a PBS resource request is read as one node.".to_owned());

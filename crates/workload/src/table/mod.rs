@@ -8,8 +8,8 @@
 //! - Next to a node count, an amount is per job if either name is a common one (`node_num,gpu_num`). So are `num_gpus`
 //!   and `mem_gb` next to `procs`. `per_node`, `per_task` or `total` in a name overrides this.
 //! - In a scheduler's export, `cpus` and `gpus` are totals too, unless their values rule that out. Such a table has a
-//!   node list or an exit status, and doesn't use the standard names for both its submit time and runtime. Other tables
-//!   get a warning if their amounts per node look like totals.
+//!   node list or an exit status, and doesn't use the standard names for both its submit time and runtime. Any other
+//!   table is refused if its amounts could be either, and so is a `cpu` column that looks like CPU time.
 //! - The report says when a runtime or wait contradicts the times by more than a minute. The column is used, unless the
 //!   runtime is exactly the end minus the submit time: then it includes the wait, and the time from start to end
 //!   replaces it.
@@ -26,17 +26,20 @@
 //! - If submit times are Unix milliseconds or finer, durations have the same unit if they are all whole seconds in it,
 //!   and one would otherwise exceed 31 days. pandas writes JSON like this.
 //! - If over a quarter of the jobs ran for more than twice their limits, the limits are read in the smallest unit in
-//!   which 95% of the jobs fit, with a warning. A table in the standard names only gets the warning.
+//!   which 95% of the jobs fit. A table in the standard names is refused instead.
 //! - A value with its own unit, such as `PT1H` or `01:00:00`, keeps it in any column.
 //!
-//! The report names each unit that it inferred. It has a warning if a runtime contradicts the start and end, and for
-//! values that are probably in the wrong unit:
+//! The report names each unit that it inferred. A column whose unit is in doubt is refused, and the error has a name
+//! for each reading, such as `runtime (s)` and `runtime (h)`. That happens if runtimes look like `1:30` or don't fit
+//! the table's times, and for these values:
 //!
-//! | jobs | warning |
+//! | jobs | value |
 //! |---|---|
 //! | any | a runtime over a year, a wait over two years, or a submission over 25 years after the first |
 //! | most | a time limit over two years, or over 31 days and 1,000 times the runtime; over 8 TiB of memory per node or task |
-//! | most in a table | a runtime over two weeks (for at least three jobs, or for any if all runtimes are multiples of 1,000), or under a second (under 32 seconds if the trace spans hours or has dates, and under 168 if it has dates and fractions) |
+//! | most in a table | a runtime over two weeks (for at least three jobs, or for any if all runtimes are multiples of 1,000), or under a second in a trace of over ten minutes (under 32 seconds if it spans hours or has dates, and under 168 if it has dates and fractions) |
+//!
+//! If the format or the column's name states the unit, the first two rows only get a warning.
 //!
 //! # Sizes, and Slurm's columns
 //!
@@ -70,6 +73,7 @@ use switchyard_model::{Profile, ProfileError};
 use crate::error::{ReadError, shown};
 use crate::input_rows::Keeper;
 use crate::memory;
+use crate::plausible::{Oddity, Quantity};
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
 use crate::sheet::{Cells, Layout, Sheet, Split};
 use crate::source::Source;
@@ -115,10 +119,22 @@ pub(crate) fn read(
         report.notes.push("The times have no time zone and are read as UTC.".to_owned());
     }
     let is_recorded = sheet.has_dates();
+    let without_unit = sheet.columns_without_unit().to_vec();
     sheet.finish(report);
     let workload = table.finish(&file, &columns, has_dates, report);
-    if !columns.is_textbook {
-        plausible::check_short_runtimes(&workload, is_recorded, report);
+    let unlikely = plausible::unlikely_runtimes(&workload, is_recorded).filter(|_| !columns.is_textbook);
+    for Oddity { quantity, finding, units } in plausible::impossible(&workload).into_iter().chain(unlikely) {
+        let meaning = match quantity {
+            Quantity::Submit => Meaning::Submit,
+            Quantity::Runtime => Meaning::Runtime,
+            Quantity::Limit => Meaning::Limit,
+            Quantity::Wait => Meaning::Wait,
+            Quantity::Memory => Meaning::MemoryMib,
+        };
+        if columns.place(meaning).is_some_and(|place| without_unit.contains(&place)) {
+            let why = format!("has no unit, and in the usual one, {finding}");
+            return Err(ReadError::two_units(&file, columns.column_name(meaning), &why, units));
+        }
     }
     Ok(workload)
 }
@@ -236,9 +252,6 @@ impl Table {
             })
             .collect();
         self.reader.notes.tell(report);
-        if columns.has(Meaning::Limit) {
-            report.notes.extend(overrun_warning(&self.rows));
-        }
         let made_for = self.reader.fleet(&self.rows, file);
         let unix_start = has_dates.then_some(0);
         let workload = assemble_with(file, self.rows, &self.profiles, self.keeper, report);
@@ -246,18 +259,4 @@ impl Table {
             (columns.is_textbook && columns.constant(Meaning::Procs) == Some("1")).then_some(1);
         Workload { made_for, unix_start, declared_procs, ..workload }
     }
-}
-
-/// A warning if the time limits seem to be in a larger unit than they were read in.
-fn overrun_warning(rows: &[Row]) -> Option<String> {
-    let exceeding =
-        |factor| rows.iter().filter(|row| row.runtime > row.spec.limit.saturating_mul(factor)).count();
-    (4 * exceeding(2) > rows.len()).then(|| {
-        let (unit, name) = match exceeding(66) {
-            over if 20 * over <= rows.len() => ("minutes", "limit_minutes"),
-            _ if 20 * exceeding(4000) <= rows.len() => ("hours", "limit_hours"),
-            _ => ("days", "limit_days"),
-        };
-        format!("Warning: many jobs ran far past their time limits. If the limits are in {unit}, rename the column to {name}.")
-    })
 }

@@ -3,7 +3,7 @@
 use super::columns::Columns;
 use super::names::{Fit, Meaning, meaning_of};
 use super::{slurm, values};
-use crate::error::shown;
+use crate::error::{ReadError, shown};
 use crate::sheet::Dialect;
 use crate::sheet::heading::{self, is_among};
 
@@ -80,45 +80,52 @@ impl Columns<'_> {
                 || meaning == Meaning::Gpus && largest > GPUS_PER_NODE_MAX)
     }
 
-    /// How each amount is read, unless its name says so.
-    pub(super) fn scope_notes(&self) -> Vec<String> {
-        let mut notes = Vec::new();
-        if !self.has(Meaning::Nodes) || self.dialect() == Dialect::Seconds {
-            return notes;
-        }
-        let is_below_nodes = |meaning| self.amounts(meaning).any(|(nodes, amount)| amount < nodes);
-        for (meaning, scope) in AMOUNTS.into_iter().zip(self.scopes) {
-            let name = shown(self.column_name(meaning));
+    /// The amounts next to a node count whose names don't say what they count.
+    fn unscoped(&self) -> impl Iterator<Item = (Meaning, Scope)> {
+        let applies = self.has(Meaning::Nodes) && self.dialect() != Dialect::Seconds;
+        AMOUNTS.into_iter().zip(self.scopes).filter(move |&(meaning, _)| {
+            let name = self.column_name(meaning);
             let mut values = self.place(meaning).into_iter().flat_map(|place| self.layout.values(place));
             let is_slurms =
-                slurm::gres_scope(&name).is_some() || values.any(|text| slurm::scoped_memory(text).is_some());
-            if name.is_empty() || is_slurms || name == "ppn" || heading::parse(&name).0.contains("per") {
-                continue;
-            }
-            let is_memory = meaning == Meaning::MemoryMib;
-            let (of, other, doubt) = if scope == Scope::Job {
-                let doubt = is_below_nodes(meaning).then_some("for some jobs it is less than the node count");
-                ("for the whole job", "_per_node", doubt)
-            } else {
-                ("per node", "_total", self.look_like_totals(meaning).then_some("its values could be totals"))
+                slurm::gres_scope(name).is_some() || values.any(|text| slurm::scoped_memory(text).is_some());
+            applies
+                && !(name.is_empty() || is_slurms || name == "ppn" || heading::parse(name).0.contains("per"))
+        })
+    }
+
+    /// Refuses CPUs or GPUs that could be per node as well as per job.
+    pub(super) fn check_scopes(&self, file: &str) -> Result<(), ReadError> {
+        let procs = (Meaning::Procs, Scope::Job);
+        let amounts = self.unscoped().chain((!self.is_named(Meaning::Procs)).then_some(procs));
+        for (meaning, scope) in amounts.filter(|(meaning, _)| *meaning != Meaning::MemoryMib) {
+            let name = self.column_name(meaning);
+            let is_in_doubt = match scope {
+                Scope::Job => self.amounts(meaning).any(|(nodes, amount)| amount < nodes),
+                _ => self.look_like_totals(meaning),
             };
+            if is_in_doubt && !heading::key(name).contains("total") {
+                let amount = if meaning == Meaning::Gpus { "gpus" } else { "cpus" };
+                let names = [format!("{amount}_per_node"), format!("{amount}_total")];
+                return Err(ReadError::two_readings(
+                    file,
+                    name,
+                    "could count per node or for the whole job",
+                    names,
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// How each amount is read, unless its name says so.
+    pub(super) fn scope_notes(&self) -> impl Iterator<Item = String> {
+        self.unscoped().map(|(meaning, scope)| {
+            let (of, other) =
+                if scope == Scope::Job { ("for the whole job", "_per_node") } else { ("per node", "_total") };
             let (amount, unit) =
-                if is_memory { ("memory", " and include the unit") } else { (meaning.name(), "") };
-            let remedy = format!("to change that, rename it to {amount}{other}{unit}.");
-            notes.push(match doubt.filter(|_| !is_memory) {
-                Some(doubt) => {
-                    format!("Warning: the column {name} is read as the amount {of}, but {doubt}; {remedy}")
-                }
-                None => format!("The column {name} is read as the amount {of}; {remedy}"),
-            });
-        }
-        if is_below_nodes(Meaning::Procs) {
-            notes.push(format!(
-                "Warning: the column {} is read as the amount for the whole job, but for some jobs it is less than the \
-                 node count; to change that, rename it to cpus_per_node.",
-                shown(self.column_name(Meaning::Procs))
-            ));
-        }
-        notes
+                if meaning == Meaning::MemoryMib { ("memory", " and include the unit") } else { (meaning.name(), "") };
+            let name = shown(self.column_name(meaning));
+            format!("The column {name} is read as the amount {of}; to change that, rename it to {amount}{other}{unit}.")
+        })
     }
 }

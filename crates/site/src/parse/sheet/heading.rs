@@ -82,6 +82,7 @@ fn unit(text: &str) -> Unit {
     let plain = "utc gmt local iso iso8601 unix epoch date time datetime timestamp count number at bt";
     match word.as_str() {
         "hhmm" | "hmm" => Unit::HoursMinutes,
+        "mmss" => Unit::Seconds(1.0),
         _ if word.starts_with("ddmmy") => Unit::Dates(Order::DayFirst),
         _ if word.starts_with("mmddy") => Unit::Dates(Order::MonthFirst),
         _ if text.contains('%') => Unit::Unknown,

@@ -56,7 +56,7 @@ impl Role {
 pub(crate) enum Dialect {
     /// The time format is unknown. Values are converted to seconds.
     Any,
-    /// Like `Any`, but a value that could be decimal seconds is read that way unless a cell contradicts it.
+    /// Like `Any`, but the names are those that the manual defines as seconds.
     Standard,
     /// Times are in seconds.
     Seconds,
@@ -80,8 +80,8 @@ pub(super) struct Notation {
     columns: Vec<Column>,
     /// The unused start and end columns, which still help to infer the unit of durations.
     witnesses: Vec<Column>,
-    /// A column of durations, and why its unit is in doubt.
-    doubts: Vec<(usize, &'static str)>,
+    /// The columns of bare numbers whose unit neither their name nor another column shows.
+    pub(super) without_unit: Vec<usize>,
     dialect: Dialect,
     split: Split,
     declared_mark: Seen,
@@ -92,7 +92,6 @@ pub(super) struct Notation {
     moments: Days,
     /// Whether dates are digits alone, as `20260105`.
     is_compact: bool,
-    looks_compact: bool,
     /// The months of the dates that have no year, in each [`Order`].
     months: [Months; 2],
     declared_year: Option<u32>,
@@ -132,18 +131,12 @@ impl Notation {
         let is_serial = dialect == Dialect::Slurm || layout.declares("dates=serial");
         let submit = columns.iter().find(|column| column.role == Role::Submit && column.unit == Unit::None);
         let submits = || submit.into_iter().flat_map(|column| layout.values(column.place));
-        let looks_compact = dialect != Dialect::Seconds
+        let is_compact = dialect != Dialect::Seconds
             && !layout.declares("dates=seconds")
             && submits().next().is_some()
             && submits().all(|text| date::compact(text).is_some());
-        // Eight digits could also be a number of seconds below one year.
-        let stays_seconds = dialect == Dialect::Standard
-            && !layout.declares("dates=yyyymmdd")
-            && submit.is_some_and(|column| !heading::key(layout.name(column.place)).contains("yyyy"))
-            && submits().all(|text| text.len() == 8);
         Notation {
-            is_compact: looks_compact && !stays_seconds,
-            looks_compact,
+            is_compact,
             dialect,
             split: layout.split.clone(),
             declared_mark: Seen(["decimal=point", "decimal=comma"].map(|setting| layout.declares(setting))),
@@ -160,7 +153,7 @@ impl Notation {
             has_seen_all: false,
             columns,
             witnesses,
-            doubts: Vec::new(),
+            without_unit: Vec::new(),
         }
     }
 

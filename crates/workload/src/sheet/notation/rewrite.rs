@@ -18,7 +18,6 @@ const BOTH_ORDERS: &str =
     "is in a column that mixes day-first and month-first dates; write them as 2026-01-31";
 const WHICH_NUMBER: &str = "could be either seconds or a spreadsheet serial date; add the line dates=seconds \
      or dates=serial at the top of the file";
-const POINT_IS_DECIMAL: &str = "a period before three digits; read as a decimal point unless the file starts with the line decimal=comma";
 const NO_ZONE: &str = "a time without a time zone, although others have one; read as UTC";
 const AMONG_DATES: &str =
     "has no date, unlike the other values in its column; write it as 2026-01-31 08:00:00";
@@ -86,8 +85,7 @@ impl Notation {
         let is_slurm = self.dialect == Dialect::Slurm;
         if column.role == Role::Id {
             let marks = self.declared_mark.or(self.marks);
-            let has_decimal_commas = marks == Seen([false, true])
-                || self.split == Split::At(b';') && self.dialect != Dialect::Standard;
+            let has_decimal_commas = marks == Seen([false, true]) || self.split == Split::At(b';');
             return Ok(id(text, is_slurm, has_decimal_commas));
         }
         if number::is_missing(text) {
@@ -128,7 +126,10 @@ impl Notation {
             _ if seen == Seen::BOTH => return Err(WHICH_MARK),
             (Split::At(b','), true) => {}
             _ if !self.has_seen_all => return Err(WHICH_MARK),
-            (_, true) if self.dialect == Dialect::Standard => tell(POINT_IS_DECIMAL),
+            // A program may well write 12.25 seconds like this, unless its semicolons show that it has decimal commas.
+            (split, true) if self.dialect == Dialect::Standard && *split != Split::At(b';') => {
+                return Err(WHICH_MARK);
+            }
             (_, has_point)
                 if self.dialect == Dialect::WholeSeconds
                     || self.columns.iter().any(|column| column.thousands.are_suggested()) =>
@@ -143,8 +144,7 @@ impl Notation {
                 "a comma before three digits; read as a thousands separator unless the file starts with the \
                  line decimal=comma",
             ),
-            (Split::At(b';'), _) | (_, false) => return Err(WHICH_MARK),
-            _ => tell(POINT_IS_DECIMAL),
+            _ => return Err(WHICH_MARK),
         }
         Ok(readings[0])
     }
@@ -246,10 +246,7 @@ impl Notation {
             // As days, these span up to three years between 2010 and 2035. As seconds, a few minutes around
             // noon.
             let days = self.moments;
-            if self.dialect != Dialect::Standard
-                && days.are_within(&(40_179.0..49_310.0))
-                && (f64::MIN_POSITIVE..1_100.0).contains(&days.span())
-            {
+            if days.are_within(&(40_179.0..49_310.0)) && (f64::MIN_POSITIVE..1_100.0).contains(&days.span()) {
                 return Err(WHICH_NUMBER);
             }
             tell(

@@ -7,20 +7,35 @@ use crate::sheet::evidence::Days;
 use crate::sheet::heading::{self, Unit};
 use crate::sheet::{Cells, Layout, date, number};
 
-const MAY_BE_DATES: &str = "The submit times look like dates but are read as seconds. To read them as dates, \
-     add the line dates=yyyymmdd at the top of the file.";
 /// Seconds since 1970 from 2001 to 2049.
 pub(super) const UNIX_TIMES: std::ops::Range<f64> = 1e9..2.5e9;
 
 /// How many seconds a time may be off, because it was rounded or because a job took a while to stop.
 const GRACE: f64 = 60.0;
 
+/// The units that durations may be in if they aren't seconds, with their names in a header.
+const OTHER_UNITS: [(&str, Unit); 5] = [
+    ("ms", Unit::Seconds(1e-3)),
+    ("hh:mm", Unit::HoursMinutes),
+    ("min", Unit::Seconds(60.0)),
+    ("h", Unit::Seconds(3600.0)),
+    ("days", Unit::Seconds(DAY)),
+];
+
 /// A duration as written, the seconds between the two timestamps that it should span, and the first timestamp.
 type Run = (String, f64, f64);
 
+/// A column of durations that could be in either of two units.
+pub(in crate::sheet) struct Doubt {
+    pub(in crate::sheet) place: usize,
+    /// A clause that follows the column's name.
+    pub(in crate::sheet) why: &'static str,
+    pub(in crate::sheet) units: [&'static str; 2],
+}
+
 impl Notation {
     /// Finds the units that the header doesn't name.
-    pub(in crate::sheet) fn find_units(&mut self, sample: &[&Cells]) {
+    pub(in crate::sheet) fn find_units(&mut self, sample: &[&Cells]) -> Result<(), Doubt> {
         // Excel shows five decimals of a date; our own tables have six of a second.
         let is_short =
             matches!(self.dialect, Dialect::Any | Dialect::Standard) && self.moments.span() < 3_660.0;
@@ -75,29 +90,78 @@ impl Notation {
                 _ => Unit::None,
             };
         }
-        self.follow_submit_unit(sample, measured.is_some());
-        if let Some(place) = open_limit.filter(|_| self.dialect == Dialect::Any) {
-            self.fit_limits_to_runtimes(sample, place);
+        let finer = self.follow_submit_unit(sample);
+        if !matches!(self.dialect, Dialect::Any | Dialect::Standard) {
+            return Ok(());
         }
-        self.compare_with_turnaround(sample);
-        // The reader compares each row with a start and an end that it uses.
-        if !self.witnesses.is_empty()
-            && let Some((length, runs)) = self.runs(sample, [Role::Start, Role::End], Role::Runtime)
-            && !runs.is_empty()
-            && !self.most_agree(&runs, &length)
-        {
-            self.doubts.push((length.place, "is used, but it contradicts the start and end times"));
+        let doubt = self.doubt_about_runtimes(sample, finer).or_else(|| self.doubt_about_two_parts(sample));
+        doubt.map_or(Ok(()), Err)?;
+        open_limit.map_or(Ok(()), |place| self.fit_limits_to_runtimes(sample, place))?;
+        let has_no_unit = |column: &&Column| match column.role {
+            role if role.is_moment() && self.has_dates() => false,
+            _ => {
+                column.unit == Unit::None
+                    && !self.is_confirmed(column)
+                    && numbers(sample, column).next().is_some()
+            }
+        };
+        self.without_unit = self.columns.iter().filter(has_no_unit).map(|column| column.place).collect();
+        Ok(())
+    }
+
+    /// Whether the column is the runtime of a table with starts and ends, which would contradict a wrong unit.
+    fn is_confirmed(&self, column: &Column) -> bool {
+        column.role == Role::Runtime && self.column(Role::Start).and(self.column(Role::End)).is_some()
+    }
+
+    /// Compares runtimes that have no unit with the table's times. `finer` is the unit of submit times that aren't seconds.
+    fn doubt_about_runtimes(&self, sample: &[&Cells], finer: Option<&'static str>) -> Option<Doubt> {
+        let length = self.column(Role::Runtime).filter(|column| column.unit == Unit::None)?;
+        let doubt = |why, other| Some(Doubt { place: length.place, why, units: ["s", other] });
+        let runs_from = |from| self.runs(sample, [from, Role::End], Role::Runtime).map(|(_, runs)| runs);
+        let turnarounds = runs_from(Role::Submit).unwrap_or_default();
+        let fits_minutes =
+            |(text, secs, _): &Run| number::any(text).is_some_and(|number| 60.0 * number <= secs + GRACE);
+        match (runs_from(Role::Start), finer) {
+            (Some(runs), _) if runs.is_empty() || self.most_agree(&runs, length) => None,
+            // The reader corrects a runtime that includes the wait, but only from columns that it uses.
+            (Some(_), _) if self.witnesses.is_empty() && self.most_agree(&turnarounds, length) => None,
+            (Some(runs), _) => {
+                let fits =
+                    |(_, unit): &(&str, Unit)| self.most_agree(&runs, &Column { unit: *unit, ..*length });
+                let other = OTHER_UNITS.into_iter().find(fits).map_or("min", |(name, _)| name);
+                doubt("has no unit, and in seconds, it contradicts the start and end times", other)
+            }
+            (None, Some(finer)) if numbers(sample, length).next().is_some() => {
+                doubt("has no unit, and the submit times are finer than seconds", finer)
+            }
+            _ if !turnarounds.is_empty() && turnarounds.iter().all(fits_minutes) => {
+                doubt("has no unit, and the submit and end times leave room for minutes", "min")
+            }
+            _ => None,
         }
     }
 
-    /// Where submit times are Unix milliseconds or finer, the durations often are too: pandas writes JSON like that.
-    fn follow_submit_unit(&mut self, sample: &[&Cells], is_measured: bool) {
-        let Some(submit) = self.column(Role::Submit) else { return };
-        let first = numbers(sample, submit).next().unwrap_or(0.0);
-        let Some(parts) = [1e3, 1e6, 1e9].into_iter().find(|parts| UNIX_TIMES.contains(&(first / parts)))
-        else {
-            return;
+    /// `1:30` is only known to be minutes and seconds next to a value such as `1:02:30`, as squeue prints them.
+    fn doubt_about_two_parts(&self, sample: &[&Cells]) -> Option<Doubt> {
+        let is_in_doubt = |column: &&Column| {
+            let texts = || sample.iter().map(|row| row.get(column.place));
+            matches!(column.role, Role::Runtime | Role::Wait)
+                && column.unit == Unit::None
+                && !self.is_confirmed(column)
+                && texts().any(|text| duration::has_two_parts(text) && duration::parse(text) > Some(0.0))
+                && !texts().any(|text| text.matches(':').count() > 1)
         };
+        let why = "has values that could be hours and minutes, or minutes and seconds";
+        Some(Doubt { place: self.columns.iter().find(is_in_doubt)?.place, why, units: ["hh:mm", "mm:ss"] })
+    }
+
+    /// Where submit times are Unix milliseconds or finer, the durations often are too: pandas writes JSON like that.
+    /// Returns the name of that unit.
+    fn follow_submit_unit(&mut self, sample: &[&Cells]) -> Option<&'static str> {
+        let first = numbers(sample, self.column(Role::Submit)?).next()?;
+        let mut units = [(1e3, "ms"), (1e6, "us"), (1e9, "ns")].into_iter();
+        let (parts, name) = units.find(|(parts, _)| UNIX_TIMES.contains(&(first / parts)))?;
         let is_open = |column: &Column| column.role.is_duration() && column.unit == Unit::None;
         let is_round = |column: &Column| {
             numbers(sample, column).next().is_some()
@@ -109,20 +173,16 @@ impl Notation {
         };
         let follows =
             self.columns.iter().any(|column| is_open(column) && is_round(column) && is_too_long(column));
-        for column in self.columns.iter_mut().filter(|column| is_open(column)) {
-            if follows && is_round(column) {
-                column.unit = Unit::Seconds(1.0 / parts);
-            } else if column.role == Role::Runtime && !is_measured && numbers(sample, column).next().is_some()
-            {
-                self.doubts
-                    .push((column.place, "is read as seconds, although the submit times have a finer unit"));
-            }
+        for column in self.columns.iter_mut().filter(|column| follows && is_open(column) && is_round(column))
+        {
+            column.unit = Unit::Seconds(1.0 / parts);
         }
+        Some(name)
     }
 
     /// Schedulers stop jobs at their limits, so limits that many jobs far exceed are in a larger unit.
-    fn fit_limits_to_runtimes(&mut self, sample: &[&Cells], place: usize) {
-        let Some(index) = self.columns.iter().position(|column| column.place == place) else { return };
+    fn fit_limits_to_runtimes(&mut self, sample: &[&Cells], place: usize) -> Result<(), Doubt> {
+        let Some(index) = self.columns.iter().position(|column| column.place == place) else { return Ok(()) };
         let limits = self.columns[index];
         let runtime = |row: &Cells| match self.column(Role::Runtime) {
             Some(column) => self.seconds(row, column),
@@ -136,35 +196,17 @@ impl Notation {
                 .count()
         };
         if 4 * overruns(limits.unit, 2.0) <= runs.len() {
-            return;
+            return Ok(());
         }
-        let units = [Unit::HoursMinutes, Unit::Seconds(60.0), Unit::Seconds(3600.0), Unit::Seconds(DAY)];
-        if let Some(unit) = units.into_iter().find(|&unit| 20 * overruns(unit, 1.1) <= runs.len()) {
-            self.columns[index].unit = unit;
-            self.doubts.push((
-                place,
-                "has no unit, so it is read in the smallest one in which the jobs fit their limits",
-            ));
+        match OTHER_UNITS.into_iter().find(|&(_, unit)| 20 * overruns(unit, 1.1) <= runs.len()) {
+            Some((_, unit)) if self.dialect == Dialect::Any => self.columns[index].unit = unit,
+            Some((other, _)) => {
+                let why = "has no unit, and in seconds, many jobs ran far past their time limits";
+                return Err(Doubt { place, why, units: ["s", other] });
+            }
+            None => {}
         }
-    }
-
-    /// Without a start, the time from submission to end still shows runtimes that are far too short.
-    fn compare_with_turnaround(&mut self, sample: &[&Cells]) {
-        let Some((length, runs)) = self.runs(sample, [Role::Submit, Role::End], Role::Runtime) else {
-            return;
-        };
-        let fits_minutes =
-            |(text, secs, _): &Run| number::any(text).is_some_and(|number| 60.0 * number <= secs + GRACE);
-        if self.column(Role::Start).is_none()
-            && length.unit == Unit::None
-            && !runs.is_empty()
-            && runs.iter().all(fits_minutes)
-        {
-            self.doubts.push((
-                length.place,
-                "is read as seconds, but the submit and end times suggest a larger unit",
-            ));
-        }
+        Ok(())
     }
 
     fn seconds(&self, row: &Cells, column: &Column) -> Option<f64> {
@@ -219,7 +261,7 @@ impl Notation {
             .filter(|_| self.has_dates() || are_unix_times)
     }
 
-    /// A sentence for each column of times that aren't seconds, or may not be.
+    /// A sentence for each column of times that aren't seconds.
     pub(in crate::sheet) fn units(&self, layout: &Layout) -> Vec<String> {
         let sentence = |column: &Column| {
             let unit = match column.unit {
@@ -238,14 +280,7 @@ impl Notation {
                 if is_inferred { " To use another unit, add (s), (min) or (h) to its name." } else { "" };
             Some(format!("The column {} is read as {unit}.{remedy}", shown(name)))
         };
-        let compact = (self.looks_compact && !self.is_compact).then(|| MAY_BE_DATES.to_owned());
-        let doubt = |(place, why): &(usize, &str)| {
-            let name = shown(layout.name(*place));
-            format!(
-                "Warning: the column {name} {why}. To state its unit, add (s), (ms), (min) or (h) to its name."
-            )
-        };
-        self.columns.iter().filter_map(sentence).chain(compact).chain(self.doubts.iter().map(doubt)).collect()
+        self.columns.iter().filter_map(sentence).collect()
     }
 }
 
