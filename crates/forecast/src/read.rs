@@ -268,7 +268,8 @@ struct History {
 
 impl History {
     fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), ReadError> {
-        let options = ReadOptions { skip_damaged: true, ..ReadOptions::default() };
+        // A runtime so far says nothing about how long jobs run.
+        let options = ReadOptions { skip_damaged: true, keep_running: false, ..ReadOptions::default() };
         let (workload, report) = switchyard_workload::read(name, bytes, &options)?;
         let is_no_ended_job =
             |why| matches!(why, SkipReason::Step | SkipReason::NotEnded | SkipReason::CancelledBeforeStart);

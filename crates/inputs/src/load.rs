@@ -66,13 +66,10 @@ fn excerpt(cell: &str) -> &str {
 }
 
 pub(crate) fn warn_of_dropped_jobs(name: &str, report: &Report, session: &Session) {
-    use SkipReason::{Burst, EarlierAttempt, RepeatedRow, Revoked, Step};
+    use SkipReason::{Burst, RepeatedRow, Revoked, Step};
     // Don't count rows whose job has another row, or ran on another cluster.
     let dropped = || {
-        report
-            .skipped
-            .iter()
-            .filter(|(reason, _)| !matches!(reason, Step | EarlierAttempt | RepeatedRow | Burst | Revoked))
+        report.skipped.iter().filter(|(reason, _)| !matches!(reason, Step | RepeatedRow | Burst | Revoked))
     };
     let count: u64 = dropped().map(|(_, entry)| entry.count).sum();
     if count > 0 {

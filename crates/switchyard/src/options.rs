@@ -118,7 +118,7 @@ impl Options {
         input.format.from = self.parse("format", from_str)?.or(self.parse("from", from_str)?);
         input.format.columns = self.list("columns")?;
         input.format.delimiter = self.take("delimiter").map(|value| text(&value));
-        input.format.keep_running = self.flag("keep_running")?;
+        input.format.keep_running = self.parse("keep_running", values::switch)?;
         input.format.skip_damaged = self.flag("skip_damaged")?;
         let has_mix = self.left.iter().any(|(key, _)| Setting::named(key) == Some(&table::MIX));
         let sources = [!input.trace.is_empty(), input.generate.is_some(), has_mix, input.scenario.is_some()];

@@ -27,14 +27,15 @@
 //! | what | Standard Workload Format | sacct |
 //! |---|---|---|
 //! | canceled before it started | skipped (status 5 without a runtime above 0) | skipped (no start, no nodes, or `CANCELLED` after 0 s) |
-//! | not ended, `REVOKED`, unknown state | - | skipped |
-//! | a part of a job | skipped (status 2 to 4: bursts) | skipped (steps; attempts that were requeued; the same job again) |
+//! | pending, `REVOKED`, unknown state | - | skipped |
+//! | a part of a job | skipped (status 2 to 4: bursts) | skipped (steps; the same job again) |
 //! | no submit time, no runtime | skipped (-1) | skipped (`Unknown`, `None`, empty) |
 //! | no processors | skipped (0); 1 is taken when they are unknown (-1) | skipped (0 or empty) |
 //! | no time limit | the runtime, at least 1 s | the runtime, at least 1 s; `UNLIMITED` is 365 days |
 //! | runtime 0; runtime above the limit | kept and reported | kept and reported |
 //! | several tasks in one row | - | one job for each task of `123_[1-5,9%2]` |
-//! | still running | - | skipped, or kept with the runtime so far ([`ReadOptions::keep_running`]) |
+//! | still running | - | kept with the runtime so far ([`ReadOptions::keep_running`]) |
+//! | an attempt that was requeued | - | a job of its own |
 //! | separators or line breaks in a text | - | repaired where only one reading makes sense, else an error |
 //! | jobs out of order, numbers that repeat | sorted; a new number | sorted; a new number |
 //! | anything else that isn't what the format says | error | error |
@@ -194,7 +195,7 @@ impl fmt::Display for Format {
 }
 
 /// Options for reading a trace.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadOptions {
     /// The format to read. `None` detects it from the content.
     pub format: Option<Format>,
@@ -204,10 +205,16 @@ pub struct ReadOptions {
     pub columns: Option<Vec<String>>,
     /// What separates the columns of a sacct dump (`sacct --delimiter`) or of a table, if it isn't `|` or a comma.
     pub delimiter: Option<String>,
-    /// Whether to keep a sacct dump's running jobs, with their runtime so far. Otherwise they are skipped.
+    /// Whether running jobs are kept with their runtime so far, which is the default. Otherwise they are skipped.
     pub keep_running: bool,
     /// Whether damaged rows are skipped and counted; otherwise the first one is an error.
     pub skip_damaged: bool,
+}
+
+impl Default for ReadOptions {
+    fn default() -> Self {
+        ReadOptions { format: None, columns: None, delimiter: None, keep_running: true, skip_damaged: false }
+    }
 }
 
 /// Reads a trace. `name` is the file name used in messages.

@@ -24,8 +24,6 @@ pub enum SkipReason {
     Revoked,
     /// A step of a job. The job has its own row.
     Step,
-    /// A requeued attempt. The job's final attempt has its own row.
-    EarlierAttempt,
     /// A duplicate row for the same job.
     RepeatedRow,
     /// A burst of a checkpointed job; the job's summary row counts.
@@ -58,7 +56,6 @@ impl SkipReason {
             SkipReason::Revoked => "revoked and run on another cluster in the federation",
             SkipReason::Step => "job steps whose job is listed separately",
             SkipReason::StepWithoutJob => "job steps whose job is missing from the file",
-            SkipReason::EarlierAttempt => "requeued attempts; only the last attempt is used",
             SkipReason::RepeatedRow => "duplicate job",
             SkipReason::Burst => "partial runs of a checkpointed job; its summary row is used",
             SkipReason::NoProcessors => "no processors",
@@ -141,6 +138,10 @@ pub enum ChangeKind {
     NoSuchResource,
     /// It had generic resources other than GPUs, such as shards, which are left out.
     OtherGres,
+    /// An attempt that was requeued. It held its nodes, so it becomes a job with a new number.
+    EarlierAttempt,
+    /// Only the node count is given, so the job takes whole nodes.
+    WholeNodes,
 }
 
 impl ChangeKind {
@@ -206,6 +207,10 @@ impl ChangeKind {
             ChangeKind::NoSuchFeature => "requested feature is not in this cluster; ignored",
             ChangeKind::NoSuchResource => "requested resource is not in this cluster; ignored",
             ChangeKind::OtherGres => "requested GRES other than GPUs, such as shards; ignored",
+            ChangeKind::EarlierAttempt => {
+                "an attempt that was requeued; replayed as a failed job with a new ID"
+            }
+            ChangeKind::WholeNodes => "only a node count; takes whole nodes",
             ChangeKind::NoSuchReservation => {
                 "ran in an advance reservation that the site doesn't define; scheduled without it"
             }

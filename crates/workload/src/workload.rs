@@ -9,6 +9,7 @@ use switchyard_model::{
 
 use crate::fleet::{RecordedUse, recorded_use};
 use crate::input_rows::Keeper;
+use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report};
 
 /// A list of jobs, and what their source says about the cluster that they ran on.
@@ -181,6 +182,9 @@ pub(crate) struct Row {
     pub(crate) spec: Arc<JobSpec>,
 }
 
+/// The runtime of a running job whose trace doesn't give it. [`assemble`] makes it last until the latest time in the file.
+pub(crate) const UNTIL_EXPORT: SimDuration = SimDuration::MAX;
+
 /// Whether a job of this shape would run on nothing: neither processors nor GPUs.
 pub(crate) fn takes_nothing(shape: &Shape) -> bool {
     let (parts, each) = shape.parts();
@@ -203,6 +207,7 @@ pub(crate) fn assemble_with(
     keeper: Keeper,
     report: &mut Report,
 ) -> Workload {
+    end_at_export(&mut rows);
     let mut latest = SimTime::ZERO;
     let mut sorted = true;
     for row in &rows {
@@ -229,6 +234,20 @@ pub(crate) fn assemble_with(
     let swf = (!table.is_none()).then(|| Box::new(SwfRest { table, ..SwfRest::default() }));
     let jobs = rows.into_iter().map(|row| job_of(row, origin, profiles)).collect();
     Workload { origin, history, recorded: Some(used), swf, ..Workload::new(name, jobs) }
+}
+
+fn end_at_export(rows: &mut [Row]) {
+    let latest_time = |row: &Row| {
+        let start = row.start.unwrap_or(row.spec.submit);
+        if row.runtime == UNTIL_EXPORT { start } else { start + row.runtime }
+    };
+    let exported = rows.iter().map(latest_time).max().unwrap_or_default();
+    for row in rows.iter_mut().filter(|row| row.runtime == UNTIL_EXPORT) {
+        row.runtime = exported.since(row.start.unwrap_or(exported)).min(row.spec.limit);
+        if !row.limit_given {
+            Arc::make_mut(&mut row.spec).limit = row.runtime.max(LEAST_LIMIT);
+        }
+    }
 }
 
 fn recorded_of(row: &Row) -> Recorded {

@@ -29,9 +29,9 @@ pub struct FormatArgs {
     #[cfg_attr(feature = "clap", arg(long, value_name = "TEXT"))]
     pub delimiter: Option<String>,
 
-    /// Include jobs that sacct reported as still running, using their runtime so far
-    #[cfg_attr(feature = "clap", arg(long))]
-    pub keep_running: bool,
+    /// Include jobs that are still running, using their runtime so far [default: on]
+    #[cfg_attr(feature = "clap", arg(long, value_name = "on|off", num_args = 0..=1, require_equals = true, default_missing_value = "on", value_parser = switchyard_settings::values::switch))]
+    pub keep_running: Option<bool>,
 
     /// Skip and count malformed rows instead of stopping at the first one
     #[cfg_attr(feature = "clap", arg(long))]
@@ -45,7 +45,7 @@ impl FormatArgs {
             columns: self.columns.clone(),
             // Accept `\t`, since a literal tab is hard to type.
             delimiter: self.delimiter.as_ref().map(|text| text.replace("\\t", "\t")),
-            keep_running: self.keep_running,
+            keep_running: self.keep_running.unwrap_or(true),
             skip_damaged: self.skip_damaged,
         }
     }

@@ -26,6 +26,7 @@ mod submit_line;
 pub(crate) mod values;
 mod vocabulary;
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -42,7 +43,7 @@ use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::sheet::Notes;
 use crate::source::Source;
-use crate::workload::{Names, Row, Workload, assemble_with};
+use crate::workload::{Names, Row, UNTIL_EXPORT, Workload, assemble_with, number_above_all};
 
 use columns::{Column, Columns};
 use keys::{ArrayKey, Key, Keys};
@@ -152,7 +153,7 @@ struct Dump<'c> {
     throttles: BTreeMap<ArrayKey, u32>,
 }
 
-/// A job, before repeated rows and earlier attempts are taken out.
+/// A job, before repeated rows are taken out.
 struct Found {
     key: Key,
     row: Row,
@@ -163,6 +164,13 @@ struct Found {
     attempt: Attempt,
     /// Whether the row may be a step whose ID has lost its `.0`.
     is_bare: bool,
+}
+
+impl Found {
+    /// The submit time and the start, which tell a job's attempts apart.
+    fn times(&self) -> (SimTime, Option<SimTime>) {
+        (self.row.spec.submit, self.row.start)
+    }
 }
 
 impl<'c> Dump<'c> {
@@ -331,12 +339,12 @@ fn task_of(id: &str, index: Option<u32>) -> Option<ArrayTask> {
 /// Memory is released after every this many rows, to lower the peak for large dumps.
 const GIVEN_BACK: usize = 1 << 16;
 
-/// One row for each job that counts: repeated rows and earlier attempts go, array ranges become tasks.
+/// One row for each job that counts: repeated rows go, and array ranges become tasks.
 fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
     let fates = fates(&found);
     let mut rows = Vec::with_capacity(found.len());
     let mut notes = Notes::default();
-    let mut lost_cpu_secs = 0.0;
+    let mut earlier_attempts = Vec::new();
     found.reverse(); // so that the first is at the end, from where it can go
     for fate in fates {
         let Some(mut one) = found.pop() else { break };
@@ -346,12 +354,13 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
         let Place::Line(line) = one.row.place else { continue };
         match fate {
             Fate::Repeated => report.skip(SkipReason::RepeatedRow, line),
-            Fate::Earlier => {
-                lost_cpu_secs += f64::from(one.row.spec.shape.total().cpus) * one.row.runtime.as_secs_f64();
-                report.skip(SkipReason::EarlierAttempt, line);
-            }
             Fate::Step => report.skip(SkipReason::Step, line),
-            Fate::Counts | Fate::AfterResize => {
+            Fate::Counts | Fate::AfterResize | Fate::Earlier => {
+                // The last attempt keeps the number, so that other jobs still depend on it.
+                if fate == Fate::Earlier {
+                    report.change(ChangeKind::EarlierAttempt, line);
+                    earlier_attempts.push(rows.len());
+                }
                 if one.attempt == Attempt::Resized {
                     notes.add(
                         "part of a job from before it was resized; each part counts as a separate job",
@@ -385,13 +394,7 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
         }
     }
     notes.tell(report);
-    if report.skipped.count(SkipReason::EarlierAttempt) > 0 {
-        let hours = lost_cpu_secs / 3600.0;
-        report.notes.push(format!(
-            "{hours:.1} CPU-hours were lost to earlier attempts. Wait times are measured from each \
-             job's last submission."
-        ));
-    }
+    number_above_all(&mut rows, earlier_attempts.into_iter());
     rows
 }
 
@@ -405,19 +408,22 @@ enum Fate {
     Earlier,
 }
 
-/// Classifies the rows. Those with the same job and submit time are duplicates, and only a requeued job's
-/// last submission counts.
+/// Classifies the rows. Those with the same job, submit time and start are duplicates. The longest one counts,
+/// because an older export may show the job while it was still running.
 fn fates(found: &[Found]) -> Vec<Fate> {
     let mut fates = vec![Fate::Counts; found.len()];
     let mut order: Vec<u32> = (0..u32::try_from(found.len()).unwrap_or(u32::MAX)).collect();
-    let rank = |index: &u32| found.get(*index as usize).map(|one| (one.key, one.row.spec.submit, *index));
+    let rank = |index: &u32| {
+        let Found { key, row, .. } = found.get(*index as usize)?;
+        Some((*key, row.spec.submit, row.start, row.runtime == UNTIL_EXPORT, Reverse(row.runtime), *index))
+    };
     order.sort_by_key(rank);
     for same in order.chunk_by(|a, b| rank(a).map(|rank| rank.0) == rank(b).map(|rank| rank.0)) {
-        let mut last_submit = None;
+        let mut previous = None;
         let rows = || same.iter().filter_map(|index| found.get(*index as usize));
         let Some(job) = rows().min_by_key(|one| one.is_bare) else { continue };
         let is_step = |one: &Found| one.is_bare && (!job.is_bare || begins_within(one, job));
-        let latest = rows().rfind(|one| !is_step(one)).map(|one| one.row.spec.submit);
+        let latest = rows().rfind(|one| !is_step(one)).map(Found::times);
         for index in same {
             let (Some(one), Some(fate)) = (found.get(*index as usize), fates.get_mut(*index as usize)) else {
                 continue;
@@ -426,17 +432,16 @@ fn fates(found: &[Found]) -> Vec<Fate> {
                 *fate = Fate::Step;
                 continue;
             }
-            let submit = one.row.spec.submit;
-            if last_submit == Some(submit) {
+            if previous == Some(one.times()) {
                 *fate = Fate::Repeated;
             } else if one.attempt == Attempt::Earlier
-                || one.attempt == Attempt::EarlierIfThereIsALater && latest > Some(submit)
+                || one.attempt == Attempt::EarlierIfThereIsALater && latest > Some(one.times())
             {
                 *fate = Fate::Earlier;
-            } else if job.attempt == Attempt::Resized && last_submit.is_some() {
+            } else if job.attempt == Attempt::Resized && previous.is_some() {
                 *fate = Fate::AfterResize;
             }
-            last_submit = Some(submit);
+            previous = Some(one.times());
         }
     }
     fates

@@ -5,7 +5,7 @@
 //! - **Steps:** Skipped. Those without a job are counted separately.
 //! - **Arrays:** One job per task. The throttle (`%2`) comes from any of the array's rows, or from `SubmitLine`.
 //! - **Repeats:** Duplicates count once. Earlier attempts (`REQUEUED`, or a retried `NODE_FAIL`, `PREEMPTED` or
-//!   `BOOT_FAIL`) are skipped, and their CPU-hours reported.
+//!   `BOOT_FAIL`) held their nodes, so each becomes a failed job with a new ID.
 //! - **`Eligible`:** A job doesn't start earlier, except in a throttled array. `Unknown` and `None` mean no delay.
 //!   `--load` keeps the delay after the submission.
 //!
@@ -19,7 +19,7 @@ use switchyard_model::{Dependency, Shape, SimDuration, SimTime};
 use switchyard_site::parse::constraints;
 
 use crate::report::{ChangeKind, Quirk, SkipReason};
-use crate::workload::Status;
+use crate::workload::{Status, UNTIL_EXPORT};
 
 use super::columns::{Column, Columns};
 use super::fields::Fields;
@@ -47,7 +47,7 @@ pub(super) enum Meaning<'r> {
 }
 
 impl Meaning<'_> {
-    /// Whether two rows describe the same job, ignoring its constraints and its final state, which no simulation uses.
+    /// Whether two rows describe the same job, ignoring its constraints and its final state, which doesn't affect the schedule.
     pub(super) fn is_same_job(&self, other: &Meaning<'_>) -> bool {
         match (self, other) {
             (Meaning::Job(one), Meaning::Job(other)) => one.essence() == other.essence(),
@@ -185,7 +185,8 @@ pub(super) fn interpret<'r>(fields: &[&'r str], columns: &Columns) -> Result<Mea
     if row.ended_in_queue(state, start, runtime) {
         return skip(SkipReason::CancelledBeforeStart);
     }
-    let Some(runtime) = runtime else { return skip(SkipReason::NoRuntime) };
+    let so_far = start.filter(|_| running).map(|_| UNTIL_EXPORT);
+    let Some(runtime) = runtime.or(so_far) else { return skip(SkipReason::NoRuntime) };
     let mut remarks = Remarks::default();
     let Some(shape) = row.shape(&mut remarks)? else { return skip(SkipReason::NoProcessors) };
     let limit = row.limit(runtime, &mut remarks)?;
@@ -266,7 +267,7 @@ pub(super) fn segment_size(fields: &[&str], columns: &Columns) -> Option<u32> {
 
 pub(crate) fn status_of(state: &str) -> Status {
     match state {
-        "RESIZING" | ENDED => Status::Unknown,
+        "RESIZING" | "RUNNING" | "COMPLETING" | "SUSPENDED" | ENDED => Status::Unknown,
         "COMPLETED" => Status::Completed,
         "TIMEOUT" | "DEADLINE" => Status::TimedOut,
         "NODE_FAIL" | "BOOT_FAIL" => Status::NodeFailed,

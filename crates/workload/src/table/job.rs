@@ -17,7 +17,7 @@ use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::sacct::UNLIMITED;
 use crate::sheet::heading::is_among;
 use crate::sheet::{Cells, Notes, duration, number, unguarded};
-use crate::workload::{Names, Row, Status, takes_nothing};
+use crate::workload::{Names, Row, Status, UNTIL_EXPORT, takes_nothing};
 
 /// The tolerance for comparing times, since a spreadsheet may have dropped their seconds.
 const ROUNDING: SimDuration = SimDuration::from_secs(60);
@@ -164,7 +164,8 @@ impl JobReader {
         let mut remarks = Vec::new();
         let given = limit(row, &mut remarks)?;
         let has_both = row.columns.has(Meaning::Start) && row.columns.has(Meaning::End);
-        let is_unfinished = values::is_unfinished(row.state());
+        let is_running = has_both && start.is_some() && end.is_none() && row.state().is_empty();
+        let is_unfinished = is_running || values::is_unfinished(row.state());
         let runtime = match (runtime(row, given, &mut remarks)?, start, end) {
             (None | Some(SimDuration::ZERO), None, Some(_)) if has_both => {
                 return Ok(Err(SkipReason::CancelledBeforeStart));
@@ -178,6 +179,7 @@ impl JobReader {
             (_, Some(start), Some(end)) if start <= end => end.since(start),
             (_, Some(_), Some(_)) => return Ok(Err(SkipReason::NegativeRuntime)),
             _ if is_negative(Meaning::Runtime) => return Ok(Err(SkipReason::NegativeRuntime)),
+            (_, Some(_), None) if is_unfinished && !row.columns.has(Meaning::Gang) => UNTIL_EXPORT,
             _ => return Ok(Err(if has_both { SkipReason::NotEnded } else { SkipReason::NoRuntime })),
         };
         // A table of jobs to simulate may call them all pending, but it has no start times, and no runtimes of 0.

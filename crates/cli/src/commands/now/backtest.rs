@@ -23,7 +23,7 @@ use crate::{open, session, show};
 pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
     let name = open::name_of(history);
     // Jobs that are still running held their nodes in the past, too.
-    let options = ReadOptions { keep_running: true, skip_damaged: true, ..ReadOptions::default() };
+    let options = ReadOptions { skip_damaged: true, ..ReadOptions::default() };
     let workload =
         load::reported(&name, read_from(&name, open::reader_of(history)?, &options)?, &mut session::new());
     let is_sample = switchyard_engine::recorded::is_sample(&workload);
