@@ -1,9 +1,9 @@
-//! Gives a node count to jobs whose trace only says how many GPUs they need.
+//! Completes the size of jobs whose trace only says how many GPUs, or how many nodes, they need.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobOption, Resources, Shape, Site};
+use switchyard_model::{Fleet, JobOption, JobSpec, Resources, Shape, Site};
 
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
@@ -15,6 +15,9 @@ type NodeSizes = Vec<(Resources, u32)>;
 ///
 /// A job's nodes all get the same share, so a request that doesn't divide evenly is rounded up. A job that is too large for
 /// the cluster keeps its tasks.
+///
+/// A job with only a node count requests the CPUs of its partition's smallest node. Loads and the Kubernetes schedulers
+/// go by requests, and know nothing of exclusive nodes.
 pub fn pack_on_fewest_nodes(workload: &mut Workload, fleet: &Fleet, site: &Site, report: &mut Report) {
     let mut sizes: BTreeMap<Option<Arc<str>>, NodeSizes> = BTreeMap::new();
     let mut has_packed = false;
@@ -32,10 +35,25 @@ pub fn pack_on_fewest_nodes(workload: &mut Workload, fleet: &Fleet, site: &Site,
             report.changed.add(ChangeKind::UnevenNodes, Place::Job(spec.id));
         }
     }
+    for job in workload.jobs.iter_mut().filter(|job| has_only_node_count(&job.spec)) {
+        let spec = Arc::make_mut(&mut job.spec);
+        let partition = &spec.terms.partition;
+        let sizes =
+            sizes.entry(partition.clone()).or_insert_with(|| node_sizes(fleet, site, partition.as_deref()));
+        if let Shape::Nodes { per_node, .. } = &mut spec.shape {
+            per_node.cpus = sizes.iter().map(|(size, _)| size.cpus).min().unwrap_or(1).max(1);
+        }
+    }
     if has_packed {
         let note = "The trace has no node counts, so each job's GPUs go on the fewest nodes that hold them.";
         report.notes.push(note.to_owned());
     }
+}
+
+/// Whether the job takes whole nodes, without saying how large they are.
+pub(crate) const fn has_only_node_count(spec: &JobSpec) -> bool {
+    spec.terms.exclusive
+        && matches!(spec.shape, Shape::Nodes { per_node: Resources { cpus: 1, gpus: 0, .. }, .. })
 }
 
 fn node_sizes(fleet: &Fleet, site: &Site, partition: Option<&str>) -> NodeSizes {

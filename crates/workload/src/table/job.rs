@@ -220,6 +220,7 @@ impl JobReader {
         };
         let spec = spec.filter(|spec| !takes_nothing(&spec.shape));
         let Some(mut spec) = spec else { return Ok(Err(SkipReason::NoProcessors)) };
+        spec.terms.exclusive = remarks.contains(&ChangeKind::WholeNodes);
         match given {
             Some(limit) => spec.limit = limit.max(LEAST_LIMIT),
             None if self.any_gang => remarks.push(ChangeKind::NoLimitMinutes),

@@ -37,7 +37,7 @@
 //! |---|---|
 //! | any | a runtime over a year, a wait over two years, or a submission over 25 years after the first |
 //! | most | a time limit over two years, or over 31 days and 1,000 times the runtime; over 8 TiB of memory per node or task |
-//! | most in a table | a runtime over two weeks (for at least three jobs, or for any if all runtimes are multiples of 1,000), or under a second in a trace of over ten minutes (under 32 seconds if it spans hours or has dates, and under 168 if it has dates and fractions) |
+//! | most in a table | a runtime over two weeks (for at least three jobs, or for any if all runtimes are multiples of 1,000), or under a second in a trace of over ten minutes (under 32 seconds if it spans hours or has dates, and under 168 if it has dates, and either fractions or a span of days) |
 //!
 //! If the format or the column's name states the unit, the first two rows only get a warning.
 //!
@@ -50,7 +50,7 @@
 //!   numeric IDs, and those of GPUs differ by site. Look them up with `sacctmgr show tres`, and pass them as
 //!   `--columns gpu_tres=1001`. Several IDs, as in `1001+1002`, are added up, so name either `gres/gpu` or its
 //!   models.
-//! - A table without CPU counts gets 1 CPU per node or task. If one of your Kueue, Volcano or KAI queues has quota
+//! - A job with only a node count takes whole nodes. Any other job without a CPU count gets 1 CPU per node or task. If one of your Kueue, Volcano or KAI queues has quota
 //!   for GPUs but none for CPUs, the GPU jobs request no CPUs instead.
 //! - Without `nodes` or `tasks`, a job's GPUs go on the fewest nodes of its partition that hold them. Each node
 //!   gets the same share, so 20 GPUs on three nodes become 21, with a note. `convert` writes such a job as one task
@@ -132,7 +132,10 @@ pub(crate) fn read(
             Quantity::Memory => Meaning::MemoryMib,
         };
         if columns.place(meaning).is_some_and(|place| without_unit.contains(&place)) {
-            let why = format!("has no unit, and in the usual one, {finding}");
+            let why = format!(
+                "has no unit, and in {}, {finding}",
+                if units[0] == "s" { "seconds" } else { units[0] }
+            );
             return Err(ReadError::two_units(&file, columns.column_name(meaning), &why, units));
         }
     }

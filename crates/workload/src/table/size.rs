@@ -70,8 +70,9 @@ pub(super) fn shape(
     let of_site = || values::site_resources(row.text(Meaning::Tres));
     let by_id = of_site().filter(|(id, _)| row.columns.gpu_ids.contains(id)).map(|(_, amount)| amount);
     let gpus = tres.gpus.or(by_id.reduce(u64::saturating_add)).or(total(gpus, of_gpus));
+    let is_whole = nodes.is_some() && cpus.is_none() && gpus.is_none();
     // Slurm leaves a list of resources empty if the job has none, but an empty count may be a missing value.
-    if gpus.is_none() && row.columns.has(Meaning::Gpus) && !row.columns.has_gres {
+    if gpus.is_none() && !is_whole && row.columns.has(Meaning::Gpus) && !row.columns.has_gres {
         notes.add("the GPU count is empty, so the job has no GPUs", row.line, "");
     }
     let gpus = gpus.unwrap_or(0);
@@ -96,8 +97,9 @@ pub(super) fn shape(
     if parts == 0 {
         return Ok(None);
     }
-    let has_cpu_column = row.columns.has(Meaning::Cpus) || row.columns.has(Meaning::Procs);
-    if cpus.is_none() && (gpus > 0 || nodes.is_some() && has_cpu_column) {
+    if is_whole {
+        remarks.push(ChangeKind::WholeNodes);
+    } else if cpus.is_none() && (gpus > 0 || nodes.is_some()) {
         remarks.push(ChangeKind::ProcessorsUnknown);
     }
     let cpus = cpus.filter(|cpus| *cpus > 0 || given.is_some()).unwrap_or(parts);

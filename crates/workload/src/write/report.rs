@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use switchyard_model::{Job, JobConstraints, JobId, JobOption, Oracle, PerMille, Shape};
+use switchyard_model::{Job, JobConstraints, JobId, JobOption, JobSpec, Oracle, PerMille, Shape};
 
+use crate::fewest_nodes::has_only_node_count;
 use crate::report::jobs;
 
 /// A property of a job that an output format can't represent.
@@ -43,17 +44,19 @@ impl Lost {
             Lost::Gpus => spec.shape.total().gpus > 0,
             Lost::Nodes => matches!(spec.shape, Shape::Nodes { .. }),
             Lost::QosFactor => spec.qos != PerMille(0),
-            Lost::OtherTerms => has_other_terms(&spec.terms),
+            Lost::OtherTerms => has_other_terms(spec),
             Lost::Profile => Oracle::new().profile(&job.truth).is_some(),
         }
     }
 }
 
-fn has_other_terms(terms: &JobConstraints) -> bool {
+fn has_other_terms(spec: &JobSpec) -> bool {
+    let terms = &spec.terms;
     // Cloning the names is cheap, and most jobs have no other constraints.
     let mut named = JobConstraints {
         partition: terms.partition.clone(),
         qos: terms.qos.clone(),
+        exclusive: has_only_node_count(spec),
         ..JobConstraints::default()
     };
     named.set_option(JobOption::FEWEST_NODES, terms.flag(JobOption::FEWEST_NODES));

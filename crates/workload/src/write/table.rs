@@ -5,6 +5,7 @@ use std::io;
 use switchyard_model::{JobOption, Oracle, Resources, Shape, SimDuration};
 
 use super::{Lost, WriteReport, csv_row, given_limit, seconds};
+use crate::fewest_nodes::has_only_node_count;
 use crate::workload::{Status, Workload};
 
 const HEADER: &str = "job_id,submit,runtime,limit,nodes,tasks,cpus,gpus,memory_mib,user,account,partition,qos,qos_factor,status,wait";
@@ -31,6 +32,7 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
             Shape::Nodes { nodes, .. } => (nodes.to_string(), String::new()),
             Shape::Tasks { tasks, .. } => (String::new(), tasks.to_string()),
         };
+        let amount = |count: u32| if has_only_node_count(spec) { String::new() } else { count.to_string() };
         let named = |status: Status| if status == Status::Unknown { "" } else { status.name() };
         let factor = if spec.qos.0 == 0 { String::new() } else { spec.qos.as_factor().to_string() };
         let runtime = oracle.runtime(&job.truth);
@@ -44,8 +46,8 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
             limit,
             nodes,
             tasks,
-            cpus.to_string(),
-            gpus.to_string(),
+            amount(cpus),
+            amount(gpus),
             memory_mib.to_string(),
             spec.user.to_string(),
             spec.account.to_string(),
