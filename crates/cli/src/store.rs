@@ -17,7 +17,7 @@ pub(crate) fn rewritten(
     file: Option<&Output>,
 ) -> Result<(), Failure> {
     let spec = args.settings.spec()?;
-    spec.load_warning().iter().for_each(|warning| show::say(warning));
+    spec.check_load().map_err(Failure::Question)?;
     args.selection.cut(&mut workload)?;
     let procs = fleet::procs_of(&workload);
     let gpus = fleet::gpus_of(&workload);
@@ -28,7 +28,8 @@ pub(crate) fn rewritten(
 }
 
 fn write_to(args: &OutputArgs, file: Option<&Output>, workload: &Workload) -> Result<(), Failure> {
-    let format = args.named_format().unwrap_or(WriteFormat::Swf);
+    // Only JSON holds everything about the jobs and their cluster.
+    let format = args.named_format().unwrap_or(WriteFormat::Json);
     let written = match file {
         Some(file) => {
             let path = file.path();
@@ -36,7 +37,7 @@ fn write_to(args: &OutputArgs, file: Option<&Output>, workload: &Workload) -> Re
                 && let Some(ending) = path.extension()
             {
                 show::say(&format!(
-                    "Writing {} in the Standard Workload Format, because .{} is not a supported format. For a spreadsheet, use a .csv file name or --to csv.",
+                    "Writing {} as JSON, because .{} is not a supported format. For a spreadsheet, use a .csv file name or --to csv.",
                     path.display(),
                     ending.display()
                 ));

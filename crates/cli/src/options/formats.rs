@@ -31,7 +31,7 @@ pub(crate) struct OutputArgs {
 
     /// Output format: swf, csv or json
     ///
-    /// Defaults to the extension of --output, or to swf.
+    /// Defaults to the extension of --output, or else to json, which holds everything about the jobs.
     #[arg(long, value_name = "FORMAT")]
     pub(crate) to: Option<WriteFormat>,
 }
