@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use switchyard_format::grouped;
 use switchyard_inputs::input_file::InputFile;
-use switchyard_model::{CollectTree, Dependency, Job, JobId, JobSpec, Names, Oracle, Shape, SharedSort};
+use switchyard_model::{
+    CollectTree, Dependency, Job, JobId, JobSpec, Names, Oracle, Outcome, Shape, SharedSort,
+};
 use switchyard_sim::{Command, DetailedJob, Scenario, WorkloadSource, World};
 use switchyard_workload::{Workload, read};
 
@@ -145,6 +147,7 @@ impl Portable {
         (listed.exclusive, listed.gpu_model) = (terms.exclusive, terms.gpu_models.first().cloned());
         let extras = terms.extras();
         (listed.features, listed.resources) = (extras.features, extras.resources);
+        listed.outcome = Some(oracle.outcome(&job.truth)).filter(|outcome| *outcome != Outcome::Completed);
         listed.segment = extras.options.segment;
         listed.profile = oracle.profile(&job.truth).map(|profile| profile.to_string().into());
         let name = self.names.job(job.spec.id);
@@ -166,11 +169,7 @@ impl Portable {
             own.truth != other.truth || renumbered(&own.spec, numbers) != *other.spec
         };
         if let Some((job, _)) = start.jobs().iter().zip(opened.jobs()).find(differs) {
-            let what = if Oracle::new().fails(&job.truth) { "fails" } else { "has an option" };
-            Err(format!(
-                "job {} {what} in a way that this format can't describe",
-                self.names.job(job.spec.id)
-            ))
+            Err(format!("job {} has an option that this format can't describe", self.names.job(job.spec.id)))
         } else if start.jobs().len() != opened.jobs().len() {
             Err("it would open with other jobs".to_owned())
         } else if start.fleet() != opened.fleet() || replicas(start) != replicas(&opened) {

@@ -390,7 +390,7 @@ impl Replayed {
         let mut trial = Trial::of(&self.run, slowdown);
         trial.utilization = self.ledger.allocated().share_of(self.ledger.capacity);
         // A job's pods can be interrupted separately, so only their own spans say what was allocated.
-        trial.has_interruptions |= self.pods.is_some() && self.ledger.allocated() != self.ledger.delivered();
+        trial.has_interruptions |= self.pods.is_some() && self.ledger.interrupted != self.ledger.saved;
         if trial.has_interruptions {
             trial.allocated.cpus = self.pod_cpu_utilization.unwrap_or(trial.allocated.cpus);
             if self.pods.is_some() && trial.allocated.gpus.is_some() {

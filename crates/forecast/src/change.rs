@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    CollectTree, DependencyKind, InitialState, Job, JobId, JobSpec, NodeId, Oracle, SimDuration, Truth,
-    UnavailableNode,
+    CollectTree, DependencyKind, InitialState, Job, JobId, JobSpec, NodeId, Oracle, Outcome, SimDuration,
+    Truth, UnavailableNode,
 };
 use switchyard_scheduler::Policy;
 use switchyard_settings::duration::parse_time_limit;
@@ -209,7 +209,7 @@ impl Case {
             let was = if has_new_limit { &was.spec } else { spec };
             let runtime = live.runtime(was, seed, run);
             let truth = if runtime > spec.limit {
-                Truth::failing(spec.limit)
+                Truth::new(spec.limit).with_outcome(Outcome::Failed)
             } else {
                 Truth::new(if runtime == was.limit { spec.limit } else { runtime })
             };
@@ -231,8 +231,11 @@ impl Case {
     /// If a task times out, an `afternotok` dependency on its array only needs the other tasks to end.
     fn accept_any_failure(&self, jobs: &mut [Job]) {
         let array_of = |job: &Job| Some(job.spec.terms.array?.array);
-        let failing: BTreeSet<JobId> =
-            jobs.iter().filter(|job| Oracle::new().fails(&job.truth)).filter_map(array_of).collect_tree();
+        let failing: BTreeSet<JobId> = jobs
+            .iter()
+            .filter(|job| Oracle::new().outcome(&job.truth) == Outcome::Failed)
+            .filter_map(array_of)
+            .collect_tree();
         let arrays: BTreeMap<JobId, JobId> = jobs
             .iter()
             .filter_map(|job| Some((job.spec.id, array_of(job).filter(|array| failing.contains(array))?)))

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{JobId, Oracle, SimDuration};
+use switchyard_model::{JobId, Oracle, Outcome, SimDuration};
 
 use super::answer::Findings;
 use super::budget::HORIZON;
@@ -178,7 +178,10 @@ fn timed_out(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Ch
     let case = Case::requested(live, changes).ok()?;
     let cut_in = |run| -> Vec<JobId> {
         let jobs = case.jobs(live, question.seed, run);
-        jobs.iter().filter(|job| Oracle::new().fails(&job.truth)).map(|job| job.spec.id).collect()
+        jobs.iter()
+            .filter(|job| Oracle::new().outcome(&job.truth) == Outcome::Failed)
+            .map(|job| job.spec.id)
+            .collect()
     };
     let cut: Vec<Vec<JobId>> = (0..runs.len()).map(cut_in).filter(|jobs| !jobs.is_empty()).collect();
     // In the first run, jobs use their full limits, so it includes every job that any run cuts off.

@@ -10,13 +10,13 @@
 //! let leaked = truth.runtime; // private field
 //! ```
 
-use crate::{Profile, SimDuration};
+use crate::{Outcome, Profile, SimDuration};
 
-/// What really happens when a job runs: its runtime, whether it fails, and its profile. Only an [`Oracle`] can read it.
+/// What really happens when a job runs: its runtime, how it ends, and its profile. Only an [`Oracle`] can read it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Truth {
     runtime: SimDuration,
-    fails: bool,
+    outcome: Outcome,
     profile: Option<Profile>,
 }
 
@@ -24,7 +24,7 @@ pub struct Truth {
 impl std::fmt::Debug for Truth {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let mut text = f.debug_struct("Truth");
-        text.field("runtime", &self.runtime).field("fails", &self.fails);
+        text.field("runtime", &self.runtime).field("fails", &(self.outcome != Outcome::Completed));
         if let Some(profile) = &self.profile {
             text.field("profile", profile);
         }
@@ -35,12 +35,20 @@ impl std::fmt::Debug for Truth {
 impl Truth {
     /// A job that would run for `runtime` if nothing stopped it.
     pub const fn new(runtime: SimDuration) -> Self {
-        Truth { runtime, fails: false, profile: None }
+        Truth { runtime, outcome: Outcome::Completed, profile: None }
     }
 
-    /// A job that would end with an error after `runtime`.
-    pub const fn failing(runtime: SimDuration) -> Self {
-        Truth { runtime, fails: true, profile: None }
+    /// The same job, which ends this way after its runtime. Any outcome that would requeue it counts as a failure.
+    #[must_use]
+    pub const fn with_outcome(self, outcome: Outcome) -> Self {
+        let is_requeued = matches!(outcome, Outcome::NodeFail | Outcome::Preempted);
+        Truth { outcome: if is_requeued { Outcome::Failed } else { outcome }, ..self }
+    }
+
+    /// The same job with another runtime.
+    #[must_use]
+    pub const fn with_runtime(self, runtime: SimDuration) -> Self {
+        Truth { runtime, ..self }
     }
 
     /// The same job with another profile. The runtime is then the time that the job takes in its best placement.
@@ -66,9 +74,9 @@ impl Oracle {
         truth.runtime
     }
 
-    /// Whether the job exits with an error at the end of its runtime.
-    pub const fn fails(&self, truth: &Truth) -> bool {
-        truth.fails
+    /// How the job ends if it runs for its whole runtime.
+    pub const fn outcome(&self, truth: &Truth) -> Outcome {
+        truth.outcome
     }
 
     /// How the job computes and communicates, if that is known.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_format::{counted, described, grouped};
-use switchyard_model::{Fleet, Job, Oracle, SimDuration, Site, Truth};
+use switchyard_model::{Fleet, Job, Oracle, SimDuration, Site};
 use switchyard_scheduler::cap_limits;
 use switchyard_workload::{
     LimitModel, LoadScale, Report, Shake, TransformError, Workload, fit_terms, limit_by_partition,
@@ -105,10 +105,7 @@ pub fn scaled(time: SimDuration, factor: f64) -> SimDuration {
 
 /// Multiplies a job's runtime and time limit. The limit doesn't grow beyond `max_time`, or its partition would reject the job.
 pub fn stretch(job: &mut Job, factor: f64, max_time: Option<SimDuration>) {
-    let oracle = Oracle::new();
-    let runtime = scaled(oracle.runtime(&job.truth), factor);
-    let truth = if oracle.fails(&job.truth) { Truth::failing(runtime) } else { Truth::new(runtime) };
-    job.truth = truth.with_profile(oracle.profile(&job.truth));
+    job.truth = job.truth.with_runtime(scaled(Oracle::new().runtime(&job.truth), factor));
     let spec = Arc::make_mut(&mut job.spec);
     spec.limit = scaled(spec.limit, factor).min(max_time.map_or(SimDuration::MAX, |max| max.max(spec.limit)));
 }

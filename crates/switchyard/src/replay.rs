@@ -12,7 +12,7 @@ use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::{RunRequest, notes};
 use switchyard_inputs::Session;
-use switchyard_model::{Outcome, SimTime};
+use switchyard_model::{Oracle, Outcome, SimTime};
 use switchyard_scheduler::Span;
 use switchyard_scheduler::metrics::Curves;
 
@@ -99,8 +99,7 @@ impl Replay {
     pub fn jobs(&self) -> Table {
         let mut spans: Vec<&Span> = self.replayed.run.spans.iter().collect();
         spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
-        let specs: BTreeMap<_, _> =
-            self.single.instance.workload.jobs.iter().map(|job| (job.spec.id, &job.spec)).collect();
+        let jobs: BTreeMap<_, _> = self.single.instance.workload.jobs.iter().map(|job| (job.spec.id, job)).collect();
         let origin = self.single.instance.workload.origin.since(SimTime::ZERO);
         let seconds = |at: SimTime| Value::from((at != SimTime::MAX).then(|| (at + origin).as_secs_f64()));
         let responses = BTreeMap::from_iter(self.replayed.run.response_times());
@@ -111,18 +110,22 @@ impl Replay {
             add("name", &|span| self.single.names.job(span.job).into());
         }
         add("attempt", &|span| span.attempt.into());
-        add("user", &|span| specs.get(&span.job).map(|spec| &*spec.user).into());
-        add("account", &|span| specs.get(&span.job).map(|spec| &*spec.account).into());
+        add("user", &|span| jobs.get(&span.job).map(|job| &*job.spec.user).into());
+        add("account", &|span| jobs.get(&span.job).map(|job| &*job.spec.account).into());
         add("nodes", &|span| span.placement.len().into());
         add("gpus", &|span| span.placement.total().gpus.into());
         add("cpus", &|span| span.placement.total().cpus.into());
-        add("limit_s", &|span| specs.get(&span.job).map(|spec| spec.limit.as_secs_f64()).into());
+        add("limit_s", &|span| jobs.get(&span.job).map(|job| job.spec.limit.as_secs_f64()).into());
         add("submit_s", &|span| seconds(span.submit));
         add("start_s", &|span| seconds(span.start));
         add("end_s", &|span| seconds(span.end));
         add("wait_s", &|span| span.start.since(span.submit).as_secs_f64().into());
         add("backfilled", &|span| span.backfilled.into());
-        add("state", &|span| if span.end == SimTime::MAX { "running" } else { state(span.outcome) }.into());
+        add("state", &|span| {
+            let recorded = jobs.get(&span.job).filter(|_| span.outcome == Outcome::Failed);
+            let outcome = recorded.map_or(span.outcome, |job| Oracle::new().outcome(&job.truth));
+            if span.end == SimTime::MAX { "running" } else { state(outcome) }.into()
+        });
         add("node_list", &|span| span.placement.to_string().into());
         add("response_s", &|span| responses.get(&span.job).map(|time| time.as_secs_f64()).into());
         self.origin.add_keys(&mut table, &spans, &|span| span.job);

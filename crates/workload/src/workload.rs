@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, InputTable, Job, JobId, JobSpec, Profile, Shape, SharedSort, SimDuration, SimTime, Truth,
+    FleetSpec, InputTable, Job, JobId, JobSpec, Oracle, Outcome, Profile, Shape, SharedSort, SimDuration,
+    SimTime, Truth,
 };
 
 use crate::fleet::{RecordedUse, recorded_use};
@@ -67,7 +68,11 @@ impl Workload {
     /// The recorded run of the job at `index`.
     pub fn recorded(&self, index: usize) -> Recorded {
         let known = self.history.len() == self.jobs.len();
-        self.history.get(index).filter(|_| known).copied().unwrap_or_default()
+        self.history.get(index).filter(|_| known).copied().unwrap_or_else(|| {
+            let outcome = self.jobs.get(index).map(|job| Oracle::new().outcome(&job.truth));
+            let status = Status::ALL.into_iter().find(|status| Some(status.outcome()) == outcome);
+            Recorded { status: status.unwrap_or_default(), ..Recorded::default() }
+        })
     }
 
     /// The extra SWF fields of the job at `index`.
@@ -154,13 +159,23 @@ impl Status {
         }
     }
 
+    /// How a job with this status ends in a simulation.
+    const fn outcome(self) -> Outcome {
+        match self {
+            Status::Unknown | Status::Completed => Outcome::Completed,
+            Status::TimedOut => Outcome::TimeLimit,
+            Status::Cancelled => Outcome::Cancelled,
+            Status::Failed | Status::NodeFailed | Status::Preempted | Status::OutOfMemory => Outcome::Failed,
+        }
+    }
+
     /// The status with that name.
     pub fn named(name: &str) -> Option<Status> {
         Status::ALL.into_iter().find(|status| status.name() == name)
     }
 }
 
-/// What a trace says about a job's recorded run; a simulation doesn't use it.
+/// What a trace says about a job's recorded run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Recorded {
     /// How long it waited, from its submission to its start.
@@ -296,7 +311,10 @@ fn job_of(mut row: Row, origin: SimTime, profiles: &BTreeMap<u64, Profile>) -> J
     let spec = Arc::make_mut(&mut row.spec);
     spec.submit = SimTime::ZERO + spec.submit.since(origin);
     spec.terms.begin = SimTime::ZERO + spec.terms.begin.since(origin);
-    Job { spec: row.spec, truth: Truth::new(row.runtime).with_profile(profile) }
+    Job {
+        spec: row.spec,
+        truth: Truth::new(row.runtime).with_outcome(row.status.outcome()).with_profile(profile),
+    }
 }
 
 /// A string interner for names.

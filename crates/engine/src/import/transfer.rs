@@ -25,7 +25,7 @@ pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(),
             let packed = postcard::to_stdvec(&(
                 &**spec,
                 oracle.runtime(truth),
-                oracle.fails(truth),
+                oracle.outcome(truth),
                 oracle.profile(truth),
             ));
             chunk.extend(packed.map_err(|error| Error::Worker(error.to_string()))?);
@@ -81,8 +81,8 @@ impl Receiver {
         self.promised = u32::from_le_bytes(*count) as usize;
         self.jobs.reserve_exact(self.promised.saturating_sub(self.jobs.len()));
         while !rest.is_empty() {
-            let ((mut spec, runtime, fails, profile), after): (
-                (JobSpec, SimDuration, bool, Option<Profile>),
+            let ((mut spec, runtime, outcome, profile), after): (
+                (JobSpec, SimDuration, switchyard_model::Outcome, Option<Profile>),
                 _,
             ) = postcard::take_from_bytes(rest).ok()?;
             for name in [&mut spec.user, &mut spec.account]
@@ -95,7 +95,7 @@ impl Receiver {
                     None => drop(self.names.insert(Arc::clone(name))),
                 }
             }
-            let truth = if fails { Truth::failing(runtime) } else { Truth::new(runtime) };
+            let truth = Truth::new(runtime).with_outcome(outcome);
             self.jobs.push(Job { spec: Arc::new(spec), truth: truth.with_profile(profile) });
             rest = after;
         }

@@ -7,7 +7,7 @@ use switchyard_fabric::Hardware;
 use switchyard_kube::{KubeScheduler, Profile};
 use switchyard_model::{CollectTree, Job, JobId, Oracle, Outcome, Resources, SimTime, Site};
 use switchyard_scheduler::metrics::{CutOff, Goodput, Horizon, Resource, ResourceTime, UsageLedger, Window};
-use switchyard_scheduler::{Reason, Run, Stopped};
+use switchyard_scheduler::{Reason, Run, Span, Stopped};
 use switchyard_workload::kubernetes::{PodJob, PodTrace};
 
 use super::{Ending, PodSchedule, PodSpan, as_jobs};
@@ -117,13 +117,11 @@ fn settle_outcomes(
             Outcome::Cancelled => {}
             _ => {
                 let job = &jobs[&span.job];
-                if Oracle::new().runtime(&job.truth) > job.spec.limit {
-                    span.outcome = Outcome::TimeLimit;
-                } else if Oracle::new().fails(&job.truth) {
-                    span.outcome = Outcome::Failed;
-                }
-                ledger.jobs.add(span.outcome);
-                outcomes.insert(span.job, span.outcome);
+                let is_cut_off = Oracle::new().runtime(&job.truth) > job.spec.limit;
+                let outcome = if is_cut_off { Outcome::TimeLimit } else { Oracle::new().outcome(&job.truth) };
+                span.outcome = Span::outcome_at_end(outcome);
+                ledger.jobs.add(outcome);
+                outcomes.insert(span.job, outcome);
             }
         }
     }

@@ -115,13 +115,17 @@ impl StepwiseReplay<'_> {
                 ledger.add_model_replica(time);
                 continue;
             }
-            ledger.add_attempt(span.outcome, time);
+            let outcome = match span.outcome {
+                Outcome::Failed => driver.planned(span.job).map_or(span.outcome, |job| job.outcome),
+                outcome => outcome,
+            };
+            ledger.add_attempt(outcome, time);
             let ran_again = last.get(&span.job).is_some_and(|last| *last > span.attempt);
             if ran_again || driver.cluster.pending_job(span.job).is_some() {
                 ledger.jobs.requeued += 1;
                 continue;
             }
-            ledger.jobs.add(span.outcome);
+            ledger.jobs.add(outcome);
             if span.outcome == Outcome::TimeLimit
                 && let Some(job) = driver.planned(span.job)
             {

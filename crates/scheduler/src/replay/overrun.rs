@@ -7,6 +7,7 @@ use switchyard_model::{
     CheckpointTimer, Job, JobSpec, Oracle, Outcome, Progress, Rate, SimDuration, SimTime, Site,
 };
 
+use crate::Span;
 use crate::cluster::reservation_deadline;
 
 /// The rule for jobs whose true runtime exceeds their time limit. Simulators differ in this, and so do their results.
@@ -30,8 +31,8 @@ pub(super) struct Planned {
     pub(super) spec: Arc<JobSpec>,
     /// How long the job runs at the nominal rate if nothing stops it.
     pub(super) runtime: SimDuration,
-    /// Whether the job exits with an error at the end of its runtime.
-    fails: bool,
+    /// How the job ends after its whole runtime.
+    pub(super) outcome: Outcome,
     /// The time limit that is enforced; the scheduler may plan with another.
     pub(super) limit: SimDuration,
     /// The work that earlier attempts have saved.
@@ -56,7 +57,7 @@ impl Planned {
         Planned {
             spec,
             runtime,
-            fails: false,
+            outcome: Outcome::Completed,
             limit: SimDuration::MAX,
             checkpoint,
             time_used,
@@ -91,7 +92,7 @@ impl Planned {
         if self.limits_work && self.runtime > self.limit {
             return (end, Outcome::TimeLimit);
         }
-        (end, if self.fails { Outcome::Failed } else { Outcome::Completed })
+        (end, Span::outcome_at_end(self.outcome))
     }
 }
 
@@ -108,7 +109,7 @@ impl Overrun {
         {
             Arc::make_mut(&mut spec).limit = runtime;
         }
-        Planned { fails: Oracle::new().fails(&truth), limit, ..Planned::unlimited(spec, runtime) }
+        Planned { outcome: Oracle::new().outcome(&truth), limit, ..Planned::unlimited(spec, runtime) }
     }
 }
 

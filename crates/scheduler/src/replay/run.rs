@@ -47,3 +47,10 @@ pub struct Span {
     /// When the attempt was preempted, if it was. It kept its nodes from then until its end, for its grace time.
     pub preempted_at: Option<SimTime>,
 }
+impl Span {
+    /// The outcome of an attempt that ran to the end of a job with this outcome. A canceled span is one that the simulation
+    /// cut short, so a job that its trace records as canceled counts as failed here. The ledger tells them apart.
+    pub const fn outcome_at_end(of_job: Outcome) -> Outcome {
+        if matches!(of_job, Outcome::Cancelled) { Outcome::Failed } else { of_job }
+    }
+}

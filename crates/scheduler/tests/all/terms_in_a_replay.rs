@@ -37,7 +37,10 @@ fn after(list: &[(u64, DependencyKind)]) -> JobConstraints {
 fn a_job_starts_when_its_last_dependency_is_met() {
     use DependencyKind::{After, AfterAny, AfterNotOk, AfterOk};
     let failing = job(1, 0, 100, 40, gpu_nodes(1, 8));
-    let failing = Job { truth: Truth::failing(SimDuration::from_secs(40)), ..failing };
+    let failing = Job {
+        truth: Truth::new(SimDuration::from_secs(40)).with_outcome(switchyard_model::Outcome::Failed),
+        ..failing
+    };
     let jobs = [
         failing,
         job(2, 0, 100, 70, gpu_nodes(1, 8)),

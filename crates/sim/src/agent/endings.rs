@@ -67,8 +67,8 @@ impl Agent {
         let stands_still = own.clone().any(|fault| fault.kind.speed() == 0);
         let outcome = match done >= runtime && !stands_still {
             _ if own.clone().any(|fault| fault.kind.fails_jobs()) => Outcome::Failed,
-            true if Oracle::new().fails(truth) || operations.makes_fail(part.job) => Outcome::Failed,
-            true => Outcome::Completed,
+            true if operations.makes_fail(part.job) => Outcome::Failed,
+            true => Oracle::new().outcome(truth),
             false if (stands_still || !lost.is_zero()) && now < deadline => {
                 let wait =
                     progress.ends_at().since(now).min(runtime).max(LEAST_WAIT).min(deadline.since(now));

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_fabric::Profile;
 use switchyard_model::{
-    Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, PerMille, Resources, Shape,
-    SimDuration, SimTime, Truth,
+    Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, Outcome, PerMille, Resources,
+    Shape, SimDuration, SimTime, Truth,
 };
 
 use super::file::is_default;
@@ -41,6 +41,10 @@ pub struct DetailedJob {
     #[serde(with = "scenario_syntax::duration")]
     #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
     pub limit: SimDuration,
+    /// How it ends after its runtime: `failed`, `time_limit` or `cancelled`. By default, it completes.
+    #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schemars", schemars(with = "String", extend("enum" = ["completed", "failed", "time_limit", "cancelled", "node_fail", "preempted"])))]
+    pub outcome: Option<Outcome>,
     /// The user who submits it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub user: Arc<str>,
@@ -218,7 +222,8 @@ impl DetailedJob {
         }
         let profile = self.profile.as_deref().map(str::parse::<Profile>).transpose();
         let profile = profile.map_err(|error| JobError::new("profile", error))?;
-        Ok(Job { spec: Arc::new(spec), truth: Truth::new(self.runs).with_profile(profile) })
+        let truth = Truth::new(self.runs).with_outcome(self.outcome.unwrap_or(Outcome::Completed));
+        Ok(Job { spec: Arc::new(spec), truth: truth.with_profile(profile) })
     }
 
     fn shape(&self, node: Resources) -> Result<Shape, JobError> {

@@ -118,7 +118,7 @@ impl PodTrace {
             let spec = Arc::new(JobSpec { submit: job.spec.submit + offset, terms, ..(*job.spec).clone() });
             let duration = Oracle::new().runtime(&job.truth).min(spec.limit);
             jobs.extend((!specs.is_empty()).then(|| PodJob {
-                job: Job { spec, truth: Truth::new(duration) },
+                job: Job { spec, truth: Truth::new(duration).with_outcome(Oracle::new().outcome(&job.truth)) },
                 duration,
                 pods: specs,
             }));

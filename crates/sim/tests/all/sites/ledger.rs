@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use switchyard_model::{
-    GpuFault, GpuSet, InitialState, JobId, NodeId, Oracle, Outcome, Partition, SimTime, Truth,
-    UnavailableNode, stream,
+    GpuFault, GpuSet, InitialState, JobId, NodeId, Outcome, Partition, SimTime, UnavailableNode, stream,
 };
 use switchyard_scheduler::metrics::{CutOff, Resource, ResourceTime, UsageLedger};
 use switchyard_scheduler::{Policy, Summary, SummaryOptions, UtilisationOf};
@@ -34,7 +33,7 @@ fn case(seed: u64) -> Case {
         });
     }
     for job in case.jobs.iter_mut().step_by(7) {
-        job.truth = Truth::failing(Oracle::new().runtime(&job.truth));
+        job.truth = job.truth.with_outcome(Outcome::Failed);
     }
     case
 }
