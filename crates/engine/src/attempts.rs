@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, Outcome, SharedSort, SimTime};
+use switchyard_model::{CollectTree, Fleet, Job, JobId, NamedResources, Outcome, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime};
 use switchyard_scheduler::{Run, Span, StepwiseReplay};
 
@@ -81,6 +81,29 @@ pub(crate) fn time_of(run: &Run, spans: &[usize]) -> ResourceTime {
     let time =
         |span: &Span| ResourceTime::of(resource.amount(&span.placement.total()), span.end.since(span.start));
     spans.iter().map(|&index| time(&run.spans[index])).sum()
+}
+
+pub(crate) fn cpu_time_of(millicores: u64, time: SimDuration) -> ResourceTime {
+    let thousandth = SimDuration::from_micros(time.as_micros() / 1_000);
+    ResourceTime::of(millicores / 1_000, time) + ResourceTime::of(millicores % 1_000, thousandth)
+}
+
+/// The share of CPU time that was allocated, if any job requests a part of a CPU. Spans only have the whole ones.
+pub(crate) fn fractional_cpu_utilization(run: &Run, jobs: &[Job]) -> Option<f64> {
+    let extra = |job: &Job| {
+        let each = job.spec.terms.resources().get(NamedResources::MILLICPU);
+        (each > 0).then_some((job.spec.id, each))
+    };
+    let extra: BTreeMap<JobId, u64> = jobs.iter().filter_map(extra).collect_tree();
+    let time = |span: &Span| {
+        let on_nodes = extra.get(&span.job).map_or(0, |each| each * span.placement.len() as u64);
+        cpu_time_of(1_000 * u64::from(span.placement.total().cpus) + on_nodes, span.end.since(span.start))
+    };
+    (!extra.is_empty()).then(|| {
+        let period = Horizon::FirstSubmitToLastEnd.window(&run.spans).length();
+        let capacity = ResourceTime::of(run.capacity.cpus.into(), period);
+        run.spans.iter().map(time).sum::<ResourceTime>().share_of(capacity)
+    })
 }
 
 /// The share of all GPU time that was free on nodes with at least one job. `None` on a cluster without GPUs.

@@ -72,8 +72,8 @@ pub struct Replayed {
     pods: Option<(Run, Vec<Job>)>,
     /// In a run with services: the spans of all jobs, and the jobs of the model replicas.
     with_replicas: Option<(Run, Vec<Job>)>,
-    /// After a replay pod by pod: the share of CPU time that working pods held.
-    pod_cpu_utilization: Option<f64>,
+    /// The share of CPU time that was allocated, if some requests aren't the whole CPUs that spans have.
+    cpu_utilization: Option<f64>,
     /// The GPU time that pods held before the rest of their job was bound, whether they worked or not.
     stranded: ResourceTime,
     /// The GPU-hours that preemptions have cost each job.
@@ -194,7 +194,9 @@ pub fn replay_unless(
                 Ok(())
             });
             result?;
-            Replayed { script_notes, ..Replayed::of_finished(replay) }
+            let replayed = Replayed::of_finished(replay);
+            let cpu_utilization = attempts::fractional_cpu_utilization(&replayed.run, jobs);
+            Replayed { script_notes, cpu_utilization, ..replayed }
         }
     };
     replayed.terms.add_input(&workload.jobs, policy, &site, queues);
@@ -261,7 +263,7 @@ fn replay_pods(
         takes_turns: false,
         suspended: Vec::new(),
         pods: Some(results.pods),
-        pod_cpu_utilization: Some(results.cpu_utilization),
+        cpu_utilization: Some(results.cpu_utilization),
         stranded: schedule.stranded(&trace),
         lost: results.lost,
         queue_notes: None,
@@ -355,7 +357,7 @@ impl Replayed {
             takes_turns,
             suspended,
             pods: None,
-            pod_cpu_utilization: None,
+            cpu_utilization: None,
             stranded: ledger.stranded,
             lost,
             queue_notes,
@@ -391,11 +393,11 @@ impl Replayed {
         trial.utilization = self.ledger.allocated().share_of(self.ledger.capacity);
         // A job's pods can be interrupted separately, so only their own spans say what was allocated.
         trial.has_interruptions |= self.pods.is_some() && self.ledger.interrupted != self.ledger.saved;
-        if trial.has_interruptions {
-            trial.allocated.cpus = self.pod_cpu_utilization.unwrap_or(trial.allocated.cpus);
-            if self.pods.is_some() && trial.allocated.gpus.is_some() {
-                trial.allocated.gpus = Some(trial.utilization);
-            }
+        if trial.has_interruptions && self.pods.is_some() && trial.allocated.gpus.is_some() {
+            trial.allocated.gpus = Some(trial.utilization);
+        }
+        if let Some(share) = self.cpu_utilization {
+            trial.set_cpu_utilization(share);
         }
         if let Some((run, _)) = &self.with_replicas {
             trial.take_utilization(&Trial::of(run, slowdown));

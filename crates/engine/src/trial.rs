@@ -237,6 +237,16 @@ impl Trial {
         (self.summary.utilisation, self.gpu_utilisation) = (all.summary.utilisation, all.gpu_utilisation);
     }
 
+    /// Replaces the CPU utilization that whole CPUs gave with the exact share.
+    pub(crate) fn set_cpu_utilization(&mut self, share: f64) {
+        let effective = if self.allocated.cpus > 0.0 { self.effective.cpus / self.allocated.cpus } else { 1.0 };
+        (self.allocated.cpus, self.effective.cpus) = (share, share * effective);
+        self.summary.utilisation = self.effective.cpus;
+        if self.allocated.gpus.is_none() {
+            self.utilization = share;
+        }
+    }
+
     /// Makes the released keys count all of a job's attempts.
     pub(crate) fn combine_attempts(&mut self) {
         self.combines_attempts = true;

@@ -1,8 +1,10 @@
 //! Makes one trace of pods from several files: `kubectl` dumps, the openb lists, or jobs and the nodes to run them on.
 
+use std::io;
+
 use switchyard_kube::Node;
 use switchyard_model::{FleetSpec, Names, PodRecord, Progress, SimDuration};
-use switchyard_queues::Queues;
+use switchyard_queues::{Kind, Queues};
 use switchyard_workload::generate::Generator;
 use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace, is_dump};
 use switchyard_workload::{
@@ -67,6 +69,27 @@ enum Machines {
 /// Whether the file has pods, or their nodes, rather than jobs.
 pub fn has_pods(file: &Opened) -> bool {
     is_dump(&file.head) || matches!(kind_of(&file.name, &file.head), Ok(FileKind::Pods))
+}
+
+/// The policy of the scheduler that the pods in these files are for, if there are any. The files can still be read afterward.
+pub fn own_policy(files: &mut [Opened]) -> Result<Option<&'static str>, Error> {
+    if !open::HAS_READERS || !files.iter().any(has_pods) {
+        return Ok(None);
+    }
+    let mut texts = Vec::new();
+    for file in files.iter_mut().filter(|file| is_dump(&file.head)) {
+        let bytes = open::rest_of(&file.path, std::mem::replace(&mut file.reader, Box::new(io::empty())))?;
+        texts.push((file.name.as_str(), text_of(&file.name, &bytes)?));
+        file.reader = Box::new(io::Cursor::new(bytes));
+    }
+    let (dump, queues) =
+        Dump::with_queues(&Vec::from_iter(texts.iter().map(|(name, text)| (*name, &**text))))?;
+    Ok(Some(match (queues.scheduler(), dump.scheduler()) {
+        (Some(kind), _) => kind.policy_name(),
+        (_, "volcano") => Kind::Volcano.policy_name(),
+        (_, "kai-scheduler") => Kind::Kai.policy_name(),
+        _ => "kube-scheduler",
+    }))
 }
 
 /// The trace without the jobs that fit on no node, and the names of a dump's jobs. Its notes say what was assumed.

@@ -50,7 +50,7 @@ pub use cluster::PodId;
 pub use decoded::{DecodedNode, DecodedPod};
 pub use gangs::{GangEvent, Gangs, extended_resources, job_pod, pod_sizes};
 pub use labels::{Labels, Operator, Requirement, Selector};
-pub use node::{Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};
+pub use node::{ALLOCATABLE_MILLICPU, Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};
 pub use pod::{
     AffinityTerm, CLAIM_PREFIX, HOST_PORT_PREFIX, NAMESPACE, NODE_NAME, PodSpec, SpreadConstraint, Toleration,
 };

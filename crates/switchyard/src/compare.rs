@@ -56,19 +56,18 @@ impl Simulation {
         let replicates = replicates(&mut options, &input)?;
         let pool = self.pool(&mut options)?;
         let policies: Vec<PolicySpec> = options.list("policies")?.unwrap_or_default();
-        let spec = match policies.is_empty() && !self.schedulers.is_empty() {
-            true => options.spec_with_policy(&input)?,
-            false => options.spec(FrontEnd::Replay)?,
-        };
-        if policies.is_empty() == spec.policy.is_none() {
+        let spec = options.spec(FrontEnd::Replay)?;
+        let has_one_policy = spec.policy.is_some() || policies.is_empty() && !self.schedulers.is_empty();
+        if policies.is_empty() != has_one_policy {
             return Err(Error::setting(
                 "compare needs either policies, such as fcfs and easy, or one policy and a scheduler",
             ));
         }
         let mut session = options.session;
         session.keep(switchyard_workload::Keep::Ids);
-        let request = RunRequest { policies, replicates, slowdown, ..RunRequest::new(spec, input) };
+        let mut request = RunRequest { policies, replicates, slowdown, ..RunRequest::new(spec, input) };
         let mut files = Files::open(&request.input, &mut session)?;
+        files.choose_policy(&mut request, &session)?;
         let mut variants = compare::variants(&request, &files, &session)?;
         let plain: Vec<Variant> =
             variants.iter().filter(|variant| variant.policy.script().is_none()).cloned().collect();

@@ -4,6 +4,7 @@ use serde::Serialize;
 use serde_json::Value;
 use switchyard_engine::RunRequest;
 use switchyard_engine::resolve::SingleRun;
+use switchyard_settings::FrontEnd;
 use switchyard_workload::{Keep, WriteFormat, write};
 
 use crate::options::Options;
@@ -29,7 +30,7 @@ impl Simulation {
     pub fn jobs(&self) -> Result<Jobs, Error> {
         let mut options = Options::new(self, "jobs");
         let input = options.input()?;
-        let spec = options.spec_with_policy(&input)?;
+        let spec = options.spec(FrontEnd::Replay)?;
         options.session.keep(Keep::Ids);
         let single = SingleRun::open(RunRequest::new(spec, input), &Ok, &mut options.session)?;
         let internal = |error: &dyn std::error::Error| Error::new(ErrorKind::Internal, error.to_string());

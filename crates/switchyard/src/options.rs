@@ -6,7 +6,6 @@ use std::path::PathBuf;
 use std::str::FromStr;
 
 use serde_json::Value;
-use switchyard_engine::resolve::with_default_policy;
 use switchyard_inputs::options::{InputArgs, OverrunArg, SlowdownArg, SlowdownArgs, SlurmArgs};
 use switchyard_inputs::values::{assign, check_script};
 use switchyard_inputs::{Session, pod_input};
@@ -195,11 +194,6 @@ impl Options {
             assign(&mut spec, front_end, &key, &text, &self.session)?;
         }
         Ok(spec)
-    }
-
-    /// Like [`spec`](Self::spec), for a single run of `input`.
-    pub(crate) fn spec_with_policy(&mut self, input: &InputArgs) -> Result<RunSpec, Error> {
-        Ok(with_default_policy(self.spec(FrontEnd::Replay)?, input))
     }
 
     /// Fails if any setting is left.

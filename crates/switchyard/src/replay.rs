@@ -41,7 +41,7 @@ impl Simulation {
     pub fn replay(&self) -> Result<Replay, Error> {
         let mut options = Options::new(self, "replay");
         let (input, slowdown) = (options.input()?, options.slowdown()?);
-        let spec = options.spec_with_policy(&input)?;
+        let spec = options.spec(FrontEnd::Replay)?;
         let mut session = options.session;
         session.keep(switchyard_workload::Keep::Ids);
         let mut single =

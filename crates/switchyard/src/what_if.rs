@@ -12,6 +12,7 @@ use serde::Serialize;
 use serde_json::Value;
 use switchyard_engine::RunRequest;
 use switchyard_engine::what_if::{self, Bar};
+use switchyard_settings::FrontEnd;
 
 use crate::compare::replicates;
 use crate::options::{Options, items};
@@ -51,7 +52,7 @@ impl Simulation {
             return Err(Error::setting("what_if takes seeds or slices, not repeats"));
         }
         let pool = self.pool(&mut options)?;
-        let request = RunRequest { replicates, ..RunRequest::new(options.spec_with_policy(&input)?, input) };
+        let request = RunRequest { replicates, ..RunRequest::new(options.spec(FrontEnd::Replay)?, input) };
         let changes = items(&changes.into());
         let mut session = options.session;
         let asked = what_if::WhatIf::open(request, &changes, &|policy| self.customize(policy), &mut session)?;

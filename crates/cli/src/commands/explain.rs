@@ -126,7 +126,7 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     }
     if single.run.pods().is_some() && single.instance.policy.discipline.is_kubernetes() {
         show::say(
-            "explain treats each gang as a job with whole CPUs and no pod affinity, so its results may differ from those of replay.",
+            "explain treats each gang as a job without pod affinity, so its results may differ from those of replay.",
         );
     }
     if args.input.calibrate {

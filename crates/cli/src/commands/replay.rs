@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replay::{Replayed, has_teams};
-use switchyard_engine::resolve::{SingleRun, with_default_policy};
+use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
 use switchyard_engine::{RunRequest, headline, notes};
 use switchyard_inputs::options::InputArgs;
@@ -73,7 +73,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let outputs = [&starts, &curves, &gantt];
     output::check_distinct(&outputs)?;
     let mut session = session::new();
-    let spec = with_default_policy(args.settings.spec_for(args.input.scenario.as_deref())?, &args.input);
+    let spec = args.settings.spec_for(args.input.scenario.as_deref())?;
     let mut single = SingleRun::open(RunRequest::new(spec, args.input.clone()), &Ok, &mut session)?;
     notes::before_replay(&single, &mut session);
     let (replayed, recorded) =

@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use switchyard_fabric::Hardware;
 use switchyard_kube::{KubeScheduler, Profile};
-use switchyard_model::{CollectTree, Job, JobId, Oracle, Outcome, Resources, SimTime, Site};
+use switchyard_model::{CollectTree, Job, JobId, Oracle, Outcome, Resources, SimDuration, SimTime, Site};
 use switchyard_scheduler::metrics::{CutOff, Goodput, Horizon, Resource, ResourceTime, UsageLedger, Window};
 use switchyard_scheduler::{Reason, Run, Span, Stopped};
 use switchyard_workload::kubernetes::{PodJob, PodTrace};
 
 use super::{Ending, PodSchedule, PodSpan, as_jobs};
+use crate::attempts::cpu_time_of;
 
 pub(crate) struct PodResults {
     /// A span for each attempt of a job.
@@ -49,15 +50,19 @@ impl PodResults {
         let (mut stranded, mut cpu_time) = (ResourceTime::default(), ResourceTime::default());
         let mut lost: BTreeMap<JobId, f64> = BTreeMap::new();
         for (index, span) in schedule.spans.iter().enumerate() {
-            let (job, size) = (trace.jobs[span.pod.job].job.spec.id, span.pod.rounded_up(trace));
-            let (amount, worked) = (resource.amount(&size), window.overlap(span.started, span.end));
-            let work = ResourceTime::of(amount, worked);
-            stranded += ResourceTime::of(amount, window.overlap(span.bound, span.started));
+            let (job, requests) = (trace.jobs[span.pod.job].job.spec.id, span.pod.spec(trace).requests);
+            let held_for = |time: SimDuration| match resource {
+                Resource::Gpus => ResourceTime::of(requests.gpus, time),
+                _ => cpu_time_of(requests.cpu_milli, time),
+            };
+            let worked = window.overlap(span.started, span.end);
+            let work = held_for(worked);
+            stranded += held_for(window.overlap(span.bound, span.started));
             match (span.ending, outcomes.get(&job)) {
                 (Ending::Evicted, _) => {
                     ledger.interrupted += work;
                     let saved = schedule.failures.as_ref().and_then(|log| log.saved.get(&index).copied());
-                    let unsaved = ResourceTime::of(amount, worked - saved.unwrap_or_default());
+                    let unsaved = held_for(worked - saved.unwrap_or_default());
                     *lost.entry(job).or_default() += unsaved.as_hours_f64();
                 }
                 (Ending::NodeFailed(_), _) => ledger.interrupted += work,
@@ -69,7 +74,7 @@ impl PodResults {
                     continue;
                 }
             }
-            cpu_time += ResourceTime::of(size.cpus.into(), worked);
+            cpu_time += cpu_time_of(requests.cpu_milli, worked);
         }
         let started: Vec<Job> = outcomes.keys().map(|id| jobs[id].clone()).collect();
         ledger.cut_off = CutOff::of(&started, &Site::default(), resource);
@@ -89,6 +94,7 @@ impl PodResults {
             PodSpan { bound: span.started, released, ..*span }
         });
         let nodes = trace.nodes.len() as u32;
+        let millicores = trace.nodes.iter().map(|node| node.allocatable.cpu_milli).sum();
         PodResults {
             goodput: schedule
                 .failures
@@ -96,7 +102,7 @@ impl PodResults {
                 .map(|log| log.tally.clone().report(&ledger, window.length(), nodes, hardware)),
             stopped: stop.map(|(_, why)| why),
             pods: as_jobs(trace, working.chain(schedule.left_pending())),
-            cpu_utilization: cpu_time.share_of(ResourceTime::of(run.capacity.cpus.into(), window.length())),
+            cpu_utilization: cpu_time.share_of(cpu_time_of(millicores, window.length())),
             run,
             ledger,
             lost,

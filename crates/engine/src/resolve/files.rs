@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use switchyard_format::counted;
-use switchyard_inputs::open::HAS_READERS;
+use switchyard_inputs::open::{HAS_READERS, Opened};
 use switchyard_inputs::options::InputArgs;
 use switchyard_inputs::site_files::{policy_of, site_of};
 use switchyard_inputs::{Error, Session, conf, demand, downtime, load, open, pod_input, queues, refuse};
@@ -12,7 +12,7 @@ use switchyard_kube::Profile;
 use switchyard_model::{Fleet, FleetSpec, Names, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy};
-use switchyard_settings::RunSpec;
+use switchyard_settings::{PolicySpec, RunSpec};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
 use switchyard_workload::{
@@ -26,11 +26,13 @@ use crate::unused::PriorityColumn;
 use crate::{RunRequest, fleet};
 
 /// The files of a [`Session`]. Several requests can share them, and a job trace is then read only once.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Files {
     scenario: Option<Scenario>,
     conf: Option<Arc<SlurmConf>>,
     trace: Option<Arc<Trace>>,
+    /// The trace's files, if they are open already. A pipe can't be opened twice.
+    opened: Option<Vec<Opened>>,
 }
 
 impl Files {
@@ -73,7 +75,21 @@ impl Files {
         load::report_jobs(&name, &workload, &mut report, session);
         fit_to_queues(&mut workload, &report, scenario.queues().map(Arc::as_ref), session);
         let scenario = with_legacy_environment(scenario, &name, &bytes)?;
-        Ok(Files { scenario: Some(scenario), conf: None, trace: Some(Arc::new(Trace::of(workload))) })
+        Ok(Files { scenario: Some(scenario), trace: Some(Arc::new(Trace::of(workload))), ..Files::default() })
+    }
+
+    /// Gives a request without a policy the scheduler of its Kubernetes dump, or else `easy`. A scenario and a `slurm.conf`
+    /// have their own.
+    pub fn choose_policy(&mut self, request: &mut RunRequest, session: &mut Session) -> Result<(), Error> {
+        let RunRequest { spec, input, policies, .. } = request;
+        if spec.policy.is_some() || !policies.is_empty() || self.scenario.is_some() || self.conf.is_some() {
+            return Ok(());
+        }
+        let mut files = open_trace(input, session)?;
+        let of_pods = pod_input::own_policy(&mut files)?.filter(|_| input.format.from.is_none());
+        spec.policy = Some(PolicySpec::named(of_pods.unwrap_or("easy")));
+        self.opened = Some(files);
+        Ok(())
     }
 }
 
@@ -132,7 +148,8 @@ impl Inputs for Files {
         self.trace.take_if(|trace| trace.pods.is_some());
         if self.trace.is_none() && !request.input.trace.is_empty() {
             session.check_readers()?;
-            self.trace = Some(Arc::new(read_trace(request, fleet, queues, session)?));
+            let files = self.opened.take().map_or_else(|| open_trace(&request.input, session), Ok)?;
+            self.trace = Some(Arc::new(read_trace(files, request, fleet, queues, session)?));
         } else {
             // A sweep checks its options on the first cluster, which is also the one that it calibrates.
             if self.trace.is_none() || self.scenario.is_some() {
@@ -213,13 +230,17 @@ impl Inputs for Files {
     }
 }
 
+fn open_trace(input: &InputArgs, session: &mut Session) -> Result<Vec<Opened>, Error> {
+    input.trace.iter().map(|path| session.open(path)).collect()
+}
+
 fn read_trace(
+    mut files: Vec<Opened>,
     RunRequest { input, spec, .. }: &RunRequest,
     fleet: Option<&FleetSpec>,
     mut queues: Option<&mut Queues>,
     session: &mut Session,
 ) -> Result<Trace, Error> {
-    let mut files = input.trace.iter().map(|path| session.open(path)).collect::<Result<Vec<_>, _>>()?;
     let mut downtime = downtime::named(input, &mut files, session)?;
     let has_pods = files.len() > 1 || input.format.from.is_none() && files.iter().any(pod_input::has_pods);
     input.check_options(spec, has_pods)?;

@@ -192,11 +192,12 @@ pub struct SingleRun {
 impl SingleRun {
     /// Reads the request's files, and reports any assumptions.
     pub fn open(
-        request: RunRequest,
+        mut request: RunRequest,
         customize: Customize<'_>,
         session: &mut Session,
     ) -> Result<SingleRun, Error> {
         let mut files = Files::open(&request.input, session)?;
+        files.choose_policy(&mut request, session)?;
         let mut run = ResolvedRun::new(request, customize, &mut files, session)?;
         let instance = run.instance(&run.variant(), &Replicate::Whole)?;
         run.say_job_notes(&instance, session);

@@ -16,7 +16,7 @@ pub use files::Files;
 pub use inputs::{Inputs, Parsed, SiteBuilder, Trace};
 pub use instance::{Instance, SingleRun};
 pub use live::{LiveRun, conditions_of, start_with};
-pub use policy::{check_config_is_used, with_default_policy};
+pub use policy::check_config_is_used;
 use switchyard_inputs::site_files::add_downtime;
 use switchyard_inputs::{Error, Session, StopCheck};
 use switchyard_model::{Fleet, FleetSpec, Site};

@@ -73,14 +73,6 @@ impl RunRequest {
     }
 }
 
-/// Selects `easy`, unless the settings, a `slurm.conf` or a scenario have a policy.
-pub fn with_default_policy(mut spec: RunSpec, input: &InputArgs) -> RunSpec {
-    if spec.policy.is_none() && input.slurm.slurm_conf.is_none() && input.scenario.is_none() {
-        spec.policy = Some(PolicySpec::named("easy"));
-    }
-    spec
-}
-
 pub fn check_config_is_used<'a>(
     input: &InputArgs,
     policies: impl IntoIterator<Item = &'a Policy>,

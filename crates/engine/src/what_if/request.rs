@@ -51,6 +51,8 @@ impl WhatIf {
         if request.policies.len() + usize::from(request.spec.policy.is_some()) > 1 {
             return refuse!("for a what-if question, --policies must name exactly one policy, the baseline");
         }
+        let mut files = Files::open(&request.input, session)?;
+        files.choose_policy(&mut request, session)?;
         let policy = request.policies.pop().or(request.spec.policy.clone());
 
         let other_policy = asked.policy.and_then(|policy| Policy::named(&policy.base).ok());
@@ -62,7 +64,6 @@ impl WhatIf {
                 || has_teams(other_policy.iter().chain([&variant.policy]));
             ResolvedRun::with_policy(request, variant, uses_queues, files, session)
         };
-        let mut files = Files::open(&request.input, session)?;
         let baseline = resolve(request.clone(), &mut files, session)?;
         let mut study = baseline.study(session)?;
         study.stop = Stop(Some(session.stop_check()));

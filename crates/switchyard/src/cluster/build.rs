@@ -78,7 +78,7 @@ fn of_jobs(customize: Customize<'_>, options: &mut Options) -> Result<(LiveRun, 
         return Err(Error::setting("calibrate and overrun only work in replay and compare"));
     }
     let nic_failover = options.parse("nic_failover", values::switch)?;
-    let mut spec = options.spec_with_policy(&input)?;
+    let mut spec = options.spec(FrontEnd::Replay)?;
     spec.nic_failover = nic_failover;
     Ok((
         SingleRun::open(RunRequest::new(spec.clone(), input), customize, &mut options.session)?.live()?,

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
 use switchyard_kube::{Node, Operator, Requirement};
-use switchyard_model::{JobId, NamedResources, Names, Shape, SharedSort, SimDuration, SimTime};
+use switchyard_model::{JobId, NamedResources, Names, Outcome, SharedSort, SimDuration, SimTime};
 use switchyard_queues::Queues;
 use switchyard_site::kubernetes::{
     self as site, Caveat, History, PastJob, PastPod, PastQueues, Scarce, yaml,
@@ -143,6 +143,19 @@ impl Dump {
         managed.chain(left_out).chain(ruled).collect()
     }
 
+    /// How many pods name each scheduler.
+    fn schedulers(&self) -> BTreeMap<&str, usize> {
+        let mut schedulers: BTreeMap<&str, usize> = BTreeMap::new();
+        self.pods().for_each(|one| *schedulers.entry(&one.pod.scheduler).or_default() += 1);
+        schedulers
+    }
+
+    /// The scheduler that most pods name.
+    pub fn scheduler(&self) -> &str {
+        let most_named = self.schedulers().into_iter().max_by_key(|(_, count)| *count);
+        most_named.map_or(super::DEFAULT_SCHEDULER, |(name, _)| name)
+    }
+
     /// Counts of the dump's nodes and pods.
     pub fn summary(&self) -> DumpSummary {
         let History { listed_nodes, services, .. } = self.history();
@@ -171,8 +184,7 @@ impl Dump {
         notes.extend(self.cautions());
         notes.extend(recorded(&history.jobs).filter(|_| !known.is_empty()));
 
-        let mut schedulers: BTreeMap<&str, usize> = BTreeMap::new();
-        self.pods().for_each(|one| *schedulers.entry(&one.pod.scheduler).or_default() += 1);
+        let schedulers = self.schedulers();
         let others = schedulers
             .iter()
             .filter(|(other, _)| **other != super::DEFAULT_SCHEDULER && history.queues.is_none());
@@ -182,7 +194,6 @@ impl Dump {
                 "pods that specify the scheduler \"{other}\" are scheduled like all other pods ({count})."
             ));
         }
-        let most_named = schedulers.into_iter().max_by_key(|(_, count)| *count);
 
         let counted = of_other_nodes.as_ref().unwrap_or(&history.scarce);
         let groups = history.jobs.iter().map(|job| group(job, history, counted, median)).collect();
@@ -192,12 +203,11 @@ impl Dump {
             notes.extend(queues.unmodeled.iter().map(|what| format!("{NOT_MODELED}{what}.")));
             for job in &mut trace.jobs {
                 keep_priority_and_flavor(job, queues);
-                drop_unrequested_cpu(job);
             }
         }
         Ok(PodTrace {
             notes: notes.iter().map(|note| format!("{name}: {note}")).collect(),
-            scheduler: most_named.map_or(super::DEFAULT_SCHEDULER, |(name, _)| name).to_owned(),
+            scheduler: self.scheduler().to_owned(),
             budgets: history.budgets.clone(),
             ..trace
         })
@@ -251,6 +261,11 @@ fn group(job: &PastJob, history: &History, counted: &Scarce, median: SimDuration
         submit: first.created,
         // The pod that started last did not wait for the others.
         duration: job.workers().filter_map(|one| one.ran).min().unwrap_or(median),
+        outcome: if job.workers().any(|one| one.pod.has_failed) {
+            Outcome::Failed
+        } else {
+            Outcome::Completed
+        },
         pods: job.workers().map(spec).collect(),
     }
 }
@@ -264,16 +279,6 @@ fn keep_priority_and_flavor(job: &mut PodJob, queues: &PastQueues) {
         if let (Operator::In, [value], true) = (operator, &values[..], queues.label_keys.contains(&**key)) {
             spec.terms.features.push(format!("{key}={value}").into());
         }
-    }
-}
-
-/// A task normally gets at least one CPU, but a queue that has quota only for GPUs would never admit it.
-fn drop_unrequested_cpu(job: &mut PodJob) {
-    if job.pods.iter().all(|pod| pod.requests.cpu_milli == 0)
-        && let Shape::Tasks { per_task, .. } = &mut Arc::make_mut(&mut job.job.spec).shape
-        && per_task.gpus > 0
-    {
-        per_task.cpus = 0;
     }
 }
 

@@ -263,11 +263,12 @@ impl PodTrace {
             let gpus = pods.iter().fold(0u64, |sum, pod| sum.saturating_add(pod.requests.gpus));
             let count = if gpus > 0 { gpus.div_ceil(largest.requests.gpus) } else { pods.len() as u64 };
             let Amounts { cpu_milli, memory_bytes, gpus } = largest.requests;
-            let per_task = Resources {
-                cpus: narrow(cpu_milli.div_ceil(1000)).max(1),
-                gpus: narrow(gpus),
-                memory_mib: memory_bytes >> 20,
-            };
+            // A job has to request something, and a pod without requests takes the least that it can.
+            let cpu_milli = cpu_milli.max(u64::from(gpus == 0));
+            // A job has one fraction for each node, which would be too little for pods that share one.
+            let cpu_milli = if count > 1 { cpu_milli.next_multiple_of(1000) } else { cpu_milli };
+            let per_task =
+                Resources { cpus: narrow(cpu_milli / 1000), gpus: narrow(gpus), memory_mib: memory_bytes >> 20 };
             let rank = priorities.partition_point(|priority| *priority < largest.priority);
             let mut spec = JobSpec {
                 user: Arc::clone(&account),
@@ -284,7 +285,9 @@ impl PodTrace {
                     Shape::Tasks { tasks: narrow(count), per_task },
                 )
             };
-            add_to_job(&mut spec, &largest.extended());
+            let mut named = largest.extended();
+            named.add(NamedResources::MILLICPU, cpu_milli % 1000);
+            add_to_job(&mut spec, &named);
             jobs.push(PodJob {
                 job: Job { spec: Arc::new(spec), truth: Truth::new(duration) },
                 duration,
