@@ -89,6 +89,10 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
     if let Some((group, own)) = worst.filter(|(_, own)| is_longer(*own, wait)) {
         text += &format!(" Jobs {group} wait longest: {} on average.", rounded(own));
     }
+    if let jobs @ 1.. = trials.iter().map(|trial| trial.terms.timed_out.len() as u64).sum() {
+        let runs = if trials.len() > 1 { format!(" in {}", counted(trials.len(), "run")) } else { String::new() };
+        text += &format!(" Time limits cut off {}{runs}.", count(jobs, "job"));
+    }
     if let Some(time) = completion(trials).filter(|_| has_preemptions(trials)) {
         text +=
             &format!(" With preemptions, a job finishes {} after its submission on average.", rounded(time));
@@ -100,7 +104,7 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
 }
 
 fn none_finished(trials: &[Trial]) -> bool {
-    trials.iter().all(|trial| trial.completion.is_none())
+    trials.iter().all(|trial| trial.completion.is_none() && (trial.stopped.is_some() || trial.summary.jobs == 0))
 }
 
 /// Whether any job was preempted. A wait says little about a job that starts many times, so the headline then gives

@@ -7,7 +7,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_format::{count, counted, listed};
 use switchyard_model::{
-    AdvanceReservation, CollectTree, Job, JobId, Limits, Partition, RunDigest, SharedSort, SimTime, Site,
+    AdvanceReservation, CollectTree, Job, JobId, Limits, Oracle, Outcome, Partition, RunDigest, SharedSort,
+    SimTime, Site,
 };
 use switchyard_queues::{Limit, Queues};
 use switchyard_scheduler::{Policy, Run};
@@ -15,6 +16,9 @@ use switchyard_settings::quotas::is_queue;
 
 use crate::attempts::is_interruption;
 use crate::replay::ignores_reservations;
+
+/// How long Slurm may take to stop a job at its limit: it checks every 30 seconds, and `KillWait` allows 30 more.
+const KILL_WAIT_SECS: f64 = 60.0;
 
 /// The terms on which one replay got its results.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,6 +32,12 @@ pub struct Terms {
     pub unstarted: Vec<JobId>,
     /// The jobs that started, but were canceled, lost or still running at the end, in ascending order.
     pub unfinished: Vec<JobId>,
+    /// The jobs that their time limits cut off, in ascending order.
+    pub timed_out: Vec<JobId>,
+    /// The part of those jobs' runtime that they never got, in percent.
+    pub cut_off_percent: u64,
+    /// Whether the replay fits the recorded waits poorly, even after an attempt to calibrate it.
+    pub fits_poorly: bool,
 }
 
 /// Something in the input that would hold jobs back, but that a policy doesn't enforce.
@@ -51,6 +61,9 @@ pub enum Mismatch {
     Limits,
     StartedJobs,
     FinishedJobs,
+    TimedOutJobs,
+    /// Not a difference: both sides are too far from what the trace recorded.
+    PoorFit,
 }
 
 impl Terms {
@@ -69,8 +82,12 @@ impl Terms {
         let mut unstarted: Vec<JobId> =
             run.never_started.iter().map(|(job, _)| *job).filter(|job| !unfinished.contains(job)).collect();
         unstarted.shared_sort();
+        let timed_out = run.spans.iter().filter(|span| span.outcome == Outcome::TimeLimit);
+        let mut timed_out: Vec<JobId> = timed_out.map(|span| span.job).collect();
+        timed_out.shared_sort();
         Terms {
             policy: Arc::clone(&run.policy),
+            timed_out,
             unstarted,
             unfinished: unfinished.into_iter().collect(),
             ..Terms::default()
@@ -85,6 +102,7 @@ impl Terms {
             digest.0
         };
         self.arrivals = jobs.iter().map(arrival).fold(0, u64::wrapping_add);
+        self.weigh_timeouts(jobs, site);
 
         let has_quotas = !queues.teams.is_empty() || queues.objects.iter().any(is_queue);
         let has_reservations = site.reservations.iter().any(|one| !one.is_outage());
@@ -104,6 +122,25 @@ impl Terms {
         }
     }
 
+    /// Keeps the timeouts that cost real work. A trace's jobs often run a few seconds past their limits while they are killed.
+    fn weigh_timeouts(&mut self, jobs: &[Job], site: &Site) {
+        let (oracle, mut cut_off) = (Oracle::new(), Vec::new());
+        let (mut all_secs, mut lost_secs) = (0.0, 0.0);
+        for job in jobs.iter().filter(|job| self.timed_out.binary_search(&job.spec.id).is_ok()) {
+            let runtime = oracle.runtime(&job.truth);
+            let lost = (runtime - site.with_limit(Arc::clone(&job.spec)).limit).as_secs_f64();
+            // A job that fits its limit timed out either on the real cluster, or because something slowed it down here.
+            let was_slowed = lost == 0.0 && oracle.outcome(&job.truth) != Outcome::TimeLimit;
+            if was_slowed || lost > KILL_WAIT_SECS.min(0.05 * runtime.as_secs_f64()) {
+                cut_off.push(job.spec.id);
+                (all_secs, lost_secs) = (all_secs + runtime.as_secs_f64(), lost_secs + lost);
+            }
+        }
+        cut_off.shared_sort();
+        self.timed_out = cut_off;
+        self.cut_off_percent = (100.0 * lost_secs / f64::max(all_secs, 1.0)) as u64;
+    }
+
     /// Also counts the jobs that had yet to arrive when the replay stopped, which its `run` doesn't list.
     pub(crate) fn add_late_jobs(&mut self, jobs: &[Job], run: &Run) {
         let started: BTreeSet<JobId> = run.spans.iter().map(|span| span.job).collect_tree();
@@ -119,8 +156,14 @@ impl Terms {
             Some(Mismatch::Limits)
         } else if self.unstarted != other.unstarted {
             Some(Mismatch::StartedJobs)
+        } else if self.unfinished != other.unfinished {
+            Some(Mismatch::FinishedJobs)
+        } else if self.timed_out != other.timed_out
+            || self.cut_off_percent.abs_diff(other.cut_off_percent) > 1
+        {
+            Some(Mismatch::TimedOutJobs)
         } else {
-            (self.unfinished != other.unfinished).then_some(Mismatch::FinishedJobs)
+            self.fits_poorly.then_some(Mismatch::PoorFit)
         }
     }
 }
@@ -160,6 +203,8 @@ impl Mismatch {
             Mismatch::Limits => "different quotas or limits apply",
             Mismatch::StartedJobs => "different jobs started",
             Mismatch::FinishedJobs => "different jobs finished",
+            Mismatch::TimedOutJobs => "time limits cut off different work",
+            Mismatch::PoorFit => "the replay fits the trace poorly",
         }
     }
 
@@ -183,7 +228,7 @@ impl Mismatch {
                 })
             };
             match self {
-                Mismatch::Arrivals => None,
+                Mismatch::Arrivals | Mismatch::PoorFit => None,
                 Mismatch::Limits => runs.clone().find_map(|(own, other)| {
                     let limits: Vec<String> = own
                         .ignored
@@ -195,6 +240,7 @@ impl Mismatch {
                 }),
                 Mismatch::StartedJobs => left_out(|terms| &terms.unstarted, "started"),
                 Mismatch::FinishedJobs => left_out(|terms| &terms.unfinished, "finished"),
+                Mismatch::TimedOutJobs => left_out(|terms| &terms.timed_out, "finished in time"),
             }
         };
         let clauses: Vec<String> = (0..2).filter_map(clause).collect();

@@ -1,6 +1,6 @@
 //! Job completion time (JCT): from a job's submission to the end of its last attempt.
 
-use switchyard_model::SimTime;
+use switchyard_model::{Outcome, SimTime};
 
 use super::attempts::{Attempts, delivers};
 use super::statistics::{TimeStats, percentile_index};
@@ -21,11 +21,13 @@ pub struct CompletionTimes {
 }
 
 impl CompletionTimes {
-    /// Returns `None` if no job finished.
+    /// Returns `None` if no job finished. A job that timed out hasn't.
     pub fn of(run: &Run) -> Option<CompletionTimes> {
         let attempts = Attempts::of(&run.spans);
         let time = |job: &[&Span]| {
-            let last = job.last().filter(|span| delivers(span) && span.end != SimTime::MAX)?;
+            let last = job.last().filter(|span| {
+                delivers(span) && span.outcome != Outcome::TimeLimit && span.end != SimTime::MAX
+            })?;
             Some(last.end.since(job.first()?.submit))
         };
         let mut times: Vec<_> = attempts.by_job().filter_map(time).collect();
