@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, Fleet, Job, JobId, NamedResources, Outcome, SharedSort, SimDuration, SimTime};
-use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime};
+use switchyard_model::{
+    CollectTree, Fleet, Job, JobId, NamedResources, Outcome, SharedSort, SimDuration, SimTime,
+};
+use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime, TimeStats};
 use switchyard_scheduler::{Run, Span, StepwiseReplay};
 
 pub(crate) const fn is_interruption(outcome: Outcome) -> bool {
@@ -53,6 +55,23 @@ pub(crate) fn combined(run: &Run) -> Run {
         spans,
         never_started: run.never_started.clone(),
     }
+}
+
+/// Each job's total time pending in a replay that was stopped at `stop`. `None` if no job was pending then.
+pub(crate) fn pending_until(run: &Run, jobs: &[Job], stop: SimTime) -> Option<TimeStats> {
+    let mut pending: BTreeMap<JobId, SimTime> =
+        run.never_started.iter().map(|(job, _)| (*job, stop)).collect_tree();
+    if pending.is_empty() {
+        return None;
+    }
+    let mut times = Vec::new();
+    for span in combined(run).spans {
+        let again = pending.remove(&span.job).map_or(SimDuration::ZERO, |stop| stop.since(span.end));
+        times.push(span.start.since(span.submit) + again);
+    }
+    let unstarted = jobs.iter().filter(|job| pending.contains_key(&job.spec.id) && job.spec.submit <= stop);
+    times.extend(unstarted.map(|job| stop.since(job.spec.submit)));
+    Some(TimeStats::of(times))
 }
 
 /// A job that resumes after one of the `suspended` spans had started already, so that doesn't count as a backfill.

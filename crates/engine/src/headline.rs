@@ -71,7 +71,7 @@ fn unstarted_jobs(trials: &[Trial]) -> String {
 /// The headline for one policy on its workloads.
 pub fn of_policy(name: &str, trials: &[Trial]) -> String {
     let jobs: u64 = trials.iter().map(|trial| trial.summary.jobs as u64).sum();
-    let wait = mean(trials, &|trial| Some(trial.summary.mean_wait_secs)).unwrap_or_default();
+    let wait = mean(trials, &|trial| ReleasedKey::MEAN_WAIT.of_trial(trial)).unwrap_or_default();
     let longest = trials.iter().map(|trial| trial.summary.max_wait_secs).fold(0.0, f64::max);
     let waits = format!("{} on average, and {} at most", rounded(wait), rounded(longest));
     let mut text = match (jobs, unstarted(trials)) {
@@ -81,6 +81,9 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
         }
         (_, 0) if longest <= 0.0 => format!("Under {name}, no job has to wait."),
         (_, 0) => format!("Under {name}, a job waits {waits}."),
+        _ if trials.iter().any(|trial| trial.has_pending_at_stop) => {
+            format!("Under {name}, {} hadn't started by the end. Including them, a job waits {waits}.", unstarted_jobs(trials))
+        }
         _ => format!("Under {name}, {} didn't start. The others wait {waits}.", unstarted_jobs(trials)),
     };
     let worst = groups(trials, ReleasedKey::MEAN_WAIT.metric_of_all(trials))

@@ -11,7 +11,7 @@ use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, SimTime};
 use switchyard_queues::Queues;
 use switchyard_scheduler::custom::with_script_notes;
 use switchyard_scheduler::metrics::{
-    Curves, Goodput, Metrics, MetricsOptions, ResourceTime, Serving, UsageLedger,
+    Curves, Goodput, Metrics, MetricsOptions, ResourceTime, Serving, TimeStats, UsageLedger,
 };
 use switchyard_scheduler::{
     Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, StepwiseReplay, Stopped,
@@ -64,6 +64,8 @@ pub struct Replayed {
     fleet: Arc<Fleet>,
     /// See [`Trial::combines_attempts`].
     combines_attempts: bool,
+    /// The times pending, if the replay reached its stop time while jobs were pending.
+    pending_at_stop: Option<TimeStats>,
     /// See [`Trial::takes_turns`].
     takes_turns: bool,
     /// The spans of the [`occupancy`](Self::occupancy) that ended in a suspension.
@@ -203,6 +205,12 @@ pub fn replay_unless(
     if replayed.stopped.is_some() {
         replayed.terms.add_late_jobs(&workload.jobs, &replayed.run);
     }
+    if let Some(stop) = conditions
+        .and_then(|conditions| conditions.until)
+        .filter(|_| replayed.stopped == Some(Stopped::Until))
+    {
+        replayed.pending_at_stop = attempts::pending_until(&replayed.run, &workload.jobs, stop);
+    }
     let combines_attempts = replayed.takes_turns
         || conditions
             .is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());
@@ -260,6 +268,7 @@ fn replay_pods(
         stopped: results.stopped,
         fleet: Arc::new(Fleet::clone(&trace.fleet)),
         combines_attempts: false,
+        pending_at_stop: None,
         takes_turns: false,
         suspended: Vec::new(),
         pods: Some(results.pods),
@@ -354,6 +363,7 @@ impl Replayed {
             with_replicas,
             stopped,
             combines_attempts: takes_turns,
+            pending_at_stop: None,
             takes_turns,
             suspended,
             pods: None,
@@ -404,6 +414,9 @@ impl Replayed {
         }
         if let Some(run) = attempts::with_turns_delivered(self.occupancy(), &self.suspended) {
             trial.effective = Trial::of(&run, slowdown).effective;
+        }
+        if let Some(times) = &self.pending_at_stop {
+            trial.set_pending_at_stop(times);
         }
         if self.combines_attempts {
             trial.combine_attempts();

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use switchyard_model::{CollectTree, Price};
 use switchyard_queues::Kind;
-use switchyard_scheduler::metrics::{CompletionTimes, Curves, Definition, Goodput, Row, Serving, definition};
+use switchyard_scheduler::metrics::{
+    CompletionTimes, Curves, Definition, Goodput, Row, Serving, TimeStats, definition,
+};
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };
@@ -37,6 +39,8 @@ pub struct Trial {
     pub last_attempts: Summary,
     /// Waits and slowdowns over all of each job's attempts.
     pub all_attempts: Summary,
+    /// Whether `all_attempts` counts jobs that were still pending when the replay was stopped.
+    pub has_pending_at_stop: bool,
     /// The jobs' completion times, or `None` if no job finished.
     pub completion: Option<CompletionTimes>,
     /// The mean time to a job's first start, or `None` if no job started.
@@ -152,16 +156,16 @@ pub struct MainMetrics {
     backfilled: usize,
     /// Preempted attempts.
     preemptions: usize,
-    /// The mean wait.
-    mean_wait_s: f64,
+    /// The mean wait. Like the next four, it is `null` if no job started.
+    mean_wait_s: Option<f64>,
     /// The median wait.
-    median_wait_s: f64,
+    median_wait_s: Option<f64>,
     /// The 95th percentile wait.
-    p95_wait_s: f64,
+    p95_wait_s: Option<f64>,
     /// The maximum wait.
-    max_wait_s: f64,
+    max_wait_s: Option<f64>,
     /// The mean bounded slowdown.
-    mean_bounded_slowdown: f64,
+    mean_bounded_slowdown: Option<f64>,
     /// CPU utilization.
     utilisation: f64,
     /// GPU utilization, if there are GPUs.
@@ -185,6 +189,26 @@ impl Trial {
         trials.iter().map(|trial| &trial.terms).collect()
     }
 
+    /// The waits up to each job's last start, unless no job started.
+    pub(crate) fn started(&self) -> Option<&Summary> {
+        (self.last_attempts.jobs > 0).then_some(&self.last_attempts)
+    }
+
+    /// The total times pending, unless no job has one.
+    pub(crate) fn pending(&self) -> Option<&Summary> {
+        (self.all_attempts.jobs > 0 || self.has_pending_at_stop).then_some(&self.all_attempts)
+    }
+
+    /// Replaces the times pending with those of a replay that was stopped while jobs were pending.
+    pub(crate) fn set_pending_at_stop(&mut self, times: &TimeStats) {
+        for waits in [&mut self.all_attempts, &mut self.summary] {
+            (waits.mean_wait_secs, waits.median_wait_secs) = (times.mean_secs, times.median_secs);
+            (waits.p95_wait_secs, waits.max_wait_secs) = (times.p95_secs, times.max_secs);
+        }
+        // The released keys then hold these times.
+        (self.has_pending_at_stop, self.has_interruptions) = (true, true);
+    }
+
     pub fn main_metrics(&self) -> MainMetrics {
         let summary = &self.summary;
         MainMetrics {
@@ -192,11 +216,11 @@ impl Trial {
             never_started: summary.never_started,
             backfilled: summary.backfilled,
             preemptions: summary.preemptions,
-            mean_wait_s: summary.mean_wait_secs,
-            median_wait_s: summary.median_wait_secs,
-            p95_wait_s: summary.p95_wait_secs,
-            max_wait_s: summary.max_wait_secs,
-            mean_bounded_slowdown: summary.mean_bounded_slowdown,
+            mean_wait_s: ReleasedKey::MEAN_WAIT.of_trial(self),
+            median_wait_s: ReleasedKey::MEDIAN_WAIT.of_trial(self),
+            p95_wait_s: ReleasedKey::P95_WAIT.of_trial(self),
+            max_wait_s: ReleasedKey::MAX_WAIT.of_trial(self),
+            mean_bounded_slowdown: ReleasedKey::SLOWDOWN.of_trial(self),
             utilisation: summary.utilisation,
             gpu_utilisation: self.gpu_utilisation,
             makespan_s: summary.makespan_secs,
@@ -239,7 +263,8 @@ impl Trial {
 
     /// Replaces the CPU utilization that whole CPUs gave with the exact share.
     pub(crate) fn set_cpu_utilization(&mut self, share: f64) {
-        let effective = if self.allocated.cpus > 0.0 { self.effective.cpus / self.allocated.cpus } else { 1.0 };
+        let effective =
+            if self.allocated.cpus > 0.0 { self.effective.cpus / self.allocated.cpus } else { 1.0 };
         (self.allocated.cpus, self.effective.cpus) = (share, share * effective);
         self.summary.utilisation = self.effective.cpus;
         if self.allocated.gpus.is_none() {
@@ -283,6 +308,7 @@ impl Trial {
             has_interruptions,
             last_attempts,
             all_attempts,
+            has_pending_at_stop: false,
             completion: CompletionTimes::of(run),
             mean_response_secs: run.mean_response_secs(),
             allocated,

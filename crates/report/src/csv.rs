@@ -89,9 +89,11 @@ pub fn summary_cells(trial: &Trial) -> impl Iterator<Item = String> {
     let all = &trial.summary;
     let counts =
         [all.jobs, all.never_started, all.backfilled, all.preemptions].map(|count| count.to_string());
-    let waits = [all.mean_wait_secs, all.median_wait_secs, all.p95_wait_secs, all.max_wait_secs].map(Some);
+    let has_waits = ReleasedKey::MEAN_WAIT.of_trial(trial).is_some();
+    let waits = [all.mean_wait_secs, all.median_wait_secs, all.p95_wait_secs, all.max_wait_secs]
+        .map(|wait| has_waits.then_some(wait));
     let rest = [
-        Some(all.mean_bounded_slowdown),
+        ReleasedKey::SLOWDOWN.of_trial(trial),
         Some(all.utilisation),
         trial.gpu_utilisation,
         Some(all.makespan_secs),

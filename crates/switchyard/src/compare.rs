@@ -67,7 +67,7 @@ impl Simulation {
         session.keep(switchyard_workload::Keep::Ids);
         let mut request = RunRequest { policies, replicates, slowdown, ..RunRequest::new(spec, input) };
         let mut files = Files::open(&request.input, &mut session)?;
-        files.choose_policy(&mut request, &session)?;
+        files.choose_policy(&mut request, &mut session)?;
         let mut variants = compare::variants(&request, &files, &session)?;
         let plain: Vec<Variant> =
             variants.iter().filter(|variant| variant.policy.script().is_none()).cloned().collect();
@@ -80,7 +80,7 @@ impl Simulation {
         let compare = Compare::new(request, variants, &mut files, &mut session)?;
         let runs = compare.run(ComparedRuns::KEEP, &mut |count, task| pool.run(count, task), &mut session)?;
         let compared = comparison::Comparison::new(&runs.design, &runs.trials);
-        crate::warnings::about_comparison(&runs, &mut session);
+        crate::warnings::about_comparison(&runs, &session);
         say_recorded(runs.recorded.as_ref(), &mut session);
         [
             vec![compared.headline(&compared.titles())],

@@ -5,7 +5,7 @@ use std::fmt;
 use std::sync::OnceLock;
 
 use serde_json::{Map, Value};
-use switchyard_engine::metric::Metric;
+use switchyard_engine::metric::{Metric, ReleasedKey};
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replay::Replayed;
 use switchyard_engine::resolve::SingleRun;
@@ -15,6 +15,7 @@ use switchyard_inputs::Session;
 use switchyard_model::{Oracle, Outcome, SimTime};
 use switchyard_scheduler::Span;
 use switchyard_scheduler::metrics::Curves;
+use switchyard_settings::FrontEnd;
 
 use crate::options::Options;
 use crate::origin::Origin;
@@ -52,7 +53,6 @@ impl Simulation {
             .trial(slowdown.rule(single.run.request.input.generate.as_ref()))
             .priced(single.run.cluster.price);
         notes::after_replay(&single, &replayed, &mut session);
-        crate::warnings::about_empty_runs(&replayed.run.policy, std::slice::from_ref(&trial), &mut session);
         notes::about_queues(&single, &trial, &mut session);
         trial.queue_notes.not_modeled().into_iter().for_each(|note| session.say(note));
         say_recorded(recorded.as_ref(), &mut session);
@@ -99,7 +99,8 @@ impl Replay {
     pub fn jobs(&self) -> Table {
         let mut spans: Vec<&Span> = self.replayed.run.spans.iter().collect();
         spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
-        let jobs: BTreeMap<_, _> = self.single.instance.workload.jobs.iter().map(|job| (job.spec.id, job)).collect();
+        let jobs: BTreeMap<_, _> =
+            self.single.instance.workload.jobs.iter().map(|job| (job.spec.id, job)).collect();
         let origin = self.single.instance.workload.origin.since(SimTime::ZERO);
         let seconds = |at: SimTime| Value::from((at != SimTime::MAX).then(|| (at + origin).as_secs_f64()));
         let responses = BTreeMap::from_iter(self.replayed.run.response_times());
@@ -179,7 +180,11 @@ pub(crate) fn metrics_of(trial: &Trial) -> Map<String, Value> {
     let counts = counts.map(|(key, count)| (key.to_owned(), count.into()));
     let value = |metric: &Metric| Some((metric.id().to_owned(), metric.of(trial)?.into()));
     let costs = trial.costs().into_iter().map(|(key, cost)| (key, cost.into()));
-    Metric::ALL.iter().filter_map(value).chain(counts).chain(costs).collect()
+    // Programs read these without checking for them, so a mean of nothing is null instead of absent.
+    let is_usual = |metric: &&Metric| ReleasedKey::SUMMARY[..5].contains(&ReleasedKey::of(**metric));
+    let missing = Metric::ALL.iter().filter(is_usual).filter(|metric| metric.of(trial).is_none());
+    let missing = missing.map(|metric| (metric.id().to_owned(), Value::Null));
+    Metric::ALL.iter().filter_map(value).chain(missing).chain(counts).chain(costs).collect()
 }
 
 /// Says how the run compares with the waits that its trace recorded.

@@ -2,19 +2,17 @@
 //!
 //! # The warnings, by their names in Python
 //!
-//! - **`DroppedJobsWarning`:** The reader skipped jobs, for example because they have no runtime or hadn't ended,
+//! - **`DroppedJobsWarning`:** The reader skipped jobs, for example because they have no runtime or hadn't started,
 //!   or pods that fit no node or are outside the simulated queues. Job steps and repeated rows don't count.
 //! - **`NeverStartedWarning`:** Jobs never started, so the metrics leave them out. A `Cluster` warns in `finish()`.
-//!   Jobs that are pending at `stop_after` don't count. If no job started at all, it also says that waits of 0 mean nothing.
+//!   Jobs that are pending at `stop_after` don't count.
 //! - **`PoorFitWarning`:** `replay`, `compare` or `what_if` doesn't reproduce the waits that the trace recorded.
-//! - **`SwitchyardWarning`:** Anything else, such as a `Cluster` that continues after its scheduler has failed, or a setting
-//!   that is NaN.
+//! - **`SwitchyardWarning`:** Anything else, such as a `Cluster` that continues after its scheduler has failed.
 
 use std::sync::Arc;
 
 use switchyard_engine::compare::Runs;
 use switchyard_engine::recorded::Check;
-use switchyard_engine::trial::Trial;
 use switchyard_engine::what_if::Answer;
 use switchyard_format::counted;
 use switchyard_inputs::{Session, WarningKind, WarningListener};
@@ -40,17 +38,6 @@ pub(crate) fn about_fit(check: Option<&Check>, session: &Session) {
     }
 }
 
-/// Warns if a run started none of its jobs. Its waits are then 0, which a search for the shortest wait would prefer.
-pub(crate) fn about_empty_runs(policy: &str, trials: &[Trial], session: &mut Session) {
-    if trials.iter().any(|trial| trial.summary.jobs == 0 && trial.summary.never_started > 0) {
-        let note = format!(
-            "No job started in a run of {policy}, so its waits and slowdowns of 0 mean nothing. Check never_started before you rank results."
-        );
-        session.warn(WarningKind::NeverStarted, &note);
-        session.say(note);
-    }
-}
-
 /// Warns about jobs that never started. `sides` has each side's name, and the most jobs that never started in one of its runs.
 fn about_sides<'a>(sides: impl Iterator<Item = (&'a str, usize)>, runs: usize, session: &Session) {
     let (most, each) = if runs > 1 { ("up to ", " per run") } else { ("", "") };
@@ -64,16 +51,13 @@ fn about_sides<'a>(sides: impl Iterator<Item = (&'a str, usize)>, runs: usize, s
     }
 }
 
-pub(crate) fn about_comparison(Runs { design, trials, .. }: &Runs, session: &mut Session) {
+pub(crate) fn about_comparison(Runs { design, trials, .. }: &Runs, session: &Session) {
     let sides = design.policies.iter().zip(trials).map(|(policy, trials)| {
         // The jobs that were pending at `stop_after` might still have started.
         let finished = trials.iter().filter(|trial| trial.stopped != Some(Stopped::Until));
         (&*policy.name, finished.map(|trial| trial.summary.never_started).max().unwrap_or(0))
     });
     about_sides(sides, design.replicates.len(), session);
-    for (policy, trials) in design.policies.iter().zip(trials) {
-        about_empty_runs(&policy.name, trials, session);
-    }
 }
 
 pub(crate) fn about_answer(answer: &Answer, runs: usize, session: &Session) {

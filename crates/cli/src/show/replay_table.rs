@@ -13,6 +13,9 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
     let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
     let (summary, price) = (&results.trial.summary, results.trial.price);
     let (slowdown, utilisation) = (summary.options.slowdown, summary.options.utilisation);
+    let cell = |key: ReleasedKey, show: &dyn Fn(f64) -> String| {
+        key.of_trial(&results.trial).map_or_else(|| switchyard_engine::comparison::NOTHING.to_owned(), show)
+    };
     let mut rows = vec![
         ("workload", workload.name.to_string()),
         ("fleet", described(fleet)),
@@ -26,11 +29,14 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
         ("never started", never_started(results)),
         ledger::timed_out(&results.replayed.ledger, fleet, price),
         ("backfilled", summary.backfilled.to_string()),
-        ("mean wait", length(summary.mean_wait_secs)),
-        ("median wait", length(summary.median_wait_secs)),
-        ("95th percentile wait", length(summary.p95_wait_secs)),
-        ("maximum wait", length(summary.max_wait_secs)),
-        ("bounded slowdown", format!("{:.2} ({})", summary.mean_bounded_slowdown, slowdown.definition())),
+        ("mean wait", cell(ReleasedKey::MEAN_WAIT, &length)),
+        ("median wait", cell(ReleasedKey::MEDIAN_WAIT, &length)),
+        ("95th percentile wait", cell(ReleasedKey::P95_WAIT, &length)),
+        ("maximum wait", cell(ReleasedKey::MAX_WAIT, &length)),
+        (
+            "bounded slowdown",
+            cell(ReleasedKey::SLOWDOWN, &|mean| format!("{mean:.2} ({})", slowdown.definition())),
+        ),
         ("utilisation", format!("{:.2} % ({})", summary.utilisation * 100.0, utilisation.definition())),
         ("makespan", length(summary.makespan_secs)),
     ];

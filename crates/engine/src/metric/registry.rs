@@ -73,28 +73,28 @@ const fn measured_elsewhere(_: &Trial) -> Option<f64> {
 metrics! {
     MeanWait: "mean_to_last_start_s", "mean wait", Seconds, Lower, [Export 1, WhatIf 3],
         "The mean time from a job's submission to its last start, for the jobs that started.",
-        |trial| Some(trial.last_attempts.mean_wait_secs);
+        |trial| Some(trial.started()?.mean_wait_secs);
     MeanPending: "mean_pending_s", "mean time pending", Seconds, Lower, [Export 5],
-        "The mean of the total time that a job is pending, before its first start and after each interruption.",
-        |trial| Some(trial.all_attempts.mean_wait_secs);
+        "The mean of the total time that a job is pending, before its first start and after each interruption. A job that is pending when the run is stopped counts with its time so far.",
+        |trial| Some(trial.pending()?.mean_wait_secs);
     MedianWait: "median_to_last_start_s", "median wait", Seconds, Lower, [Export 2],
         "The median time from a job's submission to its last start.",
-        |trial| Some(trial.last_attempts.median_wait_secs);
+        |trial| Some(trial.started()?.median_wait_secs);
     MedianPending: "median_pending_s", "median time pending", Seconds, Lower, [Export 6],
         "The median of the total time that a job is pending.",
-        |trial| Some(trial.all_attempts.median_wait_secs);
+        |trial| Some(trial.pending()?.median_wait_secs);
     P95Wait: "p95_to_last_start_s", "95th percentile wait", Seconds, Lower, [Export 3, WhatIf 4],
         "For 95% of the jobs that started, the time from submission to the last start is this long or less.",
-        |trial| Some(trial.last_attempts.p95_wait_secs);
+        |trial| Some(trial.started()?.p95_wait_secs);
     P95Pending: "p95_pending_s", "95th percentile time pending", Seconds, Lower, [Export 7],
-        "For 95% of the jobs that started, the total time pending is this long or less.",
-        |trial| Some(trial.all_attempts.p95_wait_secs);
+        "For 95% of the jobs, the total time pending is this long or less.",
+        |trial| Some(trial.pending()?.p95_wait_secs);
     MaxWait: "max_to_last_start_s", "maximum wait", Seconds, Lower, [Export 4, WhatIf 5],
         "The longest time from a job's submission to its last start.",
-        |trial| Some(trial.last_attempts.max_wait_secs);
+        |trial| Some(trial.started()?.max_wait_secs);
     MaxPending: "max_pending_s", "maximum time pending", Seconds, Lower, [Export 8],
         "The longest total time that a job is pending.",
-        |trial| Some(trial.all_attempts.max_wait_secs);
+        |trial| Some(trial.pending()?.max_wait_secs);
     MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower, [],
         "The mean time from submission to start, over all starts so far. A requeued job counts once for each start, but one that a custom scheduler preempts counts once, with all of its time pending.",
         measured_elsewhere;
@@ -112,10 +112,10 @@ metrics! {
         |trial| trial.mean_response_secs;
     Slowdown: "slowdown_last_attempt", "bounded slowdown", Ratio, Lower, [Export 9],
         "The mean of a finished job's time from submission to end, divided by the runtime of its last attempt or by the slowdown threshold, whichever is longer.",
-        |trial| Some(trial.last_attempts.mean_bounded_slowdown);
+        |trial| Some(trial.last_attempts.mean_bounded_slowdown).filter(|slowdown| *slowdown > 0.0);
     OverallSlowdown: "slowdown_all_attempts", "overall bounded slowdown", Ratio, Lower, [Export 10],
         "The mean of a job's time from submission to end, divided by the total runtime of all its attempts or by the slowdown threshold, whichever is longer.",
-        |trial| Some(trial.all_attempts.mean_bounded_slowdown);
+        |trial| Some(trial.all_attempts.mean_bounded_slowdown).filter(|slowdown| *slowdown > 0.0);
     Utilization: "allocated_share", "utilization", Share, Higher, [WhatIf 8],
         "GPU utilization, or CPU utilization on a cluster without GPUs. It includes work that was later lost.",
         |trial| Some(trial.utilization);

@@ -102,6 +102,11 @@ impl ReleasedKey {
         }
     }
 
+    /// The value that this key holds in a replay, if it has one.
+    pub fn of_trial(&self, trial: &Trial) -> Option<f64> {
+        self.metric(trial).of(trial)
+    }
+
     /// The label of a metric's own row in a text table whose released rows show something else. Their labels are spelled
     /// "utilisation", and two labels that differ only in spelling must not have different numbers.
     pub fn distinct_label(metric: Metric) -> &'static str {

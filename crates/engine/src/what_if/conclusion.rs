@@ -13,7 +13,7 @@ use super::teams::{self, TeamChange};
 use super::words::amount;
 use super::{Study, failures, jobs, services};
 use crate::cluster::Cluster;
-use crate::metric::{Metric, Place};
+use crate::metric::{Metric, MetricUnit, Place};
 use crate::replay::{caveat, reservations_caveat};
 use crate::verdict::{ENOUGH, Mismatch};
 
@@ -115,6 +115,9 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let (failing, healthy) = (usize::from(fails[1]), usize::from(fails[0]));
     let prices_failures = failing != healthy && stopped(runs[healthy]) == 0;
     let (finding, detail) = match change {
+        _ if before.iter().chain(after).all(|run| !run.has_waits()) => {
+            (format!("{opening}, still no job can start."), String::new())
+        }
         _ if never[1] > never[0] => (
             format!("{opening}, {} can never start.", counted(amount(never[1]), "job")),
             "The metrics leave out jobs that never start, so they look better than they are.".to_owned(),
@@ -148,10 +151,15 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     notes.extend(services::notes(sides, runs));
     notes.extend(jobs::note(study, changed));
     notes.extend(notes_on_models(change, sides, runs));
+    let causes = failures::causes(bars[0].metric, runs);
+    // A mean over no jobs isn't zero.
+    if runs.iter().any(|runs| !runs.iter().any(Measures::has_waits)) {
+        bars.retain(|bar| bar.metric.unit() != MetricUnit::Seconds);
+    }
     let mut answer = Answer {
         detail,
         labels,
-        causes: failures::causes(bars[0].metric, runs),
+        causes,
         bars,
         worse,
         notes,

@@ -125,6 +125,10 @@ impl Measures {
         self.values.get(&metric).copied().unwrap_or(0.0)
     }
 
+    pub(super) fn has_waits(&self) -> bool {
+        self.values.contains_key(&Metric::MeanPending)
+    }
+
     /// Whether the run was given up on, so that its metrics can't be compared with those of a run that finished.
     pub(super) fn is_stopped(&self) -> bool {
         self.stopped.is_some() || self.training.is_some_and(|training| !training.is_finished)
