@@ -82,7 +82,10 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
         (_, 0) if longest <= 0.0 => format!("Under {name}, no job has to wait."),
         (_, 0) => format!("Under {name}, a job waits {waits}."),
         _ if trials.iter().any(|trial| trial.has_pending_at_stop) => {
-            format!("Under {name}, {} hadn't started by the end. Including them, a job waits {waits}.", unstarted_jobs(trials))
+            format!(
+                "Under {name}, {} hadn't started by the end. Including them, a job waits {waits}.",
+                unstarted_jobs(trials)
+            )
         }
         _ => format!("Under {name}, {} didn't start. The others wait {waits}.", unstarted_jobs(trials)),
     };
@@ -93,7 +96,8 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
         text += &format!(" Jobs {group} wait longest: {} on average.", rounded(own));
     }
     if let jobs @ 1.. = trials.iter().map(|trial| trial.terms.timed_out.len() as u64).sum() {
-        let runs = if trials.len() > 1 { format!(" in {}", counted(trials.len(), "run")) } else { String::new() };
+        let runs =
+            if trials.len() > 1 { format!(" in {}", counted(trials.len(), "run")) } else { String::new() };
         text += &format!(" Time limits cut off {}{runs}.", count(jobs, "job"));
     }
     if let Some(time) = completion(trials).filter(|_| has_preemptions(trials)) {
@@ -107,7 +111,9 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
 }
 
 fn none_finished(trials: &[Trial]) -> bool {
-    trials.iter().all(|trial| trial.completion.is_none() && (trial.stopped.is_some() || trial.summary.jobs == 0))
+    trials
+        .iter()
+        .all(|trial| trial.completion.is_none() && (trial.stopped.is_some() || trial.summary.jobs == 0))
 }
 
 /// Whether any job was preempted. A wait says little about a job that starts many times, so the headline then gives
@@ -142,6 +148,9 @@ impl Comparison<'_> {
             .collect();
         if without_finished_jobs.len() == trials.len() {
             return "No job finished under any of these policies before the simulation ended.".to_owned();
+        }
+        if trials.iter().flatten().any(|trial| trial.terms.fits_poorly) {
+            return format!("No policy can be named the winner, because {}.", Mismatch::PoorFit.reason());
         }
         let terms: Vec<_> = trials.iter().map(|own| Trial::terms_of(own)).collect();
         let mismatch = |one: usize, other: usize| Mismatch::between(&terms[one], &terms[other]);

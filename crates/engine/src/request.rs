@@ -105,7 +105,9 @@ impl RunRequest {
         add("policies", (!policies.is_empty()).then(|| policies.join(",")));
         add("what-if", what_if.map(ToString::to_string));
         words.extend(input.scale.then(|| "--scale".to_owned()));
-        words.extend(input.calibrate.then(|| "--calibrate".to_owned()));
+        if input.calibrates(spec) != input.has_own_configuration(spec) {
+            words.push(if input.calibrates(spec) { "--calibrate" } else { "--calibrate=off" }.to_owned());
+        }
         words.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ")
     }
 
@@ -133,6 +135,7 @@ struct Message {
     scale: bool,
     skip_damaged: bool,
     has_link_defaults: bool,
+    calibrate: Option<bool>,
 }
 
 pub(crate) fn serialize<S: Serializer>(request: &RunRequest, serializer: S) -> Result<S::Ok, S::Error> {
@@ -146,6 +149,7 @@ pub(crate) fn serialize<S: Serializer>(request: &RunRequest, serializer: S) -> R
         scale: input.scale,
         skip_damaged: input.format.skip_damaged,
         has_link_defaults: request.defaults == Defaults::LinkV1,
+        calibrate: input.calibrate,
     };
     message.serialize(serializer)
 }
@@ -163,6 +167,7 @@ pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<
     input.generate = message.generate.and_then(|recipe| recipe.parse().ok());
     (input.trace, input.resize, input.scale) = (message.trace, message.resize, message.scale);
     input.format.skip_damaged = message.skip_damaged;
+    input.calibrate = message.calibrate;
     Ok(request)
 }
 

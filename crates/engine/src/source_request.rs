@@ -55,7 +55,7 @@ impl RunSource {
         }
         request.spec.seed = self.planned.as_ref().map(|_| self.scenario.seed);
         request.spec.set_price(self.scenario.price());
-        request.input.calibrate = self.calibration.is_some();
+        request.input.calibrate = Some(self.calibration.is_some());
         request.excluded_outages = self.calibration.clone().unwrap_or_default().excluded;
         request
     }

@@ -48,7 +48,7 @@ pub(crate) fn in_message(message: &str) -> String {
         }
         done += &if flag == "from" { "format".to_owned() } else { flag.replace('-', "_") };
         rest = after;
-        if is_among(flag, SWITCHES) && !rest.starts_with(':') {
+        if is_among(flag, SWITCHES) && !rest.starts_with([':', '=']) {
             done.extend(["=", TRUE.get().unwrap_or(&"true")]);
         } else if let Some((value, after)) = value_at(rest).filter(|_| flag != "what-if") {
             let is_number = value.parse::<f64>().is_ok();

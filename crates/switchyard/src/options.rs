@@ -100,7 +100,7 @@ impl Options {
             generate: self.parse("generate", from_str)?,
             overrun: self.parse("overrun", overrun)?.unwrap_or_default(),
             scale: self.flag("scale")?,
-            calibrate: self.flag("calibrate")?,
+            calibrate: self.parse("calibrate", values::switch)?,
             slurm: self.slurm()?,
             scenario: self.scenario(),
             resize: self.count("resize", 1..=switchyard_settings::MOST_NODES)?,

@@ -129,7 +129,7 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
             "explain treats each gang as a job without pod affinity, so its results may differ from those of replay.",
         );
     }
-    if args.input.calibrate {
+    if args.input.calibrates(&single.run.request.spec) && single.run.history(&mut session).is_some() {
         let (_, check) =
             with_replay_bar(single.instance.workload.jobs.len(), |tell| single.replay(tell, &mut session))?;
         check.and_then(|check| check.calibration_note()).inspect(|note| show::say(note));

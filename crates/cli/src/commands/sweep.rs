@@ -144,7 +144,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
         }
     }
     let mut calibration = Calibration::default();
-    if let Some(first) = points.first().filter(|_| args.input.calibrate) {
+    if let Some(first) = points.first().filter(|first| args.input.calibrates(&experiments[first.machines].run.request.spec)) {
         calibration = experiments[first.machines].calibrate(
             &first.variant,
             &policies().collect::<Vec<_>>(),

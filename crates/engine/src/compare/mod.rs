@@ -136,11 +136,14 @@ impl Compare {
                         .collect();
                     Ok::<_, Error>((runs, waits))
                 })?;
-            let runs = if is_sliced {
+            let mut runs = if is_sliced {
                 self.batch(replicates, &verified.calibration, keep, execute)?
             } else {
                 verified.results
             };
+            for trial in runs.trials.iter_mut().flatten() {
+                trial.terms.fits_poorly = verified.check.rules_out_verdicts();
+            }
             Runs { recorded: Some(Check { is_beside_slices: is_sliced, ..verified.check }), ..runs }
         } else {
             self.batch(replicates, &Calibration::default(), keep, execute)?

@@ -216,7 +216,7 @@ impl Subject {
             request.spec.policy = request.policies.pop();
         }
 
-        request.input.calibrate = plan.calibrate && request.input.keeps_recorded_jobs(&request.spec);
+        request.input.calibrate = Some(plan.calibrate && request.input.keeps_recorded_jobs(&request.spec));
         let count = Some(plan.workloads).filter(|count| *count > 1);
         if let Some(recipe) = self.recipe() {
             request.input.generate = request.input.scenario.is_none().then_some(recipe);

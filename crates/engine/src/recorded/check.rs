@@ -13,7 +13,7 @@
 //! - **`is_sample`:** Whether Switchyard generated the trace, so that the fit says nothing about its accuracy.
 //! - **`by_week`, `by_size`:** Rows with `label`, `jobs` and both means. A week also has `start_s`, counted from
 //!   the first submission.
-//! - **`calibration`:** `null` without `--calibrate`. If `used` is true, it has `stops`, `held_jobs`, `held_share`
+//! - **`calibration`:** `null` if it is off. If `used` is true, it has `stops`, `held_jobs`, `held_share`
 //!   and `uncalibrated_mean_wait_s`. Otherwise, `reason` is `not_needed`, `worse` or `unsupported_policy`.
 
 use std::ops::RangeInclusive;
@@ -245,6 +245,11 @@ impl Check {
     /// The fit to tell the user about. A sample has none.
     pub fn rating(&self) -> Option<Fit> {
         (!self.is_sample).then_some(self.fit)
+    }
+
+    /// Whether the replay is meant to stand for the real cluster, but is too far from it for any verdict.
+    pub fn rules_out_verdicts(&self) -> bool {
+        self.rating() == Some(Fit::Poor) && self.calibrated != Calibrated::Off
     }
 
     /// The error to allow for in a predicted mean wait. Only a good fit has one.

@@ -12,6 +12,7 @@ use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{Recipe, Workload};
 
 use super::ResolvedRun;
+use crate::RunRequest;
 use crate::recorded::{Calibration, History};
 use crate::replicate::Replicate;
 
@@ -147,7 +148,7 @@ impl ResolvedRun {
         let trace = self.trace.as_ref().filter(|_| is_comparable).and_then(|_| self.full_workload().ok());
         let history =
             trace.and_then(|trace| History::of(&trace, &self.fleet, &self.cluster.site, self.is_guess));
-        if input.calibrate && history.is_none() {
+        if input.calibrate == Some(true) && history.is_none() {
             session.say("--calibrate has no effect, because the jobs have no recorded waits.".to_owned());
         }
         history
@@ -155,7 +156,8 @@ impl ResolvedRun {
 
     /// The outages and holds to try, if the request asks for a calibration.
     pub fn calibration(&self, history: &History) -> Option<Calibration> {
-        self.request.input.calibrate.then(|| history.calibration_without(&self.request.excluded_outages))
+        let RunRequest { input, spec, excluded_outages, .. } = &self.request;
+        input.calibrates(spec).then(|| history.calibration_without(excluded_outages))
     }
 }
 

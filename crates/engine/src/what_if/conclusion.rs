@@ -170,6 +170,8 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     };
     // The finding already says so if jobs can't start or a run was given up on, and the cost of failures needs no verdict.
     let is_explained = !is_complete || prices_failures || never[0].total_cmp(&never[1]).is_ne();
+    // A poor fit has its own caveat.
+    let mismatch = mismatch.filter(|mismatch| *mismatch != Mismatch::PoorFit);
     if let Some(mismatch) = mismatch.filter(|mismatch| *mismatch < Mismatch::StartedJobs || !is_explained) {
         let why = mismatch.explain([&terms[0], &terms[1]], ["in the baseline", "with the change"]);
         answer.caveats.insert(0, format!("The two sides can't be compared, because {why}."));

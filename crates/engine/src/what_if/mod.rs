@@ -101,6 +101,8 @@ pub struct Study {
     pub recorded: Option<Arc<Recorded>>,
     /// Limits from the record that both sides enforce.
     ceilings: Vec<Ceiling>,
+    /// See [`Check::rules_out_verdicts`].
+    fits_poorly: bool,
     /// The file that the question's script came from.
     script_name: Option<String>,
     stop: Stop,
@@ -133,6 +135,7 @@ impl Study {
             seeds,
             recorded: None,
             ceilings: Vec::new(),
+            fits_poorly: false,
             script_name: None,
             stop: Stop(None),
         }
@@ -363,7 +366,9 @@ impl Study {
         let (cluster, workload) = self.inputs(side, run)?;
         let until = self.training_time().and(cluster.conditions.until);
         let load = self.load(side, run, &workload);
-        Measures::of(&cluster, &workload, load, until, wanted, self.stop.observer())
+        let mut measures = Measures::of(&cluster, &workload, load, until, wanted, self.stop.observer())?;
+        measures.terms.fits_poorly = self.fits_poorly;
+        Ok(measures)
     }
 
     /// The load that one run's `workload` offers on `side`.

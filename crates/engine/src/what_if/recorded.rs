@@ -46,6 +46,7 @@ impl Study {
                 Ok::<_, Error>(((), vec![Waits { policy: Arc::clone(&side.policy.name), jobs }]))
             })?;
         self.cluster.calibration = Arc::new(verified.calibration);
+        self.fits_poorly = verified.check.rules_out_verdicts();
         Ok(Some(Check { is_beside_slices: recorded.unsliced.is_some(), ..verified.check }))
     }
 

@@ -20,6 +20,7 @@ use crate::replay::has_teams;
 use crate::replicate::Replicate;
 use crate::resolve::{Customize, Files, Inputs};
 use crate::trial::Trial;
+use crate::verdict::Mismatch;
 use crate::{ResolvedRun, RunRequest, unused};
 
 /// The runs of the baseline and of the change, with their description.
@@ -169,7 +170,9 @@ impl WhatIf {
                 teams,
                 waits: false,
             };
-            Ok(wanted.trial(&replayed, &side.build()?, &workload.jobs, metrics).priced(side.price))
+            let mut trial = wanted.trial(&replayed, &side.build()?, &workload.jobs, metrics).priced(side.price);
+            trial.terms.fits_poorly = answer.mismatch == Some(Mismatch::PoorFit);
+            Ok(trial)
         })?;
         let after = before.split_off(runs);
         Ok(Some((design, [before, after])))

@@ -51,9 +51,10 @@ pub struct InputArgs {
     /// Infer the outages and holds that a trace with recorded waits doesn't list
     ///
     /// Outages become maintenance reservations, and each job is held as long as a similar job was. Every policy and
-    /// cluster gets the same ones. They are left out if the replay fits the recorded waits better without them.
-    #[cfg_attr(feature = "clap", arg(long, help_heading = "Workload"))]
-    pub calibrate: bool,
+    /// cluster gets the same ones. They are left out if the replay fits the recorded waits better without them. If it
+    /// still fits poorly, no policy or change wins. It is on by default with --slurm-conf or --site.
+    #[cfg_attr(feature = "clap", arg(long, value_name = "on|off", num_args = 0..=1, require_equals = true, default_missing_value = "on", value_parser = switchyard_settings::values::switch, help_heading = "Workload"))]
+    pub calibrate: Option<bool>,
 
     #[cfg_attr(feature = "clap", command(flatten))]
     pub selection: SelectionArgs,
@@ -105,13 +106,23 @@ impl InputArgs {
             "--speedup needs a job trace, not pods"
         } else if !has_pods && (self.pods.demand.is_some() || self.pods.last_days.is_some()) {
             "--demand and --last-days only apply to pods; for jobs, use --load and --slice"
-        } else if self.calibrate && !self.keeps_recorded_jobs(spec) {
+        } else if self.calibrate == Some(true) && !self.keeps_recorded_jobs(spec) {
             "--calibrate needs the whole trace as it was recorded, so it can't be combined with --load, --speedup, --scale or \
              --stop-after; to ask about more demand, compare with --what-if load=1.3"
         } else {
             return Ok(());
         };
         Err(Error::Usage(problem.to_owned()))
+    }
+
+    /// Whether a trace with recorded waits is calibrated. Without the cluster's own configuration, a run is an experiment
+    /// on the jobs, and has to reproduce published results.
+    pub fn calibrates(&self, spec: &RunSpec) -> bool {
+        self.calibrate.unwrap_or_else(|| self.has_own_configuration(spec))
+    }
+
+    pub const fn has_own_configuration(&self, spec: &RunSpec) -> bool {
+        self.slurm.slurm_conf.is_some() || spec.site.is_some()
     }
 
     /// Whether a replay can be compared with the recorded waits, because it runs the same work to the end.

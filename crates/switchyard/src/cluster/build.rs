@@ -74,7 +74,7 @@ fn of_scenario(
 
 fn of_jobs(customize: Customize<'_>, options: &mut Options) -> Result<(LiveRun, RunSpec), Error> {
     let input = options.input()?;
-    if input.calibrate || input.overrun != OverrunArg::Kill {
+    if input.calibrate == Some(true) || input.overrun != OverrunArg::Kill {
         return Err(Error::setting("calibrate and overrun only work in replay and compare"));
     }
     let nic_failover = options.parse("nic_failover", values::switch)?;

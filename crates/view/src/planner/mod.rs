@@ -457,7 +457,7 @@ impl Planner {
         let mut request = planned::request(&self.plan, &self.given());
         let unused = cluster.unused(&request.spec, &question, request.input.origin(&request.spec));
         request.spec.clear_if(|setting| unused.iter().any(|unused| unused.setting == setting.key));
-        request.input.calibrate = self.calibration().is_some();
+        request.input.calibrate = Some(self.calibration().is_some());
         Some(request.command("compare", Some(&question)))
     }
 
