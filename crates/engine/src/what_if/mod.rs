@@ -151,7 +151,7 @@ impl Study {
     pub fn expected_replays(&self, question: &Question) -> usize {
         let variants = match question {
             Question::Change(_) => 2,
-            Question::FewestNodes(_) => self.cluster.nodes().max(1).ilog2() as usize + 4,
+            Question::FewestNodes(_) => self.cluster.nodes().max(1).ilog2() as usize + 5,
             Question::LatestScaleUp => services::USUAL_TRIES,
             Question::BestCheckpoint => search::INTERVALS.len() + 1,
         };
@@ -359,7 +359,11 @@ impl Study {
         by_team: bool,
         executor: Executor<'_>,
     ) -> Result<Vec<Measures>, Error> {
-        executor(self.seeds.len(), &|run| self.replay(side, run, Wanted { teams: by_team, waits: false }))
+        self.measure_with(side, Wanted { teams: by_team, waits: false }, executor)
+    }
+
+    fn measure_with(&self, side: &Cluster, wanted: Wanted, executor: Executor<'_>) -> Result<Vec<Measures>, Error> {
+        executor(self.seeds.len(), &|run| self.replay(side, run, wanted))
     }
 
     fn replay(&self, side: &Cluster, run: usize, wanted: Wanted) -> Result<Measures, Error> {

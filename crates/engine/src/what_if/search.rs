@@ -1,7 +1,8 @@
 //! Searches for the fewest nodes that meet a wait target, and for the best checkpoint interval.
 //!
 //! The search for nodes assumes that more nodes never lengthen the wait. It skips sizes at which a job can no longer
-//! start or a run is stopped, and gives up at eight times the current size. The best interval is the one with the
+//! start or a run is stopped, and gives up at eight times the current size. Only the part of each job's wait that
+//! more nodes can remove counts toward the target. The best interval is the one with the
 //! shortest training time, or with the fewest wasted GPU-hours if there is no training run. If the cluster has no
 //! failure rate, this search assumes that of Meta's RSC-1 and says so. If the best interval is longer than every job,
 //! or no checkpoints beat the longest interval, the answer is not to checkpoint. If the best one's lead over the
@@ -11,7 +12,8 @@ use std::collections::BTreeMap;
 
 use switchyard_format::{count, counted};
 use switchyard_inputs::{Error, refuse};
-use switchyard_model::SimDuration;
+use switchyard_model::{CollectTree, JobId, SimDuration};
+use switchyard_scheduler::metrics::TimeStats;
 use switchyard_settings::MOST_NODES;
 
 use super::answer::{Answer, Curve, Point, cost_metric, mean};
@@ -19,11 +21,12 @@ use super::bar::Bar;
 use super::caveats::stopped;
 use super::conclusion::of_change;
 use super::failures::why_unfinished;
-use super::measure::{Measures, applicable, cost_of, mean_of, terms_of};
+use super::measure::{Measures, Wanted, applicable, cost_of, mean_of, terms_of};
 use super::question::Change;
 use super::words::{rounded, with_dollars};
-use super::{Executor, Study};
+use super::{Cluster, Executor, Study};
 use crate::metric::{Metric, ReleasedKey};
+use crate::replay::has_teams;
 use crate::verdict::{ENOUGH, Mismatch};
 
 /// The checkpoint intervals that are tried, in minutes.
@@ -31,35 +34,101 @@ pub(super) const INTERVALS: [u64; 10] = [5, 10, 20, 30, 60, 120, 180, 240, 480, 
 /// The search for nodes gives up at this many times the cluster's size.
 const MOST_GROWTH: u32 = 8;
 
+/// Each job's wait in each run.
+type JobWaits = Vec<BTreeMap<JobId, SimDuration>>;
+
 struct NodeSearch<'a> {
     study: &'a Study,
     target: f64,
+    /// The waits that no number of nodes removes, if there are any.
+    floor: Option<JobWaits>,
     /// `None` for a size that the cluster can't have.
-    tried: BTreeMap<u32, Option<Vec<Measures>>>,
+    tried: BTreeMap<u32, Option<Size>>,
+}
+
+/// The results on one number of nodes.
+struct Size {
+    runs: Vec<Measures>,
+    /// For each run, the 95th percentile of the waits above the floor.
+    waits: Vec<f64>,
+}
+
+impl Size {
+    fn wait(&self) -> f64 {
+        mean(&self.waits, |wait| *wait)
+    }
+}
+
+fn largest_size(study: &Study) -> u32 {
+    study.cluster.nodes().saturating_mul(MOST_GROWTH).min(MOST_NODES)
+}
+
+/// The waits on a cluster so large that doubling it no longer helps. Holds, dependencies, outages and limits cause them.
+fn floor_of(study: &Study, executor: Executor<'_>) -> Result<Option<JobWaits>, Error> {
+    let mut measure = |nodes: u32, waits: bool| {
+        let cluster = study.cluster.changed(&Change::Nodes(nodes)).ok();
+        let runs =
+            cluster.map(|cluster| study.measure_with(&cluster, Wanted { teams: false, waits }, executor));
+        Ok::<_, Error>(runs.transpose()?.filter(|runs| stopped(runs) == 0))
+    };
+    let most = largest_size(study).min(MOST_NODES / 2);
+    let wait = measure(most, false)?.map_or(0.0, |runs| mean_of(Metric::MeanPending, &runs));
+    if wait < 1.0 {
+        return Ok(None);
+    }
+    let doubled = measure(2 * most, true)?.filter(|runs| mean_of(Metric::MeanPending, runs) > 0.95 * wait);
+    Ok(doubled.map(|runs| runs.into_iter().map(|run| run.waits.into_iter().collect_tree()).collect()))
 }
 
 impl NodeSearch<'_> {
-    /// The runs on this many nodes, unless one was stopped or leaves out jobs that the baseline runs.
-    fn runs(&self, nodes: u32) -> Option<&Vec<Measures>> {
-        let never = |runs: &Vec<Measures>| mean(runs, |run| run.never_started as f64);
+    fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Size, Error> {
+        let wanted = Wanted { teams: has_teams([&cluster.policy]), waits: self.floor.is_some() };
+        let mut runs = self.study.measure_with(cluster, wanted, executor)?;
+        let metric = applicable(Metric::P95Wait, &runs);
+        let wait = |(index, run): (usize, &mut Measures)| {
+            let Some(floor) = &self.floor else { return run.value(metric) };
+            let above = |(job, wait): (JobId, SimDuration)| {
+                wait - floor[index].get(&job).copied().unwrap_or_default()
+            };
+            TimeStats::of(std::mem::take(&mut run.waits).into_iter().map(above)).p95_secs
+        };
+        Ok(Size { waits: runs.iter_mut().enumerate().map(wait).collect(), runs })
+    }
+
+    /// The results on this many nodes, unless a run was stopped, started no job, or leaves out jobs that the baseline runs.
+    fn size(&self, nodes: u32) -> Option<&Size> {
+        let never = |size: &Size| mean(&size.runs, |run| run.never_started as f64);
         let baseline = self.tried.get(&self.study.cluster.nodes())?.as_ref()?;
-        self.tried.get(&nodes)?.as_ref().filter(|runs| stopped(runs) == 0 && never(runs) <= never(baseline))
+        self.tried.get(&nodes)?.as_ref().filter(|size| {
+            stopped(&size.runs) == 0
+                && size.runs.iter().all(Measures::has_waits)
+                && never(size) <= never(baseline)
+        })
     }
 
     fn meets_target(&mut self, nodes: u32, executor: Executor<'_>) -> Result<bool, Error> {
         if !self.tried.contains_key(&nodes) {
             let cluster = self.study.cluster.changed(&Change::Nodes(nodes)).ok();
-            let runs = cluster.map(|cluster| self.study.measure(&cluster, executor)).transpose()?;
-            self.tried.insert(nodes, runs);
+            let size = cluster.map(|cluster| self.measure(&cluster, executor)).transpose()?;
+            self.tried.insert(nodes, size);
         }
-        Ok(self.runs(nodes).is_some_and(|runs| mean_of(Metric::P95Wait, runs) <= self.target))
+        Ok(self.size(nodes).is_some_and(|size| size.wait() <= self.target))
+    }
+
+    /// Says what the floor leaves out, if there is one.
+    fn floor_clause(&self) -> Option<String> {
+        let waits = TimeStats::of(self.floor.as_ref()?.iter().flat_map(BTreeMap::values).copied());
+        Some(format!(
+            ", apart from an average of {} that no cluster size removes, such as holds, dependencies and limits",
+            rounded(waits.mean_secs)
+        ))
     }
 
     /// Steps away from the current size in growing strides, then bisects. Small clusters have long queues and replay slowly,
     /// so it tries none that is far below the answer.
     fn find(&mut self, executor: Executor<'_>) -> Result<Option<u32>, Error> {
         let now = self.study.cluster.nodes();
-        let most = now.saturating_mul(MOST_GROWTH).min(MOST_NODES);
+        let most = largest_size(self.study);
         let (mut too_few, mut enough, mut stride) = (now, now, now.div_ceil(8));
         if self.meets_target(now, executor)? {
             while too_few > 0 && self.meets_target(too_few, executor)? {
@@ -93,19 +162,26 @@ pub(super) fn fewest_nodes(
     executor: Executor<'_>,
 ) -> Result<Answer, Error> {
     let (now, target) = (study.cluster.nodes(), wait.as_secs_f64());
-    let baseline = study.measure(&study.cluster, executor)?;
-    let mut search = NodeSearch { study, target, tried: BTreeMap::from([(now, Some(baseline.clone()))]) };
+    let mut search = NodeSearch { study, target, floor: floor_of(study, executor)?, tried: BTreeMap::new() };
+    let current = search.measure(&study.cluster, executor)?;
+    let baseline = current.runs.clone();
+    if baseline.iter().any(|run| run.is_cut_off && run.period_secs <= target) {
+        return refuse!(
+            "the runs stop before any job could wait {wait}; let them run longer, or choose a lower target"
+        );
+    }
+    search.tried.insert(now, Some(current));
     let found = search.find(executor)?;
     let sizes: Vec<_> =
-        search.tried.keys().filter_map(|nodes| Some((*nodes, search.runs(*nodes)?))).collect();
-    let point = |(nodes, runs): &(u32, &Vec<Measures>)| Point {
+        search.tried.keys().filter_map(|nodes| Some((*nodes, search.size(*nodes)?))).collect();
+    let point = |(nodes, size): &(u32, &Size)| Point {
         setting: f64::from(*nodes),
         label: switchyard_format::grouped((*nodes).into()),
-        value: mean_of(Metric::P95Wait, runs),
+        value: size.wait(),
         value_usd: None,
     };
     let chosen = sizes.iter().position(|(nodes, _)| Some(*nodes) == found);
-    let metric = applicable(Metric::P95Wait, sizes.iter().flat_map(|(_, runs)| *runs));
+    let metric = applicable(Metric::P95Wait, sizes.iter().flat_map(|(_, size)| &size.runs));
     let curve = Curve {
         setting: "Nodes".to_owned(),
         key: ReleasedKey::of(metric).key.to_owned(),
@@ -114,8 +190,8 @@ pub(super) fn fewest_nodes(
         chosen,
         target: Some(target),
     };
-    let Some(&(nodes, runs)) = chosen.map(|index| &sizes[index]) else {
-        let (most, runs) = sizes.last().copied().unwrap_or((now, &baseline));
+    let Some(&(nodes, Size { runs, waits })) = chosen.map(|index| &sizes[index]) else {
+        let (most, runs) = sizes.last().map_or((now, &baseline), |(nodes, size)| (*nodes, &size.runs));
         let answer = Answer {
             detail: "The search stops at that size. Try a higher wait time target or a different change."
                 .to_owned(),
@@ -133,7 +209,7 @@ pub(super) fn fewest_nodes(
         return Ok(answer.with_headline(finding));
     };
     let change = Change::Nodes(nodes);
-    let met = runs.iter().filter(|run| run.value(metric) <= target).count();
+    let met = waits.iter().filter(|wait| **wait <= target).count();
     let relative = match nodes.abs_diff(now) {
         0 => "That is the current size".to_owned(),
         difference => format!(
@@ -151,9 +227,10 @@ pub(super) fn fewest_nodes(
         ..of_change(study, &change, &changed, [&baseline, runs])
     };
     Ok(answer.with_headline(format!(
-        "It takes {} to keep the {} under {wait}.",
+        "It takes {} to keep the {} under {wait}{}.",
         count(nodes, "node"),
-        metric.name()
+        metric.name(),
+        search.floor_clause().unwrap_or_default()
     )))
 }
 
