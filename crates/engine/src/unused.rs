@@ -1,12 +1,12 @@
 //! Reports the settings and the columns of a trace that have no effect on a command's runs.
 
-use switchyard_inputs::Session;
 use switchyard_inputs::site_files::weighs_qos;
+use switchyard_inputs::{Error, Session, refuse};
 use switchyard_scheduler::Policy;
-use switchyard_settings::{Unused, Usage};
+use switchyard_settings::{Defaults, Unused, Usage, table};
 use switchyard_workload::{Report, Workload};
 
-use crate::ResolvedRun;
+use crate::{ResolvedRun, RunRequest};
 
 const PRIORITY: &str = "priority";
 
@@ -58,7 +58,7 @@ impl PriorityColumn {
 }
 
 /// Says what has no effect on any of these policies in their runs, and returns it for the JSON output.
-pub fn report(runs: &[(&ResolvedRun, &Policy)], session: &mut Session) -> Vec<Unused> {
+pub fn report(runs: &[(&ResolvedRun, &Policy)], session: &mut Session) -> Result<Vec<Unused>, Error> {
     let usages = runs.iter().map(|(run, policy)| {
         let spec = &run.request.spec;
         Usage::new(
@@ -72,8 +72,19 @@ pub fn report(runs: &[(&ResolvedRun, &Policy)], session: &mut Session) -> Vec<Un
     let mut unused = Unused::find(&usages.collect::<Vec<_>>());
     let trace = runs.first().and_then(|(run, _)| run.trace.as_ref());
     unused.extend(trace.and_then(|trace| trace.priorities.unused(runs.iter().map(|(_, policy)| *policy))));
+    runs.first().map_or(Ok(()), |(run, _)| check_quotas(&unused, &run.request))?;
     say(&unused, session);
-    unused
+    Ok(unused)
+}
+
+/// Refuses quotas that no policy enforces. The page's form keeps them while the visitor tries other policies.
+pub fn check_quotas(unused: &[Unused], request: &RunRequest) -> Result<(), Error> {
+    let quotas = [&table::QUEUES, &table::TEAM, &table::QUOTA, &table::BORROW];
+    let ignored = unused.iter().find(|unused| quotas.iter().any(|setting| setting.key == unused.setting));
+    match ignored.filter(|_| request.defaults == Defaults::Command) {
+        Some(Unused { setting, reason, .. }) => refuse!("--{setting} would be ignored, because {reason}"),
+        None => Ok(()),
+    }
 }
 
 pub fn say(unused: &[Unused], session: &mut Session) {

@@ -64,13 +64,13 @@ pub struct Reliability {
     #[serde(rename = "checkpoint_secs", with = "optional_seconds", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schemars", schemars(with = "f64", range(min = 1)))]
     pub checkpoint: Option<SimDuration>,
-    /// The time to write a checkpoint.
+    /// The time to write a checkpoint. Default: 60.
     ///
     /// The job is blocked meanwhile.
     #[serde(rename = "checkpoint_write_secs", with = "seconds")]
     #[cfg_attr(feature = "schemars", schemars(with = "f64", range(min = 0)))]
     pub checkpoint_write: SimDuration,
-    /// The time to restart after an interruption.
+    /// The time to restart after an interruption. Default: 600 with failures, checkpoints or spares, and otherwise 0.
     ///
     /// The job holds its new nodes meanwhile.
     #[serde(rename = "restart_secs", with = "seconds")]
@@ -184,7 +184,17 @@ impl Reliability {
 
     /// Whether these settings have no effect on a run.
     pub fn is_off(&self) -> bool {
-        !self.has_failures() && self.spares == 0 && self.checkpoint.is_none() && self.restart.is_zero()
+        !self.has_restarts() && self.restart.is_zero()
+    }
+
+    /// The time to write a checkpoint, unless one is given.
+    pub const USUAL_WRITE: SimDuration = SimDuration::from_secs(60);
+    /// The time to restart if nothing else is given, in a run that [has restarts](Self::has_restarts).
+    pub const USUAL_RESTART: SimDuration = SimDuration::from_secs(600);
+
+    /// Whether the run is about failures or checkpoints, so that a restart can't be assumed to be free.
+    pub fn has_restarts(&self) -> bool {
+        self.has_failures() || self.checkpoint.is_some() || self.spares > 0
     }
 
     /// Whether nodes fail.

@@ -101,11 +101,12 @@ pub struct MixProblem {
 impl Mix {
     /// The load at which the `yard` generator submits its jobs.
     pub const YARD_LOAD: u32 = 104;
-    /// The load that the form suggests for a new cluster. Below 100%, waits don't depend on how long a run lasts.
+    /// The default load, except in links. Below 100%, waits don't depend on how long a run lasts.
     pub const STEADY_LOAD: u32 = 90;
     pub const LOADS: (u32, u32) = (10, 150);
     pub const MOST_DAYS: u32 = 120;
 
+    /// The mix as a link has it by default.
     pub const fn new(kind: MixKind) -> Self {
         // Over a month, a load above 100% would build an ever longer queue.
         let load = if matches!(kind, MixKind::Training) { 95 } else { Self::YARD_LOAD };

@@ -8,6 +8,7 @@ use switchyard_engine::compare::{Experiment, Wanted};
 use switchyard_engine::recorded::Calibration;
 use switchyard_engine::replay::{caveat, has_teams, reservations_caveat};
 use switchyard_engine::resolve::Files;
+use switchyard_engine::what_if::check_speedup;
 use switchyard_engine::{ResolvedRun, RunRequest, unused};
 use switchyard_format::counted;
 use switchyard_inputs::Session;
@@ -16,7 +17,7 @@ use switchyard_inputs::pool;
 use switchyard_inputs::site_files::weighs_qos;
 use switchyard_inputs::values::file_named;
 use switchyard_model::DemandCurve;
-use switchyard_settings::{Variant, table};
+use switchyard_settings::Variant;
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -30,11 +31,8 @@ use crate::sweep::points::Points;
 use crate::sweep::shard::Shard;
 use crate::sweep::submit;
 
-const SAME_RUNTIMES: &str = "Varying the hardware has no effect on how fast jobs compute: they keep their runtimes, apart from \
-    placement slowdowns. `compare --what-if hardware=...` scales them by peak TFLOP/s instead, so its results differ. To use \
-    the same speeds in both, give your measured speedup, as in --speedup dgx-b200:1.8.";
-const OTHER_DEMAND: &str = "The built-in day peaks at a service's max, so varying max also varies its demand. To keep the demand the \
-    same, give the service a peak, as in peak=20.";
+const OTHER_DEMAND: &str = "the built-in day peaks at a service's max, so varying max would also vary its demand; give the \
+    service a peak, as in peak=20";
 const LOOPS: &str = "In some runs, jobs evicted each other in a loop; see the eviction_loops column. Use replay to see which jobs.";
 
 /// Results go to standard output or to --output, everything else to standard error.
@@ -144,7 +142,9 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
         }
     }
     let mut calibration = Calibration::default();
-    if let Some(first) = points.first().filter(|first| args.input.calibrates(&experiments[first.machines].run.request.spec)) {
+    if let Some(first) =
+        points.first().filter(|first| args.input.calibrates(&experiments[first.machines].run.request.spec))
+    {
         calibration = experiments[first.machines].calibrate(
             &first.variant,
             &policies().collect::<Vec<_>>(),
@@ -153,14 +153,15 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     }
     let runs: Vec<_> =
         points.iter().map(|point| (&experiments[point.machines].run, &point.variant.policy)).collect();
-    unused::report(&runs, &mut session);
-    if args.vary.iter().any(|axis| *axis.setting == table::HARDWARE)
-        && runs.iter().all(|(run, _)| run.request.spec.speedup.is_none())
-    {
-        show::say(SAME_RUNTIMES);
+    unused::report(&runs, &mut session)?;
+    for [(one, _), (other, _)] in runs.array_windows() {
+        let (one, other) = (&one.cluster, &other.cluster);
+        if let Some((old, new)) = one.conditions.hardware.as_ref().zip(other.conditions.hardware.as_ref()) {
+            check_speedup(old, new, one.has_measured_speedup(other))?;
+        }
     }
     if runs.array_windows().any(|[(one, _), (other, _)]| has_other_demand(one, other)) {
-        show::say(OTHER_DEMAND);
+        return Err(Failure::Question(OTHER_DEMAND.to_owned()));
     }
     let plan = Plan::new(&experiments, &args.vary, &points, args.metrics, calibration);
     if let Some(submit) = args.spread.submit {

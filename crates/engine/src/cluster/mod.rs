@@ -6,9 +6,10 @@ use std::sync::Arc;
 
 use switchyard_format::count;
 use switchyard_inputs::{Error, refuse};
-use switchyard_model::{Fleet, FleetSpec, Price, Site};
+use switchyard_model::{Fleet, FleetSpec, Price, Reliability, Site};
 use switchyard_queues::QueueStatus;
 use switchyard_scheduler::{Conditions, Policy, check_queues};
+use switchyard_settings::RunSpec;
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::pool::Pool;
 use switchyard_settings::quotas::team_names;
@@ -37,6 +38,8 @@ pub struct Cluster {
     pub speedup: Speedup,
     /// Whether the user has chosen neither a repair time nor spares, so that a study may assume immediate replacement.
     pub has_default_repair: bool,
+    /// Whether the user has chosen no restart time, so that it follows from the other settings.
+    pub has_default_restart: bool,
     /// Whether tensor-parallel groups that span several nodes are kept in one NVLink domain.
     pub keeps_groups: bool,
     /// The inferred outages and holds that every run gets.
@@ -64,12 +67,27 @@ impl Cluster {
             grants_preemption: false,
             speedup: Speedup::default(),
             has_default_repair: false,
+            has_default_restart: false,
             keeps_groups: false,
             calibration: Arc::default(),
             price: None,
             prices: Prices::default(),
             alternative: None,
             own_jobs: None,
+        }
+    }
+
+    /// Applies the settings for hardware, failures, checkpoints and services.
+    pub(crate) fn apply_conditions(&mut self, spec: &RunSpec) {
+        spec.apply_to_conditions(&mut self.conditions);
+        self.has_default_restart &= spec.restart.is_none();
+        self.assume_restart();
+    }
+
+    pub(crate) fn assume_restart(&mut self) {
+        let reliability = &mut self.conditions.reliability;
+        if self.has_default_restart && reliability.has_restarts() {
+            reliability.restart = Reliability::USUAL_RESTART;
         }
     }
 

@@ -102,7 +102,7 @@ impl Compare {
         let experiment = Experiment::new(run, None, session)?;
         variants.iter().try_for_each(|variant| experiment.say_about_qos(variant, session))?;
         let unused =
-            unused::report(&policies().map(|policy| (&experiment.run, policy)).collect::<Vec<_>>(), session);
+            unused::report(&policies().map(|policy| (&experiment.run, policy)).collect::<Vec<_>>(), session)?;
         Ok(Compare { experiment, variants, unused })
     }
 

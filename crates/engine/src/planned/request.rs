@@ -82,7 +82,7 @@ impl RunRequest {
         let mut conditions = Conditions::default();
         self.spec.apply_to_conditions(&mut conditions);
         let reliability = conditions.reliability;
-        if !reliability.has_failures() && reliability.checkpoint.is_none() && reliability.spares == 0 {
+        if !reliability.has_restarts() {
             self.spec.clear_if(|setting| setting.group == Group::Failures && *setting != table::STOP_AFTER);
         } else if reliability.has_failures() {
             self.spec.repair = Some(reliability.repair);

@@ -203,7 +203,7 @@ impl SingleRun {
         run.say_job_notes(&instance, session);
         session.say_all(run.overload_warning(&instance));
         run.assume_repairs(&instance.workload, session);
-        let unused = unused::report(&[(&run, &instance.policy)], session);
+        let unused = unused::report(&[(&run, &instance.policy)], session)?;
         let names = run.trace.as_ref().map(|trace| trace.names.clone()).unwrap_or_default();
         Ok(SingleRun { run, instance, names, unused })
     }

@@ -19,7 +19,7 @@ pub use live::{LiveRun, conditions_of, start_with};
 pub use policy::check_config_is_used;
 use switchyard_inputs::site_files::add_downtime;
 use switchyard_inputs::{Error, Session, StopCheck};
-use switchyard_model::{Fleet, FleetSpec, Site};
+use switchyard_model::{Fleet, FleetSpec, Reliability, Site};
 use switchyard_scheduler::Policy;
 use switchyard_settings::{Defaults, Group, OF_CONF, RunSpec, Variant, table};
 use switchyard_sim::{Scenario, WorkloadSource};
@@ -83,7 +83,8 @@ impl ResolvedRun {
         inputs: &mut dyn Inputs,
         session: &mut Session,
     ) -> Result<ResolvedRun, Error> {
-        session.say_all(variant.notes.into_iter().chain(request.spec.load_warning()));
+        request.spec.check_load().map_err(Error::Usage)?;
+        session.say_all(variant.notes);
         session.expect_schedulers(variant.policy.reads_columns() || request.spec.script.is_some());
         let base = inputs.scenario().cloned();
         if let Some(WorkloadSource::Generate { name, jobs, seed }) = base.as_ref().map(Scenario::jobs) {
@@ -155,6 +156,10 @@ impl ResolvedRun {
 
         // 4. Hardware, failures, checkpoints and services. Each workload adds its own seed later.
         conditions.seed = 0;
+        let has_own_times = base.as_ref().and_then(Scenario::reliability).is_some_and(|own| !own.is_off());
+        if !has_own_times {
+            conditions.reliability.checkpoint_write = Reliability::USUAL_WRITE;
+        }
         spec.apply_to_conditions(&mut conditions);
         inputs.read_faults_and_demand(&mut conditions, spec, &fleet, session)?;
         let in_scenario = || base.as_ref()?.policies.iter().find(|policy| *policy.name == *OF_CONF).cloned();
@@ -171,10 +176,12 @@ impl ResolvedRun {
             grants_preemption: variant.grants_preemption,
             speedup: spec.speedup.clone().unwrap_or_default(),
             has_default_repair: spec.repair.is_none() && spec.spares.is_none() && input.scenario.is_none(),
+            has_default_restart: spec.restart.is_none() && !has_own_times,
             price: price.or_else(|| base.as_ref()?.price()),
             prices: spec.price.clone().unwrap_or_default(),
             ..Cluster::new(nodes, site, variant.policy, conditions)
         };
+        cluster.assume_restart();
 
         // 5. The final size. Spares are among the nodes after resizing, so they are checked last.
         if let Some(count) = input.resize {

@@ -46,7 +46,9 @@ impl ResolvedRun {
     /// The workload mix, if the jobs come from one. A GPU load moves from `changes` into it.
     pub fn mix(&self, changes: &mut JobChanges) -> Result<Option<Mix>, Error> {
         let Some(mut mix) = self.request.spec.mix() else { return Ok(None) };
-        if self.request.defaults != Defaults::Command {
+        if self.request.defaults == Defaults::Command {
+            mix.load = Mix::STEADY_LOAD;
+        } else {
             mix = mix.take_load(&mut self.request.spec.job_changes()).map_err(Error::Usage)?;
         }
         mix.load = self.load_next_to_services(mix).unwrap_or(mix.load);

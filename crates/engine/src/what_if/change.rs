@@ -44,7 +44,7 @@ impl Cluster {
         changed.change_policy(&spec)?;
         changed.change_queues(&spec)?;
         changed.change_services(change)?;
-        spec.apply_to_conditions(&mut changed.conditions);
+        changed.apply_conditions(&spec);
         for (before, after) in self.conditions.services.iter().zip(&mut changed.conditions.services) {
             // The built-in day peaks at the service's maximum, but a new maximum must face the same demand.
             if after.demand == DemandCurve::Day && after.max != before.max {
@@ -194,6 +194,7 @@ impl Cluster {
         let mut baseline = self.clone();
         if *question == Question::BestCheckpoint && !self.conditions.reliability.has_failures() {
             baseline.conditions.reliability.failure_rate = Reliability::RSC1_RATE;
+            baseline.assume_restart();
         }
         baseline
     }

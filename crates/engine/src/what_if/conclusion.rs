@@ -116,7 +116,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let prices_failures = failing != healthy && stopped(runs[healthy]) == 0;
     let (finding, detail) = match change {
         _ if before.iter().chain(after).all(|run| !run.has_waits()) => {
-            (format!("{opening}, still no job can start."), String::new())
+            (format!("{opening}, there is still no job that can start."), String::new())
         }
         _ if never[1] > never[0] => (
             format!("{opening}, {} can never start.", counted(amount(never[1]), "job")),
@@ -291,15 +291,10 @@ fn notes_on_models(change: &Change, sides: [&Cluster; 2], runs: [&[Measures]; 2]
                 .to_owned(),
         );
     }
-    match change.parts().iter().find(|part| matches!(part, Change::Hardware(_))).unwrap_or(change) { Change::Hardware(_) if sides[0].has_measured_speedup(sides[1]) => {
-            notes.push("GPU jobs run at the speedup that you measured.".to_owned());
-        }
-        Change::Hardware(hardware) => notes.push(format!(
-            "This assumes that compute scales with peak TFLOP/s, which overstates most real differences. If you have measured the \
-             speedup, set it to a value such as {}:1.5. That factor is relative to the recorded runtimes, and replaces any other.",
-            hardware.name
-        )),
-        _ => {}
+    if change.parts().iter().any(|part| matches!(part, Change::Hardware(_)))
+        && sides[0].has_measured_speedup(sides[1])
+    {
+        notes.push("GPU jobs run at the speedup that you measured.".to_owned());
     }
     notes
 }

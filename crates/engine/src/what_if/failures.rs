@@ -145,7 +145,7 @@ impl Study {
         let jobs = self.inputs(side, 0)?.1.jobs;
         for candidate in remedy::candidates(reliability, &jobs, side.nodes(), awaits_repairs(runs)) {
             let mut changed = side.clone();
-            candidate.apply_to_conditions(&mut changed.conditions);
+            changed.apply_conditions(&candidate);
             if stopped(&self.measure(&changed, executor)?) == 0 {
                 return Ok(Some(format!(
                     "With {}, every run finishes.",

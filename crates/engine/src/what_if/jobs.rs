@@ -5,31 +5,30 @@ use std::sync::Arc;
 
 use switchyard_fabric::Hardware;
 use switchyard_format::counted;
-use switchyard_inputs::Error;
-use switchyard_model::{Profile, Resources, Shape};
-use switchyard_settings::job_changes::{scaled, stretch};
+use switchyard_inputs::{Error, refuse};
+use switchyard_model::{Resources, Shape};
+use switchyard_settings::job_changes::stretch;
 use switchyard_settings::pool::Pool;
 use switchyard_workload::Workload;
 
 use super::{Jobs, Study};
 use crate::cluster::Cluster;
 
-/// Moves jobs to other hardware. Each keeps its GPUs and its work, so its runtime and limit follow its step time,
-/// unless the user has measured the speedup. The jobs of a mix ask for their GPUs' share of a node, whatever that is.
+/// Moves jobs to other hardware. Each keeps its GPUs and its work. With the same GPU model, its runtime and limit follow
+/// its step time, and another model needs a measured speedup. The jobs of a mix ask for their GPUs' share of a node, whatever that is.
 pub(super) fn port(workload: &mut Workload, from: &Cluster, to: &Cluster, is_mix: bool) -> Result<(), Error> {
     let hardware = from.conditions.hardware.as_ref().zip(to.conditions.hardware.as_ref());
     let Some((old, new)) = hardware.filter(|(old, new)| old != new) else { return Ok(()) };
     let (old_pool, new_pool) = (from.pool()?, to.pool()?);
     let is_measured = from.has_measured_speedup(to);
+    check_speedup(old, new, is_measured)?;
     let mut factors = BTreeMap::new();
     for job in workload.jobs.iter_mut().filter(|job| job.spec.shape.total().gpus > 0) {
         let (gpus, profile) = (job.spec.shape.total().gpus, from.conditions.profiles.of(job));
-        if !is_measured {
-            let (profile, factor) = *factors
-                .entry((gpus, profile.map(|profile| profile.to_string())))
-                .or_insert_with(|| moved(old, new, profile, gpus));
+        if let Some(profile) = profile.filter(|profile| !is_measured && !profile.compute().is_zero()) {
+            let step = |hardware: &Hardware| hardware.best_step(&profile, gpus).total();
+            let factor = *factors.entry((gpus, profile.to_string())).or_insert_with(|| step(new) / step(old));
             stretch(job, factor, new_pool.max_time);
-            job.truth = job.truth.with_profile(profile);
         }
         if old_pool.node != new_pool.node {
             let mut shape = repacked(job.spec.shape, &old_pool, &new_pool);
@@ -44,6 +43,19 @@ pub(super) fn port(workload: &mut Workload, from: &Cluster, to: &Cluster, is_mix
         }
     }
     Ok(())
+}
+
+/// Refuses to compare two GPU models without a measured speedup. Neither equal runtimes nor peak TFLOP/s is credible.
+pub fn check_speedup(old: &Hardware, new: &Hardware, is_measured: bool) -> Result<(), Error> {
+    if is_measured || old.gpu == new.gpu {
+        return Ok(());
+    }
+    refuse!(
+        "{old} and {new} have different GPUs, so enter the speedup that you measured for your jobs, such as {new}:1.5, \
+         with --speedup or under Your speedup",
+        old = old.name,
+        new = new.name
+    )
 }
 
 /// Says so if some jobs get fewer CPUs or less memory than they request, because the other hardware's nodes are smaller.
@@ -88,23 +100,5 @@ fn repacked(shape: Shape, old: &Pool, new: &Pool) -> Shape {
     } else {
         // Tasks can share a node, so 12 GPUs take one and a half nodes of eight.
         Shape::Tasks { tasks: parts, per_task: each }
-    }
-}
-
-/// A job's profile on `new`, and how many times as long the job takes there. Computing is assumed to speed up with the GPU's
-/// peak TFLOP/s.
-fn moved(old: &Hardware, new: &Hardware, profile: Option<Profile>, gpus: u32) -> (Option<Profile>, f64) {
-    let factor = old.gpu.tflops / new.gpu.tflops;
-    let Some(before) = profile.filter(|profile| !profile.compute().is_zero()) else {
-        return (profile, factor);
-    };
-    let (text, compute) = (before.to_string(), scaled(before.compute(), factor).as_micros().max(1));
-    let others: Vec<&str> = text.split(':').filter(|part| !part.starts_with("compute=")).collect();
-    match format!("{}:compute={compute}us", others.join(":")).parse() {
-        Ok(after) => {
-            (Some(after), new.best_step(&after, gpus).total() / old.best_step(&before, gpus).total())
-        }
-        // A profile without communication has no computing time to set.
-        Err(_) => (profile, factor),
     }
 }

@@ -46,6 +46,7 @@ use std::sync::Arc;
 pub use answer::{Answer, Curve, Point};
 pub use assumptions::needs_every_node;
 pub use bar::Bar;
+pub use jobs::check_speedup;
 pub use measure::Measures;
 use measure::Wanted;
 pub use question::{Change, Question};
@@ -362,7 +363,12 @@ impl Study {
         self.measure_with(side, Wanted { teams: by_team, waits: false }, executor)
     }
 
-    fn measure_with(&self, side: &Cluster, wanted: Wanted, executor: Executor<'_>) -> Result<Vec<Measures>, Error> {
+    fn measure_with(
+        &self,
+        side: &Cluster,
+        wanted: Wanted,
+        executor: Executor<'_>,
+    ) -> Result<Vec<Measures>, Error> {
         executor(self.seeds.len(), &|run| self.replay(side, run, wanted))
     }
 

@@ -47,7 +47,7 @@ impl WhatIf {
         let question = Question::combine(parsed.collect::<Result<_, _>>()?).map_err(Error::Usage)?;
         let change = if let Question::Change(change) = &question { Some(change) } else { None };
         let asked = change.map(Change::spec).unwrap_or_default();
-        session.say_all(asked.load_warning());
+        asked.check_load().map_err(Error::Usage)?;
         session.expect_schedulers(asked.script.is_some());
         if request.policies.len() + usize::from(request.spec.policy.is_some()) > 1 {
             return refuse!("for a what-if question, --policies must name exactly one policy, the baseline");
@@ -117,6 +117,7 @@ impl WhatIf {
         let changed = change.and_then(|change| study.cluster.changed(change).ok());
         let policies = changed.iter().chain([&study.cluster]).map(|side| &side.policy);
         unused.extend(baseline.trace.as_ref().and_then(|trace| trace.priorities.unused(policies)));
+        unused::check_quotas(&unused, &request)?;
         unused::say(&unused, session);
         Ok(WhatIf { study, question, unused, baseline })
     }
@@ -170,7 +171,8 @@ impl WhatIf {
                 teams,
                 waits: false,
             };
-            let mut trial = wanted.trial(&replayed, &side.build()?, &workload.jobs, metrics).priced(side.price);
+            let mut trial =
+                wanted.trial(&replayed, &side.build()?, &workload.jobs, metrics).priced(side.price);
             trial.terms.fits_poorly = answer.mismatch == Some(Mismatch::PoorFit);
             Ok(trial)
         })?;

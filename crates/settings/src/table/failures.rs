@@ -44,9 +44,9 @@ pub static CHECKPOINT: Setting = Setting {
 };
 
 pub static CHECKPOINT_WRITE: Setting = Setting {
-    help: "Time that a job is blocked while it writes a checkpoint [default: 0]\n\nA bare number means seconds.",
+    help: "Time that a job is blocked while it writes a checkpoint [default: 1min]\n\nA bare number means seconds.",
     example: "90s",
-    defaults: &[(Command, "0s"), (LinkV1, "1min")],
+    defaults: &[(Command, "1min"), (LinkV1, "1min")],
     effect: effect!(Conditions, |checkpoint_write, run| run.reliability.checkpoint_write = *checkpoint_write),
     ignored: |run| {
         run.conditions.reliability.checkpoint.is_none().then_some("jobs write no checkpoints (--checkpoint)")
@@ -60,9 +60,10 @@ pub static CHECKPOINT_WRITE: Setting = Setting {
 };
 
 pub static RESTART: Setting = Setting {
-    help: "Time that an interrupted job holds its nodes before it resumes work [default: 0]\n\nA bare number means seconds.",
+    help: "Time that an interrupted job holds its nodes before it resumes work\n\n\
+           The default is 10min with failures, checkpoints or spares, and otherwise 0. A bare number means seconds.",
     example: "5min",
-    defaults: &[(Command, "0s"), (LinkV1, "10min")],
+    defaults: &[(Command, "10min"), (LinkV1, "10min")],
     effect: effect!(Conditions, |restart, run| run.reliability.restart = *restart),
     ignored: |run| {
         let can_preempt =
