@@ -37,7 +37,7 @@ pub fn world(nodes: u32, jobs: Vec<Job>, secs: u64) -> World {
 /// A scenario with five replicas and EASY backfill. The test supplies the jobs.
 pub fn scenario() -> Scenario {
     Scenario {
-        version: 1,
+        guesses_like_replay: false,
         name: "test".into(),
         about: None,
         seed: 3,

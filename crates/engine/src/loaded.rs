@@ -6,7 +6,7 @@ use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{Fleet, SimTime};
 use switchyard_sim::{Environment, LateStart, Scenario, World};
-use switchyard_workload::{Keep, Workload, WriteFormat, fleet_for, read_keeping, write};
+use switchyard_workload::{Keep, Workload, WriteFormat, read_keeping, write};
 
 use crate::prepared::{Prepared, with_legacy_environment};
 use crate::run_source::{JobSource, RunSource};
@@ -48,7 +48,7 @@ impl RunSource {
     fn lab_contents(&self, table: &InputFile) -> Result<Prepared, Error> {
         let trace = self.read_trace(table)?;
         let scenario = with_legacy_environment(self.scenario.clone(), &table.name, &table.bytes)?;
-        let (fleet, origin) = (scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace)), trace.origin);
+        let (fleet, origin) = (scenario.fleet_for(&trace), trace.origin);
         let input_table = trace.input_table();
         let (Workload { jobs, .. }, report) = scenario.fit(trace, &fleet.build()?).map_err(invalid)?;
         let environment = scenario.has_environment().then(|| scenario.environment());

@@ -11,7 +11,7 @@ use switchyard_model::{FleetSpec, InputTable, Job, SharedSort, SimDuration, SimT
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::snapshot::SnapshotOptions;
-use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, fleet_for, kind_of, text_of};
+use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, kind_of, text_of};
 
 use crate::replicate::Replicate;
 use crate::run_source::{BrowserClock, RunSource};
@@ -41,7 +41,7 @@ impl Prepared {
     /// Prepares a run. `trace` is the parsed contents of the source's job file.
     pub fn of_trace(source: &RunSource, mut trace: Workload) -> Result<Prepared, Error> {
         let scenario = &source.scenario;
-        let spec = scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace));
+        let spec = scenario.fleet_for(&trace);
         let fleet = spec.build()?;
         let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
         let recorded = source.calibration.as_ref().map(|choice| (choice, trace.clone()));

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::Value;
 use switchyard_format::grouped;
 use switchyard_inputs::input_file::{InputFile, base_name};
 use switchyard_model::{CollectTree, SharedSort, SimTime};
-use switchyard_sim::{Endpoint, Scenario, WorkloadSource, World};
+use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_workload::{plain_json, text_of};
 
 use crate::run_source::{JobSource, RunSource};
@@ -43,31 +42,6 @@ pub fn decode(bytes: &[u8]) -> String {
     }
     let text = text_of("", bytes).unwrap_or_default();
     if text.contains('{') { plain_json(&text).into_owned() } else { text }
-}
-
-/// A warning if a scenario names a node like the page does, as in `n03`. Scenarios count from 0, so that is the page's `n04`.
-pub fn node_name_warning(text: &str) -> Option<String> {
-    let scenario: Value = serde_json::from_str(&plain_json(text)).ok()?;
-    let (name, index) =
-        ["interventions", "expect"].iter().find_map(|key| zero_padded_node(&scenario[key]))?;
-    Some(format!(
-        "scenarios number nodes from 0, so \"{name}\" is node {index}, which the page calls n{:02}. Write \"n{index}\" if you \
-         mean that node.",
-        u64::from(index) + 1
-    ))
-}
-
-/// The first node with a leading zero among the endpoints and links in `value`, and its index.
-fn zero_padded_node(value: &Value) -> Option<(&str, u32)> {
-    match value {
-        Value::Array(items) => items.iter().find_map(zero_padded_node),
-        Value::Object(fields) => fields.values().find_map(zero_padded_node),
-        Value::String(text) => text.split(['>', '-']).map(str::trim).find_map(|word| match word.parse() {
-            Ok(endpoint @ Endpoint::Node(node)) if endpoint.word() != word => Some((word, node.0)),
-            _ => None,
-        }),
-        _ => None,
-    }
 }
 
 fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
@@ -146,17 +120,6 @@ mod tests {
             with(r#""interventions": [{"at": "500 ms", "do": "heal"}, {"at": "1 s", "do": "heal"}]"#)
                 .unwrap();
         assert_eq!(speed(&scenario), Some(0.3));
-    }
-
-    #[test]
-    fn a_node_with_a_leading_zero_gets_a_warning() {
-        let warning = |node: &str| {
-            node_name_warning(&format!(
-                r#"{{"name": "n01", "interventions": [{{"at": 1, "do": {{"cut": "A > {node}"}}}}]}}"#
-            ))
-        };
-        assert!(warning("n03").unwrap().contains("n04"));
-        assert_eq!([warning("n3"), warning("n0"), warning("n30")], [None, None, None]);
     }
 
     #[test]

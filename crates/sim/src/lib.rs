@@ -104,6 +104,7 @@ pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
 pub use scenario::{
     DetailedJob, HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource,
+    ambiguous_node,
 };
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use state_machine::StateMachine;

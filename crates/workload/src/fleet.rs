@@ -8,7 +8,7 @@
 //! - **Node counts and GPUs, without start times:** The same nodes, enough for 80% mean GPU utilization.
 //! - **GPUs without node counts:** 8-GPU nodes, enough for 80% mean GPU utilization.
 //!
-//! A scenario without a `fleet` uses simpler rules, so that stored ones keep their results: it ignores `MaxNodes`
+//! A scenario of version 1 without a `fleet` uses simpler rules: it ignores `MaxNodes`
 //! next to `MaxProcs`, and doesn't size a trace with node counts for 80%.
 
 use switchyard_model::{
@@ -120,8 +120,8 @@ fn gpus_for_target_load(jobs: impl Iterator<Item = (SimTime, SimDuration, Shape)
     (gpu_secs / last.since(first).as_secs_f64().max(1.0) / TARGET_LOAD).min(1e6) as u32
 }
 
-/// The cluster of a scenario that names none, and the one that [`scale_to`](crate::scale_to) scales from. Stored scenarios
-/// depend on these rules, so improvements go in [`guess_fleet`].
+/// The cluster of a link or a version 1 scenario that names none, and the one that [`scale_to`](crate::scale_to) scales from.
+/// They depend on these rules, so improvements go in [`guess_fleet`].
 ///
 /// - For generated jobs, it is the cluster that the generator targets ([`Workload::made_for`]), if any.
 /// - For jobs that request processors anywhere (the Standard Workload Format), it has as many processors as the header

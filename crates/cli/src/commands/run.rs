@@ -6,7 +6,6 @@ use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_engine::fleet::described;
 use switchyard_engine::resolve::LiveRun;
 use switchyard_engine::scenario;
-use switchyard_engine::scenario_file::node_name_warning;
 use switchyard_model::SimTime;
 use switchyard_scheduler::ReplayError;
 use switchyard_scheduler::custom::with_script_notes;
@@ -85,7 +84,9 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     };
     let refused = |source: ScenarioError| Failure::invalid(path, &source);
     let mut scenario = Scenario::from_json(&text).map_err(refused)?;
-    node_name_warning(&text).iter().for_each(|warning| show::say(&format!("{file}: {warning}")));
+    if let Some((1, problem)) = switchyard_sim::ambiguous_node(&text) {
+        show::say(&format!("{file}: {problem}. Version 1 means the second."));
+    }
     let planned = scenario.last_moment();
     if args.without_rule {
         let until = scenario.until;

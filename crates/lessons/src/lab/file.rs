@@ -365,9 +365,6 @@ impl Lab {
 
 /// Whether the player can run a scenario between two frames.
 pub(super) fn check_source(source: &RunSource) -> Result<(), String> {
-    if source.scenario.version != switchyard_sim::SCENARIO_VERSION {
-        return Err(switchyard_sim::ScenarioError::Version { found: source.scenario.version }.to_string());
-    }
     let classes = source.scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
     let most = if source.scenario.hardware().is_some() { MOST_NODES_WITH_HARDWARE } else { MOST_NODES };
     if !(1..=most).contains(&classes.map(|class| u64::from(class.count)).sum()) {

@@ -11,13 +11,15 @@
 
 use std::sync::Arc;
 
+use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{FleetSpec, InitialState, Price, Reliability, Service, SimTime, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::Policy;
 
-use super::{RequiredRules, Scenario, WorkloadSource, default_policy, default_replicas};
+use super::reliability::ReliabilityFile;
+use super::{RequiredRules, SCENARIO_VERSION, Scenario, WorkloadSource, default_policy, default_replicas};
 use crate::command::Intervention;
 use crate::environment::Environment;
 use crate::expect::Expectation;
@@ -33,8 +35,9 @@ pub(super) struct ScenarioFile {
     /// Where an editor finds this schema. Switchyard ignores it.
     #[serde(rename = "$schema", default, skip_serializing)]
     _schema: String,
-    /// The format version, 1.
-    #[cfg_attr(feature = "schemars", schemars(extend("const" = 1)))]
+    /// The format version, 2. Files of [version 1](reference/scenario.md#version-1) still open.
+    #[serde(deserialize_with = "known_version")]
+    #[cfg_attr(feature = "schemars", schemars(range(min = 1, max = 2)))]
     version: u32,
     /// The scenario's title.
     name: Arc<str>,
@@ -62,9 +65,9 @@ pub(super) struct ScenarioFile {
     #[serde(default, skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Profiles"))]
     profiles: Profiles,
-    /// Whether jobs [survive a failed NIC](models/hardware.md#nic-failover). Default: `true`.
+    /// Whether jobs [survive a failed NIC](models/hardware.md#nic-failover). Default: `false`.
     #[serde(default, skip_serializing_if = "is_default")]
-    #[cfg_attr(feature = "schemars", schemars(extend("default" = true)))]
+    #[cfg_attr(feature = "schemars", schemars(extend("default" = false)))]
     nic_failover: Option<bool>,
     /// [Dollars per GPU-hour](reference/settings.md#price), such as `2.5`. Without it, no costs are shown.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -72,7 +75,8 @@ pub(super) struct ScenarioFile {
     price: Option<Price>,
     /// [Node failures, repairs, hot spares and checkpoints](reference/scenario.md#failures-and-checkpoints).
     #[serde(default, skip_serializing_if = "is_default")]
-    reliability: Reliability,
+    #[cfg_attr(feature = "schemars", schemars(with = "Reliability"))]
+    reliability: ReliabilityFile,
     /// The contents of a [site file](reference/sites.md).
     #[serde(default, skip_serializing_if = "is_default")]
     site: Arc<Site>,
@@ -137,6 +141,24 @@ pub(super) struct ScenarioFile {
     interventions: Vec<Intervention>,
 }
 
+fn known_version<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
+    match u32::deserialize(deserializer)? {
+        version @ 1..=SCENARIO_VERSION => Ok(version),
+        version => Err(D::Error::custom(format!(
+            "version {version} is not supported; expected version {SCENARIO_VERSION}"
+        ))),
+    }
+}
+
+fn has_own_checkpoints(workload: &WorkloadSource) -> bool {
+    matches!(workload, WorkloadSource::DetailedJobs(jobs) if jobs.iter().any(|job| job.checkpoint.is_some_and(|interval| !interval.is_zero())))
+}
+
+/// Whether the cluster has to be guessed from a trace.
+const fn needs_guess(fleet: Option<&FleetSpec>, workload: &WorkloadSource) -> bool {
+    fleet.is_none() && matches!(workload, WorkloadSource::Trace { .. })
+}
+
 pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
@@ -145,9 +167,14 @@ impl From<&Scenario> for ScenarioFile {
     fn from(scenario: &Scenario) -> ScenarioFile {
         let Environment { site, unix_start, initial, instant } = scenario.environment();
         let nodes = scenario.node_count();
+        // No key of version 2 stands for the simpler guess, and only version 1 lets a job's own checkpoints be free by default.
+        let is_first = needs_guess(scenario.fleet.as_ref(), scenario.jobs()) && !scenario.guesses_like_replay
+            || has_own_checkpoints(scenario.jobs())
+                && !scenario.reliability().is_some_and(Reliability::has_restarts);
+        let has_nic_failover = scenario.has_nic_failover();
         ScenarioFile {
             _schema: String::new(),
-            version: scenario.version,
+            version: if is_first { 1 } else { SCENARIO_VERSION },
             name: scenario.name.clone(),
             about: scenario.about.clone(),
             seed: scenario.seed,
@@ -155,9 +182,10 @@ impl From<&Scenario> for ScenarioFile {
             nodes,
             fleet: scenario.fleet.clone().filter(|_| nodes.is_none()),
             profiles: scenario.profiles().cloned().unwrap_or_default(),
-            nic_failover: (!scenario.has_nic_failover()).then_some(false),
+            nic_failover: (has_nic_failover != (is_first || scenario.hardware().is_none()))
+                .then_some(has_nic_failover),
             price: scenario.price(),
-            reliability: scenario.reliability().cloned().unwrap_or_default(),
+            reliability: ReliabilityFile::new(scenario.reliability().cloned().unwrap_or_default()),
             site,
             unix_start,
             instant,
@@ -195,8 +223,10 @@ impl TryFrom<ScenarioFile> for Scenario {
             }
         };
         let ScenarioFile { site, unix_start, initial, instant, .. } = file;
+        let has_nic_failover = file.nic_failover.unwrap_or(file.version == 1 || file.hardware.is_none());
+        let reliability = file.reliability.in_version(file.version, has_own_checkpoints(&file.workload));
         let scenario = Scenario {
-            version: file.version,
+            guesses_like_replay: file.version > 1 && needs_guess(fleet.as_ref(), &file.workload),
             name: file.name,
             about: file.about,
             seed: file.seed,
@@ -216,9 +246,9 @@ impl TryFrom<ScenarioFile> for Scenario {
         let scenario = scenario
             .on_hardware(file.hardware)
             .with_profiles(file.profiles)
-            .with_nic_failover(file.nic_failover.unwrap_or(true))
+            .with_nic_failover(has_nic_failover)
             .with_price(file.price)
-            .with_reliability(file.reliability)
+            .with_reliability(reliability)
             .with_queues(file.queues)
             .with_services(file.services);
         Ok(scenario.with_environment(Environment { site, unix_start, initial, instant }))
@@ -233,6 +263,6 @@ impl Serialize for Scenario {
 
 impl<'de> Deserialize<'de> for Scenario {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Scenario, D::Error> {
-        ScenarioFile::deserialize(deserializer)?.try_into().map_err(serde::de::Error::custom)
+        ScenarioFile::deserialize(deserializer)?.try_into().map_err(D::Error::custom)
     }
 }

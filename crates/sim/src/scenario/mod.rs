@@ -3,6 +3,8 @@
 mod file;
 mod hardware;
 mod job;
+mod node_names;
+mod reliability;
 pub(crate) mod reservation;
 mod text;
 mod workload;
@@ -13,11 +15,14 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{Fleet, FleetError, FleetSpec, SimTime};
 use switchyard_scheduler::{Policy, Preempt};
 use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
-use switchyard_workload::{Report, Workload, check_site, fit_terms, pack_on_fewest_nodes, scale_to};
+use switchyard_workload::{
+    Report, Workload, check_site, fit_terms, fleet_for, guess_fleet, pack_on_fewest_nodes, scale_to,
+};
 use thiserror::Error;
 
 pub use self::job::DetailedJob;
 pub(crate) use self::job::without_time;
+pub use self::node_names::ambiguous_node;
 pub use self::workload::{HandJob, WorkloadSource};
 use crate::check::Invariant;
 use crate::command::{CommandError, Intervention};
@@ -26,8 +31,8 @@ use crate::policies::{Policies, PolicyProblem};
 use crate::sabotage::Sabotage;
 use crate::timing::Timing;
 
-/// The version of the scenario format that this library reads and writes.
-pub const SCENARIO_VERSION: u32 = 1;
+/// The version of the scenario format that this library writes. It also reads the earlier one.
+pub const SCENARIO_VERSION: u32 = 2;
 
 /// Everything that determines a run. Its JSON form is the scenario file.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,8 +42,6 @@ pub const SCENARIO_VERSION: u32 = 1;
     schemars(rename = "scenario", with = "file::ScenarioFile")
 )]
 pub struct Scenario {
-    /// The format's version: [`SCENARIO_VERSION`].
-    pub version: u32,
     /// The scenario's name.
     pub name: Arc<str>,
     /// A description for readers of the file.
@@ -47,6 +50,8 @@ pub struct Scenario {
     pub seed: u64,
     /// The cluster's nodes. If `None`, they are derived from the workload.
     pub fleet: Option<FleetSpec>,
+    /// Whether a trace without a `fleet` gets the same cluster as in a replay. Links and files of version 1 have a simpler guess.
+    pub guesses_like_replay: bool,
     /// Where the jobs come from. This field also stores the environment, hardware, profiles, reliability settings and queues,
     /// so assigning to it removes them. Use [`jobs`](Self::jobs) and [`jobs_mut`](Self::jobs_mut) instead.
     pub workload: WorkloadSource,
@@ -107,12 +112,6 @@ pub enum ScenarioError {
         column: usize,
         /// The parser's message.
         problem: String,
-    },
-    /// The file has an unsupported format version.
-    #[error("scenario: version {found} is not supported; expected version {SCENARIO_VERSION}")]
-    Version {
-        /// The value in the scenario.
-        found: u32,
     },
     /// The policy is unknown, or can't be used in this scenario.
     #[error("scenario: {0}")]
@@ -191,10 +190,16 @@ impl Scenario {
                 line => ScenarioError::Syntax { line, column: error.column(), problem },
             }
         })?;
-        if scenario.version != SCENARIO_VERSION {
-            return Err(ScenarioError::Version { found: scenario.version });
+        if let Some((SCENARIO_VERSION, problem)) = ambiguous_node(&text) {
+            return Err(ScenarioError::field("node", &problem));
         }
         Ok(scenario)
+    }
+
+    /// The scenario's own nodes, or else a guess from its jobs.
+    pub fn fleet_for(&self, workload: &Workload) -> FleetSpec {
+        let guess = if self.guesses_like_replay { guess_fleet } else { fleet_for };
+        self.fleet.clone().unwrap_or_else(|| guess(workload))
     }
 
     /// The same scenario with the rules that it tests broken, which must then cause the violation. `None` if it names
@@ -221,11 +226,11 @@ impl Scenario {
     /// The default scenario, which the web page opens with: the default cluster and its generated workload.
     pub fn yard(seed: u64) -> Scenario {
         Scenario {
-            version: SCENARIO_VERSION,
             name: "Default cluster".into(),
             about: None,
             seed,
             fleet: Some(FleetSpec::yard()),
+            guesses_like_replay: false,
             workload: WorkloadSource::Generate { name: "yard".into(), jobs: 2_000, seed },
             policy: default_policy(),
             policies: Vec::new(),

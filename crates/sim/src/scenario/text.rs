@@ -4,6 +4,7 @@ use serde_json::{Map, Value};
 use switchyard_model::Reliability;
 
 use crate::scenario::Scenario;
+use crate::scenario::reliability::TIME_KEYS;
 use crate::timing::Timing;
 
 /// The order of the keys in a written file.
@@ -55,7 +56,11 @@ impl Scenario {
         ];
         for (name, usual) in defaults {
             if let Some(Value::Object(settings)) = all.get_mut(name) {
-                settings.retain(|key, value| usual.get(key) != Some(value));
+                // A time of 0 isn't the default there.
+                let is_needed = |key: &str| {
+                    TIME_KEYS.contains(&key) && self.reliability().is_some_and(Reliability::has_restarts)
+                };
+                settings.retain(|key, value| usual.get(key) != Some(value) || is_needed(key));
                 if settings.is_empty() {
                     all.remove(name);
                 }

@@ -8,7 +8,7 @@ use switchyard_model::{
     SharedSort, SimTime, Site,
 };
 use switchyard_scheduler::{Policy, StepwiseReplay};
-use switchyard_workload::{LimitModel, Recipe, Report, Workload, fleet_for};
+use switchyard_workload::{LimitModel, Recipe, Report, Workload};
 
 use super::World;
 use super::failures::Failures;
@@ -281,7 +281,7 @@ impl World {
         };
         let fleet = match chosen {
             Some(fleet) => fleet,
-            None => fleet_for(&workload).build()?,
+            None => scenario.fleet_for(&workload).build()?,
         };
         let (workload, report) = scenario.fit(workload, &fleet)?;
         let scenario =
