@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, NodeId, Outcome, ReplicaId, SimDuration, SimTime};
 use thiserror::Error;
 
-use super::{ClusterState, JobState, Reply};
+use super::{ClusterState, JobState, Op, Reply};
 use crate::scenario_syntax;
 
 /// An operator's request. In a scenario file: `{"drain": "n7"}`, `{"cancel": 12}`.
@@ -57,6 +57,47 @@ pub enum Order {
         /// Subtracted from its priority, so a negative value moves it up.
         nice: i32,
     },
+}
+
+/// What an order acts on. Each change of members depends on the others, so all replicas count as one.
+#[derive(PartialEq, Eq)]
+enum Subject {
+    Node(NodeId),
+    Job(JobId),
+    Members,
+}
+
+impl Order {
+    const fn subject(self) -> Subject {
+        match self {
+            Order::Drain(node) | Order::Resume(node) => Subject::Node(node),
+            Order::Hold(job)
+            | Order::Release(job)
+            | Order::Requeue(job)
+            | Order::Cancel(job)
+            | Order::SetLimit { job, .. }
+            | Order::SetNice { job, .. } => Subject::Job(job),
+            Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => Subject::Members,
+        }
+    }
+}
+
+impl Op {
+    /// Whether this request can change whether a later `order` is possible.
+    pub(crate) fn affects(&self, order: Order) -> bool {
+        let subject = order.subject();
+        match self {
+            Op::Order { order, .. } => order.subject() == subject,
+            Op::Submit(spec) => Subject::Job(spec.id) == subject,
+            Op::SetLimits(limits) => limits.iter().any(|(job, _)| Subject::Job(*job) == subject),
+            Op::Drain { node, .. } => Subject::Node(*node) == subject,
+            _ => false,
+        }
+    }
+
+    pub(crate) fn takes_down(&self, wanted: NodeId) -> bool {
+        matches!(self, Op::Drain { node, reason } if *node == wanted && reason.down)
+    }
 }
 
 /// The reason that an order was rejected. It displays as one sentence.

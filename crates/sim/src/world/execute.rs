@@ -125,13 +125,20 @@ impl World {
             Command::SetScript(text) => self.set_script(text)?,
             Command::Ask { at, by } => self.login.inquire(*at, *by, context),
             Command::Order(order) => {
-                if let Some(order_error) = context.recorder.cluster_state().order_error(*order) {
-                    return Err(order_error.into());
+                let boots = matches!(*order, Order::Resume(node) if self.login.asked().any(|op| op.takes_down(node))
+                    || context.recorder.cluster_state().node_reason(node).is_some_and(|reason| reason.down));
+                // A request that is still on its way may change the answer. The log checks the order again.
+                match self.login.asked().filter(|op| op.affects(*order)).last() {
+                    Some(Op::Order { order: last, .. })
+                        if last == order && !matches!(order, Order::ReplaceReplica(_)) =>
+                    {
+                        return Err(OrderError::IsSo.into());
+                    }
+                    Some(_) => {}
+                    None => context.recorder.cluster_state().order_error(*order).map_or(Ok(()), Err)?,
                 }
                 self.login.ask(Op::Order { order: *order, at: context.now }, context);
-                if let Order::Resume(node) = *order
-                    && self.cluster_state().node_reason(node).is_some_and(|reason| reason.down)
-                {
+                if let (true, Order::Resume(node)) = (boots, *order) {
                     self.boot_if_able(Endpoint::Node(node));
                 }
             }
