@@ -94,7 +94,7 @@ fn job_action(entry: &Entry) -> Option<(JobId, &'static str, &'static str)> {
         Entry::Admit { job, .. } => (*job, "Admit", "is admitted"),
         Entry::Revoke { job, .. } => (*job, "Evict", "loses its quota"),
         Entry::Requeue { job, .. } => (*job, "Requeue", "rejoins the queue"),
-        Entry::Node { .. } | Entry::Gpus { .. } => return None,
+        Entry::Node { .. } | Entry::Gpus { .. } | Entry::Plan => return None,
     })
 }
 
@@ -148,6 +148,7 @@ pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
             format!("{} is admitted and holds quota.", world.names().job_title(job))
         }
         Some(Entry::Revoke { job, .. }) => format!("{} no longer holds quota.", world.names().job_title(job)),
+        Some(Entry::Plan) => "The scheduler updates its plan.".to_owned(),
         Some(Entry::Requeue { job, .. }) => format!("{} is requeued.", world.names().job_title(job)),
         Some(Entry::Node { node, state, .. }) => {
             let how = match state {
@@ -215,6 +216,7 @@ pub fn word(entry: &switchyard_raft::Entry) -> &'static str {
         Some(Entry::Bind { .. }) => "bind",
         Some(Entry::Admit { .. }) => "admit",
         Some(Entry::Revoke { .. }) => "revoke",
+        Some(Entry::Plan) => "plan",
         Some(Entry::Requeue { .. }) => "requeue",
         Some(Entry::Node { state: NodeState::Up, .. }) => "up",
         Some(Entry::Node { state: NodeState::Suspect, .. }) => "suspect",

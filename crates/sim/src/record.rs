@@ -306,6 +306,7 @@ impl Recorder {
                 job,
                 eviction: eviction.filter(|_| self.cluster_state.is_pending(job))?,
             }),
+            Entry::Plan => None,
             Entry::Node { node, state, .. } => match state {
                 NodeState::Joining => None,
                 NodeState::Up => Some(Event::NodeUp(*node)),

@@ -131,7 +131,7 @@ impl UsageTotals {
                 }
                 _ => {}
             },
-            Entry::Preempt { .. } | Entry::Admit { .. } | Entry::Revoke { .. } => {}
+            Entry::Preempt { .. } | Entry::Admit { .. } | Entry::Revoke { .. } | Entry::Plan => {}
         }
         for node in changed {
             let (before, units) = (self.down_units(node), down_units(node, state, fleet, resource));

@@ -168,7 +168,7 @@ impl Ledger {
                 pods.iter()
                     .for_each(|pod| self.must_be_free(Some(*job), &pod.share, cluster_state, findings));
             }
-            Entry::Node { .. } | Entry::Admit { .. } | Entry::Revoke { .. } => {}
+            Entry::Node { .. } | Entry::Admit { .. } | Entry::Revoke { .. } | Entry::Plan => {}
             Entry::Gpus { node, faults, .. } => drop(self.broken.insert(*node, faults.all())),
         }
     }

@@ -74,7 +74,8 @@ impl SiteLedger {
             | Entry::Gpus { .. }
             | Entry::Bind { .. }
             | Entry::Admit { .. }
-            | Entry::Revoke { .. } => {}
+            | Entry::Revoke { .. }
+            | Entry::Plan => {}
         }
     }
 

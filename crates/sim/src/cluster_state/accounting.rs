@@ -53,7 +53,8 @@ impl AccountingRecord {
             | Entry::Preempt { .. }
             | Entry::Bind { .. }
             | Entry::Admit { .. }
-            | Entry::Revoke { .. } => {
+            | Entry::Revoke { .. }
+            | Entry::Plan => {
                 return None;
             }
         };

@@ -196,6 +196,8 @@ pub enum Entry {
         /// Why the job was evicted. `None` if it lost its quota otherwise, such as by a hold or a policy change.
         eviction: Option<Eviction>,
     },
+    /// A pass changed nothing but the scheduler's own state, such as its reservations. Any entry carries that change.
+    Plan,
 }
 
 impl Entry {

@@ -278,6 +278,7 @@ impl ClusterState {
             Entry::Bind { job, pods, .. } => self.apply_bind(*job, pods),
             Entry::Admit { job, attempt, admission, .. } => self.apply_admit(*job, *attempt, admission),
             Entry::Revoke { job, .. } => self.release_quota(*job),
+            Entry::Plan => Applied::Done,
             Entry::Node { node, incarnation, state, .. } => self.apply_node(*node, *incarnation, *state),
             Entry::Gpus { node, incarnation, faults, .. } => self.apply_gpus(*node, *incarnation, *faults),
         };

@@ -33,7 +33,11 @@ impl LeaderController {
                 self.relaunch(*job, cluster_state, context);
             }
             &Entry::Requeue { job, attempt, .. } => self.requeue_refused(AttemptId { job, attempt }),
-            Entry::Finish { .. } | Entry::Preempt { .. } | Entry::Bind { .. } | Entry::Revoke { .. } => {}
+            Entry::Finish { .. }
+            | Entry::Preempt { .. }
+            | Entry::Bind { .. }
+            | Entry::Revoke { .. }
+            | Entry::Plan => {}
             Entry::Admit { job, .. } => {
                 if applied != Applied::Done {
                     self.proposed_admissions.remove(job);

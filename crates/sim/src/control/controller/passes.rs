@@ -175,6 +175,7 @@ impl LeaderController {
         if !has_queues {
             refused |= !self.propose_preemptions(core, cluster_state, context);
         }
+        refused |= !self.proposer.propose_state(core);
         self.is_out_of_step |= refused && has_queues;
         let frees_nodes =
             !refused && context.is_instant() && self.plan.preemptions.iter().any(|one| one.grace.is_zero());

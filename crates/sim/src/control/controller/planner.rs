@@ -15,8 +15,7 @@
 //! | The GPUs that KAI's fractions share | The position of the random numbers that break ties under Kubernetes |
 //!
 //! A new scheduler also runs a pass at once, with the current priorities. That can start a job earlier under a script, or
-//! under an order that changes with time, such as `wfp3`. Reservations only reach the log with the next entry, so
-//! conservative backfill under such an order can also give other slots to the jobs that arrived or moved in the last pass.
+//! under an order that changes with time, such as `wfp3`.
 //!
 //! A new leader charges each attempt until its logged end, whereas the old one charged it until its next pass. Outside
 //! `instant` runs, that is a few milliseconds later.

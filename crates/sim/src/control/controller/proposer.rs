@@ -1,7 +1,4 @@
 //! Proposes entries, and replicates the scheduler's state along with them.
-//!
-//! A pass that only moves reservations or turns proposes nothing, so the next entry carries its change. The log can
-//! therefore be one pass behind, but it has the events that this pass reacted to, and a new leader repeats it.
 
 use switchyard_scheduler::SchedulerState;
 
@@ -20,6 +17,11 @@ impl Proposer {
     /// A proposer for a new leader, whose replica has this state.
     pub(super) fn new(state: &SchedulerState) -> Proposer {
         Proposer { decided: state.clone(), proposed: state.clone() }
+    }
+
+    /// Logs a change of the scheduler's state that no entry has carried yet, so that a new leader keeps its promises.
+    pub(super) fn propose_state(&mut self, core: &mut Core) -> bool {
+        self.decided == self.proposed || self.propose(core, &Entry::Plan)
     }
 
     /// Appends an entry to the log. Returns `false` if Raft refuses it, as it does during a leadership transfer.
