@@ -2,7 +2,7 @@
 //!
 //! The rows of faults come from the catalog in `switchyard_sim::faults`.
 
-use switchyard_model::{Fleet, Names};
+use switchyard_model::{Fleet, Names, SimTime};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{
     Command, DecodedCommand, DetailedJob, DiskFault, End, Endpoint, Intervention, Link, MessageClass,
@@ -14,7 +14,7 @@ use crate::fault_display;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
-use crate::words::{clock, counted, endpoint_name, node_name, node_names, side_name};
+use crate::words::{counted, endpoint_name, moment, node_name, node_names, side_name};
 
 /// How the page presents a command.
 pub struct CommandRow {
@@ -116,7 +116,7 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
             format!("submitted a job: {} for up to {}.", job_size(job), job.limit)),
         Command::CreateReservation(reservation) => row(Switch, None, "Create reservation",
             format!("reserved {} from {} to {} as \"{}\".", node_names(fleet, &reservation.nodes),
-                clock(reservation.start), clock(reservation.end), reservation.name)),
+                moment(reservation.start, SimTime::ZERO), moment(reservation.end, reservation.start), reservation.name)),
         Command::DeleteReservation(name) => row(Switch, None, "Delete reservation",
             format!("deleted reservation \"{name}\".")),
         Command::Drain { node, reason, down } => row(Switch, Some(Node(*node)), "Drain",

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{SimDuration, SimTime};
-use switchyard_scheduler::{Cluster, PassingBy, Plan, Reason, StepwiseReplay, Waiting};
+use switchyard_model::{AdvanceReservation, SimDuration, SimTime, Site};
+use switchyard_scheduler::{PassingBy, Plan, Reason, StepwiseReplay, Waiting};
 
 use super::planner::Planner;
 use super::sabotage::mislead;
@@ -44,10 +44,28 @@ impl LeaderController {
         self.want_pass(context);
     }
 
+    /// Whether the scheduler must be rebuilt for a change of the site. That restarts its timers and retry queues, so it
+    /// is put off for a reservation that can't affect any job yet.
     pub(super) fn has_old_site(&self, context: &SimContext) -> bool {
-        let (old, new) =
-            (self.planner.cluster.as_ref().map(Cluster::site_with_outages), &context.environment.site);
-        old.is_some_and(|old| old != new)
+        let Some(cluster) = &self.planner.cluster else { return false };
+        let (old, new) = (cluster.site_with_outages(), &context.environment.site);
+        if old == new {
+            return false;
+        }
+        let jobs = || cluster.pending().map(|job| &job.spec).chain(cluster.running().map(|job| &job.spec));
+        let horizon = jobs().fold(context.now, |end, spec| end + spec.limit);
+        let is_ignored = self.policy().discipline.binds_pods();
+        let matters = |reservation: &AdvanceReservation| {
+            reservation.is_outage()
+                || (reservation.start <= horizon && !is_ignored)
+                || jobs().any(|spec| spec.terms.reservation.as_ref() == Some(&reservation.name))
+        };
+        let relevant = |site: &Site| {
+            let mut site = site.clone();
+            site.reservations.retain(matters);
+            site
+        };
+        relevant(old) != relevant(new)
     }
 
     /// Whether nothing has happened since its last pass.
