@@ -193,7 +193,14 @@ impl Quotas {
             None => false,
         };
         if !is_current {
-            self.dismantle();
+            if matches!(self.state, Some(Ok(_))) {
+                self.dismantle();
+                // An attempt's quota and pods end with it, so the job's next attempt must be admitted again.
+                for job in &pass.changes.ended {
+                    self.restored.admissions.remove(job);
+                    self.restored.pods.remove(job);
+                }
+            }
             self.state = Some(State::build(self.kind, std::mem::take(&mut self.restored), pass));
         }
         (self.queues, self.broken) = (Arc::clone(cluster.queues()), Arc::clone(cluster.all_broken()));
