@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use imbl::OrdMap;
 use switchyard_model::{
-    Fleet, GpuSet, JobId, NamedResources, Node, NodeId, NodeShare, Placement, Resources, Shape, SimTime,
+    Destination, Fleet, GpuSet, JobId, NamedResources, Node, NodeId, NodeShare, Placement, Resources, Shape,
+    SimTime,
 };
 use switchyard_queues::DumpedCluster;
 use switchyard_scheduler::{Cluster, Plan, Running, Start};
@@ -14,7 +15,7 @@ use super::Findings;
 use super::invariant::Invariant;
 use super::machines::Machines;
 use super::site::SiteLedger;
-use crate::cluster_state::{Applied, ClusterState, Entry, JobState, NodeRecord, NodeState, Op, Order, Reply};
+use crate::cluster_state::{Applied, ClusterState, Entry, JobState, NodeRecord, Op, Order, Reply};
 use crate::environment::Environment;
 use crate::wire::AttemptId;
 
@@ -335,12 +336,11 @@ pub(super) fn reservation_is_kept(
     let now = findings.now;
     let passes = plan.starts.iter().any(|start| start.backfilled);
     let Some(kept) = plan.head_reservation().filter(|kept| passes && !kept.nodes.is_empty()) else { return };
-    let Some(Shape::Nodes { nodes, per_node }) = cluster_state.job(kept.job).map(|record| record.spec.shape)
-    else {
-        return;
-    };
+    let Some(head) = cluster_state.job(kept.job) else { return };
+    let Shape::Nodes { nodes, per_node } = head.spec.shape else { return };
     let lasts = |job: JobId, since: SimTime| {
-        cluster_state.job(job).is_some_and(|record| since + record.spec.limit > kept.at)
+        let saved = cluster_state.checkpointed(job);
+        cluster_state.job(job).is_some_and(|record| since + record.spec.limit > kept.at + saved)
     };
     let last = |start: &&Start| lasts(start.job, now);
     let (later, in_order): (Vec<_>, Vec<_>) =
@@ -348,9 +348,17 @@ pub(super) fn reservation_is_kept(
     if later.is_empty() {
         return;
     }
-    let up = |(machine, record): (&Node, &NodeRecord)| match record.state {
-        NodeState::Up => machine.capacity,
-        _ => Resources::default(),
+    let site = cluster.site_with_outages();
+    let partition = match site.destination(&head.spec.terms) {
+        Destination::Partition(index) => site.partitions.get(index).and_then(|own| own.nodes.as_ref()),
+        Destination::Anywhere | Destination::Unknown => None,
+    };
+    let up = |(machine, record): (&Node, &NodeRecord)| {
+        if !record.takes_jobs() || partition.is_some_and(|nodes| !nodes.contains(&machine.id)) {
+            return Resources::default();
+        }
+        let failed = cluster_state.gpu_faults(machine.id).all().len();
+        Resources { gpus: machine.capacity.gpus.saturating_sub(failed), ..machine.capacity }
     };
     let mut free = Free(cluster.fleet().nodes().iter().zip(cluster_state.nodes()).map(up).collect());
     let leaves = |job| {
