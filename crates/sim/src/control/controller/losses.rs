@@ -114,11 +114,7 @@ impl LeaderController {
                 end
             } else if record.stop == Some(Stop::Cancel) {
                 Entry::Finish { job, attempt, outcome: Outcome::Cancelled, at }
-            } else if record.spec.terms.no_requeue
-                && matches!(stopping.cause, Cause::Lost { .. })
-                && context.progress.settings(job).is_some()
-            {
-                // Runs without reliability settings requeue these jobs too, and their digests depend on it.
+            } else if record.spec.terms.no_requeue && matches!(stopping.cause, Cause::Lost { .. }) {
                 Entry::Finish { job, attempt, outcome: Outcome::NodeFail, at }
             } else {
                 Entry::Requeue { job, attempt, cause: stopping.cause, at }
