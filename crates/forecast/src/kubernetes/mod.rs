@@ -247,11 +247,6 @@ pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
                 held: Resources::default(),
                 message: pod.diagnosis.quota_wait.clone(),
             }),
-            // For compatibility with earlier releases, list a pod that no node accepts as held, unless it has a reported
-            // reason.
-            Some(_) if live.reported_reason(job).is_empty() && live.initial.held.contains(&job) => {
-                Some(Reason::Held)
-            }
             Some(message) => Some(Reason::PodsPending {
                 pods: 1,
                 bound: 0,
@@ -292,7 +287,7 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: &Reason, with_evidence
         Reason::Held if with_evidence => {
             let pod = pods.pending_pod(job)?;
             if pod.gates.is_empty() {
-                return pods.messages(live).remove(&pod.spec)?.as_deref().map(str::to_owned);
+                return None;
             }
             if pod.gates.iter().any(|gate| gate == SUSPENDED) {
                 return Some("A suspended job has no pods.".to_owned());
