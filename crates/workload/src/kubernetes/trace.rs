@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{
-    Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE, extended_resources, job_pod,
-    pod_sizes,
+    ALLOCATABLE_MILLICPU, Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE,
+    extended_resources, job_pod, pod_sizes,
 };
 use switchyard_model::{
     CollectTree, Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NamedResources, NodeClass, NodeId,
-    Oracle, PerMille, PodNode, PodRecord, RackSpec, Resources, Shape, SharedSort, SimDuration, SimTime,
-    Truth,
+    Oracle, Outcome, PerMille, PodNode, PodRecord, RackSpec, Resources, Shape, SharedSort, SimDuration,
+    SimTime, Truth,
 };
 use switchyard_site::kubernetes::{add_to_class, add_to_job, gpu_model};
 
@@ -59,6 +59,7 @@ pub(super) struct Group {
     pub(super) account: Arc<str>,
     pub(super) submit: SimTime,
     pub(super) duration: SimDuration,
+    pub(super) outcome: Outcome,
     pub(super) pods: Vec<Arc<PodSpec>>,
 }
 
@@ -118,11 +119,16 @@ impl PodTrace {
             let spec = Arc::new(JobSpec { submit: job.spec.submit + offset, terms, ..(*job.spec).clone() });
             let duration = Oracle::new().runtime(&job.truth).min(spec.limit);
             jobs.extend((!specs.is_empty()).then(|| PodJob {
-                job: Job { spec, truth: Truth::new(duration).with_outcome(Oracle::new().outcome(&job.truth)) },
+                job: Job {
+                    spec,
+                    truth: Truth::new(duration).with_outcome(Oracle::new().outcome(&job.truth)),
+                },
                 duration,
                 pods: specs,
             }));
         }
+        // Like the other policies, break ties by job ID instead of by the order of the rows.
+        jobs.shared_sort_by_key(|one: &PodJob| (one.job.spec.submit, one.job.spec.id));
         let notes = [
             (
                 with_terms,
@@ -203,6 +209,7 @@ impl PodTrace {
                 account: "".into(),
                 submit: gap.map(|gap| SimTime::ZERO + gap.saturating_mul(place)).or(pod.created)?,
                 duration: pod.deleted?.since(pod.scheduled.or(pod.created)?),
+                outcome: Outcome::Completed,
                 pods: vec![Arc::new(pod.into())],
             })
         };
@@ -240,7 +247,7 @@ impl PodTrace {
         let mut features: Vec<Vec<Arc<str>>> = nodes.iter().map(labels).collect();
         let mut sets: BTreeMap<String, Option<Arc<str>>> = BTreeMap::new();
         let mut jobs = Vec::new();
-        for (number, Group { account, submit, duration, pods }) in (1..).zip(groups) {
+        for (number, Group { account, submit, duration, outcome, pods }) in (1..).zip(groups) {
             let Some(largest) = pods.iter().max_by_key(|pod| (pod.requests.gpus, pod.requests.cpu_milli))
             else {
                 continue;
@@ -262,13 +269,19 @@ impl PodTrace {
             });
             let gpus = pods.iter().fold(0u64, |sum, pod| sum.saturating_add(pod.requests.gpus));
             let count = if gpus > 0 { gpus.div_ceil(largest.requests.gpus) } else { pods.len() as u64 };
+            let per_task = pods_per_task(count, largest, &nodes);
+            let count = count / per_task;
             let Amounts { cpu_milli, memory_bytes, gpus } = largest.requests;
+            let (cpu_milli, memory_bytes) = (cpu_milli * per_task, memory_bytes * per_task);
             // A job has to request something, and a pod without requests takes the least that it can.
             let cpu_milli = cpu_milli.max(u64::from(gpus == 0));
             // A job has one fraction for each node, which would be too little for pods that share one.
             let cpu_milli = if count > 1 { cpu_milli.next_multiple_of(1000) } else { cpu_milli };
-            let per_task =
-                Resources { cpus: narrow(cpu_milli / 1000), gpus: narrow(gpus), memory_mib: memory_bytes >> 20 };
+            let per_task = Resources {
+                cpus: narrow(cpu_milli / 1000),
+                gpus: narrow(gpus),
+                memory_mib: memory_bytes >> 20,
+            };
             let rank = priorities.partition_point(|priority| *priority < largest.priority);
             let mut spec = JobSpec {
                 user: Arc::clone(&account),
@@ -289,7 +302,7 @@ impl PodTrace {
             named.add(NamedResources::MILLICPU, cpu_milli % 1000);
             add_to_job(&mut spec, &named);
             jobs.push(PodJob {
-                job: Job { spec: Arc::new(spec), truth: Truth::new(duration) },
+                job: Job { spec: Arc::new(spec), truth: Truth::new(duration).with_outcome(outcome) },
                 duration,
                 pods,
             });
@@ -317,6 +330,27 @@ impl PodTrace {
     pub fn pods(&self) -> usize {
         self.jobs.iter().map(|job| job.pods.len()).sum()
     }
+}
+
+/// How many of a gang's `count` pods form one task. Several tasks each need whole CPUs, so small pods are combined until
+/// nothing has to be rounded up. Pods with GPUs or devices stay separate, because their placement matters more.
+fn pods_per_task(count: u64, pod: &PodSpec, nodes: &[Node]) -> u64 {
+    let Amounts { cpu_milli, memory_bytes, gpus } = pod.requests;
+    if gpus > 0 || !pod.extended().is_empty() {
+        return 1;
+    }
+    let fits = |pods: &u64| {
+        nodes.iter().any(|node| {
+            cpu_milli.saturating_mul(*pods) <= node.allocatable.cpu_milli
+                && memory_bytes.saturating_mul(*pods) <= node.allocatable.memory_bytes
+        })
+    };
+    let sizes = (1..=count).filter(|pods| count.is_multiple_of(*pods)).take_while(fits);
+    let rounding = |pods: &u64| match count / pods {
+        1 => 0,
+        tasks => tasks * ((cpu_milli * pods).next_multiple_of(1000) - cpu_milli * pods),
+    };
+    sizes.min_by_key(rounding).unwrap_or(1)
 }
 
 /// Whether some node has GPUs of several models, so that picking the node doesn't pick the model.
@@ -368,8 +402,9 @@ fn fleet_of(nodes: &[Node], features: Vec<Vec<Arc<str>>>) -> FleetSpec {
             racks.extend(ids.chunks(height).map(|ids| RackSpec { nodes: ids.to_vec(), switch }));
         }
     }
-    let class = |(node, features): (&Node, Vec<Arc<str>>)| {
+    let class = |(node, mut features): (&Node, Vec<Arc<str>>)| {
         let Amounts { cpu_milli, memory_bytes, gpus } = node.allocatable;
+        features.extend((cpu_milli % 1000 > 0).then(|| format!("{ALLOCATABLE_MILLICPU}={cpu_milli}").into()));
         let has = Resources {
             cpus: narrow(cpu_milli.div_ceil(1000)).max(1),
             gpus: narrow(gpus),
