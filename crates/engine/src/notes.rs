@@ -15,6 +15,10 @@ use crate::resolve::SingleRun;
 use crate::services::{eviction_advice, size_warning};
 use crate::trial::Trial;
 
+/// For `kube-scheduler` outside a replay, where it runs as `kubernetes` does.
+pub const WHOLE_JOBS: &str =
+    "As in the scene, a job's pods wait for each other here, so the results may differ from those of replay.";
+
 /// Explains why a job never started, and suggests a command-line option if one would help.
 pub fn never_started(job: &str, reason: &Reason, is_of_pods: bool) -> String {
     let hint = match reason {

@@ -120,13 +120,11 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     let whole_jobs = single.instance.policy.discipline.with_whole_jobs();
     if whole_jobs != single.instance.policy.discipline {
         single.instance.policy.discipline = whole_jobs;
-        show::say(
-            "As in the scene, a job's pods wait for each other here, so the results may differ from those of replay.",
-        );
+        show::say(switchyard_engine::notes::WHOLE_JOBS);
     }
     if single.run.pods().is_some() && single.instance.policy.discipline.is_kubernetes() {
         show::say(
-            "explain treats each gang as a job without pod affinity, so its results may differ from those of replay.",
+            "explain ignores pod affinity, and gives each pod of a GPU gang whole CPUs, so its results may differ from those of replay.",
         );
     }
     if args.input.calibrates(&single.run.request.spec) && single.run.history(&mut session).is_some() {

@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_engine::fleet::described;
 use switchyard_engine::resolve::LiveRun;
-use switchyard_engine::scenario;
-use switchyard_model::SimTime;
-use switchyard_scheduler::ReplayError;
+use switchyard_engine::{notes, scenario};
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::custom::with_script_notes;
+use switchyard_scheduler::{Policy, ReplayError, Waiting};
 use switchyard_settings::duration;
 use switchyard_sim::{Op, Scenario, ScenarioError, WorkloadSource, World};
 
@@ -72,6 +72,9 @@ pub(crate) struct RunArgs {
 
 /// Events between progress bar updates.
 const STEPS_PER_REPORT: u64 = 10_000;
+/// About ten minutes of computing.
+const MANY_TICKS: u64 = 700_000_000;
+const JOBS_NAMED: usize = 5;
 
 pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let spec = args.settings.spec_for(args.scenario.as_deref())?;
@@ -85,7 +88,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let refused = |source: ScenarioError| Failure::invalid(path, &source);
     let mut scenario = Scenario::from_json(&text).map_err(refused)?;
     if let Some((1, problem)) = switchyard_sim::ambiguous_node(&text) {
-        show::say(&format!("{file}: {problem}. Version 1 means the second."));
+        show::say(&format!("{file}: {problem}. A version 1 file has the second meaning."));
     }
     let planned = scenario.last_moment();
     if args.without_rule {
@@ -126,6 +129,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         }
         Some(_) => {}
     }
+    say_what_differs(&scenario, &world);
     let mut told = 0;
     let mut events = args.events.then(|| EventPrinter::new(args.json));
     // Hide the progress bar when printing events, or the two would interleave.
@@ -158,6 +162,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     for (at, refusal) in world.left_out() {
         show::say(&format!("{at}: skipped an intervention: {refusal}"));
     }
+    say_why_pending(&world);
     if let Some(error) = world.script_error() {
         // The script's output has been shown already.
         let mut error = error.clone();
@@ -174,6 +179,10 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     if !unmet.is_empty() {
         return Ok(Exit::Unmet);
     }
+    let is_hopeless = !world.never_starting().is_empty() && world.attempts().is_empty();
+    if is_hopeless && until.is_none() && scenario.expect.is_empty() {
+        return Ok(Exit::NoProgress);
+    }
     if until.is_none() && !world.is_done() && !is_harm {
         let now = world.now();
         let unsubmitted = world.login().asked().any(|op| matches!(op, Op::Submit(_)));
@@ -186,6 +195,33 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         return Ok(Exit::NoProgress);
     }
     Ok(Exit::Ok)
+}
+
+/// Warns before a run that differs from its replay, or that would take very long.
+fn say_what_differs(scenario: &Scenario, world: &World) {
+    if Policy::named(&scenario.policy).is_ok_and(|policy| policy.discipline.is_per_pod()) {
+        show::say(notes::WHOLE_JOBS);
+    }
+    let last = world.jobs().iter().map(|job| job.spec.submit).max().unwrap_or_default();
+    let ticks = (last.since(world.now()).as_micros() + 3_600_000_000) / scenario.timing.tick_micros;
+    if ticks > MANY_TICKS {
+        show::say(&format!(
+            "This run may take very long, because each replica ticks every {} until the last job arrives at {last}. \
+             Raise timing.tick_micros, or use --from or replay.",
+            SimDuration::from_micros(scenario.timing.tick_micros)
+        ));
+    }
+}
+
+/// Names the jobs that can't start without an operator.
+fn say_why_pending(world: &World) {
+    let stuck = world.never_starting();
+    for Waiting { job, reason, .. } in stuck.iter().take(JOBS_NAMED) {
+        show::say(&format!("Job {} stays pending. {reason} {}", world.names().job(*job), reason.evidence()));
+    }
+    if stuck.len() > JOBS_NAMED {
+        show::say(&format!("{} more jobs can't start either.", stuck.len() - JOBS_NAMED));
+    }
 }
 
 /// Compares the run with the same run without its last action, if it has one.

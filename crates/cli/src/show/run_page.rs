@@ -11,7 +11,7 @@ use switchyard_engine::resolve::conditions_of;
 use switchyard_format::counted;
 use switchyard_model::{Price, SimDuration};
 use switchyard_settings::Unused;
-use switchyard_sim::{Expected, Scenario, Violation, World};
+use switchyard_sim::{Expected, Op, Order, Scenario, Violation, World};
 
 use super::{goodput, ledger, services};
 
@@ -25,6 +25,7 @@ struct RunResults<'a> {
     policy: &'a str,
     /// The policy at the end, after any `set_policy` or `set_backfill`.
     policy_in_force: String,
+    /// The voting replicas at the end.
     replicas: u32,
     /// The final leader and its term.
     leader: String,
@@ -72,7 +73,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> RunResults<'a> {
         seed: scenario.seed,
         policy: &scenario.policy,
         policy_in_force: world.policy().name.to_string(),
-        replicas: scenario.replicas,
+        replicas: world.voters().count() as u32,
         leader: leader(world),
         nodes: world.fleet().nodes().len(),
         cpus: all.cpus,
@@ -122,6 +123,22 @@ fn leader(world: &World) -> String {
     leader.unwrap_or("nobody".to_owned())
 }
 
+/// The requests that can't commit without a quorum, if there are any.
+fn waiting_requests(world: &World) -> Option<String> {
+    let is_regrouping = world.login().asked().any(|op| {
+        matches!(
+            op,
+            Op::Order {
+                order: Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_),
+                ..
+            }
+        )
+    });
+    let why = if is_regrouping { "; a membership change also needs one" } else { "" };
+    let count = world.login().asked().count() as u32;
+    (count > 0).then(|| format!("{} can't commit without a quorum{why}", counted(count, "request")))
+}
+
 fn verdict(scenario: &Scenario, world: &World) -> String {
     let unmet: Vec<String> = world.unmet().iter().map(|unmet| unmet.expected.to_string()).collect();
     if !broke_as_expected(scenario, world) {
@@ -166,7 +183,10 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("control plane", counted(figures.replicas, "replica")),
         ("leader", figures.leader),
     ];
-    rows.extend(Quorum::of(world).obstacle().map(|obstacle| ("quorum", format!("lost: {obstacle}"))));
+    if let Some(obstacle) = Quorum::of(world).obstacle() {
+        rows.push(("quorum", format!("lost: {obstacle}")));
+        rows.extend(waiting_requests(world).map(|requests| ("waiting", requests)));
+    }
     rows.push(("policy", figures.policy.to_owned()));
     if figures.policy_in_force != figures.policy {
         rows.push(("policy in force", figures.policy_in_force));
