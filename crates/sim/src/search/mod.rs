@@ -1,15 +1,16 @@
 //! Randomized fault injection: a seed generates a cluster and its faults, and the run reports any violations.
 //!
 //! A run has two phases. In the first, faults are injected, and no invariant may be violated. In the second, a core is
-//! healed (a majority of the replicas, the nodes and the login host) while the other replicas stay broken, and all jobs
-//! must end within a time bound. A failing run is an ordinary [`Scenario`], which can be [minimized](shrink).
+//! healed (a majority of the replicas, the nodes and the login host) while the other replicas stay broken, and every job
+//! must finish within a time bound once the remaining holds, drains and lowered quotas are undone. A failing run is an ordinary [`Scenario`], which can be [minimized](shrink).
 //!
 //! # What the seeds cover
 //!
 //! One seed in three switches between any policies that can run live. Half of those have teams with limits, and the
 //! others have shared GPUs and a named device. Of the remaining seeds, one in four
 //! has inference services, about one in seven has hardware, and one in 13 uses Kueue, Volcano or KAI, with teams that
-//! borrow and reclaim. One in five of all seeds has silent faults and daemons.
+//! borrow and reclaim. One in five of all seeds has silent faults and daemons. Half of all seeds have requests that are
+//! undone at once, distant reservations, and GPU faults after a change of quota or policy.
 //!
 //! Some failures need several faults in order, such as isolating the leader and then reading from it after a new
 //! one is elected, so seeds also include such sequences.
@@ -20,15 +21,16 @@ mod fault_patterns;
 mod hardware;
 mod injections;
 mod queues;
+mod requests;
 mod services;
 mod shrink;
 
+use rand::RngExt as _;
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
 use switchyard_scheduler::Policy;
 
 pub use self::shrink::{Shrunk, shrink};
 use crate::check::{Invariant, Violation};
-use crate::cluster_state::Order;
 use crate::command::{Command, Intervention};
 use crate::endpoint::Endpoint;
 use crate::expect::{Expectation, Expected, Unmet};
@@ -50,6 +52,8 @@ const HARDWARE_EVERY: u64 = 7;
 const QUEUES_EVERY: u64 = 13;
 /// One in this many seeds switches between any policies of the catalog.
 const CATALOG_EVERY: u64 = 3;
+/// The share of seeds with requests in quick succession.
+const WITH_REQUESTS: f64 = 0.5;
 /// One in this many seeds has an inference service.
 const SERVICES_EVERY: u64 = 4;
 
@@ -151,6 +155,9 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
     // Skip silent faults when testing a broken rule. They stop jobs, which would hide the violation.
     let mut silent =
         (broken.is_none() && seed % SILENT_FAULTS_EVERY == 1).then(|| stream(seed, "silent faults"));
+    let mut operator = stream(seed, "requests");
+    let has_requests = broken.is_none() && operator.random_bool(WITH_REQUESTS);
+    let mut outstanding = requests::Outstanding::default();
     while let Some(at) = plan.next_at() {
         world.run_until(at.max(world.now()), steps.saturating_sub(world.steps()));
         if let Some(mut intervention) = plan.intervention(&world, &mut chance) {
@@ -160,8 +167,11 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
             if let Some(switches) = &mut switches {
                 intervention = switches.adapt(intervention);
             }
-            // Skip commands that aren't possible now.
-            drop(world.apply(intervention));
+            outstanding.apply(&mut world, intervention);
+        }
+        let requests = has_requests.then(|| requests::draw(&world, switches.is_some(), &mut operator));
+        for command in requests.into_iter().flatten().flatten() {
+            outstanding.apply(&mut world, command);
         }
         if let Some(command) = silent.as_mut().and_then(|chance| injections::draw(&world, chance)) {
             drop(world.apply(command));
@@ -173,6 +183,9 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         if failure.is_some() || world.steps() >= steps {
             return end(&world, failure);
         }
+    }
+    if silent.is_some() || parts.is_some() {
+        outstanding.include_all();
     }
     let (lead_by, done_by) = repair_majority(&mut world, &plan);
     let bounds =
@@ -193,7 +206,9 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
             return Explored { steps: world.steps(), failure: Some((Failure::Stuck(unmet), scenario)) };
         }
         if expected == Expected::SomebodyLeads {
-            undo_drains_and_holds(&mut world, steps);
+            let mut undos = outstanding.undos(&world);
+            undos.extend(plan.scenario.queues().cloned().map(Command::SetQueues).filter(|_| has_requests));
+            undo(&mut world, undos, steps);
         }
     }
     Explored { steps: world.steps(), failure: None }
@@ -250,18 +265,16 @@ fn repair_majority(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     (lead_by, world.services().map_or(lead_by, |plan| plan.end().max(lead_by)) + work)
 }
 
-/// Waits for pending requests to be answered, then resumes all nodes and releases all jobs.
-fn undo_drains_and_holds(world: &mut World, steps: u64) {
+/// Waits for pending requests to be answered, and then applies the commands.
+fn undo(world: &mut World, commands: Vec<Command>, steps: u64) {
     let patience = world.now() + world.timing().election_timeout_max().saturating_mul(TIMEOUTS_TO_LEAD);
     while world.login().unanswered() > 0 && world.now() < patience {
         let next = world.now() + SimDuration::from_secs(1);
         world.run_until(next, steps.saturating_sub(world.steps()));
     }
-    let resume = world.fleet().nodes().iter().map(|node| Order::Resume(node.id));
-    let release = world.jobs().iter().map(|job| Order::Release(job.spec.id));
-    for order in resume.chain(release).collect::<Vec<_>>() {
+    for command in commands {
         // Most of these are refused because there is nothing to undo.
-        drop(world.apply(Command::Order(order)));
+        drop(world.apply(command));
     }
 }
 
