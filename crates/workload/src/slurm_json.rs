@@ -100,7 +100,7 @@ fn read_queue(
     options: &ReadOptions,
     report: &mut Report,
 ) -> Result<Workload, ReadError> {
-    let listing = queue.finish(options.skip_damaged, options.keep_running).map_err(|error| {
+    let listing = queue.finish(options.skip_damaged).map_err(|error| {
         let error = error.to_string();
         let problem = error.strip_prefix(file).unwrap_or(&error).trim_start_matches(", ").to_owned();
         ReadError::Unreadable { file: file.to_owned(), problem }
@@ -119,7 +119,6 @@ fn read_queue(
     let mut rows = Vec::new();
     for job in listing.jobs {
         for (applies, kind) in [
-            (job.still_running, ChangeKind::StillRunning),
             (!job.limit_given, ChangeKind::NoLimit),
             (job.unlimited, ChangeKind::Unlimited),
             (!job.cpus_given, ChangeKind::ProcessorsUnknown),

@@ -55,8 +55,6 @@ pub struct ListedJob {
     pub runtime: SimDuration,
     /// Slurm's name for the state in which it ended.
     pub final_state: Option<String>,
-    /// Whether it is running, and `runtime` is its runtime so far.
-    pub still_running: bool,
     /// Whether it has a time limit of its own.
     pub limit_given: bool,
     /// Whether the job's time limit is `UNLIMITED`.
@@ -78,11 +76,11 @@ impl QueueListing {
         self.0.all(Kind::Job).len()
     }
 
-    /// The jobs. With `keep_running`, a running job gets its runtime so far instead of its time limit.
+    /// The jobs. Those that haven't ended run to their time limits.
     ///
     /// # Errors
     /// When there are too many, or an entry is damaged and `skip_damaged` is off.
-    pub fn finish(&self, skip_damaged: bool, keep_running: bool) -> Result<Listing> {
+    pub fn finish(&self, skip_damaged: bool) -> Result<Listing> {
         let assumptions = &mut Assumptions::default();
         assumptions.say(
             "This file is a queue listing, replayed from each job's submit time. Run \"switchyard \
@@ -116,7 +114,6 @@ impl QueueListing {
                 State::Ended => {
                     clock.moment(row.record, "EndTime")?.unwrap_or(clock.now).saturating_sub(start)
                 }
-                State::Running if keep_running => clock.now - start,
                 _ => {
                     assumptions.about_job(
                         "Unfinished jobs run until their time limits, and holds are ignored",
@@ -159,7 +156,6 @@ impl QueueListing {
                 start: matches!(row.state, State::Running | State::Ended).then(|| SimTime::from_secs(start)),
                 runtime: SimDuration::from_secs(runtime),
                 final_state: has_ended.then(|| row.state_name.to_owned()),
-                still_running: row.state == State::Running && keep_running,
                 limit_given: job.limit_given,
                 unlimited: row.limit == Some(UNLIMITED),
                 cpus_given: row.request.total[CPUS].is_some(),
