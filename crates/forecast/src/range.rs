@@ -98,9 +98,8 @@ impl Range {
             (Start::Unknown, _) | (_, Start::Unknown) => "has no reliable start time".to_owned(),
             (Start::After(_), _) => format!("should start {about}, but this forecast can't say exactly when"),
             (_, Start::At(at)) if at <= live.initial.at + AT_ONCE => "should start immediately".to_owned(),
-            (_, Start::At(_)) => {
-                format!("should start around {about} (by {} {NO_NEW_JOBS})", self.latest_words(live))
-            }
+            // The latest start holds only about half of the time on real clusters, so it isn't offered as a bound.
+            (_, Start::At(_)) => format!("should start around {about} {NO_NEW_JOBS}"),
             (_, Start::After(_)) => {
                 format!("should start around {about}, but could start after the end of this forecast")
             }

@@ -195,17 +195,16 @@ pub(super) fn starts_of(findings: &Findings<'_>, jobs: &str) -> String {
         (_, Some(last)) if known.len() == 1 => {
             format!("Of {jobs}, only one should start, at around {}.", time(last))
         }
-        (Some(half), Some(last)) if half < last => {
-            let all = if known.len() == queue.len() { "all".to_owned() } else { grouped(known.len()) };
-            format!(
-                "Of {jobs}, half should start by about {} and {all} by {} {NO_NEW_JOBS}.",
-                time(half),
-                time(last)
-            )
-        }
-        (_, Some(last)) => {
-            format!("Of {jobs}, {} should start by about {} {NO_NEW_JOBS}.", grouped(known.len()), time(last))
-        }
+        (Some(half), Some(last)) if half < last && known.len() == queue.len() => format!(
+            "Of {jobs}, the middle one should start around {} and the last around {} {NO_NEW_JOBS}.",
+            time(half),
+            time(last)
+        ),
+        (_, Some(last)) => format!(
+            "Of {jobs}, {} should start, the last of them around {} {NO_NEW_JOBS}.",
+            grouped(known.len()),
+            time(last)
+        ),
     }
 }
 

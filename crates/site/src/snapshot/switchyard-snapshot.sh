@@ -8,7 +8,7 @@ usage() {
   echo "usage: sh switchyard-snapshot.sh [-a] [-d DAYS] FILE
   -a       anonymize user, group, account, job, reservation and QOS names, and remove node reasons;
            cluster, partition, node, switch, feature and license names are kept
-  -d DAYS  days of sacct history (default 7; 0 for none)
+  -d DAYS  days of sacct history (default 60; 0 for none)
   FILE     output file, or - for standard output; an existing file keeps its permissions and is only
            replaced by a complete snapshot, and a new file is readable only by you" >&2
   exit "$1"
@@ -19,7 +19,7 @@ fail() {
   exit 1
 }
 
-anonymous=0 days=7
+anonymous=0 days=60
 while getopts ad:h option; do
   case $option in
     a) anonymous=1 ;;

@@ -112,7 +112,7 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
         let whole = Caption::of_parts(Topic::Headline, first, second);
         let leads_with_times =
             answer.queues.is_none() && row.calibrated.is_none() && row.start.latest.at().is_some();
-        // If both times and the doubt don't fit in a title, the latest start is left to the card.
+        // If the time, its condition and the doubt don't fit in a title, the condition is left to the card.
         if leads_with_times && whole.title.is_empty() {
             let verb = if row.is_suspended { "resume" } else { "start" };
             let title = format!("Job {job} might {verb} around {}.", row.start.about.words(live));
@@ -150,13 +150,7 @@ pub(super) fn in_this_run(view: &NowView, live: &LiveCluster, world: &World) -> 
         return None;
     };
     let range = row.beside.first().map_or(row.start, |(range, _)| *range);
-    let ends = match (row.calibrated.filter(|_| row.beside.is_empty()), range.earliest, range.latest) {
-        (Some(calibrated), ..) => Some(calibrated.ends(live)),
-        (None, Start::At(earliest), Start::At(latest)) if latest.since(earliest).as_secs_f64() >= 60.0 => {
-            Some([live.time(earliest), range.latest_words(live)])
-        }
-        _ => None,
-    };
+    let ends = row.calibrated.filter(|_| row.beside.is_empty()).map(|calibrated| calibrated.ends(live));
     let body = match (ends, range.about) {
         (Some([from, to]), _) if is_reliable => {
             format!("Job {job} was forecast to start between {from} and {to}.")
@@ -187,15 +181,11 @@ pub fn advice(line: &Line, live: &LiveCluster) -> String {
 
 /// The rest of a sentence that starts with "Job 4711".
 fn when(range: &Range, live: &LiveCluster) -> String {
-    let (Start::At(earliest), Start::At(latest)) = (range.earliest, range.latest) else {
-        return range.sentence(live);
-    };
-    if latest.since(live.initial.at).as_secs_f64() <= 60.0 {
-        "should start immediately".to_owned()
-    } else if latest.since(earliest).as_secs_f64() < 60.0 {
-        format!("should start around {}", range.about.words(live))
-    } else {
-        format!("could start between {} and {}", live.time(earliest), range.latest_words(live))
+    match range.latest {
+        Start::At(latest) if latest > live.initial.at + SOON && range.about.at().is_some() => {
+            format!("should start around {}", range.about.words(live))
+        }
+        _ => range.sentence(live),
     }
 }
 
