@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{CollectTree, JobId, JobSpec, SimTime};
+use switchyard_scheduler::Reason;
 
 use super::backtest::{CalibratedRange, Calibration};
+use super::blockers::waits_for_nodes;
 use super::budget::HORIZON;
 use super::forecaster::Queued;
 use super::kubernetes::{QueueReport, QueuedCluster, TeamCosts, with_message, with_warnings};
@@ -96,6 +98,9 @@ pub struct Row {
     pub why: String,
     /// The pending reason alone, without the evidence and the root cause that `why` adds.
     pub reason: String,
+    /// Whether `reason` is that too few resources are free.
+    #[serde(default)]
+    pub lacks_room: bool,
     pub start: Range,
     /// The job's 80% start range. Needs enough history, and a job that is eligible and has an expected start.
     pub calibrated: Option<CalibratedRange>,
@@ -270,6 +275,10 @@ impl<'a> Findings<'a> {
                 asks: cluster
                     .and_then(|cluster| cluster.request(spec))
                     .unwrap_or_else(|| request(self.live, spec, self.live.evidence.is_incomplete(spec.id))),
+                lacks_room: matches!(
+                    queued.reason,
+                    Some(Reason::Resources(_) | Reason::FragmentedResources(_))
+                ),
                 why: Paragraph::new(&reason)
                     .and([evidence])
                     .and(diagnosis::root_cause(self.live, queued))
@@ -289,8 +298,10 @@ impl<'a> Findings<'a> {
             .filter(|at| *at < self.live.initial.at + HORIZON && !sentences::has_no_times(self));
         let headline = with_warnings(self, sentences::headline(self));
         let shown = what_ifs.first().map_or(self.runs, |(_, runs)| runs);
+        // No job is in the way of one that waits for something other than its turn, unless a change lifts that.
         let blockers = self
             .focus
+            .filter(|one| !what_ifs.is_empty() || one.reason.as_ref().is_none_or(waits_for_nodes))
             .map(|one| one.spec.id)
             .and_then(|job| Blockers::of(self.live, shown, job, self.range_in(shown, job).about));
         Answer {

@@ -5,6 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{CompactPlacement, JobId, NodeId, SharedSort, SimDuration, SimTime};
+use switchyard_scheduler::Reason;
 
 use super::play::Played;
 use super::range::draws;
@@ -64,4 +65,18 @@ impl Blockers {
         jobs.reverse();
         (start.since(jobs.last()?.end) <= PROMPTLY).then_some(Blockers { nodes, jobs })
     }
+}
+
+/// Whether a job with this pending reason is eligible, and only needs other jobs to start or end.
+pub(super) const fn waits_for_nodes(reason: &Reason) -> bool {
+    !matches!(
+        reason,
+        Reason::Held
+            | Reason::BeginTime { .. }
+            | Reason::Dependency { .. }
+            | Reason::ArrayTaskLimit { .. }
+            | Reason::Limit { .. }
+            | Reason::Licences { .. }
+            | Reason::Reservation { .. }
+    )
 }

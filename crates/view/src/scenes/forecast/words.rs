@@ -124,7 +124,7 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
         Some([from, to]) => format!("has an 80% chance of starting between {from} and {to}"),
         None => when(&row.start, live),
     };
-    let reason = view.blockers().map_or_else(
+    let reason = view.blockers().filter(|_| row.lacks_room).map_or_else(
         || row.reason.clone(),
         |blockers| {
             let nodes = count(blockers.nodes.len() as u64, "node");
@@ -182,7 +182,9 @@ pub fn advice(line: &Line, live: &LiveCluster) -> String {
 /// The rest of a sentence that starts with "Job 4711".
 fn when(range: &Range, live: &LiveCluster) -> String {
     match range.latest {
-        Start::At(latest) if latest > live.initial.at + SOON && range.about.at().is_some() => {
+        Start::At(latest)
+            if latest.since(live.initial.at).as_secs_f64() > 60.0 && range.about.at().is_some() =>
+        {
             format!("should start around {}", range.about.words(live))
         }
         _ => range.sentence(live),
@@ -237,6 +239,16 @@ mod tests {
     }
 
     #[test]
+    fn the_headline_gives_a_dependency_as_the_reason() {
+        let caption = caption_for_ann(
+            b"Tue Mar 10 12:00:00 UTC 2026\nNODELIST PARTITION STATE CPUS\ng1 gpu* allocated 16\n\
+              JOBID PARTITION USER STATE TIME TIME_LIMIT NODES CPUS DEPENDENCY NODELIST(REASON)\n\
+              1 gpu bob RUNNING 4:00:00 6:00:00 1 16 (null) g1\n2 gpu ann PENDING 0:00 1:00:00 1 16 afterok:1 (Dependency)\n",
+        );
+        assert!(caption.body.contains("job 1 to succeed"), "{caption:?}");
+    }
+
+    #[test]
     fn an_uncertain_start_has_a_short_title() {
         let caption = caption_for_ann(
             b"Tue Mar 10 12:00:00 UTC 2026\nNODELIST PARTITION STATE CPUS\ng1 gpu* allocated 16\n\
@@ -244,7 +256,7 @@ mod tests {
               1 gpu bob RUNNING 4:00:00 6:00:00 1 16 g1\n2 gpu ann PENDING 0:00 1:00:00 1 16 (Resources)\n\
               PreemptType = preempt/partition_prio\nPreemptMode = SUSPEND,GANG\n",
         );
-        assert!(caption.title.starts_with("Job 2 might start around"), "{caption:?}");
+        assert!(caption.title.contains("start around") && caption.title.contains("uncertain"), "{caption:?}");
         assert!(caption.body.contains("SUSPEND"), "{caption:?}");
     }
 
