@@ -116,7 +116,7 @@ impl Session<'_> {
                     quantity(resource, minimum[resource]),
                     quantity(resource, left),
                 );
-                (about(session.title(job), "isn't enqueued: the cluster is full."), detail)
+                (about(session.title(job), "isn't enqueued: running and enqueued jobs already claim the cluster."), detail)
             }),
             Err(Rejection::Queue(refusal)) => self.block(job, refusal.kind(), &|session, _| {
                 let (text, detail) = session.describe(refusal, minimum, &|queue| session.held(queue) + promises.queues[queue]);

@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::cmp::Reverse;
 
 use switchyard_model::{JobId, SharedSort};
+use switchyard_queues::Kind;
 
 use super::super::play::drive;
 use super::QueuedCluster;
@@ -102,9 +103,15 @@ impl<'a> QueuedCluster<'a> {
     }
 
     /// The stalled jobs, which hold resources without running, whose removal would let `job` start sooner.
-    pub(super) fn stalled_obstacles(self, job: JobId) -> Option<Vec<JobId>> {
-        let stalled =
-            self.state.jobs.iter().map(|queued| &queued.job).filter(|other| other.stalled.is_some());
+    /// Volcano counts an enqueued job against the others even if it `never_starts`.
+    pub(super) fn stalled_obstacles(
+        self,
+        job: JobId,
+        never_starts: &dyn Fn(JobId) -> bool,
+    ) -> Option<Vec<JobId>> {
+        let stalled = self.state.jobs.iter().map(|queued| &queued.job).filter(|other| {
+            other.stalled.is_some() || (self.kind() == Kind::Volcano && never_starts(other.id))
+        });
         let stalled: Vec<JobId> = stalled.map(|other| other.id).filter(|id| *id != job).collect();
         if stalled.is_empty() {
             return None;

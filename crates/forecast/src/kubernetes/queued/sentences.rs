@@ -197,15 +197,25 @@ impl QueuedCluster<'_> {
         let unknowns = unknowns.filter(|unknown| !unknown.is_guessed_start);
         sentences.extend(unknowns.flat_map(Unknown::statements));
         if !is_stuck {
-            sentences.extend(self.stalled_obstacles(id).and_then(|jobs| self.held_up_by(&jobs)));
+            let never_starts = |other| {
+                findings.queue.iter().any(|one| one.spec.id == other)
+                    && findings.range(other).about == Start::Never
+            };
+            sentences
+                .extend(self.stalled_obstacles(id, &never_starts).and_then(|jobs| self.held_up_by(&jobs)));
         }
         sentences.extend(self.last_eviction(queued));
         Paragraph::default().and(sentences)
     }
 
     fn held_up_by(self, stalled: &[JobId]) -> Option<String> {
-        let first = &self.job(*stalled.first()?)?.job;
-        let (names, reason) = (self.names(stalled, "and"), first.stalled.as_ref()?);
+        let queued = self.job(*stalled.first()?)?;
+        let (first, names) = (&queued.job, self.names(stalled, "and"));
+        let never_runs = || {
+            let why = self.misfit(queued).map(|misfit| misfit + " ").unwrap_or_default();
+            format!("{} is enqueued, but can't start. {why}Fix it or delete it.", first.name)
+        };
+        let reason = first.stalled.as_deref().map_or_else(never_runs, str::to_owned);
         Some(match stalled {
             [_] => format!("It is held up by {names}, which holds resources without running. {reason}"),
             _ => format!(
