@@ -44,6 +44,8 @@ pub(super) struct Node {
     pub(super) mean_use: Option<u64>,
     /// How many of its CPUs are given out together, if more than one.
     pub(super) threads: Option<u64>,
+    /// Whether the files show that Slurm allocates memory, rather than leaving that open.
+    pub(super) allocates_memory: bool,
     pub(super) load: Load,
     pub(super) service: Service,
     /// Why it is out of service, or else its state.
@@ -371,7 +373,9 @@ impl Nodes {
         let splits =
             |node: &Node| node.used[CPUS].zip(node.threads).is_some_and(|(used, threads)| used % threads > 0);
         let whole_cores = !setting.contains("CR_CPU") && !self.all.iter().any(splits);
+        let is_known = !setting.is_empty() || self.all.iter().any(|node| node.used[MEMORY] > Some(0));
         for node in &mut self.all {
+            node.allocates_memory = counts_memory && is_known && node.size[MEMORY].is_some();
             node.threads = node.threads.filter(|_| whole_cores);
             node.size[MEMORY] = node.size[MEMORY].filter(|_| counts_memory).or(Some(AMPLE_MIB));
         }

@@ -45,6 +45,8 @@ pub(super) struct Request {
     /// Whether it may get more nodes than the least number.
     pub(super) may_grow: bool,
     pub(super) memory_per_cpu: Option<u64>,
+    /// Whether its memory is listed as 0, which means all of a node's where Slurm allocates memory.
+    pub(super) has_zero_memory: bool,
     /// `--threads-per-core`, and how many threads that applies to.
     threads_per_core: Option<(u64, u64)>,
     /// The number of its tasks.
@@ -189,6 +191,8 @@ impl Request {
             loose_tasks: pieces.filter(|_| loose),
             may_grow: most.is_none_or(|most| most > nodes) && tasks_per_node.is_none(),
             memory_per_cpu,
+            has_zero_memory: memory.is_none()
+                && record.mebibytes(record.first(&["MinMemoryNode", "MinMemory"]))? == Some(0),
             threads_per_core: last_part(record, "ReqB:S:C:T").zip(threads),
             tasks,
             has_tasks_per_node: tasks_per_node.is_some(),

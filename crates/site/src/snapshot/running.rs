@@ -306,12 +306,14 @@ fn give_out(
             }
             Detail::Nothing => {
                 let likely_none = allocation.row.is_some_and(|row| row.record.has("TellsSomeGpus"));
+                let takes_all_memory = allocation.row.is_some_and(|row| row.request.has_zero_memory);
                 let part = |share: &Share| {
                     let (balance, node) = (balances[share.node], &nodes[share.node]);
                     let left = usual_use(node).saturating_sub(node.capacity()[kind] - balance.free);
                     let part = match balance.unexplained.or(Some(left).filter(|_| kind == CPUS)) {
                         Some(left) => left.div_ceil(balance.jobs_left.max(1)),
                         None if kind == GPUS && !likely_none => gpus_with(share.amounts[CPUS], node),
+                        None if kind == MEMORY && takes_all_memory && node.allocates_memory => balance.free,
                         None => 0,
                     };
                     part.min(balance.spare(u64::MAX, least))

@@ -11,7 +11,7 @@ use super::assumptions::Assumptions;
 use super::gaps::Affects;
 use super::nodes::{Node, Nodes, Service};
 use super::queue::Row;
-use super::request::{Amounts, CPUS, GPUS, amounts, resources};
+use super::request::{Amounts, CPUS, GPUS, MEMORY, amounts, resources};
 use super::site;
 use super::values;
 
@@ -27,6 +27,8 @@ pub(super) struct Pool {
     threads: u64,
     /// Whether jobs share the CPUs of its nodes.
     is_oversubscribed: bool,
+    /// The memory of its smallest node, if Slurm is known to allocate memory.
+    least_memory: Option<u64>,
     /// What its running jobs hold of a node.
     shares: Vec<Amounts>,
     /// The fewest CPUs and GPUs that are free on a node, or that a running job will free there.
@@ -41,6 +43,9 @@ impl Pool {
         for node in nodes {
             let [cpus, gpus, memory] = node.physical_capacity();
             pool.is_oversubscribed |= node.jobs_per_cpu.is_some();
+            if node.allocates_memory {
+                pool.least_memory = Some(pool.least_memory.map_or(memory, |least| least.min(memory)));
+            }
             pool.add_room([cpus, gpus, memory]);
             pool.add_room(std::array::from_fn(|kind| {
                 node.capacity()[kind].saturating_sub(node.used[kind].unwrap_or(0))
@@ -134,6 +139,10 @@ impl<'a> Pools<'a> {
         for kind in [CPUS, GPUS].into_iter().filter(|&kind| kind == CPUS || !row.record.has("TellsSomeGpus"))
         {
             request.total[kind] = request.total[kind].or(usual.map(|usual| usual[kind] * request.nodes));
+        }
+        if let Some(memory) = pool.least_memory.filter(|_| request.has_zero_memory) {
+            (request.per_node[MEMORY], request.total[MEMORY]) = (Some(memory), Some(memory * request.nodes));
+            request.loose_tasks = None;
         }
         request.tasks_per_core = request.tasks_per_core.or(one_task_per_core.then_some(1));
         request.add_idle_threads(pool.threads);
