@@ -16,7 +16,7 @@ use super::{Result, SnapshotOptions};
 /// The time assumed for a snapshot without timestamps, 2000-01-01T00:00:00.
 const UNDATED: u64 = 946_684_800;
 /// Files written within this many seconds count as one snapshot.
-const SAME_MOMENT: u64 = 300;
+pub(super) const SAME_MOMENT: u64 = 300;
 const OFFSET_MAX: u64 = 15 * 3600;
 
 /// The snapshot's time and zone. All times are Unix seconds.

@@ -7,6 +7,7 @@ mod headings;
 mod json;
 mod kubernetes;
 mod limits;
+mod outdated;
 mod pairs;
 mod paste;
 mod priorities;
@@ -94,6 +95,10 @@ impl Input {
         let mut input = Input::default();
         let mut objects = kubernetes::Objects::default();
         for &(name, text) in files {
+            if outdated::is_older_snapshot(text, files) {
+                assumptions.about(outdated::REPLACED, name);
+                continue;
+            }
             let (file, text) = (Arc::from(name), text.trim_start_matches('\u{feff}'));
             let refuse = |problem: &str| Err(SnapshotError(format!("{name} {problem}")));
             if text.len() > FILE_MAX_MIB << 20 {
@@ -149,6 +154,7 @@ impl Input {
         }
         objects.finish(&mut input, assumptions)?;
         input.report_unread(assumptions);
+        input.drop_outdated(assumptions);
         input.merge_priorities(assumptions);
         input.interpret_over_subscribe();
         Ok(input)

@@ -12,7 +12,7 @@ use crate::snapshot::cautions;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Part, Result};
 
-const BUNDLE: &str = "# switchyard-snapshot ";
+pub(super) const BUNDLE: &str = "# switchyard-snapshot ";
 const CONFIGURATION: &str = "Configuration data as of ";
 /// What `scontrol` prints in place of an empty list.
 const EMPTY: [(&str, Part); 4] = [
@@ -54,9 +54,9 @@ pub(super) fn part_of(head: &str) -> Option<Part> {
         kind.map(Kind::part).or_else(|| empty(line))
     });
     let has_settings = lines.iter().take(reach).any(|line| settings::is_printed(line));
-    // A queue further down makes the text usable on its own.
+    // A queue further down matters more than the list that comes first.
     let may_have_queue = first.map_or(reach > FIRST_LINES || reach == lines.len() || has_settings, |part| {
-        !part.stands_alone() && part != Part::Configuration
+        !matches!(part, Part::Bundle | Part::Queue | Part::Configuration)
     });
     let has_queue = may_have_queue && lines.iter().enumerate().any(is_queue);
     // Without their command, such lines could just as well be a `slurm.conf`.
