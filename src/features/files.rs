@@ -89,6 +89,7 @@ fn load_sample(mut simulation: ResMut<Simulation>, mut arrived: Local<[Option<Ve
     if arrived.iter().all(Option::is_some) {
         IS_FETCHING.set(false);
         for (path, bytes) in SAMPLE.into_iter().zip(arrived.iter_mut().filter_map(Option::take)) {
+            simulation.imports.import.expect_sample(base_name(path));
             offer_file(base_name(path), bytes);
         }
     }

@@ -9,11 +9,29 @@ use super::{Entry, Import};
 /// The maximum size of an unrecognized file that a `slurm.conf` may include.
 const MOST_UNKNOWN_BYTES: u64 = 64 << 10;
 
+impl Entry {
+    /// Whether it is about the visitor's own cluster.
+    const fn is_own_data(&self) -> bool {
+        !self.is_sample
+            && matches!(
+                self.kind,
+                Some(Kind::Trace(_) | Kind::Site | Kind::Fleet | Kind::Queues | Kind::Snapshot(..))
+            )
+    }
+}
+
 impl Import {
-    /// The entries of the `wanted` kinds, with the most recently added or selected last.
+    pub(super) fn remove_older_samples(&mut self) {
+        let newest = self.entries.iter().filter(|entry| entry.is_own_data()).map(|entry| entry.batch).max();
+        self.entries.retain(|entry| !entry.is_sample || Some(entry.batch) > newest);
+    }
+
+    /// The entries of the `wanted` kinds, with the most recently added or selected last. While the sample is open, the
+    /// visitor's earlier files stay in the list, but aren't used.
     pub(super) fn by_age(&self, wanted: fn(&Kind) -> bool) -> Vec<&Entry> {
-        let mut found: Vec<_> =
-            self.entries.iter().filter(|entry| entry.kind.as_ref().is_some_and(wanted)).collect();
+        let has_sample = self.entries.iter().any(|entry| entry.is_sample);
+        let usable = self.entries.iter().filter(|entry| !(has_sample && entry.is_own_data()));
+        let mut found: Vec<_> = usable.filter(|entry| entry.kind.as_ref().is_some_and(wanted)).collect();
         found.shared_sort_by_key(|entry| entry.batch);
         found
     }

@@ -53,6 +53,8 @@ pub struct Entry {
     pub kind: Option<Kind>,
     /// Files that were added together share a batch number. Later batches have higher numbers.
     batch: u32,
+    /// Whether the page added it as part of the sample.
+    is_sample: bool,
 }
 
 impl Entry {
@@ -126,6 +128,8 @@ pub struct Import {
     real_size: Option<(Checksums, u32)>,
     /// Whether `scenario` is still waiting for its trace.
     scenario_waits: bool,
+    /// The names of the sample's files, until they arrive.
+    expected_samples: Vec<String>,
     is_busy: bool,
     revision: u32,
 }
@@ -143,7 +147,8 @@ impl Import {
                 let (name, size) = (&file.name, file.size.div_ceil(1 << 20));
                 Kind::Refused(format!("{name} is {size} MB, which exceeds the page's limit of 256 MB; use the command line instead"))
             });
-            self.entries.push(Entry { file, kind, batch: self.batch });
+            let is_sample = self.expected_samples.extract_if(.., |name| **name == *file.name).count() > 0;
+            self.entries.push(Entry { file, kind, batch: self.batch, is_sample });
         }
         let size = |entry: &Entry| Some(entry.file.size).filter(|size| *size <= MOST_BYTES as u64);
         while self.entries.len() > MOST_FILES
@@ -155,6 +160,11 @@ impl Import {
             removed.push(self.entries.remove(oldest.unwrap_or(0)).file);
         }
         removed
+    }
+
+    /// Marks the next file with this name as a sample, which is never used together with the visitor's own files.
+    pub fn expect_sample(&mut self, name: &str) {
+        self.expected_samples.push(name.to_owned());
     }
 
     /// Applies an intent that concerns only the list. The caller must drop the request that is under way.
@@ -276,6 +286,7 @@ impl Import {
 
     fn group(&mut self) {
         self.stage = Stage::Grouped;
+        self.remove_older_samples();
         self.traces = self.files_by_age(|kind| matches!(kind, Kind::Trace(_)));
         self.sites.set_files(self.site_files());
         self.queues.set_files(self.files_by_age(|kind| *kind == Kind::Queues));

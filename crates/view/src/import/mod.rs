@@ -115,6 +115,11 @@ impl FileList {
         self.refresh();
     }
 
+    /// See [`Import::expect_sample`].
+    pub fn expect_sample(&mut self, name: &str) {
+        self.import.expect_sample(name);
+    }
+
     /// Whether it has no warnings.
     pub fn is_clean(&self) -> bool {
         self.view.problems.is_empty() && self.view.rows.iter().all(|row| row.standing != Standing::Refused)
