@@ -4,7 +4,7 @@
 //!
 //! - **`mean_wait_s`, `replayed_mean_wait_s`:** The recorded mean wait, and the mean under `policy`.
 //! - **`fit`, `headline`:** `good`, `partial` or `poor`, and a sentence on it.
-//! - **`missing_input`:** `cluster_size`, `outages`, `limits` or `scheduler`; `null` for a good fit.
+//! - **`missing_input`:** `cluster_size`, `partition`, `outages`, `limits` or `scheduler`; `null` for a good fit.
 //! - **`inferred_limits`:** The limits that the replay exceeds. Each has a `resource`, its `max`, what it is `per`,
 //!   a `name` unless it applies to all, the QOS or partition that it is `within`, and its number of `delayed_jobs`.
 //! - **`margin_s`:** The error to allow for in a predicted mean wait; `null` unless the fit is good.
@@ -59,6 +59,8 @@ pub enum Fit {
 #[serde(rename_all = "snake_case")]
 pub enum Missing {
     ClusterSize,
+    /// A partition that jobs ran in.
+    Partition,
     Outages,
     /// Limits, dependencies and holds, which keep a job pending next to idle nodes.
     Limits,
@@ -116,6 +118,8 @@ pub struct Check {
     pub fit: Fit,
     /// The likeliest missing input, unless the fit is good.
     pub missing: Option<Missing>,
+    /// The partition that the most jobs name although the cluster lacks it.
+    pub unknown_partition: Option<String>,
     /// The limits that the record suggests and the replay exceeds.
     pub ceilings: Vec<Ceiling>,
     pub calibrated: Calibrated,
@@ -206,6 +210,7 @@ impl Check {
             not_started: jobs.iter().filter(|(_, wait)| wait.is_none()).count() as u64,
             fit: Fit::Poor,
             missing: None,
+            unknown_partition: history.unknown_partition.as_deref().map(str::to_owned),
             ceilings,
             calibrated: calibrated.map_or(Calibrated::Off, |(calibration, uncalibrated_s)| {
                 Calibrated::Used {

@@ -1,8 +1,9 @@
 //! What a trace recorded, and how a replay is judged against it.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, JobSpec, Oracle, Resources, SimDuration, Site};
+use switchyard_model::{Destination, Fleet, JobId, JobSpec, Oracle, Resources, SimDuration, Site};
 use switchyard_scheduler::Policy;
 use switchyard_workload::Workload;
 
@@ -31,6 +32,8 @@ pub struct History {
     /// Whether the replay's cluster is clearly smaller or larger than the real one was.
     pub(super) has_other_size: bool,
     pub(super) reservations: usize,
+    /// The partition that the most jobs name although the site lacks it.
+    pub(super) unknown_partition: Option<Arc<str>>,
     /// The total time that jobs spent pending during inferred stops.
     pub(super) stopped_secs: f64,
     pub(super) inferred: Calibration,
@@ -105,6 +108,7 @@ impl History {
         let holds = calibration::holds(&jobs, &steps, &stops, &capacity);
         Some(History {
             ceilings: ceilings::find(&jobs),
+            unknown_partition: unknown_partition(&jobs, site),
             jobs,
             unix_start: trace
                 .unix_start
@@ -185,7 +189,10 @@ impl History {
         let held_secs = self.inferred.held_secs();
         let is_too_long =
             check.overall.replayed_s > Some(check.overall.recorded_s) && check.held_share() < 0.5;
-        if self.is_guess || self.has_other_size || check.not_started * 100 > check.overall.jobs {
+        let leaves_out_jobs = check.not_started * 100 > check.overall.jobs;
+        if leaves_out_jobs && self.unknown_partition.is_some() {
+            Missing::Partition
+        } else if self.is_guess || self.has_other_size || leaves_out_jobs {
             Missing::ClusterSize
         } else if !is_too_long && !check.ceilings.is_empty() {
             Missing::Limits
@@ -211,6 +218,14 @@ fn past_jobs(trace: &Workload, site: &Site) -> Vec<PastJob> {
         Some(PastJob { limit: spec.limit.max(runtime), spec, run })
     });
     jobs.collect()
+}
+
+fn unknown_partition(jobs: &[PastJob], site: &Site) -> Option<Arc<str>> {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for job in jobs.iter().filter(|job| matches!(site.destination(&job.spec.terms), Destination::Unknown)) {
+        *counts.entry(&job.spec.terms.partition).or_default() += 1;
+    }
+    counts.into_iter().max_by_key(|(_, count)| *count)?.0.clone()
 }
 
 fn downtime(site: &Site, fleet: &Fleet) -> Vec<Downtime> {

@@ -40,6 +40,7 @@ impl Missing {
     pub const fn name(self) -> &'static str {
         match self {
             Missing::ClusterSize => "the cluster's real size",
+            Missing::Partition => "a partition that was retired or renamed",
             Missing::Outages => "the cluster's outages and reservations",
             Missing::Limits => {
                 "the limits, dependencies and holds that kept jobs pending while nodes were idle"
@@ -154,9 +155,18 @@ impl Check {
         })
     }
 
+    fn names_missing(&self, missing: Missing) -> String {
+        match &self.unknown_partition {
+            Some(name) if missing == Missing::Partition => {
+                format!("Jobs ran in the partition \"{name}\", which this cluster doesn't have.")
+            }
+            _ => missing.sentence(),
+        }
+    }
+
     /// Says that the fit is poor, or that it only comes from drawn holds.
     pub(crate) fn fit_warning(&self) -> Option<String> {
-        let missing = self.input_to_add()?.sentence();
+        let missing = self.names_missing(self.input_to_add()?);
         if self.fit == Fit::Poor {
             return Some(format!("The replay fits the trace poorly. {} {missing}", self.headline()));
         }
@@ -186,6 +196,9 @@ impl Check {
                     ),
                 )
             }
+            Fit::Partial if self.missing == Some(Missing::Partition) => {
+                ("Partly.", self.names_missing(Missing::Partition))
+            }
             Fit::Partial if let Some(limits) = self.missing_limits() => ("Partly.", limits),
             Fit::Partial if self.held_share() >= 0.5 => ("Partly.", self.holds_dominate()),
             Fit::Partial if error.abs() <= TOLERANCE && self.weekly_error() > 0.5 => (
@@ -196,9 +209,12 @@ impl Check {
             Fit::Partial => {
                 ("Partly.", "Trust the direction of a large change, but not its size.".to_owned())
             }
-            Fit::Poor => {
-                ("No.", self.missing_limits().or(self.missing.map(Missing::sentence)).unwrap_or_default())
-            }
+            Fit::Poor => (
+                "No.",
+                self.missing_limits()
+                    .or(self.missing.map(|missing| self.names_missing(missing)))
+                    .unwrap_or_default(),
+            ),
         };
         let guess = (self.is_guess && self.fit == Fit::Good).then(|| {
             "The cluster's size is a guess, so enter the real size before you ask about nodes.".to_owned()
@@ -219,6 +235,9 @@ impl Check {
         Some(match self.input_to_add()? {
             Missing::ClusterSize => {
                 "Give the cluster's real size with --slurm-conf, or with --nodes, --cpus and --gpus."
+            }
+            Missing::Partition => {
+                "Move its jobs with --partitions OLD=NEW, or use the slurm.conf of that period."
             }
             Missing::Outages if is_off => {
                 "Add --calibrate to infer outages, or supply them with --events and --reservations."

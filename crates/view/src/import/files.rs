@@ -191,7 +191,10 @@ impl FileList {
                     _ if self.site_error().is_some() => {
                         unused(&format!("{what}. It can't be used until the configuration is fixed."), None)
                     }
-                    Scope::Detail => unused(&format!("{what}. Add the queue and node files."), None),
+                    Scope::Detail => unused(
+                        &format!("{what}. Only a forecast uses it, together with the queue and node files."),
+                        None,
+                    ),
                     _ => unused(&format!("{what}. Another file is used instead."), Some("Use")),
                 }
             }

@@ -73,9 +73,14 @@ impl Remedy {
                 Remedy { label: "Enter the real size", about: "Enter the number of nodes", asks_size: true }
             }
             Missing::Outages => Remedy::OUTAGES,
-            Missing::Limits if has_site => {
-                Remedy::file("Add limits", "Open a site file with your cluster's QOS and account limits")
-            }
+            Missing::Partition => Remedy::file(
+                "Add the partition",
+                "Open the slurm.conf of that period, or a copy of yours with a line such as PartitionName=NAME Nodes=ALL",
+            ),
+            Missing::Limits if has_site => Remedy::file(
+                "Add a site file",
+                r#"Copy the limits from sacctmgr show qos and sacctmgr show assoc into a JSON site file, such as {"qos": [{"name": "normal", "limits": {"running_per_user": {"gpus": 16}}}]}. The manual's Site files page lists every key"#,
+            ),
             _ => Remedy::file(
                 "Add slurm.conf",
                 "Open the slurm.conf of that period, which has the nodes, partitions and scheduler settings",
@@ -109,6 +114,12 @@ impl Results {
                 checked.capacity
             )
         };
+        let remedy =
+            check.input_to_add().map(|missing| Remedy::of(missing, size.is_some(), source.site.is_some()));
+        // A file picker doesn't say which file it wants.
+        if let Some(remedy) = remedy.filter(|remedy| !remedy.asks_size && check.rating() == Some(Fit::Poor)) {
+            verdict.caution = Some(format!("{}.", remedy.about));
+        }
         Results {
             headline: check.headline(),
             scope,
@@ -123,9 +134,7 @@ impl Results {
             calibration: check.calibration_note(),
             fit: check.rating(),
             verdict,
-            remedy: check
-                .input_to_add()
-                .map(|missing| Remedy::of(missing, size.is_some(), source.site.is_some())),
+            remedy,
         }
     }
 }
