@@ -95,7 +95,8 @@ fn cluster(world: &World, shown: &Shown<'_>) -> Cluster {
         backfilled: counts.backfilled.into(),
         nodes: world.agents().len(),
         idle_nodes: idle.count(),
-        utilisation: f64::from(world.busy_units()) / f64::from(world.units().max(1)),
+        utilisation: f64::from(world.busy_units().saturating_sub(world.stuck_at(world.now()).busy))
+            / f64::from(world.units().max(1)),
         queue: waiters
             .all()
             .take(QUEUE_TOLD)
