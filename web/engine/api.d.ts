@@ -32,7 +32,7 @@ interface CommonSettings {
   trace?: InputFile | InputFile[] | object[] | Record<string, ArrayLike<unknown>>;
   /** A synthetic workload, such as `yard:500:1`. */
   generate?: string;
-  /** A policy's name, with modifiers as in `easy+order=shortest`. The default is `easy`. */
+  /** A policy's name, with modifiers as in `easy+order=shortest`. The default is `easy`, or a Kubernetes dump's own scheduler. */
   policy?: string;
   /** The text of a Rhai script. */
   script?: string | InputFile;
@@ -59,7 +59,7 @@ export interface CompareSettings extends CommonSettings {
   policies?: string | string[];
   /** One workload for each, such as `'0..9'` or `[1, 4, 7]`. */
   seeds?: string | number[];
-  /** Each policy also runs with each of these. They aren't copied, so all runs share any state that they keep. */
+  /** Each policy also runs with each of these. Each run gets a deep copy of an object, so keep any state in its properties. */
   scheduler?: Priority | Scheduler | (Priority | Scheduler)[];
 }
 
@@ -270,7 +270,7 @@ export interface Comparison extends WithNotes {
     high: number | null;
     verdict: 'better' | 'worse' | 'no clear difference' | null;
     /** What differs from the first policy's terms, if that rules out a verdict. */
-    mismatch: 'arrivals' | 'limits' | 'started_jobs' | 'finished_jobs' | null;
+    mismatch: 'arrivals' | 'limits' | 'started_jobs' | 'finished_jobs' | 'timed_out_jobs' | 'poor_fit' | null;
   }[];
   /** One row for each policy and workload. */
   runs: ({ policy: string; seed: number | null; slice: number | null } & Metrics)[];

@@ -31,6 +31,7 @@ export class Cluster {
 
 export interface Functions {
   has(name: 'priority' | 'priorityIsFixed' | 'nodeScore' | 'schedule'): boolean;
+  beginReplay(): void;
   priority(job: string): Float64Array;
   nodeScore(job: string, node: string): number;
   schedule(cluster: ClusterView): void;

@@ -23,7 +23,7 @@ export function replay(settings) {
   return run(settings, (simulation) => {
     const [policy, metrics, jobs, neverStarted, notes] = JSON.parse(simulation.replay());
     return { policy, metrics, jobs: rows(jobs), neverStarted: rows(neverStarted), notes };
-  });
+  }, mayCalibrate(settings));
 }
 
 /** @type {typeof Api.compare} */
@@ -31,7 +31,7 @@ export function compare(settings) {
   return run(settings, (simulation) => {
     const { summary, runs, notes } = JSON.parse(simulation.compare());
     return { summary: rows(summary), runs: rows(runs), notes };
-  });
+  }, true);
 }
 
 /** @type {typeof Api.whatIf} */
@@ -41,7 +41,7 @@ export async function whatIf(given) {
   return run(settings, (simulation) => {
     const answer = JSON.parse(simulation.whatIf(listed));
     return { ...answer, summary: rows(answer.summary) };
-  });
+  }, true);
 }
 
 /** @type {typeof Api.forecast} */
@@ -96,14 +96,21 @@ function checked(settings) {
   return settings;
 }
 
+/** A replay is run twice if it is calibrated. @param {Api.Settings} settings */
+function mayCalibrate(settings) {
+  const { calibrate, slurm_conf, site } = checked(settings);
+  return calibrate !== 'off' && Boolean(calibrate ?? slurm_conf ?? site);
+}
+
 /**
  * Makes a call in the small module if that is enough, and otherwise in the one with the file readers.
  * @template T
  * @param {Api.Settings | Api.CompareSettings | Api.ForecastSettings} given
  * @param {(simulation: Native.Simulation, exceptions: Exceptions) => T} call
+ * @param {boolean} [repeats] whether the call may run several replays
  * @returns {Promise<T>}
  */
-async function run(given, call) {
+async function run(given, call, repeats = false) {
   const { scheduler, files: extra, ...rest } = /** @type {Api.CompareSettings} */ (checked(given));
   const found = new Files();
   const [, ...values] = await Promise.all([extra, ...Object.values(rest)].map((value) => found.collect(value)));
@@ -115,7 +122,7 @@ async function run(given, call) {
     try {
       for (const [key, value] of settings) simulation.set(key, value);
       for (const { name, contents } of files) simulation.file(name, contents);
-      for (const one of [scheduler ?? []].flat()) simulation.scheduler(...adapt(one, exceptions));
+      for (const one of [scheduler ?? []].flat()) simulation.scheduler(...adapt(one, exceptions, repeats));
       return exceptions.rethrow(() => call(simulation, exceptions));
     } finally {
       simulation.free();

@@ -1,7 +1,8 @@
 // Adapts schedulers that are written in JavaScript to the engine, which passes jobs and nodes as JSON.
 
 import { toJob } from './columns.js';
-import { warnAboutMistakes } from './mistakes.js';
+import { deepCopy } from './copy.js';
+import { rejectMistakes } from './mistakes.js';
 
 /** @import { ClusterView, Job, Nodes, Priority, Scheduler } from './api.js' */
 /** @import * as Native from './core.js' */
@@ -37,17 +38,22 @@ export class Exceptions {
 /**
  * @param {Scheduler | Priority} given
  * @param {Exceptions} exceptions
+ * @param {boolean} repeats whether there may be several replays, each of which gets its own copy
  * @returns {[name: string, functions: Native.Functions]}
  */
-export function adapt(given, exceptions) {
+export function adapt(given, exceptions, repeats) {
   // A function without a name of its own is named after the setting.
-  const scheduler = typeof given === 'function' ? { priority: given, name: given.name === 'scheduler' ? '' : given.name } : given;
+  const original = typeof given === 'function' ? { priority: given, name: given.name === 'scheduler' ? '' : given.name } : given;
+  let scheduler = original;
   if (!(scheduler?.priority || scheduler?.nodeScore || scheduler?.schedule)) {
     throw new TypeError('scheduler must be a function, or an object with priority, nodeScore or schedule');
   }
-  warnAboutMistakes(scheduler);
+  rejectMistakes(scheduler);
   return [scheduler.name || 'custom', {
     has: (name) => Boolean(scheduler[name]),
+    beginReplay: () => exceptions.record(() => {
+      if (repeats) scheduler = deepCopy(original);
+    }),
     priority: (job) => exceptions.record(() => numbers(scheduler.priority?.(toJob(JSON.parse(job))))),
     nodeScore: (job, node) => exceptions.record(() => number('nodeScore', scheduler.nodeScore?.(toJob(JSON.parse(job)), JSON.parse(node)))),
     schedule: (cluster) => exceptions.record(() => {

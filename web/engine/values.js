@@ -22,22 +22,19 @@ export function toJson(name, value) {
   if (FILE_SETTINGS.test(name) && [value].flat().some(isContents)) {
     throw new TypeError(`${name} can't be a file's contents alone; pass file(path) or { name, contents }`);
   }
-  const warnings = new Set();
   let field = name;
-  const json = JSON.stringify(value ?? null, function (key, item) {
+  return JSON.stringify(value ?? null, function (key, item) {
     if (key && !Array.isArray(this)) field = key;
     if (typeof item === 'function') throw new TypeError('only the scheduler setting takes a function');
     if (typeof item === 'bigint') return String(item);
     if (item === Infinity && (name === 'trace' ? LIMIT_COLUMN.test(field) : TAKE_UNLIMITED.test(name))) return 'UNLIMITED';
     // JSON has null for these numbers. In a table, NaN is the usual way to leave a cell empty.
     if (item === Infinity || item === -Infinity || (Number.isNaN(item) && name !== 'trace')) {
-      warnings.add(`${field} is ${item}, so Switchyard treats it as null`);
+      throw new TypeError(`${field} is ${item}; give a finite number, or null to leave it unset`);
     }
     if (item instanceof Map) return Object.fromEntries(item);
     return isList(item) || ArrayBuffer.isView(item) ? Array.from(/** @type {Iterable<unknown>} */ (item)) : item;
   });
-  for (const warning of warnings) console.warn(warning);
-  return json;
 }
 
 /** @param {unknown} value */

@@ -17,6 +17,9 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn has(this: &Functions, name: &str) -> bool;
 
+    #[wasm_bindgen(method, catch, js_name = beginReplay)]
+    fn begin_replay(this: &Functions) -> Result<(), JsValue>;
+
     #[wasm_bindgen(method, catch)]
     fn priority(this: &Functions, job: &str) -> Result<Vec<f64>, JsValue>;
 
@@ -47,6 +50,10 @@ impl Scheduler {
 impl CustomScheduler for Scheduler {
     fn hooks(&self) -> Hooks {
         self.hooks
+    }
+
+    fn begin_replay(&self) -> Result<(), CustomError> {
+        self.functions.begin_replay().map_err(thrown)
     }
 
     fn compound_priority(&self, job: &JobView) -> Result<Vec<f64>, CustomError> {

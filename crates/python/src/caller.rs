@@ -86,7 +86,7 @@ impl Caller {
 }
 
 /// Issues a warning of a class in `_warnings.py`.
-pub(crate) fn warn(py: Python<'_>, class: &str, message: &str) -> PyResult<()> {
+fn warn(py: Python<'_>, class: &str, message: &str) -> PyResult<()> {
     py.import("switchyard._warnings")?.call_method1("warn", (class, message)).map(drop)
 }
 

@@ -5,7 +5,6 @@ use pyo3::prelude::*;
 use pyo3::types::PyString;
 use switchyard::{CustomError, JobView, NodeId, NodeView};
 
-use crate::caller::warn;
 use crate::columns;
 
 /// Defines a read-only class around a view, with a `repr` that lists its attributes.
@@ -126,8 +125,8 @@ impl ClusterView {
 
     fn view(&self) -> PyResult<&switchyard::ClusterView> {
         if self.has_expired {
-            let message = "this ClusterView is empty, because its call of schedule has returned; save the values that you need instead of the view";
-            Python::attach(|py| warn(py, "SwitchyardWarning", message))?;
+            let message = "this ClusterView can't be used after its call of schedule has returned; save the values that you need instead of the view";
+            return Err(PyValueError::new_err(message));
         }
         Ok(&self.inner)
     }

@@ -10,8 +10,6 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any, Protocol, TypeAlias
 
-from ._warnings import warn
-
 Table: TypeAlias = dict[str, list[Any]]
 """A list of values for each column. A missing value is `None`."""
 
@@ -110,7 +108,7 @@ def _plain(value: Any, keys: tuple[str, ...]) -> object:
         return float(value)
     if isinstance(value, float | Decimal) or type(value).__name__ in ("NAType", "NaTType"):
         if keys[0] != "trace":
-            warn("SwitchyardWarning", f"{'.'.join(keys)} is {value}, so it is treated as None")
+            raise ValueError(f"{'.'.join(keys)} is {value}; give a number, or None to leave it unset")
         return None
     if isinstance(value, timedelta):
         return _duration(value, keys)

@@ -1,28 +1,24 @@
-"""Warns about mistakes in a scheduler that would otherwise silently do nothing."""
+"""Rejects mistakes in a scheduler that would otherwise silently do nothing."""
 
 import difflib
 import dis
 import inspect
-import warnings
 from collections.abc import Iterable
 
-from ._warnings import SwitchyardWarning
 
-
-def warn_about_misspellings(scheduler: object, missing: Iterable[str]) -> None:
-    """Warn about a method whose name is almost that of a function that the scheduler lacks."""
+def reject_misspellings(scheduler: object, missing: Iterable[str]) -> None:
+    """Reject a method whose name is almost that of a function that the scheduler lacks."""
     names = [
         name for name in dir(type(scheduler)) if callable(getattr(type(scheduler), name, None))
     ]
     methods = {name.lower(): name for name in names if not name.startswith("_")}
     for function in missing:
         for close in difflib.get_close_matches(function, methods, n=1, cutoff=0.87):
-            method = getattr(type(scheduler), methods[close])
-            _warn(method, f"Switchyard doesn't call {methods[close]}; did you mean {function}?")
+            raise TypeError(f"Switchyard doesn't call {methods[close]}; did you mean {function}?")
 
 
-def warn_about_lost_sorting(schedule: object) -> None:
-    """Warn about `cluster.pending.sort()`, which sorts a new list that nothing else refers to."""
+def reject_lost_sorting(schedule: object) -> None:
+    """Reject `cluster.pending.sort()`, which sorts a new list that nothing else refers to."""
     code = getattr(schedule, "__code__", None)
     position = 1 if inspect.ismethod(schedule) else 0
     if code is None or code.co_argcount <= position:
@@ -35,13 +31,7 @@ def warn_about_lost_sorting(schedule: object) -> None:
         is_list = read.opname == "LOAD_ATTR" and read.argval in ("pending", "running", "nodes")
         is_method = call.opname in ("LOAD_ATTR", "LOAD_METHOD")
         if is_cluster and is_list and is_method and call.argval in ("sort", "reverse"):
-            _warn(
-                schedule,
+            raise TypeError(
                 f"cluster.{read.argval} is a new list each time, so {call.argval}() has no effect "
-                f"on it; loop over sorted(cluster.{read.argval}, key=...) instead",
+                f"on it; loop over sorted(cluster.{read.argval}, key=...) instead"
             )
-
-
-def _warn(function: object, message: str) -> None:
-    if code := getattr(function, "__code__", None):
-        warnings.warn_explicit(message, SwitchyardWarning, code.co_filename, code.co_firstlineno)

@@ -120,9 +120,13 @@ def replay(
             to use the `generate` or `mix` setting.
         scheduler: A priority function or a `Scheduler`, which replaces parts of the policy.
         **settings: The command's flags, such as `policy="fcfs"`, `nodes=16` or `script="my.rhai"`.
-            The default policy is `easy`.
+            The default policy is `easy`, or a Kubernetes dump's own scheduler.
     """
-    return Replay(simulation({"trace": trace, **settings}, scheduler).replay(), Origin(trace))
+    # A calibrated replay is run twice.
+    given = [settings.get(key) for key in ("calibrate", "slurm_conf", "site")]
+    repeats = given[0] not in (False, "off") and any(value is not None for value in given)
+    native = simulation({"trace": trace, **settings}, scheduler, repeats=repeats)
+    return Replay(native.replay(), Origin(trace))
 
 
 def compare(

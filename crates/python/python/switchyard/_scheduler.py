@@ -7,9 +7,8 @@ from dataclasses import dataclass, fields, replace
 from typing import Any, Protocol, TypeAlias
 
 from ._convert import settings_to_json
-from ._mistakes import warn_about_lost_sorting, warn_about_misspellings
+from ._mistakes import reject_lost_sorting, reject_misspellings
 from ._native import ClusterView, Job, Node, Simulation
-from ._warnings import warn
 
 _FUNCTIONS = ("priority", "node_score", "schedule")
 
@@ -106,13 +105,12 @@ def _scheduler(given: object) -> Scheduler:
         )
     scheduler = Scheduler(**{name: getattr(given, name) for name in names})
     if callable(given) and not scheduler.priority:
-        warn(
-            "SwitchyardWarning",
+        raise TypeError(
             f"{type(given).__name__} has a scheduler's methods, so its __call__ isn't used; "
-            "to order the queue with it, name it priority",
+            "to order the queue with it, name it priority"
         )
-    warn_about_lost_sorting(scheduler.schedule)
-    warn_about_misspellings(given, [name for name in _FUNCTIONS if not getattr(scheduler, name)])
+    reject_lost_sorting(scheduler.schedule)
+    reject_misspellings(given, [name for name in _FUNCTIONS if not getattr(scheduler, name)])
     is_unnamed = _has_methods(given) and scheduler.name == Scheduler.name
     return replace(scheduler, name=type(given).__name__) if is_unnamed else scheduler
 
@@ -136,12 +134,10 @@ def _for_each_replay(given: object) -> Scheduler:
     try:
         copy.deepcopy(original)
     except Exception as error:
-        warn(
-            "SwitchyardWarning",
-            f"the scheduler {original.name} can't be copied ({error}), so all runs share it, "
-            "along with any state that it keeps",
-        )
-        return original
+        raise TypeError(
+            f"each run needs its own copy of the scheduler {original.name}, which can't be copied "
+            f"({error}); define __deepcopy__ to say what the runs may share"
+        ) from error
 
     def begin_replay() -> None:
         nonlocal current
