@@ -85,14 +85,15 @@ impl RunSpec {
         settings.filter_map(|setting| Some((setting.key.to_owned(), self.get(setting)?))).collect()
     }
 
-    /// A warning if the load is a valid factor, but was probably meant as a percentage.
-    pub fn load_warning(&self) -> Option<String> {
-        let LoadScale::Times(factor) = self.load? else { return None };
-        (factor >= 10.0).then(|| {
-            format!(
-                "A load of {factor} makes jobs arrive {factor} times as fast. For a share of the cluster, use {factor}% (of its \
-                 CPUs) or {factor}%gpu."
-            )
-        })
+    /// # Errors
+    /// When the load is a factor that could just as well be meant as a percentage.
+    pub fn check_load(&self) -> Result<(), String> {
+        match self.load {
+            Some(LoadScale::Times(factor)) if factor > 10.0 && factor <= 200.0 => Err(format!(
+                "a load of {factor} could mean {factor} times as many jobs, or a share of the cluster; write {factor}% for \
+                 its CPUs, or {factor}%gpu"
+            )),
+            _ => Ok(()),
+        }
     }
 }

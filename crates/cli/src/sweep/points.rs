@@ -50,7 +50,8 @@ impl Points {
             let varied =
                 assigned(RunSpec::default(), axes().filter(|(axis, _)| is_of_variant(axis.setting)))?;
             let variant = variant(&request, &varied, files)?;
-            variant.notes.iter().cloned().chain(varied.load_warning()).for_each(|note| session.say(note));
+            varied.check_load().map_err(Failure::Question)?;
+            variant.notes.iter().cloned().for_each(|note| session.say(note));
             let of_cluster: Vec<&str> =
                 axes().filter(|(axis, _)| !is_of_variant(axis.setting)).map(|(_, value)| value).collect();
             let machines = match known.iter().position(|other| *other == of_cluster) {
