@@ -138,7 +138,7 @@ test("Undo is whole on a small phone, after a restart and in the forecast's what
   assert.equal(await hiddenPixels(), 0);
 
   await visited.act({ open_scene: 'forecast' });
-  await visited.untilCaption(/could start between/);
+  await visited.untilCaption(/should start around/);
   await visited.press('What if');
   await visited.press('Oldest first');
   await visited.untilCaption(/^With your changes/);

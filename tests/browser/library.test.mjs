@@ -101,19 +101,29 @@ test('a scheduler can preempt jobs, wake up and choose nodes', BUILT, async () =
   assert.deepEqual(jobs.map((job) => [job.job_id, job.start_s, job.end_s]), [[1, 0, 120], [1, 240, 420], [2, 120, 240]]);
 });
 
-test('a scheduler gets a warning about code that does nothing', BUILT, async (t) => {
+test('code in a scheduler that does nothing is an error', BUILT, async () => {
   const { replay } = await library();
-  const warn = t.mock.method(console, 'warn', () => {});
-  const scheduler = {
-    node_score: () => 0,
-    /** @param {any} cluster */
-    schedule(cluster) {
-      cluster.pending.sort(() => 0);
-      return cluster.nowMinutes;
+  /** @type {[any, RegExp][]} */
+  const mistakes = [
+    [{ priority: () => 0, node_score: () => 0 }, /mean nodeScore/],
+    [{ schedule: (/** @type {any} */ cluster) => cluster.nowMinutes }, /mean now_minutes/],
+    [{ schedule(/** @type {any} */ cluster) { cluster.pending.sort(() => 0); } }, /has no effect/],
+  ];
+  for (const [scheduler, message] of mistakes) await assert.rejects(replay({ ...THREE_JOBS, scheduler }), { name: 'TypeError', message });
+});
+
+test('each run of a comparison gets a fresh scheduler', BUILT, async () => {
+  const { compare, replay } = await library();
+  const cached = () => ({
+    seen: new Map(),
+    priority(/** @type {any} */ job) {
+      if (!this.seen.has(job.id)) this.seen.set(job.id, -job.limit_minutes);
+      return this.seen.get(job.id);
     },
-  };
-  await replay({ ...THREE_JOBS, scheduler });
-  assert.match(warn.mock.calls.map((call) => call.arguments[0]).join('\n'), /mean nodeScore.*mean now_minutes.*has no effect/s);
+  });
+  const { runs } = await compare({ generate: 'yard:100:0', seeds: '0..1', policy: 'easy', scheduler: cached() });
+  const { metrics } = await replay({ generate: 'yard:100:1', policy: 'easy', scheduler: cached() });
+  assert.equal(runs.at(-1)?.mean_pending_s, metrics.mean_pending_s);
 });
 
 test("errors name their cause, and a scheduler's own exception propagates", BUILT, async () => {
@@ -132,9 +142,8 @@ test("errors name their cause, and a scheduler's own exception propagates", BUIL
   assert.equal(live.state().finished, 3);
 });
 
-test('a scheduler may sort its own list', BUILT, async (t) => {
+test('a scheduler may sort its own list', BUILT, async () => {
   const { replay } = await library();
-  const warn = t.mock.method(console, 'warn', () => {});
   const scheduler = {
     pending: [2, 1],
     schedule() {
@@ -142,20 +151,16 @@ test('a scheduler may sort its own list', BUILT, async (t) => {
     },
   };
   await replay({ ...THREE_JOBS, scheduler });
-  assert.equal(warn.mock.callCount(), 0);
+  assert.deepEqual(scheduler.pending, [1, 2]);
 });
 
-test('an infinite limit is unlimited, and other nonfinite settings get a warning', BUILT, async (t) => {
+test('an infinite limit is unlimited, and other nonfinite values are errors', BUILT, async () => {
   const { replay } = await library();
-  const warn = t.mock.method(console, 'warn', () => {});
   const trace = [{ id: 'a', submit: '2026-03-02T09:00:00', runtime: 60, limit: Infinity, cpus: 1, gpus: NaN }];
-  const { jobs: [job] } = await replay({ trace, load: NaN, failure_rate: Infinity });
+  const { jobs: [job] } = await replay({ trace });
   assert.deepEqual([job.input_id, job.started_at, job.limit_s], ['a', trace[0].submit, 365 * 86_400]);
-  assert.deepEqual(warn.mock.calls.map((call) => call.arguments[0].split(',')[0]), ['load is NaN', 'failure_rate is Infinity']);
-
-  const { jobs } = await replay({ trace: { submit: [0, 0], runtime: [60, Infinity], limit: [Infinity, 60], cpus: [1, 1] } });
-  assert.deepEqual(jobs.map((row) => row.limit_s), [job.limit_s]);
-  assert.match(warn.mock.calls[2].arguments[0], /^runtime is Infinity/);
+  await assert.rejects(replay({ trace, load: NaN }), /load is NaN/);
+  await assert.rejects(replay({ trace: { submit: [0], runtime: [Infinity], cpus: [1] } }), /runtime is Infinity/);
 });
 
 test('sets, maps and iterators work as arrays and objects do', BUILT, async () => {

@@ -35,7 +35,7 @@ test('page and command give the same times for the example, with a drain from th
 
   await visited.key('Escape');
   const { sentence, what_ifs: [drained] } = JSON.parse(await printed);
-  await visited.untilCaption(/^Job 4661 could start between \S+ and 16:29/);
+  await visited.untilCaption(/^Job 4661 should start around 15:09/);
   await visited.press('Try resuming the nodes');
   await visited.untilText(/Likely start\n14:51/, PANEL);
   await visited.press('Undo nodes gpu07 and gpu14 back in service');

@@ -38,8 +38,8 @@ test('the hardware presets are valid, and a mistake in one is found', () => {
 
 test('a mistake is found at its place', () => {
   for (const [page, right, wrong, place] of [
-    ['reference/scenario.md', '"version": 1', '"version": 2', 'data/version'],
-    ['reference/scenario.md', '"version": 1', '"version": 1, "replicas": 8', 'data/replicas'],
+    ['reference/scenario.md', '"version": 2', '"version": 3', 'data/version'],
+    ['reference/scenario.md', '"version": 2', '"version": 2, "replicas": 8', 'data/replicas'],
     ['reference/scenario.md', '"name": "A node dies",', '', "property 'name'"],
     ['reference/scenario.md', '"gpus"', '"gpu"', 'classes/0/node'],
     ['reference/scenario.md', '"nodes": 2', '"nodes": 0', 'jobs/0/nodes'],

@@ -82,7 +82,7 @@ fn blocked(used: Option<u32>) -> Arc<LiveCluster> {
 #[test]
 fn the_history_gives_the_likely_start_and_the_limits_the_latest() {
     let told = answer(&blocked(Some(75)), "bob", &[]);
-    insta::assert_snapshot!(told.headline, @"Your job 2 should start around 16:00 (by 18:00 if no other job is submitted).");
+    insta::assert_snapshot!(told.headline, @"Your job 2 should start around 16:00 if no other job is submitted.");
     assert!(
         told.spread.contains("past jobs used on this cluster (median 75% over 30 jobs)"),
         "{}",

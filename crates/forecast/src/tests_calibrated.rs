@@ -53,7 +53,7 @@ fn a_short_or_old_history_gives_no_range_and_says_so() {
     for told in [answer(12, 0, "", "3"), answer(200, 61 * 24, "", "3")] {
         assert!(!told.is_calibrated() && told.scored_forecasts.unwrap() < 100, "{}", told.calibration);
         assert!(told.calibration.starts_with("There is too little history"), "{}", told.calibration);
-        assert!(told.headline.ends_with("(by 14:00 if no other job is submitted)."), "{}", told.headline);
+        assert!(told.headline.ends_with("if no other job is submitted."), "{}", told.headline);
     }
 }
 

@@ -67,8 +67,8 @@ def test_durations_work_in_a_scenario_and_its_actions():
 
 
 @pytest.mark.parametrize("missing", [float("nan"), np.float32("nan"), pd.NA])
-def test_a_setting_that_is_not_a_number_gets_a_warning(missing):
-    with pytest.warns(switchyard.SwitchyardWarning, match="load is"):
+def test_a_setting_that_is_not_a_number_is_refused(missing):
+    with pytest.raises(ValueError, match="load is"):
         switchyard.replay(FRAME, load=missing)
 
 

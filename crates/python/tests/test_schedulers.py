@@ -120,7 +120,7 @@ def test_sorting_the_queue_in_place_is_not_silent():
         cluster.pending.sort(key=lambda job: job.gpus)
         cluster.start(cluster.pending[0])
 
-    with pytest.warns(switchyard.SwitchyardWarning, match=r"sorted\(cluster.pending"):
+    with pytest.raises(TypeError, match=r"sorted\(cluster.pending"):
         switchyard.replay(
             jobs((0, 1)), scheduler=switchyard.Scheduler(schedule=schedule), **ONE_GPU
         )
@@ -148,7 +148,7 @@ def test_a_misspelled_method_is_not_silent():
         def shedule(self, cluster):
             pass
 
-    with pytest.warns(switchyard.SwitchyardWarning, match="did you mean schedule"):
+    with pytest.raises(TypeError, match="did you mean schedule"):
         switchyard.replay(jobs((0, 1)), scheduler=Misspelled(), **ONE_GPU)
 
 
@@ -195,12 +195,11 @@ def test_no_callable_carries_state_to_the_next_seed(scheduler):
     assert [round(wait) for wait in runs["mean_pending_s"][3:]] == [878, 79, 78]
 
 
-def test_a_scheduler_that_cannot_be_copied_is_shared_with_a_warning():
+def test_a_scheduler_that_cannot_be_copied_is_refused():
     scheduler = Cached()
     scheduler.lock = threading.Lock()
-    with pytest.warns(switchyard.SwitchyardWarning, match="all runs share it"):
+    with pytest.raises(TypeError, match="can't be copied"):
         switchyard.compare(jobs((0, 1)), scheduler=scheduler, **ONE_GPU)
-    assert scheduler.seen
 
 
 def test_methods_come_before_calling_and_iterating():
@@ -217,8 +216,8 @@ def test_methods_come_before_calling_and_iterating():
 
     trace, expected = jobs((0, 1), (0, 2)), [(2, 0, 2), (1, 2, 3)]
     assert turns(switchyard.replay(trace, scheduler=Iterates(), **ONE_GPU)) == expected
-    with pytest.warns(switchyard.SwitchyardWarning, match="__call__ isn't used"):
-        assert turns(switchyard.replay(trace, scheduler=Calls(), **ONE_GPU)) == expected
+    with pytest.raises(TypeError, match="__call__ isn't used"):
+        switchyard.replay(trace, scheduler=Calls(), **ONE_GPU)
 
 
 def interrupted_cluster(presses):
@@ -259,16 +258,17 @@ def test_a_second_ctrl_c_ends_the_scheduler_with_a_warning():
 @pytest.mark.parametrize("run", [switchyard.replay, switchyard.compare])
 def test_starting_nothing_is_not_a_silent_win(run):
     idle = switchyard.Scheduler(schedule=lambda cluster: None)
-    with pytest.warns(switchyard.NeverStartedWarning, match="of 0 mean nothing"):
-        run(jobs((0, 1), (9, 1)), scheduler=idle, stop_after="5min", **ONE_GPU)
+    result = run(jobs((0, 1), (9, 1)), scheduler=idle, stop_after="5min", **ONE_GPU)
+    wait = result.runs["mean_pending_s"][-1] if run is switchyard.compare else result.metrics["mean_pending_s"]
+    assert wait == 300
 
 
-def test_a_saved_view_warns_that_it_is_empty():
+def test_a_saved_view_is_refused():
     views = []
     scheduler = switchyard.Scheduler(schedule=views.append)
     switchyard.Cluster(jobs((0, 1)), scheduler=scheduler, **ONE_GPU).advance(60)
-    with pytest.warns(switchyard.SwitchyardWarning, match="schedule has returned"):
-        assert views[0].nodes == []
+    with pytest.raises(ValueError, match="schedule has returned"):
+        len(views[0].nodes)
 
 
 @pytest.mark.parametrize(

@@ -215,7 +215,7 @@ fn a_scheduler_never_reads_the_real_runtime() {
 
 #[test]
 fn results_have_the_ids_rows_and_dates_of_the_input() {
-    let text = "job_id,submit,runtime,cpus\n\
+    let text = "job_id,submit,runtime_s,cpus\n\
                 b,2026-03-02T00:00:30+01:00,5,1\n,,,\nc,2026-03-02T00:00:00+01:00,,1\n007,2026-03-02T00:00:00+01:00,60.5,1\n";
     let simulation = Simulation::new().file("t.csv", text.as_bytes()).set("trace", "t.csv").set("procs", 1);
     let mut cluster = simulation.cluster().unwrap();

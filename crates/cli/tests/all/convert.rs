@@ -8,8 +8,8 @@ const TINY: &str = "; MaxProcs: 4\n\
     2 110 -1 30.5 1 -1 -1 1 40 -1 1 7 3 -1 -1 -1 -1 -1\n";
 
 #[test]
-fn the_default_output_is_swf_on_stdout() {
-    let said = switchyard_with(&["convert", "-"], TINY);
+fn swf_goes_to_stdout_unchanged() {
+    let said = switchyard_with(&["convert", "-", "--to", "swf"], TINY);
     assert_eq!(said.code, 0, "{}", said.err);
     assert!(said.out.ends_with(TINY.split_once('\n').unwrap().1), "{}", said.out);
     assert!(said.err.ends_with("Wrote 2 jobs.\n"), "{}", said.err);
@@ -69,15 +69,15 @@ fn generated_jobs_are_those_that_are_replayed() {
 
 #[test]
 fn table_columns_can_be_named() {
-    let table = "when,how long,who,size\n2020-01-01 00:00:10,60,ann,4\n2020-01-01 00:00:00,30.5,bob,2\n";
+    let table = "when,how long,who,size\n2020-01-01 00:00:10,600,ann,4\n2020-01-01 00:00:00,300.5,bob,2\n";
     let refused = switchyard_with(&["convert", "-"], table);
     assert_eq!(refused.code, 3);
     assert!(refused.err.contains("map them with --columns submit=COLUMN,runtime=COLUMN,"), "{}", refused.err);
     let columns = "submit=when,runtime=how long,user=who,procs=size";
-    let said = switchyard_with(&["convert", "-", "--columns", columns], table);
+    let said = switchyard_with(&["convert", "-", "--columns", columns, "--to", "swf"], table);
     assert_eq!(said.code, 0, "{}", said.err);
     assert!(said.out.contains("; UnixStartTime: 1577836800"), "{}", said.out);
-    assert!(said.out.contains("\n2 0 -1 30.5 2 -1 -1 2 -1 -1 -1 1 -1 "), "{}", said.out);
+    assert!(said.out.contains("\n2 0 -1 300.5 2 -1 -1 2 -1 -1 -1 1 -1 "), "{}", said.out);
     let wrong =
         switchyard_with(&["convert", "-", "--columns", "submit=When,runtime=how long,procs=size"], table);
     assert!(wrong.err.contains("the columns are when, how long, who, size"), "{}", wrong.err);

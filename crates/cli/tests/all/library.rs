@@ -113,7 +113,8 @@ fn the_library_knows_every_flag_that_changes_a_result() {
         let message = call(&simulation).unwrap().to_string().replace('_', "-");
         let known: Vec<&str> = message.split([' ', ',']).chain(left_out.split(' ')).collect();
         let help = switchyard(&[command, "--help"]).out;
-        let flags = help.lines().filter_map(|line| line.get(6..)?.strip_prefix("--")?.split(' ').next());
+        let flags =
+            help.lines().filter_map(|line| line.get(6..)?.strip_prefix("--")?.split([' ', '[']).next());
         let unknown: Vec<&str> = flags.filter(|flag| !known.contains(flag)).collect();
         assert_eq!(unknown, [""; 0], "{command}");
     }

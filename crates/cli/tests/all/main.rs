@@ -39,6 +39,8 @@ mod readme;
 mod recorded;
 mod refusals;
 mod replay;
+mod requests;
+mod right_answers;
 mod run;
 mod scripts;
 mod services;

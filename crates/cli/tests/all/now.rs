@@ -17,7 +17,11 @@ fn a_piped_snapshot_gives_the_times_of_the_file() {
     let job = &page["jobs"][1];
     assert_eq!((&page["at"], &job["id"]), (&"2026-03-10T13:40:00".into(), &"4711".into()));
     let about = &job["start"]["about"].as_str().unwrap()[11..16];
-    assert!(said.out.contains(&format!("Your job 4711 should start around {about} (by ")), "{}", said.out);
+    assert!(
+        said.out.contains(&format!("Your job 4711 should start around {about} if no other job")),
+        "{}",
+        said.out
+    );
 }
 
 #[test]

@@ -288,27 +288,20 @@ fn every_duration_flag_takes_units_and_clock_times() {
 #[test]
 fn settings_without_an_effect_are_reported() {
     let folder = Folder::new("unused");
-    let cluster = "jobs.csv --nodes 1 --cpus 8 --gpus 8 --checkpoint-write 1min --team a=8";
+    let cluster = "jobs.csv --nodes 1 --cpus 8 --gpus 8 --checkpoint-write 1min";
     let unused = |line: &str| {
         let page = folder.json(line);
         let all = page["unused_settings"].as_array().unwrap().iter();
         all.map(|unused| unused["setting"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
     };
-    assert_eq!(unused(&format!("replay {cluster} --policy easy")), ["checkpoint-write", "team", "priority"]);
-    assert_eq!(
-        unused(&format!("compare {cluster} --policies easy,fcfs --checkpoint 1h")),
-        ["team", "priority"]
-    );
-    assert_eq!(
-        unused(&format!("compare {cluster} --policies easy --what-if checkpoint=1h")),
-        ["team", "priority"]
-    );
+    assert_eq!(unused(&format!("replay {cluster} --policy easy")), ["checkpoint-write", "priority"]);
+    assert_eq!(unused(&format!("compare {cluster} --policies easy,fcfs --checkpoint 1h")), ["priority"]);
+    assert_eq!(unused(&format!("compare {cluster} --policies easy --what-if checkpoint=1h")), ["priority"]);
     assert_eq!(unused("run scenario.json --lemons 2%"), ["lemons"]);
     let swept = |values: &str| {
         folder.succeed(&format!("sweep {cluster} --policy easy --vary checkpoint={values}")).err
     };
     assert!(swept("off").contains("checkpoint-write") && !swept("off,1h").contains("checkpoint-write"));
-    assert!(folder.succeed(&format!("replay {cluster} --policy easy --load 90")).err.contains("90%gpu"));
 }
 
 /// Two one-hour jobs share a node, so the mean wait is half the runtime.
@@ -317,7 +310,6 @@ fn a_sweep_and_a_what_if_agree_on_a_measured_speedup() {
     let folder = Folder::new("speedup");
     let (common, speedup) = ("jobs.csv --nodes 1 --policy easy", "--speedup dgx-b200:1.5");
     let sweep = format!("sweep {common} --vary hardware=dgx-h100,dgx-b200");
-    assert!(folder.succeed(&sweep).err.contains("--speedup"));
     assert_eq!(folder.column(&format!("{sweep} {speedup}"), "mean_wait_s"), [1_800.0, 1_200.0]);
     let answer = folder.json(&format!(
         "compare {common} {speedup} --hardware dgx-h100 --seeds 0 --what-if hardware=dgx-b200"

@@ -11,7 +11,7 @@ const JOBS: &str = "\
 job_id,submit,runtime,limit,nodes,tasks,cpus,gpus,memory_mib,user,account,partition,qos,qos_factor,status,wait
 1,1773129600,3600,7200,1,,1,1,0,\"ann \"\"a\"\", b\",unknown,,,,,
 2,1773129900,93600,172800,2,,1,8,0,bob & <c>,unknown,,,,,
-3,1773219630,61,600,1,,1,0,0,Jörg,unknown,,,,,
+3,1773219630,61,600,1,,,,0,Jörg,unknown,,,,,
 ";
 
 fn fixture(name: &str) -> PathBuf {

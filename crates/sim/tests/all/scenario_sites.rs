@@ -56,7 +56,7 @@ fn a_scenario_keeps_its_environment_when_it_is_written_and_read() {
 
 #[test]
 fn a_scenario_without_the_new_keys_has_its_released_form() {
-    let text = r#"{"version":1,"name":"x","seed":0,"workload":{"jobs":[{"at":"0 s","nodes":1,"runs":"1 s","limit":"2 s"}]},"policy":"fcfs","replicas":3,"#;
+    let text = r#"{"version":2,"name":"x","seed":0,"workload":{"jobs":[{"at":"0 s","nodes":1,"runs":"1 s","limit":"2 s"}]},"policy":"fcfs","replicas":3,"#;
     let scenario = Scenario::from_json(&format!(r#"{text}"site":{{}}}}"#)).unwrap();
     assert!(matches!(scenario.workload, WorkloadSource::Jobs(_)));
     assert!(serde_json::to_string(&scenario).unwrap().starts_with(&format!(r#"{text}"timing":"#)));

@@ -38,7 +38,7 @@ fn by_job(replay: &Replay) -> Vec<Vec<Value>> {
 }
 
 /// The metrics that the tables determine.
-fn metrics_from_tables(replay: &Replay, is_per_pod: bool) -> Vec<(&'static str, f64)> {
+fn metrics_from_tables(replay: &Replay, is_per_pod: bool, stop: Option<f64>) -> Vec<(&'static str, f64)> {
     let jobs = by_job(replay);
     let each = |value: &dyn Fn(&[Value]) -> f64| -> Vec<f64> { jobs.iter().map(|job| value(job)).collect() };
     let of_last = |job: &[Value], column| number(job.last().unwrap(), column);
@@ -59,12 +59,14 @@ fn metrics_from_tables(replay: &Replay, is_per_pod: bool) -> Vec<(&'static str, 
         ("preemptions", jobs.iter().flatten().filter(|row| row["state"] == "preempted").count() as f64),
         ("mean_to_last_start_s", mean(&waits)),
         ("max_to_last_start_s", max(&waits)),
-        ("mean_pending_s", mean(&pending)),
-        ("max_pending_s", max(&pending)),
         ("mean_response_s", mean(&each(&|job| number(&job[0], "wait_s")))),
         ("mean_completion_s", mean(&finished.map(|job| turnaround(job)).collect::<Vec<_>>())),
         ("makespan_s", makespan),
     ];
+    // A job that is pending at the stop counts with its time so far, which is in no row.
+    if stop.is_none() {
+        metrics.extend([("mean_pending_s", mean(&pending)), ("max_pending_s", max(&pending))]);
+    }
     // Pods that work on their own start and end at different times, which a job's row doesn't show.
     if !is_per_pod {
         let gpu_secs: f64 = jobs.iter().flatten().map(|row| number(row, "gpus") * length(row)).sum();
@@ -90,7 +92,9 @@ fn check_every_policy(failure_rate: Option<u32>, stop_after: Option<f64>) {
             let [nodes, gpus] = ["nodes", "gpus"].map(|column| submitted[&id(row)][column].as_u64().unwrap());
             assert_eq!(row["gpus"], nodes * gpus, "{name}: {row}");
         }
-        for (metric, expected) in metrics_from_tables(&replay, policy.policy().discipline.is_per_pod()) {
+        for (metric, expected) in
+            metrics_from_tables(&replay, policy.policy().discipline.is_per_pod(), stop_after)
+        {
             let found = replay.metric(metric).unwrap();
             assert!(
                 (found - expected).abs() < 1e-6,

@@ -98,7 +98,7 @@ fn a_guessed_cluster_is_called_a_guess_and_takes_its_real_size() {
     assert_eq!(of(&[("t.swf", SWF)]).view.size, None, "its header declares the size");
     assert_eq!(of(&[JOBS, MAIN, NODES]).view.size, None, "slurm.conf describes the cluster");
 
-    let mut import = of(&[("wide.csv", "submit,runtime,nodes,gpus\n0,60,3,24\n")]);
+    let mut import = of(&[("wide.csv", "submit,runtime,nodes,gpus_per_node\n0,60,3,24\n")]);
     let size = import.view.size.unwrap();
     assert_eq!(import.view.offers[0].button, "Run on a guessed cluster");
     assert_eq!(parse_size(&size, "2"), Err("The largest job needs 3 nodes.".to_owned()));
@@ -329,4 +329,14 @@ fn a_refusal_gives_a_remedy_that_works_on_the_page() {
         let (news, _) = add(&mut of(&[JOBS]), &[("other.txt", text)]);
         assert!(news.contains(remedy), "{news}");
     }
+}
+
+#[test]
+fn the_sample_is_never_used_with_the_visitors_files() {
+    let mut import = of(&[("own.swf", SWF)]);
+    [JOBS.0, NODES.0].into_iter().for_each(|name| import.expect_sample(name));
+    add(&mut import, &[JOBS, NODES]);
+    assert_eq!((import.rows().len(), import.traces().len()), (3, 1), "the earlier trace is only set aside");
+    add(&mut import, &[UNDATED]);
+    assert_eq!(Vec::from_iter(import.rows().iter().map(|row| &*row.name)), ["own.swf", UNDATED.0]);
 }

@@ -100,7 +100,8 @@ fn a_counter_becomes_a_rate() {
     let rows = [(0, "1000"), (6, "22600"), (12, "65800"), (18, "10"), (24, "21610")];
     check(&hourly("time,http_requests_total", &rows), "0s:1/6h:2/12h:2/18h:1", "increase per second");
     let ramp = [(0, "1"), (6, "2"), (12, "3"), (18, "4")];
-    check(&hourly("time,requests", &ramp), "0s:1/6h:2/12h:3/18h:4", "rename the column to requests_total");
+    assert!(applied(&hourly("time,requests", &ramp)).is_err_and(|error| error.contains("requests_total")));
+    assert!(applied(&hourly("time,rate", &ramp)).is_ok());
 }
 
 #[test]

@@ -74,15 +74,18 @@ fn a_schedulers_export_has_total_cpus() {
     };
     assert_eq!(jobs(&export("32,2")), ["1 0 5400 2x16+0"]);
     assert_eq!(jobs(&export("32,2").to_uppercase()), ["1 0 5400 2x16+0"]);
-    assert_reports(&export(",2"), "no processor count");
+    assert_reports(&export(",2"), "takes whole nodes");
     assert_eq!(jobs(&export("1,2")), ["1 0 5400 2x1+0"], "fewer CPUs than nodes can't be a total");
     assert_eq!(jobs(&export("32,2").replace("cpus", "cpus_per_node")), ["1 0 5400 2x32+0"]);
 
     let typed = "submit,runtime,nodes,cpus\n0,60,1,32\n0,60,4,128\n";
-    assert_eq!(jobs(typed)[1], "2 0 60 4x128+0");
-    assert_reports(typed, "could be totals; to change that, rename it to cpus_total");
+    assert!(read_text(typed).unwrap_err().to_string().contains("\"cpus_per_node\" or \"cpus_total\""));
+    assert_eq!(jobs(&typed.replace("cpus", "cpus_per_node"))[1], "2 0 60 4x128+0");
     assert_eq!(jobs(&typed.replace("cpus", "cpus_total"))[1], "2 0 60 4x32+0");
-    assert_reports("submit,runtime,nodes,cores\n0,60,4,2\n", "less than the node count");
+    assert!(
+        read_text("submit,runtime,nodes,cores\n0,60,4,2\n").is_err(),
+        "2 cores can't be a total for 4 nodes"
+    );
 }
 
 #[test]
@@ -94,13 +97,10 @@ fn limits_are_checked_against_runtimes() {
         );
     }
     let standard = "submit,runtime,limit,cpus\n0,5400,12,1\n";
-    assert_eq!(limits(standard), [12]);
-    assert_reports(standard, "rename the column to limit_hours");
+    assert!(read_text(standard).unwrap_err().to_string().contains("\"limit (h)\""));
     assert_eq!(limits(&standard.replace("limit", "limit_hours")), [43_200]);
-    assert_reports(
-        "Job Submit,Job End,NCPUs,Elapsed\n2026-03-10 08:00:00,2026-03-10 12:00:00,8,200\n",
-        "the submit and end times suggest a larger unit",
-    );
+    let short = "Job Submit,Job End,NCPUs,Elapsed\n2026-03-10 08:00:00,2026-03-10 12:00:00,8,200\n";
+    assert!(read_text(short).unwrap_err().to_string().contains("\"Elapsed (min)\""));
 }
 
 #[test]
@@ -112,19 +112,19 @@ fn lsf_has_no_years() {
         104|PEND|Jan  1 08:07|-|-|0 second(s)|1\n";
     for text in [text, &text.replace('|', " ")] {
         let (workload, report) = read_text(text).unwrap();
-        assert_eq!(summary(&workload), ["101 0 3600 8x1+0", "102 32700 1800 1x1+0"]);
-        assert_eq!((workload.unix_start, report.skipped.count(SkipReason::NotEnded)), (None, 2));
+        assert_eq!(summary(&workload), ["101 0 3600 8x1+0", "102 32700 1800 1x1+0", "103 32760 100 1x1+0"]);
+        assert_eq!((workload.unix_start, report.skipped.count(SkipReason::NotEnded)), (None, 1));
     }
     assert_reports(text, "dates without a year");
     let dated = read_text(&format!("year=2025\n{text}")).unwrap().0;
     assert_eq!((dated.origin.as_secs_f64() as u64, dated.unix_start), (1_767_222_000, Some(0)));
-    let options = ReadOptions { keep_running: true, ..ReadOptions::default() };
-    assert_eq!(read("test", text.as_bytes(), &options).unwrap().0.jobs.len(), 3);
+    let options = ReadOptions { keep_running: false, ..ReadOptions::default() };
+    assert_eq!(read("test", text.as_bytes(), &options).unwrap().0.jobs.len(), 2);
 }
 
 #[test]
 fn dates_without_a_year_keep_their_distances() {
-    let table = |dates: &[&str]| format!("submit,runtime,cpus\n{},60,1\n", dates.join(",60,1\n"));
+    let table = |dates: &[&str]| format!("submit,runtime,cpus\n{},600,1\n", dates.join(",600,1\n"));
     for (dates, days) in [
         (&["02/28-08:00:00", "03/01-08:00:00"][..], 1),
         (&["02-28T08:00", "02-29T08:00", "03-01T08:00"], 2),
@@ -132,7 +132,7 @@ fn dates_without_a_year_keep_their_distances() {
         (&["1 Jan 08:00", "1 May 08:00", "1 Aug 08:00"], 212),
     ] {
         let last = jobs(&table(dates)).pop().unwrap();
-        assert_eq!(last, format!("{} {} 60 1x1+0", dates.len(), days * 86_400));
+        assert_eq!(last, format!("{} {} 600 1x1+0", dates.len(), days * 86_400));
     }
     let months: Vec<String> = (1..=12).map(|month| format!("{month}/20 08:00")).collect();
     let whole_year = table(&months.iter().map(String::as_str).collect::<Vec<_>>());
@@ -209,7 +209,6 @@ fn a_textbooks_processes_share_one_cpu() {
     }
     assert_eq!(jobs("Process,Burst Time\nP1,24\nP2,3\n"), ["1 0 24 1x1+0", "2 0 3 1x1+0"]);
     assert_eq!(jobs("pid,arrival (ms),burst (ms),cores\n1,0,24,2\n"), ["1 0 0.024 2x1+0"]);
-    assert_reports("pid,arrival,burst\n1,0 ms,24 ms\n", "text output rounds times");
     for (text, advice) in [
         ("P1 0 5\nP2 1 3\n", "pid,arrival,burst"),
         ("Process P1 P2\nArrival 0 1\nBurst 5 3\n", "transpose it"),

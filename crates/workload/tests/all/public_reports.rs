@@ -85,7 +85,7 @@ fn ambiguous_memory_is_reported() {
 }
 
 /// reframe-hpc/reframe#1083: a query by calendar days loses jobs that run over midnight. Jobs over the edges of the window are
-/// kept; those that still run are counted, and kept with their runtime so far where that is wished, marked as censored.
+/// kept; those that still run are counted, and kept with their runtime so far, marked as censored.
 #[test]
 fn jobs_over_the_edges_of_a_window_are_kept_and_marked() {
     let rows = [
@@ -94,12 +94,12 @@ fn jobs_over_the_edges_of_a_window_are_kept_and_marked() {
         row("3", "23:59:00", "Unknown", "00:00:00", "02:00:00", "PENDING"),
     ];
     let text = [HEADER, &rows.concat()].concat();
-    let (workload, report) = read_text(&text).unwrap();
+    let options = ReadOptions { keep_running: false, ..ReadOptions::default() };
+    let (workload, report) = read("dump", text.as_bytes(), &options).unwrap();
     assert_eq!(workload.jobs.len(), 1);
     assert_eq!(workload.origin, SimTime::from_secs(1_704_060_000)); // 2023-12-31T22:00:00
     assert_eq!(report.skipped.count(SkipReason::NotEnded), 2);
-    let options = ReadOptions { keep_running: true, ..ReadOptions::default() };
-    let (workload, report) = read("dump", text.as_bytes(), &options).unwrap();
+    let (workload, report) = read_text(&text).unwrap();
     assert_eq!(workload.jobs.iter().map(runtime_secs).collect::<Vec<_>>(), [1200, 1800]);
     assert_eq!((report.changed.count(ChangeKind::StillRunning), report.skipped.total()), (1, 1));
     assert!(report.to_string().contains("the runtime so far is used (censored)"), "{report}");
@@ -114,10 +114,10 @@ fn requeued_attempts_are_reported() {
         row("5", "01:50:00", "02:00:00", "00:15:00", "02:00:00", "COMPLETED"),
     ];
     let (workload, report) = read_text(&[HEADER, &rows.concat()].concat()).unwrap();
-    assert_eq!((workload.jobs.len(), report.skipped.count(SkipReason::EarlierAttempt)), (1, 2));
-    assert_eq!(workload.recorded(0).wait, Some(SimDuration::from_secs(600)));
-    // 90 min on 4 CPUs.
-    assert!(report.to_string().contains("6.0 CPU-hours were lost to earlier attempts."), "{report}");
+    assert_eq!((workload.jobs.len(), report.changed.count(ChangeKind::EarlierAttempt)), (3, 2));
+    assert_eq!(workload.recorded(2).wait, Some(SimDuration::from_secs(600)));
+    // The last attempt keeps the job's number.
+    assert_eq!(workload.jobs[2].spec.id.0, 5);
 }
 
 /// MFlowCode/MFC PR#1311, snakemake-executor-plugin-slurm#109: a job that was preempted or lost its node and then ran to its end
@@ -131,10 +131,13 @@ fn the_last_state_of_a_requeued_job_counts() {
         ];
         // In either order: a dump is sorted by number, not by time.
         for rows in [rows.clone(), [rows[1].clone(), rows[0].clone()]] {
-            let (workload, report) = read_text(&[HEADER, &rows.concat()].concat()).unwrap();
-            assert_eq!((workload.jobs.len(), workload.recorded(0).status), (1, Status::Completed), "{state}");
-            assert_eq!(runtime_secs(&workload.jobs[0]), 900);
-            assert!(report.to_string().contains("2.0 CPU-hours were lost"), "{report}");
+            let (workload, _) = read_text(&[HEADER, &rows.concat()].concat()).unwrap();
+            assert_eq!(
+                (workload.jobs[1].spec.id.0, workload.recorded(1).status),
+                (5, Status::Completed),
+                "{state}"
+            );
+            assert_eq!(workload.jobs.iter().map(runtime_secs).collect::<Vec<_>>(), [1800, 900]);
         }
         let alone =
             read_text(&[HEADER, &row("5", "00:00:00", "00:10:00", "00:30:00", "02:00:00", state)].concat());
@@ -148,7 +151,7 @@ fn oddities_are_skipped_with_a_reason_or_read() {
     let good = row("1", "00:00:00", "00:10:00", "00:30:00", "02:00:00", "COMPLETED");
     let odd = [
         row("2", "00:00:00", "00:10:00", "00:30:00", "02:00:00", "FOO"),
-        row("3", "00:00:00", "00:10:00", "00:30:00", "02:00:00", "RUNNING"),
+        row("3", "00:00:00", "Unknown", "00:00:00", "02:00:00", "PENDING"),
         row("4", "00:00:00", "00:10:00", "00:30:00", "02:00:00", "COMPLETED").replace("|short", "|"),
         row("5", "00:00:00", "00:10:00", "00:30:00", "02:00:00", "COMPLETED")
             .replace("cpu=4,node=1", "cpu=4,gres/gpu:volta=2,node=1"),

@@ -57,12 +57,9 @@ fn a_job_takes_its_allocation() {
 fn rows_that_are_not_jobs_are_skipped_with_their_reason() {
     skips(&[("JobID", "100.batch")], SkipReason::Step);
     skips(&[("JobID", "200+1.0")], SkipReason::StepWithoutJob);
-    for state in ["RUNNING", "PENDING", "SUSPENDED"] {
-        skips(&[("State", state)], SkipReason::NotEnded);
-    }
+    skips(&[("State", "PENDING")], SkipReason::NotEnded);
     skips(&[("State", "FOO")], SkipReason::UnknownState);
     skips(&[("State", "REVOKED")], SkipReason::Revoked);
-    skips(&[("State", "REQUEUED")], SkipReason::EarlierAttempt);
     skips(&[("Submit", "Unknown")], SkipReason::NoSubmitTime);
     skips(&[("Elapsed", "INVALID")], SkipReason::NoRuntime);
     skips(&[("NCPUS", "0"), ("AllocTRES", "gres/gpu=2")], SkipReason::NoProcessors);
@@ -81,12 +78,12 @@ fn an_unknown_state_is_shown() {
 }
 
 #[test]
-fn attempts_before_the_last_are_skipped() {
+fn earlier_attempts_hold_their_nodes_under_another_number() {
     let earlier = row(&[("State", "NODE_FAIL")]);
     let last = row(&[("Submit", "2020-01-01T03:00:00"), ("Start", "2020-01-01T04:00:00")]);
     let (workload, report) = read_text(&[HEADER, GOOD, &earlier, &last].concat()).unwrap();
-    assert_eq!((ids(&workload), report.skipped.count(SkipReason::EarlierAttempt)), (vec![100, 200], 1));
-    assert_eq!(workload.jobs[1].spec.submit, SimTime::from_secs(3 * 3600));
+    assert_eq!((ids(&workload), report.changed.count(ChangeKind::EarlierAttempt)), (vec![100, 201, 200], 1));
+    assert_eq!(workload.jobs[2].spec.submit, SimTime::from_secs(3 * 3600));
     // Without a later attempt the job ended that way, and another cluster's job 200 is another job.
     let elsewhere = last.replace("|c|", "|d|");
     let (workload, report) = read_text(&[HEADER, GOOD, &earlier, &elsewhere].concat()).unwrap();

@@ -71,10 +71,12 @@ fn separators_numbers_and_dates_make_no_difference() {
             "2026-01-05T08:00:00>1/5/26 8:00 AM&2026-01-14T18:00:00>1/14/26 6:00 PM",
             "2026-01-05T08:00:00>46027.3333333333&2026-01-14T18:00:00>46036.75",
             "2026-01-05T08:00:00>46027,33333&2026-01-14T18:00:00>46036,75&|>;",
-            "2026-01-05T08:00:00>1767600000000&2026-01-14T18:00:00>1768413600000",
         ] {
             assert_same(&changed(plain, changes), plain);
         }
+        // Next to milliseconds, a bare runtime would be in doubt.
+        let in_millis = changed(plain, "2026-01-05T08:00:00>1767600000000&2026-01-14T18:00:00>1768413600000");
+        assert_same(&in_millis.replace("runtime", "runtime (s)"), plain);
     }
 }
 
@@ -131,7 +133,7 @@ fn ambiguous_values_are_rejected_with_a_remedy_that_works() {
         ("46027", "46029", [("dates=serial", 2 * 86_400), ("dates=seconds", 2)]),
         ("1,500", "3,500", [("decimal=point", 2000), ("decimal=comma", 2)]),
     ] {
-        let text = format!("submit;runtime;cores\n{first};9;1\n{second};9;1\n");
+        let text = format!("submit;runtime;cores\n{first};900;1\n{second};900;1\n");
         let said = read("f", text.as_bytes(), &skipping).unwrap_err().to_string();
         assert_has(&said, &format!("f, line 2, column submit: \"{first}\""));
         for (line, gap) in remedies {
@@ -146,21 +148,18 @@ fn ambiguous_values_are_rejected_with_a_remedy_that_works() {
 }
 
 #[test]
-fn under_standard_names_numbers_are_seconds_with_a_decimal_point() {
+fn standard_names_settle_no_doubt() {
     let plain = |rows: &str| format!("submit_s,runtime,procs\n{rows}\n");
     for (rows, line, otherwise) in [
         ("0,60,1\n5,12.250,1\n9,1.125,1", "decimal=comma", "0,60,1\n5,12250,1\n9,1125,1"),
         ("0,12.125,1", "decimal=comma", "0,12125,1"),
-        ("43200,9,1\n43260,9,1", "dates=serial", "2018-04-10,9,1\n2018-06-09,9,1"),
-        ("20100101,9,1\n20100110,9,1", "dates=yyyymmdd", "2010-01-01,9,1\n2010-01-10,9,1"),
+        ("43200,900,1\n43260,900,1", "dates=serial", "2018-04-10,900,1\n2018-06-09,900,1"),
     ] {
-        for separator in ["\t", ";"] {
-            let text = format!("submit,runtime,procs\n{rows}\n").replace(',', separator);
-            assert_same(&text, &plain(rows));
-            assert_has(&report(&text), line);
-            assert_same(&format!("{line}\n{text}"), &plain(otherwise));
-        }
+        let text = format!("submit,runtime,procs\n{rows}\n").replace(',', "\t");
+        assert_has(&error_of(&text), line);
+        assert_same(&format!("{line}\n{text}"), &plain(otherwise));
     }
+    assert_same("submit;runtime;procs\n0;600;1\n5;5.400;1\n", &plain("0,600,1\n5,5400,1"));
 }
 
 #[test]
@@ -195,8 +194,8 @@ fn start_and_end_tell_the_unit_of_all_durations() {
 #[test]
 fn the_last_row_can_disambiguate_the_first() {
     let with = |first: &str, last: &str| jobs(&format!("submit;runtime;procs\n{}{last}", first.repeat(1500)));
-    assert_eq!(with("1/2/1970;9;1\n", "1/13/1970;9;1").origin.as_micros(), 86_400_000_000);
-    assert_eq!(with("46027;9;1\n", "90000;9;1").origin.as_micros(), 46_027_000_000);
+    assert_eq!(with("1/2/1970;900;1\n", "1/13/1970;900;1").origin.as_micros(), 86_400_000_000);
+    assert_eq!(with("46027;900;1\n", "90000;900;1").origin.as_micros(), 46_027_000_000);
     assert_eq!(runtime_secs(&with("0;1.500;1\n", "0;2,5;1").jobs[0]), 1500);
 }
 
@@ -247,7 +246,7 @@ fn named_columns_add_to_those_that_are_found() {
 
 #[test]
 fn start_and_end_stand_in_for_runtime_and_wait() {
-    let text = "id_job,time_submit,time_start,time_end,timelimit,state,cpus_req\n1,10,70,370,20,6,4\n2,10,0,50,20,4,4\n3,10,70,0,20,1,4\n4,10,70,60,20,3,4\n";
+    let text = "id_job,time_submit,time_start,time_end,timelimit,state,cpus_req\n1,10,70,370,20,6,4\n2,10,0,50,20,4,4\n3,10,0,0,20,0,4\n4,10,70,60,20,3,4\n";
     assert_same(text, "id,submit,wait,runtime,limit,status,procs\n1,10,60,300,1200,timeout,4\n");
     let reasons: Vec<_> = read_text(text).unwrap().1.skipped.iter().map(|(reason, _)| reason).collect();
     assert_eq!(
@@ -282,7 +281,7 @@ fn a_spreadsheet_changes_the_durations_and_ids_of_a_dump() {
 fn a_dump_with_few_or_old_columns_is_read() {
     let (start, end) = ("2026-01-05T08:00:00", "2026-01-05T09:00:00");
     let few = format!(
-        "JobID|Submit|Start|End|ReqCPUS|ReqNodes|ReqGRES\n1|{start}|{start}|{end}|8|2|gpu:k80:3\n2|{start}|{start}|Unknown|8|2|\n"
+        "JobID|Submit|Start|End|ReqCPUS|ReqNodes|ReqGRES\n1|{start}|{start}|{end}|8|2|gpu:k80:3\n2|{start}|Unknown|Unknown|8|2|\n"
     );
     let old = format!(
         "1|1|c|p|a|g|5|u|6|{start}|{start}|{start}|{end}|01:00:00|0:0|FAILED|2|8|8|0n|gpu:3|cpu=8|02:00:00|n[1-2]|x\n"

@@ -44,32 +44,31 @@ fn an_unused_start_and_end_show_the_unit() {
 #[test]
 fn durations_follow_submit_times_in_milliseconds() {
     assert_eq!(first("submit,runtime,limit,gpus\n1773126000000,60000,7200000,1\n").0, "60 7200");
-    assert_eq!(first("submit,runtime,limit,gpus\n1773126000000,61,864000,1\n").0, "61 864000");
+    assert_eq!(first("submit,runtime_s,limit_s,gpus\n1773126000000,61,864000,1\n").0, "61 864000");
     assert_eq!(first("submit,runtime,limit,gpus\n0,PT60.125S,PT2M,1\n").0, "60.125 120");
 }
 
 #[test]
-fn implausible_values_get_a_warning() {
-    for (text, warning) in [
-        ("submit,runtime,gpus\n0,3600000000,1\n", "1 job ran for over a year, and up to 114.2 years"),
-        ("1 0 0 3600000000 1 -1 -1 1 -1 -1 1 1 1 1 1 1 -1 -1\n", "1 job ran for over a year"),
+fn implausible_values_without_a_unit_are_refused() {
+    for (text, doubt) in [
+        ("submit,runtime,gpus\n0,3600000000,1\n", "1 job ran for over a year"),
         ("submit,runtime,gpus\n0,3600000,1\n1,1800000,1\n2,7200000,1\n", "3 jobs ran for over two weeks"),
-        ("submit,runtime,gpus\n0,0.25,1\n", "1 job ran for only seconds"),
+        ("submit,runtime,gpus\n0,0.25,1\n900,0.5,1\n", "2 jobs ran for only seconds"),
         ("submit,runtime,gpus\n0,1,1\n30000,2,1\n", "2 jobs ran for only seconds"),
         ("submit,runtime,gpus\n0,3600000,1\n1,600000,1\n", "1 job ran for over two weeks"),
         ("submit,runtime,limit,gpus\n0,3600,7200000,1\n", "1 job had a time limit of months"),
         ("submit,runtime,wait,gpus\n0,60,90000000,1\n", "1 job waited for over two years"),
         ("submit,runtime,gpus\n0,60,1\n3600000000,60,1\n", "1 job arrived over 25 years after"),
-        ("submit,runtime,gpus,memory_mib\n0,60,1,17179869184\n", "1 job requested over 8 TiB"),
-        ("submit,runtime,gpus\n1773126000000,60500,1\n", "the column runtime is read as seconds"),
-        (
-            "submit,runtime,gpus,start,end\n0,600000,1,0,600\n",
-            "the column runtime is used, but it contradicts",
-        ),
+        ("submit,runtime,gpus\n1773126000000,60500,1\n", "finer than seconds"),
+        ("submit,runtime,gpus,start,end\n0,600000,1,0,600\n", "contradicts the start and end"),
     ] {
-        let report = first(text).1;
-        assert!(report.contains(&format!("Warning: {warning}")), "{text}{report}");
+        let said = read("f", text.as_bytes(), &ReadOptions::default()).map(|(_, report)| report.to_string());
+        assert!(said.as_ref().is_err_and(|error| error.to_string().contains(doubt)), "{text}{said:?}");
     }
+    let memory = first("submit,runtime,gpus,memory_mib\n0,60,1,17179869184\n").1;
+    assert!(memory.contains("Warning: 1 job requested over 8 TiB"), "its name states the unit: {memory}");
+    let swf = first("1 0 0 3600000000 1 -1 -1 1 -1 -1 1 1 1 1 1 1 -1 -1\n").1;
+    assert!(swf.contains("Warning: 1 job ran for over a year"), "its format states the unit: {swf}");
     assert!(!first("submit,runtime,gpus\n0,4665600,16384\n").1.contains("Warning"), "54 days of training");
 }
 

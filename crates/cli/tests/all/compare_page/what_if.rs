@@ -65,7 +65,12 @@ fn a_training_run_with_failures() {
         [&fields[..], &[("other", "placement=best-fit lemons=50% speedup=dgx-b200:1.5 limits=exact")]]
             .concat();
     assert_agree("what-if-other", &[], &other, "hardware=dgx-b200");
-    assert_agree("what-if-hardware", &[], &fields[..7], "hardware=gb200-nvl72");
+    assert_agree(
+        "what-if-hardware",
+        &[],
+        &[&fields[..7], &[("speedup", "gb200-nvl72:2")]].concat(),
+        "hardware=gb200-nvl72",
+    );
     assert_agree("what-if-generic", &[], &[&fields[..7], &[("hardware", "none")]].concat(), "nodes=+2");
 }
 

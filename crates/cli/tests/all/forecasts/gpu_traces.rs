@@ -72,23 +72,17 @@ fn alibaba_amounts_are_rounded_up_with_a_note() {
 }
 
 #[test]
-fn a_runtime_that_contradicts_the_times_is_reported() {
+fn a_runtime_that_contradicts_the_times_is_corrected_or_refused() {
     let acme = |duration: u32| {
-        jobs(&format!(
+        format!(
             "job_id,user,node_num,gpu_num,cpu_num,type,state,submit_time,start_time,end_time,duration,queue,gpu_time\n\
              a,u1,4,32,480,Other,COMPLETED,2023-06-01 08:00:00+08:00,2023-06-01 08:00:10+08:00,2023-06-01 09:00:10+08:00,{duration},10,1.0\n"
-        ))
+        )
     };
-    let [seren, kalos, neither] = [3_600, 3_610, 1_000].map(acme);
-    assert_eq!(
-        [&seren.0[0], &kalos.0[0], &neither.0[0]],
-        ["32/480 3600 10", "32/480 3600 10", "32/480 1000 10"]
-    );
+    let [seren, kalos] = [3_600, 3_610].map(|duration| jobs(&acme(duration)));
+    assert_eq!([&seren.0[0], &kalos.0[0]], ["32/480 3600 10"; 2]);
     assert!(!seren.1.contains("runtime column"), "{}", seren.1);
-    assert!(
-        kalos.1.contains("includes the wait") && neither.1.contains("contradicts"),
-        "{}\n{}",
-        kalos.1,
-        neither.1
-    );
+    assert!(kalos.1.contains("includes the wait"), "{}", kalos.1);
+    let neither = read("f", acme(1_000).as_bytes(), &ReadOptions::default());
+    assert!(neither.is_err_and(|error| error.to_string().contains("contradicts")));
 }

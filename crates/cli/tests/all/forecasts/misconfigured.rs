@@ -167,7 +167,7 @@ fn a_resource_that_was_admitted_without_a_flavor_needs_no_quota() {
 fn other_accelerators_have_quota() {
     let tpus = json!({"google.com/tpu": 8});
     let items = [&first(tpus.clone())[..], &[team(&tpus), manifest(tpus.clone())]].concat();
-    assert_has(&kueue(&items), &["8 google.com/tpu over", "as soon as ml/first ends", "by 18:01"]);
+    assert_has(&kueue(&items), &["8 google.com/tpu over", "as soon as ml/first ends", "around 13:54"]);
 }
 
 #[test]
@@ -183,7 +183,10 @@ fn each_pod_set_gets_its_own_flavor() {
     let train = spec(workload("train", gpus(8)), json!({"podSets": sets}));
     let items = [flavor("small", "n2"), flavor("any", "n1"), queue, train];
     assert_starts(&kueue(&items));
-    assert_has(&kueue(&[&items[..], &first(gpus(8))].concat()), &["as soon as ml/first ends", "by 18:01"]);
+    assert_has(
+        &kueue(&[&items[..], &first(gpus(8))].concat()),
+        &["as soon as ml/first ends", "around 13:54"],
+    );
 }
 
 #[test]
@@ -245,7 +248,7 @@ fn a_preempted_job_names_its_preemptor() {
         with(condition("Evicted", "True", "Preempted", message), json!({"lastTransitionTime": at("11:29")}));
     let train = with(refused("train", gpus(8), "", ""), json!({"status": {"conditions": [evicted]}}));
     let items = [&first(gpus(8))[..], &[train]].concat();
-    assert_has(&kueue(&items), &["Kueue preempted it at 11:29 to make room for ml/first.", "by 18:01"]);
+    assert_has(&kueue(&items), &["Kueue preempted it at 11:29 to make room for ml/first.", "around 13:54"]);
 }
 
 #[test]
@@ -306,7 +309,7 @@ fn an_admitted_job_without_pods_gets_no_start_time() {
 fn time_from_earlier_admissions_counts_toward_the_limit() {
     let [admitted, pod] = first(gpus(8));
     let limit = json!({"spec": {"maximumExecutionTimeSeconds": 36_000}, "status": {"accumulatedPastExecutionTimeSeconds": 25_200}});
-    assert_has(&kueue(&[with(admitted, limit), pod, manifest(gpus(8))]), &["by 13:01"]);
+    assert_has(&kueue(&[with(admitted, limit), pod, manifest(gpus(8))]), &["around 12:19"]);
 }
 
 #[test]
@@ -447,7 +450,7 @@ fn kai_ignores_orphans_counts_amd_gpus_and_tells_of_preemption() {
     for requests in [gpus(8), json!({"amd.com/gpu": 8})] {
         let nodes = ["n1", "n2"].map(|name| node(name, requests.clone()));
         let items = [nodes, job("first", "team", &requests), job("train", "team", &requests)].concat();
-        assert_has(&kai(&items), &["would exceed team's limit", "by 18:00"]);
+        assert_has(&kai(&items), &["would exceed team's limit", "around 13:54"]);
     }
     assert_stuck(
         &kai(&job("train", "older", &gpus(1))),

@@ -151,11 +151,28 @@ fn pods_that_no_queue_manages_take_room_until_they_end() {
     let [dump, bare] = volcano(configuration, &[running("notebook", "n1", 15, gpus(1)), next]);
     assert_says(
         &[&dump, &bare, "--job", "next"],
-        &["as soon as ml/notebook ends", "by 15:00 if no other job is submitted"],
+        &["as soon as ml/notebook ends", "around 12:18 if no other job is submitted"],
     );
     assert_says(&[&dump, "--job", "next"], &["volcano-scheduler-configmap"]);
     let unknown = saved(&format!("{configuration}  - name: numa-aware\n"));
     assert_says(&[&dump, &unknown], &["doesn't model", "numa-aware"]);
+}
+
+#[test]
+fn an_enqueued_job_that_fits_no_node_is_named() {
+    let job = |name: &str, count: u32, phase: &str| {
+        let group = json!({"apiVersion": "scheduling.volcano.sh/v1beta1", "kind": "PodGroup",
+            "metadata": {"name": name, "namespace": "ml"}, "status": {"phase": phase},
+            "spec": {"minMember": 1, "queue": "default", "minResources": {"nvidia.com/gpu": count}}});
+        let member = json!({"metadata": {"annotations": {"scheduling.k8s.io/group-name": name}},
+            "spec": {"schedulerName": "volcano"}});
+        [group, with(pending(name, gpus(count)), member)]
+    };
+    let configuration = "actions: enqueue, allocate\ntiers:\n- plugins:\n  - name: gang\n  - name: overcommit\n  - name: predicates\n";
+    let items =
+        [&[node("n2", gpus(2))][..], &job("wide", 4, "Inqueue"), &job("small", 1, "Pending")].concat();
+    let [dump, bare] = volcano(configuration, &items);
+    assert_says(&[&dump, &bare, "--job", "small"], &["held up by ml/wide", "Fix it or delete it"]);
 }
 
 #[test]

@@ -127,6 +127,10 @@ fn a_live_cluster_activates_a_whole_segment_of_spares() {
     for fault in faults {
         scenario["interventions"] = json!([{"at": "100s", "do": fault}]);
         case.write("run.json", &scenario.to_string());
-        assert_eq!(case.json(&["run", "run.json", "--spares=3"]).unwrap()["finished"], 1, "{fault}");
+        assert_eq!(
+            case.json(&["run", "run.json", "--spares=3", "--restart=0"]).unwrap()["finished"],
+            1,
+            "{fault}"
+        );
     }
 }

@@ -48,7 +48,8 @@ fn restarts_do_not_slow_a_training_run_down() {
         case.set("policy", "easy-machine")
             .set("failure-rate", 10)
             .set("repair", "1d")
-            .set("checkpoint", "10min");
+            .set("checkpoint", "10min")
+            .set("checkpoint-write", 0);
         let answer = case.json(&["compare", "--seeds=0", "--what-if=failure-rate=0"]).unwrap();
         for side in 0..2 {
             assert_near(number(&answer["bars"][0]["values"][side]), 30.0 * 86_400.0, TOLERANCE);

@@ -140,8 +140,10 @@ fn a_limit_is_enforced_or_named() {
             }
         }
         for policy in NamedPolicy::all().filter(|policy| !QUEUE_POLICIES.contains(&policy.name)) {
-            let said = case.set("policy", policy.name).run(&["replay", "jobs.csv"]).unwrap();
-            assert!(said.err.contains("The queues setting has no effect"), "{}", said.err);
+            assert!(
+                case.set("policy", policy.name).run(&["replay", "jobs.csv"]).is_none(),
+                "it must be refused"
+            );
         }
         Some(())
     });
@@ -199,9 +201,9 @@ fn nothing_is_reclaimed_unless_a_team_borrows() {
         name_accounts(case, &table, ["a", "b", "c"]);
         // At most four jobs fit, so no team can exceed its quota.
         case.set("team", "a=5,b=5,c=5");
-        for policy in NamedPolicy::all() {
-            let [on, off] = ["on", "off"].map(|reclaim| replay(case.set("reclaim", reclaim), policy.name).0);
-            assert_eq!(on["preemptions"], off["preemptions"], "{}", policy.name);
+        for policy in QUEUE_POLICIES {
+            let [on, off] = ["on", "off"].map(|reclaim| replay(case.set("reclaim", reclaim), policy).0);
+            assert_eq!(on["preemptions"], off["preemptions"], "{policy}");
         }
         Some(())
     });

@@ -108,15 +108,12 @@ fn a_training_run_without_failures_finishes_however_slow_it_is() {
 
 /// Each row of a sweep equals a replay, so unlike a what-if, it can only warn.
 #[test]
-fn a_sweep_says_when_it_varies_the_demand() {
+fn a_sweep_refuses_to_vary_the_demand() {
     let mut case = Case::new("sweep", 0);
     case.draw_run(2);
-    let warns = ["", ",peak=4"].map(|peak| {
+    let refused = ["", ",peak=4"].map(|peak| {
         case.set("policy", "easy").set("service", format!("chat:gpus=1,max=4{peak}"));
-        case.run(&["sweep", "jobs.csv", "--vary=service:chat:max=2,4"])
-            .unwrap()
-            .err
-            .contains("varies its demand")
+        case.run(&["sweep", "jobs.csv", "--vary=service:chat:max=2,4"]).is_none()
     });
-    assert_eq!(warns, [true, false]);
+    assert_eq!(refused, [true, false]);
 }

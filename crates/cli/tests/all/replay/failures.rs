@@ -101,7 +101,7 @@ fn a_fault_trace_reads_the_same_however_it_was_saved() {
 
 #[test]
 fn replay_compare_and_sweep_report_the_same_run() {
-    let common = "yard:60:3 --hardware dgx-h100 --nodes 16 --profiles mixed --failure-rate 2000 --repair 10m";
+    let common = "yard:60:3 --hardware dgx-h100 --nodes 16 --profiles mixed --failure-rate 2000 --repair 10m --checkpoint-write 0";
     let with = |more: &str| format!("{common} {more}");
     let run = figures(&args("replay", "--generate", &with("--policy easy-machine --checkpoint 10m")));
     let swept =

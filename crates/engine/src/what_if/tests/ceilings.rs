@@ -39,7 +39,11 @@ fn an_answer_comes_with_and_without_the_limit() {
         answer.with_inferred_limits.unwrap().bars[0].values.map(|mean| (13.0 * mean).round()),
         [30.0 * 3_600.0; 2]
     );
-    assert!(ask(&study, "p95-wait=1h").headline.starts_with("Even 16 nodes can't"));
+    assert!(
+        ask(&study, "p95-wait=1h")
+            .headline
+            .contains("apart from an average of 2.3 h that no cluster size removes")
+    );
 }
 
 #[test]

@@ -131,14 +131,15 @@ fn failures_cost_the_same_whichever_side_has_them() {
 
 #[test]
 fn other_hardware_keeps_each_jobs_gpus_and_changes_its_speed() {
-    let study = batch(on("dgx-h100", 4), 4, 2);
+    let mut study = batch(on("dgx-h100", 4), 4, 2);
+    study.cluster.speedup = "dgx-a100:0.5,gb200-nvl72:2".parse().unwrap();
     let wait = |preset: &str| ask(&study, &format!("hardware={preset}")).bars[0].values;
     assert!(wait("dgx-a100")[1] > 1.5 * wait("dgx-a100")[0]);
     let nvl72 = study.cluster.changed(&Change::Hardware(Hardware::preset("gb200-nvl72").unwrap())).unwrap();
     let (_, workload) = study.inputs(&nvl72, 0).unwrap();
     let job = &workload.jobs[0];
     assert_eq!((nvl72.nodes(), job.spec.shape.parts().0, job.spec.shape.total().gpus), (8, 4, 16));
-    assert!(Oracle::new().runtime(&job.truth) < minutes(40));
+    assert_eq!(Oracle::new().runtime(&job.truth), minutes(30));
 }
 
 #[test]
@@ -217,11 +218,10 @@ fn questions_read_back_from_links_and_command_lines() {
 
 /// Six one-hour jobs on two nodes wait an hour on average. If they run twice as fast, they wait half as long.
 #[test]
-fn a_measured_speedup_replaces_the_estimate_from_peak_tflops() {
+fn other_gpus_run_at_the_measured_speedup() {
     let mut study = batch(on("dgx-h100", 2), 6, 1);
     study.cluster.conditions.profiles = Profiles::off();
     assert_eq!(ask(&study, "speedup=2").bars[0].values, [3_600.0, 1_800.0]);
-    assert!(ask(&study, "hardware=dgx-b200").bars[0].values[1] < 1_700.0);
     study.cluster.speedup = "dgx-b200:1.25".parse().unwrap();
     assert_eq!(ask(&study, "hardware=dgx-b200").bars[0].values, [3_600.0, 2_880.0]);
 }

@@ -153,6 +153,7 @@ fn tensor_parallel_groups_stay_in_one_rack_after_a_restart() {
 #[test]
 fn smaller_nodes_are_said_to_fail_more_often_per_gpu() {
     let mut study = batch(on("dgx-h100", 4), 4, 2);
+    study.cluster.speedup = "gb200-nvl72:1".parse().unwrap();
     let says_so = |study: &Study| {
         ask(study, "hardware=gb200-nvl72").notes.iter().any(|note| note.contains("twice as many"))
     };
@@ -191,7 +192,8 @@ fn what_got_worse_is_listed_even_if_it_has_no_bar() {
 /// Slower GPUs keep the same jobs running for longer, which is no gain. Fewer nodes do the same work, which is one.
 #[test]
 fn only_a_real_gain_is_offered_in_return() {
-    let study = stream(on("dgx-h100", 4), 40, 1_200);
+    let mut study = stream(on("dgx-h100", 4), 40, 1_200);
+    study.cluster.speedup = "dgx-a100:0.4,dgx-b200:2".parse().unwrap();
     let slower = ask(&study, "hardware=dgx-a100");
     assert!(
         slower.bars[1].matters() && slower.bars[1].is_better() && !slower.detail.contains("In return"),
@@ -211,7 +213,7 @@ fn quotas_and_limits_are_named_as_the_bottleneck() {
     limited.site.qos = vec![Qos { name: "normal".into(), limits, ..Qos::default() }];
     let study = study_of(limited, &csv, 1);
     insta::assert_snapshot!(ask(&study, "nodes=+4").bottleneck.unwrap(), @"QOS and account limits are the bottleneck: jobs never use more than 16 of the 48 GPUs. Without them, the mean wait would be 0 s instead of 1 h.");
-    assert!(ask(&study, "p95-wait=1min").bottleneck.unwrap().starts_with("QOS and account limits"));
+    assert!(ask(&study, "p95-wait=1min").headline.contains("no cluster size removes"));
 
     let queued = Cluster { policy: Policy::named("kueue").unwrap(), ..plain(2) };
     let Ok(Question::Change(teams)) = "team=a=16+0".parse() else { unreachable!() };

@@ -17,6 +17,7 @@ fn views() -> Vec<PlannerView> {
         ("run_days", "2"),
         ("failure_rate", "33"),
         ("checkpoint", "90min"),
+        ("speedup", "gb200-nvl72:2"),
     ];
     fields.iter().for_each(|(key, text)| planner.set(key, text).unwrap());
     for question in ["nodes=+8", "hardware=gb200-nvl72", "checkpoint=best", "p95-wait=1h"] {

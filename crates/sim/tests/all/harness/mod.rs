@@ -34,7 +34,7 @@ pub(crate) fn job(id: u64, submit: u64, runtime: u64, limit: u64, nodes: u32) ->
 /// A scenario without interventions.
 pub(crate) fn scenario(seed: u64, replicas: u32, nodes: u32) -> Scenario {
     Scenario {
-        version: 1,
+        guesses_like_replay: false,
         name: "test".into(),
         about: None,
         seed,

@@ -177,7 +177,7 @@ fn sacct_in_json_equals_sacct_in_text() {
         (jobs, workload.origin)
     };
     let (json, text) = (file("sacct.json"), jobs(&file("sacct.txt")));
-    assert_eq!(text.0.len(), 6);
+    assert_eq!(text.0.len(), 12);
     let newer = json
         .replace("\"COMPLETED\"", "[\"COMPLETED\"]")
         .replace("\"limit\":null", r#""limit":{"set":false,"infinite":true,"number":0}"#)
