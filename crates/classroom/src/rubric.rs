@@ -15,8 +15,7 @@ use crate::submission::HandIn;
 /// Each built-in lab, with the fingerprint of every version of it that a student may have played.
 const BUILT_IN: &str = include_str!("built_in_labs.txt");
 
-const UNCHECKED: &str =
-    "This submission has a lab that isn't built in, and may have been edited. Add the assignment to check it.";
+const UNCHECKED: &str = "This submission has a lab that isn't built in, and may have been edited. Add the assignment to check it.";
 
 /// What an assignment asks for, or what a submission claims that it asks for.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -143,7 +142,8 @@ fn graded_on(rubric: &Rubric, claim: &Rubric, file: &Checked, all: &[Checked]) -
         graded.labs[index] = genuine.untried();
         let row = &mut graded.rows[index];
         let title = &graded.labs[index].title;
-        *row = row.rejected(Status::OtherLabs, format!("“{title}” was edited or replaced, so it earns no points."));
+        *row = row
+            .rejected(Status::OtherLabs, format!("“{title}” was edited or replaced, so it earns no points."));
         row.lab.clone_from(title);
     }
     graded

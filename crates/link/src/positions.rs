@@ -187,7 +187,8 @@ impl<'a> Renamer<'a> {
     fn script(&self, text: &str) -> String {
         let in_line = |line: &str| {
             let (code, comment) = line.split_at(line.find("//").unwrap_or(line.len()));
-            self.parts(code, &['"', '`']) + &self.parts(comment, &['"', '`', '/', ' ', ',', '.', ':', '\'', '\n'])
+            self.parts(code, &['"', '`'])
+                + &self.parts(comment, &['"', '`', '/', ' ', ',', '.', ':', '\'', '\n'])
         };
         text.split_inclusive('\n').map(in_line).collect()
     }

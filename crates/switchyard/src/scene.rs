@@ -126,8 +126,7 @@ mod tests {
 
     #[test]
     fn the_page_opens_a_link_to_the_same_moment() {
-        let jobs =
-            json!({"submit": [0, 10, 20], "runtime": [100, 50, 30], "nodes": [1, 2, 1], "gpus": [4, 8, 2]});
+        let jobs = json!({"submit": [0, 10, 20], "runtime": [100, 50, 30], "nodes": [1, 2, 1], "gpus_per_node": [4, 8, 2]});
         let simulation = Simulation::new().set("trace", jobs).set("hardware", "dgx-h100").set("nodes", 2);
         let mut cluster = simulation.set("script", "fn priority(job) { job.gpus }").cluster().unwrap();
         cluster.advance(15).unwrap();

@@ -115,7 +115,7 @@ struct Of<'a> {
     sd: Option<f64>,
     /// Whether it ran on the same terms as the baseline. If not, `better` and `worse` are null.
     is_comparable: bool,
-    /// If it didn't, what differs: `arrivals`, `limits`, `started_jobs` or `finished_jobs`.
+    /// If it didn't, what differs: `arrivals`, `limits`, `started_jobs`, `finished_jobs` or `timed_out_jobs`, or else `poor_fit`.
     #[schemars(with = "serde_json::Value")]
     mismatch: Option<Mismatch>,
     /// The paired differences from the baseline.

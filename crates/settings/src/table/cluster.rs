@@ -67,7 +67,7 @@ pub static NIC_FAILOVER: Setting = Setting {
 pub static SPEEDUP: Setting = Setting {
     help: "Your measured speedup of GPU jobs over their recorded runtimes, such as 1.8 or dgx-b200:1.8\n\n\
            Runtimes and time limits are divided by the factor. A factor with a name only applies on that hardware; use commas for \
-           more. In a what-if about that hardware, it replaces the estimate from peak TFLOP/s.",
+           more. A sweep or what-if that changes the GPU needs such a factor.",
     example: "1.5",
     effect: Effect::Jobs(|spec, jobs| {
         jobs.speedup = spec.speedup.as_ref().and_then(|speedup| speedup.on(spec.hardware()));

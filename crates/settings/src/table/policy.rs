@@ -12,7 +12,8 @@ const PREEMPTION_TYPES: [&str; 4] = ["qos", "partition", "none", "never"];
 pub static POLICY: Setting = Setting {
     help: "Scheduling policy (see `switchyard policies`)\n\n\
            Append +KEY=VALUE to modify it, as in easy+order=shortest, slurm+bf_window=2880 or easy+limits=exact. The name \
-           slurm-conf refers to the settings in --slurm-conf. Without that file or a scenario, replay defaults to easy.",
+           slurm-conf refers to the settings in --slurm-conf. Without that file or a scenario, replay defaults to easy, or to \
+           a Kubernetes dump's own scheduler.",
     choices: || NamedPolicy::all().map(|entry| entry.name).collect(),
     example: "easy+order=shortest",
     ..setting(Policy, "policy", "NAME", field!(policy, values::from_str))

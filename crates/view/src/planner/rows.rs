@@ -187,7 +187,7 @@ impl JobChanges<'_> {
 
     fn speedup_row(&self) -> Row {
         let about = "How many times faster you measured GPU jobs to run on some hardware, such as dgx-b200:1.8. \
-                     What if then uses that instead of its estimate from peak TFLOP/s.";
+                     What if needs it to compare different GPUs.";
         self.choice_row(&table::SPEEDUP, "Your speedup", about, Input::WideText)
     }
 
