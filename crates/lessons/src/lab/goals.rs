@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::exercise::{ExerciseSpec, ROUNDS, STREAK, WINS_TO_PASS};
 use super::file::Step;
-use super::{Lab, LabView, Move, Player, RunCache, Transcript};
+use super::{Lab, LabView, Move, Player, Transcript};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Try {
@@ -163,7 +163,7 @@ impl Player {
         self.tries.iter().cloned().chain(self.judged_try(None)).collect()
     }
 
-    /// Whether the student has met every goal and answered the closing question. This replays each of their scripts.
+    /// Whether the student has met every goal, run a script for each challenge, and answered the closing question.
     /// Learn only knows this attempt, whereas an assignment combines all of them by the rules of its version.
     pub(super) fn is_complete(&self) -> bool {
         let (lab, tries) = (&self.lab, self.all_tries());
@@ -171,18 +171,13 @@ impl Player {
             let rules = [RoundRule::Streak, RoundRule::FirstTries];
             rules.into_iter().any(|rule| result_of(index, [&*tries].into_iter(), rule).met_in.is_some())
         };
-        let mut cache = RunCache::new(Arc::clone(lab));
-        let solves = |(step, script): (&Step, &Option<Arc<str>>)| {
-            step.challenge().is_none()
-                || script
-                    .as_ref()
-                    .and_then(|script| cache.grade(&step.id, script))
-                    .is_some_and(|grade| grade.is_met)
-        };
+        // Grading a script takes a replay, and the page's own module must not contain that code.
+        let has_script =
+            |(step, script): (&Step, &Option<Arc<str>>)| step.challenge().is_none() || script.is_some();
         let has_goals = lab.goal_steps().next().is_some();
         (if has_goals { lab.goal_steps().all(is_met) } else { !self.has_skipped })
             && lab.question_index().is_none_or(|index| self.guess.is_some_and(|(step, _)| step == index))
-            && lab.steps.iter().zip(&self.scripts).all(solves)
+            && lab.steps.iter().zip(&self.scripts).all(has_script)
     }
 
     /// The try whose result the current step shows, or that the student gives up with the `next` move.

@@ -124,7 +124,7 @@ impl Session {
         !self.player.is_last() && self.path().iter().any(is_work)
     }
 
-    /// Whether nothing was skipped on the way here. It can take a replay of each script, so don't call it in every frame.
+    /// Whether nothing was skipped on the way here.
     pub fn is_complete(&self) -> bool {
         self.player.is_complete()
     }

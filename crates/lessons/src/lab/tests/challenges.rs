@@ -33,7 +33,7 @@ fn the_hints_lead_to_scripts_that_pass_on_the_labs_jobs_and_on_others() {
         }
     }
     let finished = |page: &Page| finish(page.clone(), true).session.is_complete();
-    assert!(finished(&page) && !finished(page.clone().send(&LabIntent::Script(SHORTEST.into()))));
+    assert!(finished(&page) && !finished(&Page::open("own-scheduler.2")));
     let task = Task { script: DEADLINE.into(), ..page.session.task().unwrap() };
     assert!(task.grade(&lab).text.ends_with("no schedule function") && !task.grade(&lab).is_met);
 }
