@@ -43,7 +43,7 @@ def test_results_join_by_id_and_by_index(ids):
 def test_dates_keep_their_time_zone(zone):
     # In Paris, the clocks go forward between these jobs.
     submit = pd.date_range("2026-03-28", periods=3, freq="D", tz=zone)
-    frame = pd.DataFrame(JOBS | {"submit": submit})
+    frame = pd.DataFrame(JOBS | {"submit": submit, "runtime": [600] * 3})
     cluster = switchyard.Cluster(frame, procs=1)
     cluster.advance(1)
     assert cluster.copy().jobs()["ended_at"] == [None]

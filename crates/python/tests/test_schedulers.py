@@ -259,8 +259,10 @@ def test_a_second_ctrl_c_ends_the_scheduler_with_a_warning():
 def test_starting_nothing_is_not_a_silent_win(run):
     idle = switchyard.Scheduler(schedule=lambda cluster: None)
     result = run(jobs((0, 1), (9, 1)), scheduler=idle, stop_after="5min", **ONE_GPU)
-    wait = result.runs["mean_pending_s"][-1] if run is switchyard.compare else result.metrics["mean_pending_s"]
-    assert wait == 300
+    if run is switchyard.compare:
+        assert result.runs["mean_pending_s"][-1] == 300
+    else:
+        assert result.metrics["mean_pending_s"] == 300
 
 
 def test_a_saved_view_is_refused():

@@ -108,7 +108,8 @@ def _plain(value: Any, keys: tuple[str, ...]) -> object:
         return float(value)
     if isinstance(value, float | Decimal) or type(value).__name__ in ("NAType", "NaTType"):
         if keys[0] != "trace":
-            raise ValueError(f"{'.'.join(keys)} is {value}; give a number, or None to leave it unset")
+            name = ".".join(keys)
+            raise ValueError(f"{name} is {value}; give a number, or None to leave it unset")
         return None
     if isinstance(value, timedelta):
         return _duration(value, keys)

@@ -201,12 +201,7 @@ fn xdmods_expected_parses() {
     let tasks: usize = arrays.as_array().unwrap().iter().map(|row| row.as_array().unwrap().len()).sum();
     let (jobs, _) = read_text(&text("xdmod_accounting-logs-with-job-arrays.txt")).unwrap();
     assert_eq!(jobs.jobs.len(), tasks);
-    for (file, kind) in [
-        ("xdmod_non-ended-job-state", "not finished when the trace was exported"),
-        ("xdmod_unknown-job-state", "unknown Slurm job state"),
-    ] {
-        let rows = expected(&format!("{file}.expected.json")).as_array().unwrap().len();
-        let said = error_of(&text(&format!("{file}.txt")));
-        assert!(said.contains(&format!("skipped {rows} rows ({kind}")), "{said}");
-    }
+    let rows = expected("xdmod_unknown-job-state.expected.json").as_array().unwrap().len();
+    let said = error_of(&text("xdmod_unknown-job-state.txt"));
+    assert!(said.contains(&format!("skipped {rows} rows (unknown Slurm job state")), "{said}");
 }

@@ -122,7 +122,8 @@ fn xdmods_small_files() {
     assert_eq!(logs.origin, SimTime::from_secs(1_435_327_020));
 
     let refused = |name| try_open(name).unwrap_err().to_string();
-    insta::assert_snapshot!(refused("sacct_small/xdmod_non-ended-job-state.txt"), @"sacct_small/xdmod_non-ended-job-state.txt has no usable jobs: skipped 2 rows (not finished when the trace was exported); expected at least one job that started and ended");
+    let (running, report) = open("sacct_small/xdmod_non-ended-job-state.txt");
+    assert_eq!((running.jobs.len(), report.skipped.count(SkipReason::NotEnded)), (1, 1));
     assert!(
         refused("sacct_small/xdmod_unknown-job-state.txt")
             .contains("skipped 2 rows (unknown Slurm job state)")

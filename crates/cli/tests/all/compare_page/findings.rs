@@ -140,7 +140,9 @@ fn a_changed_cluster_or_a_script_is_a_what_if() {
 fn exact_limits_shorten_the_waits_of_kth() {
     let trace = switchyard_format::quoted(&trace_path("KTH-SP2-1996-2.1-cln.swf"));
     let policies = "multifactor-v01-easy,multifactor-v01-easy+limits=exact";
-    let printed =
-        shell(Path::new("."), &format!("switchyard compare {trace} --procs 100 --policies {policies}"));
+    let printed = shell(
+        Path::new("."),
+        &format!("switchyard compare {trace} --procs 100 --overrun extend --policies {policies}"),
+    );
     assert!(printed.contains("Waits are shortest under multifactor-v01-easy+limits=exact:"), "{printed}");
 }
