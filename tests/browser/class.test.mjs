@@ -180,7 +180,7 @@ test('a class with an edited lab asks for its assignment, and lasts until a new 
   await click('Add the assignment');
   await field('Link').fill(`https://example.org/#assignment=${packed({ version: 4, title: 'Week 9', labs }).toString('base64url')}&v=1`);
   await click('Grade');
-  await sees('cy.txt: “MIG” isn\'t the assigned lab');
+  await sees('cy.txt: “MIG” was edited or replaced');
   assert.equal(await scores(), '5 of 6,4 of 6');
 
   await desk.page.reload();
