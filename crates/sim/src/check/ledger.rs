@@ -357,7 +357,8 @@ pub(super) fn reservation_is_kept(
         if !record.takes_jobs() || partition.is_some_and(|nodes| !nodes.contains(&machine.id)) {
             return Resources::default();
         }
-        let failed = cluster_state.gpu_faults(machine.id).all().len();
+        // The scheduler acts on a GPU report as soon as it is proposed.
+        let failed = cluster.broken(machine.id).len();
         Resources { gpus: machine.capacity.gpus.saturating_sub(failed), ..machine.capacity }
     };
     let mut free = Free(cluster.fleet().nodes().iter().zip(cluster_state.nodes()).map(up).collect());
