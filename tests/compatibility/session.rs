@@ -92,3 +92,5 @@ sessions!(results_e6a25588 formats_e6a25588 classroom_e6a25588);
 sessions!(results_b4471711 failover_b4471711 classroom_b4471711);
 // Recorded from 0.7.0.
 sessions!(results_0_7 classroom_0_7);
+// Recorded from commit 4271588e.
+sessions!(old_spellings);
