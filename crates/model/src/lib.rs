@@ -65,7 +65,6 @@ mod compat;
 mod constraints;
 #[doc(hidden)]
 pub mod demo;
-mod deprecated;
 pub mod duration;
 mod failures;
 mod fleet;
@@ -104,7 +103,6 @@ mod truth;
 pub use checkpoints::{AttemptTime, CheckpointTimer, Stretch, StretchKind};
 pub use compat::JobOption;
 pub use constraints::{ArrayTask, Dependency, DependencyKind, JobConstraints, LicenceAsk};
-pub use deprecated::*;
 pub use failures::{FailureCause, FailureSource, NodeEvent};
 pub use fleet::{Domains, Fleet, FleetError, FleetSpec, Naming, Node, NodeClass, Rack};
 pub use gpu_health::{GpuFault, GpuFaults};

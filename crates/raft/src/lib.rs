@@ -106,7 +106,6 @@
 
 mod config;
 mod decision;
-mod deprecated;
 mod entries;
 mod error;
 mod message;
@@ -136,7 +135,6 @@ mod unstable;
 
 pub use config::{Config, ConfigError};
 pub use decision::{Decision, DecisionKind, DecisionReason};
-pub use deprecated::*;
 pub use error::{ChangeError, CompactError, NewError, ProposeError, ReadError, StepError, TransferError};
 pub use log::Log;
 pub use membership::{MemberChange, Membership};

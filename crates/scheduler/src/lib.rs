@@ -31,7 +31,6 @@ mod amount;
 mod cluster;
 mod consumables;
 pub mod custom;
-mod deprecated;
 mod domains;
 mod forecast;
 mod free_tree;

@@ -14,7 +14,6 @@
 mod autoscaler;
 mod clock;
 mod demand;
-mod deprecated;
 mod lifetime;
 mod plan;
 #[cfg(test)]

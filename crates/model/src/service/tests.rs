@@ -98,48 +98,6 @@ fn an_error_names_the_field() {
     insta::assert_snapshot!(texts.map(|text| format!("{text}\n  {}", plan(text).unwrap_err())).join("\n"));
 }
 
-#[allow(deprecated, reason = "the released reader must keep working")]
-fn read(fields: &str, csv: &str) -> Result<Vec<(SimTime, u64)>, String> {
-    let mut service = Service::new("chat");
-    service.set_fields(&format!("gpus=1,{fields}")).unwrap();
-    service.read_demand(csv)?;
-    Ok(ServicePlan::new(&[service], &fleet(), &Site::default(), &[]).unwrap().services()[0].demand.clone())
-}
-
-#[test]
-fn a_csv_file_gives_the_same_curve_however_it_was_saved() {
-    let expected =
-        [(0, 2_500), (27_000, 10_000), (86_400, 0)].map(|(secs, amount)| (SimTime::from_secs(secs), amount));
-    for (fields, csv) in [
-        ("", "time,replicas\n0,2.5\n27000,10\n"),
-        ("", "\u{feff}\"Replicas\";\"Time\"\r\n2,5;00:00\r\n10;7:30\r\n;\r\n"),
-        ("", "# exported\ntime\treplicas\n0h\t2.5\n\n7.5h\t10"),
-        ("capacity=400", "timestamp,requests\n2025-03-01T00:00:00Z,\"1,000\"\n2025-03-01 07:30,4000\n"),
-        ("capacity=400", "time, \"requests\"\n0, \"1,000\" \n27000, 4000\n"),
-        ("peak=10", "time,requests\n1740787200,50\n1740814200,200\n"),
-    ] {
-        assert_eq!(read(fields, csv).unwrap(), expected, "{csv}");
-    }
-}
-
-#[test]
-fn an_error_in_a_csv_file_names_the_line() {
-    let files = [
-        "",
-        "time,replicas\n",
-        "0,4\n60,5\n",
-        "time,requests\n0,4\n",
-        "time,replicas\n0,4\n\nnoon,5\n",
-        "time,replicas\n60,4\n0,5\n",
-        "time,replicas\n0,4\n7,20\n",
-        "time,replicas\n0,many\n",
-        "time,replicas\n0\n",
-        "time\treplicas\n0\t1,5\n",
-        "time,replicas\n0,2,5\n",
-    ];
-    insta::assert_snapshot!(files.map(|csv| format!("{csv:?}\n  {}", read("", csv).unwrap_err())).join("\n"));
-}
-
 proptest! {
     #[test]
     fn the_plan_matches_a_scan_of_every_minute(

@@ -83,19 +83,6 @@ fn replacing_the_jobs_keeps_the_site_and_the_hardware() {
 }
 
 #[test]
-#[allow(deprecated)]
-fn the_deprecated_constructor_gives_the_same_run() {
-    let scenario = read(&file());
-    let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
-    let bare = scenario.clone().with_environment(Environment::default());
-    let (fleet, jobs) = (world.fleet().clone(), world.jobs().to_vec());
-    let mut old = World::with_environment(&bare, fleet, jobs, scenario.environment()).unwrap();
-    pass(&mut world, 100);
-    pass(&mut old, 100);
-    assert_eq!(old.digest(), world.digest());
-}
-
-#[test]
 fn errors_name_the_field() {
     for (pointer, value, expected) in [
         (
