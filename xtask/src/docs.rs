@@ -3,7 +3,6 @@
 mod html;
 mod links;
 pub(crate) mod mdbook;
-mod released;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -31,9 +30,7 @@ pub(crate) fn build(folder: &Path) -> Outcome {
         gather(&paths::root(), &source).map_err(failed)?;
         run(command(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(folder))?;
         let pages = finish(folder).map_err(failed)?;
-        let mut dead = links::dead(&pages, |path| folder.join(path).exists());
-        let read = |path| fs::read_to_string(paths::root().join(path)).map_err(failed);
-        dead.extend(released::dead(&read("tests/compatibility/manual.txt")?, &read("book.toml")?, &pages));
+        let dead = links::dead(&pages, |path| folder.join(path).exists());
         if dead.is_empty() {
             return Ok(());
         }

@@ -22,7 +22,7 @@ pub(super) fn dead(pages: &BTreeMap<String, String>, exists: impl Fn(&str) -> bo
 }
 
 /// What is wrong with an address on `page` that stays within the site.
-pub(super) fn problem(
+fn problem(
     pages: &BTreeMap<String, String>,
     page: &str,
     address: &str,
