@@ -174,7 +174,6 @@ pub(super) fn requested(run: &NewRun, current: &Simulation) -> Result<Simulation
         NewRun::SameJobsOn { seed, nodes } => {
             Simulation::new(RunSource::new(same_jobs_on(*nodes, *seed), JobSource::Scenario))?
         }
-        NewRun::Scene { scene, at, .. } => generated(*scene)?.opening_at(*at, false),
         NewRun::EditService(edit) => {
             rerun(current, current.source.with_service_edit(edit).map_err(IntentError::CannotRun)?)?
         }

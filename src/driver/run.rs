@@ -55,11 +55,6 @@ fn apply(world: &mut World, command: RunCommand) -> Result<Option<String>, Inten
         RunCommand::Restart => return restart(world),
         RunCommand::Start(run) => {
             simulation.replace(new_run::requested(&run, simulation)?);
-            if let NewRun::Scene { speed, details, .. } = run {
-                simulation.playback.set_speed(speed);
-                simulation.opens_with = details.map(Navigate::OpenDetails);
-                world.write_message(LookAt::Home);
-            }
         }
         RunCommand::EditSetting { key, value } => {
             simulation.replace(new_run::with_setting(simulation, &key, &value)?);

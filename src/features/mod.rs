@@ -82,7 +82,6 @@ pub(crate) fn run(world: &mut World, command: FeatureCommand) {
         FeatureCommand::OpenFilePicker => browser.run(Command::PickFile),
         FeatureCommand::OpenSampleFiles => files::fetch_sample(&browser),
         FeatureCommand::OpenManual => browser.run(Command::OpenManual),
-        FeatureCommand::OpenEssay => browser.run(Command::OpenEssay),
         FeatureCommand::Share => send(world, Share::Link),
         FeatureCommand::ShareEmbed => send(world, Share::Embed),
     }

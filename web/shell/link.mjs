@@ -65,10 +65,6 @@ export function manualPage(name) {
   return manual ? new URL(name, new URL(manual, location.href)).href : undefined;
 }
 
-export function openEssay() {
-  window.open('essay/index.html', '_blank', 'noopener');
-}
-
 export function openManual() {
   if (manual) window.open(manual, '_blank', 'noopener');
 }

@@ -71,7 +71,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "What really breaks"),
     row(Key::Char('d'), Intent::ToggleDock, "Open or close Details"),
     row(Key::Char('?'), Intent::ToggleHelp, "Show these shortcuts"),
-    row(Key::Escape, Intent::EscapeKey, "Close a menu, go up one level, or leave the scene"),
+    row(Key::Escape, Intent::Escape, "Close a menu, go up one level, or leave the scene"),
 ];
 
 /// Help text for the camera's keyboard, pointer and touch controls. The scene handles this input itself.

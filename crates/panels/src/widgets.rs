@@ -102,7 +102,7 @@ pub(crate) fn has_keys(ui: &Ui) -> bool {
 /// A square button with a cross.
 pub(crate) fn close_button_at(ui: &Ui, rect: Rect, name: &str) -> Response {
     let button = Control::icon_only(name, Icon::Close, Look::Quiet).show(ui, ui.unique_id().with(name), rect);
-    button.on_hover_text(tooltip(name, &Intent::EscapeKey)).shortcut(&Intent::EscapeKey)
+    button.on_hover_text(tooltip(name, &Intent::Escape)).shortcut(&Intent::Escape)
 }
 
 pub(crate) fn paint_swatch(ui: &Ui, rect: Rect, radius: u8, color: Color32) {

@@ -188,7 +188,6 @@ pub(crate) enum Command<'a> {
         options: &'a str,
     },
     OpenManual,
-    OpenEssay,
     OpenInNewTab(&'a str),
 
     MarkLab {

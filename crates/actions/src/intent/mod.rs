@@ -103,10 +103,6 @@ pub enum Intent {
         seed: u64,
         nodes: u32,
     },
-    /// A new run on the 16,384 GPUs that trained Llama 3.
-    Llama3Cluster,
-    /// A new run in which an inference service shares the cluster with training.
-    InferenceExample,
     /// The same run with a changed service, as in `chat:early=45min`, at the same moment.
     EditService(Arc<str>),
     /// The same run with another value for one of its settings, at the same moment.
@@ -281,14 +277,11 @@ pub enum Intent {
     ShareEmbed,
     /// Open the manual in a new tab.
     OpenManual,
-    /// The essay that is published with the manual opens in a new tab.
-    OpenEssay,
     /// Dismiss the topmost item, such as the help, the import report or the selection.
     Dismiss,
     /// Like `Dismiss`, but it goes up one level at a time, then closes Details or the strip, and then leaves the scene.
+    /// In a frame, it gives the keyboard back to the host page instead of closing what that page opened.
     Escape,
-    /// Like `Escape`, but in a frame, it gives the keyboard back to the host page instead of closing what that page opened.
-    EscapeKey,
 }
 
 /// The directions in which a network partition blocks messages.

@@ -37,7 +37,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    pub(super) fn escape(&mut self, is_key: bool) -> Result<(), IntentError> {
+    pub(super) fn escape(&mut self) -> Result<(), IntentError> {
         let Facts { is_importing, is_framed, has_controls, has_strip, holds_view, .. } = *self.facts;
         let (page, workspace) = (self.at.page(), self.at.workspace);
         if self.at.close_topmost() {
@@ -49,10 +49,10 @@ impl Step<'_> {
             }
             return Ok(());
         }
-        let (focus, yields_to_host) = (&self.at.focus, is_framed && is_key);
+        let focus = &self.at.focus;
         match (focus.node, focus.zoom) {
             _ if is_importing => self.then(PageCommand::Run(RunCommand::CloseImport)),
-            (None, _) if yields_to_host && !has_controls => self.effects.push(Effect::ReleaseKeyboard),
+            (None, _) if is_framed && !has_controls => self.effects.push(Effect::ReleaseKeyboard),
             _ if self.at.entry().is_some() => self.apply(Navigate::SelectEntry(None))?,
             _ if !focus.selection.is_empty() => self.select(None)?,
             (Some(_), Some(visited @ (Zoom::Thing(_) | Zoom::Pod(_)))) => {
@@ -60,7 +60,7 @@ impl Step<'_> {
             }
             (Some(_), _) | (_, Some(_)) => self.go_up_to(Level::Place)?,
             _ if self.at.is_in_replay() => self.return_to_script(),
-            _ if yields_to_host => self.effects.push(Effect::ReleaseKeyboard),
+            _ if is_framed => self.effects.push(Effect::ReleaseKeyboard),
             // A lab's step may depend on its view.
             _ if self.at.details().is_some() && self.at.lesson() != Some(LessonKind::Lab) => {
                 self.apply(Navigate::ToggleDetails)?;

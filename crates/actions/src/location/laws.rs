@@ -37,7 +37,6 @@ fn intents() -> Vec<Intent> {
         Intent::ShowPod(0),
         Intent::Dismiss,
         Intent::Escape,
-        Intent::EscapeKey,
     ];
     for thing in things {
         all.extend([Intent::Select(Some(thing)), Intent::SelectAlso(thing), Intent::Show(thing)]);

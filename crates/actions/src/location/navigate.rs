@@ -52,9 +52,7 @@ pub enum Navigate {
     /// Goes to one of the [levels](Location::levels), by its index.
     OpenLevel(usize),
     Dismiss,
-    Escape {
-        is_key: bool,
-    },
+    Escape,
 
     // The rest are sent by the app itself.
     /// A new run is on the page. Loading can fail, so nothing else changes the scene.

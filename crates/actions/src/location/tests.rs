@@ -136,8 +136,7 @@ fn screens_and_deeper_levels_get_history_entries() {
 }
 
 #[test]
-fn in_a_frame_only_a_script_closes_details_with_escape() {
+fn in_a_frame_escape_leaves_details_open() {
     let mut visitor = Visitor { is_framed: true, ..Visitor::new() };
-    assert!(visitor.send(Intent::ToggleDock).send(Intent::EscapeKey).at.details().is_some());
-    assert!(visitor.send(Intent::Escape).at.details().is_none());
+    assert!(visitor.send(Intent::ToggleDock).send(Intent::Escape).at.details().is_some());
 }

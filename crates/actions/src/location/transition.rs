@@ -100,7 +100,7 @@ impl Step<'_> {
 
             Navigate::OpenLevel(index) => self.open_level(index)?,
             Navigate::Dismiss => self.dismiss()?,
-            Navigate::Escape { is_key } => self.escape(is_key)?,
+            Navigate::Escape => self.escape()?,
 
             Navigate::Loaded(scene) => self.loaded(scene),
             Navigate::LessonChanged(lesson) => at.place.lesson = lesson,

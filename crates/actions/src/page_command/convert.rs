@@ -12,18 +12,12 @@ use crate::intent::{Intent, PresentIntent, Tab};
 use crate::location::{FormKind, Navigate, Tool};
 use crate::scenes::Scene;
 
-/// At this speed, one of Llama 3's nodes fails about every 20 seconds, and a morning takes half a minute.
-const EXAMPLE_SPEED: f64 = 600.0;
-/// The inference example opens shortly before its demand begins to rise.
-const DAWN: SimTime = SimTime::from_secs(5 * 3_600);
-
 impl From<Intent> for PageCommand {
     #[deny(clippy::wildcard_enum_match_arm)]
     fn from(intent: Intent) -> Self {
         use PageCommand::{Feature, Navigate as Go, Playback, Run};
         let act = |act| Run(RunCommand::Act(act));
         let start = |run| Run(RunCommand::Start(run));
-        let example = |scene, at, details| start(NewRun::Scene { scene, at, speed: EXAMPLE_SPEED, details });
         let in_scene = |command| Run(RunCommand::Scene(command));
         let terminal = |command| Feature(FeatureCommand::Terminal(command));
         let view = |command| Feature(FeatureCommand::View(command));
@@ -62,8 +56,7 @@ impl From<Intent> for PageCommand {
             Intent::LookAt(thing) => Go(Navigate::LookAt(thing)),
             Intent::OpenLevel(index) => Go(Navigate::OpenLevel(index)),
             Intent::Dismiss => Go(Navigate::Dismiss),
-            Intent::Escape => Go(Navigate::Escape { is_key: false }),
-            Intent::EscapeKey => Go(Navigate::Escape { is_key: true }),
+            Intent::Escape => Go(Navigate::Escape),
 
             Intent::PlayPause => Playback(PlaybackCommand::PlayPause),
             Intent::Play => Playback(PlaybackCommand::Play),
@@ -114,8 +107,6 @@ impl From<Intent> for PageCommand {
             Intent::RunAgain { seed, backfill } => start(NewRun::Again { seed, backfill }),
             Intent::TakeUp(run) => start(NewRun::Saved(Box::new(run))),
             Intent::EditService(edit) => start(NewRun::EditService(edit)),
-            Intent::Llama3Cluster => example(Scene::Llama3, FIRST_MOMENT, None),
-            Intent::InferenceExample => example(Scene::Inference, DAWN, Some(Tab::Inference)),
             Intent::SideBySide(left, right) => in_scene(SceneCommand::SideBySide(left, right)),
             Intent::JobTable(intent) => in_scene(SceneCommand::JobTable(intent)),
             Intent::Raft(intent) => in_scene(SceneCommand::Raft(intent)),
@@ -139,7 +130,6 @@ impl From<Intent> for PageCommand {
             Intent::OpenFilePicker => Feature(FeatureCommand::OpenFilePicker),
             Intent::OpenSampleFiles => Feature(FeatureCommand::OpenSampleFiles),
             Intent::OpenManual => Feature(FeatureCommand::OpenManual),
-            Intent::OpenEssay => Feature(FeatureCommand::OpenEssay),
             Intent::Share => Feature(FeatureCommand::Share),
             Intent::ShareEmbed => Feature(FeatureCommand::ShareEmbed),
             Intent::Enter(line) => terminal(TerminalCommand::Enter(line)),

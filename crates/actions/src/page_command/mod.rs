@@ -109,13 +109,6 @@ pub enum NewRun {
         seed: u64,
         nodes: u32,
     },
-    /// A scene's generated run. Unlike the scene's link, it starts in the same frame.
-    Scene {
-        scene: Scene,
-        at: SimTime,
-        speed: f64,
-        details: Option<Tab>,
-    },
     Again {
         seed: u64,
         backfill: bool,
@@ -155,7 +148,6 @@ pub enum FeatureCommand {
     OpenFilePicker,
     OpenSampleFiles,
     OpenManual,
-    OpenEssay,
     Share,
     ShareEmbed,
 }

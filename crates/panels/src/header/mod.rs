@@ -68,7 +68,7 @@ pub(crate) fn header_ui(ui: &Ui, view: &PageView) {
 pub(crate) fn page_header(ctx: &Context, view: &PageView, headline: &str) -> Element {
     let places = HeaderPlaces::of(ctx);
     let (row, right) = (places.row, ctx.content_rect().right() - places.row.right());
-    let escape = text("span", "").sends(&Intent::EscapeKey).set("data-closes", "").set("hidden", "");
+    let escape = text("span", "").sends(&Intent::Escape).set("data-closes", "").set("hidden", "");
     let tag = if places.kind == LayoutKind::Desktop { "div.page-header.one-row" } else { "div.page-header" };
     let range = places.headline_range(ctx, view);
     let headline = group("div.headline", [text("h2", headline)])

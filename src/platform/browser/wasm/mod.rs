@@ -118,7 +118,6 @@ impl Platform for Shell {
             Command::Share { fragment, about, report, options } => {
                 shell::share(fragment, about, report, options);
             }
-            Command::OpenEssay => shell::open_essay(),
             Command::OpenManual => shell::open_manual(),
             Command::OpenInNewTab(url) => shell::open(url, "_blank", "noopener,noreferrer"),
             Command::SavePlace { kind, name, text } => shell::save_place(storage_name(kind), name, text),

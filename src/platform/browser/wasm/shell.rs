@@ -44,8 +44,6 @@ extern "C" {
     pub(super) fn has_manual() -> bool;
     #[wasm_bindgen(js_name = openManual)]
     pub(super) fn open_manual();
-    #[wasm_bindgen(js_name = openEssay)]
-    pub(super) fn open_essay();
     pub(super) fn notify(sentence: &str);
     pub(super) fn share(fragment: &str, about: &str, report: &str, options: &str);
 }
