@@ -21,7 +21,7 @@ use switchyard_lessons::lab::Session;
 use switchyard_link::{Link, Opening};
 use switchyard_model::{Service, SimTime};
 use switchyard_settings::Setting;
-use switchyard_sim::{Command, ExtendedCommand, WorkloadSource, World as SimWorld};
+use switchyard_sim::{Command, WorkloadSource, World as SimWorld};
 use switchyard_view::summary::RunSummary;
 
 use super::{Notice, Purpose, Simulation, StartRun};
@@ -391,10 +391,10 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
         next.timeline.apply(Command::SetReclaim(on), "")?;
     }
     if next.world().limits() != old.limits() {
-        next.timeline.apply(Command::time_limits(old.limits().to_string()), "")?;
+        next.timeline.apply(Command::SetLimits(old.limits().to_string().into()), "")?;
     }
     if next.world().arrival_rate() != old.arrival_rate() {
-        next.timeline.apply(ExtendedCommand::SetArrivalRate(old.arrival_rate()).into(), "")?;
+        next.timeline.apply(Command::SetArrivalRate(old.arrival_rate()), "")?;
     }
     if !to_slurm && next.world().asked_setting().backfill != backfill {
         next.timeline.apply(Command::SetBackfill(backfill), "")?;

@@ -9,7 +9,7 @@ use switchyard_actions::scenes::{
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::implied_scene;
 use switchyard_model::SimTime;
-use switchyard_sim::{Command, DecodedCommand, World as SimWorld};
+use switchyard_sim::{Command, World as SimWorld};
 
 use super::{Notice, Simulation, new_run};
 
@@ -129,11 +129,11 @@ impl Driver for PageDriver<'_> {
         // The session has chosen each world's scheduler, so the visitor's earlier choices no longer apply.
         let repeats = |command: &Command| {
             !matches!(
-                command.decode(),
-                DecodedCommand::TimeLimits(_)
-                    | DecodedCommand::Plain(
-                        Command::SetPolicy(_) | Command::SetBackfill(_) | Command::SetScript(_)
-                    )
+                command,
+                Command::SetLimits(_)
+                    | Command::SetPolicy(_)
+                    | Command::SetBackfill(_)
+                    | Command::SetScript(_)
             )
         };
         let mut next = new_run::catching_up(self.simulation, Simulation::of_worlds(source, worlds), repeats);

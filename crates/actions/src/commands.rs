@@ -5,8 +5,8 @@
 use switchyard_model::{Fleet, Names, SimTime};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{
-    Command, DecodedCommand, DetailedJob, DiskFault, End, Endpoint, Intervention, Link, MessageClass,
-    MessageFilter, Order, Topology, World,
+    Command, DetailedJob, DiskFault, End, Endpoint, Intervention, Link, MessageClass, MessageFilter, Order,
+    Topology, World,
 };
 
 use crate::daemons::daemon_name;
@@ -42,20 +42,17 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
     use Thing::{Node, Replica};
 
     let row = |mark, target, label: &str, predicate| CommandRow { mark, target, label: label.to_owned(), predicate };
-    let command = match command.decode() {
-        DecodedCommand::ArrivalRate(percent) => return row(Switch, None, "Change the load", match percent {
+    match command {
+        &Command::SetArrivalRate(percent) => row(Switch, None, "Change the load", match percent {
             100 => "restored the original load.".to_owned(),
             _ => format!("set the load to {} times its original level.", f64::from(percent) / 100.0),
         }),
-        DecodedCommand::TimeLimits(model) => return row(Switch, None, "Change time limits", match (model, model.strip_prefix("padded:")) {
+        Command::SetLimits(model) => row(Switch, None, "Change time limits", match (&**model, model.strip_prefix("padded:")) {
             ("exact", _) => "set the time limits to the actual runtimes.".to_owned(),
             ("as-given", _) => "restored the original time limits.".to_owned(),
             (_, Some(factor)) => format!("set the time limits to {factor} times the runtime."),
             _ => format!("set the time limits using the {model} model."),
         }),
-        DecodedCommand::Plain(command) => command,
-    };
-    match command {
         Command::BreakDisk { replica, fault } => row(Cross, Some(Replica(*replica)), &disk_fault(*fault),
             format!("injected a disk fault: the disk of replica {} {fault}.", replica.letter())),
         Command::MendDisk(id) => row(Mended, Some(Replica(*id)), "Repair disk",

@@ -69,7 +69,7 @@ impl LimitChoice {
     ];
 
     pub fn intent(&self) -> Intent {
-        Intent::Do(Command::time_limits(self.model))
+        Intent::Do(Command::SetLimits(self.model.into()))
     }
 }
 

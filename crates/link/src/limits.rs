@@ -8,7 +8,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::{Lab, Move};
 use switchyard_model::SimTime;
 use switchyard_settings::cluster_plan::DEFAULT_NODES;
-use switchyard_sim::{Command, DecodedCommand, End, Environment, LinkParameter, Scenario, WorkloadSource};
+use switchyard_sim::{Command, End, Environment, LinkParameter, Scenario, WorkloadSource};
 use switchyard_workload::{Recipe, fleet_for};
 
 use super::LinkError::{self, Limit};
@@ -54,8 +54,8 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
     require(commands.len() <= 2_000, "more than 2,000 interventions")?;
     let (mut cuts, mut models, mut rates) = (0, 0, 0);
     for command in commands {
-        match command.decode() {
-            DecodedCommand::Plain(Command::CutLink(on)) => {
+        match command {
+            Command::CutLink(on) => {
                 let is_all = (on.from, on.to) == (End::Everyone, End::Everyone);
                 require(
                     !is_all || nodes <= 256,
@@ -63,14 +63,14 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
                 )?;
                 cuts += 1;
             }
-            DecodedCommand::Plain(Command::Partition(_) | Command::Mute(_)) => cuts += 1,
-            DecodedCommand::ArrivalRate(_) => rates += 1,
-            DecodedCommand::TimeLimits(_) => models += 1,
+            Command::Partition(_) | Command::Mute(_) => cuts += 1,
+            Command::SetArrivalRate(_) => rates += 1,
+            Command::SetLimits(_) => models += 1,
             // With zero latency, an endless chain of replies would stop the clock.
-            DecodedCommand::Plain(Command::Weather { set, .. }) => {
+            Command::Weather { set, .. } => {
                 require(set.get(&LinkParameter::LatencyMicros) != Some(&0), "a network with zero latency")?;
             }
-            DecodedCommand::Plain(_) => {}
+            _ => {}
         }
     }
     require(cuts * nodes <= 32 * MOST_NODES && cuts <= 200, "this many network partitions")?;

@@ -13,7 +13,7 @@ use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_lessons::incident::Ticket;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::{Price, SimTime};
-use switchyard_sim::{DecodedCommand, Scenario, WorkloadSource};
+use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
 
 use super::Positions;
@@ -419,8 +419,8 @@ impl Origin {
         origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
         origin.price = (own.price() != plain.price()).then(|| own.price());
         origin.lease_secs = (own.timing != plain.timing).then_some(own.timing.lease_micros / 1_000_000);
-        if let (Some(_), Some(DecodedCommand::TimeLimits(model))) =
-            (source.from, own.interventions.first().map(|act| act.command.decode()))
+        if let (Some(_), Some(Command::SetLimits(model))) =
+            (source.from, own.interventions.first().map(|act| &act.command))
         {
             origin.limits = model.parse().ok();
         }

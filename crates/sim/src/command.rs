@@ -1,4 +1,9 @@
 //! External inputs: fault injection and operator requests. They are part of a run's identity.
+//!
+//! # Adding a command to the world
+//!
+//! Add a variant to [`Command`]. The compiler then lists the matches that must handle it, such as those in
+//! `crates/sim/src/world/execute.rs` and `crates/actions/src/commands.rs`. Then regenerate the manual's tables and schemas.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,8 +27,8 @@ use crate::scenario_syntax::{self, Link};
 
 /// A fault, a repair or a request. In a scenario file: `{"crash_replica": "C"}`, `"heal"`, `{"set_backfill": false}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "command", !remote, transform = crate::schema::add_extended_commands))]
-#[serde(remote = "Self", rename_all = "snake_case", deny_unknown_fields)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "command"))]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Command {
     /// Kills a replica's process. Writes that its disk hasn't synced are lost.
@@ -169,9 +174,7 @@ pub enum Command {
     /// The operator asks the control plane to do something about one job or node.
     Order(Order),
     /// Sets the time limits of pending and future jobs with this [`LimitModel`](switchyard_workload::LimitModel):
-    /// `exact`, `padded:3`. This variant also carries every [extended](Self::as_extended) command.
-    // Their names are aliases only so that the error for an unknown command lists them.
-    #[serde(alias = "set_arrival_rate")]
+    /// `exact`, `padded:3`.
     #[cfg_attr(
         feature = "schemars",
         schemars(description = "A model of `replay --limits`, such as exact or padded:3.")
@@ -225,6 +228,8 @@ pub enum Command {
     /// The operator asks the control plane to schedule by this [`Script`](switchyard_scheduler::Script), with EASY backfill if
     /// backfill is on.
     SetScript(Arc<str>),
+    /// The remaining jobs arrive at this percentage of the workload's own rate, from 10 to 1,000.
+    SetArrivalRate(#[cfg_attr(feature = "schemars", schemars(range(min = 10, max = 1_000)))] u32),
 }
 
 impl Command {

@@ -4,8 +4,6 @@
 //! as wrappers around `Scenario::workload`: `InEnvironment` on the outside, then `OnHardware`, then the source of the jobs.
 //! This is the only module that knows that. A [`World`](crate::World) copies the parts into its own fields when it is created.
 
-mod command;
-
 use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Profiles};

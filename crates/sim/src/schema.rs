@@ -8,7 +8,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value};
 
 use crate::faults::FaultKind;
-use crate::{Endpoint, ExtendedCommand, Invariant, Link, LinkParameter, Sabotage, Timing};
+use crate::{Endpoint, Invariant, Link, LinkParameter, Sabotage, Timing};
 
 /// A time or a duration.
 pub struct Time;
@@ -76,13 +76,6 @@ fn conditions() -> Map<String, Value> {
         Some((name, Schema::new_ref(target).into()))
     };
     variants::<LinkParameter>().iter().filter_map(reference).collect()
-}
-
-/// Files spell an extended command like any other.
-pub(crate) fn add_extended_commands(command: &mut Schema) {
-    if let Some(Value::Array(all)) = command.get_mut("oneOf") {
-        all.extend(variants::<ExtendedCommand>());
-    }
 }
 
 /// The schema of each variant of an enum.

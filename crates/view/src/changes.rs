@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::daemons::daemon_name;
-use switchyard_actions::fault_display;
 use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::operations::Failure;
@@ -12,10 +11,10 @@ use switchyard_actions::policy::policy_title;
 use switchyard_actions::resolve::{has_power, nodes_of, repairs};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, node_name, rack_name};
-use switchyard_actions::your_job;
+use switchyard_actions::{fault_display, your_job};
 use switchyard_sim::faults::Phase;
 use switchyard_sim::operations::{Daemon, Mode};
-use switchyard_sim::{Command, DecodedCommand, ExtendedCommand, Intervention, JobState, Order, World};
+use switchyard_sim::{Command, Intervention, JobState, Order, World};
 
 use crate::captions::Offer;
 use crate::situation::Context;
@@ -61,17 +60,15 @@ enum Setting {
 
 impl Setting {
     fn of(command: &Command) -> Option<Self> {
-        Some(match command.decode() {
-            DecodedCommand::ArrivalRate(_) => Setting::Load,
-            DecodedCommand::TimeLimits(_) => Setting::TimeLimits,
-            DecodedCommand::Plain(command) => match command {
-                Command::SetBackfill(_) => Setting::Backfill,
-                Command::SetReclaim(_) => Setting::Reclaim,
-                Command::SetPolicy(_) | Command::SetScript(_) => Setting::Policy,
-                Command::SetQueues(_) => Setting::Queues,
-                Command::Weather { .. } | Command::Hold(_) | Command::Heal => Setting::Links,
-                _ => return None,
-            },
+        Some(match command {
+            Command::SetArrivalRate(_) => Setting::Load,
+            Command::SetLimits(_) => Setting::TimeLimits,
+            Command::SetBackfill(_) => Setting::Backfill,
+            Command::SetReclaim(_) => Setting::Reclaim,
+            Command::SetPolicy(_) | Command::SetScript(_) => Setting::Policy,
+            Command::SetQueues(_) => Setting::Queues,
+            Command::Weather { .. } | Command::Hold(_) | Command::Heal => Setting::Links,
+            _ => return None,
         })
     }
 }
@@ -142,32 +139,29 @@ fn setting(
     };
     let reset = |label: String, back: Command| (label, Some(("Reset", Intent::Do(back))));
     let original_policy = || Command::SetPolicy(context.scenario.policy.clone());
-    match command.decode() {
-        DecodedCommand::ArrivalRate(rate) => (rate != 100).then(|| {
-            reset(format!("Load at {}%", context.load.at(rate)), ExtendedCommand::SetArrivalRate(100).into())
-        }),
-        DecodedCommand::TimeLimits(model) => {
-            (model != "as-given").then(|| ("Time limits changed".to_owned(), None))
+    match command {
+        &Command::SetArrivalRate(rate) => (rate != 100)
+            .then(|| reset(format!("Load at {}%", context.load.at(rate)), Command::SetArrivalRate(100))),
+        Command::SetLimits(model) => {
+            (**model != *"as-given").then(|| ("Time limits changed".to_owned(), None))
         }
-        DecodedCommand::Plain(command) => match command {
-            Command::SetBackfill(on) => switch("Backfill", *on, Intent::ToggleBackfill),
-            Command::SetReclaim(on) => switch("Reclaim", *on, Intent::Do(Command::SetReclaim(!on))),
-            Command::SetPolicy(name) if *command != original_policy() => {
-                Some(reset(format!("Policy: {}", policy_title(name)), original_policy()))
-            }
-            Command::SetScript(_) => Some(reset("Your scheduler".to_owned(), original_policy())),
-            Command::SetQueues(queues) => {
-                let mut original = context.scenario.queues().cloned().unwrap_or_default();
-                // Reclaim has a row of its own.
-                std::sync::Arc::make_mut(&mut original).reclaim = world.asked_queues().reclaim;
-                (original.teams != queues.teams)
-                    .then(|| reset("Quotas changed".to_owned(), Command::SetQueues(original)))
-            }
-            Command::Weather { .. } | Command::Hold(_) => {
-                Some(("Links degraded".to_owned(), Some(("Heal", Intent::Heal))))
-            }
-            _ => None,
-        },
+        Command::SetBackfill(on) => switch("Backfill", *on, Intent::ToggleBackfill),
+        Command::SetReclaim(on) => switch("Reclaim", *on, Intent::Do(Command::SetReclaim(!on))),
+        Command::SetPolicy(name) if *command != original_policy() => {
+            Some(reset(format!("Policy: {}", policy_title(name)), original_policy()))
+        }
+        Command::SetScript(_) => Some(reset("Your scheduler".to_owned(), original_policy())),
+        Command::SetQueues(queues) => {
+            let mut original = context.scenario.queues().cloned().unwrap_or_default();
+            // Reclaim has a row of its own.
+            std::sync::Arc::make_mut(&mut original).reclaim = world.asked_queues().reclaim;
+            (original.teams != queues.teams)
+                .then(|| reset("Quotas changed".to_owned(), Command::SetQueues(original)))
+        }
+        Command::Weather { .. } | Command::Hold(_) => {
+            Some(("Links degraded".to_owned(), Some(("Heal", Intent::Heal))))
+        }
+        _ => None,
     }
 }
 

@@ -4,7 +4,6 @@ use switchyard_actions::baseline::Reference;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
-use switchyard_sim::ExtendedCommand;
 
 use super::Visit;
 use super::claims::{Claim, is_at, is_lease, job};
@@ -29,7 +28,7 @@ fn each_change_is_compared_listed_and_taken_back() {
         (Intent::KillNode, "with n13 up"),
         (Intent::ToggleBackfill, "with backfill"),
         (Intent::CompareWithout(Reference::AllChanges), "without your changes"),
-        (Intent::Do(ExtendedCommand::SetArrivalRate(192).into()), "at 104% load"),
+        (Intent::Do(Command::SetArrivalRate(192)), "at 104% load"),
         (Intent::Kill(Thing::Rack(RackId(0))), "without your changes"),
         (Intent::KillLeader, "without your changes"),
     ] {

@@ -3,7 +3,7 @@
 use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_model::{Outcome, SimDuration};
 use switchyard_scheduler::{Reason, Wording};
-use switchyard_sim::{ExtendedCommand, JobRecord, JobState};
+use switchyard_sim::{JobRecord, JobState};
 use switchyard_view::captions::Topic;
 
 use super::Visit;
@@ -119,7 +119,7 @@ fn a_link_keeps_each_new_action_and_undo_takes_it_back() {
         Intent::KillNode,
         Intent::KillNode,
         Intent::RepairAll,
-        Intent::Do(ExtendedCommand::SetArrivalRate(150).into()),
+        Intent::Do(Command::SetArrivalRate(150)),
         Intent::YourJob(JobIntent::Add),
         Intent::YourJob(JobIntent::SetLimit(20)),
     ];

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Fleet, Names};
-use switchyard_sim::{DecodedCommand, Intervention};
+use switchyard_sim::Intervention;
 
 use super::{act_name, split_last_act};
 use crate::commands::describe_command;
@@ -32,8 +32,8 @@ impl Reference {
     /// The names of the visitor's run and of the other one, such as "without backfill" and "with backfill".
     pub fn names(self, fleet: &Fleet, acts: &[Intervention], load: UsualLoad) -> [String; 2] {
         let (earlier, last) = split_last_act(acts);
-        let rate = |one: &Intervention| match one.command.decode() {
-            DecodedCommand::ArrivalRate(rate) => Some(rate),
+        let rate = |one: &Intervention| match one.command {
+            Command::SetArrivalRate(rate) => Some(rate),
             _ => None,
         };
         let leaves_out_all = self == Reference::AllChanges || earlier.is_empty();

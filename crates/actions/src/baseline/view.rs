@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 use switchyard_model::{Fleet, JobId, Names, Price, SimDuration, SimTime};
-use switchyard_sim::{Command, DecodedCommand, Intervention, Order};
+use switchyard_sim::{Command, Intervention, Order};
 
 use super::{Course, Difference};
 use crate::baseline::tally_rows;
@@ -216,9 +216,7 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         commands.iter().all(|command| describe_command(fleet, &Names::default(), command).mark == mark)
     };
     match commands[..] {
-        [only] if matches!(only.decode(), DecodedCommand::ArrivalRate(_)) => {
-            ["with the new load", "with the old load"].map(str::to_owned)
-        }
+        [Command::SetArrivalRate(_)] => ["with the new load", "with the old load"].map(str::to_owned),
         [Command::SetBackfill(true)] => with("backfill"),
         [Command::SetBackfill(false)] => ["without backfill", "with backfill"].map(str::to_owned),
         [Command::SetReclaim(true)] => with("reclaim"),

@@ -291,7 +291,7 @@ impl Subject {
             source.scenario = with_instant(source.scenario, true);
         }
         if limits != LimitModel::AsGiven {
-            let command = Command::time_limits(limits.to_string());
+            let command = Command::SetLimits(limits.to_string().into());
             source.scenario.interventions.push(Intervention { at: SimTime::ZERO, command });
         }
         source

@@ -1,7 +1,7 @@
 //! Runs a world until a given time, or until nothing is left to do.
 
 use switchyard_model::{Oracle, SimDuration, SimTime};
-use switchyard_sim::{Agent, Command, DecodedCommand, Order, Scenario, World};
+use switchyard_sim::{Agent, Command, Order, Scenario, World};
 
 /// Without `--until`, a run ends at most this long (plus the longest time limit) after the last submission.
 /// Otherwise a job that never fits would keep it going forever.
@@ -74,19 +74,16 @@ fn run_until_done<E>(world: &mut World, planned: SimTime, watch: Watch<'_, E>) -
 
 /// An upper bound on any job's runtime: the longest time limit, including those that interventions set.
 fn longest_run(world: &World) -> SimDuration {
-    let given =
-        world.interventions().iter().chain(world.planned()).filter_map(|one| match one.command.decode() {
-            DecodedCommand::Plain(
-                Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }),
-            ) => Some(*limit),
-            DecodedCommand::Plain(Command::SubmitJob(job)) => Some(job.limit),
-            // Every time limit model lets jobs run to completion. The digests of stored runs rely on the same bound
-            // after a change of the arrival rate.
-            DecodedCommand::TimeLimits(_) | DecodedCommand::ArrivalRate(_) => {
-                world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max()
-            }
-            DecodedCommand::Plain(_) => None,
-        });
+    let given = world.interventions().iter().chain(world.planned()).filter_map(|one| match &one.command {
+        Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }) => Some(*limit),
+        Command::SubmitJob(job) => Some(job.limit),
+        // Every time limit model lets jobs run to completion. The digests of stored runs rely on the same bound
+        // after a change of the arrival rate.
+        Command::SetLimits(_) | Command::SetArrivalRate(_) => {
+            world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max()
+        }
+        _ => None,
+    });
     world.jobs().iter().map(|job| job.spec.limit).chain(given).max().unwrap_or_default()
 }
 

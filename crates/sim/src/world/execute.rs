@@ -6,7 +6,6 @@ use switchyard_model::GpuFault;
 
 use super::workload::limit_model;
 use super::{World, arrival_rate, node_name, requests};
-use crate::DecodedCommand;
 use crate::cluster_state::{NodeReason, Op, Order, OrderError, check_limit};
 use crate::command::{Command, CommandError, Intervention};
 use crate::endpoint::Endpoint;
@@ -22,12 +21,7 @@ const REASON_MAX: usize = 1_000;
 
 impl World {
     /// Checks that the command's targets exist.
-    pub(super) fn check_targets(&self, command: DecodedCommand<'_>) -> Result<(), CommandError> {
-        let command = match command {
-            DecodedCommand::TimeLimits(model) => return limit_model(model).map(drop),
-            DecodedCommand::ArrivalRate(percent) => return arrival_rate::check(percent),
-            DecodedCommand::Plain(command) => command,
-        };
+    pub(super) fn check_targets(&self, command: &Command) -> Result<(), CommandError> {
         let hosts = self.context.net.hosts();
         let (racks, feeds) = (hosts.racks(), hosts.feeds());
         match command {
@@ -68,6 +62,8 @@ impl World {
             }
             Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
             Command::SetPolicy(_) | Command::SetQueues(_) => self.check_queue_change(command)?,
+            Command::SetLimits(model) => limit_model(model).map(drop)?,
+            Command::SetArrivalRate(percent) => arrival_rate::check(*percent)?,
             Command::SetScript(text) => self.policy_for_script(text).map(drop)?,
             Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
             Command::SubmitJob(job) => self.job_for(job).map(drop)?,
@@ -102,13 +98,9 @@ impl World {
 
     /// Carries out a command without a record of it.
     pub(super) fn execute(&mut self, command: &Command) -> Result<(), CommandError> {
-        let command = command.decode();
         self.check_targets(command)?;
-        match command {
-            DecodedCommand::TimeLimits(model) => self.set_limits(limit_model(model)?),
-            DecodedCommand::ArrivalRate(percent) => self.set_arrival_rate(percent),
-            DecodedCommand::Plain(command) => self.execute_plain(command)?,
-        }
+        self.check_request(command)?;
+        self.dispatch(command)?;
         // This comes last because a refused command must leave no trace.
         self.resume_all_heartbeats();
         self.update_all_spares();
@@ -116,13 +108,14 @@ impl World {
         Ok(())
     }
 
-    fn execute_plain(&mut self, command: &Command) -> Result<(), CommandError> {
-        self.check_request(command)?;
+    fn dispatch(&mut self, command: &Command) -> Result<(), CommandError> {
         let context = &mut self.context;
         match command {
             Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
             Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), context),
             Command::SetScript(text) => self.set_script(text)?,
+            Command::SetLimits(model) => self.set_limits(limit_model(model)?),
+            Command::SetArrivalRate(percent) => self.set_arrival_rate(*percent),
             Command::Ask { at, by } => self.login.inquire(*at, *by, context),
             Command::Order(order) => {
                 let boots = matches!(*order, Order::Resume(node) if self.login.asked().any(|op| op.takes_down(node))

@@ -23,7 +23,6 @@ use switchyard_scheduler::{ReplayError, SchedulerState, StepwiseReplay};
 
 use super::World;
 use super::past::entries_of;
-use crate::DecodedCommand;
 use crate::cluster_state::{Applied, Entry, JobState, NodeReason, NodeState};
 use crate::command::Intervention;
 use crate::control::launch_order;
@@ -209,11 +208,12 @@ impl World {
 
     fn begin_replay(&mut self, moment: SimTime) -> Result<StepwiseReplay<'static>, ScenarioError> {
         // These commands only rewrite the jobs, so the replay sees their whole effect.
-        while let Some(Intervention { at: SimTime::ZERO, command }) = self.planned.front() {
-            match command.decode() {
-                DecodedCommand::TimeLimits(_) | DecodedCommand::ArrivalRate(_) => self.execute_planned(),
-                DecodedCommand::Plain(_) => break,
-            }
+        while let Some(Intervention {
+            at: SimTime::ZERO,
+            command: Command::SetLimits(_) | Command::SetArrivalRate(_),
+        }) = self.planned.front()
+        {
+            self.execute_planned();
         }
         let first = [self.planned.front().map(|one| one.at), self.expected.front().and_then(|one| one.by)];
         if first.into_iter().flatten().any(|at| at < moment) {

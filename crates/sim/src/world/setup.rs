@@ -226,7 +226,7 @@ impl World {
         let first = self.next_job_id().0;
         let mut added = first..first;
         for planned in &self.planned {
-            match self.check_targets(planned.command.decode()) {
+            match self.check_targets(&planned.command) {
                 Err(CommandError::Order(OrderError::NoSuchJob(job))) if added.contains(&job.0) => {}
                 Err(refusal) => return Err(ScenarioError::Intervention { at: planned.at, refusal }),
                 Ok(()) => {}

@@ -1,7 +1,7 @@
 //! Changing the arrival rate, which is also the first extended command.
 
 use switchyard_model::SimTime;
-use switchyard_sim::{Command, ExtendedCommand, Scenario, World};
+use switchyard_sim::{Command, Scenario, World};
 
 /// Jobs arrive at 100, 300, 500 and 700 seconds.
 fn scenario(interventions: &str) -> Scenario {
@@ -53,21 +53,16 @@ fn only_future_arrivals_move() {
 
 #[test]
 fn it_is_stored_under_its_own_name() {
-    let (command, json) =
-        (Command::from(ExtendedCommand::SetArrivalRate(120)), r#"{"set_arrival_rate":120}"#);
+    let (command, json) = (Command::SetArrivalRate(120), r#"{"set_arrival_rate":120}"#);
     assert_eq!(serde_json::to_string(&command).unwrap(), json);
-    assert_eq!(
-        serde_json::from_str::<Command>(json).unwrap().as_extended(),
-        Some(ExtendedCommand::SetArrivalRate(120))
-    );
-    assert_eq!(Command::SetLimits("exact".into()).as_extended(), None);
+    assert_eq!(serde_json::from_str::<Command>(json).unwrap(), command);
 }
 
 #[test]
 fn a_rate_out_of_range_is_refused() {
     let mut world = world("");
     for percent in [0, 9, 1_001] {
-        assert!(world.apply(ExtendedCommand::SetArrivalRate(percent).into()).is_err());
+        assert!(world.apply(Command::SetArrivalRate(percent)).is_err());
     }
     assert_eq!(world.arrival_rate(), 100);
 }

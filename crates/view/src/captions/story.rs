@@ -5,7 +5,7 @@ use switchyard_actions::events::decisions;
 use switchyard_actions::intent::{CutDirection, Intent, Tab};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted};
-use switchyard_sim::{Cause, Command, DecodedCommand, Endpoint, Event, Intervention, World};
+use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, World};
 
 use super::caption::{Caption, LabLink, Offer, Shot, Topic};
 use super::{
@@ -78,7 +78,7 @@ fn word(world: &World, now: &Situation, fact: &Fact, context: Context<'_>) -> Op
         let done = match now.action.iter().rev().take_while(is_repair).count() {
             repairs @ 2.. if now.is_visitors => format!("You repaired {repairs} faults."),
             _ if now.is_visitors
-                && let DecodedCommand::ArrivalRate(rate) = last.command.decode() =>
+                && let Command::SetArrivalRate(rate) = last.command =>
             {
                 format!("You set the load to {}%.", context.load.at(rate))
             }

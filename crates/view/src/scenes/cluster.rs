@@ -4,7 +4,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
 use switchyard_actions::switch::{SwitchView, UsualLoad};
 use switchyard_actions::words::span;
-use switchyard_sim::{Command, ExtendedCommand, World};
+use switchyard_sim::{Command, World};
 
 use super::{Button, Choice, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;
@@ -62,6 +62,6 @@ fn load(run: Run<'_>) -> Choice {
         (1..=8).map(|step| 25 * step).map(|load: u32| if load.abs_diff(own) <= 12 { own } else { load });
     let rates = loads.map(|load| (100 * load + own / 2) / own).filter(|rate| *rate <= 1_000).collect();
     Choice::new("Load", about, rates, run.world().arrival_rate(), &|rate| {
-        (format!("{}%", UsualLoad(own).at(rate)), Intent::Do(ExtendedCommand::SetArrivalRate(rate).into()))
+        (format!("{}%", UsualLoad(own).at(rate)), Intent::Do(Command::SetArrivalRate(rate)))
     })
 }

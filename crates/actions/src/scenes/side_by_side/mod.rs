@@ -15,7 +15,7 @@ use std::sync::Arc;
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_settings::{PolicySpec, values};
-use switchyard_sim::{Command, DecodedCommand};
+use switchyard_sim::Command;
 
 use self::examples::ExampleRun;
 pub use self::names::{SETTINGS, SideName};
@@ -188,14 +188,14 @@ impl Pair {
                 *main = with_backfill(main, !driver.world().setting().backfill);
             }
             RunCommand::Act(Act::SetPolicy(name)) => *main = with_policy(name)?,
-            RunCommand::Act(Act::Do(command)) => match command.decode() {
-                DecodedCommand::Plain(Command::SetBackfill(is_on)) => *main = with_backfill(main, *is_on),
-                DecodedCommand::Plain(Command::SetPolicy(name)) => *main = with_policy(name)?,
-                DecodedCommand::Plain(Command::SetScript(text)) => {
+            RunCommand::Act(Act::Do(command)) => match command {
+                Command::SetBackfill(is_on) => *main = with_backfill(main, *is_on),
+                Command::SetPolicy(name) => *main = with_policy(name)?,
+                Command::SetScript(text) => {
                     *main = Side::scripted(text, driver.world().setting().backfill)?;
                 }
-                DecodedCommand::TimeLimits("as-given") => *main = main.without("limits"),
-                DecodedCommand::TimeLimits(model) => *main = main.with("limits", model),
+                Command::SetLimits(model) if **model == *"as-given" => *main = main.without("limits"),
+                Command::SetLimits(model) => *main = main.with("limits", model),
                 _ => return Ok(false),
             },
             _ => return Ok(false),
