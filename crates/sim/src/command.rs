@@ -449,9 +449,33 @@ pub enum CommandError {
     /// The policy is unknown, or can't be used in this world.
     #[error("{}", sentence(.0))]
     Policy(PolicyProblem),
-    /// No such limit model, or a job that this cluster can't run.
+    /// No such limit model.
     #[error("{}", sentence(.0))]
-    Workload(String),
+    LimitModel(String),
+    /// The arrival rate is out of range.
+    #[error("The arrival rate must be from 10 to 1,000 percent, not {0}.")]
+    ArrivalRate(u32),
+    /// A job or a reservation that this cluster can't accept.
+    #[error("{}", sentence(.0))]
+    Request(String),
+    /// The queues are invalid, or have no place for a job.
+    #[error("{}", sentence(.0))]
+    Queues(String),
+    /// The policy has no quotas.
+    #[error("Only Kueue, Volcano and KAI reclaim quota; switch to one of them first.")]
+    NoReclaim,
+    /// The hardware has no such part.
+    #[error("{}", sentence(.0))]
+    Part(String),
+    /// A GPU only becomes unavailable through another part.
+    #[error("The command break_gpu takes memory_error or off_bus; to fail a part, use inject.")]
+    NotOwnGpuFault,
+    /// No job uses the account that a fault names.
+    #[error("No job uses account \"{0}\".")]
+    NoSuchAccount(Arc<str>),
+    /// No more faults can begin.
+    #[error("At most {limit} faults can be active at once; repair some first.")]
+    TooManyFaults { limit: usize },
     /// The drain reason isn't a single line of at most 1,000 characters.
     #[error("The reason must be a single line of at most 1,000 characters, without control characters.")]
     Reason,

@@ -10,9 +10,7 @@ use crate::CommandError;
 pub(super) fn check(percent: u32) -> Result<(), CommandError> {
     match percent {
         10..=1_000 => Ok(()),
-        _ => Err(CommandError::Workload(format!(
-            "the arrival rate must be from 10 to 1,000 percent, not {percent}"
-        ))),
+        _ => Err(CommandError::ArrivalRate(percent)),
     }
 }
 

@@ -57,8 +57,7 @@ impl World {
                 return Err(CommandError::Reason);
             }
             Command::BreakGpu { fault: GpuFault::Unavailable, .. } => {
-                let problem = "break_gpu takes memory_error or off_bus; to fail a part, use inject";
-                return Err(CommandError::Workload(problem.to_owned()));
+                return Err(CommandError::NotOwnGpuFault);
             }
             Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
             Command::SetPolicy(_) | Command::SetQueues(_) => self.check_queue_change(command)?,

@@ -82,7 +82,7 @@ impl World {
         if let Some(node) = part.node().filter(|node| node.index() >= self.agents.len()) {
             return Err(CommandError::NoSuchNode { node, nodes: self.agents.len() });
         }
-        fabric.check(part).map(drop).map_err(|error| CommandError::Workload(error.to_string()))
+        fabric.check(part).map(drop).map_err(|error| CommandError::Part(error.to_string()))
     }
 
     /// Gives a part the health that its active faults leave it, after one of them began or ended.
@@ -91,7 +91,7 @@ impl World {
         let health =
             self.fault_of(part).and_then(|outage| outage.fault.kind.entry().health).unwrap_or_default();
         let fabric = &mut self.context.hardware.as_mut().ok_or(CommandError::NoHardware(fault.kind))?.fabric;
-        fabric.set_health(part, health).map_err(|error| CommandError::Workload(error.to_string()))?;
+        fabric.set_health(part, health).map_err(|error| CommandError::Part(error.to_string()))?;
         let nodes = fabric.nodes_of(part).into_iter();
         for (node, gpus) in nodes.map(|node| (node, fabric.unusable(node))).collect::<Vec<_>>() {
             self.with_agent(node, |agent, context| agent.set_unavailable(gpus, context));

@@ -47,7 +47,7 @@ impl World {
         }
         match &fault.account {
             Some(account) if self.jobs.iter().all(|job| job.spec.account != *account) => {
-                Err(CommandError::Workload(format!("no job uses account \"{account}\"")))
+                Err(CommandError::NoSuchAccount(Arc::clone(account)))
             }
             _ => Ok(()),
         }
@@ -61,9 +61,7 @@ impl World {
             return Err(CommandError::FaultStands);
         }
         if self.operations().active().len() == FAULTS_MAX {
-            return Err(CommandError::Workload(format!(
-                "at most {FAULTS_MAX} faults can be active at once; repair some first"
-            )));
+            return Err(CommandError::TooManyFaults { limit: FAULTS_MAX });
         }
         self.context.operations.begin(fault.clone(), self.context.now);
         self.follow_fault(fault, Phase::Begin)?;

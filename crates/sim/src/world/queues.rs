@@ -89,14 +89,13 @@ impl World {
             Command::SetQueues(new) => queues = Arc::clone(new),
             _ => {}
         }
-        let refuse = |problem: String| CommandError::Workload(problem.trim_end_matches('.').to_owned());
+        let refuse = |problem: String| CommandError::Queues(problem.trim_end_matches('.').to_owned());
         self.check_queues(&policy, &queues).map_err(refuse)
     }
 
     pub(super) fn check_reclaim(&self, on: bool) -> Result<(), CommandError> {
         if self.asked_policy().discipline.queue_kind().is_none() {
-            let problem = "only Kueue, Volcano and KAI reclaim quota; switch to one of them first";
-            return Err(CommandError::Workload(problem.to_owned()));
+            return Err(CommandError::NoReclaim);
         }
         if self.asked_queues().reclaim == Some(on) { Err(OrderError::IsSo.into()) } else { Ok(()) }
     }
@@ -108,14 +107,14 @@ impl World {
             return Ok(());
         }
         let scheduler = self.empty_scheduler(&self.asked_policy(), &queues);
-        let scheduler = scheduler.map_err(|error| CommandError::Workload(error.to_string()))?;
+        let scheduler = scheduler.map_err(|error| CommandError::Queues(error.to_string()))?;
         if job.account.is_empty() && !scheduler.has_queue("") {
             job.account = queue_names(&scheduler).into_iter().next().unwrap_or_default();
         }
         if scheduler.has_queue(&job.account) {
             return Ok(());
         }
-        Err(CommandError::Workload(no_queue("the job", &job.account, &scheduler)))
+        Err(CommandError::Queues(no_queue("the job", &job.account, &scheduler)))
     }
 }
 

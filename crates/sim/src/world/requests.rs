@@ -14,7 +14,7 @@ const MOST_RESERVATIONS: usize = 100;
 const LONGEST_NAME: usize = 64;
 
 fn refuse<T>(problem: impl Into<String>) -> Result<T, CommandError> {
-    Err(CommandError::Workload(problem.into()))
+    Err(CommandError::Request(problem.into()))
 }
 
 impl World {

@@ -65,12 +65,12 @@ impl World {
     pub(super) fn check_job(&self, nodes: u32, limit: SimDuration) -> Result<(), CommandError> {
         let most = self.agents.len();
         if !(1..=most).contains(&(nodes as usize)) {
-            return Err(CommandError::Workload(format!(
+            return Err(CommandError::Request(format!(
                 "a job must request 1 to {most} nodes on this cluster, not {nodes}"
             )));
         }
         if self.context.truths.contains_key(&self.next_job_id()) {
-            return Err(CommandError::Workload(
+            return Err(CommandError::Request(
                 "no job IDs are left; use lower IDs in the workload".to_owned(),
             ));
         }
@@ -86,7 +86,7 @@ impl World {
             request.user = VISITOR.into();
         }
         let job = request.into_job(self.next_job_id(), smallest_node(self.fleet()));
-        job.map_err(|error| CommandError::Workload(error.problem))
+        job.map_err(|error| CommandError::Request(error.problem))
     }
 
     /// The job that a command would submit now, assigned to one of the current queues.
@@ -144,7 +144,7 @@ impl World {
 }
 
 pub(super) fn limit_model(name: &str) -> Result<LimitModel, CommandError> {
-    name.parse::<LimitModel>().map_err(|error| CommandError::Workload(error.to_string()))
+    name.parse::<LimitModel>().map_err(|error| CommandError::LimitModel(error.to_string()))
 }
 
 /// The capacity of the smallest node, which a whole-node job requests per node.
