@@ -226,9 +226,9 @@ impl Simulation {
             && !matches!(next.source.jobs, JobSource::Yard { .. })
             && next.source.scenario.name == self.source.scenario.name;
         let keeps_demand =
-            |new: &Service| self.source.scenario.services().iter().any(|old| old.demand == new.demand);
+            |new: &Service| self.source.scenario.services.iter().any(|old| old.demand == new.demand);
         next.has_dropped_demand |=
-            self.has_dropped_demand && next.source.scenario.services().iter().any(keeps_demand);
+            self.has_dropped_demand && next.source.scenario.services.iter().any(keeps_demand);
         next.scene_builder.color_by(self.scene_builder.job_colors().by);
         next.timeline.inherit_bound(&self.timeline);
         let old = std::mem::replace(self, next);
@@ -273,7 +273,7 @@ fn with_same_jobs(current: &Simulation, source: &RunSource) -> Option<SimWorld> 
     let other_settings = |source: &RunSource| {
         let is_plain_mix = matches!(source.jobs, JobSource::Mix)
             && source.from.is_none()
-            && source.scenario.services().is_empty();
+            && source.scenario.services.is_empty();
         let mut planned = source.plan().filter(|_| is_plain_mix)?;
         (planned.plan.spec.checkpoint, planned.plan.spec.spares) = (None, None);
         Some(planned)
@@ -355,13 +355,13 @@ fn source_again(current: &Simulation, seed: u64) -> RunSource {
         let mut source = RunSource::yard(nodes, seed);
         source.scenario.policy = Arc::clone(&current.source.scenario.policy);
         source.scenario.timing.lease_micros = current.source.scenario.timing.lease_micros;
-        source.scenario = source.scenario.with_price(current.source.scenario.price());
+        source.scenario.price = current.source.scenario.price;
         return source;
     }
     let mut source = current.source.clone();
     source.scenario.seed = seed;
     if let (Some(_), WorkloadSource::Generate { seed: own, .. }) =
-        (&source.planned, source.scenario.jobs_mut())
+        (&source.planned, &mut source.scenario.workload)
     {
         *own = seed;
     }

@@ -50,7 +50,7 @@ fn apply(world: &mut World, command: RunCommand) -> Result<Option<String>, Inten
         RunCommand::ReplayOutage => simulation.replay_outage()?,
         RunCommand::SetPrice(price) => {
             simulation.timeline.set_price(price);
-            simulation.source.scenario = simulation.source.scenario.clone().with_price(price);
+            simulation.source.scenario.price = price;
         }
         RunCommand::Restart => return restart(world),
         RunCommand::Start(run) => {

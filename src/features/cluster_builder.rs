@@ -142,7 +142,7 @@ fn update(
 ) {
     let planning = planning.into_inner();
     let (run, import) = (simulation.run_id, &simulation.imports.import);
-    let price = simulation.source.scenario.price();
+    let price = simulation.source.scenario.price;
     let mut changed = planning.form.take_if(|form| form.run != run).is_some() || planning.view.is_none();
     // A link to an answer keeps the load that it was asked at.
     let open = if planning.linked.is_some() { Planner::new } else { Planner::for_new_cluster };

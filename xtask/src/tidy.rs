@@ -1,6 +1,5 @@
 //! `cargo xtask tidy`: automated checks of the repository's conventions.
 
-mod encodings;
 mod files;
 mod imports;
 mod manual;
@@ -33,7 +32,6 @@ pub(crate) fn tidy() -> Outcome {
     for file in &files {
         sources::check(file, &mut findings);
         imports::check(file, &mut findings);
-        encodings::check(file, &mut findings);
         traces::check(file, &mut findings);
         version::check(file, &mut findings);
     }

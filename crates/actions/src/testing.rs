@@ -62,7 +62,7 @@ pub fn snapshot_world(at: u64) -> World {
     initial.at = SimTime::from_secs(at);
     let environment = Environment { initial: Some(Arc::new(initial)), ..Environment::default() };
     let fleet = FleetSpec::uniform("test", 2, Resources { cpus: 8, gpus: 8, memory_mib: 0 });
-    let scenario = scenario().with_environment(environment);
+    let scenario = Scenario { environment, ..scenario() };
     let mut world = World::new(&scenario, fleet.build().unwrap(), vec![job(1, "a", 5, 600, 1)]).unwrap();
     pass(&mut world, 60);
     world

@@ -49,9 +49,9 @@ impl RunSource {
         let trace = self.read_trace(table)?;
         let scenario = with_legacy_environment(self.scenario.clone(), &table.name, &table.bytes)?;
         let (fleet, origin) = (scenario.fleet_for(&trace), trace.origin);
-        let input_table = trace.input_table();
+        let input_table = trace.input_table.clone();
         let (Workload { jobs, .. }, report) = scenario.fit(trace, &fleet.build()?).map_err(invalid)?;
-        let environment = scenario.has_environment().then(|| scenario.environment());
+        let environment = scenario.has_environment().then(|| scenario.environment.clone());
         Ok(Prepared { fleet, environment, policy: None, origin, jobs, input_table, live: None, report })
     }
 
@@ -92,14 +92,14 @@ impl RunSource {
     /// When the scenario is invalid.
     pub fn instant_start(&self, at: SimTime) -> Result<LateStart, Error> {
         let scenario = self.full_scenario()?;
-        let environment = Environment { instant: true, ..scenario.environment() };
-        self.start_of(&scenario.with_environment(environment), at)
+        let environment = Environment { instant: true, ..scenario.environment.clone() };
+        self.start_of(&Scenario { environment, ..scenario }, at)
     }
 
     fn start_of(&self, scenario: &Scenario, at: SimTime) -> Result<LateStart, Error> {
         if let Some(contents) = self.loaded_contents()? {
             return LateStart::new(
-                &scenario.clone().with_input_table(contents.input_table.clone()),
+                &Scenario { input_table: contents.input_table.clone(), ..scenario.clone() },
                 contents.fleet.build().map_err(invalid)?,
                 contents.jobs.clone(),
                 at,

@@ -82,7 +82,7 @@ impl Portable {
     /// A scenario that generates or lists its jobs. Listed jobs count from 1, so other IDs need `may_renumber`, and become labels.
     pub fn self_contained(&self, may_renumber: bool) -> Result<Scenario, String> {
         let jobs = self.start.jobs();
-        let is_trace = matches!(self.scenario.jobs(), WorkloadSource::Trace { .. });
+        let is_trace = matches!(self.scenario.workload, WorkloadSource::Trace { .. });
         if !is_trace && self.check(&self.scenario, None, &Numbers::new()).is_ok() {
             return Ok(self.scenario.clone());
         } else if jobs.len() > MOST_LISTED {
@@ -97,7 +97,7 @@ impl Portable {
         }
         let mut scenario = self.scenario.clone();
         let listed = by_id.into_iter().map(|job| self.listed(job, &numbers));
-        *scenario.jobs_mut() = WorkloadSource::DetailedJobs(listed.collect());
+        scenario.workload = WorkloadSource::Jobs(listed.collect());
         self.check(&scenario, None, &numbers).map(|()| scenario)
     }
 
@@ -110,7 +110,7 @@ impl Portable {
     /// A scenario that reads its jobs from `file`, and the contents of that file.
     pub fn with_jobs_file(&self, file: &str) -> Result<(Scenario, String), String> {
         let mut scenario = self.scenario.clone();
-        *scenario.jobs_mut() = WorkloadSource::Trace { file: file.into(), as_is: true };
+        scenario.workload = WorkloadSource::Trace { file: file.into(), as_is: true };
         let text = jobs_file(&Workload::new(&scenario.name, self.start.jobs().to_vec()))
             .map_err(|error| error.to_string())?;
         let (trace, _) =
@@ -124,8 +124,8 @@ impl Portable {
         let scenario = &self.scenario;
         let mut scripts = scenario.policies.iter().filter_map(|policy| policy.script());
         !scenario.interventions.is_empty()
-            || scenario.environment().initial.is_some()
-            || scenario.profiles().is_some()
+            || scenario.environment.initial.is_some()
+            || scenario.profiles.is_some()
             || scripts.any(|script| script.text().contains(".id"))
     }
 

@@ -72,7 +72,7 @@ impl Prepared {
                 Environment { unix_start: trace.unix_start, instant: true, ..Environment::default() };
             environment = scenario
                 .has_environment()
-                .then(|| scenario.environment())
+                .then(|| scenario.environment.clone())
                 .or(source.instant.then_some(instant));
         }
         if let Some((choice, recorded)) = recorded {
@@ -83,7 +83,7 @@ impl Prepared {
         }
         // Sort here, because the world would otherwise do it during a frame.
         trace.jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
-        let input_table = trace.input_table();
+        let input_table = trace.input_table.clone();
         Ok(Prepared {
             fleet: spec,
             environment,
@@ -142,7 +142,8 @@ impl Prepared {
         }
         let unix_start = self.environment.as_ref().and_then(|environment| environment.unix_start);
         let first_submit = self.origin + SimDuration::from_secs(unix_start.unwrap_or(0));
-        scenario.with_environment(self.environment.clone().unwrap_or_default()).on_clock_of(first_submit)
+        Scenario { environment: self.environment.clone().unwrap_or_default(), ..scenario }
+            .on_clock_of(first_submit)
     }
 
     pub fn world(&self, scenario: &Scenario) -> Result<World, ScenarioError> {
@@ -163,7 +164,7 @@ pub fn with_legacy_environment(scenario: Scenario, name: &str, bytes: &[u8]) -> 
     }
     let as_is = scenario.fleet.is_some()
         && !scenario.has_environment()
-        && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: true, .. });
+        && matches!(scenario.workload, WorkloadSource::Trace { as_is: true, .. });
     if !as_is || !matches!(kind_of(name, bytes), Ok(FileKind::Jobs(Format::Json))) {
         return Ok(scenario);
     }
@@ -172,6 +173,6 @@ pub fn with_legacy_environment(scenario: Scenario, name: &str, bytes: &[u8]) -> 
         return Ok(scenario);
     }
     serde_json::from_str(&text)
-        .map(|head: Head| scenario.with_environment(head.environment.unwrap_or_default()))
+        .map(|head: Head| Scenario { environment: head.environment.unwrap_or_default(), ..scenario })
         .map_err(|error| ReadError::Unreadable { file: name.to_owned(), problem: error.to_string() })
 }

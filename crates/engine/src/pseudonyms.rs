@@ -21,10 +21,10 @@ const NOTES: [&str; 2] = ["annotations", "managedFields"];
 
 /// `jobs` are those that the scenario lists or generates.
 pub(crate) fn apply(scenario: &Scenario, jobs: &[Job]) -> Result<Scenario, String> {
-    let queues = scenario.queues().map(Arc::as_ref);
+    let queues = scenario.queues.as_ref().map(Arc::as_ref);
     let mut pseudonyms =
-        FileNames::of(jobs, &scenario.environment().site, scenario.fleet.as_ref(), queues).pseudonyms();
-    if matches!(scenario.jobs(), WorkloadSource::Generate { .. }) {
+        FileNames::of(jobs, &scenario.environment.site, scenario.fleet.as_ref(), queues).pseudonyms();
+    if matches!(scenario.workload, WorkloadSource::Generate { .. }) {
         // The generator would go on using its own names.
         for name in jobs.iter().flat_map(|job| [&job.spec.user, &job.spec.account]) {
             pseudonyms.remove(name);

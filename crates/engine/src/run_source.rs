@@ -187,7 +187,7 @@ impl RunSource {
     pub fn is_scaled(&self) -> bool {
         matches!(self.jobs, JobSource::File(_))
             && self.scenario.fleet.is_some()
-            && matches!(self.scenario.jobs(), WorkloadSource::Trace { as_is: false, .. })
+            && matches!(self.scenario.workload, WorkloadSource::Trace { as_is: false, .. })
     }
 
     /// Whether its replay can be compared with what really happened.
@@ -263,7 +263,7 @@ impl RunSource {
 
     /// A trace that was just read, without assumed CPUs if the queues have no quota for them.
     pub fn for_queues(&self, mut trace: Workload, report: &Report) -> Workload {
-        if let Some(queues) = self.scenario.queues() {
+        if let Some(queues) = self.scenario.queues.as_ref() {
             drop_assumed_cpus(&mut trace, report, &queues.objects);
         }
         trace

@@ -47,7 +47,7 @@ pub fn decode(bytes: &[u8]) -> String {
 fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
     let classes = scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
     let too_large = classes.map(|class| u64::from(class.count)).sum::<u64>() > MOST_NODES
-        || match scenario.jobs() {
+        || match &scenario.workload {
             WorkloadSource::Generate { jobs, .. } => *jobs > MOST_JOBS,
             jobs => jobs.listed().iter().any(|job| u64::from(job.nodes) > MOST_NODES),
         };
@@ -66,7 +66,7 @@ fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
 /// # Errors
 /// When the scenario needs a different trace.
 pub fn source(scenario: &Scenario, trace: Option<&InputFile>) -> Result<RunSource, String> {
-    let WorkloadSource::Trace { file, .. } = scenario.jobs() else {
+    let WorkloadSource::Trace { file, .. } = &scenario.workload else {
         return Ok(RunSource::new(scenario.clone(), JobSource::Scenario));
     };
     let name = base_name(file);

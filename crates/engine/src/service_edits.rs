@@ -13,9 +13,9 @@ impl RunSource {
     /// # Errors
     /// When the edit is invalid, or names a service that the run doesn't have.
     pub fn with_service_edit(&self, edit: &str) -> Result<RunSource, String> {
-        let mut services = self.scenario.services().to_vec();
+        let mut services = self.scenario.services.clone();
         Service::edit(&mut services, edit).map_err(|error| error.to_string())?;
-        if services.len() > self.scenario.services().len() {
+        if services.len() > self.scenario.services.len() {
             return Err("this run has no service with that name".to_owned());
         }
         Ok(self.with_services(services))
@@ -26,7 +26,7 @@ impl RunSource {
     /// # Errors
     /// When the run doesn't have exactly one service.
     pub fn with_demand(&self, name: &str, demand: &Demand) -> Result<(RunSource, String), String> {
-        let [old] = self.scenario.services() else {
+        let [old] = &self.scenario.services else {
             return Err(format!(
                 "{name} is a demand curve, so it needs a run with exactly one inference service. Open \"Inference beside training\" under Scenes, and drop the file again."
             ));
@@ -51,7 +51,7 @@ impl RunSource {
             source.request.spec.services = Some(services.iter().map(Service::to_string).collect());
             Arc::make_mut(planned).plan.spec.services.clone_from(&source.request.spec.services);
         }
-        source.scenario = source.scenario.with_services(services);
+        source.scenario.services = services;
         source
     }
 }

@@ -40,7 +40,7 @@ impl JobSource {
 
 /// The generator of a scenario's jobs, if it names one.
 pub(crate) fn recipe_of(scenario: &Scenario) -> Option<Recipe> {
-    let WorkloadSource::Generate { name, jobs, seed } = scenario.jobs() else { return None };
+    let WorkloadSource::Generate { name, jobs, seed } = &scenario.workload else { return None };
     Some(Recipe::new(name.parse().ok()?, *jobs, *seed))
 }
 
@@ -54,7 +54,7 @@ impl RunSource {
             request.spec = plan.spec;
         }
         request.spec.seed = self.planned.as_ref().map(|_| self.scenario.seed);
-        request.spec.set_price(self.scenario.price());
+        request.spec.set_price(self.scenario.price);
         request.input.calibrate = Some(self.calibration.is_some());
         request.excluded_outages = self.calibration.clone().unwrap_or_default().excluded;
         request
@@ -66,7 +66,7 @@ impl RunSource {
         let mut files = request.value_files();
         if request.input.scenario.is_some() {
             let mut scenario = self.scenario.clone();
-            if let WorkloadSource::Trace { file, .. } = scenario.jobs_mut() {
+            if let WorkloadSource::Trace { file, .. } = &mut scenario.workload {
                 *file = self.jobs.file_name().into();
             }
             files.push((SCENARIO_FILE, scenario.to_json()));
@@ -75,7 +75,9 @@ impl RunSource {
                 self.listed_nodes.iter().filter(|_| request.spec.fleet.as_deref() == Some(FLEET_FILE));
             files.extend(nodes.flat_map(serde_json::to_string).map(|json| (FLEET_FILE, json)));
         } else if request.spec.queues.is_some() {
-            files.extend(serde_json::to_string(&self.scenario.queues()).map(|json| (QUEUES_FILE, json)));
+            files.extend(
+                serde_json::to_string(&self.scenario.queues.as_ref()).map(|json| (QUEUES_FILE, json)),
+            );
         }
         files
     }
@@ -169,7 +171,7 @@ impl RunSource {
 impl RunRequest {
     /// The request for a run that arrives as a scenario. It names the scenario's file only if flags can't describe it.
     pub(crate) fn for_scenario(scenario: &Scenario, jobs: &JobSource) -> RunRequest {
-        let (mut request, environment) = (RunRequest::default(), scenario.environment());
+        let (mut request, environment) = (RunRequest::default(), scenario.environment.clone());
         let RunRequest { spec, input, .. } = &mut request;
         input.format.skip_damaged = jobs.trace_file().is_some();
         if !scenario.policies.is_empty()
@@ -182,9 +184,9 @@ impl RunRequest {
         }
         input.generate = recipe_of(scenario);
         input.trace.extend(input.generate.is_none().then(|| jobs.file_name().into()));
-        input.scale =
-            scenario.fleet.is_some() && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: false, .. });
-        spec.queues = scenario.queues().map(|_| vec![QUEUES_FILE.to_owned()]);
+        input.scale = scenario.fleet.is_some()
+            && matches!(scenario.workload, WorkloadSource::Trace { as_is: false, .. });
+        spec.queues = scenario.queues.as_ref().map(|_| vec![QUEUES_FILE.to_owned()]);
         if scenario.fleet.is_some() || input.generate.is_none() && jobs.trace_file().is_none() {
             let name = FleetSpec::NAMES.into_iter().find(|name| FleetSpec::named(name) == scenario.fleet);
             spec.fleet = Some(name.unwrap_or(FLEET_FILE).to_owned());

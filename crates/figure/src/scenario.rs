@@ -46,8 +46,7 @@ pub(crate) fn build(description: &Description, until: SimTime) -> Result<Scenari
     let mut scenario = Scenario::yard(spec.seed.unwrap_or(0));
     scenario.name = "A figure's cluster".into();
     scenario.fleet = Some(fleet(description));
-    *scenario.jobs_mut() =
-        WorkloadSource::DetailedJobs(description.jobs.iter().map(JobLine::listed).collect());
+    scenario.workload = WorkloadSource::Jobs(description.jobs.iter().map(JobLine::listed).collect());
     scenario.replicas = description.replicas;
 
     // The description has already turned these into nodes.
@@ -83,7 +82,7 @@ pub(crate) fn build(description: &Description, until: SimTime) -> Result<Scenari
         return Ok(scenario);
     }
     scenario.timing = coarse(until);
-    Ok(scenario.with_environment(Environment { instant: true, ..Environment::default() }))
+    Ok(Scenario { environment: Environment { instant: true, ..Environment::default() }, ..scenario })
 }
 
 fn fleet(description: &Description) -> FleetSpec {

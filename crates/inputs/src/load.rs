@@ -30,7 +30,7 @@ pub fn read(name: &str, input: Box<dyn BufRead>, format: &FormatArgs) -> Result<
 
 /// Adds the reader's report to the session's notes. Columns that a custom scheduler can read don't count as unused.
 pub fn report_jobs(name: &str, workload: &Workload, report: &mut Report, session: &mut Session) {
-    let table = workload.input_table();
+    let table = &workload.input_table;
     if session.has_schedulers() && !table.names().is_empty() {
         report.unmodelled.retain(|column| !table.names().contains(&column.field));
         report.notes.push(format!("Extra columns for the scheduler: {}.", table.names().join(", ")));
@@ -50,7 +50,7 @@ pub fn report_jobs(name: &str, workload: &Workload, report: &mut Report, session
 
 /// Refuses jobs whose priority column has a cell that the policy can't rank. Other policies accept any text there.
 pub fn check_priorities(workload: &Workload, policy: &Policy) -> Result<(), Error> {
-    let table = workload.input_table();
+    let table = &workload.input_table;
     let Some(column) = policy.textbook().and_then(|policy| policy.column(table.names())) else {
         return Ok(());
     };

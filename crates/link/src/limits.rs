@@ -87,15 +87,15 @@ fn derived_nodes(generator: &str) -> Option<u32> {
 /// Checks a scenario against the limits, adds its commands to `commands`, and returns its node count.
 fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -> Result<u64, LinkError> {
     commands.extend(scenario.interventions.iter().map(|act| &act.command));
-    let listed = scenario.jobs().listed();
-    let (jobs, widest) = match scenario.jobs() {
+    let listed = scenario.workload.listed();
+    let (jobs, widest) = match &scenario.workload {
         WorkloadSource::Generate { name, jobs, .. } if scenario.fleet.is_none() => {
             (*jobs as usize, derived_nodes(name).unwrap_or(0))
         }
         WorkloadSource::Generate { jobs, .. } => (*jobs as usize, 0),
         _ => (listed.len(), listed.iter().map(|job| job.nodes).max().unwrap_or(0)),
     };
-    let Environment { site, initial, .. } = scenario.environment();
+    let Environment { site, initial, .. } = scenario.environment.clone();
     let entries =
         site.partitions.len() + site.qos_count() + site.associations.len() + site.reservations.len();
     require(entries <= 200, "a site with more than 200 entries")?;
@@ -109,7 +109,7 @@ fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -
     require(nodes <= MOST_NODES, "more than 2,048 nodes")?;
     // Each node stores a copy of its class name.
     require(classes().all(|class| class.name.len() <= 64), "node class names longer than 64 bytes")?;
-    let failures = scenario.reliability().map_or(0.0, |settings| {
+    let failures = scenario.reliability.as_ref().map_or(0.0, |settings| {
         settings.failure_rate * (1.0 + settings.lemon_share * (settings.lemon_factor - 1.0))
     });
     require(failures * nodes as f64 <= 1_000.0 * MOST_NODES as f64, "more than 2,048 node failures a day")?;

@@ -76,11 +76,11 @@ impl Base {
     /// Whether this equals `other`, ignoring `seed`, `policy`, `lease`, `price` and changes from the Inference view.
     pub fn is_variant_of(&self, other: &Base) -> bool {
         let (Base::Scenario(own), Base::Scenario(other)) = (self, other) else { return self == other };
-        let mut plain = Scenario::clone(own).with_price(other.price());
-        if own.services().len() == other.services().len() {
-            let mut services = own.services().to_vec();
+        let mut plain = Scenario { price: other.price(), ..Scenario::clone(own) };
+        if own.services.len() == other.services().len() {
+            let mut services = own.services.clone();
             services.iter_mut().zip(other.services()).for_each(|(own, other)| own.early = other.early);
-            plain = plain.with_services(services);
+            plain.services = services;
         }
         (plain.seed, plain.policy) = (other.seed, Arc::clone(&other.policy));
         plain.timing.lease_micros = other.timing.lease_micros;
@@ -313,7 +313,7 @@ impl Origin {
             (source.clock, source.prepared) = (self.clock, None);
         }
         if let Some(price) = self.price {
-            source.scenario = source.scenario.with_price(price);
+            source.scenario.price = price;
         }
         let Scenario { seed, policy, timing, .. } = &mut source.scenario;
         *seed = self.seed.unwrap_or(*seed);
@@ -372,7 +372,7 @@ impl Origin {
             let lone_files = files.lone_sites.iter().flat_map(|site| &site.files);
             all.extend(lone_files.map(|file| Machines::SlurmConf(file.checksums.exact)));
             bases.extend(all.into_iter().map(|machines| Base::Trace(trace.checksums.exact, machines)));
-        } else if !matches!(source.scenario.jobs(), WorkloadSource::Trace { .. }) {
+        } else if !matches!(source.scenario.workload, WorkloadSource::Trace { .. }) {
             bases.push(Base::Scenario(Arc::new(source.scenario.clone())));
         }
         let snapshot = source.prepared.clone().filter(|_| source.is_snapshot());
@@ -388,7 +388,7 @@ impl Origin {
     }
 
     fn varied(base: Base, scene: Option<SceneKeys>, source: &RunSource, files: Files<'_>) -> Option<Origin> {
-        let has_manifests = source.scenario.queues().is_some()
+        let has_manifests = source.scenario.queues.is_some()
             && matches!(
                 base,
                 Base::Trace(
@@ -417,7 +417,7 @@ impl Origin {
         let plain = origin.build_source(files).ok()?.scenario;
         origin.seed = (own.seed != plain.seed).then_some(own.seed);
         origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
-        origin.price = (own.price() != plain.price()).then(|| own.price());
+        origin.price = (own.price != plain.price).then(|| own.price);
         origin.lease_secs = (own.timing != plain.timing).then_some(own.timing.lease_micros / 1_000_000);
         if let (Some(_), Some(Command::SetLimits(model))) =
             (source.from, own.interventions.first().map(|act| &act.command))

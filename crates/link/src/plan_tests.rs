@@ -20,7 +20,7 @@ fn a_new_visit_names_its_hardware_and_an_earlier_link_has_none() {
         open("v=1&hardware=dgx-h100&nic_failover=off&t=0").unwrap().source.scenario,
         RunSource::first().scenario
     );
-    assert!(open("v=1&hardware=dgx-h100&t=0").unwrap().source.scenario.has_nic_failover());
+    assert!(open("v=1&hardware=dgx-h100&t=0").unwrap().source.scenario.nic_failover);
     assert!(open("v=1&nodes=8&seed=3&policy=fcfs&t=0").unwrap().time.world().fabric().is_none());
 }
 

@@ -62,14 +62,14 @@ fn early_names(base: &Base, files: Files<'_>) -> FileNames {
 
 fn run_names(source: &RunSource) -> FileNames {
     let (prepared, scenario) = (source.prepared.as_deref(), &source.scenario);
-    let queues = scenario.queues().map(Arc::as_ref);
+    let queues = scenario.queues.as_ref().map(Arc::as_ref);
     if let Some(live) = source.live() {
         let mut names = FileNames::of(&live.jobs, &live.site, Some(&live.fleet_spec), live.queues());
         names.add("job", &mut live.job_names());
         return names;
     }
     let environment = prepared.and_then(|prepared| prepared.environment.clone());
-    let site = environment.unwrap_or_else(|| scenario.environment()).site;
+    let site = environment.unwrap_or_else(|| scenario.environment.clone()).site;
     let fleet = prepared.map(|prepared| &prepared.fleet).or(scenario.fleet.as_ref());
     FileNames::of(prepared.map_or(&[], |prepared| &prepared.jobs), &site, fleet, queues)
 }
@@ -84,7 +84,7 @@ impl Positions {
             all: early.clone().merged(&source.map(run_names).unwrap_or_default()),
             early,
             snapshot: source.and_then(RunSource::live).cloned(),
-            queues: source.and_then(|source| source.scenario.queues()).cloned(),
+            queues: source.and_then(|source| source.scenario.queues.as_ref()).cloned(),
         })
     }
 

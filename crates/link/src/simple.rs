@@ -54,8 +54,10 @@ impl SimpleLink {
 
     /// The run at the link's moment, unless it rejects an action.
     pub fn world(&self) -> Option<World> {
-        let scenario = page_scenario(self.seed).on_hardware(ClusterPlan::first().spec.hardware().cloned());
-        let (mut world, _) = World::from_scenario(&scenario.with_nic_failover(false), None).ok()?;
+        let scenario =
+            Scenario { hardware: ClusterPlan::first().spec.hardware().cloned(), ..page_scenario(self.seed) };
+        let (mut world, _) =
+            World::from_scenario(&Scenario { nic_failover: false, ..scenario }, None).ok()?;
         for act in &self.acts {
             world.run_until(act.at, u64::MAX);
             world.apply(act.command.clone()).ok()?;

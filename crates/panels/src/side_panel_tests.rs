@@ -116,8 +116,8 @@ fn the_views_fit_the_side_panel() {
 #[test]
 fn the_inference_view_fits_the_side_panel() {
     let services = ["chat:gpus=8,max=4,load=25min,demand=0h:1/8h:4/20h:1", "search:gpus=1,max=2,demand=0h:1"];
-    let scenario = scenario().with_price("3".parse().ok());
-    let scenario = scenario.with_services(services.map(|text| text.parse().unwrap()).into());
+    let scenario = Scenario { price: "3".parse().ok(), ..scenario() };
+    let scenario = Scenario { services: services.map(|text| text.parse().unwrap()).into(), ..scenario };
     let mut world = World::new(&scenario, FleetSpec::yard().build().unwrap(), Vec::new()).unwrap();
     pass(&mut world, 10);
     let mut outlook = Outlook::new(&scenario, &world, &[]);

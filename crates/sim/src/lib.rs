@@ -34,7 +34,6 @@ mod checkpoints;
 mod client;
 mod cluster_state;
 mod command;
-mod compat;
 mod context;
 mod control;
 mod decisions;
@@ -82,7 +81,6 @@ pub use cluster_state::{
     Preemptor, Reply, Request, Roster, Stop, peer_id, replica_of,
 };
 pub use command::{Command, CommandError, Intervention};
-pub use compat::HardwareSettings;
 pub use context::Loss;
 pub use control::{LeaderController, Overwrite, Replica};
 pub use decisions::DecisionRecord;
@@ -99,8 +97,7 @@ pub use random_partitions::{Split, swizzle};
 pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
 pub use scenario::{
-    DetailedJob, HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource,
-    ambiguous_node,
+    DetailedJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource, ambiguous_node,
 };
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use state_machine::StateMachine;

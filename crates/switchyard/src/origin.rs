@@ -37,7 +37,7 @@ pub(crate) struct Origin {
 
 impl Origin {
     pub(crate) fn of(workload: &Workload, simulation: &Simulation) -> Origin {
-        let table = workload.input_table();
+        let table = &workload.input_table;
         let trace = simulation.settings.iter().find(|(key, _)| key == "trace");
         let given_ids = trace.zip(table.id_column()).and_then(|((_, trace), name)| match trace {
             Value::Array(rows) if rows.iter().all(Value::is_object) => {

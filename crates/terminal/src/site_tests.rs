@@ -74,7 +74,7 @@ fn site(secs: u64, tasks: u32) -> World {
         ..Environment::default()
     };
     let mut world =
-        World::new(&scenario(settings.policy().unwrap()).with_environment(environment), fleet, jobs).unwrap();
+        World::new(&Scenario { environment, ..scenario(settings.policy().unwrap()) }, fleet, jobs).unwrap();
     pass(&mut world, secs);
     world
 }
@@ -216,7 +216,7 @@ fn snapshot(text: &str) -> (World, Session) {
     };
     let fleet = live.fleet_spec.build().unwrap();
     let mut world =
-        World::new(&scenario(live.policy.clone()).with_environment(environment), fleet, live.jobs.clone())
+        World::new(&Scenario { environment, ..scenario(live.policy.clone()) }, fleet, live.jobs.clone())
             .unwrap();
     pass(&mut world, 0);
     let mut session = Session::default();

@@ -152,7 +152,7 @@ fn setting(
         }
         Command::SetScript(_) => Some(reset("Your scheduler".to_owned(), original_policy())),
         Command::SetQueues(queues) => {
-            let mut original = context.scenario.queues().cloned().unwrap_or_default();
+            let mut original = context.scenario.queues.clone().unwrap_or_default();
             // Reclaim has a row of its own.
             std::sync::Arc::make_mut(&mut original).reclaim = world.asked_queues().reclaim;
             (original.teams != queues.teams)

@@ -189,7 +189,7 @@ mod tests {
         let environment = Environment { initial: Some(initial.into()), ..Environment::default() };
         let (fleet, jobs) =
             (world(1, vec![], 0).fleet().clone(), vec![job(1, "a", 10, 9, 1), job(2, "a", 40, 10, 2)]);
-        let mut world = World::new(&Scenario::yard(1).with_environment(environment), fleet, jobs).unwrap();
+        let mut world = World::new(&Scenario { environment, ..Scenario::yard(1) }, fleet, jobs).unwrap();
         pass(&mut world, 10);
         let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
         insta::assert_snapshot!(summary.headline, @"The run finished: 1 job in 10 s.");

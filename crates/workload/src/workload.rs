@@ -35,7 +35,9 @@ pub struct Workload {
     pub history: Vec<Recorded>,
     /// The Unix time of zero on the trace's own clock, if known (`UnixStartTime`, or 0 for a sacct dump).
     pub unix_start: Option<u64>,
-    /// The remaining data of a trace in the Standard Workload Format, and the [`input_table`](Self::input_table).
+    /// The rows that the jobs were read from, if [`read_keeping`](crate::read_keeping) kept them.
+    pub input_table: InputTable,
+    /// The remaining data of a trace in the Standard Workload Format.
     pub swf: Option<Box<SwfRest>>,
 }
 
@@ -51,6 +53,7 @@ impl Workload {
             made_for: None,
             history: Vec::new(),
             unix_start: None,
+            input_table: InputTable::NONE,
             swf: None,
         }
     }
@@ -58,11 +61,6 @@ impl Workload {
     /// When the first job was submitted on the trace's own clock. It is a Unix time if the trace has dates.
     pub fn first_submit(&self) -> SimTime {
         self.origin + SimDuration::from_secs(self.unix_start.unwrap_or(0))
-    }
-
-    /// The rows that the jobs were read from, if [`read_keeping`](crate::read_keeping) kept them.
-    pub fn input_table(&self) -> InputTable {
-        self.swf.as_ref().map(|rest| rest.table.clone()).unwrap_or_default()
     }
 
     /// The recorded run of the job at `index`.
@@ -91,8 +89,6 @@ pub struct SwfRest {
     pub(crate) nodes: Option<u32>,
     /// Each job's extra fields, with -1 for unknown. Ignored unless there is exactly one item per job.
     pub(crate) fields: Vec<SwfFields>,
-    /// The kept input rows. They are stored here because the released [`Workload`] can't get another field.
-    pub(crate) table: InputTable,
 }
 
 /// The fields of an SWF row that a job doesn't store.
@@ -245,10 +241,9 @@ pub(crate) fn assemble_with(
     report.jobs = rows.len() as u64;
     let origin = rows.first().map_or(SimTime::ZERO, |row| row.spec.submit);
     let (used, history) = (recorded_use(&rows), rows.iter().map(recorded_of).collect());
-    let table = keeper.finish(&rows);
-    let swf = (!table.is_none()).then(|| Box::new(SwfRest { table, ..SwfRest::default() }));
+    let input_table = keeper.finish(&rows);
     let jobs = rows.into_iter().map(|row| job_of(row, origin, profiles)).collect();
-    Workload { origin, history, recorded: Some(used), swf, ..Workload::new(name, jobs) }
+    Workload { origin, history, recorded: Some(used), input_table, ..Workload::new(name, jobs) }
 }
 
 fn end_at_export(rows: &mut [Row]) {

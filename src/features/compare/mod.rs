@@ -179,7 +179,7 @@ fn update(
         comparison.followed = now;
         comparison.sync_with_run(&simulation, &mut out);
     }
-    let repriced = comparison.state.set_price(simulation.source.scenario.price());
+    let repriced = comparison.state.set_price(simulation.source.scenario.price);
     comparison.apply_effect(repriced, &mut out);
     // Details may be about to close in the frame that starts a run.
     let is_due = !changed && page.details() == Some(Tab::Compare) && comparison.state.awaits_first_run();

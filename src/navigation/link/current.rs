@@ -167,7 +167,7 @@ pub(super) fn update(
         return;
     }
     let (time, source, playback) = (simulation.timeline(), &simulation.source, &simulation.playback);
-    let run = (simulation.run_id, source.scenario.price());
+    let run = (simulation.run_id, source.scenario.price);
     if cache.run.replace(run) != Some(run) {
         let origin =
             Origin::in_scene(simulation.scene(), source, Files::of(&simulation.imports.import, labs.last()));

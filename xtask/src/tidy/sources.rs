@@ -59,7 +59,7 @@ fn check_includes(file: &File, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Whether a file is test or build code, which is exempt from the rules on includes and encodings.
+/// Whether a file is test or build code, which is exempt from the rule on includes.
 pub(super) fn is_test_file(path: &str) -> bool {
     let is_test =
         |part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs" | "build.rs");

@@ -111,7 +111,7 @@ fn of_kubernetes(subject: &Subject, base: &Side, policy: &Policy) -> Vec<Lever> 
     }
     if kind.is_none() {
         levers.push((Group::Preemption, "Never preempt", [base.clone(), base.with("preempt", "never")]));
-    } else if subject.source().scenario.queues().is_some() {
+    } else if subject.source().scenario.queues.is_some() {
         let sides = [false, true].map(|is_on| Side { change: Some(Change::Reclaim(is_on)), ..base.clone() });
         levers.push((Group::Preemption, "Reclaim lent GPUs", sides));
     }

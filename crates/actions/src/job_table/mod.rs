@@ -80,7 +80,7 @@ impl JobTable {
     pub fn of(source: &RunSource) -> Option<JobTable> {
         let own = &source.scenario;
         let table = JobTable::from_keys(own.about.as_ref()?.strip_prefix(ABOUT)?).ok()?;
-        let mut plain = table.source()?.scenario.with_price(own.price());
+        let mut plain = Scenario { price: own.price, ..table.source()?.scenario };
         (plain.seed, plain.timing.lease_micros) = (own.seed, own.timing.lease_micros);
         (plain == *own).then_some(table)
     }
@@ -100,7 +100,7 @@ impl JobTable {
             name: NAME.into(),
             about: Some(format!("{ABOUT}{}", self.to_keys()).into()),
             fleet: Some(self.fleet()),
-            workload: WorkloadSource::DetailedJobs(self.rows.iter().enumerate().map(job).collect()),
+            workload: WorkloadSource::Jobs(self.rows.iter().enumerate().map(job).collect()),
             policy: Arc::clone(&policy.name),
             policies: policy.textbook().map(|_| policy).into_iter().collect(),
             replicas: 1,
@@ -116,7 +116,7 @@ impl JobTable {
             ..Scenario::yard(1)
         };
         let environment = Environment { instant: true, ..Environment::default() };
-        Some(RunSource::new(scenario.with_environment(environment), JobSource::Scenario))
+        Some(RunSource::new(Scenario { environment, ..scenario }, JobSource::Scenario))
     }
 
     fn fleet(&self) -> FleetSpec {

@@ -39,10 +39,10 @@ fn read(keys: KeyLookup<'_, '_>) -> Result<Box<dyn SceneSession>, KeyError> {
 /// Opens the scene for a scenario that was saved from it. Its seed, policy, lease and price may differ.
 pub fn recognize(source: &RunSource) -> Option<OpenScene> {
     let own = &source.scenario;
-    let WorkloadSource::DetailedJobs(jobs) = own.jobs() else { return None };
+    let WorkloadSource::Jobs(jobs) = &own.workload else { return None };
     let last = jobs.last().filter(|job| job.yours && RackJob::SIZES.contains(&job.nodes))?;
     let job = RackJob { nodes: last.nodes, racks: if last.segment.is_some() { 2 } else { 1 } };
-    let mut plain = job.source()?.scenario.with_price(own.price());
+    let mut plain = Scenario { price: own.price, ..job.source()?.scenario };
     (plain.seed, plain.policy) = (own.seed, own.policy.clone());
     plain.timing.lease_micros = own.timing.lease_micros;
     (plain == *own).then(|| OpenScene { id: Scene::Nvl72, session: Some(Box::new(job)) })
@@ -71,7 +71,7 @@ impl RackJob {
 
     /// Applies these choices to an NVL72 scenario, and leaves the rest of it unchanged.
     pub fn applied_to(self, mut scenario: Scenario) -> RunSource {
-        if let WorkloadSource::DetailedJobs(jobs) = scenario.jobs_mut()
+        if let WorkloadSource::Jobs(jobs) = &mut scenario.workload
             && let Some(job) = jobs.last_mut()
         {
             let segment = if self.has_halves() { self.nodes / 2 } else { 1 };

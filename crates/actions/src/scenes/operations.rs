@@ -55,7 +55,7 @@ pub fn source() -> Option<RunSource> {
         ));
     }
     let mut scenario = Scenario::from_json(CLUSTER).ok()?;
-    *scenario.jobs_mut() = WorkloadSource::DetailedJobs(jobs);
+    scenario.workload = WorkloadSource::Jobs(jobs);
     Some(RunSource::new(scenario, JobSource::Scenario))
 }
 

@@ -197,7 +197,7 @@ fn moment(point: Point, workload: &Workload) -> Result<SimTime, Failure> {
 }
 
 fn find<'a>(single: &'a SingleRun, name: &str) -> Result<&'a Job, Failure> {
-    let (jobs, table) = (&single.instance.workload.jobs, single.instance.workload.input_table());
+    let (jobs, table) = (&single.instance.workload.jobs, single.instance.workload.input_table.clone());
     let has_input_id = |job: &&Job| table.id(job.spec.id).as_str() == Some(name);
     if job_number(name).is_none()
         && let Some(job) = jobs.iter().find(has_input_id)

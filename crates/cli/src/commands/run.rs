@@ -105,7 +105,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         LiveRun::of_scenario(scenario, path, &spec, &Ok, &mut session::new())?;
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
-        let scenario = &scenario.clone().with_input_table(first.input_table().clone());
+        let scenario = &Scenario { input_table: first.input_table().clone(), ..scenario.clone() };
         match args.from {
             Some(from) => World::starting_at(scenario, fleet, jobs, from),
             None => World::new(scenario, fleet, jobs),
@@ -124,7 +124,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
                 "No cluster was specified, so its size is a guess from the jobs: {machines}."
             ));
         }
-        Some(_) if matches!(scenario.jobs(), WorkloadSource::Trace { .. }) => {
+        Some(_) if matches!(scenario.workload, WorkloadSource::Trace { .. }) => {
             show::say(&format!("Scaled to {machines}: {fitted}"));
         }
         Some(_) => {}

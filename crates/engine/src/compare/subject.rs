@@ -22,9 +22,9 @@ use crate::source_request::recipe_of;
 #[derive(Clone, Debug)]
 pub struct Subject(RunSource);
 
-fn with_instant(scenario: Scenario, instant: bool) -> Scenario {
-    let environment = Environment { instant, ..scenario.environment() };
-    scenario.with_environment(environment)
+fn with_instant(mut scenario: Scenario, instant: bool) -> Scenario {
+    scenario.environment.instant = instant;
+    scenario
 }
 
 /// Applies the modifiers of `spec` to `base`.
@@ -41,13 +41,23 @@ fn modified(base: Variant, mut spec: PolicySpec) -> Result<Variant, Error> {
 
 impl Subject {
     pub fn of(source: &RunSource) -> Self {
-        let Scenario { name, seed, fleet, workload, policy, policies, timing, .. } = source.scenario.clone();
-        let mut scenario =
-            Scenario { name, fleet, workload, policy, policies, timing, ..Scenario::yard(seed) };
+        let Scenario { about, guesses_like_replay, replicas, spares, .. } = Scenario::yard(0);
+        let mut scenario = Scenario {
+            about,
+            guesses_like_replay,
+            replicas,
+            spares,
+            broken: Vec::new(),
+            expect: Vec::new(),
+            without: None,
+            until: None,
+            interventions: Vec::new(),
+            ..source.scenario.clone()
+        };
         if source.planned.is_some() && source.from.is_some() {
-            scenario = with_instant(scenario, false);
+            scenario.environment.instant = false;
         }
-        let named = matches!(scenario.jobs(), WorkloadSource::Trace { .. });
+        let named = matches!(scenario.workload, WorkloadSource::Trace { .. });
         Subject(if named {
             RunSource { scenario, from: None, hidden: Vec::new(), ..source.clone() }.calibrated(None)
         } else {
@@ -61,9 +71,7 @@ impl Subject {
 
     /// Sets the price of a GPU-hour. The price is only reported, so the subject stays [the same](Self::is).
     pub fn set_price(&mut self, price: Option<Price>) {
-        if self.0.scenario.price() != price {
-            self.0.scenario = self.0.scenario.clone().with_price(price);
-        }
+        self.0.scenario.price = price;
     }
 
     /// Switches to the named policy, if it exists.
@@ -93,11 +101,14 @@ impl Subject {
         };
         same_jobs
             && job_settings(self) == job_settings(other)
-            && (a.workload == b.workload || a.clone().with_price(b.price()).workload == b.workload)
+            && (&a.workload, &a.input_table, &a.environment, &a.services)
+                == (&b.workload, &b.input_table, &b.environment, &b.services)
+            && (&a.hardware, &a.profiles, a.nic_failover, &a.reliability)
+                == (&b.hardware, &b.profiles, b.nic_failover, &b.reliability)
             && self.0.request.spec.load == other.0.request.spec.load
             && a.fleet == b.fleet
             && a.policies == b.policies
-            && a.queues() == b.queues()
+            && a.queues == b.queues
     }
 
     pub fn recipe(&self) -> Option<Recipe> {

@@ -359,7 +359,7 @@ impl Import {
     pub fn scenario_source(&self) -> Option<Result<RunSource, String>> {
         let (_, scenario) = self.scenario.as_ref()?;
         let named =
-            if let WorkloadSource::Trace { file, .. } = scenario.jobs() { base_name(file) } else { "" };
+            if let WorkloadSource::Trace { file, .. } = &scenario.workload { base_name(file) } else { "" };
         let trace = self.traces.iter().rfind(|trace| trace.base_name() == named);
         let trace = trace.map(|trace| InputFile { name: named.into(), ..trace.clone() });
         Some(scenario_file::source(scenario, trace.as_ref()))

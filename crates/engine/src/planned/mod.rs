@@ -126,7 +126,7 @@ impl RunSource {
         let cluster = &run.cluster;
 
         let environment = Environment { site: Arc::new(cluster.site.clone()), ..Environment::default() };
-        let mut scenario = page_scenario(plan.seed()).with_environment(environment);
+        let mut scenario = Scenario { environment, ..page_scenario(plan.seed()) };
         scenario.fleet = Some(cluster.fleet.clone());
         let is_yard = cluster.job_changes == JobChanges::default()
             && cluster.pool().is_ok_and(|pool| plan.mix().is_yard(&pool));
@@ -134,13 +134,13 @@ impl RunSource {
         let jobs = match &given.trace {
             Some((file, _)) => {
                 scenario.name = Arc::clone(&file.name);
-                *scenario.jobs_mut() = named(&file.name);
+                scenario.workload = named(&file.name);
                 JobSource::File(file.clone())
             }
             None if is_yard => JobSource::Scenario,
             None => {
                 scenario.name = "New cluster".into();
-                *scenario.jobs_mut() = named(plan.mix().kind.name());
+                scenario.workload = named(plan.mix().kind.name());
                 JobSource::Mix
             }
         };
@@ -161,7 +161,7 @@ impl RunSource {
     pub fn plan(&self) -> Option<Planned> {
         let mut planned = Planned::clone(self.planned.as_ref()?);
         planned.plan.spec.seed = Some(self.scenario.seed);
-        planned.plan.spec.set_price(self.scenario.price());
+        planned.plan.spec.set_price(self.scenario.price);
         let Some(policy) = self.plain_policy() else { return Some(planned) };
         let is_implied = planned.plan.spec.policy.is_none()
             && planned.files.snapshot.is_none()

@@ -64,7 +64,7 @@ impl Files {
         options: &ReadOptions,
         session: &mut Session,
     ) -> Result<Files, Error> {
-        let WorkloadSource::Trace { file, .. } = scenario.jobs() else {
+        let WorkloadSource::Trace { file, .. } = &scenario.workload else {
             return Ok(Files { scenario: Some(scenario), ..Files::default() });
         };
         let path = path.parent().unwrap_or(Path::new("")).join(&**file);
@@ -73,7 +73,7 @@ impl Files {
         // An intervention can set a script at any time.
         let (mut workload, mut report) = read_keeping(&name, Box::new(&bytes[..]), options, Keep::Columns)?;
         load::report_jobs(&name, &workload, &mut report, session);
-        fit_to_queues(&mut workload, &report, scenario.queues().map(Arc::as_ref), session);
+        fit_to_queues(&mut workload, &report, scenario.queues.as_ref().map(Arc::as_ref), session);
         let scenario = with_legacy_environment(scenario, &name, &bytes)?;
         Ok(Files { scenario: Some(scenario), trace: Some(Arc::new(Trace::of(workload))), ..Files::default() })
     }

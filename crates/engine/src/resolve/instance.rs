@@ -81,7 +81,7 @@ impl ResolvedRun {
         }
         notes.extend(super::textbook::notes(&policy, &workload));
         switchyard_inputs::load::check_priorities(&workload, &policy)?;
-        let policy = policy.with_input_table(workload.input_table());
+        let policy = policy.with_input_table(workload.input_table.clone());
         Ok(Instance { workload, site: Arc::new(site), policy, seed: self.seed_of(replicate), notes })
     }
 
@@ -164,8 +164,7 @@ impl ResolvedRun {
     ) -> Result<Replayed, Error> {
         let Instance { workload, policy, seed, .. } = instance;
         let (options, queues) = (self.options(instance, progress), &self.cluster.conditions.queues);
-        if let Some(initial) =
-            self.input_scenario.as_ref().and_then(|scenario| scenario.environment().initial)
+        if let Some(initial) = self.input_scenario.as_ref().and_then(|scenario| scenario.environment.initial)
         {
             let mut replay =
                 StepwiseReplay::resume(Arc::clone(&self.fleet), &workload.jobs, policy, options, &initial)?;

@@ -31,23 +31,20 @@ impl ResolvedRun {
     /// Gives a scenario this run's policy, hardware, failures, queues, services and price.
     pub fn apply_to(&self, mut scenario: Scenario) -> Scenario {
         let (conditions, spec) = (&self.cluster.conditions, &self.request.spec);
-        if conditions.hardware.as_ref() != scenario.hardware() {
-            scenario = scenario.on_hardware(conditions.hardware.clone());
-        }
+        scenario.hardware.clone_from(&conditions.hardware);
         if conditions.hardware.is_some() {
-            scenario = scenario.with_nic_failover(!conditions.aborts_on_nic_failure);
+            scenario.nic_failover = !conditions.aborts_on_nic_failure;
             if spec.profiles.is_some() {
-                scenario = scenario.with_profiles(conditions.profiles.clone());
+                scenario.profiles = conditions.profiles.clone();
             }
         }
         if spec.has_any(Group::Failures) {
             scenario = scenario.with_reliability(conditions.reliability.clone());
         }
         start_with(&mut scenario, &self.cluster.policy);
-        scenario
-            .with_queues(Queues::clone(&conditions.queues))
-            .with_services(conditions.services.clone())
-            .with_price(self.cluster.price)
+        scenario.services.clone_from(&conditions.services);
+        scenario.price = self.cluster.price;
+        scenario.with_queues(Queues::clone(&conditions.queues))
     }
 
     /// The scenario among the inputs, with the settings applied.
@@ -93,14 +90,10 @@ impl LiveRun {
             );
         };
         if run.cluster.grants_preemption {
-            let mut environment = scenario.environment();
-            let note = give_rights(
-                Arc::make_mut(&mut environment.site),
-                run.world_of(&scenario)?.0.jobs(),
-                &run.cluster.policy,
-            );
-            session.say_all(note.filter(|_| scenario.services().is_empty()));
-            scenario = scenario.with_environment(environment);
+            let (world, _) = run.world_of(&scenario)?;
+            let note =
+                give_rights(Arc::make_mut(&mut scenario.environment.site), world.jobs(), &run.cluster.policy);
+            session.say_all(note.filter(|_| scenario.services.is_empty()));
         }
         let (world, fitted) = run.world_of(&scenario)?;
         let unused = unused_in(&scenario, spec, &world);
@@ -130,22 +123,27 @@ impl SingleRun {
             site: Arc::clone(&instance.site),
             unix_start: instance.workload.unix_start,
             instant: true,
-            initial: run.input_scenario.as_ref().and_then(|scenario| scenario.environment().initial),
+            initial: run.input_scenario.as_ref().and_then(|scenario| scenario.environment.initial),
         };
         let mut scenario =
-            run.apply_to(empty.with_environment(environment)).on_clock_of(instance.workload.first_submit());
+            run.apply_to(Scenario { environment, ..empty }).on_clock_of(instance.workload.first_submit());
         // This copy of the policy follows the calendar of the jobs.
         start_with(&mut scenario, &instance.policy);
         let source = Some(without_jobs(&instance.workload));
-        let with_table = scenario.clone().with_input_table(instance.workload.input_table());
+        let with_table = Scenario { input_table: instance.workload.input_table.clone(), ..scenario.clone() };
         let world = World::new(&with_table, Fleet::clone(&run.fleet), instance.workload.jobs.clone())
             .map_err(|error| run.request.scenario_error(&error))?;
         Ok(LiveRun { scenario, world, fitted: Report::default(), source, unused: unused.clone() })
     }
 }
 
-fn without_jobs(Workload { name, origin, unix_start, swf, .. }: &Workload) -> Workload {
-    Workload { origin: *origin, unix_start: *unix_start, swf: swf.clone(), ..Workload::new(name, Vec::new()) }
+fn without_jobs(Workload { name, origin, unix_start, input_table, .. }: &Workload) -> Workload {
+    Workload {
+        origin: *origin,
+        unix_start: *unix_start,
+        input_table: input_table.clone(),
+        ..Workload::new(name, Vec::new())
+    }
 }
 
 /// Makes the scenario start with this policy.
@@ -173,12 +171,12 @@ fn unused_in(scenario: &Scenario, spec: &RunSpec, world: &World) -> Vec<Unused> 
 /// The hardware, failures, queues and services that a replay of the scenario needs.
 pub fn conditions_of(scenario: &Scenario) -> Conditions {
     let mut conditions = Conditions::default();
-    conditions.hardware = scenario.hardware().cloned();
-    conditions.profiles = scenario.profiles().cloned().unwrap_or_default();
-    conditions.aborts_on_nic_failure = !scenario.has_nic_failover();
-    conditions.reliability = scenario.reliability().cloned().unwrap_or_default();
-    conditions.queues = scenario.queues().cloned().unwrap_or_default();
-    conditions.services = scenario.services().to_vec();
+    conditions.hardware = scenario.hardware.clone();
+    conditions.profiles = scenario.profiles.clone();
+    conditions.aborts_on_nic_failure = !scenario.nic_failover;
+    conditions.reliability = scenario.reliability.clone().unwrap_or_default();
+    conditions.queues = scenario.queues.clone().unwrap_or_default();
+    conditions.services = scenario.services.clone();
     conditions.seed = scenario.seed;
     conditions
 }

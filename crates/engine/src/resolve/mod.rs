@@ -235,13 +235,13 @@ impl ResolvedRun {
     pub fn begins_at(&self) -> switchyard_model::SimTime {
         self.input_scenario
             .as_ref()
-            .map(|scenario| crate::run_source::axis_begin(&scenario.environment()))
+            .map(|scenario| crate::run_source::axis_begin(&scenario.environment))
             .unwrap_or_default()
     }
 
     /// Whether it starts with jobs that are running already.
     pub fn has_initial_state(&self) -> bool {
-        self.input_scenario.as_ref().is_some_and(|scenario| scenario.environment().initial.is_some())
+        self.input_scenario.as_ref().is_some_and(|scenario| scenario.environment.initial.is_some())
     }
 }
 

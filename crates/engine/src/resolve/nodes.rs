@@ -5,7 +5,7 @@ use switchyard_inputs::{Error, Session, refuse};
 use switchyard_model::{Fleet, FleetSpec, Resources};
 use switchyard_settings::job_changes::AMPLE_MEMORY_MIB;
 use switchyard_settings::{RunSpec, table};
-use switchyard_sim::{HandJob, Scenario};
+use switchyard_sim::{DetailedJob, Scenario};
 use switchyard_workload::{Workload, fleet_for};
 
 use super::Inputs;
@@ -100,13 +100,13 @@ pub(super) fn of_scenario(
     jobs: Option<&Workload>,
 ) -> Result<FleetSpec, Error> {
     let own = scenario.fleet.clone().or_else(|| jobs.map(fleet_for)).unwrap_or_else(|| {
-        let largest = scenario.jobs().listed().iter().map(|job| job.nodes).fold(1, u32::max);
-        FleetSpec::uniform("by hand", largest, HandJob::NODE)
+        let largest = scenario.workload.listed().iter().map(|job| job.nodes).fold(1, u32::max);
+        FleetSpec::uniform("by hand", largest, DetailedJob::NODE)
     });
     if spec.hardware().is_none() && spec.nodes.is_none() {
         return Ok(own);
     }
-    let Some(hardware) = spec.hardware.as_ref().map_or(scenario.hardware(), Option::as_ref) else {
+    let Some(hardware) = spec.hardware.as_ref().map_or(scenario.hardware.as_ref(), Option::as_ref) else {
         return refuse!(
             "--nodes requires --hardware, or a scenario with hardware; in a replay, use --resize"
         );

@@ -16,8 +16,8 @@ impl RunRequest {
         let mut changes = self.input.job_changes(&self.spec);
         if let Some(scenario) = inputs.scenario() {
             changes.scale |= scenario.fleet.is_some()
-                && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: false, .. });
-            let hardware = self.spec.hardware.as_ref().map_or(scenario.hardware(), Option::as_ref);
+                && matches!(scenario.workload, WorkloadSource::Trace { as_is: false, .. });
+            let hardware = self.spec.hardware.as_ref().map_or(scenario.hardware.as_ref(), Option::as_ref);
             changes.speedup = self.spec.speedup.as_ref().and_then(|speedup| speedup.on(hardware));
         }
         // In a link, the load belongs to the mix, so a policy's `+load` applies on top of it.

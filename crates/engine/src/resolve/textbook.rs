@@ -13,9 +13,7 @@ pub(super) fn notes(policy: &Policy, workload: &Workload) -> Vec<String> {
             runtimes.shared_sort();
             missing_unit(policy, &runtimes).into_iter().chain(single_turn(quantum, &runtimes)).collect()
         }
-        Some(policy @ Textbook::Priority { .. })
-            if policy.column(workload.input_table().names()).is_none() =>
-        {
+        Some(policy @ Textbook::Priority { .. }) if policy.column(workload.input_table.names()).is_none() => {
             let note = if jobs.windows(2).all(|pair| pair[0].spec.qos == pair[1].spec.qos) {
                 "The jobs have no priority column, so they run in order of arrival."
             } else {

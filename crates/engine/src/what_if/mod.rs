@@ -322,7 +322,7 @@ impl Study {
         if cluster.policy != self.cluster.policy {
             cluster.policy = dated(cluster.policy, &workload);
         }
-        cluster.policy = cluster.policy.with_input_table(workload.input_table());
+        cluster.policy = cluster.policy.with_input_table(workload.input_table.clone());
         cluster.keeps_groups = side.keeps_groups && assumptions::keep_groups(&mut cluster, &mut workload);
         cluster.conditions.seed = self.seeds[run];
         cluster.conditions.services.iter_mut().for_each(|service| service.set_clock(workload.first_submit()));

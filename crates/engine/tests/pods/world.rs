@@ -29,7 +29,7 @@ fn each_job_starts_at_the_same_microsecond_on_the_same_nodes() {
         let jobs: Vec<Job> = trace.jobs.iter().map(|job| job.job.clone()).collect();
         let fleet = Arc::unwrap_or_clone(trace.fleet);
         let environment = Environment { instant: true, ..Environment::default() };
-        let mut world = World::new(&scenario.with_environment(environment), fleet, jobs).unwrap();
+        let mut world = World::new(&Scenario { environment, ..scenario }, fleet, jobs).unwrap();
         while !world.is_done() {
             world.run_until(world.now() + SimDuration::from_secs(3600), u64::MAX);
         }

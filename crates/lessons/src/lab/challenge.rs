@@ -78,7 +78,7 @@ impl Challenge {
             format!("\"against\" must be one of {}", RIVALS.map(|(name, _)| name).join(", "))
         } else if ratios().next().is_none() || ratios().any(|ratio| *ratio <= 0.0) {
             "it needs \"mean_wait\" or \"max_wait\", as a number above zero".to_owned()
-        } else if !matches!(lab.source().scenario.jobs(), WorkloadSource::Generate { .. }) {
+        } else if !matches!(lab.source().scenario.workload, WorkloadSource::Generate { .. }) {
             "the scenario must generate its jobs, so that scripts can be scored on other seeds".to_owned()
         } else if let Err(error) = Script::compile(&self.starter()) {
             format!("the script has an error: {error}")
@@ -184,7 +184,7 @@ impl Task {
         let mut rivals = vec![Score::default(); RIVALS.len()];
         for offset in offsets {
             let mut source = lab.source();
-            if let WorkloadSource::Generate { seed, .. } = source.scenario.jobs_mut() {
+            if let WorkloadSource::Generate { seed, .. } = &mut source.scenario.workload {
                 *seed = seed.wrapping_add(*offset);
             }
             let scores = Scorer::new(Subject::of(&source)).score(&challenge_entry(&source, &script)?)?;

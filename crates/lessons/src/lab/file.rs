@@ -357,7 +357,7 @@ impl Lab {
         if self.jobs.is_empty() || !has_jobs {
             return RunSource::new(scenario, JobSource::Scenario);
         }
-        *scenario.jobs_mut() = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
+        scenario.workload = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
         let bytes = (self.jobs.join("\n") + "\n").into_bytes();
         RunSource::new(scenario, JobSource::File(InputFile::inline(JOBS_FILE, &bytes)))
     }
@@ -366,13 +366,13 @@ impl Lab {
 /// Whether the player can run a scenario between two frames.
 pub(super) fn check_source(source: &RunSource) -> Result<(), String> {
     let classes = source.scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
-    let most = if source.scenario.hardware().is_some() { MOST_NODES_WITH_HARDWARE } else { MOST_NODES };
+    let most = if source.scenario.hardware.is_some() { MOST_NODES_WITH_HARDWARE } else { MOST_NODES };
     if !(1..=most).contains(&classes.map(|class| u64::from(class.count)).sum()) {
         return Err(format!(
             "scenario: \"fleet\" must have 1 to {MOST_NODES} nodes, or up to {MOST_NODES_WITH_HARDWARE} with \"hardware\""
         ));
     }
-    match (source.scenario.jobs(), &source.jobs) {
+    match (&source.scenario.workload, &source.jobs) {
         // Parse strictly here, because the page would skip damaged rows.
         (_, JobSource::File(file)) => {
             read(JOBS_FILE, &file.bytes, &ReadOptions::default()).map(drop).map_err(|error| error.to_string())

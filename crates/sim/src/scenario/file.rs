@@ -3,8 +3,7 @@
 //! # Adding a key of scenarios or links
 //!
 //! A scenario's key is read in this file, written in `crates/sim/src/scenario/text.rs` and applied in
-//! `crates/sim/src/world/setup.rs`. If a released struct has no field for it, store it through
-//! `crates/sim/src/compat.rs`. Its doc comment describes it to users, so regenerate the manual's tables and schemas.
+//! `crates/sim/src/world/setup.rs`. Its doc comment describes it to users, so regenerate the manual's tables and schemas.
 //!
 //! A link's key goes in `crates/link/src/lib.rs`, `crates/link/src/read.rs`, `crates/link/src/write.rs`,
 //! `src/navigation/link/` and `docs/embed/links.md`, and in `crates/link/src/origin.rs` if it changes the scenario.
@@ -14,7 +13,7 @@ use std::sync::Arc;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{FleetSpec, InitialState, Price, Reliability, Service, SimTime, Site};
+use switchyard_model::{FleetSpec, InitialState, InputTable, Price, Reliability, Service, SimTime, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::Policy;
 
@@ -27,7 +26,7 @@ use crate::sabotage::Sabotage;
 use crate::scenario_syntax;
 use crate::timing::Timing;
 
-/// The fields of [`Scenario`], with those of its [`Environment`] and its hardware settings next to them.
+/// A [`Scenario`] as files state it.
 #[derive(Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields, expecting = "struct Scenario")]
@@ -89,7 +88,6 @@ pub(super) struct ScenarioFile {
     instant: bool,
     /// The [jobs](reference/scenario.md#workload).
     #[serde(default, skip_serializing_if = "is_default")]
-    #[cfg_attr(feature = "schemars", schemars(with = "super::workload::WorkloadFile"))]
     workload: WorkloadSource,
     /// [Inference services](cluster/inference.md#a-services-fields), such as `["chat:gpus=8,max=20"]`.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -151,7 +149,7 @@ fn known_version<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::E
 }
 
 fn has_own_checkpoints(workload: &WorkloadSource) -> bool {
-    matches!(workload, WorkloadSource::DetailedJobs(jobs) if jobs.iter().any(|job| job.checkpoint.is_some_and(|interval| !interval.is_zero())))
+    workload.listed().iter().any(|job| job.checkpoint.is_some_and(|interval| !interval.is_zero()))
 }
 
 /// Whether the cluster has to be guessed from a trace.
@@ -165,36 +163,36 @@ pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 
 impl From<&Scenario> for ScenarioFile {
     fn from(scenario: &Scenario) -> ScenarioFile {
-        let Environment { site, unix_start, initial, instant } = scenario.environment();
+        let Environment { site, unix_start, initial, instant } = scenario.environment.clone();
         let nodes = scenario.node_count();
         // No key of version 2 stands for the simpler guess, and only version 1 lets a job's own checkpoints be free by default.
-        let is_first = needs_guess(scenario.fleet.as_ref(), scenario.jobs()) && !scenario.guesses_like_replay
-            || has_own_checkpoints(scenario.jobs())
-                && !scenario.reliability().is_some_and(Reliability::has_restarts);
-        let has_nic_failover = scenario.has_nic_failover();
+        let is_first = needs_guess(scenario.fleet.as_ref(), &scenario.workload)
+            && !scenario.guesses_like_replay
+            || has_own_checkpoints(&scenario.workload)
+                && !scenario.reliability.as_ref().is_some_and(Reliability::has_restarts);
         ScenarioFile {
             _schema: String::new(),
             version: if is_first { 1 } else { SCENARIO_VERSION },
             name: scenario.name.clone(),
             about: scenario.about.clone(),
             seed: scenario.seed,
-            hardware: scenario.hardware().cloned(),
+            hardware: scenario.hardware.clone(),
             nodes,
             fleet: scenario.fleet.clone().filter(|_| nodes.is_none()),
-            profiles: scenario.profiles().cloned().unwrap_or_default(),
-            nic_failover: (has_nic_failover != (is_first || scenario.hardware().is_none()))
-                .then_some(has_nic_failover),
-            price: scenario.price(),
-            reliability: ReliabilityFile::new(scenario.reliability().cloned().unwrap_or_default()),
+            profiles: scenario.profiles.clone(),
+            nic_failover: (scenario.nic_failover != (is_first || scenario.hardware.is_none()))
+                .then_some(scenario.nic_failover),
+            price: scenario.price,
+            reliability: ReliabilityFile::new(scenario.reliability.clone().unwrap_or_default()),
             site,
             unix_start,
             instant,
-            workload: scenario.jobs().clone(),
-            services: scenario.services().to_vec(),
+            workload: scenario.workload.clone(),
+            services: scenario.services.clone(),
             initial,
             policy: scenario.policy.clone(),
             policies: scenario.policies.clone(),
-            queues: scenario.queues().map(|queues| Queues::clone(queues)).unwrap_or_default(),
+            queues: scenario.queues.as_ref().map(|queues| Queues::clone(queues)).unwrap_or_default(),
             replicas: scenario.replicas,
             spares: scenario.spares,
             timing: scenario.timing.clone(),
@@ -223,7 +221,7 @@ impl TryFrom<ScenarioFile> for Scenario {
             }
         };
         let ScenarioFile { site, unix_start, initial, instant, .. } = file;
-        let has_nic_failover = file.nic_failover.unwrap_or(file.version == 1 || file.hardware.is_none());
+        let nic_failover = file.nic_failover.unwrap_or(file.version == 1 || file.hardware.is_none());
         let reliability = file.reliability.in_version(file.version, has_own_checkpoints(&file.workload));
         let scenario = Scenario {
             guesses_like_replay: file.version > 1 && needs_guess(fleet.as_ref(), &file.workload),
@@ -232,6 +230,15 @@ impl TryFrom<ScenarioFile> for Scenario {
             seed: file.seed,
             fleet,
             workload: file.workload,
+            input_table: InputTable::NONE,
+            environment: Environment { site, unix_start, initial, instant },
+            hardware: file.hardware,
+            profiles: file.profiles,
+            nic_failover,
+            reliability: None,
+            queues: None,
+            services: file.services,
+            price: file.price,
             policy: file.policy,
             policies: file.policies,
             replicas: file.replicas,
@@ -243,15 +250,7 @@ impl TryFrom<ScenarioFile> for Scenario {
             until: file.until,
             interventions: file.interventions,
         };
-        let scenario = scenario
-            .on_hardware(file.hardware)
-            .with_profiles(file.profiles)
-            .with_nic_failover(has_nic_failover)
-            .with_price(file.price)
-            .with_reliability(reliability)
-            .with_queues(file.queues)
-            .with_services(file.services);
-        Ok(scenario.with_environment(Environment { site, unix_start, initial, instant }))
+        Ok(scenario.with_reliability(reliability).with_queues(file.queues))
     }
 }
 

@@ -10,10 +10,9 @@ use switchyard_model::{
 };
 
 use super::file::is_default;
-use super::workload::{HandJob, at_least_one_node};
 use crate::scenario_syntax::{self, perhaps_duration};
 
-/// A [`HandJob`] with more options.
+/// A job as it is written by hand, such as `{"at": "10 s", "nodes": 2, "runs": "1 min", "limit": "2 min"}`.
 ///
 /// It takes whole nodes unless it asks for `tasks`, `gpus`, `cpus`, a `gpu_model`, or GPUs or shards among its `resources`.
 /// CPUs and memory that it does not specify are in proportion to its GPUs.
@@ -21,7 +20,7 @@ use crate::scenario_syntax::{self, perhaps_duration};
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "listed_job"))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
-#[allow(missing_docs, reason = "the fields are those of `HandJob` and of a job's terms")]
+#[allow(missing_docs, reason = "some fields are described for the schema only")]
 pub struct DetailedJob {
     /// Its submission time. Default: 0.
     #[serde(default, with = "scenario_syntax::moment")]
@@ -158,16 +157,16 @@ impl JobError {
     }
 }
 
-impl From<HandJob> for DetailedJob {
-    fn from(HandJob { at, nodes, runs, limit }: HandJob) -> Self {
-        DetailedJob { at, nodes, runs, limit, ..DetailedJob::default() }
+fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
+    match u32::deserialize(deserializer)? {
+        0 => Err(serde::de::Error::custom("a job needs at least 1 node")),
+        nodes => Ok(nodes),
     }
 }
 
 impl DetailedJob {
-    pub(super) const fn plain(&self) -> HandJob {
-        HandJob { at: self.at, nodes: self.nodes, runs: self.runs, limit: self.limit }
-    }
+    /// The size of a node when the scenario has no fleet.
+    pub const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
 
     /// The job with this ID, on a cluster whose nodes have at least `node`.
     pub(crate) fn into_job(self, id: JobId, node: Resources) -> Result<Job, JobError> {

@@ -1,7 +1,7 @@
 //! The complete description of a run.
 
+mod conditions;
 mod file;
-mod hardware;
 mod job;
 mod node_names;
 mod reliability;
@@ -12,7 +12,9 @@ mod workload;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Fleet, FleetError, FleetSpec, SimTime};
+use switchyard_fabric::{Hardware, Profiles};
+use switchyard_model::{Fleet, FleetError, FleetSpec, InputTable, Price, Reliability, Service, SimTime};
+use switchyard_queues::Queues;
 use switchyard_scheduler::{Policy, Preempt};
 use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{
@@ -23,9 +25,10 @@ use thiserror::Error;
 pub use self::job::DetailedJob;
 pub(crate) use self::job::without_time;
 pub use self::node_names::ambiguous_node;
-pub use self::workload::{HandJob, WorkloadSource};
+pub use self::workload::WorkloadSource;
 use crate::check::Invariant;
 use crate::command::{CommandError, Intervention};
+use crate::environment::Environment;
 use crate::expect::{Expectation, Expected};
 use crate::policies::{Policies, PolicyProblem};
 use crate::sabotage::Sabotage;
@@ -52,9 +55,27 @@ pub struct Scenario {
     pub fleet: Option<FleetSpec>,
     /// Whether a trace without a `fleet` gets the same cluster as in a replay. Links and files of version 1 have a simpler guess.
     pub guesses_like_replay: bool,
-    /// Where the jobs come from. This field also stores the environment, hardware, profiles, reliability settings and queues,
-    /// so assigning to it removes them. Use [`jobs`](Self::jobs) and [`jobs_mut`](Self::jobs_mut) instead.
+    /// Where the jobs come from.
     pub workload: WorkloadSource,
+    /// The rows that the jobs were read from, for custom schedulers. Like the jobs of a trace, they aren't part of the file.
+    pub input_table: InputTable,
+    /// The site, the date and the initial state.
+    pub environment: Environment,
+    /// The hardware of all nodes and of the network between them. Without it, jobs run at the same speed anywhere.
+    pub hardware: Option<Hardware>,
+    /// The rule that gives profiles to the jobs that have none of their own. It only takes effect with hardware.
+    pub profiles: Profiles,
+    /// Whether other NICs take over from a failed one. Otherwise, the jobs that use it abort.
+    pub nic_failover: bool,
+    /// How nodes fail, and how jobs write checkpoints. Set it with [`with_reliability`](Self::with_reliability).
+    pub reliability: Option<Reliability>,
+    /// The queues that Kueue, Volcano and KAI start with. Without any, one queue holds the whole cluster. Set them with
+    /// [`with_queues`](Self::with_queues).
+    pub queues: Option<Arc<Queues>>,
+    /// The inference services that share the cluster with the jobs.
+    pub services: Vec<Service>,
+    /// What a GPU-hour costs. It only affects how results are reported.
+    pub price: Option<Price>,
     /// The name of the scheduling policy that the run begins with: one of [`Policy::NAMES`], or of the scenario's own.
     pub policy: Arc<str>,
     /// Custom policies, in addition to the built-in ones.
@@ -232,6 +253,15 @@ impl Scenario {
             fleet: Some(FleetSpec::yard()),
             guesses_like_replay: false,
             workload: WorkloadSource::Generate { name: "yard".into(), jobs: 2_000, seed },
+            input_table: InputTable::NONE,
+            environment: Environment::default(),
+            hardware: None,
+            profiles: Profiles::default(),
+            nic_failover: true,
+            reliability: None,
+            queues: None,
+            services: Vec::new(),
+            price: None,
             policy: default_policy(),
             policies: Vec::new(),
             replicas: default_replicas(),
@@ -252,11 +282,11 @@ impl Scenario {
     /// When the site is invalid, or a policy or a listed job can't work with it.
     pub fn fit(&self, mut workload: Workload, fleet: &Fleet) -> Result<(Workload, Report), ScenarioError> {
         let mut report = Report::default();
-        match (&self.fleet, self.jobs()) {
+        match (&self.fleet, &self.workload) {
             // An exported cluster must run exactly as it did, even if its real configuration has oddities.
             (Some(_), WorkloadSource::Trace { as_is: true, .. }) if self.has_environment() => {
                 report.jobs = workload.jobs.len() as u64;
-                pack_on_fewest_nodes(&mut workload, fleet, &self.environment().site, &mut report);
+                pack_on_fewest_nodes(&mut workload, fleet, &self.environment.site, &mut report);
                 report.notes.extend(self.check_site(fleet).err().map(|error| format!("Warning: {error}.")));
                 return Ok((workload, report));
             }
@@ -266,15 +296,15 @@ impl Scenario {
             _ => {}
         }
         self.check_site(fleet)?;
-        fit_terms(&mut workload, fleet, &self.environment().site, &mut report);
-        pack_on_fewest_nodes(&mut workload, fleet, &self.environment().site, &mut report);
+        fit_terms(&mut workload, fleet, &self.environment.site, &mut report);
+        pack_on_fewest_nodes(&mut workload, fleet, &self.environment.site, &mut report);
         Ok((workload, report))
     }
 
     /// Checks the site against the cluster, and the policies and listed jobs against the site.
     fn check_site(&self, fleet: &Fleet) -> Result<(), ScenarioError> {
-        let site = self.environment().site;
-        check_site(&site, fleet).map_err(|problem| ScenarioError::field("site", &problem))?;
+        let site = &self.environment.site;
+        check_site(site, fleet).map_err(|problem| ScenarioError::field("site", &problem))?;
         let qos_table = site.qos_table();
         Preempt::check(&qos_table.levels).map_err(|problem| ScenarioError::field("site.qos", &problem))?;
         let never_preempts = |policy: &Policy| {
@@ -289,7 +319,7 @@ impl Scenario {
         let qos: Vec<&str> = qos_table.levels.iter().map(|qos| &*qos.name).collect();
         let reservations: Vec<&str> =
             site.reservations.iter().map(|reservation| &*reservation.name).collect();
-        for (index, job) in self.jobs().listed().iter().enumerate() {
+        for (index, job) in self.workload.listed().iter().enumerate() {
             let names = [
                 ("partition", &job.partition, &partitions),
                 ("qos", &job.qos, &qos),
@@ -328,13 +358,13 @@ impl Scenario {
                 "an expectation names a leader that is not in this control plane",
             ));
         }
-        if self.environment().initial.is_some() && !self.services().is_empty() {
+        if self.environment.initial.is_some() && !self.services.is_empty() {
             return Err(ScenarioError::field(
                 "services",
                 &"a run that begins with an initial state can't have services",
             ));
         }
-        let has_no_rights = self.environment().is_plain() && self.services().is_empty();
+        let has_no_rights = self.environment.is_plain() && self.services.is_empty();
         let policies = if has_no_rights { Policies::new } else { Policies::at_site };
         Ok(policies(&self.policies, &self.policy)?)
     }

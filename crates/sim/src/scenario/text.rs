@@ -58,7 +58,8 @@ impl Scenario {
             if let Some(Value::Object(settings)) = all.get_mut(name) {
                 // A time of 0 isn't the default there.
                 let is_needed = |key: &str| {
-                    TIME_KEYS.contains(&key) && self.reliability().is_some_and(Reliability::has_restarts)
+                    TIME_KEYS.contains(&key)
+                        && self.reliability.as_ref().is_some_and(Reliability::has_restarts)
                 };
                 settings.retain(|key, value| usual.get(key) != Some(value) || is_needed(key));
                 if settings.is_empty() {

@@ -55,7 +55,7 @@ pub(super) fn with_devices(plain: &Scenario, chance: &mut Stream) -> Scenario {
         class.node.gpus = GPUS_PER_NODE;
         class.add_resources(&[(NamedResources::SHARD, shards), (DEVICE, 2)].into_iter().collect());
     }
-    let mut jobs = plain.jobs().listed();
+    let mut jobs = plain.workload.listed().to_vec();
     for job in &mut jobs {
         if chance.random_bool(0.8) {
             (job.nodes, job.gpus, job.cpus) = (1, Some(0), Some(1));
@@ -65,6 +65,6 @@ pub(super) fn with_devices(plain: &Scenario, chance: &mut Stream) -> Scenario {
             job.resources.add(DEVICE, 1);
         }
     }
-    *scenario.jobs_mut() = WorkloadSource::DetailedJobs(jobs);
+    scenario.workload = WorkloadSource::Jobs(jobs);
     scenario
 }

@@ -28,8 +28,8 @@ pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Option<Scenario
     }
     let idle = if chance.random_ratio(1, 8) { MOST_NODES_WITH_ALL_HEARTBEATS as u32 } else { 0 };
     let scenario = plain.clone().with_hardware(hardware, busy + idle + reliability.spares).ok()?;
-    let scenario = scenario.with_nic_failover(plain.seed.is_multiple_of(2));
-    Some(scenario.with_profiles(Profiles::mixed()).with_reliability(reliability))
+    let scenario = Scenario { nic_failover: plain.seed.is_multiple_of(2), ..scenario };
+    Some(Scenario { profiles: Profiles::mixed(), ..scenario }.with_reliability(reliability))
 }
 
 /// The fault of a part, or the repair of one. It may be one that the world refuses.

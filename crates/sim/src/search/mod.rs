@@ -207,7 +207,7 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         }
         if expected == Expected::SomebodyLeads {
             let mut undos = outstanding.undos(&world);
-            undos.extend(plan.scenario.queues().cloned().map(Command::SetQueues).filter(|_| has_requests));
+            undos.extend(plan.scenario.queues.clone().map(Command::SetQueues).filter(|_| has_requests));
             undo(&mut world, undos, steps);
         }
     }

@@ -17,7 +17,7 @@ pub(super) fn policy(chance: &mut Stream) -> &'static str {
 
 /// The same run with its jobs spread over teams. Every job fits within its team's limit, so all of them must finish.
 pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Scenario {
-    let mut jobs = plain.jobs().listed();
+    let mut jobs = plain.workload.listed().to_vec();
     let names = &TEAMS[..chance.random_range(2..=TEAMS.len())];
     for job in &mut jobs {
         job.account = names[chance.random_range(0..names.len())].into();
@@ -37,7 +37,7 @@ pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Scenario {
     }
     queues.reclaim = Some(chance.random_bool(0.7));
     let mut scenario = plain.clone();
-    *scenario.jobs_mut() = WorkloadSource::DetailedJobs(jobs);
+    scenario.workload = WorkloadSource::Jobs(jobs);
     scenario.with_queues(queues)
 }
 

@@ -19,8 +19,9 @@ pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Scenario {
     service.until = Some(step.saturating_mul(POINTS));
     let point = |index| (step.saturating_mul(index), chance.random_range(0..=3) * WHOLE_REPLICA);
     service.demand = DemandCurve::Points((0..POINTS).map(point).collect());
-    let Some(mut queues) = plain.queues().map(|queues| Arc::unwrap_or_clone(Arc::clone(queues))) else {
-        return plain.clone().with_services(vec![service]);
+    let Some(mut queues) = plain.queues.as_ref().map(|queues| Arc::unwrap_or_clone(Arc::clone(queues)))
+    else {
+        return Scenario { services: vec![service], ..plain.clone() };
     };
     service.queue = queues.teams.first().map(|team| team.name.as_str().into());
     queues.grace_secs = Some(chance.random_range(0..10));

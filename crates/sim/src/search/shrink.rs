@@ -85,13 +85,10 @@ pub fn shrink(scenario: &Scenario, failure: &Failure, runs: u32, steps: u64) -> 
             |scenario| scenario.interventions.clone(),
             |scenario, fewer| scenario.interventions = fewer,
         );
-        let jobs = |scenario: &Scenario| match scenario.jobs() {
-            WorkloadSource::Jobs(jobs) => jobs.clone(),
-            _ => Vec::new(),
-        };
+        let jobs = |scenario: &Scenario| scenario.workload.listed().to_vec();
         // Only shrink jobs and nodes for violations. With fewer, an expectation would fail trivially.
         if let Failure::Broke(_) = attempt.failure {
-            attempt.thin_out(jobs, |scenario, fewer| *scenario.jobs_mut() = WorkloadSource::Jobs(fewer));
+            attempt.thin_out(jobs, |scenario, fewer| scenario.workload = WorkloadSource::Jobs(fewer));
             while attempt.try_this(with_fewer_nodes(&attempt.best)) {}
         }
         attempt.try_this(Scenario { timing: Timing::default(), ..attempt.best.clone() });

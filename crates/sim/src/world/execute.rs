@@ -12,7 +12,7 @@ use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::faults::Fault;
 use crate::net::LinkConditions;
-use crate::scenario::HandJob;
+use crate::scenario::DetailedJob;
 
 /// The maximum clock drift, in microseconds gained or lost per second.
 const DRIFT_MAX: i32 = 500_000;
@@ -139,8 +139,8 @@ impl World {
                 self.login.ask(Op::Drain { node: *node, reason }, context);
             }
             &Command::Submit { nodes, runs, limit } => {
-                let job = HandJob { at: self.now(), nodes, runs, limit };
-                self.add_job(self.queued_job_for(&job.into())?);
+                let job = DetailedJob { at: self.now(), nodes, runs, limit, ..DetailedJob::default() };
+                self.add_job(self.queued_job_for(&job)?);
             }
             Command::SubmitJob(request) => {
                 let job = self.queued_job_for(request)?;

@@ -71,7 +71,7 @@ impl LateStart {
         jobs: Vec<Job>,
         moment: SimTime,
     ) -> Result<Self, ScenarioError> {
-        let environment = scenario.environment();
+        let environment = scenario.environment.clone();
         let given = environment.initial.as_ref().map(|initial| initial.at);
         let moment = moment.max(given.unwrap_or_default());
         let timeouts = if environment.is_instant() { 0 } else { BOOT_TIMEOUTS };

@@ -23,7 +23,7 @@ use crate::control::Replica;
 use crate::environment::Environment;
 use crate::hardware::LiveHardware;
 use crate::idle_nodes::IdleNodes;
-use crate::scenario::{DetailedJob, HandJob, Scenario, ScenarioError, WorkloadSource};
+use crate::scenario::{DetailedJob, Scenario, ScenarioError, WorkloadSource};
 use crate::services::Services;
 
 impl World {
@@ -33,7 +33,7 @@ impl World {
     /// # Errors
     /// When the scenario is invalid, or its initial state does not fit the cluster and the jobs.
     pub fn new(scenario: &Scenario, fleet: Fleet, jobs: Vec<Job>) -> Result<World, ScenarioError> {
-        if scenario.environment().initial.is_some() {
+        if scenario.environment.initial.is_some() {
             return World::starting_at(scenario, fleet, jobs, SimTime::ZERO);
         }
         let mut world = World::switched_off(scenario, fleet, jobs)?;
@@ -62,7 +62,7 @@ impl World {
         of_snapshot.or(self.context.services.as_ref().map(|services| &services.names)).unwrap_or(&self.labels)
     }
 
-    /// The rows that the jobs were read from, if the scenario [has them](Scenario::with_input_table).
+    /// The rows that the jobs were read from, if the scenario [has them](Scenario::input_table).
     pub fn input_table(&self) -> &InputTable {
         &self.context.policies.input_table
     }
@@ -82,11 +82,11 @@ impl World {
         fleet: Fleet,
         jobs: Vec<Job>,
     ) -> Result<World, ScenarioError> {
-        let (mut policies, mut environment) = (scenario.check()?, scenario.environment());
-        policies.input_table = scenario.input_table();
+        let (mut policies, mut environment) = (scenario.check()?, scenario.environment.clone());
+        policies.input_table = scenario.input_table.clone();
         let hardware = live_hardware(scenario, &fleet)?;
         let nodes = fleet.nodes().len();
-        let failures = scenario.reliability().map(|settings| {
+        let failures = scenario.reliability.as_ref().map(|settings| {
             settings
                 .validate(nodes as u32)
                 .map(|()| Box::new(Failures::new(settings, scenario.seed, nodes as u32)))
@@ -114,7 +114,7 @@ impl World {
             scenario.timing.clone(),
             Arc::clone(&fleet),
             policies,
-            scenario.queues().cloned().unwrap_or_default(),
+            scenario.queues.clone().unwrap_or_default(),
             truths,
         );
         context.checker.set_environment(&environment);
@@ -128,23 +128,22 @@ impl World {
             context.services = Some(Box::new(Services::new(plan)));
         }
         if scenario.has_conditions() {
-            context.progress =
-                AttemptProgress::for_all_jobs(scenario.reliability().unwrap_or(&Reliability::default()));
+            context.progress = AttemptProgress::for_all_jobs(
+                scenario.reliability.as_ref().unwrap_or(&Reliability::default()),
+            );
             if nodes > MOST_NODES_WITH_ALL_HEARTBEATS && scenario.timing.has_reliable_heartbeats() {
                 context.idle_nodes = IdleNodes::enabled(nodes);
             }
         }
         let mut labels = Names::default();
-        if let WorkloadSource::DetailedJobs(listed) = scenario.jobs() {
-            for (id, job) in (1..).map(JobId).zip(listed) {
-                if let Some(interval) = job.checkpoint {
-                    context.progress.set_interval(id, interval);
-                }
-                if let Some(label) = &job.label {
-                    labels.set_label(id, Arc::clone(label));
-                }
-                labels.yours = labels.yours.or(job.yours.then_some(id));
+        for (id, job) in (1..).map(JobId).zip(scenario.workload.listed()) {
+            if let Some(interval) = job.checkpoint {
+                context.progress.set_interval(id, interval);
             }
+            if let Some(label) = &job.label {
+                labels.set_label(id, Arc::clone(label));
+            }
+            labels.yours = labels.yours.or(job.yours.then_some(id));
         }
         context.broken = scenario.broken.iter().collect();
         context.broken_since.turn(0, context.broken);
@@ -170,7 +169,7 @@ impl World {
             limits: LimitModel::AsGiven,
             arrival_rate: 100,
             your_job: None,
-            price: scenario.price(),
+            price: scenario.price,
             labels,
             submitted: 0,
             planned: planned.into(),
@@ -246,17 +245,17 @@ impl World {
         scenario: &Scenario,
         trace: Option<Workload>,
     ) -> Result<(World, Report), ScenarioError> {
-        let on_hardware = |spec: &FleetSpec| match scenario.hardware() {
+        let on_hardware = |spec: &FleetSpec| match scenario.hardware.as_ref() {
             Some(hardware) => {
                 Ok(hardware.apply(spec).map_err(|error| ScenarioError::field("hardware", &error))?.build()?)
             }
             None => Ok::<_, ScenarioError>(spec.build()?),
         };
-        if scenario.hardware().is_some() && scenario.fleet.is_none() {
+        if scenario.hardware.is_some() && scenario.fleet.is_none() {
             return Err(ScenarioError::field("hardware", &"specify the number of `nodes`, or a `fleet`"));
         }
         let chosen = scenario.fleet.as_ref().map(on_hardware).transpose()?;
-        let workload = match (scenario.jobs(), trace) {
+        let workload = match (&scenario.workload, trace) {
             (WorkloadSource::Generate { name, jobs, seed }, _) => {
                 let procs = chosen.as_ref().map(|fleet| fleet.capacity().cpus);
                 Recipe::new(name.parse()?, *jobs, *seed).generate(procs)?
@@ -265,17 +264,16 @@ impl World {
             (WorkloadSource::Trace { file, .. }, None) => {
                 return Err(ScenarioError::NoTrace { file: Arc::clone(file) });
             }
-            (source, _) => {
-                let jobs = source.listed();
+            (WorkloadSource::Jobs(jobs), _) => {
                 let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1).max(1);
-                let made_for = FleetSpec::uniform("by hand", nodes, HandJob::NODE);
-                let smallest = chosen.as_ref().map_or(HandJob::NODE, smallest_node);
+                let made_for = FleetSpec::uniform("by hand", nodes, DetailedJob::NODE);
+                let smallest = chosen.as_ref().map_or(DetailedJob::NODE, smallest_node);
                 let build = |(index, job): (u64, DetailedJob)| {
                     job.into_job(JobId(index + 1), smallest).map_err(|error| {
                         ScenarioError::field(&format!("workload.jobs[{index}].{}", error.key), &error.problem)
                     })
                 };
-                let jobs = (0..).zip(jobs).map(build).collect::<Result<_, _>>()?;
+                let jobs = (0..).zip(jobs.iter().cloned()).map(build).collect::<Result<_, _>>()?;
                 Workload { made_for: Some(made_for), ..Workload::new("by hand", jobs) }
             }
         };
@@ -284,17 +282,19 @@ impl World {
             None => scenario.fleet_for(&workload).build()?,
         };
         let (workload, report) = scenario.fit(workload, &fleet)?;
-        let scenario =
-            scenario.clone().on_clock_of(workload.first_submit()).with_input_table(workload.input_table());
+        let scenario = Scenario {
+            input_table: workload.input_table.clone(),
+            ..scenario.clone().on_clock_of(workload.first_submit())
+        };
         Ok((World::new(&scenario, fleet, workload.jobs)?, report))
     }
 }
 
 fn live_hardware(scenario: &Scenario, fleet: &Fleet) -> Result<Option<Box<LiveHardware>>, ScenarioError> {
-    let Some(hardware) = scenario.hardware() else { return Ok(None) };
+    let Some(hardware) = scenario.hardware.as_ref() else { return Ok(None) };
     let fabric = Fabric::new(hardware, fleet).map_err(|error| ScenarioError::field("hardware", &error))?;
-    let fabric = fabric.with_nic_failover(scenario.has_nic_failover());
-    let profiles = scenario.profiles().cloned().unwrap_or_default();
+    let fabric = fabric.with_nic_failover(scenario.nic_failover);
+    let profiles = scenario.profiles.clone();
     Ok(Some(Box::new(LiveHardware { fabric, profiles, aborts: imbl::OrdSet::new() })))
 }
 
@@ -305,7 +305,7 @@ fn service_plan(
     environment: &mut Environment,
     jobs: &mut [Job],
 ) -> Result<Option<Arc<ServicePlan>>, ScenarioError> {
-    let services = scenario.services();
+    let services = &scenario.services;
     if services.is_empty() {
         return Ok(None);
     }

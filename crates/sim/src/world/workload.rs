@@ -10,7 +10,7 @@ use super::World;
 use crate::cluster_state::{JobState, Op, check_limit};
 use crate::command::CommandError;
 use crate::context::ScheduledEvent;
-use crate::scenario::{DetailedJob, HandJob};
+use crate::scenario::DetailedJob;
 use crate::wire::AttemptId;
 
 /// The user of jobs that a command submits.
@@ -150,5 +150,5 @@ pub(super) fn limit_model(name: &str) -> Result<LimitModel, CommandError> {
 /// The capacity of the smallest node, which a whole-node job requests per node.
 pub(super) fn smallest_node(fleet: &Fleet) -> Resources {
     let capacities = fleet.nodes().iter().map(|node| node.capacity);
-    capacities.min_by_key(|node| (node.gpus, node.cpus)).unwrap_or(HandJob::NODE)
+    capacities.min_by_key(|node| (node.gpus, node.cpus)).unwrap_or(DetailedJob::NODE)
 }

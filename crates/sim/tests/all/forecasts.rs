@@ -26,7 +26,7 @@ fn world(policy: &str, seed: u64, count: u64, unit: u64, instant: bool) -> World
     let scenario = Scenario { policy: policy.into(), replicas: 3, ..Scenario::yard(seed) };
     let fleet = FleetSpec::uniform("test", 4, Resources::cpus(4)).build().unwrap();
     let mut world = World::new(
-        &scenario.with_environment(Environment { instant, ..Environment::default() }),
+        &Scenario { environment: Environment { instant, ..Environment::default() }, ..scenario },
         fleet,
         jobs,
     )

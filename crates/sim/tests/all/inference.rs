@@ -35,9 +35,9 @@ fn world(scenario: &Scenario) -> World {
 
 fn conditions(scenario: &Scenario) -> Conditions {
     let mut conditions = Conditions::default();
-    conditions.reliability = scenario.reliability().cloned().unwrap_or_default();
-    conditions.queues = scenario.queues().cloned().unwrap_or_default();
-    conditions.services = scenario.services().to_vec();
+    conditions.reliability = scenario.reliability.clone().unwrap_or_default();
+    conditions.queues = scenario.queues.clone().unwrap_or_default();
+    conditions.services = scenario.services.clone();
     conditions
 }
 

@@ -56,7 +56,7 @@ fn world(jobs: &[Job]) -> World {
     let scenario =
         Scenario { policy: "own".into(), policies: vec![policy()], ..crate::harness::scenario(1, 3, 2) };
     World::new(
-        &scenario.with_environment(environment()),
+        &Scenario { environment: environment(), ..scenario },
         crate::harness::fleet(2).build().unwrap(),
         jobs.to_vec(),
     )

@@ -55,31 +55,11 @@ fn a_scenario_keeps_its_environment_when_it_is_written_and_read() {
 }
 
 #[test]
-fn a_scenario_without_the_new_keys_has_its_released_form() {
+fn a_written_scenario_leaves_out_the_keys_that_it_does_not_use() {
     let text = r#"{"version":2,"name":"x","seed":0,"workload":{"jobs":[{"at":"0 s","nodes":1,"runs":"1 s","limit":"2 s"}]},"policy":"fcfs","replicas":3,"#;
     let scenario = Scenario::from_json(&format!(r#"{text}"site":{{}}}}"#)).unwrap();
     assert!(matches!(scenario.workload, WorkloadSource::Jobs(_)));
     assert!(serde_json::to_string(&scenario).unwrap().starts_with(&format!(r#"{text}"timing":"#)));
-    let instant = Environment { instant: true, ..Environment::default() };
-    let twice = scenario.clone().with_environment(instant.clone()).with_environment(instant);
-    assert_eq!(twice.jobs(), &scenario.workload);
-    assert_eq!(twice.with_environment(Environment::default()), scenario);
-}
-
-#[test]
-fn replacing_the_jobs_keeps_the_site_and_the_hardware() {
-    let mut on_hardware = file();
-    on_hardware["hardware"] = json!("dgx-h100");
-    let before = read(&on_hardware);
-    let mut after = before.clone();
-    *after.jobs_mut() = WorkloadSource::default();
-    assert_eq!(after.jobs(), &WorkloadSource::default());
-    assert_eq!(after.environment(), before.environment());
-    assert!(after.hardware().is_some());
-
-    // `jobs` must also unwrap the environment and hardware in a `workload` copied from another scenario.
-    *after.jobs_mut() = before.workload.clone();
-    assert_eq!(after.jobs(), before.jobs());
 }
 
 #[test]

@@ -68,7 +68,7 @@ fn without_directories(value: &Value, session: &Session, paths: &mut Vec<String>
 
 /// What to call the jobs: their names in a dump, or else their IDs in the input table.
 pub(crate) fn job_names(names: &Names, workload: &Workload) -> Names {
-    let table = workload.input_table();
+    let table = &workload.input_table;
     if names.jobs().next().is_some() || table.id_column().is_none() || workload.jobs.len() > MOST_NAMED {
         return names.clone();
     }

@@ -12,7 +12,7 @@ use super::super::context::Context;
 fn borrowing(policy: &str) -> World {
     let mut scenario =
         Scenario::from_json(include_str!("../../../../traces/scenarios/reclaim.json")).unwrap();
-    let mut queues = (**scenario.queues().unwrap()).clone();
+    let mut queues = (**scenario.queues.as_ref().unwrap()).clone();
     (scenario.policy, scenario.interventions, queues.reclaim) = (policy.into(), Vec::new(), Some(false));
     let mut world = World::from_scenario(&scenario.with_queues(queues), None).unwrap().0;
     pass(&mut world, 50);

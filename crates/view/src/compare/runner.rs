@@ -155,7 +155,7 @@ fn file(
             csv::starts(&mut bytes, first.origin, &first.schedule, &Names::default())?;
             String::from_utf8(bytes)?
         }
-        Download::Jobs if matches!(source.scenario.jobs(), WorkloadSource::Trace { .. }) => {
+        Download::Jobs if matches!(source.scenario.workload, WorkloadSource::Trace { .. }) => {
             source.jobs_file()?
         }
         Download::Jobs => {

@@ -87,7 +87,7 @@ impl CompareState {
         self.change(|setup| setup.offer(subjects));
         // A worker that is kept alive still has the old price, which only `set_price` corrects.
         if !self.needs_worker() {
-            self.price = scene.scenario.price();
+            self.price = scene.scenario.price;
         }
     }
 

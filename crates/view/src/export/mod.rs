@@ -168,7 +168,7 @@ impl Export {
                 let origin = contents.map_or(SimTime::ZERO, |read| read.origin);
                 tables::starts(world, origin).map_err(|error| error.to_string())?
             }
-            File::Metrics => tables::metrics(world, self.source.scenario.jobs()).into(),
+            File::Metrics => tables::metrics(world, &self.source.scenario.workload).into(),
             File::ChartsSvg | File::ChartsPng => {
                 let both = baseline.map(|baseline| ChartsView::with_baseline(world, baseline));
                 charts::sheet(&self.title(), &both.unwrap_or_else(|| ChartsView::of(world, world))).into()
@@ -187,7 +187,7 @@ impl Export {
     }
 
     fn has_jobs_file(&self) -> bool {
-        matches!(self.source.scenario.jobs(), WorkloadSource::Trace { .. })
+        matches!(self.source.scenario.workload, WorkloadSource::Trace { .. })
     }
 
     /// The scenario to export. Its expectations are dropped, because they assume a full run without user actions.
@@ -196,7 +196,7 @@ impl Export {
         scenario.interventions =
             self.world.interventions().iter().chain(self.world.planned()).cloned().collect();
         scenario.until = scenario.until.map(|until| until.max(self.world.now()));
-        if let WorkloadSource::Trace { file, as_is } = scenario.jobs_mut() {
+        if let WorkloadSource::Trace { file, as_is } = &mut scenario.workload {
             *file = self.name(File::Jobs).into();
             // The exported jobs have already been fitted to this fleet.
             if let Some(read) = self.source.loaded_contents()?.filter(|read| read.environment.is_some()) {

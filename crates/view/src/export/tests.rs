@@ -32,10 +32,10 @@ fn text(export: &Export, file: File) -> String {
 fn the_exported_files_give_the_same_digest() {
     let yards = [None, Some(1), Some(40)].map(|nodes| RunSource::yard(nodes, 3));
     let mut at_site = dropped("a.swf", Some(FleetSpec::yard()));
-    let mut environment = at_site.scenario.environment();
+    let mut environment = at_site.scenario.environment.clone();
     environment.site =
         serde_json::from_str(r#"{"partitions": [{"name": "small", "nodes": [1, 2]}]}"#).unwrap();
-    at_site.scenario = at_site.scenario.with_environment(environment);
+    at_site.scenario.environment = environment;
     let instant = RunSource { instant: true, ..dropped("a.swf", None) };
     for source in yards.into_iter().chain([
         dropped("a.swf", None),

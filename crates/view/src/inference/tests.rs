@@ -33,10 +33,11 @@ const FIRST_REPLICA: JobId = JobId(4);
 fn shared(policy: &str, service: &str, secs: u64) -> (Scenario, World) {
     let mut queues = Queues::default();
     queues.grace_secs = Some(600);
-    let scenario = Scenario { policy: policy.into(), ..scenario() }
-        .with_queues(queues)
-        .with_price("2.50".parse().ok())
-        .with_services(vec![service.parse().unwrap()]);
+    let scenario = Scenario {
+        services: vec![service.parse().unwrap()],
+        price: "2.50".parse().ok(),
+        ..Scenario { policy: policy.into(), ..scenario() }.with_queues(queues)
+    };
     let fleet = FleetSpec::uniform("test", 4, Resources { cpus: 8, gpus: 8, memory_mib: 0 });
     let jobs = (1..=3).map(|id| job(id, "research", 30, 200_000, 1)).collect();
     let mut world = World::new(&scenario, fleet.build().unwrap(), jobs).unwrap();
@@ -204,7 +205,7 @@ fn an_edited_service_stays_in_the_plan_that_links_are_made_from() {
     let (dropped, news) = early.with_demand("demand.csv", &csv("time,requests\n0,100\n3600,400\n")).unwrap();
     assert!(news.contains("400 requests, which needs 20 replicas."), "{news}");
     for edited in [early, dropped] {
-        assert_eq!(edited.scenario.services()[0].early, SimDuration::from_secs(2_700));
+        assert_eq!(&edited.scenario.services[0].early, SimDuration::from_secs(2_700));
         let again = RunSource::planned(&edited.plan().unwrap().plan, &PlanFiles::default()).unwrap();
         assert_eq!(again.scenario, edited.scenario);
     }

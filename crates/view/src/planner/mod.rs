@@ -79,7 +79,7 @@ impl Planner {
             let mut plan = ClusterPlan::first();
             plan.spec.nodes = Some(nodes.min(MOST_NODES));
             plan.spec.seed = Some(source.scenario.seed);
-            plan.spec.set_price(source.scenario.price());
+            plan.spec.set_price(source.scenario.price);
             plan
         };
         let files = planned.as_ref().map(|planned| planned.files).unwrap_or_default();

@@ -136,9 +136,9 @@ impl SceneModel for Inference {
     fn advance(&mut self, run: Run<'_>) -> bool {
         let (scenario, newest, actions) =
             (&run.source.scenario, run.time.history().world(), run.time.course());
-        let Some(service) = scenario.services().first() else { return false };
+        let Some(service) = scenario.services.first() else { return false };
         let with_early = |early| {
-            let mut services = scenario.services().to_vec();
+            let mut services = scenario.services.clone();
             services[0].early = early;
             services
         };
@@ -167,7 +167,8 @@ impl SceneModel for Inference {
                 (trial.is_done, trial.result) = (true, trial.outlook.serving_in(day));
             }
         } else {
-            let outlook = Outlook::new(&scenario.clone().with_services(with_early(early)), newest, &actions);
+            let outlook =
+                Outlook::new(&Scenario { services: with_early(early), ..scenario.clone() }, newest, &actions);
             self.trials.push(Trial { early, outlook, is_done: false, result: None });
         }
         true

@@ -198,12 +198,7 @@ impl Reader {
         Workload {
             declared_procs: header.procs.or(header.nodes),
             unix_start: header.unix_start,
-            swf: Some(Box::new(SwfRest {
-                comments: header.comments,
-                nodes: header.nodes,
-                fields,
-                ..SwfRest::default()
-            })),
+            swf: Some(Box::new(SwfRest { comments: header.comments, nodes: header.nodes, fields })),
             ..workload
         }
     }

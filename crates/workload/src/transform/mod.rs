@@ -105,9 +105,9 @@ fn pick(workload: &mut Workload, places: &[usize]) {
     workload.history = picked(&workload.history, jobs, places);
     if let Some(rest) = &mut workload.swf {
         rest.fields = picked(&rest.fields, jobs, places);
-        if places.len() < jobs {
-            rest.table = rest.table.only(workload.jobs.iter().map(|job| job.spec.id));
-        }
+    }
+    if places.len() < jobs {
+        workload.input_table = workload.input_table.only(workload.jobs.iter().map(|job| job.spec.id));
     }
 }
 

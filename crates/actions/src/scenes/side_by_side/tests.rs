@@ -22,7 +22,7 @@ fn each_side_starts_its_jobs_when_the_comparison_does() {
     ] {
         let pair = Pair { workload, ..pair(left, right) };
         let mut source = pair.source().unwrap();
-        *source.scenario.jobs_mut() = WorkloadSource::Generate { name: "yard".into(), jobs: 60, seed: 0 };
+        source.scenario.workload = WorkloadSource::Generate { name: "yard".into(), jobs: 60, seed: 0 };
         let policies = pair.sides.iter().map(|side| side.policy_in(&source).to_string()).collect();
         let plan = Plan { policies, workloads: 1 + OTHER_WORKLOADS, ..Plan::single("") };
         let compare = Subject::of(&source).compare(&plan).unwrap();

@@ -46,7 +46,7 @@ impl Base {
         let mut source = RunSource { from: None, ..source.clone() };
         source.scenario.seed = source.scenario.seed.wrapping_add(workload.into());
         let mut is_generated = matches!(source.jobs, JobSource::Mix);
-        if let WorkloadSource::Generate { seed, .. } = source.scenario.jobs_mut() {
+        if let WorkloadSource::Generate { seed, .. } = &mut source.scenario.workload {
             (*seed, is_generated) = (seed.wrapping_add(workload.into()), true);
         }
         let (start, scenario, contents) =
@@ -98,20 +98,31 @@ impl Base {
         let (Cluster { fleet, site, policy, conditions, .. }, workload) = self.study.inputs(side, 0)?;
         let nodes =
             if fleet == self.study.cluster.fleet { self.start.fleet().clone() } else { fleet.build()? };
-        let environment = Environment { site: Arc::new(site), instant: true, ..self.scenario.environment() };
-        let mut scenario = Scenario { fleet: Some(fleet), expect: Vec::new(), ..self.scenario.clone() }
-            .with_environment(environment)
-            .on_hardware(conditions.hardware)
+        let environment =
+            Environment { site: Arc::new(site), instant: true, ..self.scenario.environment.clone() };
+        let mut scenario = Scenario {
+            services: conditions.services,
+            ..Scenario {
+                hardware: conditions.hardware,
+                environment,
+                fleet: Some(fleet),
+                expect: Vec::new(),
+                ..self.scenario.clone()
+            }
             .with_queues(Queues::clone(&conditions.queues))
-            .with_services(conditions.services);
+        };
         let before = &self.study.cluster.conditions;
         if conditions.reliability != before.reliability {
             scenario = scenario.with_reliability(conditions.reliability);
         }
         if conditions.profiles != before.profiles {
-            scenario = scenario.with_profiles(conditions.profiles);
+            scenario.profiles = conditions.profiles;
         }
         start_with(&mut scenario, &policy);
-        Ok(World::new(&scenario.with_input_table(self.start.input_table().clone()), nodes, workload.jobs)?)
+        Ok(World::new(
+            &Scenario { input_table: self.start.input_table().clone(), ..scenario },
+            nodes,
+            workload.jobs,
+        )?)
     }
 }

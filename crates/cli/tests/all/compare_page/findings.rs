@@ -56,7 +56,7 @@ fn assert_same_waits(test: &str, source: &RunSource, question: &Question) -> Fin
 
 fn short_example() -> RunSource {
     let mut source = ExampleRun::named("backfill").unwrap().source();
-    *source.scenario.jobs_mut() = WorkloadSource::Generate { name: "yard".into(), jobs: 60, seed: 0 };
+    source.scenario.workload = WorkloadSource::Generate { name: "yard".into(), jobs: 60, seed: 0 };
     source
 }
 

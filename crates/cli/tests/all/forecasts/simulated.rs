@@ -68,7 +68,7 @@ fn random_world(seed: u64) -> World {
         timing,
         ..Scenario::yard(seed)
     };
-    World::new(&scenario.with_environment(environment), fleet.build().unwrap(), jobs).unwrap()
+    World::new(&Scenario { environment, ..scenario }, fleet.build().unwrap(), jobs).unwrap()
 }
 
 #[test]

@@ -47,11 +47,11 @@ fn a_scenario_keeps_its_hardware_when_it_is_written_or_its_jobs_change() {
     let written = scenario.to_json();
     assert!(written.contains("\"nodes\": 20,") && !written.contains("fleet"), "{written}");
     assert_eq!(Scenario::from_json(&written).unwrap(), scenario);
-    let instant = switchyard_sim::Environment { instant: true, ..scenario.environment() };
-    scenario = scenario.with_environment(instant);
-    *scenario.jobs_mut() = Scenario::yard(1).workload;
-    assert!(scenario.hardware().is_some() && scenario.profiles().is_some() && scenario.environment().instant);
-    assert_eq!(scenario.reliability().unwrap().spares, 2);
+    let instant = switchyard_sim::Environment { instant: true, ..scenario.environment.clone() };
+    scenario.environment = instant;
+    scenario.workload = Scenario::yard(1).workload;
+    assert!(scenario.hardware.is_some() && scenario.profiles.is_some() && scenario.environment.instant);
+    assert_eq!(scenario.reliability.as_ref().unwrap().spares, 2);
     assert_eq!(Scenario::from_json(&scenario.to_json()).unwrap(), scenario);
 }
 

@@ -113,8 +113,8 @@ fn replay_and_the_world_agree() {
     let jobs: Vec<String> = (0..40).map(job).collect();
     for name in Policy::QUEUE_NAMES {
         let scenario = scenario(name, teams, &jobs.join(","));
-        let environment = switchyard_sim::Environment { instant: true, ..scenario.environment() };
-        let scenario = scenario.with_environment(environment);
+        let environment = switchyard_sim::Environment { instant: true, ..scenario.environment.clone() };
+        let scenario = Scenario { environment, ..scenario };
         let mut world = world_of(&scenario);
         let (fleet, policy) = (Arc::new(world.fleet().clone()), Policy::named(name).unwrap());
         let mut replay = StepwiseReplay::new(fleet, world.jobs(), &policy, ReplayOptions::default()).unwrap();
@@ -185,7 +185,7 @@ fn invalid_queues_and_accounts_without_one_are_refused() {
 #[test]
 fn queues_survive_being_written_and_read() {
     let scenario = scenario("volcano", LIMITED, BORROWING);
-    assert_eq!(scenario.queues().unwrap().teams[1].borrow, Some(0));
+    assert_eq!(scenario.queues.as_ref().unwrap().teams[1].borrow, Some(0));
     assert_eq!(Scenario::from_json(&scenario.to_json()).unwrap(), scenario);
 }
 

@@ -103,9 +103,9 @@ fn assert_equal(mut conditions: Conditions, policy: &str, may_abort: bool) -> Go
         scenario.interventions.push(Intervention { at, command: fault.command(phase).unwrap() });
     }
     let scenario = scenario.with_hardware(hardware, NODES).unwrap();
-    let scenario =
-        scenario.with_profiles(conditions.profiles.clone()).with_reliability(conditions.reliability.clone());
-    let scenario = scenario.with_nic_failover(!conditions.aborts_on_nic_failure);
+    let scenario = Scenario { profiles: conditions.profiles.clone(), ..scenario }
+        .with_reliability(conditions.reliability.clone());
+    let scenario = Scenario { nic_failover: !conditions.aborts_on_nic_failure, ..scenario };
     let fleet = scenario.fleet.as_ref().unwrap().build().unwrap();
 
     let (policy, options) = (Policy::named(policy).unwrap(), ReplayOptions::default());

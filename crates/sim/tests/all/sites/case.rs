@@ -118,7 +118,7 @@ impl Case {
         let policies = vec![Policy { name: "own".into(), ..self.policy.clone() }];
         let mut scenario = Scenario { policy: "own".into(), policies, ..harness::scenario(self.seed, 3, 1) };
         scenario.timing.snapshot_entries = 16;
-        scenario.with_environment(self.environment.clone())
+        Scenario { environment: self.environment.clone(), ..scenario }
     }
 
     pub(crate) fn world(&self) -> World {

@@ -58,7 +58,7 @@ fn checkpoint_every(interval: SimDuration) -> Intent {
 impl Hall {
     /// The finished estimate for a scenario, if it differs from the known one only in its checkpoint interval.
     fn estimate_for(&self, scenario: &Scenario) -> Option<Estimate> {
-        let (known, checkpoint) = (self.scenario.as_ref()?, scenario.reliability()?.checkpoint);
+        let (known, checkpoint) = (self.scenario.as_ref()?, scenario.reliability.as_ref()?.checkpoint);
         let mut settings = known.reliability()?.clone();
         settings.checkpoint = checkpoint;
         let estimate = self.estimates.iter().find(|estimate| estimate.settings.checkpoint == checkpoint)?;
