@@ -5,7 +5,7 @@
 use switchyard_model::{Fleet, Names, SimTime};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{
-    Command, DetailedJob, DiskFault, End, Endpoint, Intervention, Link, MessageClass, MessageFilter, Order,
+    Command, DiskFault, End, Endpoint, Intervention, Link, ListedJob, MessageClass, MessageFilter, Order,
     Topology, World,
 };
 
@@ -192,7 +192,7 @@ pub(crate) fn describe_order(fleet: &Fleet, names: &Names, order: Order) -> Orde
     }
 }
 
-fn job_size(job: &DetailedJob) -> String {
+fn job_size(job: &ListedJob) -> String {
     let (count, unit) = if job.tasks > 0 { (job.tasks, "task") } else { (job.nodes, "node") };
     match job.gpus.filter(|gpus| *gpus > 0).map(|gpus| counted(u64::from(count) * u64::from(gpus), "GPU")) {
         Some(gpus) if job.tasks > 0 => gpus,

@@ -1,13 +1,13 @@
 //! Rules that the terminal and the page's forms share when they submit a job, reserve nodes or change a priority.
 
 use switchyard_model::{JobId, NodeId, SharedSort, SimTime};
-use switchyard_sim::{DetailedJob, JobState, Order, World};
+use switchyard_sim::{JobState, ListedJob, Order, World};
 
 /// The user that owns the jobs and reservations of the page's visitor.
 pub const VISITOR: &str = "visitor";
 
 /// Spreads a job's GPUs evenly over as few nodes as possible. If they don't divide evenly, each GPU becomes a task.
-pub const fn spread_gpus(job: &mut DetailedJob, gpus: u32, gpus_per_node: u32) {
+pub const fn spread_gpus(job: &mut ListedJob, gpus: u32, gpus_per_node: u32) {
     let nodes = gpus.div_ceil(if gpus_per_node == 0 { 1 } else { gpus_per_node });
     if nodes > 0 && gpus.is_multiple_of(nodes) {
         (job.nodes, job.tasks, job.gpus) = (nodes, 0, Some(gpus / nodes));

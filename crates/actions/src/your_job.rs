@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobSpec, SimDuration};
 use switchyard_scheduler::{PassingBy, Reason};
-use switchyard_sim::{Command, DetailedJob, JobRecord, JobState, Order, World};
+use switchyard_sim::{Command, JobRecord, JobState, ListedJob, Order, World};
 
 use crate::intent_error::IntentError;
 use crate::words::counted;
@@ -129,8 +129,8 @@ impl JobIntent {
     }
 }
 
-fn request(size: JobSize, limit: SimDuration, team: &str) -> Box<DetailedJob> {
-    let mut job = Box::<DetailedJob>::default();
+fn request(size: JobSize, limit: SimDuration, team: &str) -> Box<ListedJob> {
+    let mut job = Box::<ListedJob>::default();
     (job.nodes, job.gpus) = match size {
         JobSize::Gpus(gpus) => (1, Some(gpus)),
         JobSize::Nodes(nodes) => (nodes, None),

@@ -8,7 +8,7 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{
     CollectTree, Dependency, Job, JobId, JobSpec, Names, Oracle, Outcome, Shape, SharedSort,
 };
-use switchyard_sim::{Command, DetailedJob, Scenario, WorkloadSource, World};
+use switchyard_sim::{Command, ListedJob, Scenario, WorkloadSource, World};
 use switchyard_workload::{Workload, read};
 
 use crate::loaded::jobs_file;
@@ -129,9 +129,9 @@ impl Portable {
             || scripts.any(|script| script.text().contains(".id"))
     }
 
-    fn listed(&self, job: &Job, numbers: &Numbers) -> DetailedJob {
+    fn listed(&self, job: &Job, numbers: &Numbers) -> ListedJob {
         let (spec, oracle) = (renumbered(&job.spec, numbers), Oracle::new());
-        let (terms, mut listed) = (&spec.terms, DetailedJob::default());
+        let (terms, mut listed) = (&spec.terms, ListedJob::default());
         let each;
         (listed.nodes, listed.tasks, each) = match spec.shape {
             Shape::Nodes { nodes, per_node } => (nodes, 0, per_node),

@@ -13,7 +13,7 @@ use switchyard_forecast::{ChangeKind, LiveCluster};
 use switchyard_queues::Queues;
 use switchyard_scheduler::Script;
 use switchyard_settings::RunSpec;
-use switchyard_sim::{Command, DetailedJob, Intervention};
+use switchyard_sim::{Command, Intervention, ListedJob};
 use switchyard_terminal::hostlist;
 
 use super::{Base, Files, Link, Machines, Origin};
@@ -254,7 +254,7 @@ impl<'a> Renamer<'a> {
         }
     }
 
-    fn job(&self, job: &mut DetailedJob) {
+    fn job(&self, job: &mut ListedJob) {
         let optional = [&mut job.partition, &mut job.qos, &mut job.reservation, &mut job.gpu_model];
         optional
             .into_iter()

@@ -22,7 +22,7 @@ use crate::net::{LinkParameter, MessageFilter, Topology};
 use crate::operations::{Daemon, Mode};
 use crate::policies::PolicyProblem;
 use crate::sabotage::Sabotage;
-use crate::scenario::{DetailedJob, reservation, without_time};
+use crate::scenario::{ListedJob, reservation, without_time};
 use crate::scenario_syntax::{self, Link};
 
 /// A fault, a repair or a request. In a scenario file: `{"crash_replica": "C"}`, `"heal"`, `{"set_backfill": false}`.
@@ -214,7 +214,7 @@ pub enum Command {
     /// Sets whether the daemons treat a missing reading as a bad one.
     ActOnAbsentEvidence(bool),
     /// Like [`Submit`](Self::Submit), with all the options of a listed job. It is submitted now, so its `at` is ignored.
-    SubmitJob(#[serde(serialize_with = "without_time")] Box<DetailedJob>),
+    SubmitJob(#[serde(serialize_with = "without_time")] Box<ListedJob>),
     /// The operator reserves nodes (`scontrol create reservation`). Jobs that are already running on them keep running.
     #[cfg_attr(feature = "schemars", schemars(with = "reservation::ReservationFile"))]
     CreateReservation(#[serde(with = "reservation")] Box<AdvanceReservation>),

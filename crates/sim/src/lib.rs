@@ -97,7 +97,7 @@ pub use random_partitions::{Split, swizzle};
 pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
 pub use scenario::{
-    DetailedJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource, ambiguous_node,
+    ListedJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource, ambiguous_node,
 };
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use state_machine::StateMachine;

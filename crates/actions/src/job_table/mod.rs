@@ -14,7 +14,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_model::{FleetSpec, Resources, SimTime};
-use switchyard_sim::{DetailedJob, Environment, Scenario, Timing, WorkloadSource};
+use switchyard_sim::{Environment, ListedJob, Scenario, Timing, WorkloadSource};
 
 pub use self::examples::EXAMPLES;
 pub use self::row::{Column, Minutes, Row};
@@ -88,7 +88,7 @@ impl JobTable {
     /// Its run, in which jobs start exactly as in its [`Schedule`]. Links name this run, so it must not change.
     pub fn source(&self) -> Option<RunSource> {
         let job = |(index, row): (usize, &Row)| {
-            let mut job = DetailedJob::default();
+            let mut job = ListedJob::default();
             (job.at, job.nodes) = (row.arrival.moment(), row.nodes);
             (job.runs, job.limit) = (row.runtime.duration(), self.limit(row).duration());
             (job.priority, job.account) = (row.priority, letter(index).to_string().into());

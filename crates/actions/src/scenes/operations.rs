@@ -5,7 +5,7 @@
 
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{DetailedJob, Scenario, WorkloadSource};
+use switchyard_sim::{ListedJob, Scenario, WorkloadSource};
 
 use super::{Definition, Driver, Response, SceneRun, SceneSession};
 use crate::page_command::PageCommand;
@@ -32,7 +32,7 @@ const TEAMS: [&str; 7] = ["vision", "language", "climate", "genomics", "fluids",
 /// The scene's run, which lasts for 16 hours.
 pub fn source() -> Option<RunSource> {
     let job = |secs, nodes, gpus: u32, minutes: u64, team: usize| {
-        let mut job = DetailedJob::default();
+        let mut job = ListedJob::default();
         (job.at, job.nodes, job.gpus, job.cpus) =
             (SimTime::from_secs(secs), nodes, Some(gpus), Some(6 * gpus));
         (job.runs, job.limit) = (SimDuration::from_secs(60 * minutes), SimDuration::from_secs(90 * minutes));

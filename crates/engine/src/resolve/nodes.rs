@@ -5,7 +5,7 @@ use switchyard_inputs::{Error, Session, refuse};
 use switchyard_model::{Fleet, FleetSpec, Resources};
 use switchyard_settings::job_changes::AMPLE_MEMORY_MIB;
 use switchyard_settings::{RunSpec, table};
-use switchyard_sim::{DetailedJob, Scenario};
+use switchyard_sim::{ListedJob, Scenario};
 use switchyard_workload::{Workload, fleet_for};
 
 use super::Inputs;
@@ -101,7 +101,7 @@ pub(super) fn of_scenario(
 ) -> Result<FleetSpec, Error> {
     let own = scenario.fleet.clone().or_else(|| jobs.map(fleet_for)).unwrap_or_else(|| {
         let largest = scenario.workload.listed().iter().map(|job| job.nodes).fold(1, u32::max);
-        FleetSpec::uniform("by hand", largest, DetailedJob::NODE)
+        FleetSpec::uniform("by hand", largest, ListedJob::NODE)
     });
     if spec.hardware().is_none() && spec.nodes.is_none() {
         return Ok(own);

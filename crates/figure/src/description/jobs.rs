@@ -2,7 +2,7 @@
 
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_settings::values::whole;
-use switchyard_sim::DetailedJob;
+use switchyard_sim::ListedJob;
 
 use super::fields::{self, duration, place, quoted};
 use super::{FigureError, MOST_GPUS, MOST_NODES};
@@ -67,8 +67,8 @@ impl JobLine {
     }
 
     /// The job as a scenario lists it. The 3D view colors jobs by account, so the reader's job gets its own.
-    pub(crate) fn listed(&self) -> DetailedJob {
-        let mut job = DetailedJob::default();
+    pub(crate) fn listed(&self) -> ListedJob {
+        let mut job = ListedJob::default();
         (job.at, job.nodes, job.gpus, job.runs, job.limit) =
             (self.at, self.nodes, self.gpus, self.runs, self.limit());
         job.account = self.team.as_deref().unwrap_or(if self.is_yours { "you" } else { "others" }).into();

@@ -21,7 +21,7 @@ use crate::scenario_syntax::{self, perhaps_duration};
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "some fields are described for the schema only")]
-pub struct DetailedJob {
+pub struct ListedJob {
     /// Its submission time. Default: 0.
     #[serde(default, with = "scenario_syntax::moment")]
     #[cfg_attr(feature = "schemars", schemars(with = "crate::schema::Time"))]
@@ -144,7 +144,7 @@ pub struct DetailedJob {
     pub yours: bool,
 }
 
-/// What is wrong with one key of a [`DetailedJob`].
+/// What is wrong with one key of a [`ListedJob`].
 #[derive(Debug)]
 pub(crate) struct JobError {
     pub(crate) key: &'static str,
@@ -164,7 +164,7 @@ fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Resul
     }
 }
 
-impl DetailedJob {
+impl ListedJob {
     /// The size of a node when the scenario has no fleet.
     pub const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
 
@@ -256,7 +256,7 @@ impl DetailedJob {
 }
 
 /// Writes a job that a command submits. It has no `at`, because the intervention has one.
-pub(crate) fn without_time<S: Serializer>(job: &DetailedJob, serializer: S) -> Result<S::Ok, S::Error> {
+pub(crate) fn without_time<S: Serializer>(job: &ListedJob, serializer: S) -> Result<S::Ok, S::Error> {
     let mut value = serde_json::to_value(job).map_err(serde::ser::Error::custom)?;
     if let Some(keys) = value.as_object_mut() {
         keys.remove("at");

@@ -22,7 +22,7 @@ use switchyard_workload::{
 };
 use thiserror::Error;
 
-pub use self::job::DetailedJob;
+pub use self::job::ListedJob;
 pub(crate) use self::job::without_time;
 pub use self::node_names::ambiguous_node;
 pub use self::workload::WorkloadSource;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::file::is_default;
-use super::job::DetailedJob;
+use super::job::ListedJob;
 
 /// Where jobs come from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,7 +23,7 @@ pub enum WorkloadSource {
         as_is: bool,
     },
     /// Jobs, numbered from 1.
-    Jobs(Vec<DetailedJob>),
+    Jobs(Vec<ListedJob>),
 }
 
 impl Default for WorkloadSource {
@@ -34,7 +34,7 @@ impl Default for WorkloadSource {
 
 impl WorkloadSource {
     /// The jobs that are listed in the scenario itself. Generators and traces have none.
-    pub fn listed(&self) -> &[DetailedJob] {
+    pub fn listed(&self) -> &[ListedJob] {
         match self {
             WorkloadSource::Jobs(jobs) => jobs,
             WorkloadSource::Generate { .. } | WorkloadSource::Trace { .. } => &[],

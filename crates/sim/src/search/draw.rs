@@ -19,7 +19,7 @@ use crate::disk::DiskFault;
 use crate::endpoint::Endpoint;
 use crate::net::{LinkParameter, MessageClass, MessageFilter, Topology};
 use crate::random_partitions::Split;
-use crate::scenario::{DetailedJob, Scenario, WorkloadSource};
+use crate::scenario::{ListedJob, Scenario, WorkloadSource};
 use crate::scenario_syntax::{End, Link};
 use crate::world::World;
 
@@ -116,7 +116,7 @@ impl Plan {
     pub(super) fn new(seed: u64, chance: &mut Stream) -> Plan {
         let replicas = if chance.random_bool(0.6) { 3 } else { 5 };
         let nodes = chance.random_range(2..6);
-        let mut fleet = FleetSpec::uniform("search", nodes, DetailedJob::NODE);
+        let mut fleet = FleetSpec::uniform("search", nodes, ListedJob::NODE);
         fleet.classes.iter_mut().for_each(|class| class.nodes_per_rack = 2);
         let mut scenario = Scenario {
             name: format!("seed {seed}").into(),
@@ -366,7 +366,7 @@ impl Plan {
 
 /// A GPU breaks, or one that has a memory error is reset.
 fn gpu(node: NodeId, world: &World, chance: &mut Stream) -> Command {
-    let gpu = chance.random_range(0..DetailedJob::NODE.gpus);
+    let gpu = chance.random_range(0..ListedJob::NODE.gpus);
     let broken = world.agents().get(node.index()).map(|agent| agent.gpus().with(GpuFault::MemoryError));
     match chance.random_range(0..6) {
         0 => Command::BreakGpu { node, gpu, fault: GpuFault::OffBus },
@@ -375,17 +375,17 @@ fn gpu(node: NodeId, world: &World, chance: &mut Stream) -> Command {
     }
 }
 
-fn jobs(chance: &mut Stream, nodes: u32) -> Vec<DetailedJob> {
+fn jobs(chance: &mut Stream, nodes: u32) -> Vec<ListedJob> {
     let longest = if chance.random_bool(0.2) { 150 } else { 40 };
     let job = |_| {
         let runs = chance.random_range(1..longest);
         let limit = if chance.random_bool(0.1) { runs.max(2) / 2 } else { runs * 2 };
-        DetailedJob {
+        ListedJob {
             at: SimTime::from_secs(chance.random_range(0..80)),
             nodes: chance.random_range(1..=nodes),
             runs: SimDuration::from_secs(runs),
             limit: SimDuration::from_secs(limit),
-            ..DetailedJob::default()
+            ..ListedJob::default()
         }
     };
     (0..JOBS).map(job).collect()

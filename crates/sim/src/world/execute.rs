@@ -12,7 +12,7 @@ use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::faults::Fault;
 use crate::net::LinkConditions;
-use crate::scenario::DetailedJob;
+use crate::scenario::ListedJob;
 
 /// The maximum clock drift, in microseconds gained or lost per second.
 const DRIFT_MAX: i32 = 500_000;
@@ -139,7 +139,7 @@ impl World {
                 self.login.ask(Op::Drain { node: *node, reason }, context);
             }
             &Command::Submit { nodes, runs, limit } => {
-                let job = DetailedJob { at: self.now(), nodes, runs, limit, ..DetailedJob::default() };
+                let job = ListedJob { at: self.now(), nodes, runs, limit, ..ListedJob::default() };
                 self.add_job(self.queued_job_for(&job)?);
             }
             Command::SubmitJob(request) => {

@@ -11,7 +11,7 @@ use switchyard_scheduler::Policy;
 use super::World;
 use crate::cluster_state::OrderError;
 use crate::command::{Command, CommandError};
-use crate::scenario::DetailedJob;
+use crate::scenario::ListedJob;
 
 impl World {
     /// The committed queues. Only Kueue, Volcano and KAI use them.
@@ -101,7 +101,7 @@ impl World {
     }
 
     /// Checks that a new job's account has a queue. A job without an account goes to the first queue.
-    pub(super) fn assign_queue(&self, job: &mut DetailedJob) -> Result<(), CommandError> {
+    pub(super) fn assign_queue(&self, job: &mut ListedJob) -> Result<(), CommandError> {
         let queues = self.asked_queues();
         if *queues == Queues::default() {
             return Ok(());

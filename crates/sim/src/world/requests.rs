@@ -8,7 +8,7 @@ use switchyard_scheduler::{Cluster, Policy, Reason, ReservationProblem, Schedule
 use super::{World, node_name};
 use crate::cluster_state::{JobState, Op, Order};
 use crate::command::{Command, CommandError};
-use crate::scenario::DetailedJob;
+use crate::scenario::ListedJob;
 
 const MOST_RESERVATIONS: usize = 100;
 const LONGEST_NAME: usize = 64;
@@ -22,7 +22,7 @@ impl World {
     ///
     /// # Errors
     /// When the request is invalid, or the job could not run even on an empty cluster.
-    pub fn check_submit(&self, job: &DetailedJob) -> Result<(), CommandError> {
+    pub fn check_submit(&self, job: &ListedJob) -> Result<(), CommandError> {
         let Job { spec, .. } = self.queued_job_for(job)?;
         if let Some(qos) = &spec.terms.qos
             && self.site().find_qos(qos).is_none()

@@ -23,7 +23,7 @@ use crate::control::Replica;
 use crate::environment::Environment;
 use crate::hardware::LiveHardware;
 use crate::idle_nodes::IdleNodes;
-use crate::scenario::{DetailedJob, Scenario, ScenarioError, WorkloadSource};
+use crate::scenario::{ListedJob, Scenario, ScenarioError, WorkloadSource};
 use crate::services::Services;
 
 impl World {
@@ -266,9 +266,9 @@ impl World {
             }
             (WorkloadSource::Jobs(jobs), _) => {
                 let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1).max(1);
-                let made_for = FleetSpec::uniform("by hand", nodes, DetailedJob::NODE);
-                let smallest = chosen.as_ref().map_or(DetailedJob::NODE, smallest_node);
-                let build = |(index, job): (u64, DetailedJob)| {
+                let made_for = FleetSpec::uniform("by hand", nodes, ListedJob::NODE);
+                let smallest = chosen.as_ref().map_or(ListedJob::NODE, smallest_node);
+                let build = |(index, job): (u64, ListedJob)| {
                     job.into_job(JobId(index + 1), smallest).map_err(|error| {
                         ScenarioError::field(&format!("workload.jobs[{index}].{}", error.key), &error.problem)
                     })

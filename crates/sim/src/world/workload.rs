@@ -10,7 +10,7 @@ use super::World;
 use crate::cluster_state::{JobState, Op, check_limit};
 use crate::command::CommandError;
 use crate::context::ScheduledEvent;
-use crate::scenario::DetailedJob;
+use crate::scenario::ListedJob;
 use crate::wire::AttemptId;
 
 /// The user of jobs that a command submits.
@@ -78,7 +78,7 @@ impl World {
     }
 
     /// The job that a command would submit now.
-    pub(super) fn job_for(&self, request: &DetailedJob) -> Result<Job, CommandError> {
+    pub(super) fn job_for(&self, request: &ListedJob) -> Result<Job, CommandError> {
         self.check_job(request.nodes.max(1), request.limit)?;
         let mut request = request.clone();
         request.at = self.now();
@@ -90,13 +90,13 @@ impl World {
     }
 
     /// The job that a command would submit now, assigned to one of the current queues.
-    pub(super) fn queued_job_for(&self, request: &DetailedJob) -> Result<Job, CommandError> {
+    pub(super) fn queued_job_for(&self, request: &ListedJob) -> Result<Job, CommandError> {
         let mut request = request.clone();
         self.assign_queue(&mut request)?;
         self.job_for(&request)
     }
 
-    /// The latest job that a command has submitted as [`yours`](DetailedJob::yours).
+    /// The latest job that a command has submitted as [`yours`](ListedJob::yours).
     pub const fn your_job(&self) -> Option<JobId> {
         self.your_job
     }
@@ -150,5 +150,5 @@ pub(super) fn limit_model(name: &str) -> Result<LimitModel, CommandError> {
 /// The capacity of the smallest node, which a whole-node job requests per node.
 pub(super) fn smallest_node(fleet: &Fleet) -> Resources {
     let capacities = fleet.nodes().iter().map(|node| node.capacity);
-    capacities.min_by_key(|node| (node.gpus, node.cpus)).unwrap_or(DetailedJob::NODE)
+    capacities.min_by_key(|node| (node.gpus, node.cpus)).unwrap_or(ListedJob::NODE)
 }

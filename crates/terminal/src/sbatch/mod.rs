@@ -7,7 +7,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::VISITOR;
 use switchyard_fabric::Profile;
 use switchyard_model::{SimDuration, slurm_time};
-use switchyard_sim::{Command, DetailedJob};
+use switchyard_sim::{Command, ListedJob};
 
 use super::context::Context;
 use super::options::Options;
@@ -30,7 +30,7 @@ const LIMITS: std::ops::RangeInclusive<SimDuration> =
 
 pub(super) fn sbatch(context: &Context<'_>, words: &[&str]) -> Printed {
     let (world, options) = (context.world, Options::parse_leading("sbatch", OPTIONS, words)?);
-    let mut job = DetailedJob::default();
+    let mut job = ListedJob::default();
     terms::read(context, &options, &mut job)?;
     let is_training = read_program(context, &options, &mut job)?;
     context.controller(FAILED)?;
@@ -70,7 +70,7 @@ pub(super) fn sbatch(context: &Context<'_>, words: &[&str]) -> Printed {
 fn read_program(
     context: &Context<'_>,
     options: &Options<'_>,
-    job: &mut DetailedJob,
+    job: &mut ListedJob,
 ) -> Result<bool, Complaint> {
     let wrapped: Vec<&str> = options.value("--wrap").unwrap_or_default().split_whitespace().collect();
     let is_script = |word: &&str| matches!(word.rsplit_once('.'), Some((_, "sh" | "py")));
@@ -118,7 +118,7 @@ fn read_program(
     Ok(true)
 }
 
-fn set_profile(context: &Context<'_>, job: &mut DetailedJob, name: Option<&str>) -> Result<(), Complaint> {
+fn set_profile(context: &Context<'_>, job: &mut ListedJob, name: Option<&str>) -> Result<(), Complaint> {
     let Some(name) = name else { return Ok(()) };
     let profile: Profile =
         name.parse().map_err(|why| Complaint(format!("sbatch: error: Invalid --profile: {why}")))?;

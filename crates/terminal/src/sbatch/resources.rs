@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::requests::spread_gpus;
-use switchyard_sim::DetailedJob;
+use switchyard_sim::ListedJob;
 
 use super::{FAILED, NO_SUCH_NODES, terms};
 use crate::context::Context;
@@ -23,7 +23,7 @@ enum Per {
 pub(super) fn read(
     context: &Context<'_>,
     options: &Options<'_>,
-    job: &mut DetailedJob,
+    job: &mut ListedJob,
 ) -> Result<(), Complaint> {
     let nodes = options.number_of("-N")?;
     if nodes.is_some_and(|nodes| !(1..=context.world.agents().len()).contains(&nodes)) {
@@ -92,7 +92,7 @@ pub(super) fn read(
 fn gpus(
     context: &Context<'_>,
     options: &Options<'_>,
-    job: &mut DetailedJob,
+    job: &mut ListedJob,
 ) -> Result<Option<(Per, u32)>, Complaint> {
     let invalid = |why: &str| Complaint(format!("sbatch: error: {INVALID_GRES}\n({why})"));
     let fleet = context.world.fleet();
@@ -162,7 +162,7 @@ fn gpu_models(context: &Context<'_>) -> Vec<Arc<str>> {
 }
 
 /// The most GPUs of the job's model on a node of its partition.
-fn most_gpus(context: &Context<'_>, job: &DetailedJob) -> u32 {
+fn most_gpus(context: &Context<'_>, job: &ListedJob) -> u32 {
     let (fleet, models) = (context.world.fleet(), job.gpu_model.as_slice());
     let nodes = context.nodes_of(terms::partition(context, job));
     let most = nodes.into_iter().map(|node| fleet.gpus_of_models(node, models).len()).max().unwrap_or(0);

@@ -1,7 +1,7 @@
 //! The options of `sbatch` that say where and when a job may run, and Slurm's refusals of them.
 
 use switchyard_model::{Dependency, DependencyKind, JobId, Partition, slurm_time};
-use switchyard_sim::DetailedJob;
+use switchyard_sim::ListedJob;
 
 use super::FAILED;
 use crate::context::Context;
@@ -11,7 +11,7 @@ use crate::{Complaint, refuse};
 pub(super) fn read(
     context: &Context<'_>,
     options: &Options<'_>,
-    job: &mut DetailedJob,
+    job: &mut ListedJob,
 ) -> Result<(), Complaint> {
     if let Some(name) = options.value("-p") {
         if name.contains(',') {
@@ -72,14 +72,14 @@ fn dependencies(text: &str) -> Option<Vec<Dependency>> {
 }
 
 /// The partition that the job goes to.
-pub(super) fn partition<'a>(context: &'a Context<'_>, job: &DetailedJob) -> &'a Partition {
+pub(super) fn partition<'a>(context: &'a Context<'_>, job: &ListedJob) -> &'a Partition {
     let (name, all) =
         (job.partition.as_deref().unwrap_or_else(|| context.default_partition()), context.partitions());
     all.iter().find(|partition| *partition.name == *name).unwrap_or(&all[0])
 }
 
 /// Refuses names that the controller doesn't know, and notes options that the scheduler will ignore.
-pub(super) fn check(context: &Context<'_>, job: &DetailedJob) -> Result<(), Complaint> {
+pub(super) fn check(context: &Context<'_>, job: &ListedJob) -> Result<(), Complaint> {
     let (world, site) = (context.world, context.world.site());
     let has_feature = |choices: &str| {
         choices.split('|').any(|name| {
@@ -114,7 +114,7 @@ pub(super) fn check(context: &Context<'_>, job: &DetailedJob) -> Result<(), Comp
     refuse!("{FAILED}: {problem}")
 }
 
-fn note_ignored(context: &Context<'_>, job: &DetailedJob) {
+fn note_ignored(context: &Context<'_>, job: &ListedJob) {
     let policy = context.world.policy();
     let topology = policy.placement.topology(context.world.fleet());
     let uses = |blocks: bool| {

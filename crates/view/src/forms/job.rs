@@ -8,7 +8,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, span};
 use switchyard_actions::your_job::{self, JobSize};
 use switchyard_model::{Destination, JobConstraints, JobId, Profile, SimDuration};
-use switchyard_sim::{Command, DetailedJob, Order, World};
+use switchyard_sim::{Command, ListedJob, Order, World};
 
 use super::{Request, parse_count, parse_length, slurm_text};
 
@@ -160,7 +160,7 @@ impl JobForm {
             (Ok(size), Ok(duration)) => (size, duration),
             (size, duration) => return Err(JobProblems { size: size.err(), duration: duration.err() }),
         };
-        let mut job = DetailedJob::default();
+        let mut job = ListedJob::default();
         (job.user, job.runs, job.limit) = (VISITOR.into(), duration, duration);
         let option = match draft.unit {
             SizeUnit::Gpus => {

@@ -140,7 +140,7 @@ fn a_job_moved_to_the_front_starts_first() {
 
 #[test]
 fn the_form_starts_from_the_job_that_was_just_added_and_replaces_it() {
-    let (mut world, mut job) = (h100(), Box::<switchyard_sim::DetailedJob>::default());
+    let (mut world, mut job) = (h100(), Box::<switchyard_sim::ListedJob>::default());
     let hour = SimDuration::from_secs(3_600);
     (job.nodes, job.runs, job.limit, job.yours) = (3, hour, hour, true);
     world.apply(Command::SubmitJob(job)).unwrap();

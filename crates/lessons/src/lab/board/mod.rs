@@ -27,7 +27,7 @@ pub use sheet::{Sheet, SheetQuestion};
 pub use slots::SlotsView;
 use switchyard_actions::intent::LabIntent;
 use switchyard_model::{Fleet, SimDuration};
-use switchyard_sim::{Command, DetailedJob, World};
+use switchyard_sim::{Command, ListedJob, World};
 pub use table::TableSpec;
 
 use self::faults::Faults;
@@ -243,8 +243,8 @@ fn board_fleet(world: &World) -> Result<Arc<Fleet>, String> {
 }
 
 /// A job that runs for its whole time limit.
-fn job_for(nodes: u32, runs: SimDuration) -> Box<DetailedJob> {
-    let mut job = Box::<DetailedJob>::default();
+fn job_for(nodes: u32, runs: SimDuration) -> Box<ListedJob> {
+    let mut job = Box::<ListedJob>::default();
     (job.nodes, job.runs, job.limit) = (nodes, runs, runs);
     job
 }
