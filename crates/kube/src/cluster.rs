@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{NamedResources, SimTime};
 
-use crate::{Amounts, DecodedNode, DecodedPod, Node, PodSpec};
+use crate::{Amounts, Node, PodSpec};
 
 /// Identifies a pod within one scheduler. The ID can be reused after the pod is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,7 +20,7 @@ impl PodId {
 #[derive(Clone, Debug)]
 pub(crate) struct Resident {
     pub(crate) id: PodId,
-    pub(crate) spec: DecodedPod,
+    pub(crate) spec: Arc<PodSpec>,
     pub(crate) since: SimTime,
     /// Whether the pod was preempted and is in its grace period.
     pub(crate) terminating: bool,
@@ -28,7 +28,7 @@ pub(crate) struct Resident {
 
 #[derive(Clone, Debug)]
 pub(crate) struct NodeInfo {
-    pub(crate) node: DecodedNode,
+    pub(crate) node: Arc<Node>,
     /// A copy of the node's allocatable GPUs, so that a search can pass over full nodes without loading them.
     gpus: u64,
     pub(crate) requested: Amounts,
@@ -37,12 +37,12 @@ pub(crate) struct NodeInfo {
     pub(crate) extended: NamedResources,
     pub(crate) pods: Vec<Resident>,
     /// Pods that have preempted others on this node, and are waiting for them to terminate.
-    pub(crate) nominated: Vec<(PodId, DecodedPod)>,
+    pub(crate) nominated: Vec<(PodId, Arc<PodSpec>)>,
 }
 
 impl NodeInfo {
     /// Replaces the node, and returns the old one.
-    pub(crate) fn replace_node(&mut self, node: Node) -> DecodedNode {
+    pub(crate) fn replace_node(&mut self, node: Node) -> Arc<Node> {
         self.gpus = node.allocatable.gpus;
         std::mem::replace(&mut self.node, Arc::new(node).into())
     }
@@ -67,7 +67,7 @@ impl NodeInfo {
         &self,
         id: Option<PodId>,
         priority: i32,
-    ) -> impl Iterator<Item = &DecodedPod> {
+    ) -> impl Iterator<Item = &Arc<PodSpec>> {
         let nominated = self.nominated.iter();
         nominated
             .filter(move |(other, spec)| Some(*other) != id && spec.priority >= priority)
@@ -120,7 +120,7 @@ impl Cluster {
         let Some(info) = self.nodes.get_mut(place as usize) else { return };
         info.requested = info.requested.plus(pod.spec.requests);
         info.scored = info.scored.plus(pod.spec.scored_requests);
-        info.extended.add_all(pod.spec.extended_resources());
+        info.extended.add_all(&pod.spec.extended);
         self.with_affinity += usize::from(!pod.spec.affinity.is_empty());
         self.with_anti_affinity += usize::from(pod.spec.repels());
         info.pods.push(pod);
@@ -131,7 +131,7 @@ impl Cluster {
         let pod = info.pods.swap_remove(info.pods.iter().position(|pod| pod.id == id)?);
         info.requested = info.requested.minus(pod.spec.requests);
         info.scored = info.scored.minus(pod.spec.scored_requests);
-        info.extended.remove_all(pod.spec.extended_resources());
+        info.extended.remove_all(&pod.spec.extended);
         self.with_affinity -= usize::from(!pod.spec.affinity.is_empty());
         self.with_anti_affinity -= usize::from(pod.spec.repels());
         Some(pod)

@@ -5,7 +5,7 @@ use switchyard_model::NamedResources;
 use crate::affinity::AffinityFilter;
 use crate::cluster::{Cluster, NodeInfo};
 use crate::spread::SpreadFilter;
-use crate::{DecodedPod, PodId, PodSpec};
+use crate::{PodId, PodSpec};
 
 /// A set of reasons for which nodes were rejected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -80,10 +80,10 @@ pub(crate) struct Filter<'a> {
 }
 
 impl<'a> Filter<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, id: Option<PodId>, pod: &'a DecodedPod) -> Self {
+    pub(crate) fn new(cluster: &'a Cluster, id: Option<PodId>, pod: &'a PodSpec) -> Self {
         let others = looks_at_other_pods(cluster, pod)
             .then(|| (SpreadFilter::new(cluster, pod), AffinityFilter::new(cluster, pod)));
-        Filter { id, pod, extended: pod.extended_resources(), others }
+        Filter { id, pod, extended: &pod.extended, others }
     }
 
     /// Whether [`reject`](Self::reject) would find nothing. On a busy cluster, this is several times faster.
@@ -120,11 +120,11 @@ impl<'a> Filter<'a> {
     fn reject_extended(&self, info: &NodeInfo) -> Rejections {
         let mut promised = NamedResources::new();
         for spec in info.nominated_before(self.id, self.pod.priority) {
-            promised.add_all(spec.extended_resources());
+            promised.add_all(&spec.extended);
         }
         let mut rejections = Rejections::NONE;
         for (index, (name, count)) in self.extended.iter().enumerate() {
-            let capacity = info.node.extended_resources().get(name);
+            let capacity = info.node.extended.get(name);
             if count > capacity.saturating_sub(info.extended.get(name)).saturating_sub(promised.get(name)) {
                 let too_small = Rejections::TOO_SMALL.when(count > capacity);
                 rejections = rejections.with(Rejections::extended(index)).with(too_small);

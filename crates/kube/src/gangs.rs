@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, NamedResources, Resources, Shape, SimDuration, SimTime};
 
-use crate::{Amounts, Decision, DecodedPod, KubeScheduler, Node, PodId, PodSpec};
+use crate::{Amounts, Decision, KubeScheduler, Node, PodId, PodSpec};
 
 /// A job is suspended after this many restarts. After `RESTARTS_MAX` it stays suspended, so that every run ends.
 const RESTARTS_UNTIL_SUSPENDED: u32 = 3;
@@ -49,7 +49,7 @@ pub fn pod_sizes(shape: Shape, nodes: &[(Resources, u32)]) -> impl Iterator<Item
 pub fn job_pod(size: Resources, named: &NamedResources) -> PodSpec {
     let millicores = Amounts { cpu_milli: named.get(NamedResources::MILLICPU), ..Amounts::default() };
     let mut pod = PodSpec::new(millicores.plus(size.into()));
-    pod.add_extended(&extended_resources(named));
+    pod.extended.add_all(&extended_resources(named));
     pod
 }
 
@@ -79,7 +79,7 @@ pub enum GangEvent {
 
 #[derive(Clone, Debug)]
 struct Gang {
-    pods: Vec<(DecodedPod, PodId)>,
+    pods: Vec<(Arc<PodSpec>, PodId)>,
     unbound: usize,
     patience: SimDuration,
     deadline: Option<SimTime>,
@@ -195,9 +195,7 @@ impl Gangs {
         }
         let fits = |gang: &Gang| {
             gang.restarts < RESTARTS_MAX
-                && self.scheduler.has_room_for_decoded(
-                    gang.pods.iter().map(|(pod, _)| (&**pod, Cow::Borrowed(pod.extended_resources()))),
-                )
+                && self.scheduler.has_room_for(gang.pods.iter().map(|(pod, _)| &**pod))
         };
         let first = self.suspended.iter().find(|(_, gang)| fits(gang)).map(|(job, _)| *job);
         if let Some((job, gang)) = first.and_then(|job| self.suspended.remove_entry(&job)) {

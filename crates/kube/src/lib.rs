@@ -30,13 +30,12 @@
 mod affinity;
 mod amounts;
 mod cluster;
-mod compat;
-mod decoded;
 mod filter;
 mod gangs;
 mod labels;
 mod message;
 mod node;
+mod old_spellings;
 mod pod;
 mod preempt;
 mod profile;
@@ -47,7 +46,6 @@ mod spread;
 
 pub use amounts::{Amounts, Resource, quantity};
 pub use cluster::PodId;
-pub use decoded::{DecodedNode, DecodedPod};
 pub use gangs::{GangEvent, Gangs, extended_resources, job_pod, pod_sizes};
 pub use labels::{Labels, Operator, Requirement, Selector};
 pub use node::{ALLOCATABLE_MILLICPU, Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};

@@ -5,7 +5,7 @@ use switchyard_model::NamedResources;
 use crate::cluster::Cluster;
 use crate::filter::{Filter, Rejections};
 use crate::preempt::{NoRoom, Preemptor};
-use crate::{CLAIM_PREFIX, DecodedPod, HOST_PORT_PREFIX};
+use crate::{CLAIM_PREFIX, HOST_PORT_PREFIX, PodSpec};
 
 const WORDS: [(Rejections, &str); 13] = [
     (Rejections::CORDONED, "node(s) were unschedulable"),
@@ -29,7 +29,8 @@ const WORDS: [(Rejections, &str); 13] = [
 /// The scheduler's message for an unschedulable pod, or `None` if it fits somewhere.
 pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: bool) -> Option<String> {
     let filter = Filter::new(cluster, preemptor.id, preemptor.pod);
-    let without_volumes = preemptor.pod.without_volume_affinity().map(|pod| DecodedPod::copy_of(&pod));
+    let without_volumes = (!preemptor.pod.volume_nodes.is_empty())
+        .then(|| PodSpec { volume_nodes: Vec::new(), ..preemptor.pod.clone() });
     let without_volumes = without_volumes.as_ref().map(|pod| Filter::new(cluster, preemptor.id, pod));
     let rejected = |(place, info)| {
         let mut by = filter.reject(place, info);
@@ -44,7 +45,7 @@ pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: b
         }
         (!by.is_empty()).then_some(NoRoom::Still(by))
     };
-    let extended = preemptor.pod.extended_resources();
+    let extended = &preemptor.pod.extended;
     let mut text = summary(&cluster.all().map(rejected).collect::<Option<Vec<_>>>()?, extended);
     if !preemption {
         return Some(text);

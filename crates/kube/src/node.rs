@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_model::NamedResources;
 
 use crate::{Amounts, Labels, NODE_NAME, Selector};
 
@@ -40,11 +41,15 @@ pub struct Taint {
 
 /// A Kubernetes node, with the fields that affect scheduling.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub struct Node {
     pub name: Arc<str>,
     /// The total resources that its pods can request (`status.allocatable`).
     pub allocatable: Amounts,
+    /// Its allocatable extended resources, other than `nvidia.com/gpu`.
+    #[serde(default, skip_serializing_if = "NamedResources::is_empty")]
+    pub extended: NamedResources,
     /// The maximum number of pods on the node.
     pub max_pods: u32,
     pub labels: Labels,
@@ -58,7 +63,15 @@ impl Node {
     pub fn new(name: &str, allocatable: Amounts) -> Node {
         let name: Arc<str> = name.into();
         let labels = Labels(vec![(HOSTNAME.into(), Arc::clone(&name))]);
-        Node { name, allocatable, max_pods: MAX_PODS, labels, taints: Vec::new(), unschedulable: false }
+        Node {
+            name,
+            allocatable,
+            extended: NamedResources::new(),
+            max_pods: MAX_PODS,
+            labels,
+            taints: Vec::new(),
+            unschedulable: false,
+        }
     }
 
     /// Whether a term of node affinity matches it.

@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::PodRecord;
+use switchyard_model::{NamedResources, PodRecord};
 
 use crate::{
-    Amounts, Effect, GPU_PRODUCT, HOSTNAME, Labels, Node, Operator, Requirement, Selector, Taint, ZONE,
+    Amounts, Effect, GPU_PRODUCT, HOSTNAME, Labels, Node, Operator, Requirement, Selector, SpreadPolicies,
+    Taint, ZONE,
 };
 
 /// The key that stands for the node's name in a node affinity term (`matchFields`).
@@ -49,7 +50,7 @@ pub struct AffinityTerm {
 /// A topology spread constraint.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpreadConstraint {
-    /// Selects the pods to count in each domain. This field also stores the constraint's [`policies`](Self::policies).
+    /// Selects the pods to count in each domain.
     pub selector: Selector,
     /// Nodes with the same value for this label form one topology domain.
     pub topology_key: Arc<str>,
@@ -57,10 +58,14 @@ pub struct SpreadConstraint {
     pub max_skew: u32,
     /// True for `whenUnsatisfiable: DoNotSchedule`. False for `ScheduleAnyway`, which only affects scores.
     pub required: bool,
+    /// Which nodes and domains it counts.
+    #[serde(default, skip_serializing_if = "SpreadPolicies::is_default")]
+    pub policies: SpreadPolicies,
 }
 
 /// A pod's spec, with the fields that affect scheduling.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub struct PodSpec {
     /// The total requests of all containers.
@@ -68,6 +73,9 @@ pub struct PodSpec {
     /// The total requests, with [assumed](Self::assumed) values for containers that specify none. `NodeResourcesFit` uses
     /// these for scoring.
     pub scored_requests: Amounts,
+    /// The extended resources that the pod requests, such as `rdma/ib`, other than `nvidia.com/gpu`.
+    #[serde(default, skip_serializing_if = "NamedResources::is_empty")]
+    pub extended: NamedResources,
     /// The value of its priority class.
     pub priority: i32,
     /// True for `preemptionPolicy: PreemptLowerPriority`, and false for `Never`.
@@ -77,6 +85,9 @@ pub struct PodSpec {
     pub node_selector: Selector,
     /// Required node affinity. Unless this is empty, a node must match at least one of the terms.
     pub required_nodes: Vec<Selector>,
+    /// The node affinity of each of its bound volumes. A node must match at least one term of each.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub volume_nodes: Vec<Vec<Selector>>,
     /// Restricts the pod to the nodes with these indexes, which must be in ascending order.
     pub only_nodes: Option<Arc<[u32]>>,
     /// Preferred node affinity, with weights.
@@ -128,6 +139,7 @@ impl PodSpec {
                 topology_key: key.into(),
                 max_skew,
                 required: false,
+                policies: SpreadPolicies::default(),
             };
             self.spread = [(HOSTNAME, 3), (ZONE, 5)].map(over).into();
             self.spread_is_default = true;
@@ -142,8 +154,14 @@ impl PodSpec {
 
     pub(crate) fn selects(&self, place: u32, node: &Node) -> bool {
         node.matches(&self.node_selector)
-            && (self.required_nodes.is_empty() || self.required_nodes.iter().any(|term| node.matches(term)))
+            && self.meets_affinity(|term| node.matches(term))
             && self.only_nodes.as_ref().is_none_or(|only| only.binary_search(&place).is_ok())
+    }
+
+    /// Whether a term `holds` in its own required node affinity, and in that of each of its volumes.
+    pub fn meets_affinity(&self, holds: impl Fn(&Selector) -> bool) -> bool {
+        let is_met = |terms: &Vec<Selector>| terms.is_empty() || terms.iter().any(&holds);
+        is_met(&self.required_nodes) && self.volume_nodes.iter().all(is_met)
     }
 
     pub(crate) fn tolerates_all(&self, node: &Node) -> bool {

@@ -8,7 +8,7 @@ use switchyard_model::{SimTime, Stream};
 
 use crate::cluster::{Cluster, Resident};
 use crate::filter::{Filter, Rejections};
-use crate::{DecodedPod, PodId, Selector};
+use crate::{PodId, PodSpec, Selector};
 
 /// The search stops once a tenth of the nodes are candidates, but not before it has this many.
 const CANDIDATES_MIN: usize = 100;
@@ -59,7 +59,7 @@ impl Candidate {
 #[derive(Clone, Copy)]
 pub(crate) struct Preemptor<'a> {
     pub(crate) id: Option<PodId>,
-    pub(crate) pod: &'a DecodedPod,
+    pub(crate) pod: &'a PodSpec,
     pub(crate) budgets: &'a [DisruptionBudget],
 }
 

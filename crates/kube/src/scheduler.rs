@@ -25,7 +25,7 @@ use crate::cluster::{Cluster, NodeInfo, Resident};
 use crate::filter::{Filter, Rejections, looks_at_other_pods};
 use crate::preempt::Preemptor;
 use crate::queue::Queue;
-use crate::{Amounts, DecodedPod, DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, compat, message};
+use crate::{Amounts, DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, message};
 
 /// Picks one of a pod's best nodes, by its index among them.
 type Choose<'a> = &'a mut dyn FnMut(PodId, &[u32]) -> usize;
@@ -61,7 +61,7 @@ enum Stage {
 
 #[derive(Clone, Debug)]
 struct Pod {
-    spec: DecodedPod,
+    spec: Arc<PodSpec>,
     stage: Stage,
     /// The value of `gains_in_all` at the pod's last failure, and the reasons for that failure.
     failed: Option<(u64, Rejections)>,
@@ -110,7 +110,7 @@ impl KubeScheduler {
     }
 
     /// The decoded form of a pod that has been added and not removed.
-    pub(crate) fn pod(&self, id: PodId) -> &DecodedPod {
+    pub(crate) fn pod(&self, id: PodId) -> &Arc<PodSpec> {
         &self.pods[id.index()].spec
     }
 
@@ -129,7 +129,7 @@ impl KubeScheduler {
         let new = &self.cluster.nodes[place as usize].node;
         let has_grown = !old.allocatable.covers(&new.allocatable)
             || new.max_pods > old.max_pods
-            || !old.extended_resources().covers(new.extended_resources());
+            || !old.extended.covers(&new.extended);
         let pods = &self.pods;
         self.queue.wake(now, &|id, by| {
             let Some(Pod { spec, .. }) = pods.get(id.index()) else { return false };
@@ -196,7 +196,7 @@ impl KubeScheduler {
     /// Replaces a pending pod's tolerations, and retries the pod if a taint had blocked it.
     pub fn set_tolerations(&mut self, id: PodId, tolerations: Vec<crate::Toleration>, now: SimTime) {
         let Some(pod) = self.pods.get_mut(id.index()) else { return };
-        pod.spec.update(|spec| spec.tolerations = tolerations);
+        Arc::make_mut(&mut pod.spec).tolerations = tolerations;
         pod.failed = None;
         self.queue.wake(now, &|other, by| other == id && by.meets(Rejections::TAINT));
     }
@@ -271,7 +271,6 @@ impl KubeScheduler {
 
     /// The scores that the feasible nodes would get if this pod were tried next.
     pub fn scores(&self, pod: &PodSpec) -> Scores {
-        let pod = &DecodedPod::copy_of(pod);
         let feasible = self.feasible(&Filter::new(&self.cluster, None, pod)).map(|(nodes, _)| nodes);
         Scores::of(&self.profile, &self.cluster, pod, feasible.unwrap_or_default())
     }
@@ -280,29 +279,22 @@ impl KubeScheduler {
     pub fn why_not(&self, pod: &PodSpec) -> Option<String> {
         message::why_not(
             &self.cluster,
-            Preemptor { id: None, pod: &DecodedPod::copy_of(pod), budgets: &self.budgets },
+            Preemptor { id: None, pod, budgets: &self.budgets },
             self.profile.preemption,
         )
     }
 
     /// Whether first-fit placement finds room for all of these pods at once. It checks requests, node selectors, node
     /// affinity, taints and cordons, but not inter-pod affinity, spread constraints or pod limits.
-    pub fn has_room_for<'a>(&self, pods: impl Iterator<Item = &'a PodSpec>) -> bool {
-        self.has_room_for_decoded(pods.map(compat::with_extended))
-    }
-
-    /// Like `has_room_for`, for pods whose extended resources are already decoded.
-    pub(crate) fn has_room_for_decoded<'a>(
-        &self,
-        mut pods: impl Iterator<Item = (&'a PodSpec, Cow<'a, NamedResources>)>,
-    ) -> bool {
+    pub fn has_room_for<'a>(&self, mut pods: impl Iterator<Item = &'a PodSpec>) -> bool {
         let mut taken: Vec<Amounts> = Vec::new();
-        let mut placed: Vec<(u32, Cow<'_, NamedResources>)> = Vec::new();
-        pods.all(|(pod, extended)| {
+        let mut placed: Vec<(u32, &NamedResources)> = Vec::new();
+        pods.all(|pod| {
+            let extended = &pod.extended;
             let has_extended = |place: u32, info: &NodeInfo| {
                 let mut all = info.extended.clone();
                 placed.iter().filter(|(other, _)| *other == place).for_each(|(_, more)| all.add_all(more));
-                let allocatable = info.node.extended_resources();
+                let allocatable = &info.node.extended;
                 extended
                     .iter()
                     .all(|(name, count)| count <= allocatable.get(name).saturating_sub(all.get(name)))

@@ -1,7 +1,7 @@
 //! The score plugins, with the integer arithmetic of `pkg/scheduler/framework/plugins`.
 
 use crate::cluster::{Cluster, NodeInfo};
-use crate::{DecodedPod, Effect, Node, Plugin, PodSpec, Profile, Resource, Strategy, affinity, spread};
+use crate::{Effect, Node, Plugin, PodSpec, Profile, Resource, Strategy, affinity, spread};
 
 /// The scores of the feasible nodes for one pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -13,7 +13,7 @@ pub struct Scores {
 }
 
 impl Scores {
-    pub(crate) fn of(profile: &Profile, cluster: &Cluster, pod: &DecodedPod, feasible: Vec<u32>) -> Scores {
+    pub(crate) fn of(profile: &Profile, cluster: &Cluster, pod: &PodSpec, feasible: Vec<u32>) -> Scores {
         let infos: Vec<&NodeInfo> = feasible.iter().filter_map(|place| cluster.node(*place)).collect();
         let nodes: Vec<&Node> = infos.iter().map(|info| &*info.node).collect();
         let weighted = |(plugin, weight): (Plugin, u16)| {

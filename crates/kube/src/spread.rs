@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::affinity::Tally;
 use crate::cluster::Cluster;
 use crate::filter::Rejections;
-use crate::{DecodedPod, HOSTNAME, Node, Selector};
+use crate::{HOSTNAME, Node, PodSpec, Selector, SpreadConstraint};
 
 /// The policies that decide which nodes and domains a spread constraint counts. The default matches Kubernetes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpreadPolicies {
     /// `nodeTaintsPolicy: Honor`: nodes with a taint that the pod doesn't tolerate are left out.
     pub honors_taints: bool,
@@ -19,29 +20,25 @@ pub struct SpreadPolicies {
     pub min_domains: u32,
 }
 
-/// A [`SpreadConstraint`](crate::SpreadConstraint) with its policies decoded.
-#[derive(Debug)]
-pub(crate) struct SpreadRule {
-    pub(crate) selector: Selector,
-    pub(crate) topology_key: Arc<str>,
-    pub(crate) max_skew: u32,
-    pub(crate) required: bool,
-    pub(crate) policies: SpreadPolicies,
+impl SpreadPolicies {
+    pub(crate) fn is_default(&self) -> bool {
+        *self == SpreadPolicies::default()
+    }
 }
 
 /// The pod's required constraints, or those that only score.
-fn constraints(pod: &DecodedPod, required: bool) -> impl Iterator<Item = &SpreadRule> {
-    pod.spread_rules().iter().filter(move |rule| rule.required == required)
+fn constraints(pod: &PodSpec, required: bool) -> impl Iterator<Item = &SpreadConstraint> {
+    pod.spread.iter().filter(move |rule| rule.required == required)
 }
 
 /// Whether a node has the topology labels that it needs to be counted.
-fn has_labels(pod: &DecodedPod, required: bool, node: &Node) -> bool {
+fn has_labels(pod: &PodSpec, required: bool, node: &Node) -> bool {
     pod.spread_is_default
         || constraints(pod, required).all(|rule| node.labels.get(&rule.topology_key).is_some())
 }
 
 /// The number of selected pods in each domain.
-fn counted<'a>(cluster: &'a Cluster, pod: &DecodedPod, rule: &'a SpreadRule) -> Tally<'a> {
+fn counted<'a>(cluster: &'a Cluster, pod: &PodSpec, rule: &'a SpreadConstraint) -> Tally<'a> {
     let mut tally = Tally::default();
     for (place, info) in cluster.all() {
         if (rule.policies.ignores_affinity || pod.selects(place, &info.node))
@@ -63,8 +60,8 @@ fn counted<'a>(cluster: &'a Cluster, pod: &DecodedPod, rule: &'a SpreadRule) -> 
 pub(crate) struct SpreadFilter<'a>(Vec<(&'a str, Tally<'a>, i64)>);
 
 impl<'a> SpreadFilter<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, pod: &'a DecodedPod) -> Self {
-        let of = |rule: &'a SpreadRule| {
+    pub(crate) fn new(cluster: &'a Cluster, pod: &'a PodSpec) -> Self {
+        let of = |rule: &'a SpreadConstraint| {
             let tally = counted(cluster, pod, rule);
             let itself = i64::from(rule.selector.matches(&pod.labels));
             let has_enough_domains = tally.numbers().count() >= rule.policies.min_domains as usize;
@@ -85,7 +82,7 @@ impl<'a> SpreadFilter<'a> {
 }
 
 /// 0 to 100 for each node, higher where fewer pods are; `None` without constraints that score.
-pub(crate) fn scores(cluster: &Cluster, pod: &DecodedPod, nodes: &[&Node]) -> Option<Vec<u64>> {
+pub(crate) fn scores(cluster: &Cluster, pod: &PodSpec, nodes: &[&Node]) -> Option<Vec<u64>> {
     constraints(pod, false).next()?;
     let takes_part = |node: &Node| has_labels(pod, false, node);
     let mut raw = vec![0.0; nodes.len()];

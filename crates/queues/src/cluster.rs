@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::{DecodedNode, DecodedPod, Effect, Node, PodSpec, Toleration};
+use switchyard_kube::{Effect, Node, PodSpec, Toleration};
 use switchyard_model::{JobId, NamedResources};
 
 use crate::job_table::JobTable;
@@ -13,7 +13,7 @@ use crate::{Binding, Job, Pod, PodKey, Usage};
 /// A node and what is on it.
 #[derive(Clone, Debug)]
 pub(crate) struct NodeState {
-    pub(crate) node: DecodedNode,
+    pub(crate) node: Arc<Node>,
     pub(crate) capacity: Usage,
     /// Running and terminating pods.
     pub(crate) occupied: Load,
@@ -24,7 +24,7 @@ pub(crate) struct NodeState {
     /// The pods that are bound to it, in ascending order.
     pub(crate) pods: Vec<PodKey>,
     /// Pods that no queue manages. They count in `occupied` and `held`, and are never evicted.
-    pub(crate) other_pods: Vec<DecodedPod>,
+    pub(crate) other_pods: Vec<Arc<PodSpec>>,
 }
 
 impl NodeState {
@@ -49,12 +49,11 @@ impl NodeState {
 /// Everything besides CPU, memory, GPUs and the pod count that can keep a pod off a node.
 pub(crate) struct NodeFilter<'a> {
     spec: &'a PodSpec,
-    extended: &'a NamedResources,
 }
 
 impl<'a> NodeFilter<'a> {
-    pub(crate) fn new(spec: &'a DecodedPod) -> Self {
-        NodeFilter { spec, extended: spec.extended_resources() }
+    pub(crate) const fn new(spec: &'a PodSpec) -> Self {
+        NodeFilter { spec }
     }
 
     /// Checks cordons, labels, taints and extended resources. `beside` is the load that the pod has to fit next to:
@@ -63,9 +62,11 @@ impl<'a> NodeFilter<'a> {
         let used = |name: &str| beside.map_or(0, |load| load.extended.get(name));
         (!node.node.unschedulable || self.spec.tolerations.iter().any(tolerates_cordon))
             && self.spec.accepts(index, &node.node)
-            && self.extended.iter().all(|(name, count)| {
-                count <= node.node.extended_resources().get(name).saturating_sub(used(name))
-            })
+            && self
+                .spec
+                .extended
+                .iter()
+                .all(|(name, count)| count <= node.node.extended.get(name).saturating_sub(used(name)))
     }
 }
 
@@ -73,6 +74,7 @@ impl<'a> NodeFilter<'a> {
 pub(crate) fn select_same_nodes(one: &PodSpec, other: &PodSpec) -> bool {
     one.node_selector == other.node_selector
         && one.required_nodes == other.required_nodes
+        && one.volume_nodes == other.volume_nodes
         && one.only_nodes == other.only_nodes
         && one.tolerations == other.tolerations
 }
@@ -99,7 +101,7 @@ impl Load {
         Usage { gpu_milli: self.requests.gpu_milli + 1000 * self.shared_gpus.len() as i64, ..self.requests }
     }
 
-    fn add_requests(&mut self, spec: &DecodedPod, sign: i64) {
+    fn add_requests(&mut self, spec: &PodSpec, sign: i64) {
         self.requests.count(Usage::of_pod(spec.requests), sign);
         count_extended(&mut self.extended, spec, sign);
     }
@@ -112,8 +114,8 @@ impl Load {
 
 /// Adds a pod's extended resources to a total, or subtracts them if the sign is negative.
 #[inline]
-pub(crate) fn count_extended(total: &mut NamedResources, pod: &DecodedPod, sign: i64) {
-    match pod.extended_resources() {
+pub(crate) fn count_extended(total: &mut NamedResources, pod: &PodSpec, sign: i64) {
+    match &pod.extended {
         extended if extended.is_empty() => {}
         extended if sign > 0 => total.add_all(extended),
         extended => total.remove_all(extended),
@@ -169,7 +171,7 @@ impl Cluster {
 
     /// How much of an extended resource all nodes have together.
     pub(crate) fn extended_capacity(&self, name: &str) -> f64 {
-        self.nodes.iter().map(|state| state.node.extended_resources().get(name) as f64).sum()
+        self.nodes.iter().map(|state| state.node.extended.get(name) as f64).sum()
     }
 
     pub(crate) fn new(tree: Arc<QueueTree>) -> Cluster {
@@ -180,7 +182,6 @@ impl Cluster {
     /// Replaces a node, or adds it if the index is the next free one.
     pub(crate) fn set_node(&mut self, index: u32, node: Arc<Node>) {
         let capacity = Usage { pods: node.max_pods.into(), ..node.allocatable.into() };
-        let node = DecodedNode::from(node);
         if let Some(state) = self.nodes.get_mut(index as usize) {
             state.node = node;
             state.capacity = capacity;
@@ -201,8 +202,7 @@ impl Cluster {
 
     pub(crate) fn set_other_pods(&mut self, index: u32, pods: Vec<Arc<PodSpec>>) {
         let state = &mut self.nodes[index as usize];
-        let before =
-            std::mem::replace(&mut state.other_pods, pods.into_iter().map(DecodedPod::from).collect());
+        let before = std::mem::replace(&mut state.other_pods, pods);
         for (pods, sign) in [(&before, -1), (&state.other_pods, 1)] {
             for pod in pods {
                 state.occupied.add_requests(pod, sign);
@@ -277,7 +277,7 @@ impl Totals<'_> {
     fn replace(&mut self, entry: &mut JobEntry, key: PodKey, pod: Pod) -> Pod {
         let index = key.index as usize;
         let before = &entry.job.pods[index];
-        debug_assert!(before.spec.shares_spec_with(&pod.spec), "a pod keeps its spec");
+        debug_assert!(Arc::ptr_eq(&before.spec, &pod.spec), "a pod keeps its spec");
         if !is_same_place(before.bound.as_ref(), pod.bound.as_ref()) {
             self.count_bound(key, before, -1);
             self.count_bound(key, &pod, 1);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use switchyard_kube::DecodedPod;
+use switchyard_kube::PodSpec;
 use switchyard_model::{JobId, SimTime};
 
 use crate::{Usage, kai, kueue, volcano};
@@ -90,10 +90,9 @@ impl Job {
         self.kueue.topology = None;
         let Some(shared) = self.kai.shared_gpus.take() else { return };
         for pod in self.pods.iter_mut().filter(|pod| pod.bound.is_none()) {
-            pod.spec.update(|spec| {
-                spec.requests.gpus = shared.devices.into();
-                spec.scored_requests.gpus = shared.devices.into();
-            });
+            let spec = Arc::make_mut(&mut pod.spec);
+            spec.requests.gpus = shared.devices.into();
+            spec.scored_requests.gpus = shared.devices.into();
         }
     }
 
@@ -202,7 +201,7 @@ pub struct PodKey {
 #[non_exhaustive]
 pub struct Pod {
     /// Its requests and constraints.
-    pub spec: DecodedPod,
+    pub spec: Arc<PodSpec>,
     /// Where it runs or is terminating.
     pub bound: Option<Binding>,
     /// Whether the pod is terminating: it still occupies its node, but no longer counts toward its queue.
@@ -216,8 +215,8 @@ pub struct Pod {
 
 impl Pod {
     /// A pending pod.
-    pub fn new(spec: impl Into<DecodedPod>) -> Pod {
-        Pod { spec: spec.into(), bound: None, is_terminating: false, has_ended: false, pipelined: None }
+    pub fn new(spec: Arc<PodSpec>) -> Pod {
+        Pod { spec, bound: None, is_terminating: false, has_ended: false, pipelined: None }
     }
 
     /// Whether it is waiting for a node.

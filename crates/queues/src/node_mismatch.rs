@@ -1,13 +1,13 @@
 //! Names the field of a pod that rules out every node, for the explanations of all three schedulers.
 
-use switchyard_kube::{DecodedPod, Effect, Operator, PodSpec, Requirement, Taint, Toleration};
+use switchyard_kube::{Effect, Operator, PodSpec, Requirement, Taint, Toleration};
 
 use crate::cluster::{Cluster, NodeFilter, NodeState};
 use crate::words::{cpus, gpus, memory, named};
 
 impl Cluster {
     /// Why a pod wouldn't fit on any node even if all were empty, or `None` if it would.
-    pub(crate) fn why_no_node(&self, pod: &DecodedPod) -> Option<String> {
+    pub(crate) fn why_no_node(&self, pod: &PodSpec) -> Option<String> {
         let filter = NodeFilter::new(pod);
         let fits = |(index, state): (u32, &NodeState)| {
             state.node.allocatable.covers(&pod.requests) && filter.passes(index, state, None)
@@ -27,15 +27,13 @@ impl Cluster {
             let rules: Vec<String> = pod.node_selector.0.iter().map(describe).collect();
             return Some(format!("No node has the labels in its nodeSelector ({}).", rules.join(", ")));
         }
-        probe.required_nodes = pod
-            .without_volume_affinity()
-            .map_or_else(|| pod.required_nodes.clone(), |own| own.required_nodes);
+        probe.required_nodes.clone_from(&pod.required_nodes);
         if rules_out_the_rest(&|state| probe.accepts(0, &state.node)).is_some() {
             let rules: Vec<String> =
                 probe.required_nodes.iter().take(1).flat_map(|term| &term.0).map(describe).collect();
             return Some(format!("No node matches its required nodeAffinity ({}).", rules.join(", ")));
         }
-        probe.required_nodes.clone_from(&pod.required_nodes);
+        probe.volume_nodes.clone_from(&pod.volume_nodes);
         if rules_out_the_rest(&|state| probe.accepts(0, &state.node)).is_some() {
             return Some(
                 "No node that it may use matches the node affinity of its PersistentVolumes.".to_owned(),
@@ -47,8 +45,8 @@ impl Cluster {
         if rules_out_the_rest(&|state| state.node.allocatable.gpus >= wanted.gpus).is_some() {
             return is_short(gpus(wanted.gpus as f64));
         }
-        for (name, count) in pod.extended_resources().iter() {
-            if rules_out_the_rest(&|state| state.node.extended_resources().get(name) >= count).is_some() {
+        for (name, count) in pod.extended.iter() {
+            if rules_out_the_rest(&|state| state.node.extended.get(name) >= count).is_some() {
                 return is_short(named(name, count as f64));
             }
         }
@@ -72,12 +70,12 @@ impl Cluster {
     }
 
     /// Names an extended resource of which no node that accepts the pod has enough left.
-    pub(crate) fn extended_shortage(&self, pod: &DecodedPod) -> Option<String> {
+    pub(crate) fn extended_shortage(&self, pod: &PodSpec) -> Option<String> {
         let filter = NodeFilter::new(pod);
-        pod.extended_resources().iter().find_map(|(name, count)| {
+        pod.extended.iter().find_map(|(name, count)| {
             let nodes = (0..).zip(&self.nodes).filter(|&(index, state)| filter.passes(index, state, None));
             let free = |(_, state): (u32, &NodeState)| {
-                state.node.extended_resources().get(name).saturating_sub(state.held.extended.get(name))
+                state.node.extended.get(name).saturating_sub(state.held.extended.get(name))
             };
             let most = nodes.map(free).max().filter(|most| *most < count)?;
             let [count, most] = [count, most].map(|amount| named(name, amount as f64));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::{DecodedPod, Node, PodSpec};
+use switchyard_kube::{Node, PodSpec};
 use switchyard_model::{CollectTree, JobId, SharedSort, SimTime};
 
 use crate::cluster::{Cluster, JobEntry};
@@ -123,9 +123,9 @@ impl QueueScheduler {
     }
 
     /// The first node in service that accepts a pod outside all queues and has room for it.
-    pub fn first_fit(&self, pod: &DecodedPod) -> Option<u32> {
+    pub fn first_fit(&self, pod: &PodSpec) -> Option<u32> {
         let requests =
-            |pods: &[DecodedPod]| pods.iter().fold(pod.requests, |sum, other| sum.plus(other.requests));
+            |pods: &[Arc<PodSpec>]| pods.iter().fold(pod.requests, |sum, other| sum.plus(other.requests));
         let mut needed: Vec<_> = self.cluster.nodes.iter().map(|state| requests(&state.other_pods)).collect();
         for own in self.jobs().flat_map(|job| &job.pods) {
             if let Some(binding) = &own.bound {
@@ -139,7 +139,7 @@ impl QueueScheduler {
             !node.unschedulable
                 && node.allocatable.covers(needed)
                 && pod.accepts(*index, node)
-                && node.extended_resources().covers(pod.extended_resources())
+                && node.extended.covers(&pod.extended)
         });
         fitting.next().map(|((index, _), _)| index)
     }

@@ -74,7 +74,7 @@ impl PodScheduler for Baseline<'_> {
         let node = span.node as usize;
         self.free[node] = self.free[node].plus(span.pod.spec(self.trace).requests);
         if let Some((free, _)) = self.extended.get_mut(node) {
-            free.add_all(&span.pod.spec(self.trace).extended());
+            free.add_all(&span.pod.spec(self.trace).extended);
         }
         self.gains.push(node);
         // An evicted pod was taken out of `running` and queued again when it was chosen.
@@ -115,10 +115,10 @@ impl PodScheduler for Baseline<'_> {
 
 impl<'a> Baseline<'a> {
     pub(super) fn new(trace: &'a PodTrace, rules: FirstFit) -> Self {
-        let has_extended = trace.jobs.iter().flat_map(|job| &job.pods).any(|pod| !pod.extended().is_empty());
+        let has_extended = trace.jobs.iter().flat_map(|job| &job.pods).any(|pod| !pod.extended.is_empty());
         let nodes = trace.nodes.iter().filter(|_| has_extended);
         Baseline {
-            extended: nodes.map(|node| (node.extended(), NamedResources::new())).collect(),
+            extended: nodes.map(|node| (&node.extended, NamedResources::new())).collect(),
             trace,
             rules,
             chance: PythonRandom::new(rules.seed),
@@ -226,7 +226,7 @@ impl<'a> Baseline<'a> {
             if let Some((found, node)) = chosen.flatten() {
                 self.promised[node] = self.promised[node].plus(pod.key.spec(self.trace).requests);
                 if let Some((_, promised)) = self.extended.get_mut(node) {
-                    promised.add_all(&pod.key.spec(self.trace).extended());
+                    promised.add_all(&pod.key.spec(self.trace).extended);
                 }
                 self.pending[place].nominated = Some(node);
                 for victim in found.spans {
@@ -257,7 +257,7 @@ impl<'a> Baseline<'a> {
         let own = if pod.nominated == Some(node) { spec.requests } else { Amounts::default() };
         let room = self.free[node].minus(self.promised[node].minus(own)).plus(freed);
         let has_extended = |(free, promised): &(NamedResources, NamedResources)| {
-            spec.extended().iter().all(|(name, count)| {
+            spec.extended.iter().all(|(name, count)| {
                 let own = if pod.nominated == Some(node) { count } else { 0 };
                 let left = free.get(name).saturating_sub(promised.get(name).saturating_sub(own));
                 count <= left.saturating_add(freed_extended.get(name))
@@ -273,11 +273,11 @@ impl<'a> Baseline<'a> {
         let (requests, now) = (pod.key.spec(self.trace).requests, self.now);
         self.free[node] = self.free[node].minus(requests);
         if let Some((free, _)) = self.extended.get_mut(node) {
-            free.remove_all(&pod.key.spec(self.trace).extended());
+            free.remove_all(&pod.key.spec(self.trace).extended);
         }
         if let Some(nominated) = pod.nominated {
             if let Some((_, promised)) = self.extended.get_mut(nominated) {
-                promised.remove_all(&pod.key.spec(self.trace).extended());
+                promised.remove_all(&pod.key.spec(self.trace).extended);
             }
             self.promised[nominated] = self.promised[nominated].minus(requests);
             self.gains.push(nominated);

@@ -190,7 +190,7 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mu
         let is_outdated =
             |kind: &str, nodes: usize| modeled.is_some() && is_modeled(kind) && 4 * nodes < state.nodes.len();
         // A node that a simulated volume rules out is listed under its resources instead, once it is full.
-        let has_volume = pods.spec(pod).without_volume_affinity().is_some() && modeled.is_some();
+        let has_volume = !pods.spec(pod).volume_nodes.is_empty() && modeled.is_some();
         let mut unexplained: Vec<_> = (reported.obstacles.iter())
             .filter(|(kind, (nodes, _))| !own.obstacles.contains_key(*kind) && !is_outdated(kind, *nodes))
             .filter(|(kind, (_, words))| !(has_volume && is_modeled(kind) && is_about_volume(words)))
@@ -276,7 +276,7 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     for (pod, node) in state.pods.iter().filter_map(|pod| Some((pod, pod.node?))) {
         let (amounts, extended) = &mut used[node as usize];
         *amounts = amounts.plus(pods.spec(pod).requests);
-        extended.add_all(&pods.spec(pod).extended());
+        extended.add_all(&pods.spec(pod).extended);
         if pod.deleted.is_some_and(|deleted| removal(live, deleted).is_none()) {
             let sentence = format!(
                 "The pod {} is stuck terminating, and holds its resources until it is gone.",
@@ -286,7 +286,7 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
         }
     }
     for ((listed, (amounts, extended)), place) in state.nodes.iter().zip(&used).zip(0..) {
-        if !listed.node.allocatable.covers(amounts) || !listed.node.extended().covers(extended) {
+        if !listed.node.allocatable.covers(amounts) || !listed.node.extended.covers(extended) {
             let sentence = format!(
                 "The pods on node {} request more than the node's allocatable resources.",
                 listed.node.name
@@ -310,7 +310,7 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     let mut bound = state.pods.iter().filter(|pod| pod.node.is_some());
     if let Some(holder) = bound.find(|pod| pod.diagnosis.has_uncounted_claims) {
         let has_claims = |pod: &PodState| {
-            pods.spec(pod).extended().iter().any(|(name, _)| name.starts_with(switchyard_kube::CLAIM_PREFIX))
+            pods.spec(pod).extended.iter().any(|(name, _)| name.starts_with(switchyard_kube::CLAIM_PREFIX))
         };
         let sentence =
             format!("The devices that {} holds through resource claims aren't counted.", holder.label);

@@ -11,8 +11,8 @@ use crate::{at, attempts_until, node, spec};
 fn a_pod_waits_for_an_extended_resource_until_its_holder_leaves() {
     let rdma = NamedResources::from_iter([("rdma/ib", 1)]);
     let (mut with_rdma, mut pod) = (node("b", 8), spec(1, 0));
-    with_rdma.add_extended(&rdma);
-    pod.add_extended(&rdma);
+    with_rdma.extended.add_all(&rdma);
+    pod.extended.add_all(&rdma);
     let pod = Arc::new(pod);
     let mut scheduler = KubeScheduler::new(Profile::default(), vec![node("a", 8), with_rdma]);
     assert!(scheduler.has_room_for([&*pod].into_iter()));

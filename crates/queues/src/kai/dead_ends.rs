@@ -4,6 +4,8 @@
 //! job's turn. A job that is further back in its queue gets its turn no earlier, and placing more victims only takes up more
 //! room. So it finds at most the free GPUs that the earlier job found.
 
+use std::sync::Arc;
+
 use switchyard_model::JobId;
 
 use super::config::Eviction;
@@ -79,7 +81,7 @@ impl Session<'_> {
     ) -> Option<Question> {
         let pod = pods.first().filter(|pod| pod.whole.gpu_milli > 0)?;
         let is_plain = self.entry(asker.job()).job.kai.topology.is_none()
-            && pods.iter().all(|other| other.spec.shares_spec_with(&pod.spec));
+            && pods.iter().all(|other| Arc::ptr_eq(&other.spec, &pod.spec));
         is_plain.then(|| Question {
             asker,
             pod: pod.clone(),

@@ -110,7 +110,7 @@ impl Session<'_> {
     fn accepts(&self, node: u32, job: &Job, victim: &Victim) -> bool {
         let spec = &job.pods[victim.key.index as usize].spec;
         self.nodes[node].uses_dra == job.kai.uses_claims
-            && spec.extended_resources().is_empty()
+            && spec.extended.is_empty()
             && NodeFilter::new(spec).passes(node, &self.transaction.nodes[node as usize], None)
     }
 }

@@ -1,6 +1,8 @@
 //! What a pod asks for, and what that counts as before and after it has a node.
 
-use switchyard_kube::DecodedPod;
+use std::sync::Arc;
+
+use switchyard_kube::PodSpec;
 
 use super::amount::{Amount, ONE_GPU};
 use super::nodes::{NodeFacts, NodeTable};
@@ -11,7 +13,7 @@ use crate::{Job, Pod, PodKey, Usage};
 #[derive(Clone, Debug)]
 pub(super) struct Request {
     pub(super) key: PodKey,
-    pub(super) spec: DecodedPod,
+    pub(super) spec: Arc<PodSpec>,
     /// The pod's requests, without shared GPUs.
     pub(super) whole: Usage,
     pub(super) shared: Option<SharedGpus>,

@@ -286,7 +286,7 @@ impl Roster {
 
     /// The index of the job's constraints, which it shares with similar jobs.
     fn share_constraints(&mut self, job: &Job) -> usize {
-        let spec = job.pods.first().map(|pod| Arc::clone(pod.spec.as_arc())).unwrap_or_default();
+        let spec = job.pods.first().map(|pod| Arc::clone(&pod.spec)).unwrap_or_default();
         let known = self.constraints.iter().position(|constraints| constraints.matches(job, &spec));
         let index = known.unwrap_or_else(|| {
             let (priority_class, topology) = (job.kai.priority_class.clone(), job.kai.topology.clone());

@@ -2,8 +2,9 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use switchyard_kube::DecodedPod;
+use switchyard_kube::PodSpec;
 use switchyard_model::{JobId, SimTime};
 
 use super::claim::{Assignment, Claim};
@@ -24,7 +25,7 @@ pub(super) struct VictimOrder {
 #[derive(Clone, Debug)]
 pub(super) struct Seat {
     pub(super) index: u32,
-    pub(super) spec: DecodedPod,
+    pub(super) spec: Arc<PodSpec>,
     pub(super) request: Usage,
     /// The node that a topology assigned to it.
     pub(super) node: Option<u32>,

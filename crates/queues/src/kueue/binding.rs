@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::{Decision, DecodedPod, KubeScheduler, PodId, PodSpec, Profile};
+use switchyard_kube::{Decision, KubeScheduler, PodId, PodSpec, Profile};
 use switchyard_model::SimTime;
 
 use super::admitted::{Holder, Seat};
@@ -21,7 +21,7 @@ struct Placed {
     id: PodId,
     is_bound: bool,
     /// Its node and spec, if it is bound without a topology having assigned it.
-    unassigned: Option<(u32, DecodedPod)>,
+    unassigned: Option<(u32, Arc<PodSpec>)>,
 }
 
 /// kube-scheduler and the pods that it knows.
@@ -32,7 +32,7 @@ pub(super) struct Placer {
     /// The key of each pod, by the index of its [`PodId`].
     keys: Vec<PodKey>,
     /// By node, the pods that no queue manages.
-    other_pods: Vec<Vec<(PodId, DecodedPod)>>,
+    other_pods: Vec<Vec<(PodId, Arc<PodSpec>)>>,
 }
 
 impl Placer {
@@ -67,8 +67,7 @@ impl Kueue {
         let (Placer { kube, other_pods, .. }, state) = (&mut self.placer, &cluster.nodes[index as usize]);
         other_pods.resize(cluster.nodes.len(), Vec::new());
         let others = &mut other_pods[index as usize];
-        let has_same_pods =
-            others.iter().map(|(_, spec)| spec.as_arc()).eq(state.other_pods.iter().map(DecodedPod::as_arc));
+        let has_same_pods = others.iter().map(|(_, spec)| spec).eq(&state.other_pods);
         match kube.node(index) {
             Some(known) if *known == *state.node && has_same_pods => return,
             Some(_) => kube.update_node(index, (*state.node).clone(), now),
@@ -81,7 +80,7 @@ impl Kueue {
             unassigned.count(Usage::of_pod(spec.requests), &spec, -1);
         }
         for spec in &state.other_pods {
-            others.push((kube.add_bound_pod(Arc::clone(spec.as_arc()), index, now, now), spec.clone()));
+            others.push((kube.add_bound_pod(Arc::clone(spec), index, now, now), spec.clone()));
             unassigned.count(Usage::of_pod(spec.requests), spec, 1);
         }
         self.room_changed(now);
@@ -95,7 +94,7 @@ impl Kueue {
         pod: u32,
         node: Option<u32>,
     ) -> Arc<PodSpec> {
-        let spec = Arc::clone(job.pods[pod as usize].spec.as_arc());
+        let spec = Arc::clone(&job.pods[pod as usize].spec);
         flavors
             .of_set(set_of(job, pod))
             .fold(spec, |spec, flavor| self.rules.flavors[flavor].confine(&spec, node))
@@ -107,12 +106,8 @@ impl Kueue {
         let Some(seat) = holder.seat(index) else { return };
         match &pod.bound {
             Some(binding) if !self.placer.pods.contains_key(&key) => {
-                let id = self.placer.kube.add_bound_pod(
-                    Arc::clone(pod.spec.as_arc()),
-                    binding.node,
-                    binding.since,
-                    now,
-                );
+                let id =
+                    self.placer.kube.add_bound_pod(Arc::clone(&pod.spec), binding.node, binding.since, now);
                 self.placer.insert(key, id);
                 self.mark_bound(key, seat, binding.node);
             }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_kube::{Amounts, DecodedPod};
+use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::NamedResources;
 
 use super::TopologyRequest;
@@ -42,7 +42,7 @@ pub(super) struct SetDemand<'a> {
     /// The most that one pod requests of each resource. A topology finds this much room for every pod.
     pub(super) largest: Amounts,
     /// The first pod, whose selectors, tolerations and extended resources stand for all.
-    pub(super) pod: &'a DecodedPod,
+    pub(super) pod: &'a Arc<PodSpec>,
     pub(super) first: u32,
 }
 

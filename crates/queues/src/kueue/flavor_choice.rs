@@ -106,9 +106,7 @@ impl<'a> Planner<'a> {
             if self.only_flavors.is_some_and(|only| only.of_set(set.index).all(|own| own != flavor)) {
                 continue;
             }
-            if let Some(mismatch) =
-                rules.flavors[flavor].mismatch(set.pod.as_arc(), set.topology(), self.cluster)
-            {
+            if let Some(mismatch) = rules.flavors[flavor].mismatch(set.pod, set.topology(), self.cluster) {
                 notes.add(StepKind::Check, id, &|| self.mismatch(set, flavor, mismatch));
                 continue;
             }

@@ -34,8 +34,14 @@ impl Shape {
         let (mut requests, mut constraints) = (Vec::new(), Vec::new());
         for set @ SetDemand { pod, total, .. } in &demand.sets {
             requests.push([total.gpu_milli, total.cpu_milli, total.memory_bytes, total.pods]);
-            let named = (pod.extended_resources(), set.listed().map(|listed| &listed.requests));
-            let nodes = (&pod.node_selector, &pod.required_nodes, &pod.only_nodes, &pod.tolerations);
+            let named = (&pod.extended, set.listed().map(|listed| &listed.requests));
+            let nodes = (
+                &pod.node_selector,
+                &pod.required_nodes,
+                &pod.volume_nodes,
+                &pod.only_nodes,
+                &pod.tolerations,
+            );
             constraints.push((nodes, named, set.topology()));
         }
         Shape {

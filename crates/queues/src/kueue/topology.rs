@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::ops::Range;
 use std::sync::Arc;
 
-use switchyard_kube::{DecodedPod, HOSTNAME};
+use switchyard_kube::{HOSTNAME, PodSpec};
 use switchyard_model::{NamedResources, SharedSort};
 
 use super::TopologyRequest;
@@ -79,7 +79,7 @@ pub(super) struct Taken {
 
 impl Taken {
     /// Adds a pod, or subtracts it if the sign is negative.
-    pub(super) fn count(&mut self, request: Usage, pod: &DecodedPod, sign: i64) {
+    pub(super) fn count(&mut self, request: Usage, pod: &PodSpec, sign: i64) {
         self.usage += request * sign;
         count_extended(&mut self.extended, pod, sign);
     }
@@ -127,7 +127,7 @@ impl Topologies {
         let node = node as usize;
         let assigned = if is_empty { 0 } else { self.assigned[node].extended.get(name) };
         let taken = i128::from(assigned) + i128::from(self.unassigned[node].extended.get(name));
-        i128::from(cluster.nodes[node].node.extended_resources().get(name)) - taken
+        i128::from(cluster.nodes[node].node.extended.get(name)) - taken
     }
 
     /// Whether these pods still fit on the nodes that they were assigned.
@@ -135,7 +135,7 @@ impl Topologies {
         self.assign(seats, 1);
         let fits = |seat: &Seat| {
             seat.node.is_none_or(|node| {
-                let mut extended = seat.spec.extended_resources().iter();
+                let mut extended = seat.spec.extended.iter();
                 self.free(node, cluster, false).covers(&Usage::default())
                     && extended.all(|(name, _)| self.free_extended(name, node, cluster, false) >= 0)
             })
@@ -170,7 +170,7 @@ impl Topologies {
     ) -> Option<Rooms<'a>> {
         debug_assert!(self.layouts.is_some(), "a cycle refreshes the layouts first");
         let layout = self.layouts.as_ref()?.get(id)?;
-        let pod = flavor.tolerant(set.pod.as_arc());
+        let pod = flavor.tolerant(set.pod);
         let free = |&node: &u32| {
             pod.accepts(node, &cluster.nodes[node as usize].node).then(|| self.free(node, cluster, is_empty))
         };
@@ -187,7 +187,7 @@ impl Topologies {
             level: label.and_then(|label| flavor.levels.iter().position(|level| **level == *label)),
             is_required: matches!(set.topology(), Some(TopologyRequest::Required(_))),
             free: layout.nodes.iter().map(free).collect(),
-            free_extended: set.pod.extended_resources().iter().map(free_extended).collect(),
+            free_extended: set.pod.extended.iter().map(free_extended).collect(),
             room: layout.levels.iter().map(|level| vec![0; level.len()]).collect(),
         };
         (0..layout.nodes.len()).for_each(|leaf| rooms.update(leaf));
@@ -248,7 +248,7 @@ pub(super) struct Rooms<'a> {
 impl Rooms<'_> {
     fn update(&mut self, leaf: usize) {
         let mut room = self.free[leaf].map_or(0, |free| pods_fitting(self.pod, free));
-        for ((_, count), free) in self.set.pod.extended_resources().iter().zip(&self.free_extended) {
+        for ((_, count), free) in self.set.pod.extended.iter().zip(&self.free_extended) {
             room = (free[leaf] / i128::from(count.max(1))).clamp(0, room.into()) as i64;
         }
         let change = room - self.room[self.room.len() - 1][leaf];
@@ -263,9 +263,8 @@ impl Rooms<'_> {
         for seat in seats {
             if let Some(leaf) = seat.node.and_then(|node| self.layout.leaves[node as usize]) {
                 self.free[leaf] = self.free[leaf].map(|free| free - seat.request * sign);
-                for ((name, _), free) in self.set.pod.extended_resources().iter().zip(&mut self.free_extended)
-                {
-                    free[leaf] -= i128::from(seat.spec.extended_resources().get(name)) * i128::from(sign);
+                for ((name, _), free) in self.set.pod.extended.iter().zip(&mut self.free_extended) {
+                    free[leaf] -= i128::from(seat.spec.extended.get(name)) * i128::from(sign);
                 }
                 self.update(leaf);
             }

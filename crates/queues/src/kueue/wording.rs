@@ -69,7 +69,7 @@ impl Planner<'_> {
             .filter(|(id, _)| self.rules.has_objects && self.rules.queues[self.entry.queue].has_flavor(*id));
         let mut detail = format!("It can't use any of the flavors in {}.", self.queue_name());
         let mismatches = own.filter_map(|(_, flavor)| {
-            Some((&flavor.name, flavor.mismatch(set.pod.as_arc(), set.topology(), self.cluster)?))
+            Some((&flavor.name, flavor.mismatch(set.pod, set.topology(), self.cluster)?))
         });
         for (name, mismatch) in mismatches.take(FLAVORS_NAMED) {
             detail += &match mismatch {
@@ -296,7 +296,7 @@ fn needs_on_one_node(demand: &SetDemand<'_>) -> String {
     let largest = Usage::from(demand.largest);
     let requested = Resource::BASIC.into_iter().filter(|resource| resource.of(largest) > 0);
     let basic = requested.map(|resource| Names::default().describe(resource, resource.of(largest)));
-    let extended = demand.pod.extended_resources().iter().map(|(name, count)| named(name, count as f64));
+    let extended = demand.pod.extended.iter().map(|(name, count)| named(name, count as f64));
     let needs: Vec<String> = basic.chain(extended).collect();
     if needs.is_empty() {
         return "No matching node has room for another pod.".to_owned();

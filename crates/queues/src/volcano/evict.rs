@@ -1,6 +1,8 @@
 //! The preempt action, which evicts within a queue, and the reclaim action, which evicts from other queues.
 
-use switchyard_kube::DecodedPod;
+use std::sync::Arc;
+
+use switchyard_kube::PodSpec;
 use switchyard_model::JobId;
 
 use super::config::{Plugin, Tiers};
@@ -44,7 +46,7 @@ struct Prospects {
     computed_for: Option<(Scope, QueueId, i32)>,
     freeable: Vec<Usage>,
     /// The nodes that could have enough for each kind of pod that has been looked at.
-    promising: Vec<(DecodedPod, Vec<u32>)>,
+    promising: Vec<(Arc<PodSpec>, Vec<u32>)>,
     candidates: Vec<PodKey>,
 }
 
@@ -293,7 +295,7 @@ impl Session<'_> {
         }
     }
 
-    fn promising_nodes(&self, spec: &DecodedPod, prospects: &Prospects) -> Vec<u32> {
+    fn promising_nodes(&self, spec: &Arc<PodSpec>, prospects: &Prospects) -> Vec<u32> {
         let (request, filter) = (Usage::of_pod(spec.requests), NodeFilter::new(spec));
         let nodes = (0..).zip(self.cluster.nodes.iter().zip(&prospects.freeable));
         let promising = nodes.filter(|&(index, (node, freeable))| {

@@ -1,6 +1,6 @@
 //! The wording of the steps. The actions call these at the point where they decide.
 
-use switchyard_kube::DecodedPod;
+use switchyard_kube::PodSpec;
 use switchyard_model::JobId;
 
 use super::causes::Causes;
@@ -155,7 +155,7 @@ impl<'s> Session<'s> {
     }
 
     /// Records that only `room` of the `needed` pods have found a node.
-    pub(super) fn block_by_nodes(&mut self, job: JobId, spec: &DecodedPod, room: u32, needed: u32) {
+    pub(super) fn block_by_nodes(&mut self, job: JobId, spec: &PodSpec, room: u32, needed: u32) {
         self.block(job, StepKind::NoRoom, &|session, name| {
             let (request, filter) = (Usage::of_pod(spec.requests), NodeFilter::new(spec));
             let nodes =

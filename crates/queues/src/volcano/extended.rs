@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_kube::{CLAIM_PREFIX, DecodedPod, HOST_PORT_PREFIX};
+use switchyard_kube::{CLAIM_PREFIX, HOST_PORT_PREFIX, PodSpec};
 
 use super::Volcano;
 use super::queue_specs::QueueSpec;
@@ -67,9 +67,9 @@ impl Session<'_> {
     }
 
     /// Why a queue doesn't allow the extended resources of this many more such pods, if it doesn't.
-    pub(super) fn extended_refusal(&self, queue: QueueId, pod: &DecodedPod, pods: u32) -> Option<Refusal> {
+    pub(super) fn extended_refusal(&self, queue: QueueId, pod: &PodSpec, pods: u32) -> Option<Refusal> {
         self.extended.iter().enumerate().find_map(|(index, resource)| {
-            let request = pod.extended_resources().get(&resource.name) as f64 * f64::from(pods);
+            let request = pod.extended.get(&resource.name) as f64 * f64::from(pods);
             let is_exceeded = |&queue: &QueueId| {
                 let held = self.cluster.queues[queue].held_extended.get(&resource.name) as f64;
                 request > 0.0

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_kube::DecodedPod;
+use switchyard_kube::PodSpec;
 
 use super::resources::fits;
 use super::session::Session;
@@ -19,7 +19,7 @@ pub(super) struct Vacancies {
     with_room: Vec<u32>,
     with_gpus: Vec<u32>,
     /// Known shortages, each a pod and the most copies of it that the cluster has room for.
-    shortages: Vec<(DecodedPod, i64)>,
+    shortages: Vec<(Arc<PodSpec>, i64)>,
 }
 
 impl Vacancies {
@@ -37,13 +37,13 @@ impl Vacancies {
     }
 
     /// The only nodes that could have room for a pod.
-    pub(super) fn nodes_for(&self, spec: &DecodedPod) -> &[u32] {
+    pub(super) fn nodes_for(&self, spec: &Arc<PodSpec>) -> &[u32] {
         if spec.requests.gpus > 0 { &self.with_gpus } else { &self.with_room }
     }
 
     /// Whether there may be room for this many copies of a pod, once terminating pods are gone.
-    pub(super) fn may_fit(&mut self, cluster: &Cluster, spec: &DecodedPod, needed: i64) -> bool {
-        let rules_out = |(known, room): &(DecodedPod, i64)| {
+    pub(super) fn may_fit(&mut self, cluster: &Cluster, spec: &Arc<PodSpec>, needed: i64) -> bool {
+        let rules_out = |(known, room): &(Arc<PodSpec>, i64)| {
             *room < needed && spec.requests.covers(&known.requests) && has_same_filters(spec, known)
         };
         if self.shortages.iter().any(rules_out) {
@@ -57,7 +57,7 @@ impl Vacancies {
     }
 
     /// How many copies of a pod fit, counting no further than needed. Extended resources may allow fewer.
-    pub(super) fn count_room(&self, cluster: &Cluster, spec: &DecodedPod, needed: i64) -> i64 {
+    pub(super) fn count_room(&self, cluster: &Cluster, spec: &Arc<PodSpec>, needed: i64) -> i64 {
         let (request, filter) = (Usage::of_pod(spec.requests), NodeFilter::new(spec));
         let mut room = 0;
         for &index in self.nodes_for(spec) {
@@ -74,13 +74,13 @@ impl Vacancies {
     }
 }
 
-fn has_same_filters(one: &DecodedPod, other: &DecodedPod) -> bool {
-    select_same_nodes(one, other) && one.extended_resources() == other.extended_resources()
+fn has_same_filters(one: &Arc<PodSpec>, other: &Arc<PodSpec>) -> bool {
+    select_same_nodes(one, other) && &one.extended == &other.extended
 }
 
 /// Whether two pods fit in exactly the same places.
-pub(super) fn are_alike(one: &DecodedPod, other: &DecodedPod) -> bool {
-    one.shares_spec_with(other) || (one.requests == other.requests && has_same_filters(one, other))
+pub(super) fn are_alike(one: &Arc<PodSpec>, other: &Arc<PodSpec>) -> bool {
+    Arc::ptr_eq(&one, other) || (one.requests == other.requests && has_same_filters(one, other))
 }
 
 /// The node that was chosen for a pod.

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::{Amounts, DecodedPod};
+use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{JobId, SimTime};
 
 use super::config::{Config, Plugin, Tiers};
@@ -127,8 +127,8 @@ impl Tally {
     }
 }
 
-pub(super) fn is_best_effort(spec: &DecodedPod) -> bool {
-    spec.requests == Amounts::default() && spec.extended_resources().is_empty()
+pub(super) fn is_best_effort(spec: &PodSpec) -> bool {
+    spec.requests == Amounts::default() && spec.extended.is_empty()
 }
 
 /// Why a queue doesn't allow a request.
@@ -275,7 +275,7 @@ impl<'a> Session<'a> {
     }
 
     /// Why a queue doesn't allow this many such pods on top of its allocation, if it doesn't.
-    pub(super) fn refusal(&self, queue: QueueId, pod: &DecodedPod, pods: u32) -> Option<Refusal> {
+    pub(super) fn refusal(&self, queue: QueueId, pod: &PodSpec, pods: u32) -> Option<Refusal> {
         if !self.config.limits_queues {
             return None;
         }

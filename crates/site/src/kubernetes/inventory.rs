@@ -17,9 +17,6 @@ use super::{Catalog, Caveat, ListedNode, ListedPod};
 use crate::parse::json::{at, list, text};
 use crate::parse::stamp;
 
-/// A pod's volumes may multiply its node affinity to this many terms.
-const TERMS_MAX: usize = 256;
-
 /// A namespace and a name.
 type Key = (String, String);
 
@@ -179,10 +176,8 @@ impl Inventory {
                     pod.caveats.push(Caveat::unmodeled("volume claims that aren't bound yet"));
                 }
                 None => pod.volumes.push(claim),
-                Some(terms) if pod.spec.required_nodes.len() * terms.len() > TERMS_MAX => {
-                    pod.caveats.push(Caveat::unmodeled("volumes with very long node affinities"));
-                }
-                Some(terms) => pod.spec.add_volume_affinity(terms),
+                Some(terms) if terms.is_empty() => {}
+                Some(terms) => pod.spec.volume_nodes.push(terms.clone()),
             }
         }
         pod.caveats.dedup();

@@ -163,7 +163,7 @@ impl Scarce {
     pub fn offered_by(nodes: &[Node]) -> Scarce {
         let mut names = BTreeSet::new();
         for node in nodes {
-            names.extend(node.extended().iter().map(|(name, _)| Arc::clone(name)));
+            names.extend(node.extended.iter().map(|(name, _)| Arc::clone(name)));
         }
         Scarce(names)
     }

@@ -94,18 +94,17 @@ pub fn pod_spec(pod: &Value) -> Result<PodSpec, KubernetesError> {
 }
 
 fn spread(rule: &Value, pod: &Value) -> SpreadConstraint {
-    let mut constraint = SpreadConstraint {
+    SpreadConstraint {
         selector: other_pods(rule, pod),
         topology_key: text(rule, "topologyKey").into(),
         max_skew: text(rule, "maxSkew").parse().unwrap_or(1).max(1),
         required: rule["whenUnsatisfiable"] != "ScheduleAnyway",
-    };
-    let mut policies = SpreadPolicies::default();
-    policies.honors_taints = rule["nodeTaintsPolicy"] == "Honor";
-    policies.ignores_affinity = rule["nodeAffinityPolicy"] == "Ignore";
-    policies.min_domains = text(rule, "minDomains").parse().unwrap_or(0);
-    constraint.set_policies(policies);
-    constraint
+        policies: SpreadPolicies {
+            honors_taints: rule["nodeTaintsPolicy"] == "Honor",
+            ignores_affinity: rule["nodeAffinityPolicy"] == "Ignore",
+            min_domains: text(rule, "minDomains").parse().unwrap_or(0),
+        },
+    }
 }
 
 /// Whether a required affinity term picks namespaces by a label other than their name. Such a term applies to all of them here.

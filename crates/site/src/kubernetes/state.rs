@@ -172,7 +172,7 @@ impl ClusterState {
             if node.allocatable.gpus > listed.named.get(GPU) {
                 node.labels.0.push((DRA_LABEL.into(), "true".into()));
             }
-            node.add_extended(&extended(&listed.named));
+            node.extended.add_all(&extended(&listed.named));
             state.nodes.push(NodeState { node, is_ready: listed.is_ready });
         }
 
@@ -189,7 +189,7 @@ impl ClusterState {
             let mut spec = pod.spec.clone();
             keep(&mut spec.labels, &pod_keys);
             (spec.requests.gpus, spec.scored_requests.gpus) = (gpus(&pod.named), gpus(&pod.named));
-            spec.add_extended(&extended(&pod.named));
+            spec.extended.add_all(&extended(&pod.named));
             // This spares the search for victims that can't exist. A queue also reclaims from equal priorities.
             spec.preempts &= assembly.is_some() || spec.priority > lowest_priority;
             let spec = *specs.entry(format!("{spec:?}")).or_insert_with(|| {
@@ -301,8 +301,14 @@ fn selected_keys(
         budgets.iter().flat_map(|budget| keys(&budget.selector)).collect_tree();
     for ListedPod { spec, .. } in pods {
         let preferred = spec.preferred_nodes.iter().map(|(_, term)| term);
-        of_nodes
-            .extend(spec.required_nodes.iter().chain(preferred).chain([&spec.node_selector]).flat_map(keys));
+        of_nodes.extend(
+            spec.required_nodes
+                .iter()
+                .chain(spec.volume_nodes.iter().flatten())
+                .chain(preferred)
+                .chain([&spec.node_selector])
+                .flat_map(keys),
+        );
         let affinity = spec.affinity.iter().map(|term| (&term.selector, &term.topology_key));
         for (selector, topology_key) in
             affinity.chain(spec.spread.iter().map(|rule| (&rule.selector, &rule.topology_key)))

@@ -27,11 +27,11 @@ impl PodTrace {
     pub fn leave_out_unschedulable(&mut self) {
         let (all, mut first) = (self.jobs.len(), None);
         let fits = |pod: &PodSpec| {
-            let extended = pod.extended();
+            let extended = &pod.extended;
             (0..).zip(&self.nodes).any(|(place, node)| {
                 node.allocatable.covers(&pod.requests)
                     && pod.accepts(place, node)
-                    && node.extended().covers(&extended)
+                    && node.extended.covers(&extended)
             })
         };
         self.jobs.retain(|job| {

@@ -252,7 +252,7 @@ fn group(job: &PastJob, history: &History, counted: &Scarce, median: SimDuration
         for selector in history.selectors.iter().filter(|one| one.matches(&pod.spec.labels)) {
             spec.selected_by_service(selector);
         }
-        spec.add_extended(&counted.of(&pod.named));
+        spec.extended.add_all(&counted.of(&pod.named));
         Arc::new(spec)
     };
     let first = &job.pods[0];

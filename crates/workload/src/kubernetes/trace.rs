@@ -109,9 +109,8 @@ impl PodTrace {
                     if let [model] = &terms.gpu_models[..]
                         && has_mixed_nodes
                     {
-                        spec.add_extended(
-                            &[(model_resource(model), equal[0].gpus.into())].into_iter().collect(),
-                        );
+                        spec.extended
+                            .add_all(&[(model_resource(model), equal[0].gpus.into())].into_iter().collect());
                     }
                 }
                 specs.extend(std::iter::repeat_n(Arc::new(spec), equal.len()));
@@ -146,7 +145,8 @@ impl PodTrace {
         for (node, own) in nodes.iter_mut().zip(fleet.nodes()) {
             let count =
                 |model: &Arc<str>| fleet.gpus_of_models(own.id, std::slice::from_ref(model)).len().into();
-            node.add_extended(&requested.iter().map(|model| (model_resource(model), count(model))).collect());
+            node.extended
+                .add_all(&requested.iter().map(|model| (model_resource(model), count(model))).collect());
         }
         Ok(PodTrace {
             name: Arc::clone(&workload.name),
@@ -167,7 +167,7 @@ impl PodTrace {
         let node = |node: &switchyard_model::Node| {
             let mut converted =
                 with_model(Node::new(&node.name, node.capacity.into()), node.gpu_model.as_ref());
-            converted.add_extended(&extended_resources(fleet.resources(node.id)));
+            converted.extended.add_all(&extended_resources(fleet.resources(node.id)));
             converted
         };
         fleet.nodes().iter().map(node).collect()
@@ -252,8 +252,15 @@ impl PodTrace {
             else {
                 continue;
             };
-            let key =
-                format!("{:?}", (&largest.node_selector, &largest.required_nodes, &largest.tolerations));
+            let key = format!(
+                "{:?}",
+                (
+                    &largest.node_selector,
+                    &largest.required_nodes,
+                    &largest.volume_nodes,
+                    &largest.tolerations
+                )
+            );
             let feature = sets.entry(key).or_insert_with(|| {
                 let accepted: Vec<bool> =
                     (0..).zip(&nodes).map(|(place, node)| largest.accepts(place, node)).collect();
@@ -298,7 +305,7 @@ impl PodTrace {
                     Shape::Tasks { tasks: narrow(count), per_task },
                 )
             };
-            let mut named = largest.extended();
+            let mut named = &largest.extended;
             named.add(NamedResources::MILLICPU, cpu_milli % 1000);
             add_to_job(&mut spec, &named);
             jobs.push(PodJob {
@@ -336,7 +343,7 @@ impl PodTrace {
 /// nothing has to be rounded up. Pods with GPUs or devices stay separate, because their placement matters more.
 fn pods_per_task(count: u64, pod: &PodSpec, nodes: &[Node]) -> u64 {
     let Amounts { cpu_milli, memory_bytes, gpus } = pod.requests;
-    if gpus > 0 || !pod.extended().is_empty() {
+    if gpus > 0 || !pod.extended.is_empty() {
         return 1;
     }
     let fits = |pods: &u64| {
@@ -412,7 +419,7 @@ fn fleet_of(nodes: &[Node], features: Vec<Vec<Arc<str>>>) -> FleetSpec {
         };
         let (names, gpu_model) = (vec![Arc::clone(&node.name)], gpu_model(node).map(Arc::from));
         let mut class = NodeClass { names, features, gpu_model, ..NodeClass::new(&node.name, 1, has) };
-        add_to_class(&mut class, &node.extended());
+        add_to_class(&mut class, &node.extended);
         class
     };
     FleetSpec { racks, ..FleetSpec::of("nodes", nodes.iter().zip(features).map(class).collect()) }

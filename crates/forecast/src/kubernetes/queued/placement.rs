@@ -56,7 +56,7 @@ impl QueuedCluster<'_> {
     pub(super) fn contested_ports(self, queued: &QueuedJob) -> Option<String> {
         let state = &self.pods.state;
         let ports = |pod: usize| -> Vec<String> {
-            let requests = state.specs[state.pods[pod].spec].extended();
+            let requests = &state.specs[state.pods[pod].spec].extended;
             requests
                 .iter()
                 .filter_map(|(name, _)| name.strip_prefix(HOST_PORT_PREFIX))

@@ -332,7 +332,7 @@ impl<'a> Run<'a> {
         let (pods, mut used) = (self.pods, vec![Amounts::default(); self.pods.state.nodes.len()]);
         let spec = |index: usize| pods.spec(&pods.state.pods[index]);
         let of_jobs = self.scheduler.jobs().flat_map(|job| &job.pods);
-        let of_jobs = of_jobs.filter_map(|pod| Some((pod.spec.as_arc(), pod.bound.as_ref()?.node)));
+        let of_jobs = of_jobs.filter_map(|pod| Some((&pod.spec, pod.bound.as_ref()?.node)));
         for (spec, node) in of_jobs.chain(self.other_pods.iter().map(|(&index, &node)| (spec(index), node))) {
             used[node as usize] = used[node as usize].plus(spec.requests);
         }
@@ -343,7 +343,7 @@ impl<'a> Run<'a> {
                     !node.unschedulable
                         && node.allocatable.covers(&used[*place as usize].plus(spec.requests))
                         && spec.accepts(*place, node)
-                        && node.extended().covers(&spec.extended())
+                        && node.extended.covers(&spec.extended)
                 })
             };
             let Some(node) = (0..used.len() as u32).find(fits) else {

@@ -117,7 +117,7 @@ impl Rules {
                 add(BASIC_NAMES[resource.index()], resource.of(set.total), true);
             }
             // A pod's extended resources also stand for host ports and Slurm's GRES, which Kueue never sees.
-            for (name, count) in set.pod.extended_resources().iter().filter(|(name, _)| ***name != *GPU) {
+            for (name, count) in set.pod.extended.iter().filter(|(name, _)| ***name != *GPU) {
                 add(name, Amount::from(count) * pods, false);
             }
         }

@@ -79,7 +79,7 @@ impl Flavor {
         let includes =
             |&index: &u32| cluster.nodes.get(index as usize).is_some_and(|state| self.includes(&state.node));
         let is_selected = allows(&pod.node_selector)
-            && (pod.required_nodes.is_empty() || pod.required_nodes.iter().any(allows))
+            && pod.meets_affinity(allows)
             && (self.labels.0.is_empty()
                 || pod.only_nodes.as_ref().is_none_or(|only| only.iter().any(includes)));
         let has_level = |request: &TopologyRequest| {

@@ -231,7 +231,7 @@ fn each_resource_group_has_its_own_quota() {
     let mut scheduler = scheduler(&queues(&objects), &[8]).unwrap();
     for (id, gpus, cpus) in [(1, 1, 6), (2, 1, 6), (3, 0, 4)] {
         let mut job = job(id, "a", 1, gpus);
-        job.pods[0].spec.update(|spec| spec.requests.cpu_milli = cpus * 1000);
+        Arc::make_mut(&mut job.pods[0].spec).requests.cpu_milli = cpus * 1000;
         submit(&mut scheduler, job);
     }
     let flavors = [1, 2, 3].map(|id| admission(&scheduler, id).map(|admission| &*admission.flavor));

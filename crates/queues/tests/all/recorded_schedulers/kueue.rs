@@ -1,12 +1,12 @@
 //! Plays the recordings of Kueue, and compares admissions, evictions, shares and kube-scheduler's bindings at every step.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 use switchyard_model::{JobId, SimDuration, SimTime};
-use switchyard_queues::kueue;
 use switchyard_queues::{
-    Action, Cause, Decision, Draws, Kind, PodKey, QueueScheduler, Queues, StepKind, Subject,
+    Action, Cause, Decision, Draws, Kind, PodKey, QueueScheduler, Queues, StepKind, Subject, kueue,
 };
 
 use crate::recorded_schedulers::case::{self, items};
@@ -192,7 +192,7 @@ impl<'a> Player<'a> {
         // The driver of the other methods kept a victim's quota reserved until it ended the victim.
         job.kueue.holds_quota_while_terminating = self.case["method"] != "jobs";
         if self.case["pod_priority"] == true {
-            job.pods.iter_mut().for_each(|pod| pod.spec.update(|spec| spec.priority = job.priority));
+            job.pods.iter_mut().for_each(|pod| Arc::make_mut(&mut pod.spec).priority = job.priority);
         }
         self.scheduler.add_job(job, self.now).map_err(|error| error.to_string())
     }

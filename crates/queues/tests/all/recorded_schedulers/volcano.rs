@@ -4,6 +4,7 @@
 //! gives exactly the recorded starts (in order, with their tie sets), evictions, nominations and enqueued jobs.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 use switchyard_kube::{Amounts, Node};
@@ -205,10 +206,9 @@ impl Driver {
         if let Some(class) = self.queues.objects.iter().find(is_class) {
             job.priority = class["value"].as_i64().unwrap() as i32;
             for pod in &mut job.pods {
-                pod.spec.update(|spec| {
-                    spec.priority = job.priority;
-                    spec.preempts = class["preemptionPolicy"] != "Never";
-                });
+                let spec = Arc::make_mut(&mut pod.spec);
+                spec.priority = job.priority;
+                spec.preempts = class["preemptionPolicy"] != "Never";
             }
         }
         let mut group =

@@ -1,5 +1,7 @@
 //! Small cases for what the recordings don't show: teams, steps, waking, and jobs from dumps.
 
+use std::sync::Arc;
+
 use serde_json::json;
 use switchyard_model::{JobId, NamedResources, SimDuration, SimTime, stream};
 use switchyard_queues::volcano::{NetworkTopology, Phase};
@@ -117,11 +119,11 @@ fn extended_resources_limit_a_node() {
     let adapter: NamedResources = [("rdma/ib", 1)].into_iter().collect();
     let mut scheduler = with_objects(Vec::new(), 2).unwrap();
     let mut node = nodes(2).remove(1);
-    node.add_extended(&adapter);
+    node.extended.add_all(&adapter);
     scheduler.set_node(1, node, NOW);
     let jobs = [1, 2].map(|id| {
         let mut job = job(id, "default", &[1]);
-        job.pods[0].spec.update(|spec| spec.add_extended(&adapter));
+        Arc::make_mut(&mut job.pods[0].spec).extended.add_all(&adapter);
         job
     });
     add(&mut scheduler, jobs);

@@ -30,7 +30,7 @@ pub(in crate::queue) fn pod(size: Resources, needs: &NamedNeeds, gpus: Gpus) -> 
     match gpus {
         Gpus::Named => {
             let mut pod = job_pod(size, &needs.resources);
-            pod.add_extended(&needs.gpu_name().iter().map(|name| (name, size.gpus.into())).collect());
+            pod.extended.add_all(&needs.gpu_name().iter().map(|name| (name, size.gpus.into())).collect());
             pod
         }
         Gpus::Whole => {
@@ -114,5 +114,5 @@ fn add_named(node: &mut Node, cluster: &Cluster, id: NodeId, holders: &[Holder<'
         }
         extended.add(&kind.gpu_name().unwrap_or_default(), gpus.len().into());
     }
-    node.add_extended(&extended);
+    node.extended.add_all(&extended);
 }

@@ -161,7 +161,7 @@ impl State {
             if self.lone_pods.contains_key(&id) || gate(job, pass).is_some() {
                 continue;
             }
-            if let Some(node) = self.scheduler.first_fit(&Arc::clone(pod).into()) {
+            if let Some(node) = self.scheduler.first_fit(pod) {
                 self.bind(id, &[(PodKey { job: id, index: 0 }, Binding::new(node, pass.now))], cluster);
                 self.lone_pods.insert(id, NodeId(node));
                 self.update_other_pods(NodeId(node), cluster, pass.now);

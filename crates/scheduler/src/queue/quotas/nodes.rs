@@ -73,7 +73,7 @@ fn own_labels(machine: &switchyard_model::Node, fleet: &Fleet) -> Node {
         add_label(&mut node, key, value);
     }
     machine.gpu_model.iter().for_each(|model| add_label(&mut node, GPU_PRODUCT, model));
-    node.add_extended(&devices(fleet.resources(machine.id)));
+    node.extended.add_all(&devices(fleet.resources(machine.id)));
     node
 }
 

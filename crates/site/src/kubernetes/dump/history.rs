@@ -216,7 +216,7 @@ impl Dump {
         let offered: Vec<_> = nodes.values().map(|node| &node.named).collect();
         let scarce = Scarce::among(&offered, pods.values().map(|one| &one.pod.named));
         let with_extended = |ListedNode { mut node, named, .. }| {
-            node.add_extended(&scarce.of(&named));
+            node.extended.add_all(&scarce.of(&named));
             node
         };
         History {

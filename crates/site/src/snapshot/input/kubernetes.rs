@@ -169,7 +169,10 @@ impl Objects {
                 record.add("JobState", "PENDING");
                 record.add("Reason", &pod.reason);
                 record.add("Blocked", if pod.diagnosis.blocker.is_some() { "1" } else { "0" });
-                let key = format!("{:?}", (&spec.node_selector, &spec.required_nodes, &spec.tolerations));
+                let key = format!(
+                    "{:?}",
+                    (&spec.node_selector, &spec.required_nodes, &spec.volume_nodes, &spec.tolerations)
+                );
                 let next = selectors.len();
                 let set = *selectors.entry(key).or_insert(next);
                 if set == next && set < NODE_SETS_MAX && !nodes.is_empty() {

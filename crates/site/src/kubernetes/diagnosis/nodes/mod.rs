@@ -292,7 +292,6 @@ fn problems_of(pod: &ListedPod, wanted: &NamedResources, candidate: &Candidate<'
         .volume_affinity
         .iter()
         .find_map(|(claim, terms)| mismatch(Subject::Volume(shown(claim)), terms, node));
-    // The node affinity includes that of the volumes.
     found.extend(of_volume.or_else(|| mismatch(Subject::Affinity, &spec.required_nodes, node)));
     for (resource, amount) in wanted.iter() {
         let held = candidate.services.iter().map(|(_, own)| own.get(resource)).fold(0, u64::saturating_add);
