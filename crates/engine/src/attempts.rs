@@ -110,7 +110,7 @@ pub(crate) fn cpu_time_of(millicores: u64, time: SimDuration) -> ResourceTime {
 /// The share of CPU time that was allocated, if any job requests a part of a CPU. Spans only have the whole ones.
 pub(crate) fn fractional_cpu_utilization(run: &Run, jobs: &[Job]) -> Option<f64> {
     let extra = |job: &Job| {
-        let each = job.spec.terms.resources().get(NamedResources::MILLICPU);
+        let each = job.spec.terms.resources.get(NamedResources::MILLICPU);
         (each > 0).then_some((job.spec.id, each))
     };
     let extra: BTreeMap<JobId, u64> = jobs.iter().filter_map(extra).collect_tree();

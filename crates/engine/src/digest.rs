@@ -1,21 +1,14 @@
 //! Digests that identify the inputs of an experiment.
 
-use std::sync::Arc;
-
-use switchyard_model::{JobOption, RunDigest};
+use switchyard_model::RunDigest;
 use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{Workload, WriteFormat, write};
 
 /// The digest of a workload's jobs.
 pub fn of_jobs(workload: &Workload) -> String {
-    // Stored tables are identified by it, so it leaves out the layout and the declared nodes, which are only defaults.
-    let mut workload = Workload { swf: None, ..workload.clone() };
-    for job in workload.jobs.iter_mut().filter(|job| job.spec.terms.flag(JobOption::FEWEST_NODES)) {
-        Arc::make_mut(&mut job.spec).terms.set_option(JobOption::FEWEST_NODES, false);
-    }
     let mut digest = Digesting::default();
     // Writing to a digest can't fail.
-    let _ = write(&workload, WriteFormat::Json, &mut digest);
+    let _ = write(workload, WriteFormat::Json, &mut digest);
     digest.finish()
 }
 

@@ -45,10 +45,11 @@ impl FileNames {
         self.add("user", &mut jobs().map(|job| &*job.user).chain(users));
         let partitions = site.partitions.iter().map(|one| &*one.name);
         self.add("partition", &mut jobs().filter_map(|job| job.terms.partition.as_deref()).chain(partitions));
-        let levels = site.qos_table().levels;
         self.add(
             "qos",
-            &mut jobs().filter_map(|job| job.terms.qos.as_deref()).chain(levels.iter().map(|qos| &*qos.name)),
+            &mut jobs()
+                .filter_map(|job| job.terms.qos.as_deref())
+                .chain(site.qos.iter().map(|qos| &*qos.name)),
         );
         let planned = site.reservations.iter().filter(|one| !one.is_outage());
         self.add("reservation", &mut planned.map(|one| one.recorded_name().unwrap_or(&one.name)));
@@ -67,8 +68,8 @@ impl FileNames {
         self.add("node", &mut nodes.map(|node| &*node.name));
         self.add("class", &mut classes().map(|class| &*class.name).filter(|name| *name != BUILT_IN_CLASS));
         self.add("model", &mut classes().filter_map(|class| class.gpu_model.as_deref()));
-        self.add("feature", &mut classes().flat_map(NodeClass::plain_features).map(|name| &**name));
-        let topology = fleet.topology();
+        self.add("feature", &mut classes().flat_map(|class| &class.features).map(|name| &**name));
+        let topology = &fleet.topology;
         let units = topology.by_partition.iter().flat_map(|own| &own.units).chain(&topology.units);
         self.add("switch", &mut units.map(|unit| &*unit.name));
     }

@@ -145,10 +145,9 @@ impl Portable {
         (listed.priority, listed.nice, listed.begin) = (spec.qos.0, terms.nice, terms.begin);
         (listed.after, listed.reservation) = (terms.after.clone(), terms.reservation.clone());
         (listed.exclusive, listed.gpu_model) = (terms.exclusive, terms.gpu_models.first().cloned());
-        let extras = terms.extras();
-        (listed.features, listed.resources) = (extras.features, extras.resources);
+        (listed.features, listed.resources) = (terms.features.clone(), terms.resources.clone());
         listed.outcome = Some(oracle.outcome(&job.truth)).filter(|outcome| *outcome != Outcome::Completed);
-        listed.segment = extras.options.segment;
+        listed.segment = terms.options.segment;
         listed.profile = oracle.profile(&job.truth).map(|profile| profile.to_string().into());
         let name = self.names.job(job.spec.id);
         listed.label = (name != spec.id.to_string())

@@ -12,10 +12,10 @@ use crate::file_names::{FileNames, rename_parts};
 /// What separates a name from the rest of a text, as in `recorded:NAME#2`, `gpu:NAME`, `NAME|NAME` or a script's literal.
 const SEPARATORS: [char; 4] = [':', '#', '|', '"'];
 /// The keys whose values are always Switchyard's own words, even if something is named the same.
-const FIXED: [&str; 8] =
-    ["policy", "hardware", "profile", "profiles", "naming", "kind", "order", "discipline"];
+const FIXED: [&str; 9] =
+    ["scope", "policy", "hardware", "profile", "profiles", "naming", "kind", "order", "discipline"];
 /// The keys of the maps whose own keys are names.
-const BY_NAME: [&str; 4] = ["licences", "licenses", "resources", "partition_qos"];
+const BY_NAME: [&str; 3] = ["licences", "licenses", "partition_qos"];
 /// The keys that hold free text, which doesn't affect the run.
 const NOTES: [&str; 2] = ["annotations", "managedFields"];
 
@@ -54,15 +54,33 @@ fn rename(value: &mut Value, pseudonyms: &BTreeMap<Arc<str>, String>) {
         Value::Object(keys) => {
             keys.retain(|key, _| !NOTES.contains(&&**key));
             for (key, value) in keys.iter_mut().filter(|(key, _)| !FIXED.contains(&key.as_str())) {
-                if let Some(map) = value.as_object_mut().filter(|_| BY_NAME.contains(&&**key)) {
-                    *map = std::mem::take(map)
-                        .into_iter()
-                        .map(|(name, value)| (renamed(&name), value))
-                        .collect::<Map<_, _>>();
+                let of_resource = |name: &str| renamed_resource(name, &renamed);
+                match (key.as_str(), &mut *value) {
+                    ("resource", Value::String(name)) => *name = of_resource(name),
+                    ("resources", Value::Object(map)) if map.values().all(Value::is_number) => {
+                        rename_keys(map, &of_resource)
+                    }
+                    (key, Value::Object(map)) if BY_NAME.contains(&key) => {
+                        rename_keys(map, &renamed);
+                        rename(value, pseudonyms);
+                    }
+                    _ => rename(value, pseudonyms),
                 }
-                rename(value, pseudonyms);
             }
         }
         _ => {}
+    }
+}
+
+fn rename_keys(map: &mut Map<String, Value>, renamed: &dyn Fn(&str) -> String) {
+    *map = std::mem::take(map).into_iter().map(|(name, value)| (renamed(&name), value)).collect();
+}
+
+/// Only the model in `gpu:MODEL` and the license in `license/NAME` are names, even if a partition is called `gpu`.
+fn renamed_resource(resource: &str, renamed: &dyn Fn(&str) -> String) -> String {
+    match (resource.strip_prefix("license/"), resource.split_once(':')) {
+        (Some(license), _) => format!("license/{}", renamed(license)),
+        (None, Some((kind, model))) => format!("{kind}:{}", renamed(model)),
+        (None, None) => resource.to_owned(),
     }
 }

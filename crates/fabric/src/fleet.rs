@@ -130,7 +130,7 @@ impl Hardware {
                     return Err(HardwareError::Field { field: "mig".into(), problem });
                 }
                 class.node.gpus = devices.len() as u32;
-                class.add_resources(&typed_gpus(devices));
+                class.resources.add_all(&typed_gpus(devices));
             }
             classes.push(class);
         }

@@ -186,7 +186,7 @@ fn drop_unmatched_selectors(jobs: &mut [Job], fleet: &Fleet) {
     let offered: BTreeSet<&str> =
         fleet.nodes().iter().flat_map(|node| node.features.iter()).map(|feature| &**feature).collect_tree();
     for job in jobs {
-        Arc::make_mut(&mut job.spec).terms.retain_features(|feature| offered.contains(&**feature));
+        Arc::make_mut(&mut job.spec).terms.features.retain(|feature| offered.contains(&**feature));
     }
 }
 

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Association, Job, JobId, JobOption, JobSpec, Limits, Qos, Shape, Site};
+use switchyard_model::{Association, Job, JobId, JobSpec, Limits, Qos, Shape, Site};
 use switchyard_scheduler::{Limited, Reason};
 use switchyard_workload::snapshot::ReasonKind;
 
@@ -192,10 +192,8 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
 /// only one reason for all of a job's partitions.
 fn has_another_partition(live: &LiveCluster, spec: &JobSpec) -> bool {
     let requested = requested_partitions(live, spec).len();
-    let others =
-        || spec.terms.option(JobOption::MORE_PARTITIONS).unwrap_or_default().split_terminator(',').count();
     requested > 1
-        && requested > 1 + others()
+        && requested > 1 + spec.terms.options.more_partitions.len()
         && live.evidence.refusal(spec.id).is_none()
         && matches!(ReasonKind::of(live.reported_reason(spec.id)), ReasonKind::Partition | ReasonKind::Access)
 }

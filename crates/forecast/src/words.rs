@@ -54,7 +54,7 @@ pub(super) fn size(spec: &JobSpec) -> String {
         Shape::Nodes { nodes: nodes @ 2.., per_node } => (format!("{nodes} × "), per_node),
         shape => (String::new(), shape.total()),
     };
-    let amount = match spec.terms.resources().get(NamedResources::MILLICPU) {
+    let amount = match spec.terms.resources.get(NamedResources::MILLICPU) {
         _ if each.gpus > 0 => counted(each.gpus as usize, "GPU"),
         0 => counted(each.cpus as usize, "CPU"),
         milli => format!("{} CPUs", (u64::from(each.cpus) * 1000 + milli) as f64 / 1000.0),

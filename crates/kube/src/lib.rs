@@ -48,7 +48,7 @@ pub use amounts::{Amounts, Resource, quantity};
 pub use cluster::PodId;
 pub use gangs::{GangEvent, Gangs, extended_resources, job_pod, pod_sizes};
 pub use labels::{Labels, Operator, Requirement, Selector};
-pub use node::{ALLOCATABLE_MILLICPU, Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};
+pub use node::{Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};
 pub use pod::{
     AffinityTerm, CLAIM_PREFIX, HOST_PORT_PREFIX, NAMESPACE, NODE_NAME, PodSpec, SpreadConstraint, Toleration,
 };

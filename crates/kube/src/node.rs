@@ -13,9 +13,6 @@ pub const HOSTNAME: &str = "kubernetes.io/hostname";
 pub const ZONE: &str = "topology.kubernetes.io/zone";
 /// The label that holds the model of a node's GPUs.
 pub const GPU_PRODUCT: &str = "nvidia.com/gpu.product";
-/// The label with a node's exact allocatable CPU, in a cluster whose nodes have whole CPUs.
-pub const ALLOCATABLE_MILLICPU: &str = "allocatable-millicpu";
-
 /// The kubelet's default limit on pods per node.
 const MAX_PODS: u32 = 110;
 

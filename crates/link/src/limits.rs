@@ -96,8 +96,7 @@ fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -
         _ => (listed.len(), listed.iter().map(|job| job.nodes).max().unwrap_or(0)),
     };
     let Environment { site, initial, .. } = scenario.environment.clone();
-    let entries =
-        site.partitions.len() + site.qos_count() + site.associations.len() + site.reservations.len();
+    let entries = site.partitions.len() + site.qos.len() + site.associations.len() + site.reservations.len();
     require(entries <= 200, "a site with more than 200 entries")?;
     require(
         initial.is_none_or(|initial| initial.at <= LAST_MOMENT),

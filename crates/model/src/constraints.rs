@@ -1,10 +1,12 @@
 //! A job's constraints other than its size: partition, features, dependencies, licenses and priority.
 
+mod stored;
+
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{JobId, SimTime};
+use crate::{BoxedOptions, JobId, NamedResources, SimTime};
 
 /// Everything that a job requests other than its size and time limit. The default requests nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,10 +29,9 @@ pub struct JobConstraints {
     pub exclusive: bool,
     /// The features that each of the job's nodes must have (Slurm: `--constraint`, joined by `&`). An entry such as `ib|opa`
     /// accepts either feature.
-    ///
-    /// This field also stores the job's named resources and [options](Self::option), so read it through
-    /// [`extras`](Self::extras).
     pub features: Vec<Arc<str>>,
+    /// The named resources that the job holds on each of its nodes (Slurm: `--gres`). Its GPU model is in `gpu_models`.
+    pub resources: NamedResources,
     /// The GPU models that the job accepts. If this is empty, it accepts any model (Slurm: `--gres=gpu:MODEL:N`).
     pub gpu_models: Vec<Arc<str>>,
     /// Whether all of the job's GPUs must be in one NVSwitch domain.
@@ -39,6 +40,8 @@ pub struct JobConstraints {
     pub reservation: Option<Arc<str>>,
     /// Whether the job is canceled instead of requeued when it is preempted (Slurm: `--no-requeue`).
     pub no_requeue: bool,
+    /// Its other options, such as `--segment` and `--time-min`.
+    pub options: BoxedOptions,
 }
 
 /// A dependency on another job.

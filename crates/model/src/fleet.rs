@@ -6,7 +6,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use crate::compat::FleetSpecInFile;
 use crate::racks::{RackSpec, places, racks};
 use crate::{GpuId, NamedResourceError, NamedResources, NodeId, RackId, Resources, SharedSort, Topology};
 
@@ -20,98 +19,72 @@ const GPUS_PER_NODE_MAX: u32 = 64;
 /// The description of a cluster's nodes and racks, as it appears in a scenario file. [`build`](Self::build) turns it into a
 /// [`Fleet`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schemars",
-    derive(schemars::JsonSchema),
-    schemars(rename = "fleet", with = "FleetSpecInFile")
-)]
-#[serde(from = "FleetSpecInFile", into = "FleetSpecInFile")]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "fleet"))]
+#[serde(deny_unknown_fields)]
 pub struct FleetSpec {
     /// The cluster's display name.
     pub name: Arc<str>,
-    /// The classes of nodes, in order. Each class starts a new rack.
+    /// Kinds of nodes. Each begins a new rack.
+    #[serde(deserialize_with = "read_classes")]
     pub classes: Vec<NodeClass>,
-    /// The number of racks under each spine switch. With 0, all racks are under one.
+    /// The number of racks under each spine switch. 0 puts all racks under one switch.
+    #[serde(default)]
     pub racks_per_switch: u32,
-    /// An explicit list of all racks. If this is empty, the racks are derived from the classes.
+    /// All racks, where they do not follow from the classes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub racks: Vec<RackSpec>,
+    /// Blocks, switches and node weights for Slurm's topology plugins; see models/slurm.md.
+    #[serde(default, skip_serializing_if = "Topology::is_empty")]
+    pub topology: Topology,
 }
 
 /// A group of identical nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schemars",
-    derive(schemars::JsonSchema),
-    schemars(rename = "node_class", with = "NodeClassInFile")
-)]
-#[serde(from = "NodeClassInFile")]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "node_class"))]
+#[serde(deny_unknown_fields)]
 pub struct NodeClass {
-    /// The name of the class, which [`naming`](Self::naming) uses as the prefix of its node names.
+    /// The prefix of the names of this class's nodes.
     pub name: Arc<str>,
-    /// How its nodes are named.
+    /// `from_one` (`n01`) or `dash_from_zero` (`n-0`). Default: `from_one`.
+    #[serde(default)]
     pub naming: Naming,
-    /// Explicit node names. Nodes beyond the end of this list are named by `naming`.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    /// Names of the first nodes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub names: Vec<Arc<str>>,
     /// The number of nodes.
     pub count: u32,
-    /// The CPUs, GPUs and memory of each node.
-    pub node: Resources,
-    /// The number of nodes in each rack.
-    pub nodes_per_rack: u32,
-    /// Which of the class's GPUs share an NVSwitch domain.
-    pub domains: Domains,
-    /// The GPU model of the class's nodes.
-    pub gpu_model: Option<Arc<str>>,
-    /// The features that jobs can require of these nodes (Slurm: `Features`).
-    ///
-    /// This field also stores the class's [`resources`](Self::resources) and, in the first class, the cluster's
-    /// [topology](FleetSpec::topology). Read it through [`plain_features`](Self::plain_features).
-    pub features: Vec<Arc<str>>,
-}
-
-/// A [`NodeClass`] as files state it, with a key for its named resources.
-#[derive(Deserialize)]
-#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
-#[serde(deny_unknown_fields, expecting = "struct NodeClass")]
-struct NodeClassInFile {
-    /// The prefix of the names of this class's nodes.
-    name: Arc<str>,
-    /// `from_one` (`n01`) or `dash_from_zero` (`n-0`). Default: `from_one`.
-    #[serde(default)]
-    naming: Naming,
-    /// Names of the first nodes.
-    #[serde(default)]
-    names: Vec<Arc<str>>,
-    /// The number of nodes.
-    count: u32,
     /// Each node's `cpus`, and optionally its `gpus` and `memory_mib`, which default to 0.
-    node: Resources,
+    pub node: Resources,
     /// How many of them share a rack.
-    nodes_per_rack: u32,
+    pub nodes_per_rack: u32,
     /// NVSwitch domains: `"node"`, `"none"`, `{"per_node": {"gpus": 4}}` or `{"nodes": {"nodes": 18}}`. Default:
     /// `"node"`.
     #[serde(default)]
-    domains: Domains,
+    pub domains: Domains,
     /// The GPU model, which [jobs can request](reference/sites.md#the-terms-of-a-job).
-    gpu_model: Option<Arc<str>>,
+    pub gpu_model: Option<Arc<str>>,
     /// The features that jobs can request.
     #[serde(default)]
-    features: Vec<Arc<str>>,
+    pub features: Vec<Arc<str>>,
     /// [Named resources](reference/sites.md#named-resources) per node.
-    #[serde(default)]
-    resources: NamedResources,
+    #[serde(default, skip_serializing_if = "NamedResources::is_empty")]
+    pub resources: NamedResources,
+    /// Each node's allocatable CPU under Kueue, Volcano and KAI, in thousandths, if that is less than its `cpus`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allocatable_millicpu: Option<u64>,
 }
 
-impl From<NodeClassInFile> for NodeClass {
-    fn from(file: NodeClassInFile) -> NodeClass {
-        let NodeClassInFile { name, naming, names, count, node, nodes_per_rack, domains, .. } = file;
-        let (gpu_model, features) = (file.gpu_model, file.features);
-        let mut class =
-            NodeClass { name, naming, names, count, node, nodes_per_rack, domains, gpu_model, features };
-        class.add_resources(&file.resources);
-        class
+/// Earlier exports list a class's resources and its exact CPU among its features.
+fn read_classes<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Vec<NodeClass>, D::Error> {
+    let mut classes = Vec::<NodeClass>::deserialize(deserializer)?;
+    for NodeClass { features, resources, allocatable_millicpu, .. } in &mut classes {
+        features.retain(|feature| {
+            let exact = feature.strip_prefix("allocatable-millicpu=").and_then(|count| count.parse().ok());
+            *allocatable_millicpu = exact.or(*allocatable_millicpu);
+            exact.is_none() && !resources.add_feature(feature)
+        });
     }
+    Ok(classes)
 }
 
 impl NodeClass {
@@ -128,6 +101,8 @@ impl NodeClass {
             domains: Domains::Node,
             gpu_model: None,
             features: Vec::new(),
+            resources: NamedResources::new(),
+            allocatable_millicpu: None,
         }
     }
 
@@ -205,6 +180,8 @@ pub struct Node {
     pub gpu_model: Option<Arc<str>>,
     /// The features that jobs can require of the node (Slurm: `Features`).
     pub features: Arc<[Arc<str>]>,
+    /// Its allocatable CPU under Kubernetes, in thousandths, if that is less than its capacity.
+    pub allocatable_millicpu: Option<u64>,
 }
 
 /// A rack and its leaf switch.
@@ -304,7 +281,13 @@ impl FleetSpec {
 
     /// Describes a cluster with these classes, and all racks under one spine switch.
     pub fn of(name: &str, classes: Vec<NodeClass>) -> FleetSpec {
-        FleetSpec { name: name.into(), classes, racks_per_switch: 0, racks: Vec::new() }
+        FleetSpec {
+            name: name.into(),
+            classes,
+            racks_per_switch: 0,
+            racks: Vec::new(),
+            topology: Topology::default(),
+        }
     }
 
     /// Validates the description and numbers its nodes, racks and GPUs.
@@ -319,13 +302,13 @@ impl FleetSpec {
             racks: racks(self)?,
             capacity: Resources::default(),
             domains: self.classes.iter().map(|class| class.domains).collect(),
-            named: self.classes.iter().map(NodeClass::resources).collect(),
-            topology: self.topology(),
+            named: self.classes.iter().map(|class| class.resources.clone()).collect(),
+            topology: self.topology.clone(),
         };
         let mut places = places(&fleet.racks).into_iter();
         let mut next_gpu = 0;
         for (place, class) in (0..).zip(&self.classes) {
-            let features: Arc<[Arc<str>]> = class.plain_features().cloned().collect();
+            let features: Arc<[Arc<str>]> = class.features.as_slice().into();
             for index in 0..class.count {
                 let Some((rack, tray)) = places.next() else { continue };
                 fleet.nodes.push(Node {
@@ -338,6 +321,7 @@ impl FleetSpec {
                     class: place,
                     gpu_model: class.gpu_model.clone(),
                     features: Arc::clone(&features),
+                    allocatable_millicpu: class.allocatable_millicpu,
                 });
                 next_gpu += class.node.gpus;
             }

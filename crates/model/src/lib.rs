@@ -25,43 +25,9 @@
 //! assert_eq!(cluster.capacity().times(&job.shape.total()), 4);
 //! # Ok::<(), switchyard_model::FleetError>(())
 //! ```
-//!
-//! # Newer data in released structs
-//!
-//! Some fields also store newer data. Use these methods instead of reading them directly:
-//!
-//! | field | also stores | read it with | change it with |
-//! |---|---|---|---|
-//! | `JobConstraints::features` | named resources, job options | `extras` | `JobSpec::add_resources`, `set_option`, `retain_features`, `retain_resources` |
-//! | `NodeClass::features` | named resources, the topology | `plain_features`, `resources`, `FleetSpec::topology` | `add_resources`, `FleetSpec::set_topology` |
-//! | `Site::qos` | quotas | `qos_table`, `find_qos`, `qos_count` | `set_quotas` |
-//! | `labels` of a pod or node | extended resources | `extended` | `add_extended` |
-//! | `SpreadConstraint::selector` | spread policies | `policies` | `set_policies` |
-//! | `Workload::swf` | the rows of the input table | `input_table` | |
-//! | `Scenario::workload` | environment, hardware, profiles, reliability, queues, services, price, the input table | `jobs`, and the method of each name | `jobs_mut`, and the `with_` method of each name |
-//!
-//! Assigning to one of these fields removes what else it stores. Feature names of the form `gres/NAME=COUNT`,
-//! `option/NAME=VALUE` and `topology/KEY=VALUE`, labels that start with `gres/`, and reservation names that start with
-//! `outage:` or `recorded:` are reserved.
-//!
-//! The encodings are stable, and only the `compat` module of each crate knows them. The schedulers and the simulated
-//! world decode their input when they receive it. `cargo xtask tidy` rejects code in them that reads an encoded field.
-//!
-//! # Named resources
-//!
-//! `NamedResources` holds a count for each name.
-//!
-//! | for | add them with | read them with |
-//! |---|---|---|
-//! | a job | `JobSpec::add_resources` | `spec.terms.extras().resources` |
-//! | a class of nodes | `NodeClass::add_resources` | `Fleet::resources` |
-//! | a pod or node of `switchyard-kube` | `add_extended` | `extended` |
-//!
-//! They are stored in `features` or labels, so a serialized cluster shows them as `gres/rdma/ib=2`.
 
 pub mod calendar;
 mod checkpoints;
-mod compat;
 mod constraints;
 #[doc(hidden)]
 pub mod demo;
@@ -74,7 +40,7 @@ mod ids;
 mod initial_state;
 mod input_table;
 mod job;
-mod job_extras;
+mod job_options;
 mod local_clock;
 mod named;
 mod names;
@@ -101,7 +67,6 @@ mod topology;
 mod truth;
 
 pub use checkpoints::{AttemptTime, CheckpointTimer, Stretch, StretchKind};
-pub use compat::JobOption;
 pub use constraints::{ArrayTask, Dependency, DependencyKind, JobConstraints, LicenceAsk};
 pub use failures::{FailureCause, FailureSource, NodeEvent};
 pub use fleet::{Domains, Fleet, FleetError, FleetSpec, Naming, Node, NodeClass, Rack};
@@ -110,7 +75,7 @@ pub use ids::{GpuId, JobId, NodeId, RackId, ReplicaId};
 pub use initial_state::{Assessment, InitialState, StartedJob, UnavailableNode};
 pub use input_table::{ColumnValue, InputRows, InputTable, JobColumns};
 pub use job::{Job, JobSpec, Outcome, PerMille, Shape};
-pub use job_extras::{JobExtras, JobOptions};
+pub use job_options::{BoxedOptions, JobOptions};
 pub use local_clock::LocalClock;
 pub use named::{NamedResourceError, NamedResources};
 pub use names::Names;
@@ -128,8 +93,8 @@ pub use service::{
     WHOLE_REPLICA,
 };
 pub use site::{
-    AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, QosTable, Quota,
-    QuotaHolder, QuotaScope, Quotas, ResourceCap, Site,
+    AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, Quota, QuotaHolder,
+    QuotaScope, Quotas, ResourceCap, Site,
 };
 pub use slurm_time::slurm_time;
 pub use slurm_topology::{PartitionTopology, Topology, TopologyRow, TopologyUnit};

@@ -69,6 +69,21 @@ impl NamedResources {
         }
     }
 
+    /// Adds the resource that a feature of the form `gres/NAME=COUNT` stands for, as in older files and in the log.
+    /// Returns whether the feature has that form.
+    pub(crate) fn add_feature(&mut self, feature: &str) -> bool {
+        let entry = || {
+            let (name, count) = feature.strip_prefix("gres/")?.rsplit_once('=')?;
+            Some((name, count.parse().ok()?))
+        };
+        entry().map(|(name, count)| self.add(name, count)).is_some()
+    }
+
+    /// Removes the resources whose name `keep` rejects.
+    pub fn retain(&mut self, mut keep: impl FnMut(&str) -> bool) {
+        self.0.retain(|(name, _)| keep(name));
+    }
+
     /// Subtracts all counts of `other`, stopping at zero.
     pub fn remove_all(&mut self, other: &NamedResources) {
         self.0.retain_mut(|(name, count)| {
@@ -132,7 +147,7 @@ pub enum NamedResourceError {
 
 impl NodeClass {
     pub(crate) fn check_resources(&self) -> Result<(), NamedResourceError> {
-        let (resources, gpus) = (self.resources(), u64::from(self.node.gpus));
+        let (resources, gpus) = (&self.resources, u64::from(self.node.gpus));
         if resources.gpu_models().fold(0, |sum, (_, count)| count.saturating_add(sum)) > gpus {
             Err(NamedResourceError::MoreModelsThanGpus)
         } else if !resources.get(NamedResources::SHARD).is_multiple_of(gpus) {
@@ -167,8 +182,11 @@ impl JobSpec {
             }
             self.terms.gpu_models = vec![model.into()];
         }
-        let others = resources.iter().filter(|(name, _)| !name.starts_with(NamedResources::GPU_PREFIX));
-        self.terms.store_resources(others);
+        for (name, count) in
+            resources.iter().filter(|(name, _)| !name.starts_with(NamedResources::GPU_PREFIX))
+        {
+            self.terms.resources.add(name, count);
+        }
         Ok(())
     }
 }
@@ -245,7 +263,7 @@ mod tests {
     fn fleet(entries: &[(&str, u64)]) -> Result<Fleet, FleetError> {
         let mut class = NodeClass { gpu_model: Some("t4".into()), ..NodeClass::new("n", 1, NODE) };
         class.features.push("ib".into());
-        class.add_resources(&named(entries));
+        class.resources.add_all(&named(entries));
         FleetSpec::of("test", vec![class]).build()
     }
 
@@ -289,10 +307,7 @@ mod tests {
         let mut job = JobSpec::new(JobId(1), SimTime::ZERO, SimDuration::ZERO, shape);
         job.add_resources(&named(&[("gpu:a100", 2), ("rdma/ib", 1)])).unwrap();
         assert_eq!((job.shape.total().gpus, &job.terms.gpu_models), (4, &vec!["a100".into()]));
-        assert_eq!(
-            (job.terms.resources(), job.terms.plain_features().count()),
-            (named(&[("rdma/ib", 1)]), 0)
-        );
+        assert_eq!((job.terms.resources.clone(), job.terms.features.len()), (named(&[("rdma/ib", 1)]), 0));
         assert_eq!(job.add_resources(&named(&[("gpu:t4", 2)])), Err(NamedResourceError::SeveralModels));
         assert_eq!(job.add_resources(&named(&[("gpu:a100", 1)])), Err(NamedResourceError::GpuCount));
     }

@@ -2,6 +2,8 @@
 //!
 //! The names are Slurm's. The default site has one partition of all nodes, and no limits.
 
+mod downtime;
+mod old_spellings;
 mod quotas;
 
 use std::collections::BTreeMap;
@@ -11,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{JobConstraints, JobSpec, NodeId, Resources, SimDuration, SimTime};
 
-pub use quotas::{QosTable, Quota, QuotaHolder, QuotaScope, Quotas};
+pub use quotas::{Quota, QuotaHolder, QuotaScope, Quotas};
 
 /// The rules under which a cluster accepts and runs jobs. Its hardware and its scheduling policy are described separately.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,19 +22,20 @@ pub use quotas::{QosTable, Quota, QuotaHolder, QuotaScope, Quotas};
     derive(schemars::JsonSchema),
     schemars(
         rename = "site",
+        !remote,
         description = "The contents of a site file; see reference/sites.md. Times are in microseconds, and nodes are numbered from 0."
     )
 )]
-#[serde(default, deny_unknown_fields)]
+#[serde(remote = "Self", default, deny_unknown_fields)]
 pub struct Site {
     /// The partitions. If this is empty, one partition contains all nodes. A job that names no partition goes to the first
     /// one marked `default`, or else to the first one.
     pub partitions: Vec<Partition>,
     /// The QOS levels. A job whose QOS isn't listed gets no preemption rights or limits from it.
-    ///
-    /// This field also stores the site's [`quotas`](Self::quotas) as an extra entry. Read it through
-    /// [`qos_table`](Self::qos_table), [`find_qos`](Self::find_qos) or [`qos_count`](Self::qos_count).
     pub qos: Vec<Qos>,
+    /// The limits of a Slurm database that `limits` can't express. Written when a snapshot is exported.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quotas: Option<Quotas>,
     /// Accounts and users, with their shares and limits. Any that aren't listed have one share and no limits.
     pub associations: Vec<Association>,
     /// The number of licenses of each kind.
@@ -59,9 +62,15 @@ impl Site {
     pub fn is_plain(&self) -> bool {
         self.partitions.is_empty()
             && self.qos.is_empty()
+            && self.quotas.is_none()
             && self.associations.is_empty()
             && self.licences.is_empty()
             && self.reservations.is_empty()
+    }
+
+    /// The QOS with this name.
+    pub fn find_qos(&self, name: &str) -> Option<&Qos> {
+        self.qos.iter().find(|qos| *qos.name == *name)
     }
 
     /// The partition that a job with these constraints goes to. If the site has no partitions, any name is accepted.

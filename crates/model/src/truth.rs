@@ -13,23 +13,11 @@
 use crate::{Outcome, Profile, SimDuration};
 
 /// What really happens when a job runs: its runtime, how it ends, and its profile. Only an [`Oracle`] can read it.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Truth {
     runtime: SimDuration,
     outcome: Outcome,
     profile: Option<Profile>,
-}
-
-/// Stored tables are identified by a digest of this text, so a job without a profile doesn't mention the field.
-impl std::fmt::Debug for Truth {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let mut text = f.debug_struct("Truth");
-        text.field("runtime", &self.runtime).field("fails", &(self.outcome != Outcome::Completed));
-        if let Some(profile) = &self.profile {
-            text.field("profile", profile);
-        }
-        text.finish()
-    }
 }
 
 impl Truth {

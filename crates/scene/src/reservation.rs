@@ -54,6 +54,8 @@ pub fn places(world: &World, node: NodeId, shape: &Shape) -> Vec<SimTime> {
 pub fn runs_anywhere(world: &World, job: &JobRecord) -> bool {
     let (terms, nodes) = (&job.spec.terms, world.fleet().nodes().len());
     terms.features.is_empty()
+        && terms.resources.is_empty()
+        && terms.options.is_empty()
         && terms.gpu_models.is_empty()
         && terms.licences.is_empty()
         && !terms.exclusive

@@ -103,7 +103,7 @@ impl Class {
             nodes_per_rack: self.nodes_per_rack,
             ..NodeClass::new(&self.name, self.count, node)
         };
-        class.add_resources(&self.resources);
+        class.resources.add_all(&self.resources);
         class
     }
 }
@@ -133,7 +133,7 @@ mod tests {
         let text =
             "name: x\nnodeClasses: [{name: a, count: 1, gpus: 4, resources: {rdma/ib: 2, 'gpu:t4': 1}}]";
         let class = &read_fleet_yaml("f", text).unwrap().classes[0];
-        assert_eq!(class.resources(), [("gpu:t4", 1), ("rdma/ib", 2)].into_iter().collect());
+        assert_eq!(class.resources, [("gpu:t4", 1), ("rdma/ib", 2)].into_iter().collect());
         assert_eq!(read_fleet_yaml("f", &text.replace('2', "-2")).unwrap_err().line, 2);
     }
 

@@ -52,7 +52,7 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
         "FAULTS" => inject::kinds(context).for_each(|kind| offer(kind.word())),
         "NODES" => world.fleet().nodes().iter().for_each(|node| offer(&node.name)),
         "PARTITIONS" => context.partitions().iter().for_each(|partition| offer(&partition.name)),
-        "QOS" => world.site().named_qos().for_each(|qos| offer(&qos.name)),
+        "QOS" => world.site().qos.iter().for_each(|qos| offer(&qos.name)),
         "USERS" => crate::context::all_jobs(world).for_each(|job| offer(user_name(&job.spec.user))),
         "ACCOUNTS" => crate::context::all_jobs(world).for_each(|job| offer(&job.spec.account)),
         kind @ ("JOBS" | "PODS") => {

@@ -237,11 +237,11 @@ impl<'a> JobRow<'a> {
             }
             "QOS" => Cell::text(terms.qos.as_deref().unwrap_or("normal")),
             "Reservation" => Cell::or_null(terms.reservation.as_deref().unwrap_or_default()),
-            "Feature" | "Constraints" => features(terms.plain_features(), "&"),
+            "Feature" | "Constraints" => features(terms.features.iter(), "&"),
             "ReqNodeList" | "ExcNodeList" => {
                 let prefix = if field == "ReqNodeList" { "only:" } else { "not:" };
                 Cell::text(
-                    terms.plain_features().find_map(|name| name.strip_prefix(prefix)).unwrap_or_default(),
+                    terms.features.iter().find_map(|name| name.strip_prefix(prefix)).unwrap_or_default(),
                 )
             }
             "Licenses" => {

@@ -1,6 +1,6 @@
 //! `scontrol show`: records in the layout of Slurm's `src/api/*_info.c`, without the keys that are not simulated.
 
-use switchyard_model::{JobOption, NodeId, Resources, Shape, TopologyRow};
+use switchyard_model::{NodeId, Resources, Shape, TopologyRow};
 use switchyard_sim::JobState;
 use switchyard_workload::slurm_conf::expand_hosts;
 
@@ -95,14 +95,11 @@ fn job_value(context: &Context<'_>, options: &Options<'_>, row: &JobRow<'_>, fie
             let preempted = context.world.cluster_state().preemption(row.spec.id, row.record.attempt)?;
             Some(context.calendar.moment(second(preempted.at)))
         }
-        "SegmentSize" => row.spec.terms.option(JobOption::SEGMENT).map(|size| size.to_string()),
+        "SegmentSize" => row.spec.terms.options.segment.map(|size| size.to_string()),
         "Switches" => {
-            let wait = row
-                .spec
-                .terms
-                .option(JobOption::SWITCH_WAIT)
-                .map(|wait| format!("@{}", elapsed_in_full(seconds(wait))));
-            Some(format!("{}{}", row.spec.terms.option(JobOption::SWITCHES)?, wait.unwrap_or_default()))
+            let wait =
+                row.spec.terms.options.switch_wait.map(|wait| format!("@{}", elapsed_in_full(seconds(wait))));
+            Some(format!("{}{}", row.spec.terms.options.switches?, wait.unwrap_or_default()))
         }
         "Scheduler" => row.start.map(|_| if row.record.backfilled { "Backfill" } else { "Main" }.to_owned()),
         "NodeList" | "ReqNodeList" | "ExcNodeList" => Some(Cell::or_null(&text()).text),

@@ -58,7 +58,7 @@ impl<'a> Known<'a> {
         }
         let mut fitted = JobConstraints { gpu_models, ..old.clone() };
         let mut unknown_feature = None;
-        fitted.retain_features(|choice| {
+        fitted.features.retain_mut(|choice| {
             let Some(known) = self.feature(choice) else {
                 unknown_feature.get_or_insert_with(|| Arc::clone(choice));
                 return false;
@@ -70,7 +70,7 @@ impl<'a> Known<'a> {
             count(ChangeKind::NoSuchFeature, &feature);
         }
         let mut unknown_resource = None;
-        fitted.retain_resources(|name| {
+        fitted.resources.retain(|name| {
             let is_known = self.resources.contains(name);
             if !is_known {
                 unknown_resource.get_or_insert_with(|| name.to_owned());

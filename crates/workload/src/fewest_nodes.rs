@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobOption, JobSpec, Resources, Shape, Site};
+use switchyard_model::{Fleet, JobSpec, Resources, Shape, Site};
 
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
@@ -11,7 +11,7 @@ use crate::workload::Workload;
 /// Each size of node with how many there are.
 type NodeSizes = Vec<(Resources, u32)>;
 
-/// Puts each job that has [`JobOption::FEWEST_NODES`] on as few nodes as its partition allows, and removes the option.
+/// Puts each job that has [`fewest_nodes`](switchyard_model::JobOptions::fewest_nodes) on as few nodes as its partition allows, and removes the option.
 ///
 /// A job's nodes all get the same share, so a request that doesn't divide evenly is rounded up. A job that is too large for
 /// the cluster keeps its tasks.
@@ -21,9 +21,9 @@ type NodeSizes = Vec<(Resources, u32)>;
 pub fn pack_on_fewest_nodes(workload: &mut Workload, fleet: &Fleet, site: &Site, report: &mut Report) {
     let mut sizes: BTreeMap<Option<Arc<str>>, NodeSizes> = BTreeMap::new();
     let mut has_packed = false;
-    for job in workload.jobs.iter_mut().filter(|job| job.spec.terms.flag(JobOption::FEWEST_NODES)) {
+    for job in workload.jobs.iter_mut().filter(|job| job.spec.terms.options.fewest_nodes) {
         let spec = Arc::make_mut(&mut job.spec);
-        spec.terms.set_option(JobOption::FEWEST_NODES, false);
+        spec.terms.options.fewest_nodes = false;
         let Shape::Tasks { tasks, per_task } = spec.shape else { continue };
         let partition = &spec.terms.partition;
         let sizes =

@@ -42,7 +42,7 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
     let mut rows = rows.collect::<Result<Vec<Row>, ReadError>>()?;
     rows.retain(|row| {
         let shape = &row.spec.shape;
-        let skipped = takes_nothing(shape) && (shape.parts().0 == 0 || row.spec.terms.resources().is_empty());
+        let skipped = takes_nothing(shape) && (shape.parts().0 == 0 || row.spec.terms.resources.is_empty());
         if skipped {
             report.skipped.add(SkipReason::NoProcessors, row.place);
         }

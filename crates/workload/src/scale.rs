@@ -32,7 +32,7 @@ pub fn scale_to(workload: &Workload, fleet: &Fleet) -> (Workload, Report) {
     let counts_by_name = fleet.nodes().iter().any(|node| !fleet.resources(node.id).is_empty());
     for job in &mut scaled.jobs {
         let terms = &job.spec.terms;
-        if !terms.resources().is_empty() || counts_by_name && !terms.gpu_models.is_empty() {
+        if !terms.resources.is_empty() || counts_by_name && !terms.gpu_models.is_empty() {
             continue;
         }
         let shape = rule.apply(job, &mut report);

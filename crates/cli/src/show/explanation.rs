@@ -25,7 +25,7 @@ pub(crate) fn page(explanation: &Explanation<'_>) -> String {
     if !spec.terms.gpu_models.is_empty() {
         rows.push(("GPU model", spec.terms.gpu_models.join(" or ")));
     }
-    for (name, count) in spec.terms.resources().iter() {
+    for (name, count) in spec.terms.resources.iter() {
         rows.push(("resource", format!("{name}: {count} per node")));
     }
     rows.push(("submitted", explanation.time(spec.submit)));

@@ -113,7 +113,7 @@ fn told<'a>(explanation: &Explanation<'a>) -> Told<'a> {
         submit_s: own(spec.submit),
         time_limit_s: spec.limit.as_secs_f64(),
         gpu_models: &spec.terms.gpu_models,
-        resources: spec.terms.resources(),
+        resources: spec.terms.resources.clone(),
         state: "not submitted",
         last_pass_s: snapshot.pass_at.map(own),
         ..Told::default()

@@ -108,7 +108,7 @@ pub(crate) fn requested_resources(workload: &Workload) -> NamedResources {
         for model in &terms.gpu_models {
             jobs.add(&format!("{}{model}", NamedResources::GPU_PREFIX), 1);
         }
-        for (name, _) in terms.resources().iter() {
+        for (name, _) in terms.resources.iter() {
             jobs.add(name, 1);
         }
     }
@@ -255,7 +255,7 @@ fn fleet(spec: &FleetSpec) -> Result<String, Failure> {
 pub(crate) fn named_resources(spec: &FleetSpec) -> NamedResources {
     let mut total = NamedResources::new();
     for class in &spec.classes {
-        for (name, count) in class.resources().iter() {
+        for (name, count) in class.resources.iter() {
             total.add(name, count.saturating_mul(class.count.into()));
         }
     }

@@ -15,11 +15,8 @@ pub(super) fn resize(spec: &mut FleetSpec, site: &mut Site, nodes: u32) -> Resul
     let alike: Vec<NodeId> =
         fleet.nodes().iter().filter(|node| node.capacity == usual).map(|node| node.id).collect();
     let now = fleet.nodes().len() as u32;
-    // The first class stores the topology, and classes are about to be copied or removed.
-    let mut topology = spec.topology();
-    spec.set_topology(&Topology::default());
     match alike.last() {
-        Some(model) if nodes > now => add(spec, site, &mut topology, &fleet, *model, nodes - now),
+        Some(model) if nodes > now => add(spec, site, &fleet, *model, nodes - now),
         _ if nodes < now => {
             let Some(kept) = alike.len().checked_sub((now - nodes) as usize).filter(|kept| *kept > 0) else {
                 let fewest = count(now - alike.len() as u32 + 1, "node");
@@ -27,11 +24,10 @@ pub(super) fn resize(spec: &mut FleetSpec, site: &mut Site, nodes: u32) -> Resul
                     "only the most common kind of node can be removed, so at least {fewest} must remain"
                 );
             };
-            remove(spec, site, &mut topology, &fleet, &alike[kept..].iter().copied().collect_tree());
+            remove(spec, site, &fleet, &alike[kept..].iter().copied().collect_tree());
         }
         _ => {}
     }
-    spec.set_topology(&topology);
     Ok(())
 }
 
@@ -41,14 +37,7 @@ fn unit_lists(topology: &mut Topology) -> impl Iterator<Item = &mut Vec<Topology
 }
 
 /// Adds nodes to the cluster. The new nodes come last, so that the others keep their numbers and with them their failures.
-fn add(
-    spec: &mut FleetSpec,
-    site: &mut Site,
-    topology: &mut Topology,
-    fleet: &Fleet,
-    model: NodeId,
-    more: u32,
-) {
+fn add(spec: &mut FleetSpec, site: &mut Site, fleet: &Fleet, model: NodeId, more: u32) {
     let (first, model) = (fleet.nodes().len() as u32, &fleet.nodes()[model.index()]);
     let added: Vec<NodeId> = (first..first + more).map(NodeId).collect();
     let mut name = "new".to_owned();
@@ -64,7 +53,7 @@ fn add(
         let switch = fleet.switch_of(model.rack);
         spec.racks.extend(added.chunks(per_rack).map(|nodes| RackSpec { nodes: nodes.to_vec(), switch }));
     }
-    for units in unit_lists(topology) {
+    for units in unit_lists(&mut spec.topology) {
         let Some(index) = units.iter().position(|unit| unit.nodes.contains(&model.id)) else { continue };
         // New nodes fill the block or leaf switch of the node they copy, and then get new ones beside it.
         let size = units.iter().map(|unit| unit.nodes.len()).max().unwrap_or(1);
@@ -77,9 +66,9 @@ fn add(
         };
         units.extend((1..).zip(rest.chunks(size)).map(unit));
     }
-    if let Some(&weight) = topology.weights.get(model.id.index()) {
-        topology.weights.resize(first as usize, 1);
-        topology.weights.resize((first + more) as usize, weight);
+    if let Some(&weight) = spec.topology.weights.get(model.id.index()) {
+        spec.topology.weights.resize(first as usize, 1);
+        spec.topology.weights.resize((first + more) as usize, weight);
     }
     spec.classes.push(NodeClass { name: name.into(), names: Vec::new(), count: more, ..class });
     let partitions = site.partitions.iter_mut().filter_map(|partition| partition.nodes.as_mut());
@@ -88,13 +77,7 @@ fn add(
     }
 }
 
-fn remove(
-    spec: &mut FleetSpec,
-    site: &mut Site,
-    topology: &mut Topology,
-    fleet: &Fleet,
-    gone: &BTreeSet<NodeId>,
-) {
+fn remove(spec: &mut FleetSpec, site: &mut Site, fleet: &Fleet, gone: &BTreeSet<NodeId>) {
     let renumber = |nodes: &mut Vec<NodeId>| {
         nodes.retain(|node| !gone.contains(node));
         for node in nodes {
@@ -115,8 +98,8 @@ fn remove(
     }
     site.partitions.iter_mut().filter_map(|partition| partition.nodes.as_mut()).for_each(renumber);
     let mut ids = (0..).map(NodeId);
-    topology.weights.retain(|_| ids.next().is_some_and(|id| !gone.contains(&id)));
-    for units in unit_lists(topology) {
+    spec.topology.weights.retain(|_| ids.next().is_some_and(|id| !gone.contains(&id)));
+    for units in unit_lists(&mut spec.topology) {
         for index in (0..units.len()).rev() {
             let had_nodes = !units[index].nodes.is_empty();
             renumber(&mut units[index].nodes);

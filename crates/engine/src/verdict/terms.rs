@@ -174,9 +174,10 @@ const fn restricts_jobs(partition: &Partition) -> bool {
 
 fn has_limits(site: &Site) -> bool {
     let of_accounts = site.associations.iter().map(|association| &association.limits);
-    site.quotas().is_some()
+    site.quotas.is_some()
         || site
-            .named_qos()
+            .qos
+            .iter()
             .map(|qos| &qos.limits)
             .chain(of_accounts)
             .any(|limits| *limits != Limits::default())
@@ -186,7 +187,7 @@ fn has_constraints(job: &Job) -> bool {
     let terms = &job.spec.terms;
     !terms.after.is_empty()
         || !terms.licences.is_empty()
-        || terms.plain_features().next().is_some()
+        || !terms.features.is_empty()
         || terms.array.is_some_and(|task| task.throttle > 0)
 }
 

@@ -10,7 +10,7 @@
 use std::sync::Arc;
 
 use switchyard_inputs::Error;
-use switchyard_model::{Fleet, Job, JobOption, Parallelism, Reliability, Repair, Shape, SimDuration};
+use switchyard_model::{Fleet, Job, Parallelism, Reliability, Repair, Shape, SimDuration};
 use switchyard_scheduler::{PlacementRule, Policy};
 use switchyard_workload::Workload;
 
@@ -73,7 +73,7 @@ fn allows_segments(policy: &Policy) -> bool {
 pub(super) fn keep_groups(cluster: &mut Cluster, workload: &mut Workload) -> bool {
     let per_domain = cluster.conditions.hardware.as_ref().map_or(1, |hardware| hardware.interconnect.nodes);
     let had_blocks = cluster.policy.placement == PlacementRule::Block;
-    if per_domain <= 1 || !had_blocks && !cluster.fleet.topology().units.is_empty() {
+    if per_domain <= 1 || !had_blocks && !cluster.fleet.topology.units.is_empty() {
         return false;
     }
     let in_service = cluster.nodes().saturating_sub(cluster.conditions.reliability.spares);
@@ -92,8 +92,8 @@ pub(super) fn keep_groups(cluster: &mut Cluster, workload: &mut Workload) -> boo
     for job in &mut workload.jobs {
         // With segments of one node, the other jobs can still start on any free nodes.
         let segment = group_nodes(job).or((!had_blocks).then_some(1));
-        if job.spec.terms.extras().options.segment.is_none() {
-            Arc::make_mut(&mut job.spec).terms.set_option(JobOption::SEGMENT, segment);
+        if job.spec.terms.options.segment.is_none() {
+            Arc::make_mut(&mut job.spec).terms.options.segment = Some(segment);
         }
     }
     cluster.policy.placement = PlacementRule::Block;

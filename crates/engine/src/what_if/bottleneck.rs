@@ -32,8 +32,8 @@ const RULES: [Rule; 5] = [
         let site = &mut cluster.site;
         site.qos.iter_mut().for_each(|qos| qos.limits = Limits::default());
         site.associations.iter_mut().for_each(|association| association.limits = Limits::default());
-        if site.quotas().is_some() {
-            site.set_quotas(&Quotas::default());
+        if site.quotas.is_some() {
+            site.quotas = Some(Quotas::default());
         }
     }),
     ("Licenses", |cluster| cluster.site.licences.values_mut().for_each(|count| *count = 1 << 30)),

@@ -51,7 +51,7 @@ pub(super) fn of_job(live: &LiveCluster, spec: &JobSpec) -> Option<String> {
             || partitions
                 .iter()
                 .any(|one| one.nodes.as_ref().is_none_or(|all| all.binary_search(&node.id).is_ok()));
-        is_member && spec.terms.plain_features().all(|choice| choice.split('|').any(has))
+        is_member && spec.terms.features.iter().all(|choice| choice.split('|').any(has))
     };
     describe(live.outages().filter(|(node, _)| is_usable(node))).or_else(named)
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{InitialState, Job, JobOption, JobSpec, SimDuration, SimTime, Truth};
+use switchyard_model::{InitialState, Job, JobSpec, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Limited, Reason};
 
 use super::requested_partitions;
@@ -20,7 +20,7 @@ pub(crate) fn allowed(live: &LiveCluster, spec: &JobSpec) -> Vec<u64> {
         let (mut alone, mut minutes) = (spec.clone(), None);
         (alone.terms.partition, alone.terms.begin) = (partition, SimTime::ZERO);
         alone.terms.after.clear();
-        alone.terms.set_option(JobOption::MORE_PARTITIONS, None);
+        alone.terms.options.more_partitions.clear();
         for _ in 0..ROUNDS {
             let Some(secs @ 60..) = exceeded_limit(live, &alone) else { break };
             alone.limit = SimDuration::from_secs(*minutes.insert(secs / 60) * 60);

@@ -57,7 +57,7 @@ pub fn dated(policy: Policy, workload: &Workload) -> Policy {
 /// those with lower priority. Returns a note for the user.
 pub fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     let by_qos = policy.preempt.as_ref().is_some_and(|rules| rules.by == PreemptBy::Qos);
-    if !by_qos || site.qos_count() > 0 {
+    if !by_qos || !site.qos.is_empty() {
         return None;
     }
     let named = |job: &Job| Some((job.spec.terms.qos.clone()?, u32::from(job.spec.qos.0)));
@@ -123,10 +123,10 @@ mod tests {
         let mut policy = Policy::named("slurm").unwrap();
         policy.preempt = Some(Preempt::default());
         let mut site = Site::default();
-        site.set_quotas(&Quotas::default());
+        site.quotas = Some(Quotas::default());
 
         give_rights(&mut site, &[job("low", 0), job("high", 900)], &policy);
         assert_eq!(site.find_qos("high").map(|qos| qos.preempt.clone()), Some(vec!["low".into()]));
-        assert_eq!(site.quotas(), Some(Quotas::default()));
+        assert_eq!(site.quotas.clone(), Some(Quotas::default()));
     }
 }

@@ -78,7 +78,7 @@ fn partitions_on_the_same_nodes_follow_their_own_topologies() {
         );
     }
     let spec = SiteFiles::read(&files).unwrap().fleet.unwrap();
-    assert_eq!(spec.topology().by_partition.len(), 2);
+    assert_eq!(spec.topology.by_partition.len(), 2);
     assert_eq!(serde_json::from_str::<FleetSpec>(&serde_json::to_string(&spec).unwrap()).unwrap(), spec);
 }
 

@@ -130,8 +130,7 @@ impl ServicePlan {
         if site.find_qos(DEFAULT_QOS).is_none() {
             site.qos.push(Qos { name: DEFAULT_QOS.into(), ..Qos::default() });
         }
-        let mut preempt: Vec<Arc<str>> =
-            site.qos_table().levels.iter().map(|qos| Arc::clone(&qos.name)).collect();
+        let mut preempt: Vec<Arc<str>> = site.qos.iter().map(|qos| Arc::clone(&qos.name)).collect();
         preempt.retain(|qos| {
             services.iter().all(|service| service.qos.as_ref().unwrap_or(&service.name) != qos)
         });

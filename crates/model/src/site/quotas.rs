@@ -3,34 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::Qos;
+use serde::{Deserialize, Serialize};
 
-/// A site's QOS and quotas, in the form that the scheduler reads. [`Site::qos_table`](super::Site::qos_table) returns it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct QosTable {
-    /// Each QOS that jobs can request, in the site's order.
-    pub levels: Vec<Qos>,
-    /// The site's quotas, if it has any.
-    pub quotas: Option<Quotas>,
-}
-
-impl QosTable {
-    /// The QOS with this name.
-    pub fn get(&self, name: &str) -> Option<&Qos> {
-        self.levels.iter().find(|qos| *qos.name == *name)
-    }
-}
-
-/// A site's limits beyond those in [`Limits`](super::Limits). A site that has quotas, even empty ones, also follows two of
+/// A site's limits beyond the `limits` of its QOS and associations. A site that has quotas, even empty ones, also follows two of
 /// Slurm's rules:
 ///
 /// - A limit of the partition's QOS overrides the same limit of the job's QOS, which overrides that of its associations.
 /// - A node that several jobs share counts once toward a limit on nodes.
-///
-/// Names must not contain tabs or line breaks.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
+#[serde(default, deny_unknown_fields)]
 pub struct Quotas {
     /// The limits. Their holders must be listed in the site's `qos` or `associations`.
     pub limits: Vec<Quota>,
@@ -41,25 +23,28 @@ pub struct Quotas {
 }
 
 /// A limit on one trackable resource.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
+#[serde(deny_unknown_fields)]
 pub struct Quota {
     /// The QOS, account or user that the limit applies to.
     pub holder: QuotaHolder,
     /// Which jobs count together.
     pub scope: QuotaScope,
     /// Slurm's name for the resource, such as `cpu`, `mem` (in MiB), `gres/gpu:a100` or `license/matlab`. It can also be
-    /// [`Quota::JOBS`] or [`Quota::WALL`].
+    /// `jobs`, or `wall` in seconds.
     pub resource: Arc<str>,
     /// Whether each job's amount is multiplied by the minutes left of its time limit (`GrpTRESRunMins`, `MaxTRESMins`).
+    #[serde(default)]
     pub in_minutes: bool,
     /// The limit.
     pub most: u64,
 }
 
-/// The QOS, account or user that a [`Quota`] applies to.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
+/// The QOS, account or user that a quota applies to.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[allow(missing_docs, reason = "the fields need no more than their names")]
 pub enum QuotaHolder {
     /// A QOS.
@@ -70,9 +55,10 @@ pub enum QuotaHolder {
     User { account: Arc<str>, user: Arc<str>, partition: Option<Arc<str>> },
 }
 
-/// Which jobs count together toward a [`Quota`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
+/// Which jobs count together toward a quota.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
+#[serde(rename_all = "snake_case")]
 pub enum QuotaScope {
     /// What one job has on one node (`MaxTRESPerNode`).
     Node,

@@ -17,9 +17,9 @@ impl Cluster {
     /// The longest time limit, up to the job's own, that its partition, QOS, associations and reservation allow. `None`
     /// if they reject the job for another reason.
     pub(crate) fn longest_limit(&mut self, spec: &JobSpec) -> Option<SimDuration> {
-        let (extras, deadline) = (spec.terms.extras(), reservation_deadline(&self.site, spec));
+        let deadline = reservation_deadline(&self.site, spec);
         let mut admits = |limit| {
-            let (.., rules) = self.measure(&JobSpec { limit, ..spec.clone() }, &extras);
+            let (.., rules) = self.measure(&JobSpec { limit, ..spec.clone() });
             spec.submit + limit <= deadline && rules.is_none_or(|rules| rules.never.is_none())
         };
         if admits(spec.limit) {

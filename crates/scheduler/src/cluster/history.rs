@@ -55,7 +55,6 @@ impl Pending {
             was_given: None,
             machines: self.machines,
             rules: self.rules,
-            extras: self.extras,
             options: self.options,
             history: self.history,
         }
@@ -77,7 +76,6 @@ impl Running {
             machines: Arc::clone(&self.machines),
             handle: Handle::default(),
             rules: self.rules.clone(),
-            extras: self.extras.clone(),
             options: self.options.clone(),
             history: History { ran: ran + elapsed, saved: if keeps_work { saved + elapsed } else { saved } },
         }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobExtras, JobSpec, Placement, Resources, SimTime};
+use switchyard_model::{JobSpec, Placement, Resources, SimTime};
 
 use super::{History, Machines, NamedNeeds, Options, Rules};
 use crate::Request;
@@ -37,8 +37,6 @@ pub struct Pending {
     pub(crate) handle: Handle,
     /// The site rules that apply to the job. `None` if only a lack of resources can keep it pending.
     pub(crate) rules: Option<Arc<Rules>>,
-    /// The job's node features, named resources and options, or `None` if it has none.
-    pub(super) extras: Option<Arc<JobExtras>>,
     /// The job's scheduling options, such as `--switches` and `--segment`, or `None` if it has none.
     pub(super) options: Option<Arc<Options>>,
     pub(crate) history: History,
@@ -58,11 +56,6 @@ impl Pending {
     /// Whether all of the job's GPUs must be in one NVSwitch domain.
     pub fn wants_one_domain(&self) -> bool {
         self.rules.as_ref().is_some_and(|rules| rules.one_domain)
-    }
-
-    /// The job's node features, named resources and options.
-    pub(crate) fn extras(&self) -> &JobExtras {
-        self.extras.as_deref().unwrap_or(JobExtras::NONE)
     }
 
     /// The `PriorityTier` of the job's partition, minus 1. Jobs in higher tiers are scheduled first.
@@ -117,17 +110,11 @@ pub struct Running {
     pub(super) was_given: Option<Placement>,
     pub(super) machines: Arc<Machines>,
     pub(crate) rules: Option<Arc<Rules>>,
-    pub(super) extras: Option<Arc<JobExtras>>,
     pub(super) options: Option<Arc<Options>>,
     pub(crate) history: History,
 }
 
 impl Running {
-    /// The job's node features, named resources and options.
-    pub(crate) fn extras(&self) -> &JobExtras {
-        self.extras.as_deref().unwrap_or(JobExtras::NONE)
-    }
-
     /// The licenses that the job holds.
     pub(crate) fn licenses(&self) -> &[LicenseNeed] {
         self.rules.as_ref().map_or(&[], |rules| &rules.licenses)

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, GpuSet, JobExtras, Node, NodeId, Resources, Shape, SharedSort, Site};
+use switchyard_model::{Fleet, GpuSet, JobConstraints, Node, NodeId, Resources, Shape, SharedSort, Site};
 
 use super::NamedNeeds;
 use crate::Request;
@@ -245,8 +245,7 @@ impl MachineSetCache {
         &mut self,
         fleet: &Fleet,
         site: &Site,
-        gpu_models: &[Arc<str>],
-        extras: &JobExtras,
+        terms: &JobConstraints,
         partition: Option<usize>,
         reservation: Option<usize>,
     ) -> Arc<Machines> {
@@ -255,9 +254,9 @@ impl MachineSetCache {
             names.dedup();
             names
         };
-        let features = sorted(extras.features.clone());
+        let features = sorted(terms.features.clone());
         let needs =
-            NamedNeeds { resources: extras.resources.clone(), gpu_models: sorted(gpu_models.to_vec()) };
+            NamedNeeds { resources: terms.resources.clone(), gpu_models: sorted(terms.gpu_models.clone()) };
         let requirements = NodeRequirements { partition, reservation, features, needs };
         if let Some(known) = self.some.get(&requirements) {
             return Arc::clone(known);

@@ -29,8 +29,8 @@ use std::sync::Arc;
 
 use slab::Slab;
 use switchyard_model::{
-    Destination, Fleet, GpuSet, JobConstraints, JobExtras, JobId, JobSpec, Names, NodeId, NodeShare, Outcome,
-    Placement, QosTable, Resources, SimDuration, SimTime, Site,
+    Destination, Fleet, GpuSet, JobConstraints, JobId, JobSpec, Names, NodeId, NodeShare, Outcome, Placement,
+    Resources, SimDuration, SimTime, Site,
 };
 use switchyard_queues::Queues;
 
@@ -84,7 +84,6 @@ pub struct Cluster {
     fleet: Arc<Fleet>,
     site: Arc<Site>,
     /// The QOS and quotas of the site, decoded once.
-    qos_table: Arc<QosTable>,
     queues: Arc<Queues>,
     /// The seed for the random choices of Kueue, Volcano and KAI.
     seed: u64,
@@ -140,7 +139,6 @@ impl Cluster {
             available: true,
         };
         let ((outages, site), site_with_outages) = (Outages::split(&site), site);
-        let qos_table = Arc::new(site.qos_table());
         Cluster {
             outages,
             site_with_outages,
@@ -151,10 +149,9 @@ impl Cluster {
             kept: Arc::new(ReservedWindows::of(&fleet, &site)),
             plain_site: site.is_plain(),
             options_seen: OptionsSeen::default(),
-            caps: CapTable::of(&site, Arc::clone(&qos_table)),
+            caps: CapTable::of(&site),
             fleet,
             site,
-            qos_table,
             queues: Arc::default(),
             seed: 0,
             names: Names::default(),
@@ -322,8 +319,7 @@ impl Cluster {
         history: History,
     ) {
         let id = spec.id;
-        let extras = spec.terms.has_extras().then(|| Arc::new(spec.terms.extras()));
-        let (request, machines, rules) = self.measure(&spec, extras.as_deref().unwrap_or(JobExtras::NONE));
+        let (request, machines, rules) = self.measure(&spec);
         if not_before > submitted && not_before < HELD {
             self.later.insert((not_before, id));
         }
@@ -338,7 +334,6 @@ impl Cluster {
             machines,
             handle,
             rules,
-            extras,
             options: None,
             history,
         };
@@ -350,11 +345,7 @@ impl Cluster {
     }
 
     /// Resolves a job's request, eligible nodes and site rules.
-    fn measure(
-        &mut self,
-        spec: &JobSpec,
-        extras: &JobExtras,
-    ) -> (Request, Arc<Machines>, Option<Arc<Rules>>) {
+    fn measure(&mut self, spec: &JobSpec) -> (Request, Arc<Machines>, Option<Arc<Rules>>) {
         if self.plain_site && spec.terms == JobConstraints::default() {
             let machines = Arc::clone(self.machines.all());
             return (Request::new(spec.shape, &machines), machines, None);
@@ -366,23 +357,16 @@ impl Cluster {
         let reserved = spec.terms.reservation.as_ref();
         let reservation =
             reserved.and_then(|name| self.site.reservations.iter().position(|other| other.name == *name));
-        let machines = self.machines.get(
-            &self.fleet,
-            &self.site,
-            &spec.terms.gpu_models,
-            extras,
-            partition,
-            reservation,
-        );
+        let machines = self.machines.get(&self.fleet, &self.site, &spec.terms, partition, reservation);
         let at = partition.and_then(|place| self.site.partitions.get(place));
         let request = request_of(spec, &machines, rules::is_exclusive(spec, at));
-        let caps = self.caps.caps((&self.site, &self.fleet), spec, extras, partition);
+        let caps = self.caps.caps((&self.site, &self.fleet), spec, partition);
         let rules = Rules::of(&self.site, spec, &request, &machines, caps);
         // The site can't reject a job for a time limit that it didn't ask for.
         if rules.as_ref().is_some_and(|rules| rules.never.is_some())
             && let Some(&limit) = self.requested_limits.get(&spec.id).filter(|limit| **limit < spec.limit)
         {
-            return self.measure(&JobSpec { limit, ..spec.clone() }, extras);
+            return self.measure(&JobSpec { limit, ..spec.clone() });
         }
         (request, machines, rules)
     }

@@ -106,8 +106,8 @@ impl Cluster {
 
     /// Works out the options of a job that is entering the queue. Returns `None` if it has none.
     pub(super) fn options_of(&mut self, job: &Pending) -> Option<Arc<Options>> {
-        let requested = &job.extras.as_ref()?.options;
-        if *requested == JobOptions::NONE {
+        let requested = &job.spec.terms.options;
+        if requested.is_empty() {
             return None;
         }
         let switches = requested.switches.filter(|most| *most > 0);
@@ -136,23 +136,15 @@ impl Cluster {
     }
 
     fn with_shortest(&mut self, job: &Pending, spec: &JobSpec, common: &Options) -> Options {
-        let time_min = job.extras().options.time_min.filter(|min| !min.is_zero() && *min < spec.limit);
+        let time_min = job.spec.terms.options.time_min.filter(|min| !min.is_zero() && *min < spec.limit);
         let shortest =
             time_min.map(|limit| self.variant(job, JobSpec { limit, ..spec.clone() }, common.clone()));
         Options { shortest, ..common.clone() }
     }
 
     fn variant(&mut self, job: &Pending, spec: JobSpec, options: Options) -> Pending {
-        let (request, machines, rules) = self.measure(&spec, job.extras());
-        Pending {
-            spec: Arc::new(spec),
-            request,
-            machines,
-            rules,
-            extras: job.extras.clone(),
-            options: Some(Arc::new(options)),
-            ..*job
-        }
+        let (request, machines, rules) = self.measure(&spec);
+        Pending { spec: Arc::new(spec), request, machines, rules, options: Some(Arc::new(options)), ..*job }
     }
 
     /// The job's spec for each place where it may run: its magnetic reservation first, then partitions by descending

@@ -3,7 +3,7 @@
 use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, NodeId, Outcome, QosTable, Resources, Shape, SimTime, Site};
+use switchyard_model::{Fleet, JobId, NodeId, Outcome, Resources, Shape, SimTime, Site};
 
 use super::{
     Bookmark, Change, Cluster, Handle, Holdings, NodeState, Pending, Place, ReservedWindows, Running,
@@ -92,11 +92,6 @@ impl Cluster {
     /// The site's configuration, such as its partitions and limits.
     pub fn site(&self) -> &Arc<Site> {
         &self.site
-    }
-
-    /// The site's QOS and quotas.
-    pub(crate) const fn qos_table(&self) -> &Arc<QosTable> {
-        &self.qos_table
     }
 
     /// The job's outcome, if it has ended.

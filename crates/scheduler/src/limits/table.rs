@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{
-    Fleet, GpuSet, JobExtras, JobSpec, Limits, NamedResources, QosTable, Quota, QuotaHolder, QuotaScope, Site,
+    Fleet, GpuSet, JobSpec, Limits, NamedResources, Quota, QuotaHolder, QuotaScope, Site,
 };
 
 use super::{Cap, Holder, LimitScope, Limited, Measure, whole_secs};
@@ -34,8 +34,8 @@ type Owner = (Option<usize>, Option<Name>, Name, Name);
 /// Lookup tables for a site's QOS and association limits.
 #[derive(Debug, Default)]
 struct Index {
-    qos_table: Arc<QosTable>,
-    /// The limits of the quotas in `qos_table`.
+    site: Arc<Site>,
+    /// The limits of the site's quotas.
     by_holder: BTreeMap<QuotaHolder, Vec<(Key, u64)>>,
     /// Each association's index in the site, keyed by account and user.
     associations: BTreeMap<(Name, Option<Name>), usize>,
@@ -54,9 +54,9 @@ pub(crate) struct CapTable {
 }
 
 impl CapTable {
-    pub(crate) fn of(site: &Site, qos_table: Arc<QosTable>) -> CapTable {
-        let mut index = Index { qos_table, ..Index::default() };
-        for quota in index.qos_table.quotas.iter().flat_map(|quotas| &quotas.limits) {
+    pub(crate) fn of(site: &Arc<Site>) -> CapTable {
+        let mut index = Index { site: Arc::clone(site), ..Index::default() };
+        for quota in index.site.quotas.iter().flat_map(|quotas| &quotas.limits) {
             let Quota { holder, scope, resource, in_minutes, most, .. } = quota.clone();
             index.has_run_minutes |= in_minutes && scope > QuotaScope::Job;
             index.by_holder.entry(holder).or_default().push((Key { scope, resource, in_minutes }, most));
@@ -64,9 +64,9 @@ impl CapTable {
         for (place, one) in site.associations.iter().enumerate() {
             index.associations.entry((Arc::clone(&one.account), one.user.clone())).or_insert(place);
         }
-        let of_qos = index.qos_table.levels.iter().map(|qos| &qos.limits);
+        let of_qos = index.site.qos.iter().map(|qos| &qos.limits);
         let mut all = of_qos.chain(site.associations.iter().map(|one| &one.limits));
-        index.has_any = index.qos_table.quotas.is_some() || all.any(|limits| *limits != Limits::default());
+        index.has_any = index.site.quotas.is_some() || all.any(|limits| *limits != Limits::default());
         CapTable { index: Arc::new(index), ..CapTable::default() }
     }
 
@@ -81,7 +81,6 @@ impl CapTable {
         &mut self,
         (site, fleet): (&Site, &Fleet),
         spec: &JobSpec,
-        extras: &JobExtras,
         partition: Option<usize>,
     ) -> Vec<Cap> {
         if !self.index.has_any {
@@ -93,7 +92,7 @@ impl CapTable {
             self.known.insert(owner, Arc::clone(&entries));
             entries
         });
-        entries.iter().filter_map(|entry| self.cap(entry, fleet, spec, extras)).collect()
+        entries.iter().filter_map(|entry| self.cap(entry, fleet, spec)).collect()
     }
 
     fn entries(&mut self, site: &Site, spec: &JobSpec, partition: Option<usize>) -> Arc<[Entry]> {
@@ -103,7 +102,7 @@ impl CapTable {
             let further = index.by_holder.get(&name).into_iter().flatten().cloned();
             for (key, most) in limits.into_iter().flat_map(keyed).chain(further) {
                 let most = Some(most).filter(|_| !set_by_qos.contains(&key));
-                if index.qos_table.quotas.is_some() && matches!(holder, Holder::Qos(_)) {
+                if index.site.quotas.is_some() && matches!(holder, Holder::Qos(_)) {
                     set_by_qos.push(key.clone());
                 }
                 let group = match key.scope {
@@ -122,10 +121,10 @@ impl CapTable {
     }
 
     /// A limit as it applies to one job, or `None` if the job has none of the limited resource.
-    fn cap(&mut self, entry: &Entry, fleet: &Fleet, spec: &JobSpec, extras: &JobExtras) -> Option<Cap> {
+    fn cap(&mut self, entry: &Entry, fleet: &Fleet, spec: &JobSpec) -> Option<Cap> {
         let Key { scope, ref resource, in_minutes } = entry.key;
         let mut most = entry.most;
-        let counts_once = self.index.qos_table.quotas.is_some() && entry.sum.is_some() && !in_minutes;
+        let counts_once = self.index.site.quotas.is_some() && entry.sum.is_some() && !in_minutes;
         let (measure, plain, timed) = match &**resource {
             Quota::JOBS => (Measure::PerJob(1), Limited::Jobs, Limited::Jobs),
             Quota::WALL => (Measure::PerJob(whole_secs(spec.limit)), Limited::Wall, Limited::Wall),
@@ -135,7 +134,7 @@ impl CapTable {
             "node" => (Measure::Nodes, Limited::Nodes, Limited::NodeMinutes),
             "gres/gpu" => (Measure::Gpus, Limited::Gpus, Limited::GpuMinutes),
             "billing" => {
-                let billing = extras.options.billing.map(|units| Measure::PerJob(units.into()));
+                let billing = spec.terms.options.billing.map(|units| Measure::PerJob(units.into()));
                 (billing.unwrap_or(Measure::Cpus), Limited::Billing, Limited::BillingMinutes)
             }
             name if let Some(license) = name.strip_prefix("license/") => {
@@ -155,7 +154,7 @@ impl CapTable {
                         Limited::GpuMinutes,
                     )
                 } else {
-                    let count = Some(extras.resources.get(name)).filter(|count| *count > 0)?;
+                    let count = Some(spec.terms.resources.get(name)).filter(|count| *count > 0)?;
                     (Measure::PerNode(count), Limited::GenericResource, Limited::GpuMinutes)
                 }
             }
@@ -187,7 +186,7 @@ impl Index {
         partition: Option<usize>,
     ) -> Vec<(Holder, QuotaHolder, Option<&'a Limits>)> {
         let partition = partition.and_then(|place| site.partitions.get(place)).map(|one| &one.name);
-        let quotas = self.qos_table.quotas.as_ref();
+        let quotas = self.site.quotas.as_ref();
         let of_partition = quotas.zip(partition).and_then(|(all, name)| all.partition_qos.get(name));
         let own = spec.terms.qos.as_ref();
         let mut names = [of_partition.filter(|name| Some(*name) != own), own];
@@ -196,7 +195,7 @@ impl Index {
         }
         let mut found = Vec::new();
         for name in names.into_iter().flatten() {
-            let qos = self.qos_table.levels.iter().enumerate().find(|(_, qos)| qos.name == *name);
+            let qos = self.site.qos.iter().enumerate().find(|(_, qos)| qos.name == *name);
             found.extend(qos.map(|(place, qos)| {
                 (Holder::Qos(place), QuotaHolder::Qos(Arc::clone(name)), Some(&qos.limits))
             }));

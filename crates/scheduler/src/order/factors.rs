@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    Destination, Fleet, JobSpec, Partition, QosTable, Resources, Shape, SimDuration, SimTime, Site,
+    Destination, Fleet, JobSpec, Partition, Resources, Shape, SimDuration, SimTime, Site,
 };
 
 use super::{Amounts, Flag, Multifactor, PriorityOptions, SizeRule};
@@ -40,7 +40,6 @@ pub struct PriorityBreakdown {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Scale {
     site: Arc<Site>,
-    qos_table: Arc<QosTable>,
     /// Whether the site has been read.
     known: bool,
     largest_partition: u16,
@@ -53,12 +52,12 @@ pub(super) struct Scale {
 
 impl Scale {
     /// Reads the site if it has changed, and returns whether it has.
-    pub(super) fn look_at(&mut self, site: &Arc<Site>, qos_table: &Arc<QosTable>, fleet: &Fleet) -> bool {
+    pub(super) fn look_at(&mut self, site: &Arc<Site>, fleet: &Fleet) -> bool {
         if self.known && Arc::ptr_eq(&self.site, site) {
             return false;
         }
         self.largest_partition = site.partitions.iter().map(|one| one.job_factor).max().unwrap_or(1);
-        self.highest_qos = qos_table.levels.iter().map(|one| one.priority).max().unwrap_or(0);
+        self.highest_qos = site.qos.iter().map(|one| one.priority).max().unwrap_or(0);
         self.tiered = site.partitions.iter().any(|one| one.tier != 1);
         let capacity = |nodes: Option<&Vec<_>>| {
             let mut all = Amounts::of_site(site);
@@ -73,7 +72,6 @@ impl Scale {
         self.capacities =
             site.partitions.iter().map(|one| one.nodes.as_ref()).chain([None]).map(capacity).collect();
         self.site = Arc::clone(site);
-        self.qos_table = Arc::clone(qos_table);
         self.known = true;
         true
     }
@@ -112,7 +110,7 @@ impl Scale {
     }
 
     fn qos(&self, job: &JobSpec) -> f64 {
-        match job.terms.qos.as_ref().and_then(|name| self.qos_table.get(name)) {
+        match job.terms.qos.as_ref().and_then(|name| self.site.find_qos(name)) {
             Some(qos) => self.normal(Flag::NoNormalQos, qos.priority.into(), self.highest_qos.into()),
             None => job.qos.as_factor(),
         }
@@ -261,8 +259,7 @@ mod tests {
 
     fn breakdown(multifactor: &Multifactor, spec: JobSpec, site: Site, now: u64) -> PriorityBreakdown {
         let mut scale = Scale::default();
-        let qos_table = Arc::new(site.qos_table());
-        scale.look_at(&Arc::new(site), &qos_table, &fleet());
+        scale.look_at(&Arc::new(site), &fleet());
         let capacity = Resources { cpus: 128, gpus: 32, memory_mib: 16 * 64 * GIB };
         let whole = Whole { nodes: 16, capacity };
         let job = waiting(spec);

@@ -307,7 +307,7 @@ impl Ranker {
     }
 
     fn look_at(&mut self, cluster: &Cluster) {
-        if self.scale.look_at(cluster.site(), cluster.qos_table(), cluster.fleet())
+        if self.scale.look_at(cluster.site(), cluster.fleet())
             && let Some(rules) = self.order.multifactor()
         {
             self.books.share_by(rules, cluster.site());

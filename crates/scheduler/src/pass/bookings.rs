@@ -7,8 +7,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    GpuSet, JobExtras, JobId, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, SharedSort,
-    SimTime,
+    GpuSet, JobId, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, SharedSort, SimTime,
 };
 
 use super::free_capacity::FreeCapacity;
@@ -65,14 +64,7 @@ impl Bookings {
         let mut bookings = Bookings { by_node, licensed: Vec::new(), licenses, has_owners, exclusive_layout };
         for job in cluster.running() {
             let until = planned_end(job.expected_end, now);
-            bookings.add(
-                &job.spec,
-                job.extras(),
-                &job.rules,
-                &job.working_pods(cluster),
-                (now, until),
-                false,
-            );
+            bookings.add(&job.spec, &job.rules, &job.working_pods(cluster), (now, until), false);
         }
         bookings
     }
@@ -80,13 +72,12 @@ impl Bookings {
     fn add(
         &mut self,
         spec: &JobSpec,
-        extras: &JobExtras,
         rules: &Option<Arc<Rules>>,
         shares: &[NodeShare],
         (from, until): (SimTime, SimTime),
         is_reservation: bool,
     ) {
-        let owner = self.has_owners.then(|| (Arc::clone(&spec.user), Exclusivity::of(&extras.options)));
+        let owner = self.has_owners.then(|| (Arc::clone(&spec.user), Exclusivity::of(&spec.terms.options)));
         let booking = |&share| {
             let (rules, owner) = (rules.clone(), owner.clone());
             Booking { job: spec.id, from, until, share, rules, owner, is_reservation }
@@ -218,7 +209,7 @@ impl FreeCapacity {
     pub(crate) fn book(&mut self, job: &Pending, placement: &Placement, from: SimTime, is_reservation: bool) {
         if let Some(bookings) = &mut self.bookings {
             let until = from + planned_length(job.time_left());
-            bookings.add(&job.spec, job.extras(), &job.rules, &placement.0, (from, until), is_reservation);
+            bookings.add(&job.spec, &job.rules, &placement.0, (from, until), is_reservation);
         }
     }
 
@@ -227,14 +218,7 @@ impl FreeCapacity {
         if let Some(bookings) = &mut self.bookings {
             let rules = Some(Arc::new(Rules { exclusive: true, ..Rules::default() }));
             let share = |&node| NodeShare { node, cpus: 0, memory_mib: 0, gpus: GpuSet::default() };
-            bookings.add(
-                &job.spec,
-                job.extras(),
-                &rules,
-                &nodes.iter().map(share).collect::<Vec<_>>(),
-                span,
-                true,
-            );
+            bookings.add(&job.spec, &rules, &nodes.iter().map(share).collect::<Vec<_>>(), span, true);
         }
     }
 

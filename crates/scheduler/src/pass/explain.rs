@@ -193,7 +193,7 @@ impl<'a> Explainer<'a> {
         if let Some(reservation) = job.reservation().and_then(|place| site.reservations.get(place)) {
             words.push(format!("in reservation \"{}\"", reservation.name));
         }
-        match job.extras().features.as_slice() {
+        match job.spec.terms.features.as_slice() {
             [] => {}
             [only] => words.push(format!("with feature \"{only}\"")),
             several => words.push(format!("with features {}", quoted(several, "and"))),
@@ -202,7 +202,7 @@ impl<'a> Explainer<'a> {
             words.push(format!("with GPU model {}", quoted(&terms.gpu_models, "or")));
         }
         words.extend(
-            job.extras().resources.iter().map(|(name, count)| format!("with {count} \"{name}\" per node")),
+            job.spec.terms.resources.iter().map(|(name, count)| format!("with {count} \"{name}\" per node")),
         );
         words.join(", ")
     }
@@ -403,12 +403,7 @@ impl<'a> Explainer<'a> {
         let site = self.cluster.site();
         match holder {
             Holder::Qos(place) => LimitOf::Qos(
-                self.cluster
-                    .qos_table()
-                    .levels
-                    .get(place)
-                    .map(|qos| Arc::clone(&qos.name))
-                    .unwrap_or_default(),
+                self.cluster.site().qos.get(place).map(|qos| Arc::clone(&qos.name)).unwrap_or_default(),
             ),
             Holder::Association(place) => match site.associations.get(place) {
                 None => LimitOf::Account(Arc::default()),

@@ -2,10 +2,6 @@
 //!
 //! These rules reproduce recordings of Slurm 26.05. The last section lists the ones that are assumed.
 //!
-//! In Rust, set an option with `terms.set_option(JobOption::SEGMENT, 8)`, and read it from `terms.extras().options`.
-//! Set a cluster's topology with `FleetSpec::set_topology` once its classes are in place, and read it from
-//! `Fleet::topology`.
-//!
 //! # Rules
 //!
 //! 1. The job needs a block of the smallest size that holds it, or the whole cluster if no size does. Larger blocks are

@@ -65,11 +65,11 @@ pub enum PlacementRule {
     /// If no run is large enough, it uses up the run with the most free CPUs and repeats. Tasks that fit on one node of
     /// the run all go to that node.
     Consecutive,
-    /// Slurm's `topology/block`: the job, or each of its [segments](switchyard_model::JobOption::SEGMENT), goes into the smallest of the
+    /// Slurm's `topology/block`: the job, or each of its [segments](switchyard_model::JobOptions::segment), goes into the smallest of the
     /// fleet's [blocks](Fleet::blocks) that holds it, and waits if none does.
     Block,
     /// Slurm's `topology/tree`: fills the leaf switches of the cluster's [tree](Fleet::tree) one at a time. A job can
-    /// wait for a placement within its [`--switches` count](switchyard_model::JobOption::SWITCHES).
+    /// wait for a placement within its [`--switches` count](switchyard_model::JobOptions::switches).
     Tree,
     /// The nodes with the highest [`node_score`](crate::CustomScheduler::node_score), each filled before the next.
     Custom,

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use switchyard_model::{JobSpec, Placement, PreemptMode, Qos, QosTable, SimDuration, SimTime, Site};
+use switchyard_model::{JobSpec, Placement, PreemptMode, Qos, SimDuration, SimTime, Site};
 
 use super::{Preempt, PreemptBy};
 use crate::Cluster;
@@ -13,7 +13,6 @@ use crate::queue::Partitions;
 pub(crate) struct Rights<'a> {
     pub(crate) rules: &'a Preempt,
     site: &'a Site,
-    qos_table: &'a QosTable,
 }
 
 /// A job and its priority: the lower the value, the higher the priority.
@@ -25,11 +24,11 @@ pub(crate) struct Claim<'a> {
 
 impl<'a> Rights<'a> {
     pub(crate) fn new(rules: &'a Preempt, cluster: &'a Cluster) -> Self {
-        Rights { rules, site: cluster.site(), qos_table: cluster.qos_table() }
+        Rights { rules, site: cluster.site() }
     }
 
     fn qos(&self, job: &JobSpec) -> Option<&'a Qos> {
-        self.qos_table.get(job.terms.qos.as_ref()?)
+        self.site.find_qos(job.terms.qos.as_ref()?)
     }
 
     fn tier(&self, job: &JobSpec) -> u16 {

@@ -24,9 +24,9 @@ const BACKFILL: [&str; 7] = [
 /// One node with 4 CPUs, 2 A100s (GPUs 0 and 1), 2 T4s, 4 shards for each GPU, and 2 `rdma/ib`.
 fn fleet() -> Arc<Fleet> {
     let mut class = NodeClass::new("n", 1, Resources { cpus: 4, gpus: 4, memory_mib: 0 });
-    class.add_resources(
-        &[("gpu:a100", 2), ("gpu:t4", 2), ("shard", 16), ("rdma/ib", 2)].into_iter().collect(),
-    );
+    class
+        .resources
+        .add_all(&[("gpu:a100", 2), ("gpu:t4", 2), ("shard", 16), ("rdma/ib", 2)].into_iter().collect());
     Arc::new(FleetSpec::of("mixed", vec![class]).build().unwrap())
 }
 

@@ -125,7 +125,7 @@ impl Ledger {
                 }
                 if let Some(record) = cluster_state.job(*job).filter(|record| record.spec.terms.has_extras())
                 {
-                    let resources = record.spec.terms.extras().resources;
+                    let resources = record.spec.terms.resources.clone();
                     if !resources.is_empty() {
                         self.named.insert(*job, resources);
                     }

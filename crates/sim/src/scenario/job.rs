@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_fabric::Profile;
 use switchyard_model::{
-    Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, Outcome, PerMille, Resources,
-    Shape, SimDuration, SimTime, Truth,
+    Dependency, Job, JobConstraints, JobId, JobSpec, NamedResources, Outcome, PerMille, Resources, Shape,
+    SimDuration, SimTime, Truth,
 };
 
 use super::file::is_default;
@@ -171,7 +171,7 @@ impl ListedJob {
     /// The job with this ID, on a cluster whose nodes have at least `node`.
     pub(crate) fn into_job(self, id: JobId, node: Resources) -> Result<Job, JobError> {
         let mut spec = JobSpec::new(id, self.at, self.limit, self.shape(node)?);
-        if let Some(feature) = self.features.iter().find(|feature| !JobConstraints::is_plain_feature(feature))
+        if let Some(feature) = self.features.iter().find(|feature| !JobConstraints::is_feature_name(feature))
         {
             return Err(JobError::new("features", format!("\"{feature}\" is not a valid feature name")));
         }
@@ -205,13 +205,13 @@ impl ListedJob {
                 );
                 return Err(JobError::new("segment", problem));
             }
-            segment => spec.terms.set_option(JobOption::SEGMENT, segment),
+            segment => spec.terms.options.segment = segment,
         }
         if self.switches == Some(0) || self.switches.is_none() && self.switches_wait.is_some() {
             return Err(JobError::new("switches", "the number of switches must be at least 1"));
         }
-        spec.terms.set_option(JobOption::SWITCHES, self.switches);
-        spec.terms.set_option(JobOption::SWITCH_WAIT, self.switches_wait);
+        spec.terms.options.switches = self.switches;
+        spec.terms.options.switch_wait = self.switches_wait;
         if self.checkpoint.is_some_and(|interval| !interval.is_zero() && interval < SimDuration::from_secs(1))
         {
             return Err(JobError::new(

@@ -305,8 +305,7 @@ impl Scenario {
     fn check_site(&self, fleet: &Fleet) -> Result<(), ScenarioError> {
         let site = &self.environment.site;
         check_site(site, fleet).map_err(|problem| ScenarioError::field("site", &problem))?;
-        let qos_table = site.qos_table();
-        Preempt::check(&qos_table.levels).map_err(|problem| ScenarioError::field("site.qos", &problem))?;
+        Preempt::check(&site.qos).map_err(|problem| ScenarioError::field("site.qos", &problem))?;
         let never_preempts = |policy: &Policy| {
             policy.preempt.is_some() && policy.discipline.slurm_params().is_none() && !policy.hooks().schedule
         };
@@ -316,7 +315,7 @@ impl Scenario {
             return Err(ScenarioError::field(&format!("policies[{index}].preempt"), &problem));
         }
         let partitions: Vec<&str> = site.partitions.iter().map(|partition| &*partition.name).collect();
-        let qos: Vec<&str> = qos_table.levels.iter().map(|qos| &*qos.name).collect();
+        let qos: Vec<&str> = site.qos.iter().map(|qos| &*qos.name).collect();
         let reservations: Vec<&str> =
             site.reservations.iter().map(|reservation| &*reservation.name).collect();
         for (index, job) in self.workload.listed().iter().enumerate() {

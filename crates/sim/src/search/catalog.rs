@@ -53,7 +53,7 @@ pub(super) fn with_devices(plain: &Scenario, chance: &mut Stream) -> Scenario {
     let shards = SHARDS_PER_GPU * u64::from(GPUS_PER_NODE);
     for class in scenario.fleet.iter_mut().flat_map(|fleet| &mut fleet.classes) {
         class.node.gpus = GPUS_PER_NODE;
-        class.add_resources(&[(NamedResources::SHARD, shards), (DEVICE, 2)].into_iter().collect());
+        class.resources.add_all(&[(NamedResources::SHARD, shards), (DEVICE, 2)].into_iter().collect());
     }
     let mut jobs = plain.workload.listed().to_vec();
     for job in &mut jobs {

@@ -104,7 +104,7 @@ fn assert_never_over_allocated(run: &Run, jobs: &[Job], case: &str) {
             let (most_gpus, most_rdma, mig) =
                 if node.0 < 2 { (4, 3, GpuSet(0b11)) } else { (2, 2, GpuSet(0)) };
             for (spec, share, nodes) in &holders {
-                let named = spec.terms.resources();
+                let named = spec.terms.resources.clone();
                 // No job has more than two pods.
                 let pods =
                     if matches!(spec.shape, Shape::Nodes { nodes: 2, .. }) && *nodes == 1 { 2 } else { 1 };

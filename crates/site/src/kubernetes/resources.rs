@@ -190,7 +190,7 @@ pub fn add_to_class(class: &mut NodeClass, resources: &NamedResources) {
             named.add(name, count);
         }
     }
-    class.add_resources(&named);
+    class.resources.add_all(&named);
 }
 
 /// Makes a job request these Kubernetes resources on each of its nodes. Its shape already counts the accelerators.

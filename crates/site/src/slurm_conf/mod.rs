@@ -247,9 +247,8 @@ impl SlurmConf {
         let name = self.cluster.as_ref().unwrap_or(&self.name);
         let fleet = nodes::fleet(name, &self.nodes, self.counts_memory)?;
         let topologies = self.topologies(&mut Notes::default());
-        let mut fleet = FleetSpec { racks: self.racks(&topologies, &mut Notes::default()), ..fleet };
-        fleet.set_topology(&self.topology_with_weights(&topologies));
-        Some(fleet)
+        let racks = self.racks(&topologies, &mut Notes::default());
+        Some(FleetSpec { racks, topology: self.topology_with_weights(&topologies), ..fleet })
     }
 
     fn node_names(&self) -> Vec<Arc<str>> {

@@ -158,12 +158,11 @@ fn class(line: &NodeLine, counts_memory: bool) -> NodeClass {
     let spec = &line.spec;
     let memory_mib = spec.memory_mib.filter(|_| counts_memory).unwrap_or(AMPLE_MIB);
     let node = Resources { cpus: spec.cpus, gpus: spec.gres.gpus, memory_mib };
-    let mut class = NodeClass {
+    NodeClass {
         names: line.names.clone(),
         gpu_model: spec.gres.model.clone(),
         features: spec.features.clone(),
+        resources: spec.gres.by_model.clone(),
         ..NodeClass::new(line.names.first().map_or("", |name| name), 0, node)
-    };
-    class.add_resources(&spec.gres.by_model);
-    class
+    }
 }

@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{
-    CollectTree, Dependency, DependencyKind, JobId, JobOption, JobSpec, SharedSort, SimDuration, SimTime,
+    CollectTree, Dependency, DependencyKind, JobId, JobSpec, SharedSort, SimDuration, SimTime,
 };
 
-use super::Result;
 use super::assumptions::Assumptions;
 use super::gaps::Affects;
 use super::queue::{Queue, State};
-use super::values;
+use super::{Result, values};
 
 /// Beyond this many dependencies in total, a job only waits for an array's last task.
 const DEPENDENCIES_MAX: usize = 2_000_000;
@@ -150,7 +149,7 @@ pub(super) fn resolve(
             );
             conditions = conditions.into_iter().min_by_key(|one| met(one, jobs)).into_iter().collect();
         }
-        let starts_together = jobs[place].spec.terms.option(JobOption::HETEROGENEOUS_JOB).is_some();
+        let starts_together = jobs[place].spec.terms.options.heterogeneous_job.is_some();
         if let Some((leader, _)) =
             entry.label.split_once('+').filter(|_| row.state == State::Waiting && !starts_together)
         {

@@ -22,9 +22,12 @@ pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> Fleet
         let mut own =
             NodeClass { gpu_model, features: node.features.clone(), ..NodeClass::new(&node.name, 0, size) };
         add_to_class(&mut own, &node.extended);
-        own.add_resources(&gres::of_node(node));
+        own.resources.add_all(&gres::of_node(node));
         let alike = |class: &NodeClass| {
-            class.node == size && class.gpu_model == own.gpu_model && class.features == own.features
+            class.node == size
+                && class.gpu_model == own.gpu_model
+                && class.features == own.features
+                && class.resources == own.resources
         };
         if !classes.last().is_some_and(alike) {
             classes.push(own);
@@ -42,11 +45,8 @@ pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> Fleet
             _ => racks.push(RackSpec { nodes: vec![NodeId(place as u32)], switch: 0 }),
         }
     }
-    let mut spec = FleetSpec { racks, ..FleetSpec::of(name, classes) };
-    if let Some(racked) = racked {
-        spec.set_topology(racked.topology());
-    }
-    spec
+    let topology = racked.map(Fleet::topology).cloned().unwrap_or_default();
+    FleetSpec { racks, topology, ..FleetSpec::of(name, classes) }
 }
 
 /// Whether two clusters have the same nodes, regardless of their node classes.

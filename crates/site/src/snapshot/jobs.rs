@@ -2,11 +2,9 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobOption, JobSpec, Partition, PerMille, Placement, Shape, SimDuration, Site};
+use switchyard_model::{JobId, JobSpec, Partition, PerMille, Placement, Shape, SimDuration, Site};
 
-use super::Result;
 use super::assumptions::Assumptions;
-use super::cautions;
 use super::clock::Clock;
 use super::dependencies::Planned;
 use super::gaps::{Affects, GapKind};
@@ -20,6 +18,7 @@ use super::request::{CPUS, GPUS, MEMORY, amounts, resources};
 use super::running::UNACCOUNTED;
 use super::values::{DAY, UNLIMITED, YEAR};
 use super::waiting::{Choice, Offers, Pools};
+use super::{Result, cautions};
 use crate::parse::shown;
 
 /// The seconds that an overdue job keeps running. Slurm looks for jobs past their limit every 30 s, and then waits `KillWait`.
@@ -89,7 +88,7 @@ impl Planner<'_> {
             known
         });
         if let Some(own) = terms.qos.as_ref().and_then(|name| site.find_qos(name)) {
-            let highest = site.named_qos().map(|qos| qos.priority).max().unwrap_or(0).max(1);
+            let highest = site.qos.iter().map(|qos| qos.priority).max().unwrap_or(0).max(1);
             spec.qos = PerMille((u64::from(own.priority) * 1000 / u64::from(highest)) as u16);
         }
         Ok(spec)
@@ -258,7 +257,8 @@ impl Planner<'_> {
                     .filter_map(|one| one.spec.terms.partition.as_deref());
                 let others: Vec<&str> =
                     others.filter(|name| Some(*name) != spec.terms.partition.as_deref()).collect();
-                spec.terms.set_option(JobOption::MORE_PARTITIONS, others.join(","));
+                let others = others.into_iter().map(Arc::from).collect();
+                spec.terms.options.more_partitions = others;
             }
             let limit_given = secs(Some(spec.limit)) == row.limit;
             jobs.push(Planned {

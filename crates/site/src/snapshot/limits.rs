@@ -199,16 +199,16 @@ impl<'a> LimitReader<'a> {
             }
         }
         let all =
-            site.named_qos().map(|qos| &qos.limits).chain(site.associations.iter().map(|one| &one.limits));
+            site.qos.iter().map(|qos| &qos.limits).chain(site.associations.iter().map(|one| &one.limits));
         let counts_nodes =
             all.flat_map(|one| [one.running, one.running_per_user]).flatten().any(|cap| cap.nodes.is_some());
-        let may_override = limits_associations && site.named_qos().any(|qos| has_any(&qos.limits));
+        let may_override = limits_associations && site.qos.iter().any(|qos| has_any(&qos.limits));
         if counts_nodes
             || may_override
             || !self.quotas.limits.is_empty()
             || !self.quotas.partition_qos.is_empty()
         {
-            site.set_quotas(&self.quotas);
+            site.quotas = Some(self.quotas.clone());
         }
     }
 

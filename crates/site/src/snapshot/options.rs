@@ -1,6 +1,6 @@
 //! A job's options beyond its size, and the requests and settings that the simulation doesn't follow.
 
-use switchyard_model::{JobOption, JobSpec, SimDuration, SimTime, Site};
+use switchyard_model::{JobSpec, SimDuration, SimTime, Site};
 
 use super::access::PartitionAccess;
 use super::assumptions::Assumptions;
@@ -46,7 +46,7 @@ impl<'a> Options<'a> {
             let mut records = input.all(Kind::Reservation).iter();
             records.any(|one| one.get("ReservationName") == name && one.says("Flags", "MAGNETIC"))
         };
-        let quotas = site.quotas().unwrap_or_default();
+        let quotas = site.quotas.clone().unwrap_or_default();
         Options {
             partitions,
             magnetic: (0..site.reservations.len())
@@ -90,10 +90,10 @@ impl<'a> Options<'a> {
     /// Sets the options that still matter while a job runs. Its `features` must be final.
     pub(super) fn set_lasting(&self, row: &Row<'_>, spec: &mut JobSpec) {
         if matches!(self.exclusion(row, spec), Exclusion::OtherUsers | Exclusion::OtherGroups) {
-            spec.terms.set_option(JobOption::EXCLUSIVE_USER, true);
+            spec.terms.options.exclusive_user = true;
         }
         if let Some(billing) = row.request.billing.filter(|_| self.limits_billing) {
-            spec.terms.set_option(JobOption::BILLING, narrow(billing));
+            spec.terms.options.billing = Some(narrow(billing));
         }
     }
 
@@ -104,14 +104,14 @@ impl<'a> Options<'a> {
         let (record, job) = (row.record, Affects::Job(&row.label));
         if let Some(least) = time_min(record).map(SimDuration::from_secs).filter(|least| *least < spec.limit)
         {
-            spec.terms.set_option(JobOption::TIME_MIN, least);
+            spec.terms.options.time_min = Some(least);
         }
         if let Some((leader, _)) = row.label.split_once('+').filter(|_| record.has("HetJobId")) {
-            spec.terms.set_option(JobOption::HETEROGENEOUS_JOB, leader.to_owned());
+            spec.terms.options.heterogeneous_job = Some(leader.into());
         }
         let mut magnetic = self.magnetic.iter().map(|&place| &self.site.reservations[place]);
         if let Some(reservation) = magnetic.find(|one| spec.terms.reservation.is_none() && one.admits(spec)) {
-            spec.terms.set_option(JobOption::MAGNETIC_RESERVATION, reservation.name.to_string());
+            spec.terms.options.magnetic_reservation = Some(Arc::clone(&reservation.name));
         }
         for option in self.smallest_node.unmet(record) {
             assumptions.unmodeled(job, &format!("{option}, which may rule out some nodes"));
@@ -157,13 +157,13 @@ impl<'a> Options<'a> {
             }
             return;
         }
-        spec.terms.set_option(JobOption::SEGMENT, segment);
-        spec.terms.set_option(JobOption::SPREAD_SEGMENTS, record.says("SpreadSegments", "Yes"));
-        spec.terms.set_option(JobOption::CONSOLIDATE_SEGMENTS, record.says("ConsolidateSegments", "Yes"));
-        spec.terms.set_option(JobOption::SWITCHES, switches);
+        spec.terms.options.segment = segment;
+        spec.terms.options.spread_segments = record.says("SpreadSegments", "Yes");
+        spec.terms.options.consolidate_segments = record.says("ConsolidateSegments", "Yes");
+        spec.terms.options.switches = switches;
         let wait = values::seconds(wait).filter(|secs| switches.is_some() && (1..UNLIMITED).contains(secs));
-        spec.terms.set_option(JobOption::SWITCH_WAIT, wait.map(SimDuration::from_secs));
-        spec.terms.set_option(JobOption::EXCLUSIVE_TOPOLOGY, is_exclusive);
+        spec.terms.options.switch_wait = wait.map(SimDuration::from_secs);
+        spec.terms.options.exclusive_topology = is_exclusive;
     }
 }
 

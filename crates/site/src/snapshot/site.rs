@@ -154,10 +154,8 @@ pub(super) fn laid_over(seen: &Site, partitions: &[SeenPartition], configured: &
         partition.apply(&mut site.partitions[place]).ok();
     }
     site.qos.retain(|known| seen.find_qos(&known.name).is_none());
-    site.qos.extend(seen.named_qos().cloned());
-    if let Some(quotas) = seen.quotas() {
-        site.set_quotas(&quotas);
-    }
+    site.qos.extend(seen.qos.iter().cloned());
+    site.quotas = seen.quotas.clone().or(site.quotas.take());
     site.reservations.retain(|known| seen.reservations.iter().all(|one| one.name != known.name));
     site.reservations.extend_from_slice(&seen.reservations);
     if !seen.associations.is_empty() {
@@ -312,7 +310,7 @@ mod tests {
             let mut quotas = Quotas::default();
             quotas.over_partition.insert(qos.into());
             let mut site = Site::default();
-            site.set_quotas(&quotas);
+            site.quotas = Some(quotas);
             site
         };
         let (seen, configured) = (with_quotas("new"), with_quotas("old"));

@@ -229,16 +229,16 @@ impl Offers {
     /// Removes constraints that no node offers, and matches the nodes' spelling of GPU models.
     pub(super) fn fit(&self, spec: &mut JobSpec, label: &str, nodes: &[Node], assumptions: &mut Assumptions) {
         let terms = &mut spec.terms;
-        let asked = terms.plain_features().count() + terms.gpu_models.len();
-        terms.retain_features(|choice| {
-            choice.split('|').any(|name| !nodes_with(&self.features, name).is_empty())
-        });
+        let asked = terms.features.len() + terms.gpu_models.len();
+        terms
+            .features
+            .retain(|choice| choice.split('|').any(|name| !nodes_with(&self.features, name).is_empty()));
         let known = |model: &Arc<str>| {
             let &node = nodes_with(&self.models, &model.to_ascii_lowercase()).first()?;
             nodes[node].models.iter().find(|known| known.eq_ignore_ascii_case(model)).cloned()
         };
         terms.gpu_models = terms.gpu_models.iter().filter_map(known).collect();
-        if terms.plain_features().count() + terms.gpu_models.len() < asked {
+        if terms.features.len() + terms.gpu_models.len() < asked {
             assumptions.about_job(
                 "Requests for features and GPU models that no node is known to have are ignored",
                 label,
@@ -256,7 +256,8 @@ impl Offers {
         };
         let models = &spec.terms.gpu_models;
         spec.terms
-            .plain_features()
+            .features
+            .iter()
             .all(|choice| choice.split('|').any(|name| any(nodes_with(&self.features, name))))
             && (models.is_empty()
                 || models.iter().any(|model| any(nodes_with(&self.models, &model.to_ascii_lowercase()))))
@@ -316,7 +317,8 @@ impl Offers {
     /// Whether the job asks for a set of nodes that is empty.
     pub(super) fn refuses_all(&self, spec: &JobSpec) -> bool {
         spec.terms
-            .plain_features()
+            .features
+            .iter()
             .any(|choice| choice.split('|').all(|name| nodes_with(&self.features, name).is_empty()))
     }
 }

@@ -5,16 +5,15 @@ mod philly;
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobOption, JobSpec, Shape, SimDuration, SimTime};
+use switchyard_model::{JobId, JobOptions, JobSpec, Shape, SimDuration, SimTime};
 
-use crate::ReadOptions;
 use crate::error::ReadError;
 use crate::limits::LEAST_LIMIT;
-use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::sheet::Notes;
 use crate::source::Source;
 use crate::workload::{Names, Row, Status, Workload, assemble, number_above_all, takes_nothing};
+use crate::{ReadOptions, memory};
 
 /// Whether a text that begins like this is one of the Philly or Alibaba traces.
 pub(crate) fn recognizes(head: &str) -> bool {
@@ -98,7 +97,7 @@ impl Jobs<'_> {
         (spec.user, spec.account) = (name(&entry.user), name(&entry.account));
         spec.terms.qos = entry.qos.as_deref().map(&mut name);
         spec.terms.gpu_models.extend(entry.gpu_model.as_deref().map(&mut name));
-        spec.terms.set_option(JobOption::FEWEST_NODES, entry.wants_fewest_nodes);
+        spec.terms.options = JobOptions { fewest_nodes: entry.wants_fewest_nodes, ..JobOptions::NONE }.into();
         self.report.change(ChangeKind::NoLimit, line);
         self.unnumbered.extend(entry.number.is_none().then_some(self.rows.len()));
         let Entry { start, runtime, status, .. } = *entry;

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{
-    ALLOCATABLE_MILLICPU, Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE,
-    extended_resources, job_pod, pod_sizes,
+    Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE, extended_resources, job_pod,
+    pod_sizes,
 };
 use switchyard_model::{
     CollectTree, Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NamedResources, NodeClass, NodeId,
@@ -82,9 +82,12 @@ impl PodTrace {
         let (mut by_models, has_mixed_nodes) =
             (BTreeMap::<Vec<Arc<str>>, Arc<[u32]>>::new(), has_mixed_nodes(&fleet));
         for job in &workload.jobs {
-            let mut terms = job.spec.terms.only_resources();
-            terms.qos.clone_from(&job.spec.terms.qos);
-            let named = terms.resources();
+            let named = &job.spec.terms.resources;
+            let mut terms = JobConstraints {
+                qos: job.spec.terms.qos.clone(),
+                resources: named.clone(),
+                ..JobConstraints::default()
+            };
             // As in a replay of whole jobs, a model that no node has is ignored.
             let of_models = by_models.entry(job.spec.terms.gpu_models.clone()).or_insert_with(|| {
                 let count = |node: &switchyard_model::Node| {
@@ -409,16 +412,22 @@ fn fleet_of(nodes: &[Node], features: Vec<Vec<Arc<str>>>) -> FleetSpec {
             racks.extend(ids.chunks(height).map(|ids| RackSpec { nodes: ids.to_vec(), switch }));
         }
     }
-    let class = |(node, mut features): (&Node, Vec<Arc<str>>)| {
+    let class = |(node, features): (&Node, Vec<Arc<str>>)| {
         let Amounts { cpu_milli, memory_bytes, gpus } = node.allocatable;
-        features.extend((cpu_milli % 1000 > 0).then(|| format!("{ALLOCATABLE_MILLICPU}={cpu_milli}").into()));
+        let allocatable_millicpu = (cpu_milli % 1000 > 0).then_some(cpu_milli);
         let has = Resources {
             cpus: narrow(cpu_milli.div_ceil(1000)).max(1),
             gpus: narrow(gpus),
             memory_mib: memory_bytes >> 20,
         };
         let (names, gpu_model) = (vec![Arc::clone(&node.name)], gpu_model(node).map(Arc::from));
-        let mut class = NodeClass { names, features, gpu_model, ..NodeClass::new(&node.name, 1, has) };
+        let mut class = NodeClass {
+            names,
+            features,
+            gpu_model,
+            allocatable_millicpu,
+            ..NodeClass::new(&node.name, 1, has)
+        };
         add_to_class(&mut class, &node.extended);
         class
     };

@@ -31,19 +31,17 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{
-    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobOption, JobSpec, SharedSort,
-    SimDuration, SimTime,
+    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobSpec, SharedSort, SimDuration, SimTime,
 };
 use switchyard_site::parse::constraints;
 
-use crate::ReadOptions;
 use crate::error::{ReadError, shown};
 use crate::input_rows::{Keep, Keeper};
-use crate::memory;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::sheet::Notes;
 use crate::source::Source;
 use crate::workload::{Names, Row, UNTIL_EXPORT, Workload, assemble_with, number_above_all};
+use crate::{ReadOptions, memory};
 
 use columns::{Column, Columns};
 use keys::{ArrayKey, Key, Keys};
@@ -235,7 +233,7 @@ impl<'c> Dump<'c> {
             submit_line::set_topology_options(command, &mut Arc::make_mut(&mut row.spec).terms);
         }
         if let Some(size) = row::segment_size(&fields, columns) {
-            Arc::make_mut(&mut row.spec).terms.set_option(JobOption::SEGMENT, size);
+            Arc::make_mut(&mut row.spec).terms.options.segment = Some(size);
         }
         let after = row::after(&fields, columns);
         if !after.is_empty() {

@@ -1,6 +1,6 @@
 //! Parses the options that only sacct's `SubmitLine` column has: an array's throttle, dependencies, and topology requests.
 
-use switchyard_model::{Dependency, DependencyKind, JobConstraints, JobId, JobOption, slurm_time};
+use switchyard_model::{Dependency, DependencyKind, JobConstraints, JobId, slurm_time};
 
 /// How many tasks of an array may run at once: the 5 of `sbatch --array=0-99%5 job.sh`.
 pub(super) fn throttle(command: &str) -> Option<u32> {
@@ -37,14 +37,14 @@ pub(super) fn set_topology_options(command: &str, terms: &mut JobConstraints) {
             (word, words.next_if(|next| !is_flag && !next.starts_with('-')).unwrap_or_default())
         });
         match name {
-            "--segment" => terms.set_option(JobOption::SEGMENT, value.parse().ok()),
-            "--spread-segments" => terms.set_option(JobOption::SPREAD_SEGMENTS, true),
-            "--consolidate-segments" => terms.set_option(JobOption::CONSOLIDATE_SEGMENTS, true),
-            "--exclusive" => terms.set_option(JobOption::EXCLUSIVE_TOPOLOGY, value == "topo"),
+            "--segment" => terms.options.segment = value.parse().ok(),
+            "--spread-segments" => terms.options.spread_segments = true,
+            "--consolidate-segments" => terms.options.consolidate_segments = true,
+            "--exclusive" => terms.options.exclusive_topology = value == "topo",
             "--switches" => {
                 let (count, wait) = value.split_once('@').unwrap_or((value, ""));
-                terms.set_option(JobOption::SWITCHES, count.parse().ok());
-                terms.set_option(JobOption::SWITCH_WAIT, slurm_time(wait));
+                terms.options.switches = count.parse().ok();
+                terms.options.switch_wait = slurm_time(wait);
             }
             _ => {}
         }
@@ -91,8 +91,8 @@ mod tests {
         let read = |command| {
             let mut terms = JobConstraints::default();
             set_topology_options(command, &mut terms);
-            let wait = terms.option(JobOption::SWITCH_WAIT).map(switchyard_model::SimDuration::as_secs_f64);
-            (terms.option(JobOption::SEGMENT), terms.option(JobOption::SWITCHES), wait)
+            let wait = terms.options.switch_wait.map(switchyard_model::SimDuration::as_secs_f64);
+            (terms.options.segment, terms.options.switches, wait)
         };
         assert_eq!(read("sbatch -N 16 --exclusive --segment=8 job.sh"), (Some(8), None, None));
         assert_eq!(read("sbatch -N16 --segment 8 --switches 2@1:30 job.sh"), (Some(8), Some(2), Some(90.0)));

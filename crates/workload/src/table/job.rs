@@ -2,9 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{
-    FleetSpec, JobConstraints, JobId, JobOption, JobSpec, PerMille, Profile, SimDuration, SimTime,
-};
+use switchyard_model::{FleetSpec, JobConstraints, JobId, JobSpec, PerMille, Profile, SimDuration, SimTime};
 
 use super::columns::Columns;
 use super::names::Meaning;
@@ -328,12 +326,12 @@ impl JobReader {
             qos: optional(Meaning::Qos, names),
             ..JobConstraints::default()
         };
-        terms.set_option(JobOption::FEWEST_NODES, size::wants_fewest_nodes(row, &spec.shape));
-        terms.set_option(JobOption::SEGMENT, row.count(Meaning::Segment)?);
+        terms.options.fewest_nodes = size::wants_fewest_nodes(row, &spec.shape);
+        terms.options.segment = row.count(Meaning::Segment)?;
         let expected = "a number of switches, optionally with a time, as in 2@10:00";
         if let Some((count, wait)) = row.read(Meaning::Switches, expected, values::switches)? {
-            terms.set_option(JobOption::SWITCHES, count);
-            terms.set_option(JobOption::SWITCH_WAIT, wait);
+            terms.options.switches = count;
+            terms.options.switch_wait = wait;
         }
         Ok(JobSpec {
             user: name(row, Meaning::User, names),

@@ -129,14 +129,12 @@ fn json_job<'a>(workload: &Workload, index: usize, job: &'a Job) -> JsonJob<'a> 
     let status = if recorded.status == Status::Unknown { "" } else { recorded.status.name() };
     // Begin times are relative to the run, so add the origin.
     let begin = if spec.terms.begin == SimTime::ZERO { SimTime::ZERO } else { spec.terms.begin + origin };
-    let resources = spec.terms.resources();
+    let resources = spec.terms.resources.clone();
     let terms = if begin == spec.terms.begin && resources.is_empty() {
         Cow::Borrowed(&spec.terms)
     } else {
         // Named resources have their own key.
-        let mut terms = JobConstraints { begin, ..spec.terms.clone() };
-        terms.retain_resources(|_| false);
-        Cow::Owned(terms)
+        Cow::Owned(JobConstraints { begin, resources: NamedResources::new(), ..spec.terms.clone() })
     };
     JsonJob {
         id: spec.id.0,

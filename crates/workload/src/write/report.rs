@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use switchyard_model::{Job, JobConstraints, JobId, JobOption, JobSpec, Oracle, PerMille, Shape};
+use switchyard_model::{Job, JobConstraints, JobId, JobOptions, JobSpec, Oracle, PerMille, Shape};
 
 use crate::fewest_nodes::has_only_node_count;
 use crate::report::jobs;
@@ -53,13 +53,13 @@ impl Lost {
 fn has_other_terms(spec: &JobSpec) -> bool {
     let terms = &spec.terms;
     // Cloning the names is cheap, and most jobs have no other constraints.
-    let mut named = JobConstraints {
+    let named = JobConstraints {
         partition: terms.partition.clone(),
         qos: terms.qos.clone(),
         exclusive: has_only_node_count(spec),
+        options: JobOptions { fewest_nodes: terms.options.fewest_nodes, ..JobOptions::NONE }.into(),
         ..JobConstraints::default()
     };
-    named.set_option(JobOption::FEWEST_NODES, terms.flag(JobOption::FEWEST_NODES));
     *terms != named
 }
 

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use switchyard_model::{JobOption, Oracle, Resources, Shape, SimDuration};
+use switchyard_model::{Oracle, Resources, Shape, SimDuration};
 
 use super::{Lost, WriteReport, csv_row, given_limit, seconds};
 use crate::fewest_nodes::has_only_node_count;
@@ -19,7 +19,7 @@ pub(super) fn is_written(head: &str) -> bool {
 pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<WriteReport> {
     let oracle = Oracle::new();
     let has_profiles = workload.jobs.iter().any(|job| oracle.profile(&job.truth).is_some());
-    let has_fewest_nodes = workload.jobs.iter().any(|job| job.spec.terms.flag(JobOption::FEWEST_NODES));
+    let has_fewest_nodes = workload.jobs.iter().any(|job| job.spec.terms.options.fewest_nodes);
     let optional = [has_profiles.then_some(OPTIONAL[0]), has_fewest_nodes.then_some(OPTIONAL[1])];
     writeln!(out, "{}", csv_row(HEADER.split(',').chain(optional.into_iter().flatten())))?;
     let mut report = WriteReport::default();
@@ -38,7 +38,7 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
         let runtime = oracle.runtime(&job.truth);
         let limit = given_limit(spec, recorded, runtime).unwrap_or_default();
         let profile = has_profiles.then(|| oracle.profile(&job.truth).map(String::from).unwrap_or_default());
-        let fewest_nodes = has_fewest_nodes.then(|| spec.terms.flag(JobOption::FEWEST_NODES).to_string());
+        let fewest_nodes = has_fewest_nodes.then(|| spec.terms.options.fewest_nodes.to_string());
         let cells = [
             spec.id.0.to_string(),
             seconds((spec.submit + origin).as_micros()),

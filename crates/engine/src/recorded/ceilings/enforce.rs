@@ -97,12 +97,11 @@ fn of_partition<'a>(site: &'a mut Site, job: &JobSpec, jobs: &[Job]) -> &'a mut 
             );
         }
     }
-    let (partition, mut quotas) = (Scope::Partition.of(job), site.quotas().unwrap_or_default());
+    let (partition, quotas) = (Scope::Partition.of(job), site.quotas.get_or_insert_default());
     let qos = quotas
         .partition_qos
         .entry(partition.into())
         .or_insert(format!("inferred-{partition}").into())
         .clone();
-    site.set_quotas(&quotas);
     of_qos(site, &qos, 0)
 }

@@ -37,7 +37,7 @@ pub(crate) fn sizes(job: &Pending) -> Vec<Resources> {
 
 /// The priority of a job's pods, taken from the job's QOS.
 pub(crate) fn priority(job: &JobSpec, cluster: &Cluster) -> i32 {
-    let own = job.terms.qos.as_ref().and_then(|name| cluster.qos_table().get(name));
+    let own = job.terms.qos.as_ref().and_then(|name| cluster.site().find_qos(name));
     own.map_or(job.qos.0.into(), |qos| qos.priority.try_into().unwrap_or(i32::MAX))
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_kube::{PodSpec, Requirement};
-use switchyard_model::{CollectTree, JobExtras, JobSpec, NamedResources, Placement, Resources, SimTime};
+use switchyard_model::{CollectTree, JobSpec, NamedResources, Placement, Resources, SimTime};
 use switchyard_queues::kai::{Portion, SharedGpus};
 use switchyard_queues::kueue::TopologyRequest;
 use switchyard_queues::{Admission, Binding, Job, Kind, Pod, Queues};
@@ -45,7 +45,7 @@ impl Translator {
         }
         let name = job.terms.qos.as_deref().unwrap_or_default();
         let numbered =
-            || name.strip_prefix('p')?.parse().ok().filter(|_| cluster.qos_table().get(name).is_none());
+            || name.strip_prefix('p')?.parse().ok().filter(|_| cluster.site().find_qos(name).is_none());
         self.priority_classes
             .get(name)
             .copied()
@@ -60,7 +60,7 @@ impl Translator {
         let only_nodes = usable_nodes(job, pass);
         let mut pods = Vec::new();
         for equal in pods::sizes(job).chunk_by(|one, next| one == next) {
-            let spec = self.pod_spec(&job.spec, job.extras(), equal[0], job.named(), pass.cluster);
+            let spec = self.pod_spec(&job.spec, equal[0], job.named(), pass.cluster);
             let spec = Arc::new(PodSpec { only_nodes: only_nodes.clone(), ..spec });
             pods.extend(equal.iter().map(|_| Pod::new(Arc::clone(&spec))));
         }
@@ -75,8 +75,7 @@ impl Translator {
         let (needs, mut pods) = (Rules::named(&job.rules), Vec::new());
         // The pods still request the GPUs that have failed, so those count toward the job's quota.
         for share in job.pods().iter() {
-            let mut pod =
-                Pod::new(Arc::new(self.pod_spec(&job.spec, job.extras(), share.resources(), needs, cluster)));
+            let mut pod = Pod::new(Arc::new(self.pod_spec(&job.spec, share.resources(), needs, cluster)));
             pod.bound = Some(Binding::new(share.node.0, job.start));
             pods.push(pod);
         }
@@ -119,21 +118,14 @@ impl Translator {
         (shards < per_gpu).then(|| shards as f64 / per_gpu as f64)
     }
 
-    fn pod_spec(
-        &self,
-        job: &JobSpec,
-        extras: &JobExtras,
-        size: Resources,
-        needs: &NamedNeeds,
-        cluster: &Cluster,
-    ) -> PodSpec {
+    fn pod_spec(&self, job: &JobSpec, size: Resources, needs: &NamedNeeds, cluster: &Cluster) -> PodSpec {
         let gpus = if self.fraction(job, needs, cluster).is_some() { Gpus::Fraction } else { Gpus::Whole };
         // Volcano neither preempts nor reclaims for a pod that may not preempt. Under Kueue, kube-scheduler must not preempt.
         let preempts = self.kind != Kind::Kueue;
         let mut spec =
             PodSpec { priority: self.priority(job, cluster), preempts, ..named::pod(size, needs, gpus) };
         // Kueue chooses a flavor by the node selector.
-        let labels = extras.features.iter().filter_map(|feature| feature.split_once('='));
+        let labels = job.terms.features.iter().filter_map(|feature| feature.split_once('='));
         let is_label = |(key, value): &(&str, &str)| {
             let mut features = cluster.fleet().nodes().iter().flat_map(|node| node.features.iter());
             features.any(|feature| feature.split_once('=') == Some((key, value)))

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::{ALLOCATABLE_MILLICPU, Amounts, GPU_PRODUCT, HOSTNAME, Node};
+use switchyard_kube::{Amounts, GPU_PRODUCT, HOSTNAME, Node};
 use switchyard_model::{Fleet, NodeId};
 use switchyard_queues::Queues;
 
@@ -60,7 +60,7 @@ pub(super) fn update(node: &mut Node, id: NodeId, cluster: &Cluster) {
         }
         None => {
             let whole = Amounts::from(cluster.capacity_of(id));
-            let exact = node.labels.get(ALLOCATABLE_MILLICPU).and_then(|text| text.parse().ok());
+            let exact = cluster.fleet().node(id).and_then(|node| node.allocatable_millicpu);
             Amounts { cpu_milli: whole.cpu_milli.min(exact.unwrap_or(u64::MAX)), ..whole }
         }
     };

@@ -454,6 +454,6 @@ fn is_plain(cluster: &Cluster) -> bool {
     let unlimited = |limits: &Limits| *limits == Limits::default();
     site.reservations.is_empty()
         && site.associations.iter().all(|association| unlimited(&association.limits))
-        && cluster.qos_table().quotas.is_none()
-        && cluster.qos_table().levels.iter().all(|qos| unlimited(&qos.limits))
+        && cluster.site().quotas.is_none()
+        && cluster.site().qos.iter().all(|qos| unlimited(&qos.limits))
 }

@@ -28,7 +28,7 @@ pub(super) fn entries<'a>(
 /// "May preempt" isn't transitive: if c may preempt b and b may preempt a, c and a are still compared by tier
 /// and priority. So this repeatedly takes the best job that no remaining job may preempt.
 pub(super) fn line_up(pass: &mut Pass<'_>) -> Option<Vec<Entry>> {
-    let qos = &pass.cluster.qos_table().levels;
+    let qos = &pass.cluster.site().qos;
     // The ranking already has the right order for preemption by partition or by priority.
     let by_lists = |rules: &Preempt| rules.by == PreemptBy::Qos && !rules.priority;
     if !pass.policy.preempt.as_ref().is_some_and(by_lists) || qos.iter().all(|qos| qos.preempt.is_empty()) {

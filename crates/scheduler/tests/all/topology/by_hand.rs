@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, GpuSet, JobId, JobOption, JobSpec, NodeId, NodeShare, Placement, Qos, Resources, Shape,
-    SimDuration, SimTime, Site, Topology, TopologyUnit,
+    FleetSpec, GpuSet, JobId, JobSpec, NodeId, NodeShare, Placement, Qos, Resources, Shape, SimDuration,
+    SimTime, Site, Topology, TopologyUnit,
 };
 use switchyard_scheduler::{Cluster, PlacementRule, Plan, Policy, Scheduler};
 
@@ -18,7 +18,7 @@ pub(super) fn policies(placement: PlacementRule) -> impl Iterator<Item = Policy>
 }
 
 fn segmented(mut spec: JobSpec, size: u32) -> JobSpec {
-    spec.terms.set_option(JobOption::SEGMENT, size);
+    spec.terms.options.segment = Some(size);
     spec
 }
 
@@ -97,8 +97,8 @@ fn backfill_keeps_the_block_that_is_reserved() {
 fn a_job_waits_for_its_switches_until_its_time_or_the_maximum_is_up() {
     let start = |policy: &Policy, wait: Option<u64>, others_end: u64| {
         let mut job = spec(3, 2, 60);
-        job.terms.set_option(JobOption::SWITCHES, 1);
-        job.terms.set_option(JobOption::SWITCH_WAIT, wait.map(SimDuration::from_secs));
+        job.terms.options.switches = Some(1);
+        job.terms.options.switch_wait = wait.map(SimDuration::from_secs);
         let jobs = [spec(1, 3, others_end), spec(2, 3, 9000), job];
         start_of(&run(racks(2, 4).build().unwrap(), Site::default(), &jobs, policy), 3)
     };
@@ -116,7 +116,7 @@ fn a_job_waits_for_its_switches_until_its_time_or_the_maximum_is_up() {
 #[test]
 fn a_job_that_no_leaf_holds_starts_on_an_idle_cluster_when_its_wait_is_over() {
     let mut job = spec(1, 6, 60);
-    job.terms.set_option(JobOption::SWITCHES, 1);
+    job.terms.options.switches = Some(1);
     for policy in policies(PlacementRule::Tree) {
         let fleet = racks(2, 4).build().unwrap();
         let waiting = plan(Cluster::new(Arc::new(fleet.clone())), job.clone(), policy.clone());
@@ -163,7 +163,7 @@ fn a_job_stays_within_one_tree_or_within_the_unlisted_nodes() {
     let (mut fleet, mut topology) = (racks(3, 3), Topology::default());
     topology.units =
         [0..3, 3..6].map(|nodes| TopologyUnit::new("leaf", nodes.map(NodeId).collect(), None)).into();
-    fleet.set_topology(&topology);
+    fleet.topology = topology;
     let jobs = [spec(1, 2, 60), spec(2, 2, 600), spec(3, 2, 600), spec(4, 2, 60), spec(5, 4, 60)];
     for policy in policies(PlacementRule::Tree) {
         let run = run(fleet.build().unwrap(), Site::default(), &jobs, &policy);

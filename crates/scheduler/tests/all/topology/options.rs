@@ -3,8 +3,8 @@
 //! A test that names a recording reproduces a scenario recorded on Slurm 26.05.3, with times rounded to minutes.
 
 use switchyard_model::{
-    AdvanceReservation, JobConstraints, JobId, JobOption, JobSpec, NodeId, Partition, Resources, Shape,
-    SimDuration, SimTime, Site,
+    AdvanceReservation, JobConstraints, JobId, JobSpec, NodeId, Partition, Resources, Shape, SimDuration,
+    SimTime, Site,
 };
 use switchyard_scheduler::{PlacementRule, Policy, Run, SlurmSettings};
 use switchyard_workload::{ReadOptions, read_from};
@@ -56,9 +56,9 @@ fn options_are_keys_in_files_and_no_features() {
     let text = r#"{"segment": 8, "features": ["ib"], "switch_wait_s": 1.5, "spread_segments": false}"#;
     let terms: JobConstraints = serde_json::from_str(text).unwrap();
     let mut built = JobConstraints { features: vec!["ib".into()], ..JobConstraints::default() };
-    built.set_option(JobOption::SWITCH_WAIT, SimDuration::from_micros(1_500_000));
-    built.set_option(JobOption::SEGMENT, 8);
-    assert_eq!((&terms, terms.plain_features().count()), (&built, 1));
+    built.options.switch_wait = Some(SimDuration::from_micros(1_500_000));
+    built.options.segment = Some(8);
+    assert_eq!((&terms, terms.features.len()), (&built, 1));
     let written = serde_json::to_value(&terms).unwrap();
     assert_eq!((&written["segment"], &written["features"]), (&8.into(), &vec!["ib"].into()));
     assert_eq!(serde_json::from_value::<JobConstraints>(written).unwrap(), terms);
@@ -77,8 +77,8 @@ fn traces_carry_segments_and_switches() {
     let read = |text: &'static str| {
         let workload = read_from("jobs", Box::new(text.as_bytes()), &ReadOptions::default()).unwrap().0;
         let options = |terms: &JobConstraints| {
-            let wait = terms.option(JobOption::SWITCH_WAIT).map(SimDuration::as_secs_f64);
-            (terms.option(JobOption::SEGMENT), terms.option(JobOption::SWITCHES), wait)
+            let wait = terms.options.switch_wait.map(SimDuration::as_secs_f64);
+            (terms.options.segment, terms.options.switches, wait)
         };
         workload.jobs.iter().map(|job| options(&job.spec.terms)).collect::<Vec<_>>()
     };
@@ -96,7 +96,7 @@ fn traces_carry_segments_and_switches() {
 fn backfill_lowers_a_time_limit_as_far_as_time_min() {
     let at_least = |id, minutes: u64| {
         with(spec(id, 1, 240), |terms| {
-            terms.set_option(JobOption::TIME_MIN, SimDuration::from_secs(minutes * 60));
+            terms.options.time_min = Some(SimDuration::from_secs(minutes * 60));
         })
     };
     let jobs = [spec(1, 3, 60), at_least(2, 2), spec(3, 1, 240), at_least(4, 3), spec(5, 1, 120)];
@@ -111,7 +111,7 @@ fn backfill_lowers_a_time_limit_as_far_as_time_min() {
 #[test]
 fn the_components_of_a_heterogeneous_job_start_together() {
     let to = |partition: &str, spec| with(spec, |terms| terms.partition = Some(partition.into()));
-    let part = |spec| with(spec, |terms| terms.set_option(JobOption::HETEROGENEOUS_JOB, "3".to_owned()));
+    let part = |spec| with(spec, |terms| terms.options.heterogeneous_job = Some("3".into()));
     let jobs = [
         spec(1, 2, 60),
         to("gpu", spec(2, 2, 240)),
@@ -130,7 +130,7 @@ fn the_components_of_a_heterogeneous_job_start_together() {
 fn a_magnetic_reservation_attracts_the_jobs_of_its_users() {
     let of_alice = |spec| {
         let spec = JobSpec { user: "alice".into(), ..spec };
-        with(spec, |terms| terms.set_option(JobOption::MAGNETIC_RESERVATION, "team".to_owned()))
+        with(spec, |terms| terms.options.magnetic_reservation = Some("team".into()))
     };
     let jobs = [
         spec(1, 2, 240),
@@ -149,7 +149,7 @@ fn a_magnetic_reservation_attracts_the_jobs_of_its_users() {
 
 #[test]
 fn a_job_with_several_partitions_starts_once_in_whichever_is_free_first() {
-    let either = |spec| with(spec, |terms| terms.set_option(JobOption::MORE_PARTITIONS, "gpu".to_owned()));
+    let either = |spec| with(spec, |terms| terms.options.more_partitions = vec!["gpu".into()]);
     let gpu = with(spec(2, 2, 120), |terms| terms.partition = Some("gpu".into()));
     let run = on_nodes(
         4,
@@ -165,7 +165,7 @@ fn exclusive_user_keeps_other_users_away_in_both_directions() {
     let job = |id, user: &str, exclusive| {
         let shape = Shape::Nodes { nodes: 1, per_node: Resources::cpus(1) };
         let spec = JobSpec { user: user.into(), shape, ..spec(id, 1, 60) };
-        with(spec, |terms| terms.set_option(JobOption::EXCLUSIVE_USER, exclusive))
+        with(spec, |terms| terms.options.exclusive_user = exclusive)
     };
     let jobs = [job(1, "alice", true), job(2, "alice", false), job(3, "bob", false), job(4, "carol", true)];
     for policy in policies(PlacementRule::FirstFit) {
@@ -176,7 +176,7 @@ fn exclusive_user_keeps_other_users_away_in_both_directions() {
 
 #[test]
 fn exclusive_topo_keeps_other_jobs_out_of_the_block_in_both_directions() {
-    let alone = |spec| with(spec, |terms| terms.set_option(JobOption::EXCLUSIVE_TOPOLOGY, true));
+    let alone = |spec| with(spec, |terms| terms.options.exclusive_topology = true);
     let jobs = [alone(spec(1, 2, 60)), spec(2, 2, 600), alone(spec(3, 2, 60)), spec(4, 3, 60)];
     for policy in policies(PlacementRule::Block) {
         let run = run(racks(2, 4).build().unwrap(), Site::default(), &jobs, &policy);

@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use rand::RngExt;
-use switchyard_model::{
-    FleetSpec, JobOption, JobSpec, Resources, Shape, SimDuration, SimTime, Site, Topology, stream,
-};
+use switchyard_model::{FleetSpec, JobSpec, Resources, Shape, SimDuration, SimTime, Site, Topology, stream};
 use switchyard_scheduler::{Cluster, PlacementRule, Policy, Scheduler};
 
 use super::by_hand::policies;
@@ -20,7 +18,7 @@ fn fleet(seed: u64) -> FleetSpec {
         (FleetSpec { racks_per_switch: 2, ..racks(4, BLOCK) }, Topology::default());
     topology.block_sizes = [vec![4], vec![4, 8, 16], vec![4, 16]][seed as usize % 3].clone();
     topology.weights = (0..16).map(|node| node * seed as u32 % 3).collect();
-    fleet.set_topology(&topology);
+    fleet.topology = topology;
     fleet
 }
 
@@ -36,10 +34,10 @@ fn jobs(seed: u64, with_waits: bool) -> Vec<JobSpec> {
         if chance.random_bool(0.3) {
             job.shape = Shape::Nodes { nodes, per_node: Resources { cpus: 2, gpus: 2, ..NODE } };
         }
-        job.terms.set_option(JobOption::SEGMENT, segment);
-        job.terms.set_option(JobOption::SPREAD_SEGMENTS, chance.random_bool(0.3));
-        job.terms.set_option(JobOption::SWITCHES, (with_waits && chance.random_bool(0.3)).then_some(1));
-        job.terms.set_option(JobOption::EXCLUSIVE_TOPOLOGY, with_waits && chance.random_bool(0.1));
+        job.terms.options.segment = segment;
+        job.terms.options.spread_segments = chance.random_bool(0.3);
+        job.terms.options.switches = (with_waits && chance.random_bool(0.3)).then_some(1);
+        job.terms.options.exclusive_topology = with_waits && chance.random_bool(0.1);
         job
     };
     (1..=25).map(job).collect()
@@ -61,13 +59,13 @@ fn every_job_starts_and_keeps_to_its_blocks_or_switches() {
                     .unpack()
                     .nodes()
                     .for_each(|node| *in_block.entry(node.0 / BLOCK).or_insert(0) += 1);
-                let (nodes, segment) = (job.shape.parts().0, job.terms.option(JobOption::SEGMENT).unwrap());
+                let (nodes, segment) = (job.shape.parts().0, job.terms.options.segment.unwrap());
                 let is_kept = match rule {
-                    PlacementRule::Tree if job.terms.option(JobOption::SWITCHES).is_none() => true,
+                    PlacementRule::Tree if job.terms.options.switches.is_none() => true,
                     PlacementRule::Tree => {
                         in_block.len() == 1 || span.start >= job.submit + SimDuration::from_secs(300)
                     }
-                    _ if segment > 0 && job.terms.flag(JobOption::SPREAD_SEGMENTS) => {
+                    _ if segment > 0 && job.terms.options.spread_segments => {
                         in_block.values().all(|count| *count == segment)
                     }
                     _ if segment > 0 => in_block.values().all(|count| count % segment == 0),

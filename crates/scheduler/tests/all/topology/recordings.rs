@@ -9,8 +9,8 @@ use std::{env, fs};
 
 use serde::Deserialize;
 use switchyard_model::{
-    Fleet, GpuSet, JobId, JobOption, JobSpec, NodeId, NodeShare, Placement, Resources, Shape, SimDuration,
-    SimTime, TopologyRow,
+    Fleet, GpuSet, JobId, JobSpec, NodeId, NodeShare, Placement, Resources, Shape, SimDuration, SimTime,
+    TopologyRow,
 };
 use switchyard_scheduler::{Cluster, PlacementRule, Policy, Reason, Scheduler, SlurmSettings};
 use switchyard_workload::slurm_conf::{NodeChoice, SlurmConf, TopologyConf, expand_hosts};
@@ -97,17 +97,17 @@ fn request(id: JobId, nodes: u32, minutes: u64) -> JobSpec {
 impl Decision {
     fn job(&self) -> JobSpec {
         let mut spec = request(JOB, self.nodes, 10);
-        spec.terms.set_option(JobOption::SEGMENT, self.segment);
+        spec.terms.options.segment = self.segment;
         for option in &self.options {
             match option.split_once('=').unwrap_or((option, "")) {
-                ("--spread-segments", _) => spec.terms.set_option(JobOption::SPREAD_SEGMENTS, true),
-                ("--consolidate-segments", _) => spec.terms.set_option(JobOption::CONSOLIDATE_SEGMENTS, true),
-                ("--exclusive", "topo") => spec.terms.set_option(JobOption::EXCLUSIVE_TOPOLOGY, true),
+                ("--spread-segments", _) => spec.terms.options.spread_segments = true,
+                ("--consolidate-segments", _) => spec.terms.options.consolidate_segments = true,
+                ("--exclusive", "topo") => spec.terms.options.exclusive_topology = true,
                 ("--switches", value) => {
                     let mut parts = value.split('@');
-                    spec.terms.set_option(JobOption::SWITCHES, parts.next().unwrap().parse::<u32>().unwrap());
+                    spec.terms.options.switches = Some(parts.next().unwrap().parse::<u32>().unwrap());
                     let wait = parts.next().map(|time| switchyard_model::slurm_time(time).unwrap());
-                    spec.terms.set_option(JobOption::SWITCH_WAIT, wait);
+                    spec.terms.options.switch_wait = wait;
                 }
                 _ => panic!("{}: unknown option {option}", self.id),
             }

@@ -97,7 +97,7 @@ fn pods_that_share_a_node_and_overcommit_its_devices_are_detected() {
     let devices = |count| [("rdma/ib", count)].into_iter().collect();
     for (each, expected) in [(2, vec![]), (3, vec![Invariant::Exclusive])] {
         let (mut run, mut fleet) = (Run::new(&[]), FleetSpec::uniform("n", 2, NODE));
-        fleet.classes[0].add_resources(&devices(4));
+        fleet.classes[0].resources.add_all(&devices(4));
         run.fleet = Arc::new(fleet.build().unwrap());
         run.checker.ledger.pods_share_nodes = true;
         let per_node = Resources { cpus: NODE.cpus / 2, gpus: NODE.gpus / 2, memory_mib: 0 };

@@ -114,7 +114,7 @@ fn over_allocated_named_resources_and_wrong_models_are_detected() {
     // Two jobs request the same, and get one CPU and these GPUs each.
     let violations = |name: &str, count, gpus: [u64; 2]| {
         let mut class = NodeClass::new("n", 1, Resources { cpus: 4, gpus: 2, memory_mib: 0 });
-        class.add_resources(&[("gpu:t4", 1), ("rdma/ib", 2), ("shard", 8)].into_iter().collect());
+        class.resources.add_all(&[("gpu:t4", 1), ("rdma/ib", 2), ("shard", 8)].into_iter().collect());
         let fleet = FleetSpec::of("test", vec![class]).build().unwrap();
         let setting = Setting { policy: "fcfs".into(), backfill: false };
         let mut state = ClusterState::new(&fleet, setting, Roster::new(3, 0));

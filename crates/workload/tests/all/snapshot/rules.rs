@@ -45,7 +45,7 @@ pub(crate) fn consistent(snapshot: &ClusterSnapshot) {
                 (&mut free[share.node.index()], fleet.nodes()[share.node.index()].capacity.gpus);
             assert!(snapshot.kubernetes || share.cpus > 0);
             assert!(free.covers(&share.resources()) && !down.contains(&share.node));
-            let mut named = spec.terms.resources();
+            let mut named = spec.terms.resources.clone();
             named.add_all(&held.remove(&share.node).unwrap_or_default());
             held.insert(share.node, named);
             assert!(share.gpus.slots().all(|slot| slot < gpus && slots.insert((share.node, slot))));
@@ -58,9 +58,9 @@ pub(crate) fn consistent(snapshot: &ClusterSnapshot) {
     assert!(initial.held.iter().all(|job| specs.contains_key(job) && !running.contains(job)));
     let is_pending = |job| specs.contains_key(job) && !running.contains(job);
     assert!(snapshot.gaps.iter().all(|gap| gap.jobs.is_sorted() && gap.jobs.iter().all(is_pending)));
-    if let Some(quotas) = snapshot.site.quotas() {
+    if let Some(quotas) = snapshot.site.quotas.clone() {
         let mut again = snapshot.site.clone();
-        again.set_quotas(&quotas);
+        again.quotas = Some(quotas);
         assert_eq!(again, snapshot.site);
     }
     let members = snapshot.site.partitions.iter().flat_map(|one| one.nodes.iter().flatten());

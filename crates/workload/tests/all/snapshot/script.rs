@@ -106,7 +106,7 @@ fn segment_options_and_named_topologies_are_kept() {
         assert!(text.contains(kept), "{kept}");
     }
     let snapshot = read(&[&text]);
-    assert!(spec(&snapshot, "14").terms.extras().options.spread_segments);
+    assert!(spec(&snapshot, "14").terms.options.spread_segments);
     assert!(snapshot.initial.unavailable.iter().all(|node| !node.reason.contains("Topology")));
 }
 

@@ -1,43 +1,18 @@
-//! A job's node features, named resources and options, in the form that the scheduler reads.
+//! The options of a job that few jobs have, such as Slurm's `--segment`.
+//!
+//! # Adding a job option
+//!
+//! Add a field to [`JobOptions`], and the compiler asks for its key in `crates/model/src/constraints/stored.rs`. Read it
+//! from traces in `crates/workload/src/` or `crates/site/src/snapshot/options.rs`, and apply it in
+//! `crates/scheduler/src/cluster/options.rs`.
 
+use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
-use crate::{NamedResources, SimDuration};
+use crate::SimDuration;
 
-/// The node features, named resources and options that a job requests.
-///
-/// [`JobConstraints::extras`](crate::JobConstraints::extras) returns them. The scheduler calls it once, when a job enters the queue.
-///
-/// ```
-/// use switchyard_model::{JobConstraints, JobOption};
-///
-/// let mut terms = JobConstraints { features: vec!["infiniband".into()], ..JobConstraints::default() };
-/// terms.set_option(JobOption::SEGMENT, 8);
-///
-/// let extras = terms.extras();
-/// assert_eq!(extras.features, ["infiniband".into()]);
-/// assert_eq!(extras.options.segment, Some(8));
-/// ```
+/// A job's options.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct JobExtras {
-    /// The features that each of its nodes must have (Slurm: `--constraint`). An entry such as `ib|opa` accepts either one.
-    pub features: Vec<Arc<str>>,
-    /// The named resources that it holds on each of its nodes (Slurm: `--gres`).
-    pub resources: NamedResources,
-    /// The job's options, such as `--segment` and `--time-min`.
-    pub options: JobOptions,
-}
-
-impl JobExtras {
-    /// No features, named resources or options.
-    pub const NONE: &JobExtras =
-        &JobExtras { features: Vec::new(), resources: NamedResources::new(), options: JobOptions::NONE };
-}
-
-/// The value of each [`JobOption`](crate::JobOption) for one job.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct JobOptions {
     /// The number of nodes in each segment. A segment must fit in one block (Slurm: `--segment`).
     pub segment: Option<u32>,
@@ -63,6 +38,9 @@ pub struct JobOptions {
     pub more_partitions: Vec<Arc<str>>,
     /// How much the job counts toward a limit on Slurm's `billing` resource. The default is its number of CPUs.
     pub billing: Option<u32>,
+    /// Whether its tasks only stand for its GPUs. Fitting the job to a cluster replaces them with the fewest nodes that hold
+    /// them.
+    pub fewest_nodes: bool,
 }
 
 impl JobOptions {
@@ -80,5 +58,54 @@ impl JobOptions {
         magnetic_reservation: None,
         more_partitions: Vec::new(),
         billing: None,
+        fewest_nodes: false,
     };
+}
+
+/// [`JobOptions`] that take no memory until one is set, because a trace can have millions of jobs without any.
+///
+/// ```
+/// let mut terms = switchyard_model::JobConstraints::default();
+/// assert_eq!(terms.options.segment, None);
+/// terms.options.segment = Some(8);
+/// assert!(!terms.options.is_empty());
+/// ```
+#[derive(Clone, Debug, Default, Eq)]
+pub struct BoxedOptions(Option<Box<JobOptions>>);
+
+impl BoxedOptions {
+    /// Whether no option is set.
+    #[inline]
+    pub fn is_empty(&self) -> bool {
+        self.0.as_deref().is_none_or(|options| *options == JobOptions::NONE)
+    }
+}
+
+impl From<JobOptions> for BoxedOptions {
+    fn from(options: JobOptions) -> Self {
+        BoxedOptions((options != JobOptions::NONE).then(|| Box::new(options)))
+    }
+}
+
+impl Deref for BoxedOptions {
+    type Target = JobOptions;
+
+    #[inline]
+    fn deref(&self) -> &JobOptions {
+        const NONE: &JobOptions = &JobOptions::NONE;
+        self.0.as_deref().unwrap_or(NONE)
+    }
+}
+
+impl DerefMut for BoxedOptions {
+    fn deref_mut(&mut self) -> &mut JobOptions {
+        self.0.get_or_insert_default()
+    }
+}
+
+impl PartialEq for BoxedOptions {
+    #[inline]
+    fn eq(&self, other: &Self) -> bool {
+        self.0.is_none() && other.0.is_none() || **self == **other
+    }
 }
