@@ -51,7 +51,7 @@ pub(super) fn keep_reported(
         _ => "Pending jobs start with their reported priorities, which increase with age. Fair share does not change.",
     });
     let fitted = fitted(&levels, rules.weights.age);
-    live.policy.order = Order::Multifactor(rules);
+    live.policy.order = Order::Multifactor(Multifactor { options: Default::default(), ..rules });
 
     let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
     let first_pass = live.initial.at + SimDuration::from_secs(1);

@@ -36,6 +36,7 @@ mod forecast;
 mod free_tree;
 mod limits;
 pub mod metrics;
+mod old_spellings;
 mod order;
 mod pass;
 mod place;
@@ -76,9 +77,7 @@ pub use pods::{
 pub use policy::{Policy, UnknownPolicy};
 pub use policy_catalog::NamedPolicy;
 pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSettingError};
-pub use queue::{
-    BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmOptions, SlurmParams, check_queues,
-};
+pub use queue::{BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmParams, check_queues};
 pub use reason::{
     LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage, TopologyProblem, Wording,
 };

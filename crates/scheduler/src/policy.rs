@@ -16,8 +16,10 @@ pub struct Policy {
     /// The policy's name.
     pub name: Arc<str>,
     /// The order of the queue.
+    #[serde(deserialize_with = "crate::old_spellings::order")]
     pub order: Order,
     /// The queue discipline, which decides whether and how jobs are backfilled.
+    #[serde(deserialize_with = "crate::old_spellings::discipline")]
     pub discipline: Discipline,
     /// The rule that chooses a job's nodes and GPUs.
     #[serde(default)]
@@ -93,7 +95,7 @@ impl Policy {
     /// the nodes that Slurm would pick.
     pub(crate) const fn rule(&self) -> PlacementRule {
         match (self.placement, self.discipline) {
-            (PlacementRule::FirstFit, Discipline::Slurm(params) | Discipline::SlurmWith { params, .. })
+            (PlacementRule::FirstFit, Discipline::Slurm(params))
                 if matches!(params.plan_on, PlanOn::WillRun) =>
             {
                 PlacementRule::Consecutive
@@ -113,7 +115,7 @@ impl Policy {
     pub const fn has_backfill(&self) -> bool {
         match self.discipline {
             Discipline::Strict => false,
-            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.has_backfill(),
+            Discipline::Slurm(params) => params.has_backfill(),
             _ => true,
         }
     }
@@ -127,9 +129,7 @@ impl Policy {
         }
         let discipline = match self.discipline {
             // Like Slurm's `sched/builtin`, run only the main scheduler.
-            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
-                Discipline::slurm(SlurmParams { bf_interval: -1, ..params }, self.discipline.slurm_options())
-            }
+            Discipline::Slurm(params) => Discipline::Slurm(SlurmParams { bf_interval: -1, ..params }),
             _ => Discipline::Strict,
         };
         let off = Policy { discipline, name: format!("{}-off", self.name).into(), ..self.clone() };
@@ -159,10 +159,10 @@ impl Policy {
         let best = comes_to_this.find(|policy| policy.discipline == Discipline::EasyMachine).or(any);
         best.unwrap_or_else(|| {
             let discipline = match self.discipline {
-                Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => Discipline::slurm(
-                    SlurmParams { bf_interval: SlurmParams::default().bf_interval, ..params },
-                    self.discipline.slurm_options(),
-                ),
+                Discipline::Slurm(params) => Discipline::Slurm(SlurmParams {
+                    bf_interval: SlurmParams::default().bf_interval,
+                    ..params
+                }),
                 _ => Discipline::EasyMachine,
             };
             Policy { discipline, name: format!("{}-on", self.name).into(), ..self.clone() }
@@ -186,7 +186,7 @@ impl Policy {
     pub fn longest_timer(&self) -> SimDuration {
         let of_order = self.order.multifactor().map_or(SimDuration::ZERO, |rules| rules.calc_period);
         let of_discipline = match self.discipline {
-            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.longest_timer(),
+            Discipline::Slurm(params) => params.longest_timer(),
             // kube-scheduler only sets a timer if the pass would change something, so no bound is needed.
             Discipline::Kubernetes(_) => SimDuration::MAX,
             // Kueue retries a job that can't be placed forever, with a backoff of an hour by default.
@@ -199,9 +199,9 @@ impl Policy {
     /// How long a job waits for its `--switches` at most.
     pub(crate) fn max_switch_wait(&self) -> SimDuration {
         match self.placement {
-            PlacementRule::Tree => {
-                SimDuration::from_secs(self.discipline.slurm_options().max_switch_wait.into())
-            }
+            PlacementRule::Tree => SimDuration::from_secs(
+                self.discipline.slurm_params().unwrap_or_default().max_switch_wait.into(),
+            ),
             _ => SimDuration::ZERO,
         }
     }

@@ -59,14 +59,6 @@ pub enum Order {
     F4,
     /// By a weighted sum of factors (Slurm: `priority/multifactor`).
     Multifactor(Multifactor),
-    /// Multifactor priority with additional options. [`Order::multifactor`] returns the settings of either variant.
-    #[cfg_attr(
-        feature = "schemars",
-        schemars(
-            description = "The same with further settings; see cluster/slurm.md. Weights are by resource, as in cpu, mem or gres/gpu."
-        )
-    )]
-    MultifactorWith(Multifactor, Arc<PriorityOptions>),
     /// By a [custom scheduler](crate::custom).
     #[serde(rename = "script")]
     #[cfg_attr(
@@ -105,7 +97,7 @@ impl Order {
             Order::F2 => "f2",
             Order::F3 => "f3",
             Order::F4 => "f4",
-            Order::Multifactor(_) | Order::MultifactorWith(..) => "multifactor",
+            Order::Multifactor(_) => "multifactor",
             Order::Custom(custom) => match custom.textbook() {
                 Some(textbook) => textbook.order_name(),
                 None => "custom",

@@ -8,6 +8,8 @@ use switchyard_model::demo::LAB_ACCOUNTS;
 use switchyard_model::{SimDuration, SimTime};
 use thiserror::Error;
 
+use super::PriorityOptions;
+
 const DAY: SimDuration = SimDuration::from_secs(24 * 3600);
 
 /// The settings of multifactor priority (Slurm: `priority/multifactor`).
@@ -74,6 +76,9 @@ pub struct Multifactor {
     /// slurm-scheduler-lab. Otherwise each user has a separate factor.
     #[serde(default)]
     pub shares: BTreeMap<Arc<str>, u32>,
+    /// Billing weights, flags and other less common settings.
+    #[serde(default, skip_serializing_if = "PriorityOptions::is_default")]
+    pub options: Arc<PriorityOptions>,
 }
 
 /// The weight of each priority factor (Slurm: `PriorityWeight…`).
@@ -219,6 +224,7 @@ impl Multifactor {
             calc_period: SimDuration::from_secs(300),
             charge: Charge::Periodic,
             shares: BTreeMap::new(),
+            options: Arc::default(),
         }
     }
 

@@ -10,8 +10,7 @@ use super::{Multifactor, Order};
 /// Weights by the names of resources in lower case: `cpu`, `mem` (per MiB), `node`, `gres/gpu:a100`, `license/ansys`.
 pub(crate) type ByResource = BTreeMap<String, f64>;
 
-/// The priority settings in `slurm.conf` that [`Multifactor`] doesn't cover. Set them with
-/// [`Policy::set`](crate::Policy::set).
+/// Less common priority settings of `slurm.conf`; see cluster/slurm.md. Weights are by resource, as in cpu, mem or gres/gpu.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
@@ -46,6 +45,10 @@ pub(crate) enum Flag {
 }
 
 impl PriorityOptions {
+    pub(crate) fn is_default(&self) -> bool {
+        *self == PriorityOptions::default()
+    }
+
     pub(crate) fn has(&self, flag: Flag) -> bool {
         self.flags.contains(&flag)
     }
@@ -55,7 +58,7 @@ impl Order {
     /// The multifactor settings, if this is a multifactor order.
     pub const fn multifactor(&self) -> Option<&Multifactor> {
         match self.built_in() {
-            Order::Multifactor(rules) | Order::MultifactorWith(rules, _) => Some(rules),
+            Order::Multifactor(rules) => Some(rules),
             _ => None,
         }
     }
@@ -63,23 +66,12 @@ impl Order {
     /// Mutable access to the multifactor settings, if this is a multifactor order.
     pub const fn multifactor_mut(&mut self) -> Option<&mut Multifactor> {
         match self.built_in_mut() {
-            Order::Multifactor(rules) | Order::MultifactorWith(rules, _) => Some(rules),
+            Order::Multifactor(rules) => Some(rules),
             _ => None,
         }
     }
 
     pub(crate) fn options(&self) -> Arc<PriorityOptions> {
-        match self.built_in() {
-            Order::MultifactorWith(_, options) => Arc::clone(options),
-            _ => Arc::default(),
-        }
-    }
-
-    /// Builds a multifactor order, using the plain variant if the options are the defaults.
-    pub(crate) fn of_priorities(rules: Multifactor, options: PriorityOptions) -> Order {
-        match options == PriorityOptions::default() {
-            true => Order::Multifactor(rules),
-            false => Order::MultifactorWith(rules, Arc::new(options)),
-        }
+        self.multifactor().map(|rules| Arc::clone(&rules.options)).unwrap_or_default()
     }
 }

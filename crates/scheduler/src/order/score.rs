@@ -28,7 +28,7 @@ pub(crate) fn score(order: &Order, job: &Pending, now: SimTime) -> Option<f64> {
         Order::F2 => libm::sqrt(r) * n + 25_600.0 * libm::log10(s),
         Order::F3 => r * n + 6.86e6 * libm::log10(s),
         Order::F4 => r * libm::sqrt(n) + 5.3e5 * libm::log10(s),
-        Order::Multifactor(_) | Order::MultifactorWith(..) => return None,
+        Order::Multifactor(_) => return None,
         Order::Custom(custom) => return score(&custom.base, job, now),
     })
 }

@@ -62,6 +62,7 @@ impl Pass<'_> {
         if !eligible.iter().any(|(_, job)| self.could_act(job)) {
             self.standstill = Standstill::NobodyFits;
         } else if let Order::Multifactor(rules) = &self.policy.order
+            && rules.options.is_default()
             && self.order_stays(rules, &eligible)
         {
             let period = rules.calc_period.max(Multifactor::SHORTEST_PERIOD);

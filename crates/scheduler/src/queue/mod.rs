@@ -57,7 +57,7 @@ pub use per_pod::{FirstFit, PodOrder};
 pub use quotas::check_queues;
 pub(crate) use reserve::reservation;
 pub(crate) use slurm::{Number, Partitions};
-pub use slurm::{ParamProblem, PlanOn, SlurmOptions, SlurmParams};
+pub use slurm::{ParamProblem, PlanOn, SlurmParams};
 
 /// The queue discipline, which decides whether later jobs may start before the *head*: the first job in the queue that
 /// doesn't fit. The head's *shadow time* is when it fits if all jobs before it run to their time limits.
@@ -92,14 +92,6 @@ pub enum Discipline {
     /// Slurm's two schedulers: a main pass without backfill after each event, and periodic backfill cycles that plan
     /// the queue.
     Slurm(SlurmParams),
-    /// Like [`Discipline::Slurm`], but with non-default options. [`Discipline::slurm`] chooses between the two.
-    SlurmWith {
-        /// The same parameters as in [`Discipline::Slurm`].
-        #[serde(default)]
-        params: SlurmParams,
-        /// The additional options.
-        options: SlurmOptions,
-    },
     /// kube-scheduler with this profile. Each pod of a job is bound separately as soon as it is tried and fits, and
     /// holds its resources until the last one is bound. A job starts over if its first pod has waited for the job's
     /// time limit. There are no reservations.
@@ -119,18 +111,10 @@ pub enum Discipline {
 }
 
 impl Discipline {
-    /// Slurm's schedulers: [`Discipline::Slurm`] if the options are the defaults.
-    pub fn slurm(params: SlurmParams, options: SlurmOptions) -> Discipline {
-        match options == SlurmOptions::default() {
-            true => Discipline::Slurm(params),
-            false => Discipline::SlurmWith { params, options },
-        }
-    }
-
     /// The `SchedulerParameters`, or `None` if this is not a Slurm discipline.
     pub const fn slurm_params(&self) -> Option<SlurmParams> {
         match self {
-            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => Some(*params),
+            Discipline::Slurm(params) => Some(*params),
             _ => None,
         }
     }
@@ -161,14 +145,6 @@ impl Discipline {
             Discipline::Conservative | Discipline::ConservativeReplan | Discipline::ConservativeMachine
         )
     }
-
-    /// The additional Slurm options, or their defaults if this discipline sets none.
-    pub fn slurm_options(&self) -> SlurmOptions {
-        match self {
-            Discipline::SlurmWith { options, .. } => *options,
-            _ => SlurmOptions::default(),
-        }
-    }
 }
 
 /// A discipline together with the state that it keeps between passes.
@@ -194,9 +170,7 @@ impl DisciplineState {
             Discipline::Conservative => DisciplineState::conservative(false, false),
             Discipline::ConservativeReplan => DisciplineState::conservative(true, false),
             Discipline::ConservativeMachine => DisciplineState::conservative(false, true),
-            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
-                DisciplineState::Slurm(Box::new(Slurm::new(*params)))
-            }
+            Discipline::Slurm(params) => DisciplineState::Slurm(Box::new(Slurm::new(*params))),
             Discipline::Kubernetes(profile) | Discipline::KubeScheduler(profile) => {
                 DisciplineState::Kubernetes(Box::new(Kubernetes::new(*profile)))
             }
@@ -209,9 +183,7 @@ impl DisciplineState {
     #[cfg(test)]
     pub(crate) fn plain(discipline: &Discipline) -> DisciplineState {
         match discipline {
-            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
-                DisciplineState::Slurm(Box::new(Slurm::plain(*params)))
-            }
+            Discipline::Slurm(params) => DisciplineState::Slurm(Box::new(Slurm::plain(*params))),
             _ => DisciplineState::new(discipline),
         }
     }

@@ -42,7 +42,7 @@ impl Discipline {
             Discipline::Conservative => "conservative",
             Discipline::ConservativeReplan => "conservative-replan",
             Discipline::ConservativeMachine => "conservative-machine",
-            Discipline::Slurm(_) | Discipline::SlurmWith { .. } => "slurm",
+            Discipline::Slurm(_) => "slurm",
             Discipline::Kubernetes(_) => "kubernetes",
             Discipline::KubeScheduler(_) => "kube-scheduler",
             Discipline::FirstFit(_) => "pod-baseline",
@@ -71,7 +71,7 @@ impl Discipline {
             Discipline::ConservativeMachine => {
                 "Every job reserves specific nodes, and its reservation moves earlier when resources free up."
             }
-            Discipline::Slurm(_) | Discipline::SlurmWith { .. } => {
+            Discipline::Slurm(_) => {
                 "Slurm: a strict main scheduling pass at every event, plus periodic backfill cycles."
             }
             Discipline::Queues(Kind::Kueue) => {

@@ -5,7 +5,7 @@ use switchyard_model::{PreemptMode, SimDuration};
 use super::{SettingError, SettingNote, items, preempt};
 use crate::{
     Discipline, Multifactor, Order, PlacementRule, PlanOn, Policy, Preempt, PreemptSetting, PriorityOptions,
-    SlurmOptions, SlurmParams,
+    SlurmParams,
 };
 
 /// Builds a policy from the settings of a `slurm.conf`, which can be given in any order.
@@ -22,7 +22,6 @@ pub struct SlurmSettings {
     /// Whether `PriorityType` is `priority/basic`.
     basic: bool,
     params: SlurmParams,
-    options: SlurmOptions,
     /// Whether `SchedulerType` is `sched/builtin`.
     builtin: bool,
     preempt_type: String,
@@ -40,7 +39,6 @@ impl Default for SlurmSettings {
             reset: None,
             basic: false,
             params: SlurmParams::default(),
-            options: SlurmOptions::default(),
             builtin: false,
             preempt_type: "preempt/none".to_owned(),
             mode: PreemptSetting::default(),
@@ -109,8 +107,8 @@ impl SlurmSettings {
         let is_preemption = |item: &&str| preempt::is_ours(item.split('=').next().unwrap_or(item).trim());
         let mut notes = preempt::set_all(&mut self.rules, items(list).filter(is_preemption));
         let rest: Vec<&str> = items(list).filter(|item| !is_preemption(item)).collect();
-        let (params, options, problems) = SlurmParams::parse_with_options(&rest.join(","));
-        (self.params, self.options) = (params, options);
+        let (params, problems) = SlurmParams::parse(&rest.join(","));
+        self.params = params;
         notes.extend(problems.into_iter().map(SettingNote::Scheduler));
         notes
     }
@@ -133,11 +131,12 @@ impl SlurmSettings {
         let rules = self.rules;
         let policy = Policy {
             name: "slurm".into(),
-            order: Order::of_priorities(priority, options),
-            discipline: Discipline::slurm(
-                SlurmParams { bf_interval, plan_on: PlanOn::WillRun, ..self.params },
-                self.options,
-            ),
+            order: Order::Multifactor(Multifactor { options: options.into(), ..priority }),
+            discipline: Discipline::Slurm(SlurmParams {
+                bf_interval,
+                plan_on: PlanOn::WillRun,
+                ..self.params
+            }),
             placement: PlacementRule::FirstFit,
             preempt: configured.map(|fresh| Preempt {
                 by: fresh.by,

@@ -10,11 +10,13 @@ mod priority_options;
 #[cfg(test)]
 mod tests;
 
+use std::sync::Arc;
+
 use thiserror::Error;
 
 use crate::{
     Discipline, Multifactor, Order, ParamProblem, PlacementRule, PlanOn, Policy, Preempt, PreemptError,
-    PreemptSettingError, PriorityError, SlurmOptions, SlurmParams,
+    PreemptSettingError, PriorityError, PriorityOptions, SlurmParams,
 };
 
 pub use conf::SlurmSettings;
@@ -129,17 +131,17 @@ impl Policy {
             let Some(mut rules) = self.order.multifactor().cloned() else {
                 return Err(self.no_part(key, "multifactor priority", "the multifactor order"));
             };
-            let mut options = (*self.order.options()).clone();
+            let mut options = PriorityOptions::clone(&rules.options);
             let notes = options.set(&mut rules, key, value)?;
-            *self.order.built_in_mut() = Order::of_priorities(rules, options);
+            *self.order.built_in_mut() =
+                Order::Multifactor(Multifactor { options: Arc::new(options), ..rules });
             return Ok(notes);
         }
         if preempt::is_ours(key) {
             return self.set_preempt(key, value);
         }
         if key.eq_ignore_ascii_case(PlanOn::KEY) {
-            let (Discipline::Slurm(params) | Discipline::SlurmWith { params, .. }) = &mut self.discipline
-            else {
+            let Discipline::Slurm(params) = &mut self.discipline else {
                 return Err(self.no_part(key, "Slurm's schedulers", "the slurm discipline"));
             };
             params.plan_on = plan_on(value)?;
@@ -148,14 +150,11 @@ impl Policy {
         if let Err(ParamProblem::Unknown { .. }) = SlurmParams::default().set(key, value) {
             return Err(SettingError::Unknown { key: key.to_owned() });
         }
-        let Some(mut params) = self.discipline.slurm_params() else {
+        let Discipline::Slurm(params) = &mut self.discipline else {
             return Err(self.no_part(key, "Slurm's schedulers", "the slurm discipline"));
         };
-        let mut options = self.discipline.slurm_options();
-        exact(value, &SlurmParams::default().set_with(&mut SlurmOptions::default(), key, ""))?;
-        let result = params.set_with(&mut options, key, value);
-        self.discipline = Discipline::slurm(params, options);
-        preempt::note(key, result)
+        exact(value, &SlurmParams::default().set(key, ""))?;
+        preempt::note(key, params.set(key, value))
     }
 
     /// Returns whether the key is a parameter of a textbook policy.

@@ -94,7 +94,7 @@ impl Order {
             Order::F2 => "F2: lowest sqrt(limit) x CPUs + 25,600 log10(submit) first.",
             Order::F3 => "F3: lowest limit x CPUs + 6.86e6 log10(submit) first.",
             Order::F4 => "F4: lowest limit x sqrt(CPUs) + 5.3e5 log10(submit) first.",
-            Order::Multifactor(_) | Order::MultifactorWith(..) => {
+            Order::Multifactor(_) => {
                 "Slurm's multifactor priority: age, fair share, size, partition, QOS, resources, nice."
             }
             Order::Custom(_) => "The scheduler's own priority, highest first.",

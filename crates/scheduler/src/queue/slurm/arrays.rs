@@ -48,7 +48,7 @@ pub(super) fn limit_tasks<'s>(
     skip: &'s Skip,
 ) -> impl FnMut(&Entry) + use<'s> {
     let (started, tested) = (pass.starts.len(), params.bf_max_job_test);
-    let reserved = pass.policy.discipline.slurm_options().bf_max_job_array_resv;
+    let reserved = pass.policy.discipline.slurm_params().unwrap_or_default().bf_max_job_array_resv;
     // A task may have another size in another partition.
     let free_cpus = (!pass.cluster.options_seen().variants).then(|| pass.room.free().cpus);
     let (mut batch, mut seen) = (None, 0);

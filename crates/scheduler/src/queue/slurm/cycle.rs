@@ -96,7 +96,7 @@ pub(super) fn cycle<'a>(
                 continue;
             }
             tested += 1;
-            let per_array = pass.policy.discipline.slurm_options().bf_max_job_array_resv;
+            let per_array = pass.policy.discipline.slurm_params().unwrap_or_default().bf_max_job_array_resv;
             let mut reserves =
                 params.reserves(&pass.policy.order, entry.key) && (entry.array.is_none() || per_array > 0);
             let mut verdict = test(pass, shortest, reserves, params, timeline, memo, &outcome);

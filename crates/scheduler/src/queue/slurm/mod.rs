@@ -105,7 +105,7 @@ use timeline::Slot;
 use timer::{Loops, Timer};
 use will_run::WillRun;
 
-pub use params::{PlanOn, SlurmOptions, SlurmParams};
+pub use params::{PlanOn, SlurmParams};
 pub(crate) use partitions::Partitions;
 pub(crate) use settings::Number;
 pub use settings::ParamProblem;

@@ -2,8 +2,8 @@
 //!
 //! # Adding a Slurm parameter
 //!
-//! Add the field to `SlurmOptions` in this file, since a new field in `SlurmParams` would break released struct
-//! literals. Parse it in `crates/scheduler/src/queue/slurm/settings.rs`, and apply it in that folder. List it in
+//! Add the field to `SlurmParams` in this
+//! file. Parse it in `crates/scheduler/src/queue/slurm/settings.rs`, and apply it in that folder. List it in
 //! `crates/terminal/src/show_config.rs` and `docs/reference/settings.md`. Other keys of
 //! `slurm.conf` go in `crates/site/src/slurm_conf/keys.rs`, `crates/site/src/slurm_conf/read.rs` and
 //! `docs/cluster/slurm.md`.
@@ -55,15 +55,8 @@ pub struct SlurmParams {
     pub bf_licenses: bool,
     /// How backfill chooses among suitable nodes. This is not a Slurm parameter.
     pub plan_on: PlanOn,
-}
-
-/// Additional `SchedulerParameters`. They are separate because the fields of [`SlurmParams`] can't change.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
-#[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
-pub struct SlurmOptions {
     /// How many tasks of one array get a reservation in a cycle; the others are not tried. Default 20.
+    #[serde(skip_serializing_if = "is_default_array_reservations")]
     pub bf_max_job_array_resv: u32,
     /// The longest that a job waits for its `--switches`, in seconds, and how long it waits if it gives no time. Default 300.
     #[serde(skip_serializing_if = "is_default_switch_wait")]
@@ -76,17 +69,15 @@ pub struct SlurmOptions {
 }
 
 fn is_default_bf_preempt(value: &u32) -> bool {
-    *value == SlurmOptions::default().bf_preempt
+    *value == SlurmParams::default().bf_preempt
 }
 
 fn is_default_switch_wait(seconds: &u32) -> bool {
-    *seconds == SlurmOptions::default().max_switch_wait
+    *seconds == SlurmParams::default().max_switch_wait
 }
 
-impl Default for SlurmOptions {
-    fn default() -> Self {
-        SlurmOptions { bf_max_job_array_resv: 20, max_switch_wait: 300, bf_preempt: 1 }
-    }
+fn is_default_array_reservations(tasks: &u32) -> bool {
+    *tasks == SlurmParams::default().bf_max_job_array_resv
 }
 
 /// How backfill chooses among the nodes that could run a job.
@@ -132,6 +123,9 @@ impl Default for SlurmParams {
             bf_min_prio_reserve: 0,
             bf_licenses: false,
             plan_on: PlanOn::FirstFree,
+            bf_max_job_array_resv: 20,
+            max_switch_wait: 300,
+            bf_preempt: 1,
         }
     }
 }

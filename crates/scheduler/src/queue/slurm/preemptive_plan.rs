@@ -48,7 +48,8 @@ fn class_of(pass: &Pass<'_>, job: &Pending, key: Key) -> Class {
 
 impl<'p> PreemptivePlan<'p> {
     pub(super) fn new(preemptor: &'p mut Preemptor, pass: &Pass<'_>, entries: &[Entry]) -> Self {
-        let preempts = pass.policy.preempt.is_some() && pass.policy.discipline.slurm_options().bf_preempt > 0;
+        let preempts = pass.policy.preempt.is_some()
+            && pass.policy.discipline.slurm_params().unwrap_or_default().bf_preempt > 0;
         let (mut classes, mut reach) = (BTreeMap::new(), 0);
         for (index, entry) in entries.iter().enumerate().take_while(|_| preempts) {
             for job in pass.job_of(entry).into_iter().flat_map(Pending::alternatives) {

@@ -2,7 +2,7 @@
 
 use thiserror::Error;
 
-use super::{SlurmOptions, SlurmParams};
+use super::SlurmParams;
 
 /// The reason that a parameter wasn't applied as written. None of these stops Slurm, which continues with the default.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -176,7 +176,7 @@ macro_rules! number {
 
 const INT_MAX: i64 = i32::MAX as i64;
 
-const NUMBERS: [Number<SlurmParams>; 13] = [
+const NUMBERS: [Number<SlurmParams>; 16] = [
     number!(default_queue_depth, 0, INT_MAX),
     number!(sched_interval, 0, INT_MAX, off: true),
     number!(partition_job_depth, 0, INT_MAX),
@@ -190,9 +190,6 @@ const NUMBERS: [Number<SlurmParams>; 13] = [
     number!(bf_max_job_user_part, 0, INT_MAX),
     number!(bf_max_job_assoc, 0, INT_MAX),
     number!(bf_min_prio_reserve, 0, u32::MAX as i64),
-];
-
-const OPTIONS: [Number<SlurmOptions>; 3] = [
     number!(bf_max_job_array_resv, 0, 1_000),
     number!(max_switch_wait, 0, INT_MAX),
     number!(bf_preempt, 0, 1),
@@ -213,36 +210,12 @@ impl SlurmParams {
     /// # Errors
     /// When the parameter can't be applied as written. A value that isn't a number or is out of range sets the default.
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ParamProblem> {
-        self.set_one(None, key, Some(value))
-    }
-
-    /// Like [`set`](Self::set), but also accepts the parameters in `options`.
-    ///
-    /// # Errors
-    /// As [`set`](Self::set).
-    pub fn set_with(
-        &mut self,
-        options: &mut SlurmOptions,
-        key: &str,
-        value: &str,
-    ) -> Result<(), ParamProblem> {
-        self.set_one(Some(options), key, Some(value))
+        self.set_one(key, Some(value))
     }
 
     /// Parses `SchedulerParameters`, a comma-separated list of `key=value` pairs and flags. It never fails, and returns
     /// a problem for anything that isn't applied as written.
     pub fn parse(text: &str) -> (SlurmParams, Vec<ParamProblem>) {
-        SlurmParams::read(text, None)
-    }
-
-    /// Like [`parse`](Self::parse), but also reads the options that `parse` reports as not modeled.
-    pub fn parse_with_options(text: &str) -> (SlurmParams, SlurmOptions, Vec<ParamProblem>) {
-        let mut options = SlurmOptions::default();
-        let (params, problems) = SlurmParams::read(text, Some(&mut options));
-        (params, options, problems)
-    }
-
-    fn read(text: &str, mut options: Option<&mut SlurmOptions>) -> (SlurmParams, Vec<ParamProblem>) {
         let mut params = SlurmParams::default();
         let mut problems = Vec::new();
         let mut seen: Vec<String> = Vec::new();
@@ -258,7 +231,7 @@ impl SlurmParams {
                 problems.push(ParamProblem::Repeated { key: lower });
                 continue;
             }
-            problems.extend(params.set_one(options.as_deref_mut(), &lower, value).err());
+            problems.extend(params.set_one(&lower, value).err());
             seen.push(lower);
         }
         if params.bf_max_job_assoc > 0 && params.bf_max_job_user > 0 {
@@ -267,12 +240,7 @@ impl SlurmParams {
         (params, problems)
     }
 
-    fn set_one(
-        &mut self,
-        options: Option<&mut SlurmOptions>,
-        key: &str,
-        value: Option<&str>,
-    ) -> Result<(), ParamProblem> {
+    fn set_one(&mut self, key: &str, value: Option<&str>) -> Result<(), ParamProblem> {
         let key = key.trim().to_ascii_lowercase();
         if key == "bf_licenses" {
             // The flag is on with any value except an explicit no.
@@ -283,12 +251,8 @@ impl SlurmParams {
         if let Some(number) = NUMBERS.iter().find(|number| number.key == name) {
             return number.set(self, value);
         }
-        let option = OPTIONS.iter().find(|number| number.key == name);
-        if let Some((number, options)) = option.zip(options) {
-            return number.set(options, value);
-        }
         // Preemption parameters are handled elsewhere.
-        Err(match option.is_some() || NOT_MODELLED.contains(&name) || OF_PREEMPTION.contains(&name) {
+        Err(match NOT_MODELLED.contains(&name) || OF_PREEMPTION.contains(&name) {
             true => ParamProblem::NotModelled { key },
             false => ParamProblem::Unknown { key },
         })
