@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use switchyard_model::{FleetSpec, Resources};
-use switchyard_scheduler::{Policy, ReplayOptions, replay};
+use switchyard_scheduler::{Family, Policy, ReplayOptions, replay};
 
 /// The number of jobs in the shorter of the two runs.
 const JOBS: u64 = 2_000;
@@ -19,7 +19,7 @@ fn growth(criterion: &mut Criterion) {
     let fleet = common::steady_fleet();
     let mut group = criterion.benchmark_group("growth");
     group.sample_size(10);
-    for policy in Policy::NAMES {
+    for policy in Family::WholeJobs.names() {
         let named = Policy::named(policy).unwrap();
         for jobs in [JOBS, 10 * JOBS] {
             let workload = common::steady(jobs);

@@ -8,8 +8,8 @@ use switchyard_scheduler::Policy;
 use switchyard_sim::{Event, World};
 
 /// The policy name of kube-scheduler with its default settings.
-pub(crate) const DEFAULT: &str = Policy::KUBERNETES_NAMES[0];
-pub const PACKING: &str = Policy::KUBERNETES_NAMES[1];
+pub(crate) const DEFAULT: &str = "kubernetes";
+pub const PACKING: &str = "kubernetes-pack";
 
 /// Whether the policy in force is kube-scheduler, Kueue, Volcano or KAI.
 pub fn is_in_force(world: &World) -> bool {

@@ -75,7 +75,7 @@ pub use pods::{
     PodStep, Refusals, Ties, TypicalPods, UnknownPodPolicy, Verdict, run_pods,
 };
 pub use policy::{Policy, UnknownPolicy};
-pub use policy_catalog::NamedPolicy;
+pub use policy_catalog::{Family, NamedPolicy};
 pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSettingError};
 pub use queue::{BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmParams, check_queues};
 pub use reason::{

@@ -6,7 +6,9 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
 use thiserror::Error;
 
-use crate::{Charge, Discipline, NamedPolicy, Order, PlacementRule, PlanOn, Preempt, PreemptBy, SlurmParams};
+use crate::{
+    Charge, Discipline, Family, NamedPolicy, Order, PlacementRule, PlanOn, Preempt, PreemptBy, SlurmParams,
+};
 
 /// A scheduling policy: a queue order, a discipline, a placement rule and optional preemption.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,42 +46,11 @@ pub struct UnknownPolicy {
 }
 
 impl Policy {
-    /// The policies that allocate all of a job's nodes at once, by the names that stored files and links use.
-    /// [`NamedPolicy::all`] lists every policy.
-    pub const NAMES: [&str; 14] = [
-        "fcfs",
-        "sjf",
-        "easy",
-        "easy-machine",
-        "easy-aggregate",
-        "conservative",
-        "conservative-replan",
-        "conservative-machine",
-        "slurm",
-        "seed-lab-v01-off",
-        "seed-lab-v01",
-        "seed-lab-off",
-        "seed-lab-easy",
-        "seed-lab",
-    ];
-
-    /// The policies that bind a job's pods one at a time, and start the job with the last one.
-    pub const KUBERNETES_NAMES: [&str; 2] = ["kubernetes", "kubernetes-pack"];
-
-    /// Slurm with each of its topology plugins.
-    pub const TOPOLOGY_NAMES: [&str; 2] = ["slurm-block", "slurm-tree"];
-
-    /// The Kubernetes schedulers that share a cluster among queues.
-    pub const QUEUE_NAMES: [&str; 4] = ["kueue", "volcano", "volcano-binpack", "kai"];
-
-    /// The policies that a [`Scheduler`](crate::Scheduler) can run: [`Policy::NAMES`], [`Policy::KUBERNETES_NAMES`],
-    /// [`Policy::TOPOLOGY_NAMES`] and [`Policy::QUEUE_NAMES`].
+    /// The names of the policies that a [`Scheduler`](crate::Scheduler) can run, apart from the textbook ones.
     pub fn all_names() -> impl Iterator<Item = &'static str> + Clone {
-        Policy::NAMES
+        [Family::WholeJobs, Family::Gangs, Family::Topology, Family::Queues]
             .into_iter()
-            .chain(Policy::KUBERNETES_NAMES)
-            .chain(Policy::TOPOLOGY_NAMES)
-            .chain(Policy::QUEUE_NAMES)
+            .flat_map(Family::names)
     }
 
     /// The [named policy](NamedPolicy) with this name or alias. It keeps the name that was given.
@@ -136,7 +107,12 @@ impl Policy {
         let same = |named: &Policy| {
             named.order == off.order && named.discipline == off.discipline && named.placement == off.placement
         };
-        Policy::NAMES.iter().filter_map(|name| Policy::named(name).ok()).find(same).unwrap_or(off)
+        Family::WholeJobs
+            .names()
+            .into_iter()
+            .filter_map(|name| Policy::named(name).ok())
+            .find(same)
+            .unwrap_or(off)
     }
 
     /// The same policy with backfill. This is the named policy that equals this one when its backfill is [turned
@@ -147,7 +123,7 @@ impl Policy {
         if self.has_backfill() {
             return self.clone();
         }
-        let named = || Policy::NAMES.iter().filter_map(|name| Policy::named(name).ok());
+        let named = || Family::WholeJobs.names().into_iter().filter_map(|name| Policy::named(name).ok());
         let is_this = |off: Policy| {
             let [one, other] = [&off.name, &self.name]
                 .map(|name| NamedPolicy::find(name).map_or(&**name, |entry| entry.name));
@@ -227,7 +203,7 @@ mod tests {
 
     #[test]
     fn every_policy_name_resolves() {
-        for name in Policy::NAMES {
+        for name in Family::WholeJobs.names() {
             assert_eq!(&*Policy::named(name).unwrap().name, name);
         }
         let said = Policy::named("eazy").unwrap_err().to_string();

@@ -30,6 +30,32 @@ pub struct NamedPolicy {
     placement: PlacementRule,
 }
 
+/// A kind of named policy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Family {
+    /// It allocates all of a job's nodes at once. A scenario can't give its own policy one of these names, so a new
+    /// member must not have a name that stored scenarios might use.
+    WholeJobs,
+    /// It binds a job's pods one at a time, and starts the job with the last one.
+    Gangs,
+    /// Slurm with a topology plugin.
+    Topology,
+    /// Kueue, Volcano or KAI, which share a cluster among queues.
+    Queues,
+    /// Each pod works on its own.
+    Pods,
+    /// A textbook policy, such as round robin.
+    Textbook,
+}
+
+impl Family {
+    /// The family's policies, by the names that stored files and links use.
+    pub fn names(self) -> Vec<&'static str> {
+        let members = NamedPolicy::all().filter(|entry| entry.family() == self);
+        members.map(|entry| entry.listed_as.unwrap_or(entry.name)).collect()
+    }
+}
+
 #[rustfmt::skip]
 static CATALOG: &[NamedPolicy] = &[
     named(&["fcfs"], || fifo(Discipline::Strict),
@@ -240,6 +266,17 @@ impl NamedPolicy {
                 entry.listed_as.filter(|_| (entry.parts)().1.is_per_pod() == is_per_pod)
             })
         })
+    }
+
+    fn family(&self) -> Family {
+        match (self.parts)() {
+            (Order::Custom(_), _) => Family::Textbook,
+            (_, Discipline::Kubernetes(_)) => Family::Gangs,
+            (_, Discipline::Queues(_)) => Family::Queues,
+            (_, discipline) if discipline.is_per_pod() => Family::Pods,
+            _ if self.placement != PlacementRule::FirstFit => Family::Topology,
+            _ => Family::WholeJobs,
+        }
     }
 
     /// What the page calls the policy, or `None` if it goes by its name.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{InputTable, SimDuration};
-use switchyard_scheduler::{CustomError, NamedPolicy, PlacementRule, Policy, Preempt, Script};
+use switchyard_scheduler::{CustomError, Family, NamedPolicy, PlacementRule, Policy, Preempt, Script};
 use thiserror::Error;
 
 use crate::cluster_state::Op;
@@ -81,7 +81,9 @@ impl Policies {
         for policy in own {
             let name = || Arc::clone(&policy.name);
             // Only these names are reserved. A scenario may predate a newer built-in policy, and then keeps its own of that name.
-            if Policy::NAMES.contains(&&*policy.name) || known.iter().any(|other| other.name == policy.name) {
+            if Family::WholeJobs.names().contains(&&*policy.name)
+                || known.iter().any(|other| other.name == policy.name)
+            {
                 return Err(PolicyProblem::Taken { name: name() });
             }
             known.push(policy.clone());

@@ -10,7 +10,7 @@ use switchyard_engine::replay::jobs_of;
 use switchyard_engine::replicate::reseeded;
 use switchyard_kube::Profile;
 use switchyard_model::CollectTree;
-use switchyard_scheduler::{Discipline, Policy, ReplayError, ReplayOptions, replay};
+use switchyard_scheduler::{Discipline, Family, Policy, ReplayError, ReplayOptions, replay};
 use switchyard_workload::LimitModel;
 use switchyard_workload::kubernetes::PodTrace;
 
@@ -79,11 +79,15 @@ impl Configuration {
         match change.split_once('=').unwrap_or((change, "")) {
             (key, value) if self.policy.discipline.binds_pods() => drop(self.policy.set(key, value)?),
             ("limits", model) => self.limits = model.parse()?,
-            ("policy", name) if Policy::NAMES.contains(&name) => self.policy = Policy::named(name)?,
+            ("policy", name) if Family::WholeJobs.names().contains(&name) => {
+                self.policy = Policy::named(name)?
+            }
             _ => {
-                return Err(
-                    format!("use limits=MODEL, or policy= with one of {}", Policy::NAMES.join(", ")).into()
-                );
+                return Err(format!(
+                    "use limits=MODEL, or policy= with one of {}",
+                    Family::WholeJobs.names().join(", ")
+                )
+                .into());
             }
         }
         Ok(())

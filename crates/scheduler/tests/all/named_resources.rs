@@ -7,7 +7,7 @@ use switchyard_model::{
     Fleet, FleetSpec, GpuSet, Job, JobId, NodeClass, NodeId, NodeShare, Placement, Qos, Resources, Shape,
     Site,
 };
-use switchyard_scheduler::{Cluster, ClusterError, Policy, Preempt, ReplayOptions, Run, replay};
+use switchyard_scheduler::{Cluster, ClusterError, Family, Policy, Preempt, ReplayOptions, Run, replay};
 
 type Named<'a> = &'a [(&'a str, u64)];
 
@@ -51,7 +51,7 @@ fn starts(run: &Run) -> Vec<u64> {
 
 /// The last job has to wait for the end of the first, at second 1001, under every policy.
 fn assert_last_waits(jobs: &[Job]) {
-    for policy in BACKFILL.into_iter().chain(["fcfs"]).chain(Policy::KUBERNETES_NAMES) {
+    for policy in BACKFILL.into_iter().chain(["fcfs"]).chain(Family::Gangs.names()) {
         let expected: Vec<u64> = (1..jobs.len() as u64).chain([1001]).collect();
         assert_eq!(starts(&run(policy, jobs)), expected, "{policy}");
     }

@@ -12,7 +12,7 @@ use switchyard_model::{
     UnavailableNode,
 };
 use switchyard_scheduler::{
-    PassingBy, Policy, Reason, ReplayOptions, Snapshot, StepwiseReplay, replay, replay_until,
+    Family, PassingBy, Policy, Reason, ReplayOptions, Snapshot, StepwiseReplay, replay, replay_until,
 };
 
 /// Changes `case` so that every job runs to its time limit and is submitted by second `last`.
@@ -37,7 +37,9 @@ fn starts(case: &Case, policy: &Policy) -> BTreeMap<JobId, SimTime> {
 }
 
 fn named() -> impl Strategy<Value = Policy> {
-    prop::sample::select(Policy::NAMES.map(|name| Policy::named(name).unwrap()).to_vec())
+    prop::sample::select(
+        Family::WholeJobs.names().into_iter().map(|name| Policy::named(name).unwrap()).to_vec(),
+    )
 }
 
 proptest! {
@@ -168,7 +170,7 @@ fn a_replay_resumes_a_busy_cluster() {
     (initial.at, initial.running, initial.held) =
         (at(1_000), vec![started(1, 0), started(2, 1)], vec![JobId(3)]);
     initial.unavailable = vec![UnavailableNode { node: NodeId(1), down: false, reason: "".into() }];
-    for name in Policy::NAMES {
+    for name in Family::WholeJobs.names() {
         let (fleet, policy) =
             (Arc::clone(crate::harness::gpu_cluster(2).fleet()), Policy::named(name).unwrap());
         let mut replay =

@@ -10,7 +10,7 @@ use switchyard_model::{
     PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
 use switchyard_scheduler::{
-    Charge, Cluster, Discipline, Order, PlacementRule, Plan, Policy, ReplayOptions, Run, Scheduler,
+    Charge, Cluster, Discipline, Family, Order, PlacementRule, Plan, Policy, ReplayOptions, Run, Scheduler,
     SlurmParams, replay,
 };
 
@@ -55,7 +55,7 @@ fn jobs(shapes: impl Strategy<Value = Shape>) -> impl Strategy<Value = Vec<Job>>
 }
 
 fn policies() -> impl Strategy<Value = Policy> {
-    let named = Policy::NAMES.map(|name| Policy::named(name).unwrap());
+    let named = Family::WholeJobs.names().into_iter().map(|name| Policy::named(name).unwrap());
     let charged_at_end = ["seed-lab-v01-off", "seed-lab-v01"].map(|name| charged_at_end(name, None));
     let on_machines = charged_at_end_on_machines();
     let all = named.into_iter().chain(charged_at_end).chain([on_machines, brisk_slurm()]).chain(reserving());

@@ -2,7 +2,7 @@
 
 use crate::harness::{at, gpu_cluster, gpu_nodes, pass, plan, processors, reason, spec, tasks, told};
 use switchyard_model::{GpuSet, JobId, NodeId, Outcome, Resources, Shape};
-use switchyard_scheduler::{Policy, Reason, Scheduler};
+use switchyard_scheduler::{Family, Policy, Reason, Scheduler};
 
 /// Each of four nodes has 3 of its 8 GPUs in use, so 20 GPUs are free. Job 2 needs all 32.
 #[test]
@@ -218,7 +218,7 @@ fn broken_gpus() {
 /// Plans stay valid when GPUs break or recover, and no job gets a broken GPU.
 #[test]
 fn gpus_break_and_come_back_under_every_policy() {
-    for name in Policy::NAMES {
+    for name in Family::WholeJobs.names() {
         let mut cluster = gpu_cluster(4);
         let mut scheduler = Scheduler::new(Policy::named(name).unwrap());
         for round in 0..24u64 {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, FleetSpec, Job, JobId, Oracle, SimDuration, SimTime, Truth};
-use switchyard_scheduler::{Charge, Policy, ReplayOptions, Run, Snapshot, replay, replay_until};
+use switchyard_scheduler::{Charge, Family, Policy, ReplayOptions, Run, Snapshot, replay, replay_until};
 use switchyard_workload::Recipe;
 
 const AT: SimTime = SimTime::from_secs(6000);
@@ -32,7 +32,7 @@ fn running(snapshot: &Snapshot) -> Vec<(JobId, SimTime, String)> {
 #[test]
 fn a_snapshot_matches_the_full_replay() {
     let (fleet, jobs) = lab();
-    for name in Policy::NAMES {
+    for name in Family::WholeJobs.names() {
         let policy = Policy::named(name).unwrap();
         let (run, snapshot) = (whole(&policy, &fleet, &jobs), stopped(&policy, &fleet, &jobs));
         let ended: Vec<_> = run.spans.iter().filter(|span| span.end <= AT).cloned().collect();
@@ -60,7 +60,7 @@ fn a_snapshot_matches_the_full_replay() {
 #[test]
 fn it_does_not_know_how_long_running_jobs_will_run() {
     let (fleet, jobs) = lab();
-    for name in Policy::NAMES {
+    for name in Family::WholeJobs.names() {
         let policy = Policy::named(name).unwrap();
         if policy.charge() == Some(Charge::AtDispatch) {
             continue; // charges for the future by its nature

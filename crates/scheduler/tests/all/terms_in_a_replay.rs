@@ -7,7 +7,7 @@ use switchyard_model::{
     ArrayTask, Dependency, DependencyKind, FleetSpec, Job, JobConstraints, JobId, LicenceAsk, Limits,
     NodeClass, NodeId, Partition, Qos, ResourceCap, Resources, Shape, SimDuration, Site, Truth,
 };
-use switchyard_scheduler::{Policy, ReplayOptions, Run, replay};
+use switchyard_scheduler::{Family, Policy, ReplayOptions, Run, replay};
 
 const POLICIES: [&str; 3] = ["fcfs", "easy", "easy-machine"];
 
@@ -100,7 +100,7 @@ fn jobs_of_a_higher_partition_tier_go_first() {
     ];
     // Conservative backfill with compression keeps the reservations of earlier jobs.
     let keeps = ["conservative", "conservative-machine"];
-    for policy in Policy::NAMES.into_iter().filter(|policy| !keeps.contains(policy)) {
+    for policy in Family::WholeJobs.names().into_iter().filter(|policy| !keeps.contains(policy)) {
         let order: Vec<u64> =
             run(policy, 1, site.clone(), &jobs).spans.iter().map(|span| span.job.0).collect();
         assert_eq!(order, [1, 3, 2], "{policy}");

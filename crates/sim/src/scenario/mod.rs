@@ -76,7 +76,7 @@ pub struct Scenario {
     pub services: Vec<Service>,
     /// What a GPU-hour costs. It only affects how results are reported.
     pub price: Option<Price>,
-    /// The name of the scheduling policy that the run begins with: one of [`Policy::NAMES`], or of the scenario's own.
+    /// The name of the scheduling policy that the run begins with: a [named policy](Policy::named), or one of its own.
     pub policy: Arc<str>,
     /// Custom policies, in addition to the built-in ones.
     pub policies: Vec<Policy>,

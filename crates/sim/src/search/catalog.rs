@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use switchyard_model::{NamedResources, Stream};
-use switchyard_scheduler::{NamedPolicy, Policy};
+use switchyard_scheduler::{Family, NamedPolicy, Policy};
 
 use crate::command::Command;
 use crate::scenario::{Scenario, WorkloadSource};
@@ -26,8 +26,8 @@ impl Switches {
     pub(super) fn new(first: Option<&str>, mut chance: Stream) -> Switches {
         let is_live = |named: &&NamedPolicy| !named.policy().discipline.with_whole_jobs().is_per_pod();
         let live: Vec<&str> = NamedPolicy::all().filter(is_live).map(|named| named.name).collect();
-        let [drawn, other, with_queues] =
-            [&live[..], &live, &Policy::QUEUE_NAMES].map(|names| names[chance.random_range(0..names.len())]);
+        let [drawn, other, with_queues] = [&live[..], &live, &Family::Queues.names()]
+            .map(|names| names[chance.random_range(0..names.len())]);
         Switches { policies: [first.unwrap_or(drawn), other, with_queues].map(Arc::from), chance }
     }
 

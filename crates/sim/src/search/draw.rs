@@ -9,7 +9,7 @@ use rand::RngExt as _;
 use switchyard_model::{
     FleetSpec, GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration, SimTime, Stream, stream,
 };
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{Family, Policy};
 
 use crate::client::ReadConsistency;
 use crate::cluster_state::Order;
@@ -273,9 +273,9 @@ impl Plan {
             Kind::Orders => Command::Order(self.order(node, chance)),
             // This is a cheap way to create log entries that can conflict.
             Kind::Backfill | Kind::Pattern => Command::SetBackfill(chance.random_bool(0.5)),
-            Kind::Policy => {
-                Command::SetPolicy(Policy::NAMES[chance.random_range(0..Policy::NAMES.len())].into())
-            }
+            Kind::Policy => Command::SetPolicy(
+                Family::WholeJobs.names()[chance.random_range(0..Family::WholeJobs.names().len())].into(),
+            ),
         }
     }
 

@@ -27,7 +27,7 @@ mod shrink;
 
 use rand::RngExt as _;
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{Family, Policy};
 
 pub use self::shrink::{Shrunk, shrink};
 use crate::check::{Invariant, Violation};
@@ -110,7 +110,7 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         .then(|| catalog::Switches::new(policy, stream(seed, "catalog")));
     let has_queues = match (policy, broken) {
         _ if switches.is_some() => false,
-        (Some(name), _) => Policy::QUEUE_NAMES.contains(&name),
+        (Some(name), _) => Family::Queues.names().contains(&name),
         (None, Some(rule)) => rule.caught_by() == Invariant::QuotaLimits,
         (None, None) => seed % QUEUES_EVERY == 5,
     };

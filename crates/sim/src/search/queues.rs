@@ -3,7 +3,7 @@
 use rand::RngExt as _;
 use switchyard_model::Stream;
 use switchyard_queues::{Queues, Team};
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{Family, Policy};
 
 use crate::command::Command;
 use crate::scenario::{Scenario, WorkloadSource};
@@ -12,7 +12,7 @@ const TEAMS: [&str; 3] = ["climate", "genomics", "vision"];
 const GPUS_PER_NODE: u32 = 8;
 
 pub(super) fn policy(chance: &mut Stream) -> &'static str {
-    Policy::QUEUE_NAMES[chance.random_range(0..Policy::QUEUE_NAMES.len())]
+    Family::Queues.names()[chance.random_range(0..Family::Queues.names().len())]
 }
 
 /// The same run with its jobs spread over teams. Every job fits within its team's limit, so all of them must finish.

@@ -6,7 +6,7 @@ use rand::RngExt as _;
 use switchyard_model::{
     FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth, stream,
 };
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{Family, Policy};
 use switchyard_sim::{Environment, Scenario, World};
 
 /// All jobs have arrived by second 20; their limits are multiples of `unit` microseconds.
@@ -49,7 +49,7 @@ fn largest_error(mut world: World) -> f64 {
 
 #[test]
 fn without_latency_a_start_is_exact_even_where_jobs_end_together() {
-    for policy in Policy::NAMES {
+    for policy in Family::WholeJobs.names() {
         for seed in switchyard_test_data::seeds(8) {
             let error = largest_error(world(policy, seed, 14, 30_000_000, true));
             assert!(error <= 0.0, "{policy}, seed {seed}: {error} s");
@@ -59,7 +59,7 @@ fn without_latency_a_start_is_exact_even_where_jobs_end_together() {
 
 #[test]
 fn with_latency_a_start_holds_to_the_second() {
-    for policy in Policy::NAMES {
+    for policy in Family::WholeJobs.names() {
         for seed in switchyard_test_data::seeds(8) {
             let error = largest_error(world(policy, seed, 14, 1, false));
             assert!(error < 0.5, "{policy}, seed {seed}: {error} s");

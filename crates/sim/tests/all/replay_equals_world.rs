@@ -19,7 +19,7 @@ use switchyard_model::{
     Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, PerMille, Placement, Resources, Shape,
     SimDuration, SimTime, Stream, Truth, stream,
 };
-use switchyard_scheduler::{Policy, ReplayOptions, Script, replay};
+use switchyard_scheduler::{Family, Policy, ReplayOptions, Script, replay};
 use switchyard_sim::{Change, Command, Event, Intervention, Scenario, Timing, World};
 use switchyard_workload::{LimitModel, Workload};
 
@@ -148,7 +148,7 @@ fn assert_equal(policy: &Policy, seed: u64, jobs: &[Job]) {
 }
 
 fn named() -> impl Iterator<Item = Policy> {
-    Policy::NAMES.into_iter().map(|name| Policy::named(name).unwrap())
+    Family::WholeJobs.names().into_iter().map(|name| Policy::named(name).unwrap())
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn preemptive_scripts_give_one_schedule() {
 
 #[test]
 fn kubernetes_gives_one_schedule() {
-    for name in Policy::KUBERNETES_NAMES {
+    for name in Family::Gangs.names() {
         for seed in 0..6 {
             assert_equal(&Policy::named(name).unwrap(), seed, &jobs(seed, 150, seed < 3));
         }
@@ -217,12 +217,12 @@ fn the_workload_is_one_that_tells_policies_apart() {
     let jobs = jobs(0, 150, true);
     let starts: Vec<Starts> = named().map(|policy| replayed(&policy, &jobs)).collect();
     for (place, starts_of) in starts.iter().enumerate() {
-        if Policy::NAMES[place] == "conservative-machine" {
+        if Family::WholeJobs.names()[place] == "conservative-machine" {
             // It behaves like `conservative` whenever a pending job requests more than single CPUs.
             continue;
         }
         let twin = starts.iter().take(place).position(|other| other == starts_of);
-        assert_eq!(twin, None, "{} decides like another one", Policy::NAMES[place]);
+        assert_eq!(twin, None, "{} decides like another one", Family::WholeJobs.names()[place]);
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::harness::{assert_sound, job, pass, scenario, world};
 use rand::RngExt as _;
 use switchyard_model::{JobId, Outcome, SimDuration, SimTime, stream};
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{Family, Policy};
 use switchyard_sim::{Command, History, Intervention, JobState, Order, Reply, Scenario, World};
 
 const SUBMIT: &str = r#"{"submit": {"nodes": 1, "runs": "10 s", "limit": "1 min"}}"#;
@@ -52,7 +52,9 @@ fn the_scheduler_plans_with_the_new_limit_of_a_pending_or_running_job() {
 
 #[test]
 fn every_policy_keeps_the_invariants_while_limits_change_at_random() {
-    for (seed, name) in (0..4 * Policy::NAMES.len() as u64).zip(Policy::NAMES.iter().cycle()) {
+    for (seed, name) in
+        (0..4 * Family::WholeJobs.names().len() as u64).zip(Family::WholeJobs.names().iter().cycle())
+    {
         let mut chance = stream(seed, "limits");
         let mut draw = |most: u64| chance.random_range(1..=most);
         let jobs = (1..=12).map(|id| job(id, id, draw(120), draw(200), draw(4) as u32)).collect();

@@ -4,7 +4,7 @@ use switchyard_actions::policy::policy_title;
 use switchyard_engine::what_if::{Change, Cluster};
 use switchyard_fabric::Hardware;
 use switchyard_model::Reliability;
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{Family, Policy};
 
 use super::other::OTHER_KEY;
 use super::services::SPLIT_QUESTION;
@@ -95,7 +95,8 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
             };
             others.push(Choice::new(value, title, ""));
         }
-        let policies = POLICIES.into_iter().chain(Policy::QUEUE_NAMES).filter(|name| **name != *policy.name);
+        let policies =
+            POLICIES.into_iter().chain(Family::Queues.names()).filter(|name| **name != *policy.name);
         others.extend(
             policies.map(|name| Choice::new(format!("policy={name}"), policy_title(name), "scheduler")),
         );

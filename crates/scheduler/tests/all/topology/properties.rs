@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use rand::RngExt;
 use switchyard_model::{FleetSpec, JobSpec, Resources, Shape, SimDuration, SimTime, Site, Topology, stream};
-use switchyard_scheduler::{Cluster, PlacementRule, Policy, Scheduler};
+use switchyard_scheduler::{Cluster, Family, PlacementRule, Policy, Scheduler};
 
 use super::by_hand::policies;
 use super::{NODE, racks, run, spec};
@@ -81,7 +81,9 @@ fn every_job_starts_and_keeps_to_its_blocks_or_switches() {
 /// A scheduler that gives no reasons skips passes and cycles, which must not change what starts.
 #[test]
 fn reasons_change_no_start() {
-    for (seed, name) in (0..SEEDS).flat_map(|seed| Policy::TOPOLOGY_NAMES.map(|name| (seed, name))) {
+    for (seed, name) in
+        (0..SEEDS).flat_map(|seed| Family::Topology.names().into_iter().map(|name| (seed, name)))
+    {
         let (policy, jobs) = (Policy::named(name).unwrap(), jobs(seed, seed % 2 == 0));
         let quick = run(fleet(seed).build().unwrap(), Site::default(), &jobs, &policy);
         let mut cluster = Cluster::new(Arc::new(fleet(seed).build().unwrap()));

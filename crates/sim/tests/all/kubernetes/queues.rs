@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_queues::{Action, Cause, StepKind};
-use switchyard_scheduler::{Policy, ReplayOptions, StepwiseReplay};
+use switchyard_scheduler::{Family, Policy, ReplayOptions, StepwiseReplay};
 use switchyard_sim::faults::{Fault, FaultKind};
 use switchyard_sim::{Command, Event, Invariant, JobState, Sabotage, Scenario, World};
 
@@ -47,7 +47,7 @@ fn replace_leader(world: &mut World) {
 
 #[test]
 fn turning_reclaim_on_evicts_a_borrower_and_says_why() {
-    for policy in Policy::QUEUE_NAMES {
+    for policy in Family::Queues.names() {
         let mut world = world_of(&scenario(policy, TEAMS, BORROWING));
         run_to(&mut world, 60);
         assert_eq!(running(&world), [1, 2], "{policy}");
@@ -111,7 +111,7 @@ fn replay_and_the_world_agree() {
         )
     };
     let jobs: Vec<String> = (0..40).map(job).collect();
-    for name in Policy::QUEUE_NAMES {
+    for name in Family::Queues.names() {
         let scenario = scenario(name, teams, &jobs.join(","));
         let environment = switchyard_sim::Environment { instant: true, ..scenario.environment.clone() };
         let scenario = Scenario { environment, ..scenario };
@@ -141,7 +141,7 @@ const LIMITED: &str =
 
 #[test]
 fn a_queue_above_its_limit_violates_an_invariant() {
-    for policy in Policy::QUEUE_NAMES {
+    for policy in Family::Queues.names() {
         let mut world = world_of(&scenario(policy, LIMITED, BORROWING));
         run_to(&mut world, 25);
         assert_eq!(running(&world), [1], "{policy}");
@@ -156,7 +156,7 @@ fn a_queue_above_its_limit_violates_an_invariant() {
 #[test]
 fn a_run_ends_when_only_a_job_above_its_limit_is_left() {
     let job = r#"{"at": "10 s", "account": "genomics", "nodes": 2, "runs": "1 h", "limit": "2 h"}"#;
-    for policy in Policy::QUEUE_NAMES {
+    for policy in Family::Queues.names() {
         let mut world = world_of(&scenario(policy, LIMITED, job));
         run_to(&mut world, 60);
         assert!(world.is_done() && world.never_starting().len() == 1, "{policy}");

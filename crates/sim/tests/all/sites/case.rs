@@ -8,7 +8,9 @@ use switchyard_model::{
     JobId, JobSpec, LicenceAsk, Limits, NodeId, Outcome, Partition, PerMille, PreemptMode, Qos, Resources,
     Shape, SimDuration, SimTime, Site, Truth, stream,
 };
-use switchyard_scheduler::{Discipline, Order, Policy, Preempt, PreemptBy, Run, SlurmParams, StepwiseReplay};
+use switchyard_scheduler::{
+    Discipline, Family, Order, Policy, Preempt, PreemptBy, Run, SlurmParams, StepwiseReplay,
+};
 use switchyard_sim::{Environment, JobState, Scenario, World};
 
 use crate::harness;
@@ -75,9 +77,11 @@ impl Case {
         let (mut case, mut chance) = (Case::random(seed), stream(seed, "features"));
         FEATURES.iter().filter(|_| chance.random_bool(0.3)).for_each(|(_, add)| add(&mut case));
         if seed % 3 == 2 {
-            case.policy = Policy::named(Policy::NAMES[chance.random_range(0..Policy::NAMES.len())])
-                .unwrap()
-                .without_foresight();
+            case.policy = Policy::named(
+                Family::WholeJobs.names()[chance.random_range(0..Family::WholeJobs.names().len())],
+            )
+            .unwrap()
+            .without_foresight();
         }
         case
     }
