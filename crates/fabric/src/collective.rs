@@ -43,7 +43,6 @@ const TRANSITION: f64 = 1.3;
 
 /// An operation in which all GPUs of a group exchange data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Collective {
     /// Every GPU gets the sum of all buffers.
     AllReduce,
@@ -106,7 +105,6 @@ impl FromStr for Collective {
 
 /// What takes the most time in a collective.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Limit {
     /// The message is too small for bandwidth to matter.
     Latency,
@@ -132,7 +130,6 @@ impl Limit {
 
 /// The result of one collective, in the terms of nccl-tests.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Measurement {
     /// The time, in microseconds.
     pub time_us: f64,

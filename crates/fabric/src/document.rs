@@ -8,7 +8,6 @@ use thiserror::Error;
 
 /// Why a description of hardware is invalid, or doesn't match a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum HardwareError {
     #[error("unknown hardware preset \"{0}\"; expected one of {all}", all = crate::Hardware::PRESETS.join(", "))]

@@ -16,7 +16,6 @@ use crate::{Device, Hardware, HardwareError, Health, Part, PartError, Rule};
 
 /// What the hardware does to a running job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Effect {
     /// The job runs at this rate. At [`Rate::ZERO`] it has no network path, and hangs until a repair.
     Rate(Rate),

@@ -10,7 +10,6 @@ use crate::{Collective, Fabric, Measurement, Part};
 
 /// Why a collective doesn't finish.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum MeasureError {
     #[error("no GPUs were selected")]

@@ -46,7 +46,6 @@ const RTX_PRO_6000: Profiles = &[(14, 1, 3, &[0, 3, 6, 9]), (5, 2, 6, &[0, 6]), 
 
 /// A size of MIG instance, such as `1g.10gb`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MigProfile {
     /// NVIDIA's profile ID.
     pub id: u32,
@@ -79,7 +78,6 @@ impl fmt::Display for MigProfile {
 
 /// A MIG profile at its place on a GPU, written `3g.40gb@4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MigInstance {
     /// Its size.
     pub profile: MigProfile,
@@ -108,7 +106,6 @@ impl Serialize for MigInstance {
 
 /// What the scheduler counts as one GPU: a whole physical GPU, or a MIG instance on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Device {
     /// The physical GPU in its node.
     pub gpu: u32,
@@ -118,7 +115,6 @@ pub struct Device {
 
 /// How some GPUs of some nodes are divided.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct MigLayout {
     /// The names of the nodes. Empty means all nodes.
     pub nodes: Vec<String>,

@@ -10,7 +10,6 @@ use thiserror::Error;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Part {
     /// A GPU of a node.
     Gpu(NodeId, u32),
@@ -29,7 +28,6 @@ pub enum Part {
 /// The condition of a part.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Health {
     /// It runs at full speed.
     #[default]
@@ -53,7 +51,6 @@ impl Health {
 
 /// Why the health of a part can't be set.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum PartError {
     #[error("{0} doesn't exist on this hardware")]
@@ -66,7 +63,6 @@ pub enum PartError {
 
 /// What the model does with a part in some condition, for a tooltip.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Rule {
     /// One or two sentences.
     pub text: &'static str,

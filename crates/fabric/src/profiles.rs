@@ -47,7 +47,6 @@ struct ProfileRule {
 
 /// Why some rules for profiles are invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum ProfilesError {
     #[error("invalid profiles: {0}")]

@@ -9,7 +9,6 @@ pub(crate) const VERSION: u32 = 1;
 
 /// Everything that a hardware file states. GB/s means 10⁹ bytes per second in one direction.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct HardwareSpec {
     /// The short name, such as `dgx-h100`.
     pub name: String,
@@ -31,7 +30,6 @@ pub struct HardwareSpec {
 
 /// One GPU.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct GpuSpec {
     /// The name that jobs request, as in `--gres=gpu:h100:8`.
     pub model: String,
@@ -51,7 +49,6 @@ pub struct GpuSpec {
 
 /// One node.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct NodeSpec {
     /// Physical GPUs.
     pub gpus: u32,
@@ -69,7 +66,6 @@ pub struct NodeSpec {
 
 /// NVLink or PCIe between the GPUs of a domain.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct InterconnectSpec {
     /// Nodes in one NVLink domain.
     pub nodes: u32,
@@ -85,7 +81,6 @@ pub struct InterconnectSpec {
 
 /// A two-level network of leaf and spine switches.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct NetworkSpec {
     /// NICs in one node. Neighboring GPUs share one if there are fewer NICs than GPUs.
     pub nics: u32,

@@ -8,7 +8,6 @@ use crate::{Collective, HardwareSpec};
 
 /// The time of one training step, in seconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Step {
     /// The time that the slowest GPU computes.
     pub compute: f64,

@@ -17,7 +17,6 @@ const NOTICEABLE: f64 = 1.001;
 
 /// A running job's use of the hardware. Rates are those while a collective is in progress, in one direction.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Traffic {
     /// The job's profile.
     pub profile: Profile,
@@ -45,7 +44,6 @@ pub struct Traffic {
 
 /// The traffic on all NVLinks of one GPU together.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct NvLinkTraffic {
     pub node: NodeId,
@@ -55,7 +53,6 @@ pub struct NvLinkTraffic {
 
 /// The traffic between a NIC and its leaf.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct NicTraffic {
     pub node: NodeId,
@@ -66,7 +63,6 @@ pub struct NicTraffic {
 
 /// The traffic from a leaf to a spine.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct UplinkTraffic {
     pub leaf: u32,
@@ -76,7 +72,6 @@ pub struct UplinkTraffic {
 
 /// Why a job is slower than it could be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Cause {
     /// A part runs below its full speed.
     Degraded,
@@ -92,7 +87,6 @@ pub enum Cause {
 
 /// What slows a job down.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Bottleneck {
     /// The part, unless the cause is the placement.
     pub part: Option<Part>,

@@ -34,7 +34,6 @@ impl Size {
 
 /// The live sentence above the drawing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sentence {
     /// The part in bold.
     pub headline: String,
@@ -56,7 +55,6 @@ impl std::fmt::Display for Sentence {
 
 /// Something that the reader can do.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Action {
     /// The action's label, such as "Kill n7".
     pub label: String,
@@ -80,7 +78,6 @@ pub(crate) enum Effect {
 
 /// A part of the drawing that can be clicked.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Target {
     /// Where it is in the drawing.
     pub rect: Rect,
@@ -92,7 +89,6 @@ pub struct Target {
 
 /// A figure at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Frame {
     /// The sentence that describes this moment.
     pub sentence: Sentence,

@@ -10,7 +10,6 @@ use crate::frame::{Action, Effect, Frame, Size};
 
 /// How a figure plays. Everything is zero for one that has no clock.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Playback {
     /// The simulated time at which it starts.
     pub from: SimTime,

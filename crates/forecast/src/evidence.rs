@@ -33,7 +33,6 @@ const LIMIT_CHECK_PERIOD: SimDuration = SimDuration::from_secs(30);
 
 /// Something that the forecast for a job doesn't know.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Unknown {
     pub kind: UnknownKind,
     pub sentence: String,
@@ -51,7 +50,6 @@ pub struct Unknown {
 /// The kinds of missing knowledge, in order of importance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum UnknownKind {
     /// The simulation doesn't find the obstacle that the real scheduler reported, so its times are only a lower bound.
     Reason,

@@ -7,7 +7,6 @@ use crate::{SimDuration, SimTime};
 
 /// What an attempt is doing during a [`Stretch`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StretchKind {
     /// It is restarting after an interruption.
     Restart,
@@ -21,7 +20,6 @@ pub enum StretchKind {
 
 /// An interval during which an attempt does one thing. The stretches of an attempt make up its progress bar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stretch {
     /// What the attempt is doing.
     pub kind: StretchKind,
@@ -33,7 +31,6 @@ pub struct Stretch {
 
 /// How an attempt has spent its time. The four parts add up to the time since its start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AttemptTime {
     /// Restarting after an interruption.
     pub restart: SimDuration,
@@ -47,7 +44,6 @@ pub struct AttemptTime {
 
 /// Where a suspended job stands in its restart and its checkpoint cycle. Its next attempt continues from there.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct CheckpointTimer {
     pub(crate) restart_left: SimDuration,
     pub(crate) phase: SimDuration,

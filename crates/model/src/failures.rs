@@ -35,7 +35,6 @@ use crate::{NodeId, RecordedFault, Reliability, Repair, SharedSort, SimDuration,
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum FailureCause {
     /// A faulty GPU.
     Gpu,
@@ -117,7 +116,6 @@ impl FailureCause {
 
 /// A node goes out of service or returns. For each node, the two alternate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum NodeEvent {
     /// The node works again.
     Repaired {

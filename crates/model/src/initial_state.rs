@@ -20,7 +20,6 @@ use crate::{JobId, Names, NodeId, Placement, SimTime};
     )
 )]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct InitialState {
     /// The time at which the run begins.
     pub at: SimTime,
@@ -42,7 +41,6 @@ pub struct InitialState {
 /// Why a job is pending in an [`InitialState`], and when it would start.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Assessment {
     /// The reason, as a sentence.
     pub reason: Arc<str>,

@@ -56,7 +56,6 @@ enum Kind {
 }
 
 /// The rows of an [`InputTable`], as a reader collects them.
-#[doc(hidden)]
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct InputRows {
     /// The name of the ID column. Each row starts with its ID, which is empty without such a column.
@@ -205,7 +204,6 @@ impl InputTable {
     }
 
     /// The line and text of each job's cell in the column `name` that is neither a number nor empty.
-    #[doc(hidden)]
     pub fn non_numbers(&self, name: &str) -> impl Iterator<Item = (u64, &str)> {
         let column = self.names().iter().position(|own| own == name);
         self.0.as_deref().zip(column).into_iter().flat_map(|(Indexed { rows, jobs }, column)| {

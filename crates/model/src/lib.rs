@@ -29,7 +29,6 @@
 pub mod calendar;
 mod checkpoints;
 mod constraints;
-#[doc(hidden)]
 pub mod demo;
 pub mod duration;
 mod failures;

@@ -11,7 +11,6 @@ const DAY: i64 = 86_400;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct LocalClock {
     /// The Unix time of simulated zero, which is a local midnight.
     pub unix_start: u64,

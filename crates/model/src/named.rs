@@ -128,7 +128,6 @@ impl From<NamedResources> for BTreeMap<Arc<str>, u64> {
 
 /// The reason that the named resources of a node or job are invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum NamedResourceError {
     #[error("the gpu:MODEL counts add up to more than the node's GPUs; \"gpus\" is the total of all models")]

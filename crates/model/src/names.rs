@@ -13,7 +13,6 @@ use crate::{CollectTree, JobId, LocalClock};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Names {
     /// Names by job ID.
     #[cfg_attr(feature = "schemars", schemars(schema_with = "crate::schema::object"))]

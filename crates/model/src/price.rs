@@ -28,7 +28,6 @@ pub struct Price {
 /// A price that isn't a number, or is out of range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("expected a price in dollars per GPU-hour between 0.001 and 10,000, such as 2.50")]
-#[non_exhaustive]
 pub struct PriceError;
 
 impl Price {

@@ -24,7 +24,6 @@ const TIME_UNITS: [(&str, u64); 3] = [("s", 1_000_000), ("ms", 1_000), ("us", 1)
 
 /// How a job divides its work among its GPUs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Parallelism {
     /// The GPUs never communicate.
     None,
@@ -189,7 +188,6 @@ const SIZE: &str = "a size from 1B to 1024TiB, such as 256MiB or 16GB";
 
 /// Why some text is not a profile.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum ProfileError {
     #[error("unknown profile \"{0}\"; expected data-parallel, tensor-parallel, mixture-of-experts, or none")]

@@ -103,14 +103,12 @@ impl Progress {
 
     /// Makes a new attempt continue the restart and the checkpoint cycle of one that was suspended.
     #[must_use]
-    #[doc(hidden)]
     pub const fn with_timer(mut self, timer: CheckpointTimer) -> Self {
         (self.rhythm.restart, self.rhythm.phase) = (timer.restart_left, timer.phase);
         self
     }
 
     /// What the next attempt [continues from](Self::with_timer) if this one is suspended at `now`.
-    #[doc(hidden)]
     pub fn timer_at(&self, now: SimTime) -> CheckpointTimer {
         self.rhythm.timer_at(now)
     }

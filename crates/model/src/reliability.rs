@@ -35,7 +35,6 @@ const TYPICAL_REPAIR: SimDuration = SimDuration::from_secs(20 * 3_600);
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "reliability"))]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Reliability {
     /// Random failures per 1,000 node-days, drawn from `seed`.
     ///
@@ -100,7 +99,6 @@ impl Default for Reliability {
 /// How long a failed node stays out of service.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
-#[non_exhaustive]
 pub enum Repair {
     /// As in production: a median of 20 hours, with a long tail. A recorded fault lasts as long as it did.
     #[default]
@@ -143,7 +141,6 @@ impl Repair {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct RecordedFault {
     /// The node that failed.
     pub node: NodeId,
@@ -168,7 +165,6 @@ impl RecordedFault {
 /// An invalid setting in a [`Reliability`].
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{field} {problem}")]
-#[non_exhaustive]
 pub struct ReliabilityError {
     /// The field's name in JSON.
     pub field: &'static str,

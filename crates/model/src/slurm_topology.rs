@@ -27,7 +27,6 @@ pub use rows::TopologyRow;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Topology {
     /// The size of a base block in nodes, then the larger sizes, each a power-of-two multiple of the one before.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -50,7 +49,6 @@ pub struct Topology {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PartitionTopology {
     /// The names of the partitions.
     pub partitions: Vec<Arc<str>>,
@@ -80,7 +78,6 @@ impl PartitionTopology {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "topology_unit"))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TopologyUnit {
     /// Its name.
     pub name: Arc<str>,

@@ -35,13 +35,11 @@ impl SparePool {
     }
 
     /// Whether this node was in service at the start.
-    #[doc(hidden)]
     pub const fn is_regular(&self, node: NodeId) -> bool {
         node.0 < self.regular
     }
 
     /// Whether this node has failed and isn't repaired yet.
-    #[doc(hidden)]
     pub fn has_failed(&self, node: NodeId) -> bool {
         self.failed.contains(&node)
     }
@@ -69,14 +67,12 @@ impl SparePool {
     }
 
     /// Puts an extra spare into service. It counts as the replacement for the next node that fails.
-    #[doc(hidden)]
     pub fn activate(&mut self, spare: NodeId) {
         self.missing -= i32::from(self.standby.remove(&spare));
     }
 
     /// Activates and returns the spares that a job needs, given a test of whether it `fits` with some extra nodes, which are
     /// in ascending order. It activates none if even all of them aren't enough.
-    #[doc(hidden)]
     pub fn activate_until(&mut self, fits: &mut dyn FnMut(&[NodeId]) -> bool) -> Vec<NodeId> {
         let mut needed: Vec<NodeId> = self.standby().collect();
         if !fits(&needed) {

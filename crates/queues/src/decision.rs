@@ -12,7 +12,6 @@ const MAX_STEPS: usize = 40;
 
 /// One thing that a cycle did.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Decision {
     /// The job that the decision was made for. For an eviction, this is the job that needs the room, or the victim if
     /// there is none.
@@ -25,7 +24,6 @@ pub struct Decision {
 
 /// What a [`Decision`] did.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Action {
     /// Kueue granted quota to the job.
     Admit(Admission),
@@ -40,7 +38,6 @@ pub enum Action {
 
 /// Why pods were evicted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Cause {
     /// Evicted for a job in the same queue.
     Preempt,
@@ -58,7 +55,6 @@ pub enum Cause {
 
 /// One step of a scheduler's reasoning, such as "Spare job 3." and "Genomics is back within its quota."
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Step {
     /// What kind of step it is.
     pub kind: StepKind,
@@ -116,7 +112,6 @@ pub(crate) fn about(title: &str, predicate: &str) -> Sentence {
 
 /// Why a job is pending, worded to follow a sentence that has named the job.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Verdict {
     /// The kind of the scheduler's last step.
     pub kind: StepKind,
@@ -153,7 +148,6 @@ impl Verdict {
 
 /// The kinds of [`Step`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum StepKind {
     /// Something that the scheduler checked.
     Check,

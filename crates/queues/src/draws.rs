@@ -7,7 +7,6 @@ use crate::PodKey;
 
 /// What is being chosen, and from which options.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Subject<'a> {
     /// One of several equally good nodes for a pod.
     Node(PodKey, &'a [u32]),

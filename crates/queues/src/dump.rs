@@ -16,7 +16,6 @@ use crate::{Job, Kind};
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct DumpedCluster {
     /// The scheduler that the cluster runs.
     pub kind: Kind,
@@ -39,7 +38,6 @@ pub struct DumpedCluster {
 /// A Workload or PodGroup in a [`DumpedCluster`].
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct DumpedGang {
     /// The job with its admission and bindings at the moment of the dump.
     pub job: Job,

@@ -16,7 +16,6 @@ use crate::{Draws, LimitKind, PodKey, QueueError, Team, Usage, kai, kueue, volca
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Kind {
     /// Kueue in front of kube-scheduler.
     Kueue,

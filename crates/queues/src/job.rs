@@ -11,7 +11,6 @@ use crate::{Usage, kai, kueue, volcano};
 
 /// A group of pods in a queue.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Job {
     /// Breaks ties between jobs that were created at the same time: the lower ID is older.
     pub id: JobId,
@@ -126,7 +125,6 @@ impl Job {
 /// The quota that Kueue has granted to a job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(remote = "Self")]
-#[non_exhaustive]
 pub struct Admission {
     /// The name of the ResourceFlavor. If the job has several, this is the one for its GPUs, or else the first.
     pub flavor: Arc<str>,
@@ -198,7 +196,6 @@ pub struct PodKey {
 
 /// A pod.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Pod {
     /// Its requests and constraints.
     pub spec: Arc<PodSpec>,
@@ -243,7 +240,6 @@ impl Pod {
 
 /// A pod's place on a node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Binding {
     /// The index of the node.
     pub node: u32,

@@ -17,7 +17,6 @@ use crate::{DumpedCluster, Kind};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "queues"))]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Queues {
     /// One queue for each team, with a `name`, a `quota` in GPUs, and how many more it may `borrow` (by default, any
     /// number). They replace the queues in `objects`.
@@ -72,7 +71,6 @@ impl Queues {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Team {
     /// The name of the queue, and of the account whose jobs go there.
     pub name: String,

@@ -7,7 +7,6 @@ const WORK_PER_POD: u64 = 500;
 
 /// How much searching is left. A unit of work is about one pod placed tentatively. The default is unlimited.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct SearchBudget {
     limit: Option<u64>,
     /// The work so far.

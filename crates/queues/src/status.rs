@@ -7,7 +7,6 @@ use switchyard_model::JobId;
 
 /// A queue or cohort.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct QueueStatus {
     /// Its name.
     pub name: Arc<str>,
@@ -29,7 +28,6 @@ pub struct QueueStatus {
 
 /// A job in a [`QueueStatus`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct JobStatus {
     /// Its ID.
     pub id: JobId,
@@ -45,7 +43,6 @@ pub struct JobStatus {
 
 /// The state of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum JobState {
     /// Enough of its pods are running.
     Running,

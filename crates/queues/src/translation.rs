@@ -11,7 +11,6 @@ use crate::{Kind, QueueScheduler, QueueStatus, Queues, Team};
 
 /// A limit on what the jobs of a queue may use.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Limit {
     /// The queue or cohort that sets it.
     pub queue: Arc<str>,
@@ -21,7 +20,6 @@ pub struct Limit {
 
 /// The kinds of limits that a [`Team`] can't express.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum LimitKind {
     /// A limit on the total GPUs of several queues.
     CombinedGpus,

@@ -45,7 +45,6 @@ pub(crate) use vector_arithmetic;
 
 /// What some pods use or request. GPUs are in thousandths, because KAI can divide them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Usage {
     /// Thousandths of a GPU.
     pub gpu_milli: i64,

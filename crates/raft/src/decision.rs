@@ -8,7 +8,6 @@ use crate::status::Role;
 
 /// A refusal or a step-down, with its reason. See [`RawNode::record_decisions`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Decision {
     /// The replica that decided.
     pub by: PeerId,
@@ -20,7 +19,6 @@ pub struct Decision {
 
 /// What a replica decided.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the fields need no more than their names")]
 pub enum DecisionKind {
     /// It refused its vote in this term.
@@ -33,7 +31,6 @@ pub enum DecisionKind {
 
 /// The rule behind a [`Decision`]. `ours` is the deciding replica's value, and `theirs` is the one in the message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the fields need no more than their names")]
 pub enum DecisionReason {
     /// The message is from an earlier term.

@@ -11,7 +11,6 @@ use crate::{Discipline, Multifactor, Order, PlacementRule, PlanOn, PodOrder, Pol
 
 /// A policy that has a name.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct NamedPolicy {
     /// The descriptive name.
     pub name: &'static str,

@@ -17,7 +17,6 @@ impl Scheduler {
     ///
     /// A job that didn't fit on the nodes that were in service at the start gets none. `is_in_service` says which nodes
     /// take jobs, or are about to.
-    #[doc(hidden)]
     pub fn activate_spares(
         &self,
         cluster: &Cluster,

@@ -6,7 +6,6 @@ use switchyard_model::SimTime;
 ///
 /// The estimate is only complete for Slurm policies. The cost assigned to each operation may change between releases.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Work {
     /// The cost of backfill cycles and priority recalculations.
     pub timers: u64,
@@ -19,7 +18,6 @@ pub struct Work {
 /// Reduces the computing cost ([`Work`]) of a Slurm policy by pausing its main and backfill schedulers, or by
 /// shortening backfill cycles. The default has no effect. Paused schedulers resume as soon as no job is running.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Throttle {
     /// Backfill cycles and priority recalculations are paused until this time.
     pub timers_resume: SimTime,

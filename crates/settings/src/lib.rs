@@ -61,7 +61,6 @@ use crate::mix::MixKind;
 ///
 /// The [`table`] describes each field.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct RunSpec {
     /// `Some(None)` is a cluster without a hardware model.
     pub hardware: Option<Option<Hardware>>,

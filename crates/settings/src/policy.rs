@@ -15,7 +15,6 @@ pub const CONFIGURED_POLICY: [&str; 2] = ["kube-scheduler-own", "K0-own"];
 
 /// The name of a policy, followed by any number of `+KEY=VALUE` modifiers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PolicySpec {
     pub base: String,
     pub modifiers: Vec<(String, String)>,

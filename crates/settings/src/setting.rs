@@ -11,7 +11,6 @@ use crate::job_changes::JobChanges;
 
 /// A place where users enter settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FrontEnd {
     /// The flags of `replay`, `explain`, `compare` and `sweep`.
     Replay,
@@ -42,7 +41,6 @@ impl FrontEnd {
 
 /// The section of the help that lists a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Group {
     Cluster,
     Policy,
@@ -67,7 +65,6 @@ impl Group {
 
 /// Whether a value refers to a file. The table never opens one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Source {
     Text,
     /// If the value names a file, the command parses that file's contents instead.
@@ -120,7 +117,6 @@ impl PolicyStep {
 }
 
 /// One row of the [`table`].
-#[non_exhaustive]
 pub struct Setting {
     /// The flag without its dashes. Keys are case-insensitive, and `_` can stand for `-`.
     pub key: &'static str,

@@ -9,7 +9,6 @@ use super::{RunSpec, Setting};
 
 /// Where the jobs of a run come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum JobOrigin {
     /// A trace or a scenario.
     File,
@@ -20,7 +19,6 @@ pub enum JobOrigin {
 
 /// The facts about one run that decide whether a setting matters to it.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Usage<'a> {
     pub spec: &'a RunSpec,
     pub policy: &'a Policy,
@@ -52,7 +50,6 @@ impl<'a> Usage<'a> {
 
 /// A setting or an input that has no effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Unused {
     pub setting: String,
     /// A clause that can follow "because".

@@ -138,7 +138,6 @@ pub fn slice(text: &str) -> Result<Slice, String> {
 
 /// Nodes that fail more often than the others.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Lemons {
     /// Their share of all nodes, from 0 to 1.
     pub share: f64,

@@ -12,7 +12,6 @@ const COMPARED: usize = 32;
 
 /// A replica's decision, and its place among the run's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DecisionRecord {
     /// Its number in the run, from 0.
     pub number: u64,

@@ -59,7 +59,6 @@ mod sabotage;
 mod scenario;
 pub mod scenario_syntax;
 #[cfg(feature = "schemars")]
-#[doc(hidden)]
 pub mod schema;
 pub mod search;
 mod services;

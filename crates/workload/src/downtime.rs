@@ -108,7 +108,6 @@ impl Table {
 
 /// A period in which nodes were out of service or reserved.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Period {
     /// Its line in the file.
     pub line: u64,
@@ -128,7 +127,6 @@ pub struct Period {
 
 /// The contents of one file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Downtime {
     /// The file's name.
     pub file: String,

@@ -21,7 +21,6 @@ const REAL: [&str; 7] = ["actual", "true", "real", "recorded", "measured", "obse
 
 /// How much of a table [`read_keeping`](crate::read_keeping) keeps, apart from the jobs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Keep {
     /// Only the jobs.
     #[default]

@@ -79,7 +79,6 @@ mod json;
 mod kind;
 pub mod kubernetes;
 mod limits;
-#[doc(hidden)]
 pub mod memory;
 pub mod openb;
 mod plain_json;
@@ -124,7 +123,6 @@ pub use profile::{Groups, Profile, Spread};
 pub use report::{ChangeKind, Entry, Place, Quirk, Report, SkipReason, Tally, Unmodelled};
 pub use scale::scale_to;
 pub use switchyard_site::parse::json_problem::{json_message, json_problem};
-#[doc(hidden)]
 pub use switchyard_site::parse::sheet as spreadsheet;
 pub use switchyard_site::slurm_conf::{self, SlurmConf};
 pub use switchyard_site::{FleetYamlError, SiteProblem, check_site, read_fleet_yaml, snapshot};

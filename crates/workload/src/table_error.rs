@@ -6,7 +6,6 @@ use crate::ReadError;
 
 /// Why a demand file or a fault trace can't be read.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum TableError {
     /// It isn't a readable table. The message names the file.
     #[error(transparent)]

@@ -27,7 +27,6 @@ pub type Attributes = BTreeMap<String, String>;
 
 /// A mistake in a figure's description.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FigureError {
     /// The attribute, followed by the place within it, as in `jobs, line 2, runs`.
     pub field: String,

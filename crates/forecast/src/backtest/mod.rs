@@ -41,7 +41,6 @@ pub struct Backtest {
 
 /// The forecasts made at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Moment {
     /// One for each job that was pending and eligible.
     pub samples: Vec<Sample>,

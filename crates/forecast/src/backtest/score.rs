@@ -20,7 +20,6 @@ use super::CalibratedRange;
 
 /// One pending job at one moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sample {
     pub job: JobId,
     pub at: SimTime,
@@ -32,7 +31,6 @@ pub struct Sample {
 
 /// A job's expected start, its latest start and its 80% range, where there is one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Guess {
     pub about: Option<SimTime>,
     pub latest: Option<SimTime>,
@@ -41,7 +39,6 @@ pub struct Guess {
 
 /// The accuracy of a set of guesses. Errors are in seconds, and shares are fractions from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Score {
     pub median_error_secs: u64,
     pub mean_error_secs: u64,

@@ -27,7 +27,6 @@ const STATES: [(&str, &str, &str, &str); 13] = [
 
 /// A job that the files list, but that has nothing to forecast.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct EndedJob {
     pub id: String,
     /// Its state, such as `completing` or `failed`.

@@ -24,7 +24,6 @@ const STEPS_PER_HOUR: u64 = 12;
 
 /// How a service's demand changes. Time zero is midnight, and the curve repeats after a whole number of days.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum DemandCurve {
     /// A built-in day with a quiet night and a steep morning. Its peak is the service's maximum, unless `peak` is set.
     Day,

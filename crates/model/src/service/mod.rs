@@ -43,7 +43,6 @@ const MAX_SERVICES: usize = 100;
 /// # Ok::<(), switchyard_model::ServiceError>(())
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Service {
     /// The name of the service, and the user of its jobs.
     pub name: Arc<str>,

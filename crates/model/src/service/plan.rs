@@ -40,7 +40,6 @@ pub struct ServicePlan {
 
 /// A service in one run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct PlannedService {
     /// What the user described.
     pub service: Service,
@@ -52,7 +51,6 @@ pub struct PlannedService {
 
 /// One model replica. It runs until it is canceled.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ModelReplica {
     /// The index of its service.
     pub service: usize,

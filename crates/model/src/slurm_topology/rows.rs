@@ -7,7 +7,6 @@ use crate::{NodeId, SharedSort};
 
 /// A line of `scontrol show topology`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the fields have Slurm's names")]
 pub enum TopologyRow {
     /// A base block.

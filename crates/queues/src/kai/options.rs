@@ -25,7 +25,6 @@ const MAX_SHARED_GPUS: f64 = 1024.0;
 /// A job's settings.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct JobOptions {
     /// The PodGroup's `preemptibility`. Without it, jobs with a priority below 100 are preemptible.
     pub preemptible: Option<bool>,
@@ -45,7 +44,6 @@ pub struct JobOptions {
 
 /// A PodGroup's `topologyConstraint`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TopologyConstraint {
     /// The name of the Topology.
     pub topology: Arc<str>,
@@ -57,7 +55,6 @@ pub struct TopologyConstraint {
 
 /// A pod's request for a part of one or more GPUs.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SharedGpus {
     /// How much of each GPU it needs.
     pub portion: Portion,
@@ -67,7 +64,6 @@ pub struct SharedGpus {
 
 /// A part of one GPU.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Portion {
     /// The `gpu-fraction` annotation.
     Fraction(f64),

@@ -227,7 +227,6 @@ impl Engine for Kai {
 
 /// What the next cycle will compute for a queue.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct QueueShare {
     /// The GPUs of the running and pending pods in it and below it.
     pub requested_gpus: f64,

@@ -11,7 +11,6 @@ use crate::{Job, Pod, PodKey, Usage};
 
 /// Consecutive pods of a job that are alike, such as its workers. Kueue assigns flavors to each pod set separately.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PodSet {
     /// Its name in the Workload.
     pub name: Arc<str>,

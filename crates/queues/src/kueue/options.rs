@@ -16,7 +16,6 @@ const GROUP_ANNOTATION: &str = "kueue.x-k8s.io/is-group-workload";
 
 /// How close together a job's pods must be. A level is named by its node label.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TopologyRequest {
     /// All pods in one domain of this level.
     Required(Arc<str>),
@@ -38,7 +37,6 @@ impl TopologyRequest {
 /// A job's settings, and the status that Kueue keeps in its Workload. Copy them when you add the job to another scheduler.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct JobOptions {
     /// The job's topology request. Without one, the job is unconstrained in flavors that have a topology.
     pub topology: Option<TopologyRequest>,

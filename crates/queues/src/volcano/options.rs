@@ -19,7 +19,6 @@ const JOB_API_GROUP: &str = "batch.volcano.sh";
 /// A pod's `preemptionPolicy` is [`PodSpec::preempts`](switchyard_kube::PodSpec::preempts), which also governs reclaim.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct JobOptions {
     /// The PodGroup's `minResources`. A job without them is enqueued at once.
     pub min_resources: Option<Amounts>,
@@ -51,7 +50,6 @@ pub struct JobOptions {
 
 /// The phase of a PodGroup.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Phase {
     /// It hasn't been enqueued, so its pods aren't considered.
     #[default]
@@ -66,7 +64,6 @@ pub enum Phase {
 
 /// A job's `networkTopology`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum NetworkTopology {
     /// All pods must be in one HyperNode of this tier or a lower one.
     Hard(u32),

@@ -38,7 +38,6 @@ impl Cluster {
 ///
 /// `originals` has the limit that each job had before. A job that neither asked for an allowed limit nor ends within
 /// one stays rejected.
-#[doc(hidden)]
 pub fn cap_limits(jobs: &mut [Job], originals: &[SimDuration], fleet: &Fleet, site: &Site) -> u64 {
     if site.is_plain() {
         return 0;

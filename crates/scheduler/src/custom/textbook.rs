@@ -16,20 +16,17 @@ use crate::SettingError;
 ///
 /// Ties go to the earlier arrival, and then to the lower ID. A tie never suspends a running job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Textbook {
     /// `srtf`: runs the jobs with the least time left until their time limits.
     ShortestRemaining,
     /// `rr`: jobs take turns. A job that arrives as a turn ends is queued first, and jobs whose turns end together keep
     /// their order.
-    #[non_exhaustive]
     RoundRobin {
         /// The length of a turn.
         quantum: SimDuration,
     },
     /// `priority`: orders jobs by the input table's `priority` column, with empty cells last. Without that column, it
     /// uses the job's `priority` in the scenario.
-    #[non_exhaustive]
     Priority {
         /// Whether the highest number goes first, instead of the lowest.
         highest_first: bool,

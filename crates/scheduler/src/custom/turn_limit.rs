@@ -12,7 +12,6 @@ pub(super) const fn most_turns(jobs: usize) -> u64 {
 
 impl Textbook {
     /// The round quanta with which jobs of these lengths stay within the limit on turns, shortest first.
-    #[doc(hidden)]
     pub fn allowed_quanta(lengths: &[SimDuration]) -> impl Iterator<Item = SimDuration> {
         let millis = [1, 2, 5, 10, 20, 50, 100, 200, 500].map(SimDuration::from_millis);
         let secs = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800].map(SimDuration::from_secs);

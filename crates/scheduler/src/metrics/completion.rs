@@ -8,7 +8,6 @@ use crate::{Run, Span};
 
 /// The completion times of the jobs that finished, which means that they completed, timed out, or failed on their own.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct CompletionTimes {
     /// The jobs that started but didn't finish. Like those that never started, they have no completion time.
     pub unfinished: usize,

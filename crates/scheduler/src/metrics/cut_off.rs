@@ -8,7 +8,6 @@ use super::amounts::{Resource, ResourceTime};
 
 /// How much of a workload never runs because jobs are killed at their time limits. Amounts are what the jobs request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CutOff {
     /// Jobs that hit their time limit.
     pub jobs: u64,

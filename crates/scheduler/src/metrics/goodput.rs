@@ -9,7 +9,6 @@ use super::{ResourceTime, UsageLedger};
 
 /// How allocated GPU time was spent (CPU time, on a cluster without GPUs). The five [`parts`](Self::parts) add up to all of it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TimeSplit {
     /// Work that was kept, measured as the time that it takes at full speed.
     pub useful: ResourceTime,
@@ -71,7 +70,6 @@ impl TimeSplit {
 
 /// One attempt of a job, as a [`GoodputTally`] counts it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AttemptUsage {
     /// The GPUs that the attempt held (CPUs, on a cluster without GPUs).
     pub units: u64,
@@ -131,7 +129,6 @@ impl AttemptUsage {
 
 /// The attempts of jobs that have something in common, such as their size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AttemptGroup {
     /// Attempts, including those that are running.
     pub attempts: u64,
@@ -163,7 +160,6 @@ impl AttemptGroup {
 
 /// The sums over all attempts of a run so far. To include running attempts, add them to a copy.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GoodputTally {
     /// All attempts.
     pub all: AttemptGroup,
@@ -216,7 +212,6 @@ impl GoodputTally {
 
 /// How much of a cluster's time became useful work.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Goodput {
     /// Productive time over running time, weighted by job size. Time in the queue doesn't count. `None` if nothing ran.
     pub ettr: Option<f64>,

@@ -30,7 +30,6 @@ pub struct ServiceEviction {
 
 /// What the cluster's GPUs are used for. The five [`parts`](Self::parts) add up to the capacity.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GpuSplit {
     /// GPU time held by training jobs, until they are evicted for a model replica.
     pub training: ResourceTime,
@@ -64,7 +63,6 @@ impl GpuSplit {
 
 /// An unbroken stretch in which a service has fewer replicas ready than it needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Shortfall {
     /// The period of the shortfall.
     pub during: Window,
@@ -74,7 +72,6 @@ pub struct Shortfall {
 
 /// The results of one service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ServiceResult {
     /// The name of the service.
     pub name: Arc<str>,
@@ -114,7 +111,6 @@ impl ServiceResult {
 
 /// The results of a run with services, over one period.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Serving {
     /// The period.
     pub period: Window,

@@ -19,7 +19,6 @@ use crate::Span;
 ///
 /// An attempt counts as `running` until it ends. All of its time then moves to the part for its outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct UsageLedger {
     /// The size of the cluster times the length of the period.
     pub capacity: ResourceTime,
@@ -53,7 +52,6 @@ pub struct UsageLedger {
 
 /// Jobs by how they ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OutcomeCounts {
     /// Jobs that ran to completion.
     pub completed: u64,

@@ -4,7 +4,6 @@ use switchyard_model::{JobSpec, SharedSort, SimTime};
 
 /// One attempt of a job, as the accounting records have it. See [`Scheduler::replay_usage`](crate::Scheduler::replay_usage).
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct PastAttempt<'a> {
     /// The job.
     pub job: &'a JobSpec,

@@ -11,7 +11,6 @@ use crate::Usage;
 
 /// The root, an account or a user in the tree of fair shares (Slurm: a row of `sshare`).
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ShareRow {
     /// The account, or `root`.
     pub account: Arc<str>,

@@ -7,7 +7,6 @@ use super::Discipline;
 
 /// A baseline of k8s-gpu-scheduler-lab: every five seconds, one pass binds each pod to the first node that fits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct FirstFit {
     /// The order in which pods are tried.
     pub order: PodOrder,
@@ -20,7 +19,6 @@ pub struct FirstFit {
 /// The order in which [`FirstFit`] tries pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum PodOrder {
     /// The oldest pod first.
     Fifo,

@@ -68,7 +68,6 @@ pub enum Reason {
         most: u32,
     },
     /// Too little of a generic resource (GRES) or GPU model that the job requests is free.
-    #[non_exhaustive]
     NamedResource {
         /// The resource's name, such as `rdma/ib` or `gpu:a100`.
         name: Arc<str>,
@@ -242,13 +241,11 @@ pub enum Reason {
     /// Slurm's topology plugin finds no suitable nodes.
     Topology(TopologyProblem),
     /// The job fits, but is part of a heterogeneous job, whose components start together.
-    #[non_exhaustive]
     Component {
         /// A component that can't start now.
         other: JobId,
     },
     /// Kueue, Volcano or KAI left the job pending. The fields hold the last step of that scheduler's explanation.
-    #[non_exhaustive]
     Queued {
         /// [`StepKind::NoQuota`], [`StepKind::NoRoom`] or [`StepKind::Wait`].
         kind: StepKind,
@@ -258,13 +255,11 @@ pub enum Reason {
         detail: Arc<str>,
     },
     /// The job's account has no queue, or the queues are invalid.
-    #[non_exhaustive]
     NoQueue {
         /// What is wrong, in a sentence.
         problem: Arc<str>,
     },
     /// The job is one of several jobs that keep evicting each other.
-    #[non_exhaustive]
     EvictionLoop {
         /// All jobs in the loop.
         jobs: Arc<[JobId]>,

@@ -17,10 +17,8 @@ use crate::amount::{counted, joined};
 
 /// How the topology keeps a job from starting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TopologyProblem {
     /// Enough nodes are free, but in the wrong blocks, or in different trees of switches.
-    #[non_exhaustive]
     Fragmented {
         /// What the job needs, such as "16 nodes in one block".
         needs: String,
@@ -37,7 +35,6 @@ pub enum TopologyProblem {
         segment: Option<u32>,
     },
     /// The nodes that Slurm would choose span more leaf switches than `--switches` allows.
-    #[non_exhaustive]
     TooManySwitches {
         /// The most leaf switches that the job allows.
         most: u32,
@@ -47,7 +44,6 @@ pub enum TopologyProblem {
         until: SimTime,
     },
     /// The job's node count is not a multiple of its segment size.
-    #[non_exhaustive]
     UnevenSegments {
         /// The node count.
         nodes: u32,
@@ -55,7 +51,6 @@ pub enum TopologyProblem {
         segment: u32,
     },
     /// The job would not fit even on the idle cluster.
-    #[non_exhaustive]
     NeverFits {
         /// What the job needs.
         needs: String,

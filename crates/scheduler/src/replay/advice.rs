@@ -17,7 +17,6 @@ const MOST_PARTITIONS: usize = 4;
 
 /// The inputs of a replay that advice can change.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Proposal {
     /// The pending job's request, as it is in the trace.
     pub job: JobSpec,
@@ -42,7 +41,6 @@ impl Proposal {
 
 /// What would start a pending job.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Advice {
     /// The advice in words.
     pub text: String,

@@ -9,7 +9,6 @@ use switchyard_queues::Queues;
 
 /// The hardware, failures and services that a replay simulates. By default, jobs keep their runtimes and nothing fails.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Conditions {
     /// What the nodes and the network are made of.
     pub hardware: Option<Hardware>,
@@ -44,7 +43,6 @@ impl Conditions {
 
 /// A part of the hardware fails, degrades or is repaired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PartFault {
     /// When the part's health changes.
     pub at: SimTime,
@@ -63,7 +61,6 @@ impl PartFault {
 
 /// Why a replay ended before its jobs did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Stopped {
     /// The replay reached [`Conditions::until`].
     Until,

@@ -17,7 +17,6 @@ const MAX_NAMED: usize = 8;
 
 /// Jobs that kept evicting each other although nothing else happened.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[non_exhaustive]
 pub struct EvictionLoop {
     /// When the eviction loop was first detected.
     pub at: SimTime,

@@ -15,7 +15,6 @@ const SUSPENSION: PerMille = PerMille(u16::MAX);
 
 /// The terms on which an attempt is preempted. They still apply if the policy changes in the meantime.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Preempted {
     /// The preempting job. `None` if the preemption happened before the run began. It is the victim itself if a
     /// custom scheduler has preempted it, so read it with [`preemptor`](Self::preemptor).
@@ -32,7 +31,6 @@ pub struct Preempted {
 
 /// What preempted a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Preemptor {
     /// Another job, which needs its resources.
     Job(JobId),

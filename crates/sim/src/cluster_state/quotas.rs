@@ -11,7 +11,6 @@ use super::{Applied, ClusterState, JobState, Op, Reply};
 
 /// Why a job lost its quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Eviction {
     /// The job that needs the room, or the victim itself if there is none.
     pub by: JobId,

@@ -9,7 +9,6 @@ use super::{ClusterState, JobRecord, JobState, Reply, Stop};
 
 /// The operator's note on a node that is out of service.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct NodeReason {
     /// The note; may be empty.
     pub text: Arc<str>,

@@ -5,7 +5,6 @@ use switchyard_raft::{Body, Index, Message, Term};
 
 /// The first of the entries that a replica dropped because they conflicted with the leader's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Overwrite {
     /// When the entry was replaced.
     pub at: SimTime,

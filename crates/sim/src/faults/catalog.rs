@@ -42,7 +42,6 @@ macro_rules! catalog {
         /// A kind of fault.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
         #[serde(into = "&str", try_from = "String")]
-        #[non_exhaustive]
         pub enum FaultKind {
             $($(#[doc = $about] $kind,)*)*
         }

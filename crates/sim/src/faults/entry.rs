@@ -14,7 +14,6 @@ use crate::world::World;
 /// Text can contain placeholders: `{name}`, `{about}`, `{target}` ("n03"), `{fault}` ("hung driver (n03)") and `{gpu}` (its
 /// number). A caption can also contain `{backlog}`, the accounting records that are waiting to be written.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct FaultEntry {
     /// Its name in files and in the terminal.
     pub word: &'static str,
@@ -182,7 +181,6 @@ impl Scope {
 
 /// A part of the cluster where a fault is located or leaves evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Component {
     /// The controller's host.
     Controller,
@@ -204,7 +202,6 @@ pub(crate) enum Jobs {
 
 /// Starting or repairing a fault.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Action {
     /// The text of its button.
     pub label: &'static str,
@@ -246,7 +243,6 @@ pub(super) const fn action(
 
 /// A line that a fault writes to a host's journal.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct LogLine {
     /// The host that logs it.
     pub host: Component,
@@ -293,7 +289,6 @@ pub(super) const fn log(host: Component, unit: &'static str, when: When, text: &
 
 /// When a line is logged.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum When {
     /// When the fault begins.
     Once,

@@ -43,7 +43,6 @@ use crate::world::World;
 
 /// Whether a command starts a fault or repairs it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Phase {
     /// The fault starts.
     Begin,
@@ -105,7 +104,6 @@ impl FaultKind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "silent_fault"))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the kind's scope says which targets it has")]
 pub struct Fault {
     #[serde(rename = "fault")]

@@ -57,7 +57,6 @@ impl Mode {
 
 /// What a daemon has found.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Finding {
     /// The reaper escalated a job to a new stage.
@@ -79,7 +78,6 @@ pub enum Finding {
 /// The true cost of faults and daemons so far, which only a simulation can know. Times are in GPU-seconds, sampled
 /// every 15 s.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Tally {
     /// GPU time held by stalled or slowed jobs, or spent on jobs that a GPU fault or a daemon later ended.
     pub wasted: u64,

@@ -7,7 +7,6 @@ pub const GPU_MEMORY_MIB: u32 = 81_559;
 
 /// One GPU as its driver sees it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GpuReading {
     /// The job that has a process on it.
     pub process: Option<JobId>,
@@ -45,7 +44,6 @@ pub struct GpuReading {
 
 /// The counters of a node's fabric port, since the run began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PortCounters {
     /// The data sent, in InfiniBand's four-byte words. The same amount was received.
     pub data_words: u64,
@@ -57,7 +55,6 @@ pub struct PortCounters {
 
 /// What the collector on a node delivers. It may differ from what the driver sees.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Telemetry {
     /// The sample's timestamp.
     pub at: SimTime,

@@ -143,7 +143,6 @@ pub enum Reason {
 
 /// A job's period of low utilization, and the action that is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Breach {
     /// The pattern of low utilization.
     pub signature: Signature,

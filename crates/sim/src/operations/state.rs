@@ -14,7 +14,6 @@ const SLOW_PASSES: SimDuration = SimDuration::from_secs(30);
 
 /// A fault and its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outage {
     /// The fault and its target.
     pub fault: Fault,

@@ -38,7 +38,6 @@ pub enum Probe {
 
 /// The result of the epilog check.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Report {
     /// The highest severity that was found.
     pub severity: Severity,

@@ -19,7 +19,6 @@ use crate::scenario_syntax::{self, perhaps_duration};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(rename = "listed_job"))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "some fields are described for the schema only")]
 pub struct ListedJob {
     /// Its submission time. Default: 0.

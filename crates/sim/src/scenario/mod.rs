@@ -176,7 +176,6 @@ pub enum ScenarioError {
     Timing(&'static str),
     /// The site or the initial state is invalid, or something that depends on them.
     #[error("scenario: {field}: {problem}")]
-    #[non_exhaustive]
     Field {
         /// The path of the key in the file, such as `initial.running[2].start`.
         field: String,

@@ -25,7 +25,6 @@ const SPARE_REASON: &str = "hot spare";
 
 /// The failure that keeps a node down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodeFailure {
     /// Why the node failed.
     pub cause: FailureCause,

@@ -11,7 +11,6 @@ use crate::wire::AttemptId;
 
 /// An attempt that lost one of its processes to a dead node, a broken part or an expired lease.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Interruption<'a> {
     /// The job's ID.
     pub job: JobId,

@@ -103,7 +103,6 @@ impl World {
     }
 
     /// Makes the leader build a new scheduler for every pass from now on. It is slow, and meant for tests.
-    #[doc(hidden)]
     pub const fn discard_scheduler_caches(&mut self) {
         self.context.discards_caches = true;
     }

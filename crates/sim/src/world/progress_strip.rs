@@ -13,7 +13,6 @@ const MOST_STRETCHES_PER_ATTEMPT: usize = 400;
 
 /// What a job is doing during a [`Stretch`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StretchKind {
     /// Waiting in the queue.
     Pending,
@@ -33,7 +32,6 @@ pub enum StretchKind {
 
 /// One piece of a [`ProgressStrip`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stretch {
     /// What the job is doing.
     pub kind: StretchKind,
@@ -45,7 +43,6 @@ pub struct Stretch {
 
 /// A job's life from its submission to its end, or to its expected end while it is running.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct ProgressStrip {
     /// The stretches, in order and without gaps. Those after the present are a forecast.
     pub stretches: Vec<Stretch>,

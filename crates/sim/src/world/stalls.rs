@@ -11,7 +11,6 @@ const LAUNCH: SimDuration = SimDuration::from_secs(1);
 
 /// Why a job makes no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StallCause {
     /// This node has stopped its part of the job or never launched it, and the other nodes wait for it.
     Node(NodeId),
@@ -23,7 +22,6 @@ pub enum StallCause {
 
 /// A job that the control plane counts as running, although it makes no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stall {
     /// The job's ID.
     pub job: JobId,
@@ -37,7 +35,6 @@ pub struct Stall {
 
 /// The GPUs (CPUs, on a cluster without GPUs) of stalled jobs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StuckUnits {
     /// All units that stalled jobs hold, including those on dead nodes.
     pub all: u32,

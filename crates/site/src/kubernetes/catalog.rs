@@ -29,7 +29,6 @@ const WORKLOAD_KINDS: [&str; 12] = [
 
 /// The contents of a dump.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Catalog {
     /// The pods and jobs, in the order of the files.
     pub entries: Vec<CatalogEntry>,
@@ -39,7 +38,6 @@ pub struct Catalog {
 
 /// A pod, or an object that has pods.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct CatalogEntry {
     /// Its kind, such as `Pod`.
     pub kind: String,

@@ -45,7 +45,6 @@ const GRACE_SECS: u64 = 30;
 
 /// Something that affects where or when a pod runs, and that the simulation leaves out.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Caveat {
     /// A noun phrase, such as `resource claims`.
     pub what: String,
@@ -117,7 +116,6 @@ pub(crate) enum Object {
 
 /// A node and its state.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ListedNode {
     /// The node as it is while in service.
     pub node: Node,
@@ -137,7 +135,6 @@ pub struct ListedNode {
 
 /// A pod and what has happened to it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub struct ListedPod {
     pub namespace: String,

@@ -17,7 +17,6 @@ const REQUIRED: [&str; 4] = ["requests.cpu", "requests.memory", "limits.cpu", "l
 
 /// One entry in the `spec.hard` of a ResourceQuota. CPUs are in millicores.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Quota {
     /// The most that the namespace's pods may use.
     pub hard: u64,

@@ -23,7 +23,6 @@ const GPU: &str = "nvidia.com/gpu";
 
 /// The nodes of a dump, and the pods that hold or await resources.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ClusterState {
     /// The nodes, sorted by name.
     pub nodes: Vec<NodeState>,
@@ -53,14 +52,12 @@ pub struct ClusterState {
     #[serde(default)]
     pub stuck_pods: Vec<(String, String, Arc<str>)>,
     /// What the files contain. It is only needed while they are being read.
-    #[doc(hidden)]
     #[serde(skip)]
     pub catalog: Catalog,
 }
 
 /// A node.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct NodeState {
     /// The node as it is while in service, with only the labels and extended resources that matter to some pod.
     pub node: Node,
@@ -70,7 +67,6 @@ pub struct NodeState {
 
 /// A pod that hasn't ended.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PodState {
     /// `namespace/name`.
     pub label: String,

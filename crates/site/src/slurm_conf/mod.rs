@@ -121,7 +121,6 @@ pub struct Setting {
 
 /// How a cluster chooses among nodes that have room (`_eval_nodes` in `cons_tres/job_test.c`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NodeChoice {
     /// Nodes are chosen in the order of the file.
     ByNumber,

@@ -13,7 +13,6 @@ use super::queue::{Queue, State};
 
 /// The facts of a Slurm snapshot that only matter for explanations and what-ifs.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Background {
     /// The listed jobs that aren't simulated, usually because they have ended.
     pub skipped_jobs: Vec<SkippedJob>,
@@ -29,7 +28,6 @@ pub struct Background {
 
 /// A listed job that isn't simulated. Values that the files lack are empty.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct SkippedJob {
     /// The ID that users see.
     pub id: Arc<str>,
@@ -47,7 +45,6 @@ pub struct SkippedJob {
 
 /// A node that is out of service.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct NodeOutage {
     /// The node.
     pub node: NodeId,

@@ -22,7 +22,6 @@ const DEPTH_MAX: usize = 64;
 
 /// A limit of a QOS, association or partition that blocks a pending job.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct BlockingLimit {
     /// What the limit is, in full sentences.
     pub sentence: Arc<str>,

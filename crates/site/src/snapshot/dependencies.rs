@@ -29,7 +29,6 @@ pub(super) struct Planned {
 
 /// What the jobs' specs can't say about their dependencies.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct DependencyNotes {
     /// The jobs with a dependency that can never be satisfied, such as `afterok:9`.
     pub failed: BTreeMap<JobId, String>,

@@ -37,7 +37,6 @@ impl SnapshotSource {
 
 /// What `scancel` and `scontrol` change at the time of a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Edits {
     /// The jobs to cancel.
     pub canceled: BTreeSet<JobId>,
@@ -49,7 +48,6 @@ pub struct Edits {
 
 /// An update of one job. `None` leaves a value as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct JobEdit {
     /// Its time limit.
     pub limit: Option<SimDuration>,

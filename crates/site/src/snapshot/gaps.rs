@@ -10,7 +10,6 @@ use crate::parse::{first_of, shown};
 
 /// A reason to distrust the forecast for some jobs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Gap {
     /// What sort of problem it is.
     pub kind: GapKind,
@@ -29,7 +28,6 @@ impl Gap {
 
 /// What sort of problem a [`Gap`] is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum GapKind {
     /// The running jobs don't add up to what a node reports as allocated.
     Allocation,

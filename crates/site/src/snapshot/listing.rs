@@ -29,7 +29,6 @@ pub enum Skipped {
 
 /// The jobs of a queue listing.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Listing {
     /// The jobs, with times in Unix time.
     pub jobs: Vec<ListedJob>,
@@ -41,7 +40,6 @@ pub struct Listing {
 
 /// A job of a queue listing, with what had to be changed to replay it.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct ListedJob {
     /// Where its entry begins.
     pub line: u64,

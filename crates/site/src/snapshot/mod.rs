@@ -94,17 +94,13 @@ use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimDuration, SimTime
 use thiserror::Error;
 
 pub use access::PartitionAccess;
-#[doc(hidden)]
 pub use background::{Background, NodeOutage, SkippedJob};
 pub use blocking_limits::BlockingLimit;
 pub use cautions::is_caution;
-#[doc(hidden)]
 pub use dependencies::DependencyNotes;
-#[doc(hidden)]
 pub use edits::{Edits, JobEdit, SnapshotSource};
 pub use gaps::{Gap, GapKind};
 pub use input::part_of;
-#[doc(hidden)]
 pub use reason_codes::{ReasonHelp, ReasonKind};
 
 /// The shell script that writes a whole snapshot into one file.
@@ -116,7 +112,6 @@ pub const ONE_LINE: &str = "sh switchyard-snapshot.sh snapshot.txt";
 
 /// The part of a cluster's state that a file contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Part {
     /// Everything, as [`SCRIPT`] writes it.
     Bundle,
@@ -169,7 +164,6 @@ type Result<T> = std::result::Result<T, SnapshotError>;
 
 /// Information that the snapshot's files may lack.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct SnapshotOptions {
     /// The snapshot's Unix time in seconds, which overrides the one in the files.
     pub at: Option<u64>,
@@ -187,7 +181,6 @@ pub struct SnapshotOptions {
 
 /// What the cluster itself says about a job.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReportedJob {
     /// The ID that users see, such as `4711`, `4711_3`, `12+1` or `namespace/pod`.
     pub id: Arc<str>,
@@ -202,7 +195,6 @@ pub struct ReportedJob {
     /// Its priority.
     pub priority: Option<u64>,
     /// If only other jobs have a priority, one that keeps this job in its listed place among them.
-    #[doc(hidden)]
     pub assumed_priority: Option<u64>,
     /// Its row in the file. `squeue` sorts the pending jobs of a partition by priority.
     pub position: u32,
@@ -219,13 +211,11 @@ pub struct ReportedJob {
     /// Whether the files say how many CPUs or GPUs it requests; otherwise that is assumed.
     pub size_given: bool,
     /// Whether an edit has changed its time limit.
-    #[doc(hidden)]
     pub has_new_limit: bool,
 }
 
 /// A cluster's state at one time, from which a simulation can start.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ClusterSnapshot {
     /// The nodes. Those of a configured fleet keep their numbers, and others follow.
     pub fleet: FleetSpec,
@@ -280,10 +270,8 @@ pub struct ClusterSnapshot {
     /// `KillWait`, if the files have it.
     pub kill_wait: Option<SimDuration>,
     /// The facts that only matter for explanations and what-ifs.
-    #[doc(hidden)]
     pub background: Background,
     /// The parsed files of a Slurm cluster, from which an edited snapshot can be derived.
-    #[doc(hidden)]
     pub source: Option<Arc<SnapshotSource>>,
     partitions: Vec<site::SeenPartition>,
 }

@@ -10,7 +10,6 @@ const LETTERS_MIN: usize = 5;
 
 /// What it takes to clear a reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ReasonKind {
     /// `scontrol release` clears it.
     Hold,
@@ -46,7 +45,6 @@ impl ReasonKind {
 
 /// A reason in plain words.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReasonHelp {
     /// What it means, as a clause.
     pub meaning: String,

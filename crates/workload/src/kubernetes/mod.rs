@@ -7,7 +7,6 @@ mod trace;
 
 pub use dump::{Dump, is_dump};
 pub use summary::DumpSummary;
-#[doc(hidden)]
 pub use switchyard_site::kubernetes::{Catalog, CatalogEntry, Phase};
 pub use switchyard_site::kubernetes::{
     Caveat, ClusterState, DEFAULT_SCHEDULER, DUMP_COMMAND, Diagnosis, KNOWN_SETTINGS, KnownSettings,

@@ -8,7 +8,6 @@ use switchyard_site::kubernetes::{ListedNode, ListedPod};
 
 /// The nodes and pods of a dump.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct DumpSummary {
     pub nodes: usize,

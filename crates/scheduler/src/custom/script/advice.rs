@@ -133,7 +133,6 @@ pub(super) fn closest<'a>(word: &str, names: &mut dyn Iterator<Item = &'a str>) 
 }
 
 /// The Levenshtein distance.
-#[doc(hidden)]
 pub fn edit_distance(word: &str, name: &str) -> usize {
     let mut row: Vec<usize> = (0..=name.len()).collect();
     for letter in word.bytes() {

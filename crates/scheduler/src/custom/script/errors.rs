@@ -40,7 +40,6 @@ pub(super) fn at(position: Position, message: impl AsRef<str>) -> CustomError {
 
 impl CustomError {
     /// Whether this is the error for reading `field` from a value of the type `owner`, such as `job`.
-    #[doc(hidden)]
     pub fn is_unknown_field(&self, owner: &str, field: &str) -> bool {
         // Scripts can catch this error as a string, so it can't carry a type through Rhai.
         fields_of(owner).is_some_and(|fields| self.message == no_such_field(owner, field, &fields))

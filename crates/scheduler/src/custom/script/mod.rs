@@ -83,7 +83,6 @@ struct Compiled {
 
 /// A script to start from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Example {
     /// A short title for the example.
     pub name: &'static str,

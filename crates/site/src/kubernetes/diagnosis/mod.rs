@@ -38,7 +38,6 @@ pub(super) use startup::Startup;
 
 /// What keeps a pod from starting. Each text is one or more sentences about "it".
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Diagnosis {
     /// What has to be fixed before the scheduler can consider it.
     pub blocker: Option<Arc<str>>,

@@ -24,7 +24,6 @@ const GROUP_WINDOW: SimDuration = SimDuration::from_secs(60);
 
 /// What has run on a cluster. An object that is in several files counts once, as the newest file has it.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct History {
     /// The names of the files, oldest first.
     pub files: Vec<Arc<str>>,
@@ -48,7 +47,6 @@ pub struct History {
 
 /// Pods that were created together.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct PastJob {
     /// `namespace/name`. A job that hasn't ended has the same name in a forecast.
     pub name: String,
@@ -58,7 +56,6 @@ pub struct PastJob {
 
 /// A pod of a job.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct PastPod {
     /// The pod as it was last seen.
     pub pod: ListedPod,
@@ -70,7 +67,6 @@ pub struct PastPod {
 
 /// The queues that a [`History`]'s jobs were assigned to.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct PastQueues {
     /// The queues and the scheduler's configuration.
     pub queues: Queues,

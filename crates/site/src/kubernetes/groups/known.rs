@@ -16,7 +16,6 @@ use crate::parse::shown;
 
 /// Settings with a common purpose.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct KnownSettings {
     /// The scheduler that they belong to.
     pub scheduler: Kind,

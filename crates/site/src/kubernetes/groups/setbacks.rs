@@ -17,7 +17,6 @@ use crate::parse::{shown, stamp};
 
 /// The last time that the scheduler evicted a job.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PastEviction {
     /// The Unix time of the eviction.
     pub at: SimTime,

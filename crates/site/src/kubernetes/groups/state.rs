@@ -18,7 +18,6 @@ const IMPLIED_LABELS: [&str; 2] = [HOSTNAME, "nvidia.com/gpu.memory"];
 
 /// The part of a [`ClusterState`] that Kueue, Volcano or KAI is in charge of.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct QueueState {
     /// The scheduler that the dump uses.
     pub kind: Kind,
@@ -36,7 +35,6 @@ pub struct QueueState {
 
 /// A Workload or a PodGroup.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct QueuedJob {
     /// The job, named `namespace/name`. Its times are Unix times, and [`SimTime::MAX`] where the files have none.
     pub job: Job,
