@@ -44,7 +44,7 @@ impl NodeInfo {
     /// Replaces the node, and returns the old one.
     pub(crate) fn replace_node(&mut self, node: Node) -> Arc<Node> {
         self.gpus = node.allocatable.gpus;
-        std::mem::replace(&mut self.node, Arc::new(node).into())
+        std::mem::replace(&mut self.node, Arc::new(node))
     }
 
     /// A quick check that every feasible node passes.
@@ -89,7 +89,7 @@ impl Cluster {
         let nothing = Amounts::default();
         self.nodes.push(NodeInfo {
             gpus: node.allocatable.gpus,
-            node: Arc::new(node).into(),
+            node: Arc::new(node),
             requested: nothing,
             scored: nothing,
             extended: NamedResources::new(),

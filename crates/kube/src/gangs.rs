@@ -6,7 +6,6 @@
 //! load, restarts alone can go on forever. After a few of them the job is therefore suspended, and gets new pods only when
 //! they all fit. Suspended jobs resume one at a time.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -13,7 +13,6 @@
 //! - **Preemption:** `DefaultPreemption`, with nominated nodes and disruption budgets.
 //! - **Time:** 1.5 ms for a failed attempt and 5 ms for a binding, measured with 26 nodes.
 
-use std::borrow::Cow;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

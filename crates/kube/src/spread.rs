@@ -1,13 +1,11 @@
 //! The plugin `PodTopologySpread`.
 
-use std::sync::Arc;
-
 use serde::{Deserialize, Serialize};
 
 use crate::affinity::Tally;
 use crate::cluster::Cluster;
 use crate::filter::Rejections;
-use crate::{HOSTNAME, Node, PodSpec, Selector, SpreadConstraint};
+use crate::{HOSTNAME, Node, PodSpec, SpreadConstraint};
 
 /// The policies that decide which nodes and domains a spread constraint counts. The default matches Kubernetes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

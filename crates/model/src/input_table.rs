@@ -64,7 +64,9 @@ pub struct InputRows {
     pub names: Vec<String>,
     /// The columns that record how the jobs really ran.
     pub hidden: Vec<String>,
+    /// Whether its numbers have decimal commas.
     pub has_decimal_commas: bool,
+    /// See [`InputTable::utc_offset`].
     pub utc_offset: Option<i32>,
     /// The line of each row in its file. Empty if no columns are stored.
     #[serde(default)]
@@ -77,6 +79,7 @@ pub struct InputRows {
 }
 
 impl InputRows {
+    /// Adds a row.
     pub fn push<'a>(&mut self, position: u64, id: &'a str, cells: impl Iterator<Item = &'a str>) {
         for cell in [id].into_iter().chain(cells) {
             self.text.extend(cell.split(SEPARATOR));

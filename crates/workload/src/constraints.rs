@@ -18,7 +18,10 @@ pub fn fit_terms(workload: &mut Workload, fleet: &Fleet, site: &Site, report: &m
     let known = Known::of(fleet, site);
     for job in &mut workload.jobs {
         let terms = &job.spec.terms;
-        let asks = !terms.gpu_models.is_empty() || terms.has_extras() || terms.reservation.is_some();
+        let asks = !terms.gpu_models.is_empty()
+            || !terms.features.is_empty()
+            || !terms.resources.is_empty()
+            || terms.reservation.is_some();
         if asks && let Some(terms) = known.fitted(job, report) {
             job.spec = Arc::new(JobSpec { terms, ..(*job.spec).clone() });
         }

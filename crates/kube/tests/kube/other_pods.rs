@@ -56,8 +56,13 @@ fn required_terms_filter_both_ways() {
     assert_eq!(feasible(&member(), &[0], &together), [0, 1]);
     assert_eq!(feasible(&member(), &[0], &apart), [2, 3]);
     assert_eq!(feasible(&apart, &[2], &member()), [0, 1, 3]);
-    let spread =
-        vec![SpreadConstraint { selector: group(), topology_key: ZONE.into(), max_skew: 1, required: true }];
+    let spread = vec![SpreadConstraint {
+        selector: group(),
+        topology_key: ZONE.into(),
+        max_skew: 1,
+        required: true,
+        policies: Default::default(),
+    }];
     let spread = PodSpec { spread, ..member() };
     assert_eq!(feasible(&member(), &[0], &spread), [2]);
     assert_eq!(feasible(&member(), &[0, 2], &spread), [0, 1, 2]);

@@ -70,7 +70,7 @@ impl Kueue {
     /// Why a pod with these flavors wouldn't fit even on an empty cluster, or `None` if it would.
     fn why_no_node(&self, job: &Job, flavors: &Assignment, pod: u32, cluster: &Cluster) -> Option<String> {
         let own = || flavors.of_set(set_of(job, pod)).map(|flavor| &self.rules.flavors[flavor]);
-        let why = cluster.why_no_node(&self.confined(job, flavors, pod, None).into())?;
+        let why = cluster.why_no_node(&self.confined(job, flavors, pod, None))?;
         own().find_map(|flavor| flavor.why_no_node(cluster)).or(Some(why))
     }
 

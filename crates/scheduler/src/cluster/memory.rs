@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, Outcome, SimTime};
+use switchyard_model::{JobConstraints, JobId, JobSpec, Outcome, SimTime};
 
 use super::{Cluster, ClusterError};
 
@@ -21,7 +21,9 @@ impl Cluster {
     /// Records the request of a job that ended before this cluster was built. Once any job has needed a named resource, a
     /// GPU model or an option, the scheduler plans in more detail.
     pub fn remember_request(&mut self, spec: &Arc<JobSpec>) {
-        let is_special = spec.terms.has_extras() || !spec.terms.gpu_models.is_empty();
+        let JobConstraints { features, resources, gpu_models, options, .. } = &spec.terms;
+        let is_special =
+            !(features.is_empty() && resources.is_empty() && gpu_models.is_empty() && options.is_empty());
         if is_special && self.submit(Arc::clone(spec), spec.submit).is_ok() {
             let canceled = self.cancel(spec.id);
             debug_assert!(canceled.is_ok(), "it was just submitted");

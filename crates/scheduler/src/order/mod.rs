@@ -13,8 +13,6 @@ mod score;
 mod shares;
 mod tres;
 
-use std::sync::Arc;
-
 use serde::{Deserialize, Serialize};
 
 use crate::custom::CustomOrder;

@@ -311,6 +311,5 @@ pub const fn abort_cause(part: Part) -> FailureCause {
         Part::NvSwitch(..) | Part::NvLink(..) => FailureCause::NvLink,
         Part::Nic(..) => FailureCause::Nic,
         Part::Leaf(_) | Part::Spine(_) => FailureCause::Network,
-        _ => FailureCause::Other,
     }
 }

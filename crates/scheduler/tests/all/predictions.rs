@@ -38,7 +38,7 @@ fn starts(case: &Case, policy: &Policy) -> BTreeMap<JobId, SimTime> {
 
 fn named() -> impl Strategy<Value = Policy> {
     prop::sample::select(
-        Family::WholeJobs.names().into_iter().map(|name| Policy::named(name).unwrap()).to_vec(),
+        Family::WholeJobs.names().into_iter().map(|name| Policy::named(name).unwrap()).collect::<Vec<_>>(),
     )
 }
 

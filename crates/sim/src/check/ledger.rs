@@ -123,7 +123,8 @@ impl Ledger {
                         )
                     });
                 }
-                if let Some(record) = cluster_state.job(*job).filter(|record| record.spec.terms.has_extras())
+                if let Some(record) =
+                    cluster_state.job(*job).filter(|record| !record.spec.terms.resources.is_empty())
                 {
                     let resources = record.spec.terms.resources.clone();
                     if !resources.is_empty() {

@@ -25,7 +25,6 @@ impl FaultKind {
             Part::Nic(..) => &[FaultKind::NicFailed, FaultKind::NicSlow],
             Part::Leaf(_) => &[FaultKind::RailLeafFailed],
             Part::Spine(_) => &[FaultKind::SpineFailed],
-            _ => &[],
         }
     }
 }
@@ -40,7 +39,6 @@ impl Fault {
             | Part::NvLink(node, number)
             | Part::Nic(node, number) => Fault::on(kind, node, number, JobId(0), ""),
             Part::Leaf(number) | Part::Spine(number) => Fault::on(kind, NodeId(0), number, JobId(0), ""),
-            _ => Fault::new(kind),
         }
     }
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_fabric::Profile;
 use switchyard_model::{
-    Dependency, Job, JobConstraints, JobId, JobSpec, NamedResources, Outcome, PerMille, Resources, Shape,
-    SimDuration, SimTime, Truth,
+    Dependency, Job, JobConstraints, JobId, JobOptions, JobSpec, NamedResources, Outcome, PerMille,
+    Resources, Shape, SimDuration, SimTime, Truth,
 };
 
 use super::file::is_default;
@@ -204,13 +204,13 @@ impl ListedJob {
                 );
                 return Err(JobError::new("segment", problem));
             }
-            segment => spec.terms.options.segment = segment,
+            _ => {}
         }
         if self.switches == Some(0) || self.switches.is_none() && self.switches_wait.is_some() {
             return Err(JobError::new("switches", "the number of switches must be at least 1"));
         }
-        spec.terms.options.switches = self.switches;
-        spec.terms.options.switch_wait = self.switches_wait;
+        let (segment, switches, switch_wait) = (self.segment, self.switches, self.switches_wait);
+        spec.terms.options = JobOptions { segment, switches, switch_wait, ..JobOptions::NONE }.into();
         if self.checkpoint.is_some_and(|interval| !interval.is_zero() && interval < SimDuration::from_secs(1))
         {
             return Err(JobError::new(

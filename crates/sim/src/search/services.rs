@@ -25,5 +25,5 @@ pub(super) fn scenario(plain: &Scenario, chance: &mut Stream) -> Scenario {
     };
     service.queue = queues.teams.first().map(|team| team.name.as_str().into());
     queues.grace_secs = Some(chance.random_range(0..10));
-    plain.clone().with_queues(queues).with_services(vec![service])
+    Scenario { services: vec![service], ..plain.clone() }.with_queues(queues)
 }

@@ -112,7 +112,6 @@ impl World {
             match effect {
                 Effect::Rate(rate) => drop(self.set_rate(job, rate)),
                 Effect::Abort(part) => self.abort(job, abort_cause(part)),
-                _ => debug_assert!(false, "nothing carries out {effect:?}"),
             }
         }
     }

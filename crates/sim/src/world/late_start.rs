@@ -16,6 +16,7 @@
 //! - A time within eight election timeouts (about 30 s) is simulated from 0, and so is a scenario with `hardware`
 //!   or `reliability`.
 
+use std::process::Command;
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, InitialState, Job, SimDuration, SimTime};

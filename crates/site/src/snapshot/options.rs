@@ -1,5 +1,7 @@
 //! A job's options beyond its size, and the requests and settings that the simulation doesn't follow.
 
+use std::sync::Arc;
+
 use switchyard_model::{JobSpec, SimDuration, SimTime, Site};
 
 use super::access::PartitionAccess;

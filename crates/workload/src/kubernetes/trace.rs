@@ -308,7 +308,7 @@ impl PodTrace {
                     Shape::Tasks { tasks: narrow(count), per_task },
                 )
             };
-            let mut named = &largest.extended;
+            let mut named = largest.extended.clone();
             named.add(NamedResources::MILLICPU, cpu_milli % 1000);
             add_to_job(&mut spec, &named);
             jobs.push(PodJob {

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{FleetSpec, JobConstraints, JobId, JobSpec, PerMille, Profile, SimDuration, SimTime};
+use switchyard_model::{
+    FleetSpec, JobConstraints, JobId, JobOptions, JobSpec, PerMille, Profile, SimDuration, SimTime,
+};
 
 use super::columns::Columns;
 use super::names::Meaning;
@@ -321,18 +323,23 @@ impl JobReader {
             let factor: f64 = text.parse().ok()?;
             (0.0..=1.0).contains(&factor).then(|| PerMille(libm::rint(factor * 1000.0) as u16))
         })?;
-        let mut terms = JobConstraints {
+        let segment = row.count(Meaning::Segment)?;
+        let expected = "a number of switches, optionally with a time, as in 2@10:00";
+        let (switches, switch_wait) = row.read(Meaning::Switches, expected, values::switches)?.unzip();
+        let fewest_nodes = size::wants_fewest_nodes(row, &spec.shape);
+        let terms = JobConstraints {
             partition: optional(Meaning::Partition, names),
             qos: optional(Meaning::Qos, names),
+            options: JobOptions {
+                segment,
+                switches,
+                switch_wait: switch_wait.flatten(),
+                fewest_nodes,
+                ..JobOptions::NONE
+            }
+            .into(),
             ..JobConstraints::default()
         };
-        terms.options.fewest_nodes = size::wants_fewest_nodes(row, &spec.shape);
-        terms.options.segment = row.count(Meaning::Segment)?;
-        let expected = "a number of switches, optionally with a time, as in 2@10:00";
-        if let Some((count, wait)) = row.read(Meaning::Switches, expected, values::switches)? {
-            terms.options.switches = count;
-            terms.options.switch_wait = wait;
-        }
         Ok(JobSpec {
             user: name(row, Meaning::User, names),
             account: name(row, Meaning::Account, names),

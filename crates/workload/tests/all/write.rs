@@ -397,8 +397,8 @@ fn named_resources_reach_pods_and_nodes() {
     let fleet = switchyard_workload::read_fleet_yaml("f", fleet).unwrap().build().unwrap();
     let trace = switchyard_workload::kubernetes::PodTrace::of_jobs(&workload, fleet).unwrap();
     let (job, ib) = (&trace.jobs[0], |count| [("rdma/ib", count)].into_iter().collect());
-    assert_eq!((job.pods[0].requests.cpu_milli, &job.pods[0].extended), (250, ib(1)));
-    assert_eq!(&trace.nodes[0].extended, ib(2));
+    assert_eq!((job.pods[0].requests.cpu_milli, job.pods[0].extended.clone()), (250, ib(1)));
+    assert_eq!(trace.nodes[0].extended, ib(2));
     assert_eq!(job.job.spec.terms.resources.clone(), workload.jobs[0].spec.terms.resources.clone());
 }
 

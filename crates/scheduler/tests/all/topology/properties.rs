@@ -34,7 +34,7 @@ fn jobs(seed: u64, with_waits: bool) -> Vec<JobSpec> {
         if chance.random_bool(0.3) {
             job.shape = Shape::Nodes { nodes, per_node: Resources { cpus: 2, gpus: 2, ..NODE } };
         }
-        job.terms.options.segment = segment;
+        job.terms.options.segment = Some(segment);
         job.terms.options.spread_segments = chance.random_bool(0.3);
         job.terms.options.switches = (with_waits && chance.random_bool(0.3)).then_some(1);
         job.terms.options.exclusive_topology = with_waits && chance.random_bool(0.1);
@@ -82,7 +82,7 @@ fn every_job_starts_and_keeps_to_its_blocks_or_switches() {
 #[test]
 fn reasons_change_no_start() {
     for (seed, name) in
-        (0..SEEDS).flat_map(|seed| Family::Topology.names().into_iter().map(|name| (seed, name)))
+        (0..SEEDS).flat_map(|seed| Family::Topology.names().into_iter().map(move |name| (seed, name)))
     {
         let (policy, jobs) = (Policy::named(name).unwrap(), jobs(seed, seed % 2 == 0));
         let quick = run(fleet(seed).build().unwrap(), Site::default(), &jobs, &policy);

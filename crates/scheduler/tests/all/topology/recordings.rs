@@ -212,7 +212,6 @@ fn the_rows_are_those_of_scontrol_show_topology() {
             TopologyRow::Switch { name, level, nodes, switches } => {
                 format!("{name} {level} 1 {} {}", list(nodes), switches.join(",")).trim_end().to_owned()
             }
-            other => panic!("{other:?}"),
         };
         let rows = policy.placement.topology(cluster.fleet()).unwrap().rows();
         let values = |line: &str| {

@@ -26,7 +26,7 @@ fn all_complete_forms_give_the_same_jobs() {
         assert_eq!(size(&snapshot, "13"), "3 nodes 2/4/16000");
         assert_eq!(size(&snapshot, "14"), "4 tasks 4/2/2048");
         assert_eq!(spec(&snapshot, "15").shape.total().gpus, 10);
-        assert_eq!(spec(&snapshot, "24+1").terms.options.heterogeneous_job.unwrap(), "24");
+        assert_eq!(spec(&snapshot, "24+1").terms.options.heterogeneous_job.as_deref().unwrap(), "24");
         assert!(spec(&snapshot, "13").terms.exclusive && !spec(&snapshot, "14").terms.exclusive);
         assert_eq!(&*snapshot.reported[&spec(&snapshot, "7").id].name, "my run x=1");
         assert_eq!(&*snapshot.reported[&spec(&snapshot, "24+1").id].name, "wrap");
@@ -217,7 +217,7 @@ fn a_site_that_uses_every_feature_is_read_whole() {
     assert_eq!((quotas.limits.len(), &*quotas.partition_qos["gpu"]), (6, "part"));
     assert_eq!(snapshot.fleet.build().unwrap().topology().block_sizes, [2, 4]);
     assert_eq!(spec(&snapshot, "7").terms.options.segment, Some(2));
-    assert_eq!(spec(&snapshot, "8").terms.options.magnetic_reservation.unwrap(), "class");
+    assert_eq!(spec(&snapshot, "8").terms.options.magnetic_reservation.as_deref().unwrap(), "class");
 }
 
 #[test]

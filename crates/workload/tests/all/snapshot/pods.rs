@@ -63,7 +63,7 @@ fn both_count_the_same_resources_by_name() {
         assert_eq!(terms.gpu_models, ["nvidia.com/gpu".into()]);
         assert_eq!(terms.resources.clone(), named(&[("rdma/ib", 1)]));
     }
-    assert_eq!(&trace.jobs[1].pods[0].extended, named(&[("nvidia.com/gpu", 1), ("rdma/ib", 1)]));
+    assert_eq!(trace.jobs[1].pods[0].extended, named(&[("nvidia.com/gpu", 1), ("rdma/ib", 1)]));
     assert_eq!(size(&snapshot, "slice"), "n 1/[1, 2]/0");
 }
 
@@ -83,7 +83,7 @@ fn an_init_container_counts_if_it_needs_more() {
     let mut first = pod("a", "n", &json!({"x/one": 1, "x/two": 3}));
     first["spec"]["initContainers"] = json!([{"resources": {"limits": {"x/one": 2, "x/two": 1}}}]);
     let trace = trace(&list(&[node("n", &json!({"cpu": 8})), first]), None);
-    assert_eq!(&trace.jobs[0].pods[0].extended, named(&[("x/one", 2), ("x/two", 3)]));
+    assert_eq!(trace.jobs[0].pods[0].extended, named(&[("x/one", 2), ("x/two", 3)]));
 }
 
 #[test]
