@@ -10,7 +10,6 @@ mod hand_ins;
 mod help;
 mod incident;
 mod interrupt;
-mod legacy;
 mod lesson;
 mod open;
 mod options;

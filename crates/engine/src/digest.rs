@@ -12,8 +12,7 @@ pub fn of_jobs(workload: &Workload) -> String {
     digest.finish()
 }
 
-/// The digest of `first` and the jobs of a trace of pods. Stored tables are identified by it, so the `Debug` text of
-/// these types must not change.
+/// The digest of `first` and the jobs of a trace of pods. It only has to be the same within one build.
 pub fn of_pods(first: &dyn std::fmt::Debug, trace: &PodTrace) -> String {
     let mut digest = RunDigest::default();
     digest.absorb(format!("{first:?}").as_bytes());

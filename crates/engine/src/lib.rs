@@ -19,6 +19,7 @@ pub mod loaded;
 pub mod metric;
 pub mod notes;
 mod overload;
+pub mod packing;
 pub mod planned;
 pub mod pods;
 pub mod portable;

@@ -20,15 +20,11 @@ pub struct Quantity {
     pub better: Option<Better>,
     /// A description of what the quantity measures.
     pub definition: String,
-    /// Differences up to this are too small to matter.
-    pub floor: f64,
     pub value: Value,
 }
 
 /// Where a row's values come from.
 pub enum Value {
-    /// The values come from a stored table instead of a trial.
-    Stored,
     Registry(Metric),
     /// A released key that means different things under different policies. Each policy gets the definition that it would
     /// have alone with the baseline.
@@ -116,14 +112,14 @@ pub fn costs(shown: impl Iterator<Item = Metric>, price: Price) -> Vec<Quantity>
     let metrics = shown.filter(|metric| metric.is_gpu_hours());
     let quantity = |cost: Cost| {
         let better = if let Cost::Of(metric) = cost { metric.better() } else { Better::Lower };
-        let quantity = Quantity::new(
-            &cost.key(),
-            &cost.name(),
-            MetricUnit::Dollars,
-            Some(better),
-            &cost.definition(price),
-        );
-        Quantity { value: Value::Cost(cost), ..quantity }
+        Quantity {
+            key: cost.key(),
+            name: cost.name(),
+            unit: MetricUnit::Dollars,
+            better: Some(better),
+            definition: cost.definition(price),
+            value: Value::Cost(cost),
+        }
     };
     [Cost::Capacity].into_iter().chain(metrics.map(Cost::Of)).map(quantity).collect()
 }
@@ -141,33 +137,21 @@ pub fn detailed(trial: &Trial) -> Vec<Quantity> {
         },
         better: row.definition.better(),
         definition: trial.formula(row.definition).to_owned(),
-        floor: 0.0,
         value: Value::Detailed(index),
     };
     trial.metrics.iter().enumerate().map(quantity).collect()
 }
 
 impl Quantity {
-    pub fn new(
-        key: &str,
-        name: &str,
-        unit: MetricUnit,
-        better: Option<Better>,
-        definition: &str,
-    ) -> Quantity {
-        let [key, name, definition] = [key, name, definition].map(str::to_owned);
-        Quantity { key, name, unit, better, definition, floor: 0.0, value: Value::Stored }
-    }
-
     pub(crate) fn of_metric(metric: Metric) -> Quantity {
-        let quantity = Quantity::new(
-            metric.id(),
-            metric.name(),
-            metric.unit(),
-            Some(metric.better()),
-            metric.definition(),
-        );
-        Quantity { value: Value::Registry(metric), ..quantity }
+        Quantity {
+            key: metric.id().to_owned(),
+            name: metric.label().to_owned(),
+            unit: metric.unit(),
+            better: (metric != Metric::SizeWaitCorrelation).then(|| metric.better()),
+            definition: metric.definition().to_owned(),
+            value: Value::Registry(metric),
+        }
     }
 
     /// The entry of the registry that it shows, if it has one.
@@ -204,7 +188,6 @@ impl Quantity {
     pub fn side<'a>(&self, own: &'a [Trial], others: &[Trial]) -> Side<'a> {
         let of = |value: &dyn Fn(&Trial) -> Option<f64>| own.iter().map(value).collect();
         let values = match self.value {
-            Value::Stored => Vec::new(),
             Value::Cost(cost) => of(&|trial| cost.of(trial)),
             Value::Registry(metric) => of(&|trial| metric.of(trial)),
             Value::ByPair(key) => {

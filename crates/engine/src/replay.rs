@@ -16,14 +16,14 @@ use switchyard_scheduler::metrics::{
 use switchyard_scheduler::{
     Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, StepwiseReplay, Stopped,
 };
-use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
-use switchyard_workload::memory;
+use switchyard_workload::{Workload, memory};
 
 pub use self::caveats::{caveat, ignores_reservations, reservations_caveat};
 use crate::attempts;
 use crate::overload::OverloadWatch;
-use crate::pods::{self, PodResults};
+use crate::packing::Packing;
+use crate::pods::{self, PodResults, PodSchedule};
 use crate::teams::TeamResult;
 use crate::trial::{PodHours, QueueNotes, Trial};
 use crate::verdict::{IgnoredLimit, Terms};
@@ -72,6 +72,8 @@ pub struct Replayed {
     suspended: Vec<usize>,
     /// After a replay pod by pod: a span and a job for each time that a pod worked.
     pods: Option<(Run, Vec<Job>)>,
+    /// The pods and their schedule, after such a replay.
+    pod_schedule: Option<(PodTrace, PodSchedule)>,
     /// In a run with services: the spans of all jobs, and the jobs of the model replicas.
     with_replicas: Option<(Run, Vec<Job>)>,
     /// The share of CPU time that was allocated, if some requests aren't the whole CPUs that spans have.
@@ -277,6 +279,7 @@ fn replay_pods(
         lost: results.lost,
         queue_notes: None,
         script_notes: Vec::new(),
+        pod_schedule: Some((trace, schedule)),
     }))
 }
 
@@ -367,6 +370,7 @@ impl Replayed {
             takes_turns,
             suspended,
             pods: None,
+            pod_schedule: None,
             cpu_utilization: None,
             stranded: ledger.stranded,
             lost,
@@ -441,6 +445,11 @@ impl Replayed {
             script_notes: self.script_notes.clone(),
             ..trial
         }
+    }
+
+    /// How well the jobs' GPUs were packed, if the cluster has any. `jobs` are those of the workload.
+    pub fn packing(&self, jobs: &[Job]) -> Option<Packing> {
+        self.fleet.has_gpus().then(|| Packing::of(&self.run, &self.fleet, jobs, self.pod_schedule.as_ref()))
     }
 
     /// The results of each account, by name. `jobs` are those of the workload.

@@ -15,6 +15,7 @@ use switchyard_workload::Workload;
 
 use crate::attempts;
 use crate::metric::{Meaning, Metric, ReleasedKey};
+use crate::packing::Packing;
 use crate::recorded::Waits;
 use crate::replay::Replayed;
 use crate::teams::TeamResult;
@@ -72,6 +73,8 @@ pub struct Trial {
     /// The jobs and their schedule. Empty unless requested.
     pub replay: Option<Arc<(Workload, Replayed)>>,
     pub pod_hours: PodHours,
+    /// Fragmentation and starvation. `None` unless requested.
+    pub packing: Option<Packing>,
     /// The goodput metrics, in a run with hardware, failures or checkpoints.
     pub goodput: Option<Goodput>,
     /// The results of the inference services, if the run has any.
@@ -327,6 +330,7 @@ impl Trial {
             curves: None,
             replay: None,
             pod_hours: PodHours::default(),
+            packing: None,
             goodput: None,
             serving: None,
             stopped: None,

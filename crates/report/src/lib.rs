@@ -6,6 +6,5 @@ pub mod brief;
 pub mod chart;
 pub mod csv;
 pub mod html;
-pub mod legacy;
 pub mod notebook;
 pub mod report;

@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
 use crate::hand_ins;
-use crate::legacy::{self, ComparisonArgs};
 use crate::lesson::{self, LessonArgs};
 use crate::open;
 
@@ -15,7 +14,7 @@ pub(crate) struct LabArgs {
     /// Lab file, `-` for standard input, or submissions (files or a folder)
     ///
     /// Submissions are replayed and listed in a table. Add `-o FILE` to save the results as CSV.
-    #[arg(value_name = "FILE")]
+    #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
 
     /// The assignment that submissions are graded against
@@ -28,37 +27,40 @@ pub(crate) struct LabArgs {
     #[command(flatten)]
     lesson: LessonArgs,
 
-    /// The help hides these.
-    #[command(flatten)]
-    comparison: ComparisonArgs,
+    /// Save the results of checking submissions as CSV
+    #[arg(short, long, value_name = "FILE")]
+    output: Option<PathBuf>,
 }
 
 pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
-    args.comparison.check_output_name()?;
+    if let Some(form @ ("json" | "yaml" | "wide")) = args.output.as_ref().and_then(|path| path.to_str()) {
+        return refuse!("-o takes a file name, such as grades.csv, not a format such as {form}");
+    }
     if args.files.iter().any(|path| hand_ins::is_one(path)) {
-        if let Some(option) = args
-            .comparison
-            .report_option()
-            .or(args.lesson.is_asked_for().then_some("--press, --script or --measure"))
-        {
-            return refuse!("{option} can't be used with submissions; use -o FILE to save a CSV");
+        if args.lesson.is_asked_for() {
+            return refuse!(
+                "--press, --script or --measure can't be used with submissions; use -o FILE to save a CSV"
+            );
         }
-        return hand_ins::run(&args.files, &args.assignment, args.comparison.output());
+        return hand_ins::run(&args.files, &args.assignment, args.output.as_deref());
     }
     if !args.assignment.is_empty() {
         return refuse!("--assignment needs submissions to grade; give their files or their folder");
     }
-    let mut files =
-        args.files.iter().map(|path| crate::session::new().open(path)).collect::<Result<Vec<_>, _>>()?;
-    let Some(place) = files.iter().position(|file| args.lesson.is_asked_for() || lesson::is_one(&file.head))
-    else {
-        return legacy::run(&args.comparison, files);
+    if args.output.is_some() {
+        return refuse!("--output needs submissions to grade; give their files or their folder");
+    }
+    let [path] = &args.files[..] else {
+        return refuse!(
+            "give one lab file or any number of submissions; to compare schedulers, use `switchyard compare`"
+        );
     };
-    let file = files.swap_remove(place);
-    args.comparison.refuse_beside(
-        &file,
-        "a lab file",
-        args.comparison.report_option().or((!files.is_empty()).then_some("other files")),
-    )?;
+    let file = crate::session::new().open(path)?;
+    if !args.lesson.is_asked_for() && !lesson::is_one(&file.head) {
+        return Err(Failure::in_file(
+            &file.name,
+            "it is neither a lab nor a submission. To compare schedulers on jobs or pods, use `switchyard compare`. A table of results is plain CSV, which any spreadsheet opens".to_owned(),
+        ));
+    }
     lesson::run(&args.lesson, &file.name, &open::rest_of(&file.path, file.reader)?)
 }

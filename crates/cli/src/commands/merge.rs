@@ -16,7 +16,7 @@ use crate::{open, show};
 /// Results go to standard output or to --output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct MergeArgs {
-    /// All files written by `sweep --shard` or `lab --shard`, in any order
+    /// All files written by `sweep --shard`, in any order
     #[arg(required = true, value_name = "SHARD.csv")]
     pub(crate) shards: Vec<PathBuf>,
 

@@ -45,15 +45,6 @@ pub(crate) fn command() -> Command {
 fn with_help(mut command: Command) -> Command {
     let name = command.get_name().to_owned();
     let mut sections = Vec::new();
-    if name == "lab" {
-        // The other options are those of the older comparison form, which `compare` has replaced.
-        command = command.mut_args(|arg| {
-            let is_for_lessons = arg.get_long().is_none_or(|long| {
-                ["assignment", "press", "script", "measure", "seeds", "output"].contains(&long)
-            });
-            arg.hide(!is_for_lessons)
-        });
-    }
     if let Some((_, all @ [first, ..])) = examples::BY_COMMAND.iter().find(|(of, _)| *of == name) {
         command = command.after_help(format!("Example:\n{}", indented(first)));
         let all: Vec<String> = all.iter().map(indented).collect();

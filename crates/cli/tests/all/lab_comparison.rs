@@ -1,4 +1,4 @@
-//! Schedulers on a cluster's own dump: in `compare`, `replay` and `sweep`, and in the older form of `lab`.
+//! Schedulers on a cluster's own dump: in `compare`, `replay` and `sweep`.
 
 use crate::common::{figures, file, scratch, switchyard};
 use serde_json::{Value, json};
@@ -31,9 +31,9 @@ fn pods() -> [Value; 3] {
 }
 
 fn mean_waits(args: &[&str]) -> Vec<f64> {
-    let all = figures(&[&["lab"], args].concat());
-    let wait = |one: &Value| one["figures"]["mean_wait_s"]["mean"].as_f64().unwrap().round();
-    all["configurations"].as_array().unwrap().iter().map(wait).collect()
+    let all = figures(&[&["compare"], args].concat());
+    let wait = |one: &Value| one["mean"].as_f64().unwrap().round();
+    all["figures"][0]["policies"].as_array().unwrap().iter().map(wait).collect()
 }
 
 /// The default spreads the small pods over both nodes, so the large one waits 50 minutes. The mean is a third of that.
@@ -41,12 +41,9 @@ fn mean_waits(args: &[&str]) -> Vec<f64> {
 fn bin_packing_helps_this_cluster_however_its_dump_is_sliced() {
     let nodes = [node("x"), node("y")];
     let whole = list("lab-whole.json", &[&nodes[..], &pods()].concat());
-    assert_eq!(mean_waits(&[&whole, "--configs", "K0,K0-pack"]), [1000.0, 0.0]);
+    assert_eq!(mean_waits(&[&whole, "--policies", "K0,K0-pack"]), [1000.0, 0.0]);
     let (nodes, pods) = (list("lab-nodes.json", &nodes), list("lab-pods.json", &pods()));
-    assert_eq!(mean_waits(&[&pods, &nodes, &pods, "--configs", "k0, k0-pack"]), [1000.0, 0.0]);
-    let said = switchyard(&["lab", &whole, "--configs", "K0,K0-pack"]);
-    assert!(said.out.contains("Better: utilisation"), "{}", said.out);
-    assert!(said.out.lines().all(|line| line.chars().count() <= 80));
+    assert_eq!(mean_waits(&[&pods, &nodes, &pods, "--policies", "K0,K0-pack"]), [1000.0, 0.0]);
 }
 
 #[test]
@@ -77,28 +74,26 @@ fn compare_replay_and_sweep_read_a_dump() {
     }
     let said = switchyard(&["explain", "1", &pods, &nodes, "--at", "+1", "--policy", "K0"]);
     assert!(said.code == 0 && said.err.contains("pods wait for each other"), "{}", said.err);
-    assert!(!switchyard(&["lab", "--help"]).out.contains("--configs"));
 }
 
 #[test]
 fn old_and_unschedulable_pods_are_skipped_with_a_note() {
     let old: Value = serde_json::from_str(&pod("old", 0, 1).to_string().replace("2026", "2025")).unwrap();
     let dump = list("lab-odd.json", &[&[node("x"), node("y"), old, pod("huge", 0, 9)][..], &pods()].concat());
-    let args = ["lab", &dump, "--last-days", "7", "--configs", "K0"];
-    assert_eq!(mean_waits(&args[1..]), [1000.0]);
-    let notes = figures(&args)["notes"].to_string();
+    let args = ["compare", &dump, "--last-days", "7", "--policies", "K0,K0-pack"];
+    assert_eq!(mean_waits(&args[1..]), [1000.0, 0.0]);
+    let notes = switchyard(&args).err.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(notes.contains("(1 of 4). First example, in namespace team: 0/2 nodes are available"), "{notes}");
     assert!(notes.contains("those that ran on the real cluster waited 0.0 min"), "{notes}");
 }
 
 #[test]
-fn a_scheduler_configuration_runs_as_k0_own() {
+fn a_scheduler_configuration_runs_as_kube_scheduler_own() {
     let dump = list("lab-own.json", &[&[node("x"), node("y")][..], &pods()].concat());
     let yaml = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n- pluginConfig:\n  \
                 - name: NodeResourcesFit\n    args: {scoringStrategy: {type: MostAllocated}}\n  plugins:\n    score:\n      \
                 disabled: [{name: NodeResourcesBalancedAllocation}]\n";
     let own = file("lab-own.yaml", yaml);
-    assert_eq!(mean_waits(&[&dump, "--scheduler-config", &own, "--configs", "K0,K0-own"]), [1000.0, 0.0]);
     let all = figures(&[
         "compare",
         &dump,
@@ -109,45 +104,15 @@ fn a_scheduler_configuration_runs_as_k0_own() {
     ]);
     assert!(all["runs"][1]["mean_wait_s"].as_f64().unwrap().abs() < 0.5);
     let said = switchyard(&[
-        "lab",
+        "replay",
         &dump,
+        "--policy",
+        "kube-scheduler-own",
         "--scheduler-config",
         &file("lab-odd.yaml", &yaml.replace("MostA", "Fulla")),
     ]);
     assert!(said.code == 3 && said.err.contains("MostAllocated"), "{}", said.err);
-    assert!(switchyard(&["lab", &dump, &own]).err.contains("--scheduler-config"));
-}
-
-#[test]
-fn shards_and_a_continued_table_give_the_report_of_one_run() {
-    let args = ["lab", "--generate", "k8s-lab:150:3", "--configs", "K0,S0,D-random", "--repeats", "5"];
-    let path = |name: &str| {
-        drop(std::fs::remove_file(scratch(name)));
-        scratch(name).to_str().unwrap().to_owned()
-    };
-    let (one, two, merged, whole) =
-        (path("lab-1.csv"), path("lab-2.csv"), path("lab-merged.csv"), path("lab-whole.csv"));
-    for (shard, output) in [("1/2", &one), ("2/2", &two)] {
-        assert_eq!(switchyard(&[&args[..], &["--shard", shard, "-o", output]].concat()).code, 0);
-    }
-    assert!(switchyard(&["lab", &one]).err.contains("switchyard merge"));
-    assert_eq!(switchyard(&["merge", &two, &one, "-o", &merged]).code, 0);
-    let expected = switchyard(&args).out;
-    assert_eq!(switchyard(&["lab", &merged]).out, expected);
-    let table = std::fs::read_to_string(&merged).unwrap();
-    std::fs::write(&whole, &table[..table.len() / 2]).unwrap();
-    assert_eq!(switchyard(&[&args[..], &["-o", &whole]].concat()).out, expected);
-    assert_eq!(std::fs::read_to_string(&whole).unwrap(), table);
-    assert_ne!(switchyard(&[&args[..], &["-o", &whole, "--seed", "1"]].concat()).code, 0);
-}
-
-#[test]
-fn a_file_name_stays_text_in_the_report() {
-    let dump = list("lab-<b>.json", &[&[node("x")][..], &pods()].concat());
-    let html = scratch("lab.html");
-    assert_eq!(switchyard(&["lab", &dump, "--html", html.to_str().unwrap()]).code, 0);
-    let page = std::fs::read_to_string(html).unwrap();
-    assert!(page.contains("lab-&lt;b&gt;.json") && !page.contains("lab-<b>"));
+    assert!(switchyard(&["replay", &dump, &own]).err.contains("--scheduler-config"));
 }
 
 #[test]
@@ -156,17 +121,11 @@ fn wrong_input_names_its_remedy() {
         (list("lab-empty.json", &[]), file("lab-dump.yaml", "apiVersion: v1\nitems: []\nkind: List\n"));
     let only_pods = list("lab-only-pods.json", &pods());
     for (args, code, words) in [
-        (&["--configs", "K1"][..], 2, "Kueue"),
-        (&["--configs", "S0+speed=2"], 2, "limits="),
-        (&["--configs", "K0,k0"], 2, "twice"),
-        (&["--configs", "K0-own"], 2, "--scheduler-config"),
-        (&["--demand", "1.3"], 2, "openb"),
-        (&["-o", "json"], 2, "--json"),
-        (&[&empty], 3, "no nodes or pods"),
+        (&[&*empty][..], 3, "no nodes or pods"),
         (&[&yaml], 3, "no nodes or pods"),
         (&[&only_pods], 2, "--fleet"),
     ] {
-        let said = switchyard(&[&["lab"], args].concat());
+        let said = switchyard(&[&["compare", "--policies", "K0,S0"], args].concat());
         assert!(said.code == code && said.err.contains(words), "{args:?}: {}", said.err);
     }
 }
@@ -176,7 +135,32 @@ fn wrong_input_names_its_remedy() {
 fn openb_at_130_percent_makes_pods_wait() {
     let (pods, nodes) =
         (trace_path("openb_pod_list_default.csv"), trace_path("openb_node_list_gpu_node.csv"));
-    let waits =
-        |demand| mean_waits(&[&pods, &nodes, "--demand", demand, "--configs", "K0", "--repeats", "1"])[0];
+    let waits = |demand| mean_waits(&[&pods, &nodes, "--demand", demand, "--policies", "K0,K0-pack"])[0];
     assert!(waits("1.3") > waits("0.5"));
+}
+
+/// The published row of k8s-gpu-scheduler-lab. The engine's tests check its other rows.
+#[test]
+fn compare_prints_fragmentation_and_starvation_for_pod_schedulers() {
+    let all =
+        figures(&["compare", "--generate", "k8s-lab:800:0", "--fleet", "k8s-lab", "--policies", "D-fifo,S0"]);
+    let rows = all["additional_figures"].as_array().unwrap();
+    for (key, published) in [
+        ("fragmentation_a", "0.2902"),
+        ("fragmentation_b", "0.557"),
+        ("fragmentation_c_node", "0.140"),
+        ("fragmentation_c_rack", "0.374"),
+        ("fragmentation_c_switch", "0.622"),
+        ("starvation", "7.85"),
+        ("size_wait_rho", "0.56"),
+    ] {
+        let value = &rows.iter().find(|row| row["key"] == key).unwrap()["policies"][0]["mean"];
+        assert_eq!(format!("{:.*}", published.len() - 2, value.as_f64().unwrap()), published, "{key}");
+    }
+}
+
+#[test]
+fn lab_sends_jobs_and_pods_to_compare() {
+    let said = switchyard(&["lab", &list("lab-not-a-lab.json", &pods())]);
+    assert!(said.code == 3 && said.err.contains("switchyard compare"), "{}", said.err);
 }

@@ -36,7 +36,7 @@ fn recorded_measurements_are_reproduced() {
         assert!(!measured.rows.is_empty(), "{printed}");
         for (label, value, source) in &measured.rows {
             assert!(printed.contains(source), "{label}: no \"{source}\" in {printed}");
-            let scale = if value.ends_with(" h") { 60.0 } else { 1.0 };
+            let scale = if value.ends_with(" h") && !source.ends_with(" h") { 60.0 } else { 1.0 };
             let mut exact = numbers(source).map(|number| number.parse::<f64>().unwrap() / scale);
             for shown in numbers(value) {
                 let digits = shown.split_once('.').map_or(0, |(_, digits)| digits.len());

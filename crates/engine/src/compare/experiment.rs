@@ -28,6 +28,8 @@ pub struct Wanted {
     pub teams: bool,
     /// Whether to keep each job's wait.
     pub waits: bool,
+    /// Whether to measure fragmentation and starvation, which a comparison of pod schedulers shows.
+    pub packing: bool,
 }
 
 impl Wanted {
@@ -37,6 +39,7 @@ impl Wanted {
             curves: self.curves.then(|| replayed.curves(jobs)),
             teams: if self.teams { replayed.teams(jobs) } else { Vec::new() },
             waits: if self.waits { Waits::of(replayed) } else { Waits::default() },
+            packing: if self.packing { replayed.packing(jobs) } else { None },
             ..replayed.trial(options.slowdown)
         }
     }

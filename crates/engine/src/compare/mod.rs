@@ -170,6 +170,7 @@ impl Compare {
                 curves: keep.curves && workload == 0,
                 metrics: keep.metrics,
                 teams: experiment.run.has_teams,
+                packing: self.variants.iter().any(|variant| variant.policy.discipline.is_per_pod()),
                 // Repeats would only replace the first one's waits.
                 waits: experiment.trace.is_some() && workload == 0,
             };

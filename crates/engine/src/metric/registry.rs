@@ -134,6 +134,27 @@ metrics! {
     Fragmentation: "gpu_fragmented_share", "fragmentation", Share, Lower, [Export 15, ReplayTable 3, Comparison 3],
         "The share of all GPUs that are free on partly used nodes, where no whole-node job can use them.",
         |trial| trial.fragmentation;
+    FragmentationA: "fragmentation_a", "fragmentation A", Share, Lower, [Comparison 12],
+        "The share of free GPU time on nodes with too few free GPUs for any pending pod.",
+        |trial| Some(trial.packing?.fragmentation_a);
+    FragmentationB: "fragmentation_b", "fragmentation B", Share, Lower, [Comparison 13],
+        "The share of free GPU time on nodes with too few free GPUs for the workload's largest pod.",
+        |trial| Some(trial.packing?.fragmentation_b);
+    NodeFragmentation: "fragmentation_c_node", "fragmentation C of nodes", Share, Lower, [Comparison 14],
+        "The share of free GPU time on nodes with at least one GPU in use.",
+        |trial| Some(trial.packing?.fragmentation_c[0]);
+    RackFragmentation: "fragmentation_c_rack", "fragmentation C of racks", Share, Lower, [Comparison 15],
+        "The share of free GPU time in racks with at least one GPU in use.",
+        |trial| Some(trial.packing?.fragmentation_c[1]);
+    SwitchFragmentation: "fragmentation_c_switch", "fragmentation C of switches", Share, Lower, [Comparison 16],
+        "The share of free GPU time under switches with at least one GPU in use.",
+        |trial| Some(trial.packing?.fragmentation_c[2]);
+    Starvation: "starvation", "starvation", Ratio, Lower, [Comparison 17],
+        "The mean wait of jobs that need at least as many GPUs as the largest node has, divided by that of single-GPU jobs. It is missing if those wait less than 30 s.",
+        |trial| trial.packing?.starvation;
+    SizeWaitCorrelation: "size_wait_rho", "correlation of size with wait", Ratio, Lower, [Comparison 18],
+        "Spearman's rank correlation between a job's GPUs and its wait. Neither direction is better in itself.",
+        |trial| trial.packing?.size_wait_rho;
     Makespan: "makespan_s", "makespan", Seconds, Lower, [],
         "The time from the first submission to the last end.",
         |trial| Some(trial.last_attempts.makespan_secs);

@@ -67,13 +67,11 @@ impl Verdict {
 #[derive(Debug)]
 pub struct Side<'a> {
     pub values: Vec<Option<f64>>,
-    /// This is empty for a stored table, which doesn't record them.
     pub terms: Vec<&'a Terms>,
 }
 
-/// Pairs the runs of two sides by position, and returns their differences and the verdict on `other`. Differences up
-/// to `floor` are too small to matter.
-pub fn judge(baseline: &Side<'_>, other: &Side<'_>, better: Option<Better>, floor: f64) -> (Paired, Verdict) {
+/// Pairs the runs of two sides by position, and returns their differences and the verdict on `other`.
+pub fn judge(baseline: &Side<'_>, other: &Side<'_>, better: Option<Better>) -> (Paired, Verdict) {
     let pairs = baseline.values.iter().zip(&other.values).filter_map(|(before, after)| before.zip(*after));
     let (before, after): (Vec<f64>, Vec<f64>) = pairs.unzip();
     // Where neither direction is better, the signs are never shown.
@@ -84,7 +82,7 @@ pub fn judge(baseline: &Side<'_>, other: &Side<'_>, better: Option<Better>, floo
         Verdict::TooFewRuns
     } else if paired.better + paired.worse == 0 {
         Verdict::Identical
-    } else if paired.difference.mean.abs() <= floor {
+    } else if paired.difference.mean.abs() < f64::MIN_POSITIVE {
         Verdict::NoClearDifference
     } else if paired.interval.is_some_and(|interval| interval.excludes(0.0)) {
         match better.map(|better| better.judge(paired.difference.mean)) {

@@ -21,7 +21,7 @@ pub struct Pair<'a> {
 impl<'a> Pair<'a> {
     pub fn of(metric: Metric, trials: [&'a [Trial]; 2]) -> Self {
         let sides = trials.map(|own| Quantity::of_metric(metric).side(own, &[]));
-        let (paired, verdict) = judge(&sides[0], &sides[1], Some(metric.better()), 0.0);
+        let (paired, verdict) = judge(&sides[0], &sides[1], Some(metric.better()));
         let means = trials.map(|own| mean(own, &|trial| metric.of(trial)).unwrap_or_default());
         Pair { metric, sides, means, paired, verdict }
     }

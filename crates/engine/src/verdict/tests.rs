@@ -8,7 +8,7 @@ fn verdict(differences: &[f64], terms: &Terms) -> Verdict {
     let plain = Terms::default();
     let baseline = Side { values: vec![Some(0.0); differences.len()], terms: vec![&plain] };
     let other = Side { values: differences.iter().copied().map(Some).collect(), terms: vec![terms] };
-    judge(&baseline, &other, Some(Better::Lower), 0.5).1
+    judge(&baseline, &other, Some(Better::Lower)).1
 }
 
 #[test]

@@ -72,7 +72,7 @@ impl Bar {
             terms: terms_of(runs),
         };
         let (paired, verdict) =
-            judge(&side(baseline, runs[0]), &side(changed, runs[1]), Some(metric.better()), 0.0);
+            judge(&side(baseline, runs[0]), &side(changed, runs[1]), Some(metric.better()));
         Bar {
             key: ReleasedKey::of(metric).key.to_owned(),
             metric,

@@ -1,10 +1,10 @@
 //! Checks the published results of k8s-gpu-scheduler-lab's reference model and slurm-scheduler-lab's S0, to
 //! the printed digit.
 
+use switchyard_engine::pods::{self, Ending};
 use switchyard_model::FleetSpec;
-use switchyard_report::legacy::figures::{figures, notation};
 
-use crate::{measure, trace};
+use crate::{measure, policy, trace};
 
 const COLUMNS: [&str; 12] = [
     "makespan_h",
@@ -33,7 +33,12 @@ fn row(
     let figure = measure(&trace(profile, fleet), name, None, repeats);
     let own = keys.iter().zip(published.split(' ')).map(|(key, printed)| {
         let decimals = printed.split_once('.').map_or(0, |(_, digits)| digits.len());
-        let value = figure(key).mean * notation(figures().find(|one| one.key == *key).unwrap().unit).1;
+        let value = figure(key).mean
+            * match *key {
+                "mean_wait_s" | "p95_wait_s" => 1.0 / 60.0,
+                key if key == "utilisation" || key.starts_with("fragmentation") => 100.0,
+                _ => 1.0,
+            };
         if printed == "-" { printed.to_owned() } else { format!("{value:.decimals$}") }
     });
     let own = own.collect::<Vec<_>>().join(" ");
@@ -58,7 +63,7 @@ fn the_default_profile() {
     let differing = rows.iter().filter_map(|(name, repeats, published)| {
         row("default", &fleet, (name, *repeats), &COLUMNS, published)
     });
-    let evictions = row("default", &fleet, ("D-preempt", 1), &["evictions", "lost_gpu_h"], "562 110.7");
+    let evictions = row("default", &fleet, ("D-preempt", 1), &["lost_gpu_h"], "110.7");
     let differing: String = differing.chain(evictions).collect();
     assert!(differing.is_empty(), "{differing}");
 }
@@ -97,16 +102,25 @@ fn the_light_profile() {
         "fragmentation_a",
         "fragmentation_c_node",
         "stranded_gang_gpu_h",
-        "evictions",
     ];
     let rows = [
-        ("D-fifo", "9.298611 10.390 91.42 17.031599 14.707139 23.7417 0"),
-        ("D-preempt", "9.6667 10.210 56.94 13.48 20.44065 18.911 74"),
-        ("S0", "- 8.0 - - 19.2 0.0 0"),
+        ("D-fifo", "9.298611 10.390 91.42 17.031599 14.707139 23.7417"),
+        ("D-preempt", "9.6667 10.210 56.94 13.48 20.44065 18.911"),
+        ("S0", "- 8.0 - - 19.2 0.0"),
     ];
     let differing: String = rows
         .iter()
         .filter_map(|(name, published)| row("light", &FleetSpec::k8s_lab(), (name, 1), &keys, published))
         .collect();
     assert!(differing.is_empty(), "{differing}");
+}
+
+/// The lab counts evicted pods, where `compare` counts the preempted attempts of jobs.
+#[test]
+fn evicted_pods() {
+    for (profile, published) in [("default", 562), ("light", 74)] {
+        let trace = trace(profile, &FleetSpec::k8s_lab());
+        let schedule = pods::replay(&trace, &policy("D-preempt", None).discipline).unwrap();
+        assert_eq!(schedule.spans.iter().filter(|span| span.ending == Ending::Evicted).count(), published);
+    }
 }

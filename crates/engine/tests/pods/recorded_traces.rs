@@ -72,7 +72,7 @@ fn the_measured_means_are_within_two_standard_deviations() {
         let profile = Some(Profile { max_unschedulable_secs: 5, ..profile });
         let attempt = if group == "default_v132" { 3.5 } else { 1.5 };
         let queue = if version == "1.32" { "+queue=1.32" } else { "" };
-        let name = format!("K0-own+speed=60{queue}+attempt={attempt}");
+        let name = format!("K0+speed=60{queue}+attempt={attempt}");
         let own = measure(&trace(jobs, &FleetSpec::k8s_lab()), &name, profile, 20);
         for key in keys {
             let (own, real) = (own(key), &summary["groups"][&group][key]);

@@ -4,18 +4,19 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_engine::pods::Ending;
+use switchyard_engine::replicate::reseeded;
 use switchyard_model::{FleetSpec, Job, SimDuration};
-use switchyard_report::legacy::configuration::Configuration;
 use switchyard_sim::{Environment, Scenario, World};
 
 use crate::trace;
 
 #[test]
 fn each_job_starts_at_the_same_microsecond_on_the_same_nodes() {
-    for (jobs, name, policy) in [("default", "K0", "kubernetes"), ("light", "K0-pack", "kubernetes-pack")] {
+    for (jobs, policy) in [("default", "kubernetes"), ("light", "kubernetes-pack")] {
         let trace = trace(jobs, &FleetSpec::k8s_lab());
         let schedule =
-            Configuration::parse(&format!("{name}+gangs=wait"), None).unwrap().run(&trace, 0, 0).unwrap();
+            switchyard_engine::pods::replay(&trace, &reseeded(&crate::policy(policy, None), 0, 0).discipline)
+                .unwrap();
         let mut expected = BTreeMap::new();
         for span in schedule.spans.iter().filter(|span| span.ending == Ending::Finished) {
             let (start, nodes) =

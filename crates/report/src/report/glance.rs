@@ -13,14 +13,7 @@ use super::Report;
 /// Whether the panel has a column for this quantity.
 fn is_shown(quantity: &Quantity) -> bool {
     use Metric::*;
-    match quantity.metric() {
-        Some(metric) => {
-            [MeanWait, MeanPending, Slowdown, OverallSlowdown, CpuUtilization, GpuUtilization, Stranded]
-                .contains(&metric)
-        }
-        // A stored table of `lab` has its own definitions.
-        None => ["mean_wait_s", "utilisation", "stranded_gang_gpu_h"].contains(&quantity.key.as_str()),
-    }
+    matches!(quantity.metric(), Some(MeanWait | Slowdown | CpuUtilization | GpuUtilization | Stranded))
 }
 
 /// A row for each policy, and for each quantity a bar, the mean, and what it is against the first policy.

@@ -28,12 +28,6 @@ fn every_policy_counts_each_extended_resource() {
 fn resource_claims_are_counted_or_named_next_to_the_results() {
     let items = [node("n1", json!({})), claiming(ended("a", json!({}))), claiming(ended("b", json!({})))];
     assert_eq!(makespans(&[&dump(&[&items[..], &devices("n1", 1)].concat())]), [2; 4]);
-    let said = switchyard(&["lab", &dump(&items), "--configs", "K0", "--repeats", "1"]);
-    assert!(
-        said.out.split_whitespace().collect::<Vec<_>>().join(" ").contains("not modeled: resource claims"),
-        "{}",
-        said.out
-    );
     let path = dump(&items);
     let compare = ["compare", &path, "--policies", "kube-scheduler,easy"];
     let text = switchyard(&compare).out.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -66,19 +60,8 @@ fn older_gang_labels_make_one_job() {
         "gang.scheduling.koordinator.sh/name",
     ] {
         let member = |name| with(ended(name, gpus(1)), json!({"metadata": {"labels": {key: "g"}}}));
-        let said = switchyard(&[
-            "lab",
-            &dump(&[node("n1", gpus(8)), member("a"), member("b")]),
-            "--configs",
-            "K0",
-            "--repeats",
-            "1",
-        ]);
-        assert!(
-            said.out.split_whitespace().collect::<Vec<_>>().join(" ").contains("(1 job, 2 pods)"),
-            "{}",
-            said.out
-        );
+        let path = dump(&[node("n1", gpus(8)), member("a"), member("b")]);
+        assert_eq!(figures(&["replay", &path, "--policy", "K0"])["jobs"], 1, "{key}");
     }
 }
 
