@@ -9,7 +9,7 @@ use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
 use crate::cluster::Cluster;
-use crate::metric::{Metric, MetricUnit, ReleasedKey};
+use crate::metric::{Metric, MetricUnit};
 use crate::quantity::{self, Quantity, Value};
 use crate::recorded::Check;
 use crate::replay::caveat;
@@ -60,9 +60,9 @@ pub struct Comparison<'a> {
     pub design: &'a Design,
     /// Indexed by policy, then by workload.
     pub trials: &'a [Vec<Trial>],
-    /// The rows of released output, starting with the mean wait.
+    /// The main rows, starting with the mean wait.
     pub figures: Vec<Compared>,
-    /// The rows that were added after the released ones in `figures`.
+    /// The rows that follow `figures`.
     pub additional: Vec<Compared>,
     /// The rows of `--metrics`, if the trials have them.
     pub metrics: Vec<Compared>,
@@ -88,22 +88,21 @@ pub struct Row {
 }
 
 impl Compared {
-    /// Compares a number of `policies` with the first. `side` gives the results of one policy, as compared with another.
-    pub fn new<'a>(
-        quantity: Quantity,
-        policies: usize,
-        side: &dyn Fn(&Quantity, [usize; 2]) -> Side<'a>,
-    ) -> Compared {
-        let row = |policy: usize| {
-            let own = side(&quantity, [policy, usize::from(policy == 0 && policies > 1)]);
-            let judged = (policy > 0)
-                .then(|| judge(&side(&quantity, [0, policy]), &own, quantity.better, quantity.floor));
-            let (paired, verdict) = judged.unzip();
-            Row { sample: Sample::of(&own.values.into_iter().flatten().collect::<Vec<_>>()), paired, verdict }
+    /// Compares each policy with the first. `None` if the quantity has no value in any run.
+    fn of(quantity: Quantity, trials: &[Vec<Trial>]) -> Option<Compared> {
+        let sides: Vec<Side<'_>> = trials.iter().map(|own| quantity.side(own)).collect();
+        let row = |(policy, own): (usize, &Side<'_>)| {
+            let (paired, verdict) = (policy > 0).then(|| judge(&sides[0], own, quantity.better)).unzip();
+            Row {
+                sample: Sample::of(&own.values.iter().flatten().copied().collect::<Vec<_>>()),
+                paired,
+                verdict,
+            }
         };
-        let rows: Vec<Row> = (0..policies).map(row).collect();
+        let rows: Vec<Row> = sides.iter().enumerate().map(row).collect();
+        rows.iter().find(|row| row.sample.n > 0)?;
         let largest = rows.iter().map(|row| row.sample.mean).fold(0.0, f64::max);
-        Compared { unit: quantity.unit.for_people(largest), quantity, rows }
+        Some(Compared { unit: quantity.unit.for_people(largest), quantity, rows })
     }
 
     /// Whether any policy differs from the baseline on any workload.
@@ -149,32 +148,23 @@ impl Row {
     }
 }
 
-/// The quantity under all policies, or `None` if it has no value in any run.
-fn compared(quantity: Quantity, trials: &[Vec<Trial>]) -> Option<Compared> {
-    let compared = Compared::new(quantity, trials.len(), &|quantity, [own, other]| {
-        quantity.side(&trials[own], &trials[other])
-    });
-    compared.rows.iter().any(|row| row.sample.n > 0).then_some(compared)
-}
-
 impl<'a> Comparison<'a> {
     pub fn new(design: &'a Design, trials: &'a [Vec<Trial>]) -> Self {
         let all = |figures: Vec<Quantity>| {
-            figures.into_iter().filter_map(|quantity| compared(quantity, trials)).collect()
+            figures.into_iter().filter_map(|quantity| Compared::of(quantity, trials)).collect()
         };
         let runs: Vec<&Trial> = trials.iter().flatten().collect();
-        let released = quantity::released(trials, design.slowdown);
-        let mut additional = quantity::additional(&released);
+        let main = quantity::main(&runs, design.slowdown);
+        let mut additional = quantity::additional(&runs);
         if let Some(price) = runs.iter().find_map(|trial| trial.price) {
-            let costs =
-                quantity::costs(released.iter().chain(&additional).filter_map(Quantity::metric), price);
+            let costs = quantity::costs(main.iter().chain(&additional).filter_map(Quantity::metric), price);
             additional.extend(costs);
         }
         Comparison {
             design,
             trials,
             additional: all(additional),
-            figures: all(released),
+            figures: all(main),
             metrics: all(runs.first().map(|trial| quantity::detailed(trial)).unwrap_or_default()),
             recorded: None,
         }
@@ -188,7 +178,6 @@ impl<'a> Comparison<'a> {
     /// The rows for the page and the HTML report, in the order of the registry.
     pub fn shown(&self) -> Vec<&Compared> {
         let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
-        rows.retain(|compared| !matches!(compared.quantity.value, Value::ByPair(_)));
         rows.shared_sort_by_key(|compared| compared.quantity.place());
         rows
     }
@@ -196,11 +185,6 @@ impl<'a> Comparison<'a> {
     /// What a GPU-hour costs, if the runs have a price.
     pub fn price(&self) -> Option<Price> {
         self.trials.iter().flatten().find_map(|trial| trial.price)
-    }
-
-    /// The metric that stands for waiting in these results.
-    pub fn wait_metric(&self) -> Metric {
-        ReleasedKey::MEAN_WAIT.metric_of_all(self.trials.iter().flatten())
     }
 
     /// The policy names.
@@ -314,21 +298,10 @@ impl<'a> Comparison<'a> {
         self.names().map(str::to_owned).collect()
     }
 
-    /// Says so if the policies' waits have different definitions.
-    pub(crate) fn mixed_waits(&self) -> Option<String> {
-        let note = "These policies interrupt jobs in different ways, so their waits have different definitions. \
-                    To rank them all, use the time pending or the completion time.";
-        matches!(self.figures.first()?.quantity.value, Value::ByPair(_)).then(|| note.to_owned())
-    }
-
     /// What is not modeled, the [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.
     pub fn cautions(&self) -> Vec<String> {
         let not_modeled = self.design.not_modeled.iter().cloned().chain(self.queue_cautions(&self.titles()));
-        not_modeled
-            .chain(self.mixed_waits())
-            .chain(self.caution())
-            .chain(self.design.policies.iter().find_map(caveat))
-            .collect()
+        not_modeled.chain(self.caution()).chain(self.design.policies.iter().find_map(caveat)).collect()
     }
 
     /// A description of the workloads.

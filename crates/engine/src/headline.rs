@@ -5,7 +5,7 @@
 use switchyard_format::{count, counted, listed};
 
 use crate::comparison::Comparison;
-use crate::metric::{Metric, ReleasedKey};
+use crate::metric::Metric;
 use crate::trial::Trial;
 use crate::verdict::{Mismatch, Pair, Verdict};
 use crate::waits::{SIZE_BANDS, Tally};
@@ -20,12 +20,11 @@ pub fn rounded(secs: f64) -> String {
     }
 }
 
-/// The mean wait in seconds of the jobs in one of the [`SIZE_BANDS`], if any started. `wait` is its definition.
-pub fn band_wait(trials: &[Trial], band: usize, wait: Metric) -> Option<f64> {
+/// The mean wait in seconds of the jobs in one of the [`SIZE_BANDS`], if any started.
+pub fn band_wait(trials: &[Trial], band: usize) -> Option<f64> {
     let mut total = Tally::default();
     for trial in trials {
-        let bands = if wait == Metric::MeanPending { &trial.pending_size_bands } else { &trial.size_bands };
-        total.add(&bands[band]);
+        total.add(&trial.size_bands[band]);
     }
     total.mean_wait_secs()
 }
@@ -37,16 +36,15 @@ pub fn mean(trials: &[Trial], value: &dyn Fn(&Trial) -> Option<f64>) -> Option<f
 }
 
 /// The mean wait of each job size and team, after a phrase that names its jobs.
-fn groups(trials: &[Trial], metric: Metric) -> Vec<(String, f64)> {
+fn groups(trials: &[Trial]) -> Vec<(String, f64)> {
     let sizes = SIZE_BANDS.iter().enumerate();
-    let sizes =
-        sizes.filter_map(|(band, name)| Some((format!("with {name}"), band_wait(trials, band, metric)?)));
+    let sizes = sizes.filter_map(|(band, name)| Some((format!("with {name}"), band_wait(trials, band)?)));
     let teams =
         trials.first().filter(|trial| trial.teams.len() > 1).into_iter().flat_map(|trial| &trial.teams);
     let teams = teams.filter_map(|team| {
         let wait = mean(trials, &|trial| {
             let own = trial.teams.iter().find(|own| own.team == team.team)?;
-            if metric == Metric::MeanPending { own.mean_pending_s } else { own.mean_to_last_start_s }
+            own.mean_wait_s
         })?;
         Some((format!("from {}", team.team), wait))
     });
@@ -71,7 +69,7 @@ fn unstarted_jobs(trials: &[Trial]) -> String {
 /// The headline for one policy on its workloads.
 pub fn of_policy(name: &str, trials: &[Trial]) -> String {
     let jobs: u64 = trials.iter().map(|trial| trial.summary.jobs as u64).sum();
-    let wait = mean(trials, &|trial| ReleasedKey::MEAN_WAIT.of_trial(trial)).unwrap_or_default();
+    let wait = mean(trials, &|trial| Metric::MeanWait.of(trial)).unwrap_or_default();
     let longest = trials.iter().map(|trial| trial.summary.max_wait_secs).fold(0.0, f64::max);
     let waits = format!("{} on average, and {} at most", rounded(wait), rounded(longest));
     let mut text = match (jobs, unstarted(trials)) {
@@ -89,9 +87,7 @@ pub fn of_policy(name: &str, trials: &[Trial]) -> String {
         }
         _ => format!("Under {name}, {} didn't start. The others wait {waits}.", unstarted_jobs(trials)),
     };
-    let worst = groups(trials, ReleasedKey::MEAN_WAIT.metric_of_all(trials))
-        .into_iter()
-        .max_by(|one, other| one.1.total_cmp(&other.1));
+    let worst = groups(trials).into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
     if let Some((group, own)) = worst.filter(|(_, own)| is_longer(*own, wait)) {
         text += &format!(" Jobs {group} wait longest: {} on average.", rounded(own));
     }
@@ -233,7 +229,7 @@ impl Comparison<'_> {
         if pair.verdict.is_noise() && own != theirs {
             return Some(unclear("waits", [other_name, name], &pair));
         }
-        let covers_all = rivals.len() + 1 == titles.len() && self.mixed_waits().is_none();
+        let covers_all = rivals.len() + 1 == titles.len();
         let shortest = if covers_all { "shortest" } else { "shorter" };
         let mut text = if !self.any_waited() {
             "No job has to wait under any of these policies, so this cluster is too large to show a difference.".to_owned()
@@ -289,17 +285,15 @@ fn doubt(pair: &Pair<'_>) -> &'static str {
 /// What is worse in the `own` trials than in the `others`, as clauses.
 fn losses(own: &[Trial], others: &[Trial]) -> Vec<String> {
     let instead = |own: f64, other: f64| format!("{} instead of {}", rounded(own), rounded(other));
-    let [wait, longest] =
-        [ReleasedKey::MEAN_WAIT, ReleasedKey::MAX_WAIT].map(|key| key.metric_of_pair(own, others));
-    let before = groups(others, wait);
-    let losers = groups(own, wait).into_iter().filter_map(|(group, wait)| {
+    let before = groups(others);
+    let losers = groups(own).into_iter().filter_map(|(group, wait)| {
         let (_, other) = before.iter().find(|(name, other)| *name == group && is_longer(wait, *other))?;
         Some((wait - other, format!("jobs {group} wait {}", instead(wait, *other))))
     });
     let mut clauses =
         Vec::from_iter(losers.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, clause)| clause));
     let both = |value: &dyn Fn(&Trial) -> Option<f64>| mean(own, value).zip(mean(others, value));
-    if let Some((own, other)) = both(&|trial| longest.of(trial))
+    if let Some((own, other)) = both(&|trial| Metric::MaxWait.of(trial))
         && is_longer(own, other)
     {
         clauses.push(format!("the longest wait is {}", instead(own, other)));

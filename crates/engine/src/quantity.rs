@@ -5,7 +5,7 @@ use switchyard_scheduler::SlowdownRule;
 use switchyard_scheduler::metrics::{Better, Unit};
 
 use crate::cost::Cost;
-use crate::metric::{Metric, MetricUnit, Place, ReleasedKey};
+use crate::metric::{Metric, MetricUnit, Place};
 use crate::trial::Trial;
 use crate::verdict::Side;
 
@@ -26,52 +26,23 @@ pub struct Quantity {
 /// Where a row's values come from.
 pub enum Value {
     Registry(Metric),
-    /// A released key that means different things under different policies. Each policy gets the definition that it would
-    /// have alone with the baseline.
-    ByPair(ReleasedKey),
     /// The detailed metric at this index of [`Trial::metrics`].
     Detailed(usize),
     Cost(Cost),
 }
 
-/// The rows that a comparison of these replays was released with, each with the definition that its values have.
-pub fn released(policies: &[Vec<Trial>], slowdown: SlowdownRule) -> Vec<Quantity> {
-    let trials: Vec<&Trial> = policies.iter().flatten().collect();
-    let policies: Vec<&[Trial]> = policies.iter().map(Vec::as_slice).collect();
-    let has_gpus = trials.iter().any(|trial| trial.gpu_utilisation.is_some());
-    let mut keys = vec![
-        ReleasedKey::MEAN_WAIT,
-        ReleasedKey::P95_WAIT,
-        ReleasedKey::SLOWDOWN,
-        ReleasedKey::CPUS,
-        ReleasedKey::GPUS,
-    ];
+/// The first rows of a comparison of these replays, under their [keys](Metric::key).
+pub fn main(trials: &[&Trial], slowdown: SlowdownRule) -> Vec<Quantity> {
+    use Metric::*;
+    let has_gpus = trials.iter().any(|trial| trial.allocated.gpus.is_some());
+    let mut metrics = vec![MeanWait, P95Wait, Slowdown, CpuUtilization, GpuUtilization];
     if has_gpus && trials.iter().any(|trial| trial.pod_hours.is_by_pod) {
-        keys.extend([Metric::Stranded, Metric::Interrupted].map(ReleasedKey::of));
+        metrics.extend([Stranded, Interrupted]);
     }
-    let of_conditions = [
-        Metric::Ettr,
-        Metric::Goodput,
-        Metric::Interruptions,
-        Metric::LostWork,
-        Metric::PlacementSlowdown,
-        Metric::Energy,
-    ];
-    keys.extend(of_conditions.map(ReleasedKey::of));
-    let quantity = |key: ReleasedKey| {
-        let metrics = key.metrics_by_pair(&policies);
-        let mut quantity = Quantity::of_metric(metrics[0]);
-        if let [one, other] = metrics[..] {
-            quantity.value = Value::ByPair(key);
-            quantity.definition = format!(
-                "The {} or the {}, as in a comparison of only that policy and the baseline.",
-                one.name(),
-                other.name()
-            );
-        }
-        quantity.key = key.key.to_owned();
-        quantity.name = key.label.to_owned();
-        if key == ReleasedKey::SLOWDOWN {
+    metrics.extend([Ettr, Goodput, Interruptions, LostWork, PlacementSlowdown, Energy]);
+    let quantity = |metric: Metric| {
+        let mut quantity = Quantity { key: metric.key().to_owned(), ..Quantity::of_metric(metric) };
+        if metric == Slowdown {
             quantity.definition += &format!(" The rule is the {}.", slowdown.definition());
         }
         if quantity.unit == MetricUnit::Counted("GPU-h") && !has_gpus {
@@ -79,10 +50,10 @@ pub fn released(policies: &[Vec<Trial>], slowdown: SlowdownRule) -> Vec<Quantity
         }
         quantity
     };
-    keys.into_iter().map(quantity).collect()
+    metrics.into_iter().map(quantity).collect()
 }
 
-/// The groups of a comparison's rows, oldest first. A list that was released without a group keeps its other rows in place.
+/// The groups of a comparison's rows, each of which is a list in its JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RowGroup {
     General,
@@ -90,21 +61,10 @@ pub enum RowGroup {
     Response,
 }
 
-/// The rows that follow the `released` ones, without the metrics that those already show.
-pub fn additional(released: &[Quantity]) -> Vec<Quantity> {
-    let is_missing = |metric: &Metric| released.iter().all(|quantity| quantity.metric() != Some(*metric));
-    let mut metrics = Metric::shown_in(Place::Comparison);
-    // A row that mixes two definitions is followed by a row for each one.
-    for quantity in released {
-        if let Value::ByPair(key) = quantity.value {
-            for metric in key.after_interruptions {
-                if !metrics.contains(&metric) {
-                    metrics.push(metric);
-                }
-            }
-        }
-    }
-    metrics.into_iter().filter(is_missing).map(Quantity::of_metric).collect()
+/// The rows that follow the [`main`] ones.
+pub fn additional(trials: &[&Trial]) -> Vec<Quantity> {
+    let is_telling = |metric: &Metric| trials.iter().any(|trial| metric.is_telling(trial));
+    Metric::shown_in(Place::Comparison).into_iter().filter(is_telling).map(Quantity::of_metric).collect()
 }
 
 /// The rows that a price adds: the cost of the cluster, and of each of the `shown` metrics that is in GPU-hours.
@@ -136,7 +96,7 @@ pub fn detailed(trial: &Trial) -> Vec<Quantity> {
             other => MetricUnit::Counted(other.symbol()),
         },
         better: row.definition.better(),
-        definition: trial.formula(row.definition).to_owned(),
+        definition: row.definition.formula.to_owned(),
         value: Value::Detailed(index),
     };
     trial.metrics.iter().enumerate().map(quantity).collect()
@@ -179,21 +139,17 @@ impl Quantity {
         }
     }
 
-    /// The name for the page and the HTML report. Text tables keep the released [`Quantity::name`].
+    /// The name for the page and the HTML report. Text tables keep [`Quantity::name`].
     pub fn title(&self) -> &str {
         self.metric().map_or(&self.name, |metric| metric.name())
     }
 
-    /// Its value in each of the `own` replays, when they are compared with the `others`.
-    pub fn side<'a>(&self, own: &'a [Trial], others: &[Trial]) -> Side<'a> {
+    /// Its value in each of the `own` replays.
+    pub fn side<'a>(&self, own: &'a [Trial]) -> Side<'a> {
         let of = |value: &dyn Fn(&Trial) -> Option<f64>| own.iter().map(value).collect();
         let values = match self.value {
             Value::Cost(cost) => of(&|trial| cost.of(trial)),
             Value::Registry(metric) => of(&|trial| metric.of(trial)),
-            Value::ByPair(key) => {
-                let metric = key.metric_of_pair(own, others);
-                of(&|trial| metric.of(trial))
-            }
             Value::Detailed(index) => of(&|trial| trial.metrics.get(index)?.value),
         };
         Side { values, terms: Trial::terms_of(own) }

@@ -62,8 +62,6 @@ pub struct Replayed {
     pub stopped: Option<Stopped>,
     pub terms: Terms,
     fleet: Arc<Fleet>,
-    /// See [`Trial::combines_attempts`].
-    combines_attempts: bool,
     /// The times pending, if the replay reached its stop time while jobs were pending.
     pending_at_stop: Option<TimeStats>,
     /// See [`Trial::takes_turns`].
@@ -213,10 +211,7 @@ pub fn replay_unless(
     {
         replayed.pending_at_stop = attempts::pending_until(&replayed.run, &workload.jobs, stop);
     }
-    let combines_attempts = replayed.takes_turns
-        || conditions
-            .is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());
-    Ok(Replayed { combines_attempts, ..replayed })
+    Ok(replayed)
 }
 
 /// Replays pod by pod. Returns `None` if the policy has no scheduler for single pods.
@@ -269,7 +264,6 @@ fn replay_pods(
         with_replicas: None,
         stopped: results.stopped,
         fleet: Arc::new(Fleet::clone(&trace.fleet)),
-        combines_attempts: false,
         pending_at_stop: None,
         takes_turns: false,
         suspended: Vec::new(),
@@ -365,7 +359,6 @@ impl Replayed {
             serving,
             with_replicas,
             stopped,
-            combines_attempts: takes_turns,
             pending_at_stop: None,
             takes_turns,
             suspended,
@@ -379,9 +372,9 @@ impl Replayed {
         }
     }
 
-    /// The schedule from which the released keys take each job's wait: the time from `submit` to `start` in its last span.
+    /// The schedule with one span for each job, whose wait is the time from `submit` to `start`.
     pub fn waits(&self) -> Cow<'_, Run> {
-        if self.combines_attempts {
+        if attempts::has_interruptions(&self.run) {
             Cow::Owned(attempts::combined(&self.run))
         } else {
             Cow::Borrowed(&self.run)
@@ -422,9 +415,6 @@ impl Replayed {
         if let Some(times) = &self.pending_at_stop {
             trial.set_pending_at_stop(times);
         }
-        if self.combines_attempts {
-            trial.combine_attempts();
-        }
         Trial {
             pod_hours: PodHours {
                 is_by_pod: self.pods.is_some() || self.queue_notes.is_some(),
@@ -454,7 +444,7 @@ impl Replayed {
 
     /// The results of each account, by name. `jobs` are those of the workload.
     pub fn teams(&self, jobs: &[Job]) -> Vec<TeamResult> {
-        TeamResult::all(jobs, &self.run, self.combines_attempts, &self.lost)
+        TeamResult::all(jobs, &self.run, &self.lost)
     }
 
     /// All metrics. `jobs` are those of the workload.
@@ -468,20 +458,14 @@ impl Replayed {
             }
             None => of_jobs,
         };
-        if !self.combines_attempts {
-            return of_attempts;
-        }
-        let Metrics { counts, ledgers, fragmentation, placements, .. } = of_attempts;
-        let ledgers = attempts::with_turns_delivered(self.occupancy(), &self.suspended)
-            .map_or(ledgers, |run| {
-                Metrics::of(&run, fleet, self.occupants(jobs).as_deref().unwrap_or(jobs), options).ledgers
-            });
-        Metrics {
-            counts,
-            ledgers,
-            fragmentation,
-            placements,
-            ..Metrics::of(&self.waits(), fleet, jobs, options)
+        match attempts::with_turns_delivered(self.occupancy(), &self.suspended) {
+            Some(run) => {
+                let ledgers =
+                    Metrics::of(&run, fleet, self.occupants(jobs).as_deref().unwrap_or(jobs), options)
+                        .ledgers;
+                Metrics { ledgers, ..of_attempts }
+            }
+            None => of_attempts,
         }
     }
 

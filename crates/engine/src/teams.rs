@@ -23,13 +23,11 @@ pub struct TeamResult {
     /// The jobs that started.
     pub jobs: usize,
     pub never_started: usize,
-    /// The released key for the mean wait: either `mean_to_last_start_s` or `mean_pending_s`. All are `None` if no job started.
+    /// The mean of the total time pending. Like the next two, it is `None` if no job started.
     pub mean_wait_s: Option<f64>,
     pub mean_to_last_start_s: Option<f64>,
+    /// The mean wait under its ID.
     pub mean_pending_s: Option<f64>,
-    /// Whether `mean_wait_s` is the time pending, and that differs from the time to the last start.
-    #[serde(skip)]
-    pub is_time_pending: bool,
     pub preemptions: usize,
     pub lost_gpu_h: f64,
     /// The cost of the GPU-hours lost to preemption, if there is a price.
@@ -39,12 +37,7 @@ pub struct TeamResult {
 
 impl TeamResult {
     /// All teams, by name. `lost` has the GPU-hours that preemptions cost each job.
-    pub(crate) fn all(
-        jobs: &[Job],
-        run: &Run,
-        combines_attempts: bool,
-        lost: &BTreeMap<JobId, f64>,
-    ) -> Vec<TeamResult> {
+    pub(crate) fn all(jobs: &[Job], run: &Run, lost: &BTreeMap<JobId, f64>) -> Vec<TeamResult> {
         let waits_in = |run: &Run| -> BTreeMap<JobId, f64> {
             let mut waits = BTreeMap::new();
             waits
@@ -61,11 +54,10 @@ impl TeamResult {
         for spec in jobs.iter().map(|job| &job.spec) {
             let (team, waited_secs) = teams.entry(&spec.account).or_default();
             match to_last_start.get(&spec.id) {
-                Some(wait) => {
+                Some() => {
                     team.jobs += 1;
                     waited_secs[0] += wait;
-                    waited_secs[1] +=
-                        pending.as_ref().and_then(|pending| pending.get(&spec.id)).unwrap_or(wait);
+                    waited_secs[1] += pending.as_ref().and_then(|pending| pending.get(&spec.id)).unwrap_or();
                 }
                 None => team.never_started += 1,
             }
@@ -77,10 +69,9 @@ impl TeamResult {
                 waited_secs.map(|sum| (team.jobs > 0).then(|| sum / team.jobs as f64));
             TeamResult {
                 team: Arc::clone(name),
-                mean_wait_s: if combines_attempts { mean_pending_s } else { mean_to_last_start_s },
+                mean_wait_s: mean_pending_s,
                 mean_to_last_start_s,
                 mean_pending_s,
-                is_time_pending: combines_attempts && pending.is_some(),
                 ..team
             }
         };
@@ -94,35 +85,33 @@ pub(crate) mod all_fields {
 
     use super::TeamResult;
 
-    type Fields = (String, [usize; 3], [Option<f64>; 4], bool, f64);
+    type Fields = (String, [usize; 3], [Option<f64>; 4], f64);
 
     pub(crate) fn serialize<S: Serializer>(teams: &[TeamResult], serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(teams.iter().map(|team| -> Fields {
             let counts = [team.jobs, team.never_started, team.preemptions];
             let optional = [team.mean_wait_s, team.mean_to_last_start_s, team.mean_pending_s, team.lost_usd];
-            (team.team.to_string(), counts, optional, team.is_time_pending, team.lost_gpu_h)
+            (team.team.to_string(), counts, optional, team.lost_gpu_h)
         }))
     }
 
     pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
         deserializer: D,
     ) -> Result<Vec<TeamResult>, D::Error> {
-        let team =
-            |(name, [jobs, never_started, preemptions], optional, is_time_pending, lost_gpu_h): Fields| {
-                let [mean_wait_s, mean_to_last_start_s, mean_pending_s, lost_usd] = optional;
-                TeamResult {
-                    team: name.into(),
-                    jobs,
-                    never_started,
-                    mean_wait_s,
-                    mean_to_last_start_s,
-                    mean_pending_s,
-                    is_time_pending,
-                    preemptions,
-                    lost_gpu_h,
-                    lost_usd,
-                }
-            };
+        let team = |(name, [jobs, never_started, preemptions], optional, lost_gpu_h): Fields| {
+            let [mean_wait_s, mean_to_last_start_s, mean_pending_s, lost_usd] = optional;
+            TeamResult {
+                team: name.into(),
+                jobs,
+                never_started,
+                mean_wait_s,
+                mean_to_last_start_s,
+                mean_pending_s,
+                preemptions,
+                lost_gpu_h,
+                lost_usd,
+            }
+        };
         Ok(Vec::deserialize(deserializer)?.into_iter().map(team).collect())
     }
 }
@@ -147,18 +136,18 @@ impl TeamMetric {
         }
     }
 
-    /// The metric's display name. `wait` is the [`wait_metric`] of the runs.
-    pub const fn name(self, wait: Metric) -> &'static str {
+    /// The metric's display name.
+    pub const fn name(self) -> &'static str {
         match self {
-            TeamMetric::Wait => wait.name(),
+            TeamMetric::Wait => Metric::MeanWait.name(),
             TeamMetric::Preemptions => "preemptions",
             TeamMetric::Lost => "lost GPU-hours",
         }
     }
 
-    pub const fn definition(self, wait: Metric) -> &'static str {
+    pub const fn definition(self) -> &'static str {
         match self {
-            TeamMetric::Wait => wait.definition(),
+            TeamMetric::Wait => Metric::MeanWait.definition(),
             TeamMetric::Preemptions => "The number of times the team's running jobs were evicted.",
             TeamMetric::Lost => "The GPU-hours of work that the team's evicted jobs had not saved.",
         }
@@ -181,7 +170,7 @@ impl TeamMetric {
     }
 
     /// A heading, and these values as text in the unit that the heading names.
-    fn cells(self, wait: Metric, values: &[Option<f64>], price: Option<Price>) -> (String, Vec<String>) {
+    fn cells(self, values: &[Option<f64>], price: Option<Price>) -> (String, Vec<String>) {
         let unit = MetricUnit::Seconds.for_people(values.iter().flatten().copied().fold(0.0, f64::max));
         let text = |value: f64| match self {
             TeamMetric::Wait => unit.shown(value),
@@ -189,35 +178,11 @@ impl TeamMetric {
             TeamMetric::Lost => with_cost(&amount(value), value, price),
         };
         let heading = if self == TeamMetric::Wait {
-            format!("{}{}", self.name(wait), unit.head())
+            format!("{}{}", self.name(), unit.head())
         } else {
-            self.name(wait).to_owned()
+            self.name().to_owned()
         };
         (heading, values.iter().map(|value| value.map_or(NOTHING.to_owned(), text)).collect())
-    }
-}
-
-/// The metric that the teams' waits are in these runs.
-pub fn wait_metric(runs: &[&[TeamResult]]) -> Metric {
-    if runs.iter().copied().flatten().any(|team| team.is_time_pending) {
-        Metric::MeanPending
-    } else {
-        Metric::MeanWait
-    }
-}
-
-/// Which names a table uses in its headings.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Headings {
-    /// The current names from the metric registry.
-    Current,
-    /// The names that text tables were released with.
-    Released,
-}
-
-impl Headings {
-    const fn wait(self, metric: Metric) -> Metric {
-        if matches!(self, Headings::Released) { Metric::MeanWait } else { metric }
     }
 }
 
@@ -268,16 +233,11 @@ impl TeamTable {
     }
 
     /// All metrics of one policy, as means over its runs. `None` if those have no teams.
-    pub fn of_policy(runs: &[&[TeamResult]], headings: Headings, price: Option<Price>) -> Option<TeamTable> {
-        let wait = wait_metric(runs);
+    pub fn of_policy(runs: &[&[TeamResult]], price: Option<Price>) -> Option<TeamTable> {
         let names = Some(names(runs)).filter(|names| !names.is_empty())?;
         let shown = &names[..names.len().min(MAX_TEAMS)];
         let column = |metric: TeamMetric| {
-            metric.cells(
-                headings.wait(wait),
-                &shown.iter().map(|name| metric.mean(runs, name)).collect::<Vec<_>>(),
-                price,
-            )
+            metric.cells(&shown.iter().map(|name| metric.mean(runs, name)).collect::<Vec<_>>(), price)
         };
         let jobs = |name: &&str| {
             let own = runs.iter().copied().flatten().filter(|team| *team.team == **name);
@@ -285,32 +245,28 @@ impl TeamTable {
         };
         let mut columns = vec![("jobs".to_owned(), shown.iter().map(jobs).collect())];
         columns.extend(TeamMetric::ALL.map(column));
-        let about = TeamMetric::ALL.map(|metric| metric.definition(wait)).join(" ");
+        let about = TeamMetric::ALL.map(|metric| metric.definition()).join(" ");
         Some(TeamTable::new("Teams".to_owned(), about, "team", &names, &columns))
     }
 
     /// A table for each metric with a column for each policy, which `titles` names. Metrics that are all zero are left out.
-    pub fn of_comparison(
-        comparison: &Comparison<'_>,
-        titles: &[String],
-        headings: Headings,
-    ) -> Vec<TeamTable> {
+    pub fn of_comparison(comparison: &Comparison<'_>, titles: &[String]) -> Vec<TeamTable> {
         fn teams(trials: &[Trial]) -> Vec<&[TeamResult]> {
             trials.iter().map(|trial| &trial.teams[..]).collect()
         }
         let policies: Vec<Vec<&[TeamResult]>> =
             comparison.trials.iter().map(|trials| teams(trials)).collect();
         if let [only] = &policies[..] {
-            return TeamTable::of_policy(only, headings, comparison.price()).into_iter().collect();
+            return TeamTable::of_policy(only, comparison.price()).into_iter().collect();
         }
-        let (names, wait) = (names(&policies.concat()), wait_metric(&policies.concat()));
+        let names = names(&policies.concat());
         let shown = &names[..names.len().min(MAX_TEAMS)];
         let table = |metric: TeamMetric| {
             let values =
                 policies.iter().flat_map(|runs| shown.iter().map(move |name| metric.mean(runs, name)));
             let values: Vec<Option<f64>> = values.collect();
             values.iter().flatten().find(|value| metric == TeamMetric::Wait || **value > 0.0)?;
-            let (corner, cells) = metric.cells(headings.wait(wait), &values, comparison.price());
+            let (corner, cells) = metric.cells(&values, comparison.price());
             let columns: Vec<_> =
                 titles.iter().cloned().zip(cells.chunks(shown.len()).map(<[_]>::to_vec)).collect();
             let several = if comparison.design.replicates.len() > 1 {
@@ -318,10 +274,10 @@ impl TeamTable {
             } else {
                 ""
             };
-            let title = format!("{} by team", switchyard_format::capital(metric.name(wait)));
+            let title = format!("{} by team", switchyard_format::capital(metric.name()));
             Some(TeamTable::new(
                 title,
-                format!("{}{several}", metric.definition(wait)),
+                format!("{}{several}", metric.definition()),
                 &corner,
                 &names,
                 &columns,

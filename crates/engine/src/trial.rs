@@ -14,7 +14,7 @@ use switchyard_scheduler::{
 use switchyard_workload::Workload;
 
 use crate::attempts;
-use crate::metric::{Meaning, Metric, ReleasedKey};
+use crate::metric::{Meaning, Metric};
 use crate::packing::Packing;
 use crate::recorded::Waits;
 use crate::replay::Replayed;
@@ -25,22 +25,15 @@ use crate::waits::{SIZE_BANDS, Tally, by_size_band};
 /// The results of one replay. Read them through [`Metric::of`].
 #[derive(Clone, Debug)]
 pub struct Trial {
-    /// The values of the [released keys](ReleasedKey), whose definitions depend on `combines_attempts`.
+    /// The counts, and the waits and slowdowns over all of each job's attempts.
     pub summary: Summary,
-    /// The value of the released key for GPU utilization, if the cluster has GPUs.
-    pub gpu_utilisation: Option<f64>,
-    /// Whether the released keys count all of a job's attempts. They do with failures, checkpoints, spares, a restart time or an early stop,
-    /// and when jobs take turns.
-    pub combines_attempts: bool,
-    /// Whether a custom scheduler has preempted jobs. The time until a job's last start then says little about its wait.
+    /// Whether a custom scheduler has preempted jobs.
     pub takes_turns: bool,
     /// Whether any attempt was cut short.
     pub has_interruptions: bool,
     /// Waits and slowdowns up to each job's last attempt.
     pub last_attempts: Summary,
-    /// Waits and slowdowns over all of each job's attempts.
-    pub all_attempts: Summary,
-    /// Whether `all_attempts` counts jobs that were still pending when the replay was stopped.
+    /// Whether `summary` counts jobs that were still pending when the replay was stopped.
     pub has_pending_at_stop: bool,
     /// The jobs' completion times, or `None` if no job finished.
     pub completion: Option<CompletionTimes>,
@@ -62,10 +55,8 @@ pub struct Trial {
     /// The pending reason of the first job that never started.
     pub never: Option<String>,
     pub terms: Terms,
-    /// The waits by job size, up to each job's last start.
+    /// The waits by job size.
     pub size_bands: [Tally; SIZE_BANDS.len()],
-    /// The total time pending by job size.
-    pub pending_size_bands: [Tally; SIZE_BANDS.len()],
     /// The detailed metrics. Empty unless requested.
     pub metrics: Vec<Row>,
     /// The queue and utilization over time, if requested.
@@ -159,7 +150,7 @@ pub struct MainMetrics {
     backfilled: usize,
     /// Preempted attempts.
     preemptions: usize,
-    /// The mean wait. Like the next four, it is `null` if no job started.
+    /// The mean wait, which is the total time that a job is pending. Like the next four, it is `null` if no job started.
     mean_wait_s: Option<f64>,
     /// The median wait.
     median_wait_s: Option<f64>,
@@ -167,16 +158,16 @@ pub struct MainMetrics {
     p95_wait_s: Option<f64>,
     /// The maximum wait.
     max_wait_s: Option<f64>,
-    /// The mean bounded slowdown.
+    /// The mean bounded slowdown, over all attempts.
     mean_bounded_slowdown: Option<f64>,
-    /// CPU utilization.
+    /// The allocated share of the CPUs.
     utilisation: f64,
-    /// GPU utilization, if there are GPUs.
+    /// The allocated share of the GPUs, if there are any.
     #[serde(skip_serializing_if = "Option::is_none")]
     gpu_utilisation: Option<f64>,
     /// From the first submission to the last end.
     makespan_s: f64,
-    /// The same results under IDs that always mean the same:
+    /// These and related metrics under their IDs:
     #[serde(flatten)]
     #[cfg_attr(feature = "schemars", schemars(!flatten, rename = "*by_id", with = "serde_json::Value"))]
     by_id: BTreeMap<Metric, f64>,
@@ -199,17 +190,15 @@ impl Trial {
 
     /// The total times pending, unless no job has one.
     pub(crate) fn pending(&self) -> Option<&Summary> {
-        (self.all_attempts.jobs > 0 || self.has_pending_at_stop).then_some(&self.all_attempts)
+        (self.summary.jobs > 0 || self.has_pending_at_stop).then_some(&self.summary)
     }
 
     /// Replaces the times pending with those of a replay that was stopped while jobs were pending.
     pub(crate) fn set_pending_at_stop(&mut self, times: &TimeStats) {
-        for waits in [&mut self.all_attempts, &mut self.summary] {
-            (waits.mean_wait_secs, waits.median_wait_secs) = (times.mean_secs, times.median_secs);
-            (waits.p95_wait_secs, waits.max_wait_secs) = (times.p95_secs, times.max_secs);
-        }
-        // The released keys then hold these times.
-        (self.has_pending_at_stop, self.has_interruptions) = (true, true);
+        let waits = &mut self.summary;
+        (waits.mean_wait_secs, waits.median_wait_secs) = (times.mean_secs, times.median_secs);
+        (waits.p95_wait_secs, waits.max_wait_secs) = (times.p95_secs, times.max_secs);
+        self.has_pending_at_stop = true;
     }
 
     pub fn main_metrics(&self) -> MainMetrics {
@@ -219,25 +208,25 @@ impl Trial {
             never_started: summary.never_started,
             backfilled: summary.backfilled,
             preemptions: summary.preemptions,
-            mean_wait_s: ReleasedKey::MEAN_WAIT.of_trial(self),
-            median_wait_s: ReleasedKey::MEDIAN_WAIT.of_trial(self),
-            p95_wait_s: ReleasedKey::P95_WAIT.of_trial(self),
-            max_wait_s: ReleasedKey::MAX_WAIT.of_trial(self),
-            mean_bounded_slowdown: ReleasedKey::SLOWDOWN.of_trial(self),
-            utilisation: summary.utilisation,
-            gpu_utilisation: self.gpu_utilisation,
+            mean_wait_s: Metric::MeanWait.of(self),
+            median_wait_s: Metric::MedianWait.of(self),
+            p95_wait_s: Metric::P95Wait.of(self),
+            max_wait_s: Metric::MaxWait.of(self),
+            mean_bounded_slowdown: Metric::Slowdown.of(self),
+            utilisation: self.allocated.cpus,
+            gpu_utilisation: self.allocated.gpus,
             makespan_s: summary.makespan_secs,
             costs: self.costs(),
             by_id: Metric::in_json().filter_map(|metric| Some((metric, metric.of(self)?))).collect_tree(),
         }
     }
 
-    /// What each of the [`main_metrics`](Self::main_metrics) means in replays that have the same settings.
+    /// What each of the [`main_metrics`](Self::main_metrics) means, as far as these replays have them.
     pub fn meanings(trials: &[&Trial]) -> BTreeMap<&'static str, Meaning> {
-        let released = ReleasedKey::SUMMARY.map(|key| (key.key, key.metric_of_all(trials.iter().copied())));
+        let by_key = Metric::SUMMARY.map(|metric| (metric.key(), metric));
         let by_id = Metric::in_json().chain([Metric::Makespan]).map(|metric| (metric.id(), metric));
         let applies = |(_, metric): &(&str, Metric)| trials.iter().any(|trial| metric.of(trial).is_some());
-        released
+        by_key
             .into_iter()
             .chain(by_id)
             .filter(applies)
@@ -245,23 +234,9 @@ impl Trial {
             .collect_tree()
     }
 
-    /// The formula that one of the detailed [`metrics`](Self::metrics) was computed with.
-    pub fn formula(&self, of: &Definition) -> &'static str {
-        match *of {
-            definition::WAIT | definition::ATTEMPT_WAIT if self.combines_attempts => {
-                definition::QUEUE_TIME.formula
-            }
-            definition::BOUNDED_SLOWDOWN if self.combines_attempts => {
-                "mean of (end - submit) / max(total runtime of all attempts, threshold) for each job"
-            }
-            _ => of.formula,
-        }
-    }
-
     /// Takes the utilization from the results of a schedule that also has the model replicas.
     pub(crate) fn take_utilization(&mut self, all: &Trial) {
         (self.allocated, self.effective) = (all.allocated, all.effective);
-        (self.summary.utilisation, self.gpu_utilisation) = (all.summary.utilisation, all.gpu_utilisation);
     }
 
     /// Replaces the CPU utilization that whole CPUs gave with the exact share.
@@ -269,21 +244,9 @@ impl Trial {
         let effective =
             if self.allocated.cpus > 0.0 { self.effective.cpus / self.allocated.cpus } else { 1.0 };
         (self.allocated.cpus, self.effective.cpus) = (share, share * effective);
-        self.summary.utilisation = self.effective.cpus;
         if self.allocated.gpus.is_none() {
             self.utilization = share;
         }
-    }
-
-    /// Makes the released keys count all of a job's attempts.
-    pub(crate) fn combine_attempts(&mut self) {
-        self.combines_attempts = true;
-        self.gpu_utilisation = self.allocated.gpus;
-        self.summary = Summary {
-            utilisation: self.allocated.cpus,
-            preemptions: self.last_attempts.preemptions,
-            ..self.all_attempts.clone()
-        };
     }
 
     /// The metrics that follow from a schedule alone.
@@ -296,21 +259,17 @@ impl Trial {
         };
         let (effective, last_attempts) = summarize(run);
         let has_interruptions = attempts::has_interruptions(run);
-        let size_bands = by_size_band(run);
-        let ((allocated, all_attempts), pending_size_bands) = if has_interruptions {
+        let ((allocated, summary), size_bands) = if has_interruptions {
             let combined = attempts::combined(run);
             (summarize(&combined), by_size_band(&combined))
         } else {
-            ((effective, last_attempts.clone()), size_bands)
+            ((effective, last_attempts.clone()), by_size_band(run))
         };
         Trial {
-            summary: last_attempts.clone(),
-            gpu_utilisation: effective.gpus,
-            combines_attempts: false,
+            summary: Summary { preemptions: last_attempts.preemptions, ..summary },
             takes_turns: false,
             has_interruptions,
             last_attempts,
-            all_attempts,
             has_pending_at_stop: false,
             completion: CompletionTimes::of(run),
             mean_response_secs: run.mean_response_secs(),
@@ -325,7 +284,6 @@ impl Trial {
             never: None,
             terms: Terms::default(),
             size_bands,
-            pending_size_bands,
             metrics: Vec::new(),
             curves: None,
             replay: None,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_engine::metric::live::mean_wait_so_far;
 use switchyard_model::{JobId, Placement, SimDuration, SimTime};
 use switchyard_sim::{Attempt, Intervention, JobState, World};
 
@@ -123,21 +124,6 @@ pub(crate) fn queue(world: &World) -> Vec<JobId> {
     jobs
 }
 
-/// The mean time from a job's submission to its latest start. A pending job counts with its wait so far.
-pub(crate) fn mean_wait(world: &World) -> SimDuration {
-    let (mut micros, mut jobs) = (0_u64, 0_u64);
-    for job in world.cluster_state().jobs().values() {
-        let end = match job.state {
-            JobState::Pending => world.now(),
-            _ if job.placement.0.is_empty() => continue,
-            _ => job.started_at,
-        };
-        micros = micros.saturating_add(end.since(job.spec.submit).as_micros());
-        jobs += 1;
-    }
-    SimDuration::from_micros(micros / jobs.max(1))
-}
-
 /// What a chart shows now, where a job's position is its place in the queue from 1, or 0 once it has started. For a Raft figure, it
 /// is the oldest term in which the reader's job is stored.
 fn value(world: &World, kind: Kind, yours: Option<JobId>) -> Option<f64> {
@@ -146,7 +132,7 @@ fn value(world: &World, kind: Kind, yours: Option<JobId>) -> Option<f64> {
         Kind::Chart(Series::Utilization) => {
             Some(100.0 * f64::from(world.busy_units()) / f64::from(world.units().max(1)))
         }
-        Kind::Chart(Series::Wait) => Some(mean_wait(world).as_secs_f64() / 60.0),
+        Kind::Chart(Series::Wait) => Some(mean_wait_so_far(world).unwrap_or_default().as_secs_f64() / 60.0),
         Kind::Chart(Series::Position) => {
             let job = world.cluster_state().job(yours?)?.spec.id;
             Some(queue(world).iter().position(|other| *other == job).map_or(0.0, |index| index as f64 + 1.0))

@@ -6,7 +6,7 @@ use switchyard_engine::comparison::{Comparison, NOTHING};
 use switchyard_engine::cost::Cost;
 use switchyard_engine::fleet::described;
 use switchyard_engine::headline::{self, band_wait, mean, rounded};
-use switchyard_engine::metric::{Metric, ReleasedKey};
+use switchyard_engine::metric::Metric;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
@@ -86,12 +86,7 @@ pub fn comparison(comparison: &Comparison<'_>) -> Brief {
 /// The rows that the full tables of a comparison lack.
 pub fn losers(comparison: &Comparison<'_>) -> String {
     numbered(&by_policy(comparison, "Waits by job size", |policies| {
-        // As in the row of mean waits, a policy is paired with the baseline, and the baseline with the second policy.
-        let wait = |own: &[Trial]| {
-            let other = policies.iter().find(|other| !std::ptr::eq(**other, own));
-            ReleasedKey::MEAN_WAIT.metric_of_pair(own, other.unwrap_or(&own))
-        };
-        never_started(policies).into_iter().chain(waits_by_size(policies, &wait)).collect()
+        never_started(policies).into_iter().chain(waits_by_size(policies)).collect()
     }))
 }
 
@@ -180,9 +175,9 @@ fn never_started(policies: &[&[Trial]]) -> Option<Vec<String>> {
     count_row(label, policies, |trial| trial.summary.never_started)
 }
 
-fn waits_by_size(policies: &[&[Trial]], wait: &dyn Fn(&[Trial]) -> Metric) -> Rows {
+fn waits_by_size(policies: &[&[Trial]]) -> Rows {
     let of_band = |(band, name)| {
-        row(&format!("  with {name}"), policies, |trials| band_wait(trials, band, wait(trials)).map(rounded))
+        row(&format!("  with {name}"), policies, |trials| band_wait(trials, band).map(rounded))
     };
     SIZE_BANDS.into_iter().enumerate().filter_map(of_band).collect()
 }
@@ -193,15 +188,9 @@ fn metrics(policies: &[&[Trial]]) -> Rows {
         row(metric.name(), policies, |trials| mean(trials, &|trial| metric.of(trial)).map(rounded))
     };
     let mut rows = Rows::from_iter(never_started(policies));
-    for metric in ReleasedKey::MEAN_WAIT.metrics_by_pair(policies) {
-        rows.extend(wait(metric));
-        rows.extend(waits_by_size(policies, &|_| metric));
-    }
-    rows.extend(
-        [ReleasedKey::P95_WAIT, ReleasedKey::MAX_WAIT]
-            .iter()
-            .filter_map(|key| wait(key.metric_of_all(all()))),
-    );
+    rows.extend(wait(Metric::MeanWait));
+    rows.extend(waits_by_size(policies));
+    rows.extend([Metric::P95Wait, Metric::MaxWait].into_iter().filter_map(wait));
     let tail = all().any(|trial| trial.takes_turns).then_some([Metric::P95Completion, Metric::MeanResponse]);
     for time in std::iter::once(Metric::MeanCompletion).chain(tail.into_iter().flatten()) {
         rows.extend(row(time.name(), policies, |trials| mean(trials, &|trial| time.of(trial)).map(rounded)));

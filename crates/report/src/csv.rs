@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::cost;
-use switchyard_engine::metric::{Metric, Place, ReleasedKey};
+use switchyard_engine::metric::{Metric, Place};
 use switchyard_engine::trial::Trial;
 use switchyard_format::seconds;
 use switchyard_model::{Names, SharedSort, SimTime};
@@ -44,7 +44,7 @@ pub fn metrics(comparison: &Comparison<'_>) -> String {
     let metrics = Metric::shown_in(Place::Export);
     let with_costs = |mut cells: Vec<String>, costs: Vec<String>| {
         if comparison.price().is_some() {
-            cells.splice(METRICS_BEFORE_COSTS..METRICS_BEFORE_COSTS, costs);
+            cells.extend(costs);
         }
         cells
     };
@@ -59,9 +59,6 @@ pub fn metrics(comparison: &Comparison<'_>) -> String {
     }
     table
 }
-
-/// The cost columns were released after this many metrics, so newer metrics follow them.
-const METRICS_BEFORE_COSTS: usize = 15;
 
 /// A table with one run's summary, followed by `more` columns, given as names and values.
 pub fn single_run(policy: &str, seed: Option<u64>, trial: &Trial, more: Vec<(String, String)>) -> String {
@@ -82,23 +79,15 @@ fn run_row(policy: &str, seed: Option<u64>, slice: String, trial: &Trial, more: 
 /// The names of the [`summary_cells`].
 pub fn summary_columns() -> impl Iterator<Item = &'static str> {
     let counts = ["jobs", "never_started", "backfilled", "preemptions"];
-    counts.into_iter().chain(ReleasedKey::SUMMARY.map(|key| key.key)).chain([Metric::Makespan.id()])
+    counts.into_iter().chain(Metric::SUMMARY.map(Metric::key)).chain([Metric::Makespan.id()])
 }
 
 pub fn summary_cells(trial: &Trial) -> impl Iterator<Item = String> {
     let all = &trial.summary;
     let counts =
         [all.jobs, all.never_started, all.backfilled, all.preemptions].map(|count| count.to_string());
-    let has_waits = ReleasedKey::MEAN_WAIT.of_trial(trial).is_some();
-    let waits = [all.mean_wait_secs, all.median_wait_secs, all.p95_wait_secs, all.max_wait_secs]
-        .map(|wait| has_waits.then_some(wait));
-    let rest = [
-        ReleasedKey::SLOWDOWN.of_trial(trial),
-        Some(all.utilisation),
-        trial.gpu_utilisation,
-        Some(all.makespan_secs),
-    ];
-    counts.into_iter().chain(waits.into_iter().chain(rest).map(or_empty))
+    let metrics = Metric::SUMMARY.into_iter().chain([Metric::Makespan]);
+    counts.into_iter().chain(metrics.map(|metric| or_empty(metric.of(trial))))
 }
 
 fn or_empty(value: Option<impl ToString>) -> String {

@@ -5,7 +5,7 @@ use std::fmt;
 use std::sync::OnceLock;
 
 use serde_json::{Map, Value};
-use switchyard_engine::metric::{Metric, ReleasedKey};
+use switchyard_engine::metric::Metric;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replay::Replayed;
 use switchyard_engine::resolve::SingleRun;
@@ -181,8 +181,22 @@ pub(crate) fn metrics_of(trial: &Trial) -> Map<String, Value> {
     let value = |metric: &Metric| Some((metric.id().to_owned(), metric.of(trial)?.into()));
     let costs = trial.costs().into_iter().map(|(key, cost)| (key, cost.into()));
     // Programs read these without checking for them, so a mean of nothing is null instead of absent.
-    let is_usual = |metric: &&Metric| ReleasedKey::SUMMARY[..5].contains(&ReleasedKey::of(**metric));
-    let missing = Metric::ALL.iter().filter(is_usual).filter(|metric| metric.of(trial).is_none());
+    let usual = {
+        use Metric::*;
+        [
+            MeanWait,
+            MedianWait,
+            P95Wait,
+            MaxWait,
+            Slowdown,
+            MeanToLastStart,
+            MedianToLastStart,
+            P95ToLastStart,
+            MaxToLastStart,
+            LastAttemptSlowdown,
+        ]
+    };
+    let missing = usual.into_iter().filter(|metric| metric.of(trial).is_none());
     let missing = missing.map(|metric| (metric.id().to_owned(), Value::Null));
     Metric::ALL.iter().filter_map(value).chain(missing).chain(counts).chain(costs).collect()
 }

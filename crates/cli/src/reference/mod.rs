@@ -113,16 +113,17 @@ fn metrics() {
         (*name, table(["metric", "formula", "unit", "better", "source"], group.iter().map(row)))
     });
     let entry = |metric: &Metric| {
-        let keys: Vec<String> = metric.released_keys().iter().map(|key| format!("`{key}`")).collect();
+        let key = if metric.key() == metric.id() { String::new() } else { format!("`{}`", metric.key()) };
         [
             metric.title(),
             format!("`{}`", metric.id()),
             metric.unit().name().into(),
             metric.definition().into(),
-            keys.join(", "),
+            key,
         ]
     };
-    let registry = table(["name", "ID", "unit", "definition", "older keys"], Metric::ALL.iter().map(entry));
+    let registry =
+        table(["name", "ID", "unit", "definition", "key in summaries"], Metric::ALL.iter().map(entry));
     assert_current("reference/metrics.md", &parts.chain([("registry", registry)]).collect::<Vec<_>>());
 }
 

@@ -2,8 +2,8 @@
 
 use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_engine::fleet::described;
-use switchyard_engine::metric::{MetricUnit, ReleasedKey};
-use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_engine::metric::MetricUnit;
+use switchyard_engine::teams::TeamTable;
 use switchyard_engine::verdict::ENOUGH;
 use switchyard_format::{Columns, aligned, column_width};
 
@@ -33,7 +33,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
     let (figures, reading) = (figures(comparison), wrapped(&comparison.reading(first)));
     let unmodeled: String =
         comparison.unmodeled_settings().iter().map(|words| wrapped(words) + "\n\n").collect();
-    let tables = TeamTable::of_comparison(comparison, &comparison.titles(), Headings::Released);
+    let tables = TeamTable::of_comparison(comparison, &comparison.titles());
     let teams: String = tables.iter().map(|table| format!("\n\n{}", teams::table(table))).collect();
 
     let sizes = switchyard_report::brief::losers(comparison);
@@ -43,21 +43,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
 /// The default metrics, one block each.
 fn figures(comparison: &Comparison<'_>) -> String {
     let several = comparison.design.replicates.len() > 1;
-    let released = comparison.figures.iter().map(|compared| (&*compared.quantity.name, compared));
-    let added = comparison.additional.iter().map(|compared| {
-        (
-            compared.quantity.metric().map(ReleasedKey::distinct_label).unwrap_or(&compared.quantity.name),
-            compared,
-        )
-    });
-    // A released row that mixes two definitions already has the label of one of them.
-    let added = added.filter(|(label, _)| released.clone().all(|(taken, _)| taken != *label));
-    // A released row that doesn't show its usual metric is repeated under that metric's own name.
-    let renamed = comparison.figures.iter().filter_map(|compared| {
-        let metric = compared.quantity.metric().filter(|metric| ReleasedKey::of(*metric).usual != *metric)?;
-        Some((metric.name(), compared))
-    });
-    let blocks: Vec<(&str, &Compared)> = released.clone().chain(added).chain(renamed).collect();
+    let blocks: Vec<&Compared> = comparison.figures.iter().chain(&comparison.additional).collect();
     let rows = |compared: &Compared| -> Vec<Vec<String>> {
         let cells = |(name, row): (&str, &Row)| {
             [vec![format!("{:INDENT$}{name}", "")], row.cells(compared.unit, several)].concat()
@@ -67,13 +53,13 @@ fn figures(comparison: &Comparison<'_>) -> String {
     let headings: Vec<String> =
         [""].iter().chain(comparison.columns().iter()).map(|&title| title.to_owned()).collect();
     let mut columns = Columns::fitting(
-        &blocks.iter().flat_map(|(_, compared)| rows(compared)).chain([headings.clone()]).collect::<Vec<_>>(),
+        &blocks.iter().flat_map(|compared| rows(compared)).chain([headings.clone()]).collect::<Vec<_>>(),
     );
     let numbers: usize = columns.widths[1..].iter().map(|width| width + 2).sum();
     columns.widths[0] = columns.widths[0].min(WIDTH.saturating_sub(numbers));
     let mut lines = vec![columns.line(&headings)];
-    for (label, compared) in blocks {
-        lines.push(format!("{label}{}", compared.unit.head()));
+    for compared in blocks {
+        lines.push(format!("{}{}", compared.quantity.name, compared.unit.head()));
         for mut row in rows(compared) {
             // A name that doesn't fit gets its own line.
             if row[0].chars().count() > columns.widths[0] {

@@ -35,7 +35,7 @@ pub(crate) fn by_key(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> BTreeMap
             Unit::Ratio => "ratio",
             unit => unit.symbol(),
         };
-        let formula = trial.formula(definition);
+        let formula = definition.formula;
         (
             row.key(),
             DetailedMetric {
@@ -63,7 +63,7 @@ pub(crate) fn page(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> String {
     }
     let block = |(kind, rows): &(&Definition, Vec<&Row>)| {
         let line = |row: &&Row| format!("\n  {:width$}  {}", row.key(), value(row, trial));
-        let meaning = wrapped(&format!("{}: {}. [{}]", kind.key, trial.formula(kind), kind.source));
+        let meaning = wrapped(&format!("{}: {}. [{}]", kind.key, kind.formula, kind.source));
         format!("\n\n{meaning}{}", rows.iter().map(line).collect::<String>())
     };
     let horizon = metrics.options.horizon.definition();

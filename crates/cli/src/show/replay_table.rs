@@ -1,9 +1,9 @@
 //! The results of a replay as a text table.
 
 use switchyard_engine::fleet::described;
-use switchyard_engine::metric::{Metric, MetricUnit, Place, ReleasedKey};
+use switchyard_engine::metric::{Metric, MetricUnit, Place};
 use switchyard_engine::resolve::SingleRun;
-use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_engine::teams::TeamTable;
 use switchyard_model::{JobId, SimDuration};
 
 use super::{goodput, ledger, metrics, services, teams};
@@ -13,8 +13,8 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
     let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
     let (summary, price) = (&results.trial.summary, results.trial.price);
     let (slowdown, utilisation) = (summary.options.slowdown, summary.options.utilisation);
-    let cell = |key: ReleasedKey, show: &dyn Fn(f64) -> String| {
-        key.of_trial(&results.trial).map_or_else(|| switchyard_engine::comparison::NOTHING.to_owned(), show)
+    let cell = |metric: Metric, show: &dyn Fn(f64) -> String| {
+        metric.of(&results.trial).map_or_else(|| switchyard_engine::comparison::NOTHING.to_owned(), show)
     };
     let mut rows = vec![
         ("workload", workload.name.to_string()),
@@ -29,29 +29,26 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
         ("never started", never_started(results)),
         ledger::timed_out(&results.replayed.ledger, fleet, price),
         ("backfilled", summary.backfilled.to_string()),
-        ("mean wait", cell(ReleasedKey::MEAN_WAIT, &length)),
-        ("median wait", cell(ReleasedKey::MEDIAN_WAIT, &length)),
-        ("95th percentile wait", cell(ReleasedKey::P95_WAIT, &length)),
-        ("maximum wait", cell(ReleasedKey::MAX_WAIT, &length)),
+        ("mean wait", cell(Metric::MeanWait, &length)),
+        ("median wait", cell(Metric::MedianWait, &length)),
+        ("95th percentile wait", cell(Metric::P95Wait, &length)),
+        ("maximum wait", cell(Metric::MaxWait, &length)),
         (
             "bounded slowdown",
-            cell(ReleasedKey::SLOWDOWN, &|mean| format!("{mean:.2} ({})", slowdown.definition())),
+            cell(Metric::Slowdown, &|mean| format!("{mean:.2} ({})", slowdown.definition())),
         ),
-        ("utilisation", format!("{:.2} % ({})", summary.utilisation * 100.0, utilisation.definition())),
+        (
+            "utilisation",
+            format!("{:.2} % ({})", results.trial.allocated.cpus * 100.0, utilisation.definition()),
+        ),
         ("makespan", length(summary.makespan_secs)),
     ];
-    if let Some(share) = results.trial.gpu_utilisation {
+    if let Some(share) = results.trial.allocated.gpus {
         rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
     }
-    let released = ReleasedKey::SUMMARY.map(|key| (key, key.metric(&results.trial)));
     for metric in Metric::shown_in(Place::ReplayTable) {
-        if released.iter().all(|(_, shown)| *shown != metric) {
-            let label = ReleasedKey::distinct_label(metric);
-            rows.extend(metric.of(&results.trial).map(|value| (label, metric_cell(metric, value))));
-        }
-    }
-    for (_, metric) in released.into_iter().filter(|(key, metric)| key.usual != *metric) {
-        rows.extend(metric.of(&results.trial).map(|value| (metric.name(), metric_cell(metric, value))));
+        let value = metric.of(&results.trial).filter(|_| metric.is_telling(&results.trial));
+        rows.extend(value.map(|value| (metric.label(), metric_cell(metric, value))));
     }
     if summary.preemptions > 0 {
         rows.push(("preemptions", summary.preemptions.to_string()));
@@ -61,7 +58,7 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
     if let Some(unmodeled) = results.trial.queue_notes.not_modeled() {
         table = format!("{}\n\n{table}", super::wrapped(&unmodeled));
     }
-    if let Some(by_team) = TeamTable::of_policy(&[&results.trial.teams], Headings::Released, price) {
+    if let Some(by_team) = TeamTable::of_policy(&[&results.trial.teams], price) {
         table += &format!("\n\n{}", teams::table(&by_team));
     }
     if let (Some(conditions), Some(measured)) = (&single.conditions(), &results.replayed.goodput) {

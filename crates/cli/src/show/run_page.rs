@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::quorum::Quorum;
-use switchyard_engine::metric::{Meaning, Metric, ReleasedKey};
+use switchyard_engine::metric::{Meaning, Metric, live};
 use switchyard_engine::resolve::conditions_of;
 use switchyard_format::counted;
 use switchyard_model::{Price, SimDuration};
@@ -39,9 +39,9 @@ struct RunResults<'a> {
     finished: u32,
     requeued: u32,
     backfilled: u32,
-    /// The mean wait over all starts so far.
+    /// The mean of the total time pending, for the jobs that have started.
     mean_wait_s: Option<f64>,
-    /// The mean wait again, under its metric ID.
+    /// The mean time from submission to start, over all starts so far.
     mean_wait_per_start_s: Option<f64>,
     definitions: BTreeMap<&'static str, Meaning>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -85,10 +85,10 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> RunResults<'a> {
         finished: counts.finished,
         requeued: counts.requeued,
         backfilled: counts.backfilled,
-        mean_wait_s: world.mean_wait().map(SimDuration::as_secs_f64),
-        mean_wait_per_start_s: world.mean_wait().map(SimDuration::as_secs_f64),
-        definitions: [ReleasedKey::LIVE_WAIT.key, Metric::MeanWaitPerStart.id()]
-            .map(|key| (key, Metric::MeanWaitPerStart.meaning()))
+        mean_wait_s: live::mean_wait(world).map(SimDuration::as_secs_f64),
+        mean_wait_per_start_s: live::mean_wait_per_start(world).map(SimDuration::as_secs_f64),
+        definitions: [Metric::MeanWait, Metric::MeanWaitPerStart]
+            .map(|metric| (metric.key(), metric.meaning()))
             .into(),
         price_usd: world.price(),
         usage: ledger::json(&world.ledger(), world.fleet(), world.price()),
@@ -175,7 +175,7 @@ pub(crate) fn baseline_table(view: &BaselineView) -> String {
 
 pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
     let figures = figures(scenario, world);
-    let wait = world.mean_wait().map_or("no job started".to_owned(), |wait| wait.to_string());
+    let wait = live::mean_wait(world).map_or("no job started".to_owned(), |wait| wait.to_string());
     let usage = world.ledger();
     let mut rows = vec![
         ("scenario", format!("{} (seed {})", figures.scenario, figures.seed)),

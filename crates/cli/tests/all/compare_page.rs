@@ -12,7 +12,7 @@ use std::process::Command;
 use serde_json::Value;
 use switchyard_actions::intent::CompareIntent;
 use switchyard_engine::compare::Subject;
-use switchyard_engine::metric::{Metric, ReleasedKey};
+use switchyard_engine::metric::Metric;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::FleetSpec;
@@ -84,12 +84,9 @@ impl Saved {
         for table in &self.finished.results.tables[..7] {
             let rows = table.rows[1..].iter().zip(names.split(','));
             let rows: String = rows.map(|(row, name)| format!(" {name} {}", row[1..].join(" "))).collect();
-            // The command keeps the label that it was released with.
+            // The command has its own labels.
             let metric = Metric::ALL.iter().find(|metric| metric.title() == table.title).unwrap();
-            let is_tail = matches!(metric, Metric::P95Completion | Metric::P99Completion);
-            let label =
-                if is_tail { ReleasedKey::distinct_label(*metric) } else { ReleasedKey::of(*metric).label };
-            let label = table.rows[0][0].replace(metric.name(), label);
+            let label = table.rows[0][0].replace(metric.name(), metric.label());
             let block = format!("{label}{rows}");
             assert!(printed.contains(&block), "{block}\n{printed}");
         }

@@ -61,7 +61,7 @@ fn compare_replay_and_sweep_read_a_dump() {
     let said =
         switchyard(&["sweep", &pods, "--policy", "K0", "--cpus", "64", "--gpus", "8", "--vary", "nodes=2,3"]);
     let waits =
-        said.out.lines().skip(1).map(|row| row.rsplit(',').nth(11).unwrap().parse::<f64>().unwrap().round());
+        said.out.lines().skip(1).map(|row| row.rsplit(',').nth(15).unwrap().parse::<f64>().unwrap().round());
     assert_eq!(waits.collect::<Vec<_>>(), [1000.0, 0.0], "{}", said.err);
     for (more, words) in [
         (&["--policy", "K0", "--scale"][..], "--scale"),

@@ -14,8 +14,6 @@ use crate::recorded::Calibration;
 
 /// The columns of the scoreboard.
 pub const METRICS: [Metric; 3] = [Metric::MeanWait, Metric::MaxWait, Metric::Utilization];
-/// The scoreboard's columns for a script that preempts, whose jobs run during some of the time before their last start.
-const METRICS_WITH_PREEMPTION: [Metric; 3] = [Metric::MeanPending, Metric::MaxPending, Metric::Utilization];
 /// The policies that a script is compared with, and their titles.
 pub const RIVALS: [(&str, &str); 3] =
     [("fcfs", "FCFS"), ("easy-machine", "EASY backfill"), ("slurm", "Slurm backfill")];
@@ -145,10 +143,9 @@ fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Resul
     let trial = replayed.trial(experiment.slowdown);
     let wait = |span: &Span| (span.job, span.submit, span.start.since(span.submit));
     let waits = replayed.waits().spans.iter().map(wait).collect();
-    let metrics = if trial.takes_turns { METRICS_WITH_PREEMPTION } else { METRICS };
     Ok(Played {
         jobs: workload.jobs.len(),
-        score: metrics.map(|metric| metric.of(&trial).unwrap_or_default()),
+        score: METRICS.map(|metric| metric.of(&trial).unwrap_or_default()),
         waits,
         notes: trial.script_notes,
         run: replayed.run,

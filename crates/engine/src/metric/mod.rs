@@ -1,19 +1,18 @@
 //! The metric registry: the ID, name, unit and definition of each result that commands, reports and the page show.
 //!
-//! A [`Metric`] always means the same thing. Some keys of released output don't, so a [`ReleasedKey`] says which metric it holds
-//! in a given run. The detailed statistics of `--metrics` are defined in [`switchyard_scheduler::metrics::definition`].
+//! A [`Metric`] always means the same thing, and so does its key. The detailed statistics of `--metrics` are defined in [`switchyard_scheduler::metrics::definition`].
 
+pub mod live;
 mod registry;
-mod released;
 #[cfg(test)]
 mod tests;
 mod unit;
 
 pub use registry::Metric;
-pub use released::ReleasedKey;
 use serde::Serialize;
 use switchyard_format::{amount, capital, rounded};
-use switchyard_model::SharedSort;
+
+use crate::trial::Trial;
 pub use unit::MetricUnit;
 
 /// A list of metrics in the output. A metric's row in the registry says which lists it is in.
@@ -23,9 +22,9 @@ pub enum Place {
     Export,
     /// The JSON and the sweep table of a run with services.
     Services,
-    /// The text table of `replay`, after the released rows.
+    /// The text table of `replay`, after the summary.
     ReplayTable,
-    /// Comparisons in every front end, after the released rows.
+    /// Comparisons in every front end, after the summary.
     Comparison,
     /// The last columns of every sweep table.
     Sweep,
@@ -43,6 +42,17 @@ pub struct Meaning {
 }
 
 impl Metric {
+    /// The metrics in the summary of every replay, which has them under their [keys](Self::key).
+    pub const SUMMARY: [Metric; 7] = [
+        Metric::MeanWait,
+        Metric::MedianWait,
+        Metric::P95Wait,
+        Metric::MaxWait,
+        Metric::Slowdown,
+        Metric::CpuUtilization,
+        Metric::GpuUtilization,
+    ];
+
     /// The metrics that appear in `place`, in their order there.
     pub fn shown_in(place: Place) -> Vec<Metric> {
         let at = |position| {
@@ -86,13 +96,42 @@ impl Metric {
         }
     }
 
-    /// The keys other than its ID under which released output can report it.
-    pub fn released_keys(self) -> Vec<&'static str> {
-        let holders = ReleasedKey::ALL.iter().filter(|key| key.can_hold(self) && key.key != self.id());
-        let mut keys: Vec<&str> = holders.map(|key| key.key).collect();
-        keys.shared_sort();
-        keys.dedup();
-        keys
+    /// Its key in summaries and sweeps. For most metrics, that is the ID.
+    pub const fn key(self) -> &'static str {
+        match self {
+            Metric::MeanWait => "mean_wait_s",
+            Metric::MedianWait => "median_wait_s",
+            Metric::P95Wait => "p95_wait_s",
+            Metric::MaxWait => "max_wait_s",
+            Metric::Slowdown => "mean_bounded_slowdown",
+            Metric::Utilization => "utilization",
+            Metric::CpuUtilization => "utilisation",
+            Metric::GpuUtilization => "gpu_utilisation",
+            Metric::Interrupted => "lost_gpu_h",
+            Metric::TrainingEfficiency => "training_ettr",
+            _ => self.id(),
+        }
+    }
+
+    /// The label of its row in text tables, which scripts may match. For most metrics, that is the name.
+    pub const fn label(self) -> &'static str {
+        match self {
+            Metric::CpuUtilization => "utilisation",
+            Metric::GpuUtilization => "GPU utilisation",
+            Metric::Interrupted => "work lost",
+            Metric::TrainingEfficiency => "training ETTR",
+            Metric::P95Completion => "p95 completion time",
+            Metric::P99Completion => "p99 completion time",
+            _ => self.name(),
+        }
+    }
+
+    /// Whether a table needs its row. Effective utilization only says something new if work was interrupted.
+    pub fn is_telling(self, trial: &Trial) -> bool {
+        match self {
+            Metric::EffectiveCpuUtilization | Metric::EffectiveGpuUtilization => trial.has_interruptions,
+            _ => true,
+        }
     }
 }
 

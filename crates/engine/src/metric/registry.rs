@@ -1,7 +1,7 @@
 //! The table of metrics. To add one, add a row.
 //!
 //! A row has the metric's ID, name, unit and better direction, then the [places](Place) where it appears, its definition, and how
-//! to read it from a replay. `[Export 3]` makes it the third exported column. Released output keeps its order, so a new metric
+//! to read it from a replay. `[Export 3]` makes it the third exported column. Programs rely on that order, so a new metric
 //! takes the next free position in each place.
 //!
 //! Add any data that a new metric needs to `crates/engine/src/trial.rs`. To make it the subject of a What if question,
@@ -65,38 +65,44 @@ macro_rules! metrics {
     };
 }
 
-/// For metrics that need more than a finished replay: the training run of What if, and the live cluster.
+/// For metrics that need more than a finished replay: the training run of What if, and the [live cluster](super::live).
 const fn measured_elsewhere(_: &Trial) -> Option<f64> {
     None
 }
 
 metrics! {
-    MeanWait: "mean_to_last_start_s", "mean wait", Seconds, Lower, [Export 1, WhatIf 3],
-        "The mean time from a job's submission to its last start, for the jobs that started.",
-        |trial| Some(trial.started()?.mean_wait_secs);
-    MeanPending: "mean_pending_s", "mean time pending", Seconds, Lower, [Export 5],
+    MeanWait: "mean_pending_s", "mean wait", Seconds, Lower, [Export 5, WhatIf 3],
         "The mean of the total time that a job is pending, before its first start and after each interruption. A job that is pending when the run is stopped counts with its time so far.",
         |trial| Some(trial.pending()?.mean_wait_secs);
-    MedianWait: "median_to_last_start_s", "median wait", Seconds, Lower, [Export 2],
-        "The median time from a job's submission to its last start.",
-        |trial| Some(trial.started()?.median_wait_secs);
-    MedianPending: "median_pending_s", "median time pending", Seconds, Lower, [Export 6],
+    MeanToLastStart: "mean_to_last_start_s", "mean time to the last start", Seconds, Lower, [Export 1, Sweep 5],
+        "The mean time from a job's submission to its last start, for the jobs that started.",
+        |trial| Some(trial.started()?.mean_wait_secs);
+    MedianWait: "median_pending_s", "median wait", Seconds, Lower, [Export 6],
         "The median of the total time that a job is pending.",
         |trial| Some(trial.pending()?.median_wait_secs);
-    P95Wait: "p95_to_last_start_s", "95th percentile wait", Seconds, Lower, [Export 3, WhatIf 4],
-        "For 95% of the jobs that started, the time from submission to the last start is this long or less.",
-        |trial| Some(trial.started()?.p95_wait_secs);
-    P95Pending: "p95_pending_s", "95th percentile time pending", Seconds, Lower, [Export 7],
+    MedianToLastStart: "median_to_last_start_s", "median time to the last start", Seconds, Lower, [Export 2],
+        "The median time from a job's submission to its last start.",
+        |trial| Some(trial.started()?.median_wait_secs);
+    P95Wait: "p95_pending_s", "95th percentile wait", Seconds, Lower, [Export 7, WhatIf 4],
         "For 95% of the jobs, the total time pending is this long or less.",
         |trial| Some(trial.pending()?.p95_wait_secs);
-    MaxWait: "max_to_last_start_s", "maximum wait", Seconds, Lower, [Export 4, WhatIf 5],
-        "The longest time from a job's submission to its last start.",
-        |trial| Some(trial.started()?.max_wait_secs);
-    MaxPending: "max_pending_s", "maximum time pending", Seconds, Lower, [Export 8],
+    P95ToLastStart: "p95_to_last_start_s", "95th percentile time to the last start", Seconds, Lower, [Export 3],
+        "For 95% of the jobs that started, the time from submission to the last start is this long or less.",
+        |trial| Some(trial.started()?.p95_wait_secs);
+    MaxWait: "max_pending_s", "maximum wait", Seconds, Lower, [Export 8, WhatIf 5],
         "The longest total time that a job is pending.",
         |trial| Some(trial.pending()?.max_wait_secs);
+    MaxToLastStart: "max_to_last_start_s", "maximum time to the last start", Seconds, Lower, [Export 4],
+        "The longest time from a job's submission to its last start.",
+        |trial| Some(trial.started()?.max_wait_secs);
     MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower, [],
-        "The mean time from submission to start, over all starts so far. A requeued job counts once for each start, but one that a custom scheduler preempts counts once, with all of its time pending.",
+        "The mean time from submission to start, over all starts so far. A requeued job counts once for each start, but one that a custom scheduler preempts counts once, with all of its time pending. The page shows it.",
+        measured_elsewhere;
+    MeanWaitSoFar: "mean_wait_so_far_s", "mean wait so far", Seconds, Lower, [],
+        "The mean time from a job's submission to its latest start, or until now if it is pending. Figures show it.",
+        measured_elsewhere;
+    MeanWaitOfAllJobs: "mean_wait_of_all_jobs_s", "mean wait of all jobs", Seconds, Lower, [],
+        "Like the mean wait so far, but a job that ended without starting counts too, with the time until its end. Labs show it.",
         measured_elsewhere;
     MeanCompletion: "mean_completion_s", "mean completion time", Seconds, Lower, [Export 16, ReplayTable 4, Comparison 8, Sweep 1],
         "The mean time from a job's submission to the end of its last attempt (JCT), for the jobs that finished.",
@@ -110,25 +116,25 @@ metrics! {
     MeanResponse: "mean_response_s", "mean response time", Seconds, Lower, [Export 19, ReplayTable 7, Comparison 11, Sweep 4],
         "The mean time from a job's submission to its first start, for the jobs that started.",
         |trial| trial.mean_response_secs;
-    Slowdown: "slowdown_last_attempt", "bounded slowdown", Ratio, Lower, [Export 9],
+    Slowdown: "slowdown_all_attempts", "bounded slowdown", Ratio, Lower, [Export 10],
+        "The mean of a job's time from submission to end, divided by the total runtime of all its attempts or by the slowdown threshold, whichever is longer.",
+        |trial| Some(trial.summary.mean_bounded_slowdown).filter(|slowdown| *slowdown > 0.0);
+    LastAttemptSlowdown: "slowdown_last_attempt", "bounded slowdown of the last attempt", Ratio, Lower, [Export 9, Sweep 6],
         "The mean of a finished job's time from submission to end, divided by the runtime of its last attempt or by the slowdown threshold, whichever is longer.",
         |trial| Some(trial.last_attempts.mean_bounded_slowdown).filter(|slowdown| *slowdown > 0.0);
-    OverallSlowdown: "slowdown_all_attempts", "overall bounded slowdown", Ratio, Lower, [Export 10],
-        "The mean of a job's time from submission to end, divided by the total runtime of all its attempts or by the slowdown threshold, whichever is longer.",
-        |trial| Some(trial.all_attempts.mean_bounded_slowdown).filter(|slowdown| *slowdown > 0.0);
     Utilization: "allocated_share", "utilization", Share, Higher, [WhatIf 8],
         "GPU utilization, or CPU utilization on a cluster without GPUs. It includes work that was later lost.",
         |trial| Some(trial.utilization);
-    CpuUtilization: "cpu_allocated_share", "CPU utilization", Share, Higher, [Export 11, ReplayTable 1, Comparison 1],
+    CpuUtilization: "cpu_allocated_share", "CPU utilization", Share, Higher, [Export 11],
         "The share of CPU time that is allocated to jobs, from the first submission to the last end. It includes work that was later lost.",
         |trial| Some(trial.allocated.cpus);
-    GpuUtilization: "gpu_allocated_share", "GPU utilization", Share, Higher, [Export 12, ReplayTable 2, Comparison 2],
+    GpuUtilization: "gpu_allocated_share", "GPU utilization", Share, Higher, [Export 12],
         "The share of GPU time that is allocated to jobs, from the first submission to the last end. It includes work that was later lost.",
         |trial| trial.allocated.gpus;
-    EffectiveCpuUtilization: "cpu_effective_share", "effective CPU utilization", Share, Higher, [Export 13],
+    EffectiveCpuUtilization: "cpu_effective_share", "effective CPU utilization", Share, Higher, [Export 13, ReplayTable 1, Comparison 1, Sweep 7],
         "CPU utilization without the attempts that were preempted or lost a node, even if they had written checkpoints.",
         |trial| Some(trial.effective.cpus);
-    EffectiveGpuUtilization: "gpu_effective_share", "effective GPU utilization", Share, Higher, [Export 14],
+    EffectiveGpuUtilization: "gpu_effective_share", "effective GPU utilization", Share, Higher, [Export 14, ReplayTable 2, Comparison 2, Sweep 8],
         "GPU utilization without the attempts that were preempted or lost a node, even if they had written checkpoints.",
         |trial| trial.effective.gpus;
     Fragmentation: "gpu_fragmented_share", "fragmentation", Share, Lower, [Export 15, ReplayTable 3, Comparison 3],
@@ -157,7 +163,7 @@ metrics! {
         |trial| trial.packing?.size_wait_rho;
     Makespan: "makespan_s", "makespan", Seconds, Lower, [],
         "The time from the first submission to the last end.",
-        |trial| Some(trial.last_attempts.makespan_secs);
+        |trial| Some(trial.summary.makespan_secs);
     Stranded: "stranded_gang_gpu_h", "stranded", Counted("GPU-h"), Lower, [],
         "GPU-hours held by pods before the last pod of their job was bound.",
         |trial| Some(trial.pod_hours.stranded);

@@ -27,12 +27,9 @@ fn no_two_metrics_share_an_id_a_name_or_a_definition() {
         let values: BTreeSet<&str> = Metric::ALL.iter().copied().map(field).collect();
         assert_eq!(values.len(), Metric::ALL.len());
     }
-    for key in ReleasedKey::ALL {
-        assert!(
-            Metric::ALL.iter().all(|metric| metric.id() != key.key),
-            "{} is ambiguous, so it can't be an ID",
-            key.key
-        );
+    for metric in Metric::ALL {
+        let mut others = Metric::ALL.iter().filter(|other| *other != metric);
+        assert!(others.all(|other| ![other.id(), other.key()].contains(&metric.key())), "{metric:?}");
     }
 }
 
@@ -52,7 +49,7 @@ fn every_metric_appears_at_the_positions_in_its_row() {
 
 /// Job 2 evicts job 1 at 100 s. After its backoff, job 2 runs from 180 s to 480 s. Job 1 then runs again until 1,080 s.
 #[test]
-fn a_checkpoint_that_is_never_written_changes_released_keys_but_no_metric() {
+fn a_checkpoint_that_is_never_written_changes_no_key() {
     let jobs = "1,0,600,600,1,8,4,0\n2,100,300,300,1,8,4,1\n";
     let policy = Policy::named("first-fit-preempt").unwrap();
     let mut conditions = Conditions::default();
@@ -63,7 +60,7 @@ fn a_checkpoint_that_is_never_written_changes_released_keys_but_no_metric() {
     for metric in Metric::shown_in(Place::Export) {
         assert_eq!(metric.of(&plain), metric.of(&combined), "{metric:?}");
     }
-    let values = [Metric::MeanWait, Metric::MeanPending].map(|metric| metric.of(&plain).unwrap());
+    let values = [Metric::MeanToLastStart, Metric::MeanWait].map(|metric| metric.of(&plain).unwrap());
     assert_eq!(values, [(480.0 + 80.0) / 2.0, (380.0 + 80.0) / 2.0]);
     let shares =
         [Metric::GpuUtilization, Metric::EffectiveGpuUtilization].map(|metric| metric.of(&plain).unwrap());
@@ -72,16 +69,10 @@ fn a_checkpoint_that_is_never_written_changes_released_keys_but_no_metric() {
         "{shares:?}"
     );
 
-    for (trial, meanings) in [
-        (&plain, [Metric::MeanWait, Metric::EffectiveGpuUtilization]),
-        (&combined, [Metric::MeanPending, Metric::GpuUtilization]),
-    ] {
-        assert_eq!([ReleasedKey::MEAN_WAIT, ReleasedKey::GPUS].map(|key| key.metric(trial)), meanings);
-        let json = serde_json::to_value(trial.main_metrics()).unwrap();
-        for key in ReleasedKey::SUMMARY {
-            assert_eq!(json[key.key], json[key.metric(trial).id()], "{}", key.key);
-        }
-    }
+    let [json, with_checkpoints] =
+        [plain, combined].map(|trial| serde_json::to_value(trial.main_metrics()).unwrap());
+    assert_eq!(json, with_checkpoints);
+    assert_eq!((&json["mean_wait_s"], &json["gpu_utilisation"]), (&values[1].into(), &shares[0].into()));
 }
 
 /// One of four GPUs is in use for the whole run, so the other three are free on a partly used node.

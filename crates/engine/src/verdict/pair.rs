@@ -5,7 +5,7 @@ use switchyard_scheduler::metrics::Paired;
 
 use super::{Side, Verdict, judge};
 use crate::headline::mean;
-use crate::metric::{Metric, ReleasedKey};
+use crate::metric::Metric;
 use crate::quantity::Quantity;
 use crate::trial::Trial;
 
@@ -20,15 +20,15 @@ pub struct Pair<'a> {
 
 impl<'a> Pair<'a> {
     pub fn of(metric: Metric, trials: [&'a [Trial]; 2]) -> Self {
-        let sides = trials.map(|own| Quantity::of_metric(metric).side(own, &[]));
+        let sides = trials.map(|own| Quantity::of_metric(metric).side(own));
         let (paired, verdict) = judge(&sides[0], &sides[1], Some(metric.better()));
         let means = trials.map(|own| mean(own, &|trial| metric.of(trial)).unwrap_or_default());
         Pair { metric, sides, means, paired, verdict }
     }
 
-    /// The mean wait, by the definition that these two policies call for.
+    /// The mean wait.
     pub fn of_waits(trials: [&'a [Trial]; 2]) -> Self {
-        Pair::of(ReleasedKey::MEAN_WAIT.metric_of_pair(trials[0], trials[1]), trials)
+        Pair::of(Metric::MeanWait, trials)
     }
 
     /// The verdict on the waits as a short label and as a title. `sample` names the runs, as in "10 workloads".

@@ -29,7 +29,7 @@ use switchyard_format::{Columns, aligned, capital};
 use switchyard_model::Price;
 
 use super::Study;
-use super::bar::{Bar, released_label};
+use super::bar::{Bar, row_label};
 use super::teams::TeamChange;
 use super::words::with_dollars;
 use crate::metric::Metric;
@@ -96,7 +96,7 @@ pub struct Answer {
 pub struct Curve {
     /// What was varied.
     pub setting: String,
-    /// The metric's [released key](crate::metric::ReleasedKey).
+    /// The metric's [key](Metric::key).
     #[serde(rename = "metric")]
     pub key: String,
     #[serde(rename = "metric_id")]
@@ -196,11 +196,11 @@ impl fmt::Display for Answer {
             let priced = self.bars.iter().filter(|bar| bar.values_usd.is_some()).flat_map(Bar::texts);
             let width =
                 priced.chain(self.labels.clone()).map(|text| text.chars().count()).fold(10, usize::max);
-            let released = self.bars.iter().map(|bar| (released_label(bar.metric), bar));
+            let released = self.bars.iter().map(|bar| (row_label(bar.metric), bar));
             // A metric whose released label isn't its name gets a second row.
             let renamed = self.bars.iter().map(|bar| (bar.title(), bar));
             let rows: Vec<_> =
-                released.chain(renamed.filter(|(name, bar)| *name != released_label(bar.metric))).collect();
+                released.chain(renamed.filter(|(name, bar)| *name != row_label(bar.metric))).collect();
             let first = rows.iter().map(|(label, _)| label.len()).fold(20, usize::max);
             let columns = Columns { widths: vec![first, width, width], left_aligned: 1 };
             writeln!(f, "\n{}", columns.line(&["", before, after]))?;
@@ -230,7 +230,7 @@ impl fmt::Display for Answer {
             writeln!(f, "\n{}", aligned(&self.team_rows()))?;
         }
         if let Some(curve) = &self.curve {
-            writeln!(f, "\n{:20}  {}", curve.setting, released_label(curve.metric))?;
+            writeln!(f, "\n{:20}  {}", curve.setting, row_label(curve.metric))?;
             for (index, point) in curve.points.iter().enumerate() {
                 let mark = if curve.chosen == Some(index) { "  <-" } else { "" };
                 writeln!(f, "{:20}  {}{mark}", point.label, curve.text(point))?;

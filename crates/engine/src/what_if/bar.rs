@@ -5,15 +5,15 @@ use switchyard_format::capital;
 use switchyard_scheduler::metrics::Verdict;
 
 use super::answer::mean;
-use super::measure::{Measures, applicable, cost_of, terms_of};
+use super::measure::{Measures, cost_of, terms_of};
 use super::words::with_dollars;
-use crate::metric::{Metric, ReleasedKey};
+use crate::metric::Metric;
 use crate::verdict::{Side, judge};
 
 /// One metric for the baseline and for the change.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Bar {
-    /// The metric's [released key](ReleasedKey).
+    /// The metric's [key](Metric::key).
     #[serde(rename = "metric")]
     pub key: String,
     #[serde(rename = "metric_id")]
@@ -33,11 +33,11 @@ pub struct Bar {
 }
 
 /// A metric's label in the text of an answer, which scripts may match.
-pub(super) fn released_label(metric: Metric) -> String {
+pub(super) fn row_label(metric: Metric) -> String {
     match metric {
-        // Its label elsewhere is the British spelling of another row here.
-        Metric::CpuUtilization => metric.title(),
-        _ => capital(ReleasedKey::of(metric).label) + unit_of(metric),
+        // Other tables shorten these, and one would be the British spelling of another row here.
+        Metric::CpuUtilization | Metric::P95Completion => metric.title(),
+        _ => capital(metric.label()) + unit_of(metric),
     }
 }
 
@@ -74,7 +74,7 @@ impl Bar {
         let (paired, verdict) =
             judge(&side(baseline, runs[0]), &side(changed, runs[1]), Some(metric.better()));
         Bar {
-            key: ReleasedKey::of(metric).key.to_owned(),
+            key: metric.key().to_owned(),
             metric,
             definition: metric.definition().to_owned(),
             values: [baseline, changed].map(|values| mean(values, |value| *value)),

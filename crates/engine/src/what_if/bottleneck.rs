@@ -12,7 +12,7 @@ use switchyard_inputs::Error;
 use switchyard_model::{Limits, Quotas};
 
 use super::answer::mean;
-use super::measure::{Measures, applicable, mean_of};
+use super::measure::{Measures, mean_of};
 use super::question::Change;
 use super::words::rounded;
 use super::{Executor, Study};
@@ -100,7 +100,7 @@ impl Study {
         runs: &[Measures],
         executor: Executor<'_>,
     ) -> Result<Option<String>, Error> {
-        let metric = applicable(Metric::MeanWait, runs);
+        let metric = Metric::MeanWait;
         let wait = mean_of(metric, runs);
         if wait < NO_WAIT_SECS {
             return Ok(None);

@@ -99,10 +99,6 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let mut worse: Vec<Bar> = Metric::shown_in(Place::WhatIf).into_iter().map(bar).collect();
     // A stopped baseline looks better than it is, so anything would seem worse next to it.
     worse.retain(|bar| bar.is_worse() && !is_side_effect(bar, runs) && stopped(before) == 0);
-    // A training run restarts late in its life, so the time until its last start grows with its length, and isn't a wait.
-    let restarts =
-        before.iter().chain(after).any(|run| run.training.is_some_and(|run| run.interruptions > 0));
-    worse.retain(|own| own.metric != Metric::MaxWait || !restarts || bar(Metric::MaxPending).is_worse());
     let terms = runs.map(terms_of);
     let mismatch = Mismatch::between(&terms[0], &terms[1]);
     // Downtime doesn't depend on the jobs, and a side that was given up on can only be worse than it looks.
@@ -239,7 +235,7 @@ fn lost_to_preemption(bars: &[Bar], runs: [&[Measures]; 2]) -> Option<String> {
     let metric = if has_gpus { Metric::EffectiveGpuUtilization } else { Metric::EffectiveCpuUtilization };
     let [before, after] = runs.map(|runs| metric.text(mean_of(metric, runs)));
     // With failures or checkpoints, wasted GPU-hours are the better measure, because they account for saved work.
-    let is_telling = runs.into_iter().flatten().all(|run| !run.is_time_pending)
+    let is_telling = runs.into_iter().flatten().all(|run| !run.has_reliability && !run.takes_turns)
         && utilization.texts() != [before.clone(), after.clone()];
     is_telling.then(|| format!("Utilization includes preempted work. Without it, the {} is {before} before the change and {after} after.", metric.name()))
 }

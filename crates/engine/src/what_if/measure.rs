@@ -15,7 +15,7 @@ use switchyard_workload::Workload;
 
 use crate::cluster::Cluster;
 use crate::load::Load;
-use crate::metric::{Metric, ReleasedKey};
+use crate::metric::Metric;
 use crate::recorded::Waits;
 use crate::replay::{Observer, Under, replay_unless};
 use crate::teams::TeamResult;
@@ -28,9 +28,9 @@ pub struct Measures {
     pub jobs: usize,
     /// The metrics that apply to this run.
     pub values: BTreeMap<Metric, f64>,
-    /// Whether failures or checkpoints make [`Metric::MeanPending`] the wait that matters.
-    pub is_time_pending: bool,
-    /// Whether a custom scheduler has preempted jobs, so that the longest wait is also measured as time pending.
+    /// Whether the run has failures, checkpoints, spares or a restart time.
+    pub has_reliability: bool,
+    /// Whether a custom scheduler has preempted jobs.
     pub takes_turns: bool,
     /// Whether nodes can fail in this run.
     pub has_failures: bool,
@@ -88,17 +88,6 @@ pub struct Training {
     pub interruptions: u32,
 }
 
-/// The metric that stands for `metric` in these runs. Both sides of a question have to use the same one.
-pub(super) fn applicable<'a>(metric: Metric, runs: impl IntoIterator<Item = &'a Measures>) -> Metric {
-    let mut runs = runs.into_iter();
-    match metric {
-        Metric::MeanWait if runs.any(|run| run.is_time_pending) => Metric::MeanPending,
-        Metric::P95Wait if runs.any(|run| run.is_time_pending) => Metric::P95Pending,
-        Metric::MaxWait if runs.any(|run| run.takes_turns) => Metric::MaxPending,
-        _ => metric,
-    }
-}
-
 pub(super) fn terms_of(runs: &[Measures]) -> Vec<&Terms> {
     runs.iter().map(|run| &run.terms).collect()
 }
@@ -113,9 +102,8 @@ pub(super) fn cost_of(metric: Metric, value: f64, runs: &[Measures]) -> Option<f
     Some(price_of(runs).filter(|_| metric.is_gpu_hours())?.cost(value))
 }
 
-/// The mean over `runs` of the [`applicable`] metric.
+/// The mean over `runs` of a metric.
 pub(super) fn mean_of(metric: Metric, runs: &[Measures]) -> f64 {
-    let metric = applicable(metric, runs);
     super::answer::mean(runs, |run| run.value(metric))
 }
 
@@ -126,7 +114,7 @@ impl Measures {
     }
 
     pub(super) fn has_waits(&self) -> bool {
-        self.values.contains_key(&Metric::MeanPending)
+        self.values.contains_key(&Metric::MeanWait)
     }
 
     /// Whether the run was given up on, so that its metrics can't be compared with those of a run that finished.
@@ -171,7 +159,7 @@ impl Measures {
         Ok(Measures {
             jobs: workload.jobs.len(),
             values,
-            is_time_pending: ReleasedKey::MEAN_WAIT.metric(&trial) == Metric::MeanPending,
+            has_reliability: !conditions.reliability.is_off(),
             takes_turns: trial.takes_turns,
             has_failures: conditions.reliability.has_failures(),
             price: cluster.price.filter(|_| run.capacity.gpus > 0),

@@ -21,11 +21,11 @@ use super::bar::Bar;
 use super::caveats::stopped;
 use super::conclusion::of_change;
 use super::failures::why_unfinished;
-use super::measure::{Measures, Wanted, applicable, cost_of, mean_of, terms_of};
+use super::measure::{Measures, Wanted, cost_of, mean_of, terms_of};
 use super::question::Change;
 use super::words::{rounded, with_dollars};
 use super::{Cluster, Executor, Study};
-use crate::metric::{Metric, ReleasedKey};
+use crate::metric::Metric;
 use crate::replay::has_teams;
 use crate::verdict::{ENOUGH, Mismatch};
 
@@ -72,11 +72,11 @@ fn floor_of(study: &Study, executor: Executor<'_>) -> Result<Option<JobWaits>, E
         Ok::<_, Error>(runs.transpose()?.filter(|runs| stopped(runs) == 0))
     };
     let most = largest_size(study).min(MOST_NODES / 2);
-    let wait = measure(most, false)?.map_or(0.0, |runs| mean_of(Metric::MeanPending, &runs));
+    let wait = measure(most, false)?.map_or(0.0, |runs| mean_of(Metric::MeanWait, &runs));
     if wait < 1.0 {
         return Ok(None);
     }
-    let doubled = measure(2 * most, true)?.filter(|runs| mean_of(Metric::MeanPending, runs) > 0.95 * wait);
+    let doubled = measure(2 * most, true)?.filter(|runs| mean_of(Metric::MeanWait, runs) > 0.95 * wait);
     Ok(doubled.map(|runs| runs.into_iter().map(|run| run.waits.into_iter().collect_tree()).collect()))
 }
 
@@ -84,7 +84,7 @@ impl NodeSearch<'_> {
     fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Size, Error> {
         let wanted = Wanted { teams: has_teams([&cluster.policy]), waits: self.floor.is_some() };
         let mut runs = self.study.measure_with(cluster, wanted, executor)?;
-        let metric = applicable(Metric::P95Wait, &runs);
+        let metric = Metric::P95Wait;
         let wait = |(index, run): (usize, &mut Measures)| {
             let Some(floor) = &self.floor else { return run.value(metric) };
             let above = |(job, wait): (JobId, SimDuration)| {
@@ -181,10 +181,10 @@ pub(super) fn fewest_nodes(
         value_usd: None,
     };
     let chosen = sizes.iter().position(|(nodes, _)| Some(*nodes) == found);
-    let metric = applicable(Metric::P95Wait, sizes.iter().flat_map(|(_, size)| &size.runs));
+    let metric = Metric::P95Wait;
     let curve = Curve {
         setting: "Nodes".to_owned(),
-        key: ReleasedKey::of(metric).key.to_owned(),
+        key: metric.key().to_owned(),
         metric,
         points: sizes.iter().map(point).collect(),
         chosen,
@@ -362,7 +362,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         detail: detail.trim_end().to_owned(),
         curve: Some(Curve {
             setting: "Checkpoint interval".to_owned(),
-            key: ReleasedKey::of(metric).key.to_owned(),
+            key: metric.key().to_owned(),
             metric,
             points: tried.iter().map(point).collect(),
             chosen: Some(best).filter(|_| !is_refused && (!writes || without.is_none())),

@@ -27,11 +27,10 @@ impl TeamChange {
     /// All teams, with the most jobs first.
     pub(super) fn all(runs: [&[Measures]; 2]) -> Vec<TeamChange> {
         let sides = runs.map(|runs| runs.iter().map(|run| &run.teams[..]).collect::<Vec<&[TeamResult]>>());
-        let metric = teams::wait_metric(&sides.concat());
         let change = |name: &str| {
             let wait = |teams: &[TeamResult]| {
                 let team = teams.iter().find(|team| *team.team == *name)?;
-                if metric == Metric::MeanPending { team.mean_pending_s } else { team.mean_to_last_start_s }
+                team.mean_wait_s
             };
             let waits =
                 sides[0].iter().zip(&sides[1]).filter_map(|(before, after)| wait(before).zip(wait(after)));

@@ -40,7 +40,7 @@ fn a_job_waits_until_its_last_pod_is_bound() {
         on_two_nodes("first-fit-fifo", &[job(1, 0, 1, 600, 600), job(2, 0, 2, 900, 900)], Overrun::Kill);
     let trial = replayed.trial(SlowdownRule::CLASSICAL);
     assert_eq!((trial.summary.mean_wait_secs, trial.summary.makespan_secs), (300.0, 1500.0));
-    assert_eq!((trial.gpu_utilisation, trial.pod_hours.stranded), (Some(0.8), 8.0 * 600.0 / 3600.0));
+    assert_eq!((trial.allocated.gpus, trial.pod_hours.stranded), (Some(0.8), 8.0 * 600.0 / 3600.0));
     assert_eq!((replayed.run.spans.len(), replayed.occupancy().spans.len()), (2, 3));
     assert_eq!(
         (replayed.ledger.completed, replayed.ledger.idle),

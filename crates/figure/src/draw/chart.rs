@@ -2,6 +2,7 @@
 
 use switchyard_actions::words::{counted, counted_are, ordinal};
 use switchyard_drawing::{Axis, Canvas, Color, Dots, Label, Line, LineChart, Plot, Point, Rect, steps};
+use switchyard_engine::metric::live::mean_wait_so_far;
 use switchyard_format::{capital, long_span};
 use switchyard_model::JobId;
 use switchyard_sim::JobState;
@@ -10,7 +11,7 @@ use super::Scene;
 use super::teams::Teams;
 use crate::description::Series;
 use crate::frame::{Frame, Sentence};
-use crate::outlook::{Outcome, attempts, mean_wait};
+use crate::outlook::{Outcome, attempts};
 
 /// Draws the title and the line for the present, and leaves room for the values: beside the plot, or on a phone below it.
 /// The lowest `footer` pixels stay empty.
@@ -155,7 +156,9 @@ fn minutes(value: f64) -> String {
 
 /// Once the queue has emptied, its length no longer tells two runs apart.
 fn final_waits(scene: &Scene<'_>) -> Sentence {
-    let wait = |outcome: &Outcome| minutes(mean_wait(&outcome.world).as_secs_f64() / 60.0);
+    let wait = |outcome: &Outcome| {
+        minutes(mean_wait_so_far(&outcome.world).unwrap_or_default().as_secs_f64() / 60.0)
+    };
     let baseline = scene.outlook.baseline.as_ref();
     let would = baseline.map(|(other, change)| format!("{}, it would be {}.", capital(change), wait(other)));
     Sentence::new(format!("The mean wait was {}.", wait(&scene.outlook.own)), would.unwrap_or_default())

@@ -12,6 +12,7 @@ use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::requests::priority_of;
 use switchyard_actions::words::{grouped, minute};
+use switchyard_engine::metric::live;
 use switchyard_fabric::Hardware;
 use switchyard_format::{measured, to_the_millisecond};
 use switchyard_model::{CollectTree, JobId, Outcome, ReplicaId, SimDuration, SimTime};
@@ -83,7 +84,7 @@ static VARIABLES: [(&str, Argument, Unit, Read); 44] = [
     ("priority", Argument::Account, Unit::Count, top_priority),
     ("outranked_by", Argument::Job, Unit::Count, outranked_by),
     ("start", Argument::Job, Unit::Moment, |f, job| started(record(f, job)?).map(SimTime::as_micros)),
-    ("wait", Argument::Job, Unit::Duration, |f, job| Some(wait(f, record(f, job)?))),
+    ("wait", Argument::Job, Unit::Duration, |f, job| Some(live::wait_so_far(f.world, record(f, job)?).as_micros())),
     ("limit", Argument::Job, Unit::Duration, |f, job| Some(record(f, job)?.spec.limit.as_micros())),
     ("queued", Argument::Job, Unit::Count, |f, job| count(record(f, job).filter(|job| job.state == JobState::Pending))),
     ("completed", Argument::Job, Unit::Count, |f, job| count(record(f, job).filter(|job| job.state == JobState::Finished(Outcome::Completed)))),
@@ -256,18 +257,8 @@ fn started(job: &JobRecord) -> Option<SimTime> {
     (job.attempt > 0 && job.state != JobState::Pending).then_some(job.started_at)
 }
 
-/// A job's wait in microseconds. Pending jobs count their wait so far, since starting nothing would otherwise
-/// look best.
-fn wait(facts: Facts<'_>, job: &JobRecord) -> u64 {
-    let unstarted = if job.state == JobState::Pending { facts.world.now() } else { job.ended_at };
-    started(job).unwrap_or(unstarted).since(job.spec.submit).as_micros()
-}
-
 fn mean_wait(facts: Facts<'_>, account: &str) -> Option<u64> {
-    let jobs = records(facts).filter(|job| account.is_empty() || *job.spec.account == *account);
-    let (sum, jobs) =
-        jobs.fold((0u64, 0), |(sum, jobs), job| (sum.saturating_add(wait(facts, job)), jobs + 1));
-    sum.checked_div(jobs)
+    live::mean_wait_of_all_jobs(facts.world, account).map(SimDuration::as_micros)
 }
 
 fn top_priority(facts: Facts<'_>, account: &str) -> Option<u64> {

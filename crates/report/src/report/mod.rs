@@ -14,7 +14,7 @@ use switchyard_drawing::Color;
 use switchyard_engine::comparison::{Compared, Comparison, Row, interval};
 use switchyard_engine::digest;
 use switchyard_engine::file_names::FileNames;
-use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_engine::teams::TeamTable;
 use switchyard_engine::verdict::ENOUGH;
 use switchyard_format::html::{Table, cells, escaped};
 use switchyard_format::{capital, described, listed};
@@ -163,10 +163,8 @@ fn teams(comparison: &Comparison<'_>) -> String {
             escaped(&table.about)
         )
     };
-    let tables: String = TeamTable::of_comparison(comparison, &comparison.titles(), Headings::Current)
-        .iter()
-        .map(table)
-        .collect();
+    let tables: String =
+        TeamTable::of_comparison(comparison, &comparison.titles()).iter().map(table).collect();
     if tables.is_empty() { tables } else { format!("<h2>Teams</h2>\n{tables}") }
 }
 

@@ -7,11 +7,11 @@ use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::grouped;
 use switchyard_engine::compare::{Breakdown, Compare, Plan, Runs};
 use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
-use switchyard_engine::metric::{Metric, MetricUnit, ReleasedKey};
+use switchyard_engine::metric::{Metric, MetricUnit};
 use switchyard_engine::recorded;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replicate::Replicate;
-use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_engine::teams::TeamTable;
 use switchyard_engine::verdict::Verdict;
 use switchyard_engine::waits::{GroupWaits, JobSize, Tally};
 use switchyard_format::capital;
@@ -95,8 +95,8 @@ impl Results {
                 .map(|compared| quantity(comparison, titles, compared))
                 .collect(),
         };
-        let teams = TeamTable::of_comparison(comparison, titles, Headings::Current);
-        let wait = comparison.wait_metric();
+        let teams = TeamTable::of_comparison(comparison, titles);
+        let wait = Metric::MeanWait;
         let accounts =
             groups(titles, wait, "account", &GroupWaits::total(&runs.breakdowns, |replay| &replay.accounts))
                 .filter(|_| teams.is_empty());
@@ -307,7 +307,7 @@ fn overview(comparison: &Comparison<'_>, titles: &[String]) -> Table {
         about += &format!("{}: {} ", capital(quantity.title()), quantity.definition);
     }
     for trial in comparison.trials.iter().flatten() {
-        for metric in [ReleasedKey::MEDIAN_WAIT, ReleasedKey::MAX_WAIT].map(|key| key.metric(trial)) {
+        for metric in [Metric::MedianWait, Metric::MaxWait] {
             rows.extend(metric.of(trial).map(|value| row(metric.name(), vec![metric.text(value)])));
         }
         rows.push(row("jobs backfilled", vec![grouped(trial.summary.backfilled as u64)]));

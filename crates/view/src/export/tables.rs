@@ -30,29 +30,10 @@ pub(super) fn metrics(world: &World, workload: &WorkloadSource) -> String {
     let mut trial = Trial::of(&run, usual_slowdown(recipe.as_ref()));
     trial.summary.never_started =
         world.cluster_state().jobs().values().filter(|job| job.attempt == 0).count();
-    // Like the chart and `switchyard run`, these count every start of a requeued job.
-    let waits = TimeStats::of(run.spans.iter().map(|span| span.start.since(span.submit)));
-    let summary = &mut trial.summary;
-    summary.mean_wait_secs = world.mean_wait().unwrap_or_default().as_secs_f64();
-    (summary.median_wait_secs, summary.p95_wait_secs) = (waits.median_secs, waits.p95_secs);
-    summary.max_wait_secs = waits.max_secs;
     let ledger = world.ledger();
-    let utilization = crate::summary::share_of_capacity(world, ledger.delivered());
-    match &mut trial.gpu_utilisation {
-        Some(of_gpus) => (*of_gpus, summary.utilisation) = (utilization, cpu_utilization(world, run.clone())),
-        None => summary.utilisation = utilization,
-    }
+    let utilization = crate::summary::share_of_capacity(world, ledger.allocated());
+    *trial.allocated.gpus.as_mut().unwrap_or(&mut trial.allocated.cpus) = utilization;
     csv::single_run(&run.policy, recipe.map(|recipe| recipe.seed), &trial, ledger_columns(world, &ledger))
-}
-
-/// The ledger of a GPU cluster has no CPUs, so they come from the schedule, with running attempts counted as delivered.
-fn cpu_utilization(world: &World, mut run: Run) -> f64 {
-    for (place, span) in run.spans.iter_mut().enumerate() {
-        if world.attempts().get(place).is_some_and(|attempt| attempt.until.is_none()) {
-            span.outcome = Outcome::Completed;
-        }
-    }
-    Summary::of(&run, SummaryOptions::default()).utilisation
 }
 
 fn ledger_columns(world: &World, ledger: &UsageLedger) -> Vec<(String, String)> {
