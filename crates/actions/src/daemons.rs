@@ -53,6 +53,5 @@ pub fn sentence(world: &World, finding: &Finding) -> String {
         Finding::HealthCheckFailed { node } => {
             format!("The health check on {} timed out, so the node is drained.", name(node))
         }
-        _ => String::new(),
     }
 }

@@ -190,7 +190,6 @@ pub fn about(world: &World, event: &Event) -> Option<Thing> {
             | Finding::PortErrors { node, .. }
             | Finding::HealthCheckFailed { node },
         ) => Some(Thing::Node(*node)),
-        Event::Found(_) => None,
         Event::NodeFencedItself { node, .. }
         | Event::GpusChanged { node, .. }
         | Event::NodeFailed { node, .. }

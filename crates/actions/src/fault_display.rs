@@ -40,7 +40,6 @@ pub fn part_name(fleet: &Fleet, part: Part) -> String {
         Part::Nic(node, nic) => format!("NIC {nic} on {}", node_name(fleet, node)),
         Part::Leaf(leaf) => format!("leaf {leaf}"),
         Part::Spine(spine) => format!("spine {spine}"),
-        _ => "a part".to_owned(),
     }
 }
 

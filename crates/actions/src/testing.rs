@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{
     FleetSpec, Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
-use switchyard_sim::{Environment, Scenario, Timing, WorkloadSource, World};
+use switchyard_sim::{Environment, Scenario, WorkloadSource, World};
 
 /// A job of `nodes` whole nodes that runs as long as its limit, in seconds.
 pub fn job(id: u64, account: &str, submit: u64, limit: u64, nodes: u32) -> Job {
@@ -37,22 +37,10 @@ pub fn world(nodes: u32, jobs: Vec<Job>, secs: u64) -> World {
 /// A scenario with five replicas and EASY backfill. The test supplies the jobs.
 pub fn scenario() -> Scenario {
     Scenario {
-        guesses_like_replay: false,
         name: "test".into(),
-        about: None,
-        seed: 3,
         fleet: None,
         workload: WorkloadSource::Trace { file: "none".into(), as_is: false },
-        policy: "easy-machine".into(),
-        policies: Vec::new(),
-        replicas: 5,
-        spares: 0,
-        timing: Timing::default(),
-        broken: Vec::new(),
-        expect: Vec::new(),
-        without: None,
-        until: None,
-        interventions: Vec::new(),
+        ..Scenario::yard(3)
     }
 }
 

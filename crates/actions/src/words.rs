@@ -241,7 +241,7 @@ pub fn thing_id(world: &World, thing: Thing) -> Option<String> {
         Thing::Part(Part::NvSwitch(_, chip)) => format!("NVSwitch {chip}"),
         Thing::Part(Part::Leaf(leaf)) => leaf.to_string(),
         Thing::Part(Part::Spine(spine)) => spine.to_string(),
-        Thing::Part(_) | Thing::Signal | Thing::Storage | Thing::Accounting => return None,
+        Thing::Signal | Thing::Storage | Thing::Accounting => return None,
     })
 }
 

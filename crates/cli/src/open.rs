@@ -4,7 +4,7 @@ use std::io::BufRead;
 use std::path::{Path, PathBuf};
 
 use switchyard_inputs::Error;
-pub(crate) use switchyard_inputs::open::{HEAD_BYTES, Opened, json_in, name_of, rest_of};
+pub(crate) use switchyard_inputs::open::{HEAD_BYTES, json_in, name_of, rest_of};
 
 use crate::failure::Failure;
 use crate::session;

@@ -9,8 +9,8 @@ use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
 use crate::cluster::Cluster;
-use crate::metric::{Metric, MetricUnit};
-use crate::quantity::{self, Quantity, Value};
+use crate::metric::MetricUnit;
+use crate::quantity::{self, Quantity};
 use crate::recorded::Check;
 use crate::replay::caveat;
 use crate::replicate::Replicate;

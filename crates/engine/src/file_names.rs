@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_model::{CollectTree, Fleet, FleetSpec, Job, NodeClass, Site};
+use switchyard_model::{CollectTree, Fleet, FleetSpec, Job, Site};
 use switchyard_queues::Queues;
 use switchyard_workload::Workload;
 

@@ -125,7 +125,7 @@ impl Portable {
         let mut scripts = scenario.policies.iter().filter_map(|policy| policy.script());
         !scenario.interventions.is_empty()
             || scenario.environment.initial.is_some()
-            || scenario.profiles.is_some()
+            || !scenario.profiles.is_default()
             || scripts.any(|script| script.text().contains(".id"))
     }
 

@@ -147,7 +147,7 @@ impl Prepared {
     }
 
     pub fn world(&self, scenario: &Scenario) -> Result<World, ScenarioError> {
-        let scenario = self.completed(scenario).with_input_table(self.input_table.clone());
+        let scenario = Scenario { input_table: self.input_table.clone(), ..self.completed(scenario) };
         World::new(&scenario, self.fleet.build()?, self.jobs.clone())
     }
 }

@@ -26,7 +26,7 @@ impl RunSource {
     /// # Errors
     /// When the run doesn't have exactly one service.
     pub fn with_demand(&self, name: &str, demand: &Demand) -> Result<(RunSource, String), String> {
-        let [old] = &self.scenario.services else {
+        let [old] = &self.scenario.services[..] else {
             return Err(format!(
                 "{name} is a demand curve, so it needs a run with exactly one inference service. Open \"Inference beside training\" under Scenes, and drop the file again."
             ));

@@ -54,10 +54,11 @@ impl TeamResult {
         for spec in jobs.iter().map(|job| &job.spec) {
             let (team, waited_secs) = teams.entry(&spec.account).or_default();
             match to_last_start.get(&spec.id) {
-                Some() => {
+                Some(wait) => {
                     team.jobs += 1;
                     waited_secs[0] += wait;
-                    waited_secs[1] += pending.as_ref().and_then(|pending| pending.get(&spec.id)).unwrap_or();
+                    waited_secs[1] +=
+                        pending.as_ref().and_then(|pending| pending.get(&spec.id)).unwrap_or(wait);
                 }
                 None => team.never_started += 1,
             }

@@ -5,9 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{CollectTree, Price};
 use switchyard_queues::Kind;
-use switchyard_scheduler::metrics::{
-    CompletionTimes, Curves, Definition, Goodput, Row, Serving, TimeStats, definition,
-};
+use switchyard_scheduler::metrics::{CompletionTimes, Curves, Goodput, Row, Serving, TimeStats};
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };

@@ -13,7 +13,7 @@ use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_lessons::incident::Ticket;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::{Price, SimTime};
-use switchyard_sim::{Scenario, WorkloadSource};
+use switchyard_sim::{Command, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
 
 use super::Positions;
@@ -76,10 +76,10 @@ impl Base {
     /// Whether this equals `other`, ignoring `seed`, `policy`, `lease`, `price` and changes from the Inference view.
     pub fn is_variant_of(&self, other: &Base) -> bool {
         let (Base::Scenario(own), Base::Scenario(other)) = (self, other) else { return self == other };
-        let mut plain = Scenario { price: other.price(), ..Scenario::clone(own) };
-        if own.services.len() == other.services().len() {
+        let mut plain = Scenario { price: other.price, ..Scenario::clone(own) };
+        if own.services.len() == other.services.len() {
             let mut services = own.services.clone();
-            services.iter_mut().zip(other.services()).for_each(|(own, other)| own.early = other.early);
+            services.iter_mut().zip(&other.services).for_each(|(own, other)| own.early = other.early);
             plain.services = services;
         }
         (plain.seed, plain.policy) = (other.seed, Arc::clone(&other.policy));

@@ -7,7 +7,7 @@ use switchyard_actions::pace;
 use switchyard_engine::sizes::page_scenario;
 use switchyard_model::SimTime;
 use switchyard_settings::cluster_plan::ClusterPlan;
-use switchyard_sim::{Command, Intervention, World};
+use switchyard_sim::{Command, Intervention, Scenario, World};
 
 use super::origin::{SEED, YARD_OPENS_AT};
 use super::packing::pairs;

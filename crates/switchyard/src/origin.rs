@@ -48,7 +48,7 @@ impl Origin {
         // Only a trace that gives its start as a Unix time is known to be in UTC.
         let utc_offset = table.utc_offset().or((workload.unix_start > Some(0)).then_some(0));
         let start = workload.unix_start.map(|_| workload.first_submit());
-        Origin { table, given_ids, start, utc_offset }
+        Origin { table: table.clone(), given_ids, start, utc_offset }
     }
 
     /// Adds `input_id` if the input has an ID column, and `input_row` if it is a table.

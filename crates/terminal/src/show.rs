@@ -283,7 +283,6 @@ fn topology(context: &Context<'_>, wanted: Option<&str>) -> Printed {
                 };
                 ("SwitchName", name.to_string(), format!("Level={level} LinkSpeed=1"), nodes, below)
             }
-            _ => continue,
         };
         if wanted.is_none_or(|wanted| wanted == name) || node.is_some_and(|node| nodes.contains(&node)) {
             out += &format!("{key}={name} {place} Nodes={}{rest}\n", context.hostlist(&nodes));

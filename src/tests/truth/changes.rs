@@ -4,6 +4,7 @@ use switchyard_actions::baseline::Reference;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
+use switchyard_sim::Command;
 
 use super::Visit;
 use super::claims::{Claim, is_at, is_lease, job};

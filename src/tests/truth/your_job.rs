@@ -3,7 +3,7 @@
 use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_model::{Outcome, SimDuration};
 use switchyard_scheduler::{Reason, Wording};
-use switchyard_sim::{JobRecord, JobState};
+use switchyard_sim::{Command, JobRecord, JobState};
 use switchyard_view::captions::Topic;
 
 use super::Visit;

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Fleet, Names};
-use switchyard_sim::Intervention;
+use switchyard_sim::{Command, Intervention};
 
 use super::{act_name, split_last_act};
 use crate::commands::describe_command;

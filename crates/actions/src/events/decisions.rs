@@ -101,6 +101,5 @@ pub fn reason(decision: &Decision) -> String {
         DecisionReason::LostQuorum => format!("{by} hasn't heard from a majority for an election timeout."),
         DecisionReason::DiskStalled => format!("{by}'s disk has stalled."),
         DecisionReason::Removed => format!("{by} is no longer a voter."),
-        _ => String::new(),
     }
 }

@@ -31,7 +31,6 @@ pub fn why_evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> Str
         Cause::FairSharing => format!("{theirs} had borrowed more than its fair share"),
         Cause::Consolidation => format!("moving {victim} to other nodes makes room for {by}"),
         Cause::Timeout => "not all of its pods started in time".to_owned(),
-        _ => "the scheduler needed its resources".to_owned(),
     };
     capitalised(&reason) + "."
 }

@@ -1,7 +1,5 @@
 //! Converts an intent into its command. The match has no wildcard, so a new intent doesn't compile until it has an owner.
 
-use switchyard_engine::sizes::FIRST_MOMENT;
-use switchyard_model::SimTime;
 use switchyard_sim::Command;
 
 use super::{
@@ -10,7 +8,6 @@ use super::{
 };
 use crate::intent::{Intent, PresentIntent, Tab};
 use crate::location::{FormKind, Navigate, Tool};
-use crate::scenes::Scene;
 
 impl From<Intent> for PageCommand {
     #[deny(clippy::wildcard_enum_match_arm)]

@@ -8,7 +8,7 @@ mod convert;
 
 use std::sync::Arc;
 
-use switchyard_model::{Price, SimTime};
+use switchyard_model::Price;
 use switchyard_sim::{Command, Endpoint};
 
 pub use self::admit::admit;
@@ -16,14 +16,13 @@ use crate::baseline::Reference;
 use crate::events::EventFilter;
 use crate::intent::{
     CheckIntent, Coloring, CompareIntent, ExportIntent, FleetChoice, ImportIntent, JobIntent, LabIntent,
-    LaneOf, NowIntent, PlannerIntent, PresentIntent, RaftIntent, ScriptIntent, Tab, TeachIntent,
+    LaneOf, NowIntent, PlannerIntent, PresentIntent, RaftIntent, ScriptIntent, TeachIntent,
 };
 use crate::job_table::TableIntent;
 use crate::location::Navigate;
 use crate::operations::{Check, Failure};
 use crate::queue::{Column, QueueFilter};
 use crate::saved_run::SavedRun;
-use crate::scenes::Scene;
 use crate::thing::Thing;
 use crate::timeline::StopCondition;
 

@@ -1,6 +1,6 @@
 //! Schedulers on a cluster's own dump: in `compare`, `replay` and `sweep`.
 
-use crate::common::{figures, file, scratch, switchyard};
+use crate::common::{figures, file, switchyard};
 use serde_json::{Value, json};
 use switchyard_test_data::trace_path;
 

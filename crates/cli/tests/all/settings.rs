@@ -239,7 +239,6 @@ fn check_group(group: Group) {
                 FrontEnd::Vary => check_vary(&folder, setting, &replay),
                 FrontEnd::WhatIf => check_what_if(&folder, setting, &replay),
                 FrontEnd::Page => check_page(setting, &replay),
-                _ => panic!("add a check for {front_end:?}"),
             }
         }
     }

@@ -6,7 +6,7 @@ use switchyard_scheduler::{NamedPolicy, Policy};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::list::Seeds;
 use switchyard_settings::{Effect, PolicySpec, PolicyStep, Variant, table};
-use switchyard_sim::{Command, Environment, Intervention, Scenario, WorkloadSource};
+use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::kubernetes::is_dump;
 use switchyard_workload::{LimitModel, Recipe};
 

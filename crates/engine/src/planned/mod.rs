@@ -39,7 +39,7 @@ use switchyard_scheduler::Policy;
 use switchyard_settings::cluster_plan::{ClusterPlan, DEFAULT_POLICY};
 use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{Group, OF_CONF, PolicySpec, RunSpec, Setting, Variant, table};
-use switchyard_sim::{Environment, WorkloadSource};
+use switchyard_sim::{Environment, Scenario, WorkloadSource};
 
 use crate::cluster::Cluster;
 use crate::resolve::{Parsed, SiteBuilder, start_with};

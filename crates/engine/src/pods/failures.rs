@@ -133,10 +133,6 @@ impl<'a> Failures<'a> {
                 }
                 Some(NodeChange::Repaired { node, is_in_service })
             }
-            other => {
-                debug_assert!(false, "unknown event {other:?}");
-                None
-            }
         }
     }
 

@@ -118,7 +118,7 @@ impl<'a> Baseline<'a> {
         let has_extended = trace.jobs.iter().flat_map(|job| &job.pods).any(|pod| !pod.extended.is_empty());
         let nodes = trace.nodes.iter().filter(|_| has_extended);
         Baseline {
-            extended: nodes.map(|node| (&node.extended, NamedResources::new())).collect(),
+            extended: nodes.map(|node| (node.extended.clone(), NamedResources::new())).collect(),
             trace,
             rules,
             chance: PythonRandom::new(rules.seed),

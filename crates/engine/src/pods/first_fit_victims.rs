@@ -35,7 +35,7 @@ impl Running {
             job,
             priority: spec.priority,
             requests: spec.requests,
-            extended: &spec.extended,
+            extended: spec.extended.clone(),
         });
         self.by_job[job].push(place);
     }

@@ -135,7 +135,7 @@ impl ResolvedRun {
         progress: Option<&'a mut dyn FnMut(Progress)>,
     ) -> ReplayOptions<'a> {
         let unix_start =
-            instance.workload.unix_start.or_else(|| self.input_scenario.as_ref()?.environment().unix_start);
+            instance.workload.unix_start.or_else(|| self.input_scenario.as_ref()?.environment.unix_start);
         ReplayOptions {
             overrun: self.request.input.overrun.rule(),
             site: Arc::clone(&instance.site),
@@ -164,7 +164,8 @@ impl ResolvedRun {
     ) -> Result<Replayed, Error> {
         let Instance { workload, policy, seed, .. } = instance;
         let (options, queues) = (self.options(instance, progress), &self.cluster.conditions.queues);
-        if let Some(initial) = self.input_scenario.as_ref().and_then(|scenario| scenario.environment.initial)
+        if let Some(initial) =
+            self.input_scenario.as_ref().and_then(|scenario| scenario.environment.initial.clone())
         {
             let mut replay =
                 StepwiseReplay::resume(Arc::clone(&self.fleet), &workload.jobs, policy, options, &initial)?;

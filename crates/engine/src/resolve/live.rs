@@ -123,7 +123,7 @@ impl SingleRun {
             site: Arc::clone(&instance.site),
             unix_start: instance.workload.unix_start,
             instant: true,
-            initial: run.input_scenario.as_ref().and_then(|scenario| scenario.environment.initial),
+            initial: run.input_scenario.as_ref().and_then(|scenario| scenario.environment.initial.clone()),
         };
         let mut scenario =
             run.apply_to(Scenario { environment, ..empty }).on_clock_of(instance.workload.first_submit());

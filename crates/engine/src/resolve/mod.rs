@@ -87,7 +87,8 @@ impl ResolvedRun {
         session.say_all(variant.notes);
         session.expect_schedulers(variant.policy.reads_columns() || request.spec.script.is_some());
         let base = inputs.scenario().cloned();
-        if let Some(WorkloadSource::Generate { name, jobs, seed }) = base.as_ref().map(Scenario::jobs) {
+        if let Some(WorkloadSource::Generate { name, jobs, seed }) = base.as_ref().map(|base| &base.workload)
+        {
             let generator = name.parse().map_err(|error| request.scenario_error(&error))?;
             request.input.generate = Some(Recipe::new(generator, *jobs, *seed));
         }
@@ -139,7 +140,7 @@ impl ResolvedRun {
         };
 
         // 3. The site, with the downtime that the trace recorded.
-        let in_scenario = || Some(Site::clone(&base.as_ref()?.environment().site));
+        let in_scenario = || Some(Site::clone(&base.as_ref()?.environment.site));
         let mut site = inputs.site(spec, &fleet, session)?.or_else(in_scenario).unwrap_or_default();
         if let Some(trace) = &trace {
             let is_unnamed = request.defaults != Defaults::Command
@@ -156,7 +157,8 @@ impl ResolvedRun {
 
         // 4. Hardware, failures, checkpoints and services. Each workload adds its own seed later.
         conditions.seed = 0;
-        let has_own_times = base.as_ref().and_then(Scenario::reliability).is_some_and(|own| !own.is_off());
+        let has_own_times =
+            base.as_ref().and_then(|base| base.reliability.as_ref()).is_some_and(|own| !own.is_off());
         if !has_own_times {
             conditions.reliability.checkpoint_write = Reliability::USUAL_WRITE;
         }
@@ -177,7 +179,7 @@ impl ResolvedRun {
             speedup: spec.speedup.clone().unwrap_or_default(),
             has_default_repair: spec.repair.is_none() && spec.spares.is_none() && input.scenario.is_none(),
             has_default_restart: spec.restart.is_none() && !has_own_times,
-            price: price.or_else(|| base.as_ref()?.price()),
+            price: price.or_else(|| base.as_ref()?.price),
             prices: spec.price.clone().unwrap_or_default(),
             ..Cluster::new(nodes, site, variant.policy, conditions)
         };

@@ -93,7 +93,7 @@ pub(super) fn keep_groups(cluster: &mut Cluster, workload: &mut Workload) -> boo
         // With segments of one node, the other jobs can still start on any free nodes.
         let segment = group_nodes(job).or((!had_blocks).then_some(1));
         if job.spec.terms.options.segment.is_none() {
-            Arc::make_mut(&mut job.spec).terms.options.segment = Some(segment);
+            Arc::make_mut(&mut job.spec).terms.options.segment = segment;
         }
     }
     cluster.policy.placement = PlacementRule::Block;

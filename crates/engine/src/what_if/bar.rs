@@ -52,7 +52,6 @@ fn unit_of(metric: Metric) -> &'static str {
 
 impl Bar {
     pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
-        let metric = applicable(metric, baseline.iter().chain(changed));
         let values = |runs: &[Measures]| runs.iter().map(|run| run.value(metric)).collect::<Vec<_>>();
         let bar = Bar::of_values(metric, &values(baseline), &values(changed), [baseline, changed]);
         let (before, after) =

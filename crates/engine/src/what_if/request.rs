@@ -166,6 +166,7 @@ impl WhatIf {
             let side = &sides[task / runs];
             let (workload, replayed) = self.study.replay_side(side, task % runs)?;
             let wanted = Wanted {
+                packing: false,
                 metrics: keep.metrics,
                 curves: keep.curves && task.is_multiple_of(runs),
                 teams,

@@ -39,7 +39,8 @@ impl TeamChange {
                 |metric: TeamMetric| sides.each_ref().map(|runs| metric.mean(runs, name).unwrap_or(0.0));
             TeamChange {
                 team: teams::label(name).to_owned(),
-                mean_wait: (!before.is_empty()).then(|| Bar::of_values(metric, &before, &after, runs)),
+                mean_wait: (!before.is_empty())
+                    .then(|| Bar::of_values(Metric::MeanWait, &before, &after, runs)),
                 preemptions: means(TeamMetric::Preemptions),
                 lost_gpu_h: means(TeamMetric::Lost),
                 lost_usd: price_of(runs[0]).map(|price| means(TeamMetric::Lost).map(|lost| price.cost(lost))),

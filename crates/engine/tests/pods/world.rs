@@ -43,7 +43,7 @@ fn each_job_starts_at_the_same_microsecond_on_the_same_nodes() {
             assert_eq!(
                 (record.started_at, record.placement.nodes().map(|node| node.0).collect()),
                 start,
-                "{name}: job {id}"
+                "{policy}: job {id}"
             );
         }
     }

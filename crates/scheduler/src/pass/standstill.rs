@@ -6,7 +6,7 @@ use super::Pass;
 use super::explain::PassOutcome;
 use super::ranking::Key;
 use crate::preempt::{Claim, Rights};
-use crate::{Family, Multifactor, Order, Pending};
+use crate::{Multifactor, Order, Pending};
 
 /// The number of passes without an event after which the queue is checked for a `Standstill`. It is one day of Slurm's
 /// five-minute priority updates.
@@ -198,16 +198,12 @@ mod tests {
             configured("SchedulerParameters", "bf_interval=1,sched_interval=1"),
             Policy { order: Order::Wfp3, ..Policy::named("slurm").unwrap() },
         ];
-        for policy in Family::WholeJobs
-            .names()
-            .into_iter()
-            .map(|name| Policy::named(name).unwrap())
-            .iter()
-            .chain(&others)
+        for policy in
+            Family::WholeJobs.names().into_iter().map(|name| Policy::named(name).unwrap()).chain(others)
         {
-            assert_eq!(starts(policy, &open, &[late.clone()]), [CENTURY]);
-            assert_eq!(starts(policy, &closed, &[job(1, 2, 60)]), [CENTURY]);
-            assert_eq!(starts(policy, &open, &[job(1, 2, 3 * CENTURY), job(2, 2, 3 * CENTURY)]), [0]);
+            assert_eq!(starts(&policy, &open, &[late.clone()]), [CENTURY]);
+            assert_eq!(starts(&policy, &closed, &[job(1, 2, 60)]), [CENTURY]);
+            assert_eq!(starts(&policy, &open, &[job(1, 2, 3 * CENTURY), job(2, 2, 3 * CENTURY)]), [0]);
         }
     }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use switchyard_model::{NamedResources, Stream};
-use switchyard_scheduler::{Family, NamedPolicy, Policy};
+use switchyard_scheduler::{Family, NamedPolicy};
 
 use crate::command::Command;
 use crate::scenario::{Scenario, WorkloadSource};

@@ -9,7 +9,7 @@ use rand::RngExt as _;
 use switchyard_model::{
     FleetSpec, GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration, SimTime, Stream, stream,
 };
-use switchyard_scheduler::{Family, Policy};
+use switchyard_scheduler::Family;
 
 use crate::client::ReadConsistency;
 use crate::cluster_state::Order;

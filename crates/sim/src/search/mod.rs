@@ -27,7 +27,7 @@ mod shrink;
 
 use rand::RngExt as _;
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
-use switchyard_scheduler::{Family, Policy};
+use switchyard_scheduler::Family;
 
 pub use self::shrink::{Shrunk, shrink};
 use crate::check::{Invariant, Violation};

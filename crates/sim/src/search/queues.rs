@@ -3,7 +3,7 @@
 use rand::RngExt as _;
 use switchyard_model::Stream;
 use switchyard_queues::{Queues, Team};
-use switchyard_scheduler::{Family, Policy};
+use switchyard_scheduler::Family;
 
 use crate::command::Command;
 use crate::scenario::{Scenario, WorkloadSource};

@@ -16,7 +16,7 @@
 //! - A time within eight election timeouts (about 30 s) is simulated from 0, and so is a scenario with `hardware`
 //!   or `reliability`.
 
-use std::process::Command;
+use crate::command::{Command, Intervention};
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, InitialState, Job, SimDuration, SimTime};
@@ -25,7 +25,6 @@ use switchyard_scheduler::{ReplayError, SchedulerState, StepwiseReplay};
 use super::World;
 use super::past::entries_of;
 use crate::cluster_state::{Applied, Entry, JobState, NodeReason, NodeState};
-use crate::command::Intervention;
 use crate::control::launch_order;
 use crate::event_queue::EventQueue;
 use crate::record::Usage;

@@ -25,7 +25,7 @@ fn a_late_start_follows_a_rate_that_is_set_at_zero() {
         World::starting_at(
             &scenario(intervention),
             plain.fleet().clone(),
-            plain.workload.to_vec(),
+            plain.jobs().to_vec(),
             SimTime::from_secs(200),
         )
     };

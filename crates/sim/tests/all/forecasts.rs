@@ -6,7 +6,7 @@ use rand::RngExt as _;
 use switchyard_model::{
     FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth, stream,
 };
-use switchyard_scheduler::{Family, Policy};
+use switchyard_scheduler::Family;
 use switchyard_sim::{Environment, Scenario, World};
 
 /// All jobs have arrived by second 20; their limits are multiples of `unit` microseconds.

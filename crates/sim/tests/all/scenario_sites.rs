@@ -3,7 +3,7 @@
 use crate::harness::{assert_sound, pass};
 use serde_json::{Value, json};
 use switchyard_model::{JobId, SimTime};
-use switchyard_sim::{Environment, Scenario, WorkloadSource, World};
+use switchyard_sim::{Scenario, WorkloadSource, World};
 
 /// At 60 s, job 1 has been running on node 0 for 50 s, node 1 is drained, and job 2 is pending.
 fn file() -> Value {

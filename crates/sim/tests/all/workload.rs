@@ -3,7 +3,7 @@
 use crate::harness::{assert_sound, job, pass, scenario, world};
 use rand::RngExt as _;
 use switchyard_model::{JobId, Outcome, SimDuration, SimTime, stream};
-use switchyard_scheduler::{Family, Policy};
+use switchyard_scheduler::Family;
 use switchyard_sim::{Command, History, Intervention, JobState, Order, Reply, Scenario, World};
 
 const SUBMIT: &str = r#"{"submit": {"nodes": 1, "runs": "10 s", "limit": "1 min"}}"#;

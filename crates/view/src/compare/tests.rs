@@ -137,7 +137,7 @@ fn recorded_waits_are_shown_and_every_policy_gets_the_same_calibration() {
         panic!()
     };
     assert_eq!(
-        opened.clone().prepared().unwrap().full_scenario().unwrap().environment().site.reservations.len(),
+        opened.clone().prepared().unwrap().full_scenario().unwrap().environment.site.reservations.len(),
         1
     );
     opened.world().unwrap();

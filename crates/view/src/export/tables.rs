@@ -6,8 +6,8 @@ use switchyard_engine::trial::Trial;
 use switchyard_inputs::options::usual_slowdown;
 use switchyard_model::{Outcome, SimTime};
 use switchyard_report::csv;
-use switchyard_scheduler::metrics::{Resource, TimeStats, UsageLedger};
-use switchyard_scheduler::{Run, Span, Summary, SummaryOptions};
+use switchyard_scheduler::metrics::{Resource, UsageLedger};
+use switchyard_scheduler::{Run, Span};
 use switchyard_sim::{JobState, WorkloadSource, World};
 use switchyard_workload::Recipe;
 

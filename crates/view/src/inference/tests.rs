@@ -205,7 +205,7 @@ fn an_edited_service_stays_in_the_plan_that_links_are_made_from() {
     let (dropped, news) = early.with_demand("demand.csv", &csv("time,requests\n0,100\n3600,400\n")).unwrap();
     assert!(news.contains("400 requests, which needs 20 replicas."), "{news}");
     for edited in [early, dropped] {
-        assert_eq!(&edited.scenario.services[0].early, SimDuration::from_secs(2_700));
+        assert_eq!(edited.scenario.services[0].early, SimDuration::from_secs(2_700));
         let again = RunSource::planned(&edited.plan().unwrap().plan, &PlanFiles::default()).unwrap();
         assert_eq!(again.scenario, edited.scenario);
     }

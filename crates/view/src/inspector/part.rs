@@ -84,7 +84,6 @@ fn link_next(world: &World, mut part: Part, view: &mut InspectorView) {
         | Part::Nic(_, number)
         | Part::Leaf(number)
         | Part::Spine(number) => *number += 1,
-        _ => return,
     }
     if world.fabric().is_some_and(|fabric| fabric.check(part).is_ok()) {
         view.link("Next", part_name(world.fleet(), part), Thing::of_part(part));

@@ -4,7 +4,7 @@ use switchyard_actions::policy::policy_title;
 use switchyard_engine::what_if::{Change, Cluster};
 use switchyard_fabric::Hardware;
 use switchyard_model::Reliability;
-use switchyard_scheduler::{Family, Policy};
+use switchyard_scheduler::Family;
 
 use super::other::OTHER_KEY;
 use super::services::SPLIT_QUESTION;

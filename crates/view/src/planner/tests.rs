@@ -211,9 +211,7 @@ fn teams_are_added_edited_and_given_the_jobs_of_the_mix() {
     assert!(world.counts().running > 0 && world.violations().is_empty());
     let of_climate = world.jobs().iter().filter(|job| &*job.spec.account == "climate");
     assert_eq!(of_climate.count() * 2, world.jobs().len());
-    assert!(
-        world.jobs().iter().map(|job| job.spec.shape).eq(plain.workload.iter().map(|job| job.spec.shape))
-    );
+    assert!(world.jobs().iter().map(|job| job.spec.shape).eq(plain.jobs().iter().map(|job| job.spec.shape)));
     assert_eq!(
         Scenario::from_json(&source.scenario.to_json()).unwrap().queues.as_ref(),
         Some(world.queues())

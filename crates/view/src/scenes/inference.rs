@@ -14,7 +14,7 @@ use switchyard_actions::words::{counted, grouped, minute, span};
 use switchyard_drawing::{BarStyle, Color, Swatch};
 use switchyard_model::{Service, SimDuration, SimTime, WHOLE_REPLICA};
 use switchyard_scheduler::metrics::{Serving, Window};
-use switchyard_sim::World;
+use switchyard_sim::{Scenario, World};
 
 use super::{Button, Lead, Prediction, Run, SceneControl, SceneModel, SceneView, Strip};
 use crate::captions::{Caption, Focus, LabLink, Lifetime, Note, Offer, Tone, Topic, scale_up_takes, sharing};

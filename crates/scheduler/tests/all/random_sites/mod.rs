@@ -190,6 +190,7 @@ fn sites(nodes: u32) -> impl Strategy<Value = Site> {
     let parts =
         (partitions(nodes), weighted(0.5, qos), weighted(0.4, associations), licences(), reservations(nodes));
     parts.prop_map(|(partitions, qos, associations, licences, reservations)| Site {
+        quotas: None,
         partitions,
         qos: qos.unwrap_or_default(),
         associations: associations.unwrap_or_default(),

@@ -50,7 +50,7 @@ fn a_scenario_keeps_its_hardware_when_it_is_written_or_its_jobs_change() {
     let instant = switchyard_sim::Environment { instant: true, ..scenario.environment.clone() };
     scenario.environment = instant;
     scenario.workload = Scenario::yard(1).workload;
-    assert!(scenario.hardware.is_some() && scenario.profiles.is_some() && scenario.environment.instant);
+    assert!(scenario.hardware.is_some() && !scenario.profiles.is_default() && scenario.environment.instant);
     assert_eq!(scenario.reliability.as_ref().unwrap().spares, 2);
     assert_eq!(Scenario::from_json(&scenario.to_json()).unwrap(), scenario);
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{
     FleetSpec, Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
-use switchyard_sim::{Scenario, Timing, WorkloadSource, World};
+use switchyard_sim::{Scenario, WorkloadSource, World};
 
 /// `nodes` nodes of 8 CPUs and 8 GPUs.
 pub(crate) fn fleet(nodes: u32) -> FleetSpec {
@@ -34,22 +34,11 @@ pub(crate) fn job(id: u64, submit: u64, runtime: u64, limit: u64, nodes: u32) ->
 /// A scenario without interventions.
 pub(crate) fn scenario(seed: u64, replicas: u32, nodes: u32) -> Scenario {
     Scenario {
-        guesses_like_replay: false,
         name: "test".into(),
-        about: None,
-        seed,
         fleet: Some(fleet(nodes)),
         workload: WorkloadSource::Trace { file: "none".into(), as_is: false },
-        policy: "easy-machine".into(),
-        policies: Vec::new(),
         replicas,
-        spares: 0,
-        timing: Timing::default(),
-        broken: Vec::new(),
-        expect: Vec::new(),
-        without: None,
-        until: None,
-        interventions: Vec::new(),
+        ..Scenario::yard(seed)
     }
 }
 

@@ -59,7 +59,7 @@ impl Hall {
     /// The finished estimate for a scenario, if it differs from the known one only in its checkpoint interval.
     fn estimate_for(&self, scenario: &Scenario) -> Option<Estimate> {
         let (known, checkpoint) = (self.scenario.as_ref()?, scenario.reliability.as_ref()?.checkpoint);
-        let mut settings = known.reliability()?.clone();
+        let mut settings = known.reliability.clone()?;
         settings.checkpoint = checkpoint;
         let estimate = self.estimates.iter().find(|estimate| estimate.settings.checkpoint == checkpoint)?;
         (known.clone().with_reliability(settings) == *scenario).then(|| estimate.clone())
