@@ -8,7 +8,7 @@ use std::sync::Arc;
 use criterion::{Criterion, criterion_group, criterion_main};
 use switchyard_model::{FleetSpec, Resources};
 use switchyard_scheduler::{Policy, ReplayOptions, SlurmSettings, replay};
-use switchyard_workload::SlurmConf;
+use switchyard_site::slurm_conf::SlurmConf;
 use switchyard_workload::generate::Poisson;
 
 fn slurm_conf(criterion: &mut Criterion) {

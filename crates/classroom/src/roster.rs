@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use switchyard_format::csv::rows;
 use switchyard_model::CollectTree;
-use switchyard_workload::spreadsheet::number;
+use switchyard_site::parse::sheet::number;
 use switchyard_workload::text_of;
 
 use crate::class::{Student, folded};

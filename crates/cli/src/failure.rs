@@ -74,12 +74,12 @@ from_setup!(
     switchyard_model::FleetError,
     switchyard_scheduler::ReplayError,
     switchyard_scheduler::UnknownPolicy,
-    switchyard_workload::FleetYamlError,
+    switchyard_site::FleetYamlError,
     switchyard_workload::InflateError,
     switchyard_workload::ReadError,
     switchyard_workload::TransformError,
     switchyard_workload::generate::TooManyJobs,
-    switchyard_workload::kubernetes::KubernetesError,
+    switchyard_site::kubernetes::KubernetesError,
 );
 
 impl Failure {

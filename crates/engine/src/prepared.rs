@@ -10,7 +10,7 @@ use switchyard_inputs::{Error, Session};
 use switchyard_model::{FleetSpec, InputTable, Job, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Scenario, ScenarioError, WorkloadSource, World};
-use switchyard_workload::snapshot::SnapshotOptions;
+use switchyard_site::snapshot::SnapshotOptions;
 use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, kind_of, text_of};
 
 use crate::replicate::Replicate;

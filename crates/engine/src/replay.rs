@@ -16,7 +16,8 @@ use switchyard_scheduler::metrics::{
 use switchyard_scheduler::{
     Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, StepwiseReplay, Stopped,
 };
-use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
+use switchyard_site::kubernetes::KubernetesError;
+use switchyard_workload::kubernetes::{PodJob, PodTrace};
 use switchyard_workload::{Workload, memory};
 
 pub use self::caveats::{caveat, ignores_reservations, reservations_caveat};

@@ -12,8 +12,8 @@ use switchyard_model::{
 use switchyard_scheduler::Policy;
 use switchyard_settings::duration::parse_time_limit;
 use switchyard_settings::{OF_CONF, modify_policy};
-use switchyard_workload::slurm_conf::expand_hosts;
-use switchyard_workload::snapshot::{Edits, JobEdit};
+use switchyard_site::slurm_conf::expand_hosts;
+use switchyard_site::snapshot::{Edits, JobEdit};
 
 use super::kubernetes::QueuedCluster;
 use super::slurm::ids;

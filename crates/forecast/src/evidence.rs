@@ -14,7 +14,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{CollectTree, JobId, JobSpec, SharedSort, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
-use switchyard_workload::snapshot::{BlockingLimit, ClusterSnapshot, GapKind, PartitionAccess, ReportedJob};
+use switchyard_site::snapshot::{BlockingLimit, ClusterSnapshot, GapKind, PartitionAccess, ReportedJob};
 
 use super::cluster::partition_of;
 use super::forecaster::Queued;

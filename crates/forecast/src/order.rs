@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, SharedSort, SimDuration};
 use switchyard_scheduler::{Discipline, Multifactor, Order, Policy, Scheduler};
-use switchyard_workload::snapshot::ReportedJob;
+use switchyard_site::snapshot::ReportedJob;
 
 use super::{LiveCluster, NowError};
 

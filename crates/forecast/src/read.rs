@@ -10,9 +10,9 @@ use switchyard_model::{
 use switchyard_scheduler::{Discipline, PlacementRule, Policy, SlurmSettings};
 use switchyard_settings::OF_CONF;
 use switchyard_settings::job_changes::JobChanges;
-use switchyard_workload::kubernetes::refusal_of_printed;
-use switchyard_workload::slurm_conf::{NodeChoice, TopologyConf};
-use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
+use switchyard_site::kubernetes::refusal_of_printed;
+use switchyard_site::slurm_conf::{NodeChoice, TopologyConf};
+use switchyard_site::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload, kind_of, text_of};
 
 use super::backtest::JobLog;

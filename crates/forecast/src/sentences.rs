@@ -2,7 +2,7 @@
 
 use switchyard_model::{JobId, JobSpec, SharedSort, SimTime};
 use switchyard_scheduler::Reason;
-use switchyard_workload::snapshot::Gap;
+use switchyard_site::snapshot::Gap;
 
 use super::answer::Findings;
 use super::forecaster::Queued;

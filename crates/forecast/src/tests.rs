@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use switchyard_inputs::site_files::SiteFiles;
-use switchyard_workload::snapshot::SnapshotOptions;
+use switchyard_site::snapshot::SnapshotOptions;
 
 use super::ChangeKind::{Cancel, Drain, Hold, Limit, Move, Policy, Resume};
 use super::*;

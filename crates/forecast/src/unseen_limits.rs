@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use switchyard_model::{Association, Job, JobId, JobSpec, Limits, Qos, Shape, Site};
 use switchyard_scheduler::{Limited, Reason};
-use switchyard_workload::snapshot::ReasonKind;
+use switchyard_site::snapshot::ReasonKind;
 
 use super::evidence::{is_permanent, unexplained};
 use super::slurm::obstacle::Obstacle;

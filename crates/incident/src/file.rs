@@ -283,7 +283,11 @@ impl Incident {
         ];
         let filled = values.iter().fold(text.to_owned(), |text, (key, value)| text.replace(key, value));
         let incident: Incident = serde_json::from_str(&filled).map_err(|error| {
-            format!("line {}: {}", error.line(), switchyard_workload::json_problem(&filled, &error))
+            format!(
+                "line {}: {}",
+                error.line(),
+                switchyard_site::parse::json_problem::json_problem(&filled, &error)
+            )
         })?;
         Ok(Incident { text: text.into(), ..incident })
     }

@@ -2,8 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use switchyard_workload::SlurmConf;
-use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
+use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
 
 use crate::input_file::base_name;
 use crate::options::SlurmArgs;

@@ -7,10 +7,11 @@ use switchyard_fabric::HardwareError;
 use switchyard_model::{FleetError, ReliabilityError};
 use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
 use switchyard_settings::{Setting, table};
+use switchyard_site::FleetYamlError;
+use switchyard_site::slurm_conf::SlurmConfError;
 use switchyard_workload::generate::TooManyJobs;
 use switchyard_workload::memory::OutOfMemory;
-use switchyard_workload::slurm_conf::SlurmConfError;
-use switchyard_workload::{FleetYamlError, InflateError, LimitModelError, ReadError, TransformError};
+use switchyard_workload::{InflateError, LimitModelError, ReadError, TransformError};
 
 use crate::site_files::SiteError;
 
@@ -65,7 +66,7 @@ pub enum Error {
     #[error("{0}")]
     Snapshot(String),
     #[error(transparent)]
-    Kubernetes(#[from] switchyard_workload::kubernetes::KubernetesError),
+    Kubernetes(#[from] switchyard_site::kubernetes::KubernetesError),
     /// Another error, with the setting that would fix it.
     #[error("{source}")]
     At { setting: &'static Setting, source: Box<Error> },

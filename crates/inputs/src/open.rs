@@ -134,7 +134,7 @@ pub fn json_in<T: serde::de::DeserializeOwned>(file: &str, bytes: &[u8]) -> Resu
     }
     serde_json::from_str(&json).map_err(|error| Error::Invalid {
         file: file.to_owned(),
-        problem: switchyard_workload::json_message(&json, &error),
+        problem: switchyard_site::parse::json_problem::json_message(&json, &error),
     })
 }
 

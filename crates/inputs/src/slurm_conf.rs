@@ -138,7 +138,7 @@ pub fn fleet_of(file: &InputFile) -> Result<FleetSpec, Error> {
     let text = file.text()?;
     let json = plain_json(&text);
     let fleet: FleetSpec = serde_json::from_str(&json)
-        .map_err(|error| file.invalid(&switchyard_workload::json_message(&json, &error)))?;
+        .map_err(|error| file.invalid(&switchyard_site::parse::json_problem::json_message(&json, &error)))?;
     fleet.build().map_err(|error| file.invalid(&error))?;
     Ok(fleet)
 }

@@ -12,7 +12,7 @@ use switchyard_forecast::LiveCluster;
 use switchyard_model::{CollectTree, JobId, NodeId, Partition, Resources, SimTime};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Command, Endpoint, LeaderController, World};
-use switchyard_workload::slurm_conf::expand_hosts;
+use switchyard_site::slurm_conf::expand_hosts;
 
 use super::hostlist::hostlist;
 use super::table::{Cell, push_line};

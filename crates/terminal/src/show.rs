@@ -2,7 +2,7 @@
 
 use switchyard_model::{NodeId, Resources, Shape, TopologyRow};
 use switchyard_sim::JobState;
-use switchyard_workload::slurm_conf::expand_hosts;
+use switchyard_site::slurm_conf::expand_hosts;
 
 use super::context::Context;
 use super::hostlist::hostlist;

@@ -19,13 +19,13 @@ pub enum FileKind {
     Pods,
     /// GPU nodes ([`openb::read_nodes`](crate::openb::read_nodes)).
     PodNodes,
-    /// A cluster's `slurm.conf` ([`SlurmConf`](crate::SlurmConf)).
+    /// A cluster's `slurm.conf` ([`SlurmConf`](switchyard_site::slurm_conf::SlurmConf)).
     SlurmConf,
-    /// The `topology.conf` or `topology.yaml` next to a `slurm.conf` ([`TopologyConf`](crate::slurm_conf::TopologyConf)).
+    /// The `topology.conf` or `topology.yaml` next to a `slurm.conf` ([`TopologyConf`](switchyard_site::slurm_conf::TopologyConf)).
     TopologyConf,
-    /// The `gres.conf` next to a `slurm.conf` ([`GresConf`](crate::slurm_conf::GresConf)).
+    /// The `gres.conf` next to a `slurm.conf` ([`GresConf`](switchyard_site::slurm_conf::GresConf)).
     GresConf,
-    /// A fleet in YAML ([`read_fleet_yaml`](crate::read_fleet_yaml)).
+    /// A fleet in YAML ([`read_fleet_yaml`](switchyard_site::read_fleet_yaml)).
     FleetYaml,
     /// A fleet in JSON ([`FleetSpec`](switchyard_model::FleetSpec)).
     FleetJson,

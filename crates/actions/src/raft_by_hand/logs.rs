@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use switchyard_raft::Term;
-use switchyard_workload::spreadsheet::heading::is_among;
+use switchyard_site::parse::sheet::heading::is_among;
 
 use crate::events::decisions::letter;
 use crate::names::Names;

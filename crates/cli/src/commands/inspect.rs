@@ -11,10 +11,11 @@ use switchyard_fabric::HardwareError;
 use switchyard_inputs::options::{FormatArgs, SlurmArgs};
 use switchyard_inputs::{conf, load};
 use switchyard_model::{FleetSpec, PodNode, PodRecord};
+use switchyard_site::read_fleet_yaml;
+use switchyard_site::slurm_conf::{GresConf, SlurmConf, TopologyConf};
 use switchyard_workload::downtime::{Downtime, Table};
 use switchyard_workload::openb::{self, TableReport};
-use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
-use switchyard_workload::{FileKind, Profile, Report, SlurmConf, Workload, kind_of, read_fleet_yaml};
+use switchyard_workload::{FileKind, Profile, Report, Workload, kind_of};
 
 use crate::exit::Exit;
 use crate::failure::Failure;

@@ -11,7 +11,7 @@ use switchyard_engine::snapshot::{WhatIfArgs, find_job, offset};
 use switchyard_forecast::{Answer, Forecaster, LiveCluster, Question, Step};
 use switchyard_inputs::options::SlurmArgs;
 use switchyard_model::Price;
-use switchyard_workload::snapshot::SCRIPT;
+use switchyard_site::snapshot::SCRIPT;
 
 use crate::exit::Exit;
 use crate::failure::Failure;

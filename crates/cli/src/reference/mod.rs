@@ -18,7 +18,7 @@ use switchyard_scheduler::metrics::{Better, Unit, definition};
 use switchyard_settings::{FrontEnd, Setting};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
-use switchyard_workload::kubernetes::{KNOWN_SETTINGS, KnownSettings};
+use switchyard_site::kubernetes::{KNOWN_SETTINGS, KnownSettings};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 

@@ -4,10 +4,9 @@ use std::fmt::Debug;
 
 use serde_json::{Map, Value, json};
 use switchyard_model::FleetSpec;
+use switchyard_site::slurm_conf::SlurmConf;
 use switchyard_workload::openb::TableReport;
-use switchyard_workload::{
-    Entry, Format, Groups, Place, Profile, Report, SlurmConf, Spread, Unmodelled, Workload,
-};
+use switchyard_workload::{Entry, Format, Groups, Place, Profile, Report, Spread, Unmodelled, Workload};
 
 use crate::commands::inspect::Found;
 use crate::failure::Failure;

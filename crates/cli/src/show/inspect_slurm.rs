@@ -6,9 +6,8 @@ use serde_json::{Value, json};
 use switchyard_format::counted;
 use switchyard_inputs::site_files::policy_of;
 use switchyard_model::{SimTime, calendar};
-use switchyard_workload::SlurmConf;
+use switchyard_site::slurm_conf::{GpuLine, GresConf, Note, SlurmConf, TopologyConf};
 use switchyard_workload::downtime::{Downtime, Period, Table};
-use switchyard_workload::slurm_conf::{GpuLine, GresConf, Note, TopologyConf};
 
 pub(crate) fn topology(name: &str, conf: &TopologyConf) -> String {
     let kind = if conf.blocks { "blocks" } else { "switches" };
@@ -27,7 +26,7 @@ pub(crate) fn topology(name: &str, conf: &TopologyConf) -> String {
 }
 
 pub(crate) fn topology_json(name: &str, conf: &TopologyConf) -> Value {
-    let switch = |switch: &switchyard_workload::slurm_conf::Switch| json!({ "name": &*switch.name, "nodes": switch.nodes, "switches": switch.switches });
+    let switch = |switch: &switchyard_site::slurm_conf::Switch| json!({ "name": &*switch.name, "nodes": switch.nodes, "switches": switch.switches });
     json!({
         "file": name, "kind": "topology_conf", "blocks": conf.blocks,
         "switches": conf.switches.iter().map(switch).collect::<Vec<_>>(), "notes": texts(&conf.notes()),

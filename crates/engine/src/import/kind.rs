@@ -10,10 +10,10 @@ use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{InputFile, MOST_IN_PAGE};
 use switchyard_inputs::site_files::is_site_file;
 use switchyard_inputs::slurm_conf::fleet_of;
+use switchyard_site::kubernetes::has_queues;
+use switchyard_site::snapshot::{Part, part_of};
 use switchyard_workload::demand::Demand;
 use switchyard_workload::downtime::Table;
-use switchyard_workload::kubernetes::has_queues;
-use switchyard_workload::snapshot::{Part, part_of};
 use switchyard_workload::{FileKind, TableError, kind_of, text_of};
 
 use super::TraceReport;

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{InputFile, checksum};
 use switchyard_queues::Queues;
-use switchyard_workload::kubernetes::{has_queues, read_queues};
+use switchyard_site::kubernetes::{has_queues, read_queues};
 
 use crate::run_source::RunSource;
 use crate::source_request::QUEUES_FILE;

@@ -14,9 +14,10 @@ use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy};
 use switchyard_settings::{PolicySpec, RunSpec};
 use switchyard_sim::{Scenario, WorkloadSource};
-use switchyard_workload::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
+use switchyard_site::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
+use switchyard_site::slurm_conf::SlurmConf;
 use switchyard_workload::{
-    Keep, ReadOptions, Report, SlurmConf, Workload, drop_assumed_cpus, fault_trace, read_keeping,
+    Keep, ReadOptions, Report, Workload, drop_assumed_cpus, fault_trace, read_keeping,
 };
 
 use super::{Inputs, Trace};

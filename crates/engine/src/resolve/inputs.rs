@@ -9,9 +9,10 @@ use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy};
 use switchyard_settings::RunSpec;
 use switchyard_sim::Scenario;
+use switchyard_site::slurm_conf::SlurmConf;
+use switchyard_workload::Workload;
 use switchyard_workload::downtime::Downtime;
 use switchyard_workload::kubernetes::PodTrace;
-use switchyard_workload::{SlurmConf, Workload};
 
 use crate::RunRequest;
 use crate::unused::PriorityColumn;

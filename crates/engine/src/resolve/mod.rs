@@ -23,7 +23,8 @@ use switchyard_model::{Fleet, FleetSpec, Reliability, Site};
 use switchyard_scheduler::Policy;
 use switchyard_settings::{Defaults, Group, OF_CONF, RunSpec, Variant, table};
 use switchyard_sim::{Scenario, WorkloadSource};
-use switchyard_workload::{Recipe, SlurmConf, Workload, memory};
+use switchyard_site::slurm_conf::SlurmConf;
+use switchyard_workload::{Recipe, Workload, memory};
 
 use crate::cluster::Cluster;
 use crate::replay::has_teams;

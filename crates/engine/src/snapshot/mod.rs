@@ -10,7 +10,7 @@ use switchyard_inputs::options::SlurmArgs;
 use switchyard_inputs::site_files::{SiteFiles, is_site_file, policy_of};
 use switchyard_inputs::{Error, Session, conf, open};
 use switchyard_model::JobId;
-use switchyard_workload::snapshot::{SnapshotOptions, part_of};
+use switchyard_site::snapshot::{SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, kind_of, text_of};
 pub use what_if::WhatIfArgs;
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde_json::{Map, Value, json};
 use switchyard_kube::{Amounts, KubeScheduler, Node, PodSpec, Profile, Requirement, Selector};
 use switchyard_model::SimTime;
+use switchyard_site::kubernetes::{node, pod_spec, read_scheduler_configuration};
 use switchyard_test_data::{recording, recordings_in};
-use switchyard_workload::kubernetes::{node, pod_spec, read_scheduler_configuration};
 
 fn amounts(value: &Value, prefix: &str) -> Amounts {
     let of = |key: &str| value[format!("{prefix}{key}")].as_u64().unwrap_or(0);

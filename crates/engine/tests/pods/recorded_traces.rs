@@ -7,8 +7,8 @@ use std::sync::Arc;
 use serde_json::Value;
 use switchyard_kube::{Amounts, KubeScheduler, PodSpec, Profile};
 use switchyard_model::{FleetSpec, SimTime};
+use switchyard_site::kubernetes::read_scheduler_configuration;
 use switchyard_test_data::{recording, recordings_in};
-use switchyard_workload::kubernetes::read_scheduler_configuration;
 
 use crate::{measure, trace};
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{CollectTree, JobId, SharedSort};
 use switchyard_scheduler::Reason;
-use switchyard_workload::kubernetes::Caveat;
+use switchyard_site::kubernetes::Caveat;
 
 use super::Pods;
 use super::diagnosis::{Cause, Diagnosis};

@@ -5,7 +5,7 @@
 
 use switchyard_model::{JobId, SharedSort};
 use switchyard_queues::{Kind, StepKind};
-use switchyard_workload::kubernetes::{Caveat, PodState, QueuedJob};
+use switchyard_site::kubernetes::{Caveat, PodState, QueuedJob};
 
 use super::messages::{is_about_volume, is_routine, names_only_other_filters, quoted, reported_obstacle};
 use super::{Pods, neighbors};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{CollectTree, JobId, NamedResources, SharedSort};
 use switchyard_queues::Kind;
-use switchyard_workload::kubernetes::{Catalog, Caveat, PodState, SUSPENDED, dump_command};
+use switchyard_site::kubernetes::{Catalog, Caveat, PodState, SUSPENDED, dump_command};
 
 use super::Pods;
 use super::diagnosis::Diagnosis;

@@ -54,7 +54,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_kube::{KubeScheduler, PodSpec, Profile};
 use switchyard_model::{CollectTree, Job, JobId, Resources, SharedSort};
 use switchyard_scheduler::Reason;
-use switchyard_workload::kubernetes::{Caveat, ClusterState, PodState, SUSPENDED};
+use switchyard_site::kubernetes::{Caveat, ClusterState, PodState, SUSPENDED};
 
 use super::answer::Findings;
 use super::change::Case;

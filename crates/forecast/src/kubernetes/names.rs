@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{CollectTree, JobId};
-use switchyard_workload::kubernetes::{CatalogEntry, Phase};
+use switchyard_site::kubernetes::{CatalogEntry, Phase};
 
 use super::messages::quoted;
 use super::{Pods, is_named};

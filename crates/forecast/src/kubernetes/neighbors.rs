@@ -1,7 +1,7 @@
 //! Names the pod and the labels behind a required affinity, anti-affinity or spread rule.
 
 use switchyard_kube::{AffinityTerm, NAMESPACE, Node, Operator, PodSpec, Requirement, Selector};
-use switchyard_workload::kubernetes::{ClusterState, PodState};
+use switchyard_site::kubernetes::{ClusterState, PodState};
 
 use super::messages::quoted;
 

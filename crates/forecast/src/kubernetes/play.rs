@@ -7,7 +7,7 @@ use switchyard_kube::{Decision, Effect, KubeScheduler, Node, PodId, PodSpec, Pro
 use switchyard_model::{CollectTree, InitialState, Job, JobId, Oracle, SimDuration, SimTime};
 use switchyard_pods::{Event, Lifecycle, Limits, Simulation};
 use switchyard_scheduler::Discipline;
-use switchyard_workload::kubernetes::PodState;
+use switchyard_site::kubernetes::PodState;
 
 use super::Pods;
 use super::quotas::Quotas;

@@ -1,6 +1,6 @@
 //! Holds back the pods that don't exist yet until their ResourceQuotas have room for them.
 
-use switchyard_workload::kubernetes::{ClusterState, PodState, Quota};
+use switchyard_site::kubernetes::{ClusterState, PodState, Quota};
 
 /// What is in use of each quota during a run.
 pub(super) struct Quotas(Vec<Quota>);

@@ -2,7 +2,7 @@
 
 use switchyard_model::{JobId, JobSpec};
 use switchyard_scheduler::{Reason, Wording};
-use switchyard_workload::snapshot::{ReasonHelp, ReasonKind};
+use switchyard_site::snapshot::{ReasonHelp, ReasonKind};
 
 use super::obstacle::Obstacle;
 use super::outages;

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use switchyard_inputs::site_files::fit;
 use switchyard_model::{CollectTree, JobId};
 use switchyard_settings::job_changes::JobChanges;
+use switchyard_site::snapshot::ReportedJob;
 use switchyard_workload::Workload;
-use switchyard_workload::snapshot::ReportedJob;
 
 use super::{SlurmFiles, diagnosis};
 use crate::change::Case;

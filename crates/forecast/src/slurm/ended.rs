@@ -1,6 +1,6 @@
 //! Answers about the jobs that the files list, but that are no longer running or pending.
 
-use switchyard_workload::snapshot::{ReasonHelp, SkippedJob};
+use switchyard_site::snapshot::{ReasonHelp, SkippedJob};
 
 use super::ids::Selector;
 use super::{diagnosis, outages};

@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 pub(crate) use accounting::Accounting;
 use switchyard_model::{CollectTree, JobId, JobSpec, Site};
-use switchyard_workload::snapshot::{Background, ClusterSnapshot, SnapshotSource};
+use switchyard_site::snapshot::{Background, ClusterSnapshot, SnapshotSource};
 
 use crate::LiveCluster;
 

@@ -1,6 +1,6 @@
 //! Groups Slurm's pending reasons, so that a reported one can be compared with a simulated one.
 
-use switchyard_workload::snapshot::ReasonKind;
+use switchyard_site::snapshot::ReasonKind;
 
 /// Slurm's pending reasons, grouped by what would explain them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

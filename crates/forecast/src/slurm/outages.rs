@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use switchyard_model::{JobSpec, Node, SharedSort};
-use switchyard_workload::slurm_conf::expand_hosts;
-use switchyard_workload::snapshot::NodeOutage;
+use switchyard_site::slurm_conf::expand_hosts;
+use switchyard_site::snapshot::NodeOutage;
 
 use super::requested_partitions;
 use crate::LiveCluster;

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use switchyard_model::{CollectTree, Fleet, Job, Qos, Site};
 use switchyard_scheduler::{Policy, PreemptBy};
 use switchyard_settings::job_changes::JobChanges;
-use switchyard_workload::{SlurmConf, TransformError, Workload};
+use switchyard_site::slurm_conf::SlurmConf;
+use switchyard_workload::{TransformError, Workload};
 
 /// A workload and a policy that have been fitted to the cluster.
 #[derive(Clone, Debug)]

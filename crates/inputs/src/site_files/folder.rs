@@ -1,8 +1,7 @@
 //! Reads a `slurm.conf`, its includes and the related files that Slurm reads, from any source of files.
 
 use switchyard_model::SharedSort;
-use switchyard_workload::SlurmConf;
-use switchyard_workload::slurm_conf::{GresConf, SlurmConfError, TopologyConf};
+use switchyard_site::slurm_conf::{GresConf, SlurmConf, SlurmConfError, TopologyConf};
 
 use super::SiteError;
 

@@ -22,9 +22,9 @@ pub use picked::{Role, is_site_file};
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::{PlacementRule, Policy, Preempt, SlurmSettings};
 use switchyard_settings::OF_CONF;
+use switchyard_site::check_site;
+use switchyard_site::slurm_conf::{NodeChoice, Setting, SlurmConf};
 use switchyard_workload::downtime::Downtime;
-use switchyard_workload::slurm_conf::{NodeChoice, Setting};
-use switchyard_workload::{SlurmConf, check_site};
 
 /// A cluster's configuration, as read from a set of files.
 #[derive(Clone, Debug, Default)]

@@ -147,7 +147,7 @@ impl<'a> Picked<'a> {
             file.role = Role::Site;
             let json = plain_json(file.text);
             let site = serde_json::from_str(&json).map_err(|error| {
-                SiteError::new(&file.path, &switchyard_workload::json_message(&json, &error))
+                SiteError::new(&file.path, &switchyard_site::parse::json_problem::json_message(&json, &error))
             })?;
             read.own = Some((file.path.to_owned(), site));
         }

@@ -16,9 +16,10 @@ use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{Fleet, FleetError, FleetSpec, InputTable, Price, Reliability, Service, SimTime};
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Policy, Preempt};
+use switchyard_site::check_site;
 use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{
-    Report, Workload, check_site, fit_terms, fleet_for, guess_fleet, pack_on_fewest_nodes, scale_to,
+    Report, Workload, fit_terms, fleet_for, guess_fleet, pack_on_fewest_nodes, scale_to,
 };
 use thiserror::Error;
 
@@ -203,7 +204,7 @@ impl Scenario {
         }
         let text = switchyard_workload::plain_json(text);
         let scenario: Scenario = serde_json::from_str(&text).map_err(|error| {
-            let problem = switchyard_workload::json_problem(&text, &error);
+            let problem = switchyard_site::parse::json_problem::json_problem(&text, &error);
             // Keys that contradict each other are found once the whole file is read, so they have no position.
             match error.line() {
                 0 => ScenarioError::field("hardware", &problem),

@@ -15,8 +15,8 @@ pub use switchyard_forecast::{
     TeamCost, shift,
 };
 use switchyard_model::{SimDuration, SimTime};
-pub use switchyard_workload::kubernetes::{DUMP_COMMAND, dump_command};
-pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
+pub use switchyard_site::kubernetes::{DUMP_COMMAND, dump_command};
+pub use switchyard_site::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
 
 use crate::queues::QueuesView;
 

@@ -178,7 +178,7 @@ pub(crate) fn parse_json<T: serde::de::DeserializeOwned>(file: &str, text: &str)
     serde_json::from_str(text).or_else(|_| {
         let text = plain_json(text);
         serde_json::from_str(&text).map_err(|error| {
-            let problem = crate::json_problem(&text, &error);
+            let problem = switchyard_site::parse::json_problem::json_problem(&text, &error);
             let problem = if error.is_data() { problem } else { format!("invalid JSON: {problem}") };
             let (line, column) = (error.line() as u64, error.column() as u64);
             ReadError::Json { file: file.to_owned(), line, column, problem }

@@ -10,12 +10,12 @@ use switchyard_kube::{Node, Operator, Requirement};
 use switchyard_model::{JobId, NamedResources, Names, Outcome, SharedSort, SimDuration, SimTime};
 use switchyard_queues::Queues;
 use switchyard_site::kubernetes::{
-    self as site, Caveat, History, PastJob, PastPod, PastQueues, Scarce, yaml,
+    self as site, Caveat, History, KubernetesError, PastJob, PastPod, PastQueues, Scarce, yaml,
 };
 use switchyard_site::parse::{entries, shown};
 
 use super::trace::Group;
-use super::{DumpSummary, KubernetesError, PodJob, PodTrace};
+use super::{DumpSummary, PodJob, PodTrace};
 use crate::ReadError;
 use crate::source::Source;
 

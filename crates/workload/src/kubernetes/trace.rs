@@ -12,9 +12,8 @@ use switchyard_model::{
     Oracle, Outcome, PerMille, PodNode, PodRecord, RackSpec, Resources, Shape, SharedSort, SimDuration,
     SimTime, Truth,
 };
-use switchyard_site::kubernetes::{add_to_class, add_to_job, gpu_model};
+use switchyard_site::kubernetes::{KubernetesError, add_to_class, add_to_job, gpu_model};
 
-use super::KubernetesError;
 use crate::Workload;
 use crate::limits::exact_limit;
 

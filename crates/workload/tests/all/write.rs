@@ -394,7 +394,7 @@ fn json_keeps_named_resources() {
 fn named_resources_reach_pods_and_nodes() {
     let workload = back(&with_resources(r#"{"millicpu": 250, "rdma/ib": 1}"#));
     let fleet = "name: x\nnodeClasses: [{name: a, count: 1, gpus: 2, resources: {rdma/ib: 2, 'gpu:t4': 1}}]";
-    let fleet = switchyard_workload::read_fleet_yaml("f", fleet).unwrap().build().unwrap();
+    let fleet = switchyard_site::read_fleet_yaml("f", fleet).unwrap().build().unwrap();
     let trace = switchyard_workload::kubernetes::PodTrace::of_jobs(&workload, fleet).unwrap();
     let (job, ib) = (&trace.jobs[0], |count| [("rdma/ib", count)].into_iter().collect());
     assert_eq!((job.pods[0].requests.cpu_milli, job.pods[0].extended.clone()), (250, ib(1)));
@@ -406,7 +406,7 @@ fn named_resources_reach_pods_and_nodes() {
 fn only_resources_that_the_cluster_lacks_are_removed() {
     let mut workload = back(&with_resources(r#"{"millicpu": 250, "rdma/ib": 1, "fpga": 1, "gpu:T4": 1}"#));
     let fleet = "name: x\nnodeClasses: [{name: a, count: 1, gpus: 2, resources: {rdma/ib: 2, 'gpu:t4': 1}}]";
-    let fleet = switchyard_workload::read_fleet_yaml("f", fleet).unwrap().build().unwrap();
+    let fleet = switchyard_site::read_fleet_yaml("f", fleet).unwrap().build().unwrap();
     let mut report = switchyard_workload::Report::default();
     switchyard_workload::fit_terms(&mut workload, &fleet, &switchyard_model::Site::default(), &mut report);
     let terms = &workload.jobs[0].spec.terms;

@@ -70,7 +70,7 @@ fn a_scheduler_configuration_can_be_among_documents_and_have_large_weights() {
     let manifest = "apiVersion: v1\nkind: ServiceAccount\n---\napiVersion: v1\nkind: ConfigMap\ndata:\n  config.yaml: |\n    \
         kind: KubeSchedulerConfiguration\n    profiles:\n    - plugins: {score: {enabled: [{name: NodeAffinity, weight: WEIGHT}]}}\n---\n";
     let weights = |weight: &str| {
-        let read = switchyard_workload::kubernetes::read_scheduler_configuration(
+        let read = switchyard_site::kubernetes::read_scheduler_configuration(
             "f",
             &manifest.replace("WEIGHT", weight),
             "",

@@ -4,7 +4,7 @@ use serde_json::Value;
 use switchyard_format::listed;
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Kind, StepKind};
-use switchyard_workload::kubernetes::QueuedJob;
+use switchyard_site::kubernetes::QueuedJob;
 
 use super::super::diagnosis::{Diagnosis, Message};
 use super::super::evidence::{Found, GET_EVENTS, GET_VOLUMES};

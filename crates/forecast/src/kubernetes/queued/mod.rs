@@ -34,7 +34,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{CollectTree, Job, JobId, Resources, SharedSort};
 use switchyard_queues::{Kind, Queues, SearchBudget, Step, StepKind, kueue};
 use switchyard_scheduler::Reason;
-use switchyard_workload::kubernetes::{QueueState, QueuedJob};
+use switchyard_site::kubernetes::{QueueState, QueuedJob};
 
 use super::Pods;
 use super::play::drive;

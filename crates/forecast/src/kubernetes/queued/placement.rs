@@ -6,7 +6,7 @@ use switchyard_format::listed;
 use switchyard_kube::HOST_PORT_PREFIX;
 use switchyard_model::{CollectTree, JobId};
 use switchyard_queues::{Kind, Step, StepKind};
-use switchyard_workload::kubernetes::QueuedJob;
+use switchyard_site::kubernetes::QueuedJob;
 
 use super::super::evidence::Found;
 use super::QueuedCluster;

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_format::listed;
 use switchyard_model::{CollectTree, JobId, Price, SimTime, dollars, with_cost};
 use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step, StepKind};
-use switchyard_workload::kubernetes::QueuedJob;
+use switchyard_site::kubernetes::QueuedJob;
 
 use super::QueuedCluster;
 use super::run::Run;

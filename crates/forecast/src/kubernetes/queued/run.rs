@@ -8,7 +8,7 @@ use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{CollectTree, Job, JobId, Oracle, SharedSort, SimDuration, SimTime, Stream, stream};
 use switchyard_pods::{Event, EvictionLoops, Lifecycle, Simulation};
 use switchyard_queues::{Action, Cause, Kind, PodKey, QueueScheduler, SearchBudget};
-use switchyard_workload::kubernetes::QueuedJob;
+use switchyard_site::kubernetes::QueuedJob;
 
 use super::super::Pods;
 use super::super::play::{grace, nodes, removal};

@@ -6,7 +6,7 @@ use switchyard_format::{NAMED, listed};
 use switchyard_model::{CollectTree, JobId, JobSpec, SimTime};
 use switchyard_queues::kai::Portion;
 use switchyard_queues::{StepKind, Verdict};
-use switchyard_workload::kubernetes::QueuedJob;
+use switchyard_site::kubernetes::QueuedJob;
 
 use super::QueuedCluster;
 use super::prerequisites::Prerequisites;

@@ -1,6 +1,6 @@
 //! Job IDs, reason codes, node reasons and touching columns, as Slurm prints them.
 
-use switchyard_workload::snapshot::ReasonHelp;
+use switchyard_site::snapshot::ReasonHelp;
 
 use super::{DATE, ask, cluster, read};
 use crate::{LiveCluster, Start};

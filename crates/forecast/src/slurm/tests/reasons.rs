@@ -1,6 +1,6 @@
 //! Slurm's descriptions are understood like its codes, and the advice is something that Slurm permits.
 
-use switchyard_workload::snapshot::{ReasonHelp, ReasonKind};
+use switchyard_site::snapshot::{ReasonHelp, ReasonKind};
 
 use super::{ask, cluster, read};
 use crate::slurm::obstacle::Obstacle;

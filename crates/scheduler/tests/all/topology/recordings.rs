@@ -13,7 +13,7 @@ use switchyard_model::{
     TopologyRow,
 };
 use switchyard_scheduler::{Cluster, PlacementRule, Policy, Reason, Scheduler, SlurmSettings};
-use switchyard_workload::slurm_conf::{NodeChoice, SlurmConf, TopologyConf, expand_hosts};
+use switchyard_site::slurm_conf::{NodeChoice, SlurmConf, TopologyConf, expand_hosts};
 
 const JOB: JobId = JobId(1000);
 /// A job that had not started after this long was recorded as pending.

@@ -1,8 +1,9 @@
 //! Situations that occur in snapshots of live clusters, one per test.
 
 use switchyard_model::SimDuration;
-use switchyard_workload::snapshot::SnapshotOptions;
-use switchyard_workload::{FileKind, SlurmConf, kind_of};
+use switchyard_site::slurm_conf::SlurmConf;
+use switchyard_site::snapshot::SnapshotOptions;
+use switchyard_workload::{FileKind, kind_of};
 
 use super::*;
 

@@ -1,8 +1,9 @@
 //! One cluster in all the forms that its commands print.
 
 use switchyard_model::{Oracle, SimDuration, SimTime};
-use switchyard_workload::snapshot::{Part, part_of};
-use switchyard_workload::{ReadOptions, SlurmConf, Workload, kind_of};
+use switchyard_site::slurm_conf::SlurmConf;
+use switchyard_site::snapshot::{Part, part_of};
+use switchyard_workload::{ReadOptions, Workload, kind_of};
 
 use super::*;
 

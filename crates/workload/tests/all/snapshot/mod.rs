@@ -13,7 +13,7 @@ mod rules;
 mod script;
 
 use switchyard_model::{JobSpec, Shape};
-use switchyard_workload::snapshot::ClusterSnapshot;
+use switchyard_site::snapshot::ClusterSnapshot;
 
 const FILES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/all/snapshot/files");
 

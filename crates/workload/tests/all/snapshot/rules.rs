@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_workload::SlurmConf;
-use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions};
+use switchyard_site::slurm_conf::SlurmConf;
+use switchyard_site::snapshot::{ClusterSnapshot, SnapshotOptions};
 
 /// Any text, by itself and with a configuration. Form feeds separate files.
 pub(crate) fn any(text: &str) {

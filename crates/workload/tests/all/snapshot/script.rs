@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use switchyard_workload::snapshot::SCRIPT;
+use switchyard_site::snapshot::SCRIPT;
 
 use super::*;
 
