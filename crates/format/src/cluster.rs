@@ -1,7 +1,6 @@
 //! The size of a cluster, and amounts of its main resource.
 
 use switchyard_model::{Fleet, Resources};
-use switchyard_scheduler::metrics::CutOff;
 
 use crate::counted;
 
@@ -22,8 +21,8 @@ pub fn units_of(fleet: &Fleet, resources: &Resources) -> u32 {
 }
 
 /// `39% of the GPU-hours`: the share of the requested work that time limits cut off.
-pub fn cut_off_share(cut_off: &CutOff, fleet: &Fleet) -> String {
-    let share = match cut_off.share() * 100.0 {
+pub fn cut_off_share(share: f64, fleet: &Fleet) -> String {
+    let share = match share * 100.0 {
         ..0.1 => "less than 0.1%".to_owned(),
         percent @ 9.95..99.5 => format!("{percent:.0}%"),
         percent => format!("{percent:.1}%"),

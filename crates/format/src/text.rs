@@ -16,6 +16,11 @@ pub fn listed_up_to(most: usize, mut names: Vec<String>, conjunction: &str) -> S
         let more = names.drain(most..).count();
         names.push(format!("{} more", grouped(more as u64)));
     }
+    joined(&names, conjunction)
+}
+
+/// Joins all names, as in "a, b and c".
+pub fn joined(names: &[String], conjunction: &str) -> String {
     match names.split_last() {
         Some((last, others @ [_, ..])) => format!("{} {conjunction} {last}", others.join(", ")),
         _ => names.concat(),

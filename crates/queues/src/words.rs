@@ -7,11 +7,6 @@ pub(crate) fn rounded(number: f64) -> f64 {
     (number * 100.0).round() / 100.0
 }
 
-/// "1 pod" or "3 pods".
-pub(crate) fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
-}
-
 /// "1 GPU", "8 GPUs" or "0.5 GPUs".
 pub(crate) fn gpus(count: f64) -> String {
     let count = rounded(count);
@@ -44,8 +39,5 @@ pub(crate) fn named(name: &str, amount: f64) -> String {
 
 /// "a", "a and b" or "a, b and c".
 pub(crate) fn list(items: &[String]) -> String {
-    match items.split_last() {
-        Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
-        _ => items.concat(),
-    }
+    switchyard_format::joined(items, "and")
 }

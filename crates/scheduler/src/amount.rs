@@ -1,5 +1,6 @@
 //! Formats amounts of CPUs, GPUs and memory for messages.
 
+use switchyard_format::{counted, joined};
 use switchyard_model::Resources;
 
 /// A kind of resource.
@@ -59,20 +60,6 @@ pub(crate) fn list(amount: &Resources) -> String {
     let counted = Kind::ALL.into_iter().filter(|kind| kind.of(amount) > 0);
     let said: Vec<String> = counted.map(|kind| kind.count(kind.of(amount))).collect();
     if said.is_empty() { "nothing".to_owned() } else { joined(&said, "and") }
-}
-
-/// Joins words with commas and a final `conjunction`, as in "a, b and c".
-pub(crate) fn joined(words: &[String], conjunction: &str) -> String {
-    match words {
-        [rest @ .., last] if !rest.is_empty() => format!("{} {conjunction} {last}", rest.join(", ")),
-        _ => words.concat(),
-    }
-}
-
-/// Formats a count with a singular or plural noun, such as "1 node" or "4 nodes".
-pub(crate) fn counted(n: impl Into<u64>, noun: &str) -> String {
-    let n = n.into();
-    format!("{n} {noun}{}", if n == 1 { "" } else { "s" })
 }
 
 #[cfg(test)]

@@ -158,7 +158,10 @@ fn time_limit_warning(prepared: &Prepared, fleet: &Fleet) -> Option<String> {
     let cut_off = CutOff::of(&prepared.jobs, site, Resource::main(&fleet.capacity()));
     let (jobs, their) = (count(cut_off.jobs, "job"), if cut_off.jobs == 1 { "its" } else { "their" });
     (cut_off.jobs > 0).then(|| {
-        format!("{jobs} will hit {their} time limit; {} will never run.", cut_off_share(&cut_off, fleet))
+        format!(
+            "{jobs} will hit {their} time limit; {} will never run.",
+            cut_off_share(cut_off.share(), fleet)
+        )
     })
 }
 

@@ -13,8 +13,9 @@ use super::trial::{Fate, Rejection, Victim};
 use crate::cluster::NodeFilter;
 use crate::decision::about;
 use crate::tree::QueueId;
-use crate::words::{count, list};
+use crate::words::list;
 use crate::{Binding, PodKey, Step, StepKind};
+use switchyard_format::counted;
 
 /// Longer lists of nodes are cut short.
 const MAX_NAMED_NODES: usize = 3;
@@ -97,7 +98,7 @@ impl Session<'_> {
         } else if !waiting.is_ready {
             let detail = format!(
                 "It needs {}, but too many of its pods are terminating or missing.",
-                count(minimum(job), "pod")
+                counted(minimum(job), "pod")
             );
             ("has too few pods to start", detail)
         } else {
@@ -124,7 +125,7 @@ impl Session<'_> {
                 let level = job.kai.topology.as_ref().and_then(|constraint| constraint.required.as_deref());
                 let place =
                     level.map_or("part of the topology".to_owned(), |level| format!("single {level}"));
-                let detail = format!("No {place} has room for {}.", count(pods.len(), "pod"));
+                let detail = format!("No {place} has room for {}.", counted(pods.len(), "pod"));
                 (StepKind::NoRoom, "doesn't fit in any topology domain".to_owned(), detail)
             }
             Refusal::NoNode(0) => {
@@ -180,12 +181,15 @@ impl Session<'_> {
                 format!("No job of lower priority in {} may be evicted.", self.queue_name(queue))
             }
             (Failure::NotEnoughRoom(jobs), Eviction::Consolidation) => {
-                format!("KAI looked at {}, but couldn't make room by moving any.", count(jobs, "running job"))
+                format!(
+                    "KAI looked at {}, but couldn't make room by moving any.",
+                    counted(jobs, "running job")
+                )
             }
             (Failure::NotEnoughRoom(jobs), _) => {
                 format!(
                     "KAI looked at {}, but couldn't make room by evicting any.",
-                    count(jobs, "running job")
+                    counted(jobs, "running job")
                 )
             }
             (Failure::Rejected(rejection), _) => self.describe_rejection(rejection),
@@ -256,7 +260,7 @@ impl Session<'_> {
             .keyed_pods()
             .any(|(key, pod)| pod.is_running() && pods.iter().all(|victim| victim.key != key));
         let subject = if some_stay || leaving < pods.len() {
-            format!("{} of {}", count(leaving, "pod"), job.name)
+            format!("{} of {}", counted(leaving, "pod"), job.name)
         } else {
             job.name.to_string()
         };
@@ -379,7 +383,7 @@ impl Session<'_> {
         }
         if names.len() > MAX_NAMED_NODES {
             let more = names.drain(MAX_NAMED_NODES..).count();
-            names.push(count(more, "more node"));
+            names.push(counted(more, "more node"));
         }
         list(&names)
     }

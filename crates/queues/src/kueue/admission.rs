@@ -14,8 +14,8 @@ use super::plan::Plan;
 use crate::cluster::{Cluster, JobEntry};
 use crate::decision::{Log, about};
 use crate::tree::QueueId;
-use crate::words::count;
 use crate::{Action, Admission, Cause, Job, Pod, PodKey, StepKind};
+use switchyard_format::counted;
 
 /// About how long the controller of an evicted job takes to report that it has no active pods. Terminating pods don't count.
 const SUSPENSION_DELAY: SimDuration = SimDuration::from_secs(1);
@@ -45,7 +45,7 @@ impl Kueue {
                 nodes => {
                     format!(
                         "Kueue assigns its {} to {}.",
-                        count(nodes.len(), "pod"),
+                        counted(nodes.len(), "pod"),
                         node_names(cluster, nodes)
                     )
                 }

@@ -13,8 +13,8 @@ use super::engine::Kueue;
 use super::notes::{job_name, node_names, note};
 use crate::cluster::Cluster;
 use crate::decision::Log;
-use crate::words::count;
 use crate::{Action, Binding, Draws, Job, PodKey, StepKind, Subject, Usage};
+use switchyard_format::counted;
 
 #[derive(Clone, Debug)]
 struct Placed {
@@ -185,7 +185,7 @@ impl Kueue {
                     text,
                     format!(
                         "kube-scheduler binds {} to {}.",
-                        count(nodes.len(), "pod"),
+                        counted(nodes.len(), "pod"),
                         node_names(cluster, &nodes)
                     ),
                 )

@@ -11,8 +11,8 @@ use super::pending::Entry;
 use super::plan::{Outcome, Plan};
 use crate::cluster::Cluster;
 use crate::decision::{Log, about};
-use crate::words::count;
 use crate::{Job, Step, StepKind};
+use switchyard_format::counted;
 
 impl Kueue {
     /// Logs why each pending job is pending. This runs on a copy of the scheduler.
@@ -108,7 +108,7 @@ impl Kueue {
 
     fn explain_admitted(&self, job: &Job, holder: &Holder, cluster: &Cluster, now: SimTime, log: &mut Log) {
         let (title, mut notes) = (job.title(), Notes::new(true));
-        let all = count(holder.seats.len(), "pod");
+        let all = counted(holder.seats.len(), "pod");
         if holder.is_evicted() {
             let detail = match job.kueue.holds_quota_while_terminating {
                 true => "It keeps its quota until all its pods are gone.",

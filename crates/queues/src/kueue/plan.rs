@@ -14,8 +14,8 @@ use super::victims::{Failure, Search, Victims};
 use crate::cluster::Cluster;
 use crate::decision::about;
 use crate::tree::QueueId;
-use crate::words::count;
 use crate::{Cause, StepKind};
+use switchyard_format::counted;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
@@ -103,7 +103,7 @@ impl<'a> Planner<'a> {
                     "Not all {} pods fit, but it can run with as few as {}.",
                     whole.pods, job.min_pods
                 );
-                (format!("Try {} with only {}.", job.name, count(part.pods as usize, "pod")), detail)
+                (format!("Try {} with only {}.", job.name, counted(part.pods as usize, "pod")), detail)
             });
             let trial = self.plan_for(&part, notes);
             if trial.is_viable() {

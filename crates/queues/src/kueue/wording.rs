@@ -12,8 +12,9 @@ use super::topology::Rooms;
 use super::victims::Failure;
 use super::{NEVER_ADMITTED, TopologyRequest};
 use crate::decision::{Sentence, about};
-use crate::words::{count, list, named};
+use crate::words::{list, named};
 use crate::{StepKind, Usage};
+use switchyard_format::counted;
 
 /// How many flavors a reason lists.
 const FLAVORS_NAMED: usize = 3;
@@ -249,7 +250,7 @@ impl Planner<'_> {
 
     pub(super) fn lacks_room(&self, rooms: &Rooms<'_>) -> (String, String) {
         let demand = rooms.set;
-        let (job, wanted, most) = (demand.name(), count(demand.pods as usize, "pod"), rooms.capacity());
+        let (job, wanted, most) = (demand.name(), counted(demand.pods as usize, "pod"), rooms.capacity());
         match required_domain(demand) {
             Some(domain) => (
                 format!("No {domain} has room for {job}."),

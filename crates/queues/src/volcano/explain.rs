@@ -14,8 +14,9 @@ use crate::cluster::NodeFilter;
 use crate::decision::{Sentence, about};
 use crate::transaction::Operation;
 use crate::tree::QueueId;
-use crate::words::{count, gpus, memory};
+use crate::words::{gpus, memory};
 use crate::{PodKey, Step, StepKind, Usage};
+use switchyard_format::counted;
 
 /// The maximum number of a gang's pods whose nodes an explanation names.
 const PODS_SHOWN: usize = 4;
@@ -175,7 +176,7 @@ impl<'s> Session<'s> {
             if room > 0 {
                 let detail =
                     format!("It needs {needed} pods at once, with {size} each. Nothing is reserved for it.");
-                return (format!("There is room for only {}.", count(room as usize, "pod")), detail);
+                return (format!("There is room for only {}.", counted(room as usize, "pod")), detail);
             }
             let detail = if short.is_some() {
                 let total: f64 = free.iter().map(|&free| Resources::from(free)[resource].max(0.0)).sum();
@@ -221,7 +222,7 @@ impl<'s> Session<'s> {
                     "Their resources are held for it only during this cycle, so another job may still take them.";
                 return (about(session.title(job), "is waiting for pods to terminate."), detail.to_owned());
             }
-            let held = count((tally.ready + tally.pipelined) as usize, "pod");
+            let held = counted((tally.ready + tally.pipelined) as usize, "pod");
             let why = if session.is_overdue(session.job(job)) { "It is past its SLA, so it" } else { "It" };
             (
                 about(session.title(job), &format!("is holding resources for {held}.")),
@@ -264,7 +265,7 @@ impl<'s> Session<'s> {
         } else if tally.valid() < tally.minimum {
             format!(
                 "It has {}, but its minMember is {}.",
-                count(tally.valid() as usize, "pod"),
+                counted(tally.valid() as usize, "pod"),
                 tally.minimum
             )
         } else if !self.config.has(Pass::Allocate) {
@@ -349,13 +350,13 @@ impl<'s> Session<'s> {
             let text = if tally.ready as usize == pods {
                 format!("Start {name}.")
             } else {
-                format!("Add {} to {name}.", count(pods, "pod"))
+                format!("Add {} to {name}.", counted(pods, "pod"))
             };
             (
                 text,
                 format!(
                     "It has {} placed, and its minMember is {}.",
-                    count(tally.ready as usize, "pod"),
+                    counted(tally.ready as usize, "pod"),
                     tally.minimum
                 ),
             )
@@ -365,7 +366,7 @@ impl<'s> Session<'s> {
     pub(super) fn note_search(&mut self, job: JobId, scope: Scope) {
         self.note(job, StepKind::Check, job, &|session, _| {
             let entry = session.entry(job);
-            let missing = count(Tally::of(entry).missing().max(1) as usize, "more pod");
+            let missing = counted(Tally::of(entry).missing().max(1) as usize, "more pod");
             if scope == Scope::OtherQueues {
                 let standing = session.standing(entry.queue);
                 (
@@ -414,7 +415,7 @@ impl<'s> Session<'s> {
             } else {
                 "The preempt action picks the best-scoring"
             };
-            let victims = count(named, "pod");
+            let victims = counted(named, "pod");
             let detail =
                 format!("{order} node where evictions make room. The plugins allow evicting {victims} here.");
             (format!("Look for victims on {}.", session.node_name(node)), detail)

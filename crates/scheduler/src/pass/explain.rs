@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use switchyard_model::{GpuSet, JobId, NodeId, Resources, SharedSort, SimTime};
 
-use crate::amount::joined;
 use crate::cluster::{Exclusivity, HELD, Holdings, NamedNeeds, Pending};
 use crate::domains::{self, DomainCount};
 use crate::limits::Holder;
@@ -16,6 +15,7 @@ use crate::reason::{LimitOf, PassingBy, Predecessor, ReservationProblem, Shortag
 use crate::request::parts_on;
 use crate::shape_memo::ShapeMemo;
 use crate::{Cluster, Reason, Request, TopologyProblem};
+use switchyard_format::joined;
 
 /// The reason that a pass didn't start a job, before evidence is added.
 #[derive(Clone, Copy, Debug)]

@@ -5,10 +5,10 @@ use std::cmp::Reverse;
 use switchyard_model::{GpuSet, NodeId, Resources, SharedSort};
 
 use super::{Layout, Need, Offer, PlacementRule};
-use crate::amount::counted;
 use crate::cluster::{Pending, Segments};
 use crate::request::parts_on;
 use crate::{Cluster, TopologyProblem};
+use switchyard_format::counted;
 
 /// The maximum number of blocks whose free node counts a pending reason lists.
 const BLOCKS_SHOWN: usize = 6;

@@ -2,8 +2,9 @@
 
 use super::sentence::{amount, are, ended};
 use super::{PassingBy, Predecessor, Reason, ReservationProblem, Wording};
-use crate::amount::{Kind, counted};
+use crate::amount::Kind;
 use crate::limits::{Excess, Limited};
+use switchyard_format::counted;
 
 const MOVING_UP: &str =
     "Each time resources free up, the scheduler makes one pass in queue order to move reservations earlier.";

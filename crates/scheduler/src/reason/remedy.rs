@@ -4,7 +4,7 @@ use switchyard_queues::StepKind;
 
 use super::sentence::{amount, required};
 use super::{PassingBy, Reason, ReservationProblem, Wording};
-use crate::amount::counted;
+use switchyard_format::counted;
 
 /// The remedy for a job that waiting can never help.
 const NEVER: &str = "Waiting will not help. The job's request or the cluster has to change.";

@@ -6,8 +6,9 @@ use switchyard_model::{DependencyKind, Outcome, SimDuration};
 
 use super::shortage::pieces;
 use super::{LimitOf, Reason, ReservationProblem, Wording};
-use crate::amount::{Kind, counted};
+use crate::amount::Kind;
 use crate::limits::{Excess, LimitScope, Limited};
+use switchyard_format::counted;
 
 impl fmt::Display for Reason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

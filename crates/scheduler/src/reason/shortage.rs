@@ -6,7 +6,8 @@ use switchyard_model::{Resources, Shape};
 
 use super::sentence::are;
 use crate::Request;
-use crate::amount::{Kind, counted, list};
+use crate::amount::{Kind, list};
+use switchyard_format::counted;
 
 /// A job's request, compared with the resources that are free.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

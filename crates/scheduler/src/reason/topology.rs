@@ -13,7 +13,7 @@ use std::fmt;
 
 use switchyard_model::SimTime;
 
-use crate::amount::{counted, joined};
+use switchyard_format::{counted, joined};
 
 /// How the topology keeps a job from starting.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,8 +9,8 @@ use switchyard_queues::{QueueError, Queues};
 
 use super::ReplayError;
 use super::driver::Driver;
-use crate::amount::joined;
 use crate::check_queues;
+use switchyard_format::joined;
 
 /// A sentence names at most this many jobs or accounts.
 const MAX_NAMED: usize = 8;

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use switchyard_format::counted;
 use switchyard_model::{JobSpec, Partition};
 
 use super::access::PartitionAccess;
@@ -44,10 +45,6 @@ impl Verdict {
 /// A number that a partition's record has, where 0 means no limit.
 fn limit(record: &Record, key: &str) -> Option<u64> {
     record.count(key).ok().flatten().filter(|limit| *limit > 0)
-}
-
-fn counted(count: u64, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 impl Planner<'_> {

@@ -105,7 +105,7 @@ pub(super) fn time_limits(
     let mut groups: Vec<(String, Vec<String>)> = Vec::new();
     for (title, cut_off) in titles.iter().zip(cut_offs).filter(|(_, cut_off)| cut_off.jobs > 0) {
         let (jobs, their) = (counted(cut_off.jobs, "job"), if cut_off.jobs == 1 { "its" } else { "their" });
-        let share = cut_off_share(cut_off, &comparison.design.fleet);
+        let share = cut_off_share(cut_off.share(), &comparison.design.fleet);
         let sentence = format!("{jobs}{across} hit {their} time limit; {share} never ran.");
         match groups.iter_mut().find(|(other, _)| *other == sentence) {
             Some((_, names)) => names.push(title.clone()),

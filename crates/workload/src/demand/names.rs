@@ -211,8 +211,5 @@ pub(super) fn differing(metrics: &[&str]) -> String {
 
 /// Formats a shortened list, such as `"a", "b", "c" and 2 more`.
 pub(super) fn listed(names: &[&str]) -> String {
-    let mut quoted: Vec<String> = names.iter().take(3).map(|name| format!("\"{}\"", shown(name))).collect();
-    let last = if names.len() > 3 { Some(format!("{} more", names.len() - 3)) } else { quoted.pop() };
-    let last = last.unwrap_or_default();
-    if quoted.is_empty() { last } else { format!("{} and {last}", quoted.join(", ")) }
+    switchyard_format::listed(names.iter().map(|name| format!("\"{}\"", shown(name))).collect(), "and")
 }
