@@ -8,8 +8,8 @@ use switchyard_actions::location::{Navigate, Workspace};
 use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_panels::replay_check_ui;
 use switchyard_view::announce::Topic;
-use switchyard_view::replay_check::Checker;
 use switchyard_view::replay_check::{CheckState, CheckView, Effect};
+use switchyard_worker::Checker;
 
 use crate::app::AppSystems;
 use crate::driver::{Notice, Simulation, StartRun};

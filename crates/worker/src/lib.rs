@@ -2,14 +2,21 @@
 //!
 //! Requests and replies are JSON, with files attached as bytes. No memory is shared, so the site needs no special headers.
 //! The page's own module links only [`Server::baseline`]. The engine module links [`Server::start`], and so every service.
+#![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 mod classroom;
+mod compare;
+mod replay_check;
 mod server;
 mod services;
+mod survey;
 
+pub use compare::Runner;
+pub use replay_check::Checker;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 pub use server::Server;
+pub use survey::Surveyor;
 pub use switchyard_engine::import::Output;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;

@@ -1,5 +1,6 @@
 //! The worker's end: starts a service by its name, and passes requests to it.
 
+use crate::{Checker, Failure, Post, Runner, Service, Surveyor, classroom, json, parse};
 use switchyard_actions::baseline::Replayer;
 use switchyard_engine::compare::scoreboard::Scorer;
 use switchyard_engine::import::Reader;
@@ -7,11 +8,6 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::parallel::Answerer;
 use switchyard_forecast::Forecaster;
 use switchyard_inputs::input_file::InputFile;
-use switchyard_view::compare::Runner;
-use switchyard_view::replay_check::Checker;
-use switchyard_view::scenes::side_by_side::Surveyor;
-
-use crate::{Failure, Post, Service, classroom, json, parse};
 
 /// The contents of the files that are attached to a message. They are copied one at a time, because they can be large.
 type Files<'a> = &'a mut dyn Iterator<Item = Vec<u8>>;

@@ -3,22 +3,19 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::{Checker, Failure, Module, Output, Post, Runner, Service, Surveyor};
 use switchyard_actions::baseline::{self, Replayer};
 use switchyard_actions::findings;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
 use switchyard_engine::import::{self, Reader};
+use switchyard_engine::recorded::CheckReport;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::what_if::parallel::{self, Answerer};
 use switchyard_forecast::{Forecaster, Question, Step};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_view::compare;
-use switchyard_view::compare::Runner;
-use switchyard_view::replay_check::{Checked, Checker};
-use switchyard_view::scenes::side_by_side::Surveyor;
 use web_time::Instant;
-
-use crate::{Failure, Module, Output, Post, Service};
 
 /// A forecast replies after this long, so that the page can show progress or ask something else.
 const TURN: Duration = Duration::from_millis(200);
@@ -91,13 +88,13 @@ impl Service for Surveyor {
 impl Service for Checker {
     const NAME: &str = "replay-check";
     type Request = Option<CalibrationChoice>;
-    type Reply = Checked;
+    type Reply = CheckReport;
 
     fn for_run(source: RunSource) -> Result<Self, Failure> {
         Ok(Checker::new(Subject::of(&source)))
     }
 
-    fn reply(&mut self, choice: Self::Request, post: Post<'_>) -> Result<Checked, Failure> {
+    fn reply(&mut self, choice: Self::Request, post: Post<'_>) -> Result<CheckReport, Failure> {
         Ok(self.check(choice.as_ref(), &mut |share| post(Output::Progress(share)))?)
     }
 }

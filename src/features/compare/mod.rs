@@ -15,7 +15,8 @@ use switchyard_engine::compare::{Compared, Subject};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_view::announce::Topic;
-use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Runner, Stage};
+use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Stage};
+use switchyard_worker::Runner;
 
 pub(crate) use self::surveys::Surveying;
 use crate::app::{AppSystems, InputSource};

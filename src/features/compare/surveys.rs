@@ -7,7 +7,8 @@ use switchyard_actions::intent::CompareIntent;
 use switchyard_engine::compare::Subject;
 use switchyard_view::announce::Topic;
 use switchyard_view::compare::needs_files;
-use switchyard_view::scenes::side_by_side::{Surveyor, Surveys};
+use switchyard_view::scenes::side_by_side::Surveys;
+use switchyard_worker::Surveyor;
 
 use super::{Outputs, pair_of};
 use crate::driver::{Notice, Simulation};

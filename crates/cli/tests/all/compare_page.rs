@@ -17,7 +17,8 @@ use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::FleetSpec;
 use switchyard_sim::{Scenario, WorkloadSource};
-use switchyard_view::compare::{CompareState, Effect, Finished, Request, Runner, Stage};
+use switchyard_view::compare::{CompareState, Effect, Finished, Request, Stage};
+use switchyard_worker::Runner;
 use switchyard_workload::LimitModel::AsGiven;
 
 /// What a command line prints in this folder.

@@ -20,3 +20,13 @@ pub use check::{Calibrated, Check, Fit, Missing, Row, TOLERANCE};
 pub use history::{History, Replay, Verified, Waits, has_waits, is_guess};
 pub use sample::is_sample;
 pub use words::{Gap, Verdict, signed_percent};
+
+/// What a worker reports to the page about a replay check.
+#[derive(Clone, Debug, serde::Serialize, serde::Deserialize)]
+pub struct CheckReport {
+    pub check: Check,
+    /// All inferred outages, including those that the visitor has excluded.
+    pub outages: Vec<Stop>,
+    /// The cluster's capacity, such as `1,024 GPUs`.
+    pub capacity: String,
+}

@@ -8,8 +8,9 @@ use switchyard_actions::intent::CompareIntent;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::RunSource;
 use switchyard_sim::WorkloadSource;
-use switchyard_view::compare::{CompareState, Effect, Request, Runner};
+use switchyard_view::compare::{CompareState, Effect, Request};
 use switchyard_view::embed::Surroundings;
+use switchyard_worker::Runner;
 
 use crate::{Outbox, SetUp, Theme};
 

@@ -1,24 +1,21 @@
 //! The full comparison in Metrics, which has the numbers of `switchyard compare`.
 //!
-//! [`CompareState`] lives in the page and [`Runner`] in a web worker; [`Request`] and [`Reply`] go between them.
+//! [`CompareState`] lives in the page and the replays run in a web worker; [`Request`] and [`Reply`] go between them.
 
-mod command;
+pub mod command;
 
+mod messages;
 mod results;
-mod runner;
 
-mod sentences;
+pub mod sentences;
 mod setup;
 mod state;
-
-#[cfg(test)]
-mod tests;
 
 use std::sync::Arc;
 
 pub use command::needs_files;
+pub use messages::{Reply, Request};
 pub use results::{Decision, Plot, Results, Table};
-pub use runner::{Reply, Request, Runner};
 pub use state::{CompareState, Effect};
 use switchyard_actions::intent::{CompareIntent, Intent};
 

@@ -1,7 +1,6 @@
 //! The replay check: how close a replay of the visitor's trace comes to the waits that the trace recorded.
 
 mod chart;
-mod checker;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -9,7 +8,6 @@ mod tests;
 use std::sync::Arc;
 
 pub use chart::{Chart, Miss, Outage, Period};
-pub use checker::{Checked, Checker};
 pub use state::{CheckState, Effect};
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::counted;
@@ -92,7 +90,7 @@ impl Remedy {
 impl Results {
     /// `excluded` has the outages that calibration leaves out, or is `None` if excluding one would change nothing.
     fn of(
-        checked: &Checked,
+        checked: &CheckReport,
         source: &RunSource,
         size: Option<SizeQuestion>,
         excluded: Option<&[u32]>,

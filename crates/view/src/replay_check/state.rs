@@ -10,8 +10,8 @@ use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_model::SimTime;
 use switchyard_workload::LimitModel;
 
-use super::Checked;
 use super::{Calibrated, CheckView, Results};
+use switchyard_engine::recorded::CheckReport;
 
 /// A side effect for the app to perform.
 #[derive(Debug)]
@@ -31,7 +31,7 @@ pub struct CheckState {
     /// What the worker is computing, and the share that is done.
     running: Option<(Option<CalibrationChoice>, f32)>,
     /// The last reply, and what it answers.
-    checked: Option<(Checked, Option<CalibrationChoice>)>,
+    checked: Option<(CheckReport, Option<CalibrationChoice>)>,
     results: Option<Arc<Results>>,
     problem: Option<String>,
 }
@@ -93,7 +93,7 @@ impl CheckState {
     }
 
     /// Takes the worker's reply, and returns what to tell a screen reader.
-    pub fn receive(&mut self, reply: Result<Checked, String>) -> Option<String> {
+    pub fn receive(&mut self, reply: Result<CheckReport, String>) -> Option<String> {
         let (choice, _) = self.running.take()?;
         let checked = match reply {
             Ok(checked) => checked,

@@ -6,8 +6,8 @@ use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
 use switchyard_panels::replay_check_ui;
-use switchyard_view::replay_check::Checker;
 use switchyard_view::replay_check::{CheckState, CheckView};
+use switchyard_worker::Checker;
 
 use super::assert_complete;
 

@@ -17,7 +17,7 @@ pub use self::chooser::SideOption;
 use self::divergence::Search;
 use self::results::Results;
 pub use self::sides::{Counts, SideView, SidesView};
-pub use self::surveys::{Answer, Surveyor, Surveys};
+pub use self::surveys::{Answer, Surveys};
 pub use self::words::{job_note, order_note};
 use super::{Button, ButtonIcon, Choice, Menu, Run, SceneControl, SceneModel, SceneView};
 use crate::captions::Caption;

@@ -1,39 +1,18 @@
 //! The worker's side of the full comparison: it executes the engine's comparison, and writes its files on demand.
 
-use serde::{Deserialize, Serialize};
 use switchyard_actions::intent::Download;
 use switchyard_engine::compare::{Compare, Keep, Outcome, Plan, Runs, Subject};
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::executor::Task;
 use switchyard_inputs::input_file::with_base_names;
 use switchyard_inputs::{Error, Session, refuse};
-use switchyard_model::{Names, Price};
+use switchyard_model::Names;
 use switchyard_report::{chart, csv, report};
 use switchyard_scheduler::metrics::Series;
 use switchyard_sim::WorkloadSource;
 use switchyard_workload::{WriteFormat, write};
 
-use super::results::Results;
-use super::{command, sentences};
-
-#[derive(Debug, Serialize, Deserialize)]
-pub enum Request {
-    Run(Plan),
-    /// Runs only the plan's next replay. An embed asks for one at a time, so that the work stops while it is out of view.
-    Step(Plan),
-    Save(Download),
-    /// Changes the price in the results, without running anything again.
-    Reprice(Option<Price>),
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-pub enum Reply {
-    /// The plan needs another step.
-    Unfinished(Plan),
-    Done(Box<Results>),
-    Repriced(Box<Results>),
-    File(Download, String),
-}
+use switchyard_view::compare::{Reply, Request, Results, command, sentences};
 
 /// Answers the requests about one plan.
 pub struct Runner {
@@ -164,3 +143,6 @@ fn file(
         }
     })
 }
+
+#[cfg(test)]
+mod tests;

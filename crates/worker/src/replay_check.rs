@@ -1,20 +1,10 @@
 //! The worker's side of the replay check: one policy on a whole trace, next to the waits that the trace recorded.
 
-use serde::{Deserialize, Serialize};
 use switchyard_engine::compare::{Compare, Plan, Subject};
-use switchyard_engine::recorded::{Calibration, Check, Stop, Waits};
+use switchyard_engine::recorded::{Calibration, CheckReport, Waits};
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::run_source::CalibrationChoice;
 use switchyard_inputs::{Error, Session, refuse};
-
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Checked {
-    pub check: Check,
-    /// All inferred outages, including those that the visitor has excluded.
-    pub outages: Vec<Stop>,
-    /// The cluster's capacity, such as `1,024 GPUs`.
-    pub capacity: String,
-}
 
 /// Checks the replay of a run under its scenario's policy.
 pub struct Checker {
@@ -40,7 +30,7 @@ impl Checker {
         &mut self,
         choice: Option<&CalibrationChoice>,
         progress: &mut dyn FnMut(f32),
-    ) -> Result<Checked, Error> {
+    ) -> Result<CheckReport, Error> {
         let title = self.title.as_str();
         let waits = |compare: &Compare, calibration: &Calibration| -> Result<Waits, Error> {
             let (_, replayed) =
@@ -76,7 +66,7 @@ impl Checker {
             all if verified.check.counts_gpus => (all.gpus, "GPU"),
             all => (all.cpus, "CPU"),
         };
-        Ok(Checked {
+        Ok(CheckReport {
             check: verified.check,
             outages: history.calibration().stops.clone(),
             capacity: switchyard_format::count(units, unit),

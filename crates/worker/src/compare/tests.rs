@@ -8,10 +8,11 @@ use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, Resources};
 use switchyard_sim::{JobState, Scenario, WorkloadSource};
+use switchyard_view::compare::CompareIntent::*;
+use switchyard_view::compare::*;
 use switchyard_workload::LimitModel::AsGiven;
 
-use super::CompareIntent::*;
-use super::*;
+use super::Runner;
 
 /// Submission, runtime, processors, limit and user. On four processors job 2 waits for job 1, and job 3 fits beside job 1.
 const JOBS: [[u32; 5]; 3] = [[0, 600, 3, 600, 1], [60, 300, 4, 300, 1], [120, 60, 1, 120, 2]];
