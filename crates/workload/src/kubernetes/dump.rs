@@ -10,7 +10,8 @@ use switchyard_kube::{Node, Operator, Requirement};
 use switchyard_model::{JobId, NamedResources, Names, Outcome, SharedSort, SimDuration, SimTime};
 use switchyard_queues::Queues;
 use switchyard_site::kubernetes::{
-    self as site, Caveat, History, KubernetesError, PastJob, PastPod, PastQueues, Scarce, yaml,
+    self as site, Caveat, DEFAULT_SCHEDULER, History, KubernetesError, PastJob, PastPod, PastQueues, Scarce,
+    yaml,
 };
 use switchyard_site::parse::{entries, shown};
 
@@ -153,7 +154,7 @@ impl Dump {
     /// The scheduler that most pods name.
     pub fn scheduler(&self) -> &str {
         let most_named = self.schedulers().into_iter().max_by_key(|(_, count)| *count);
-        most_named.map_or(super::DEFAULT_SCHEDULER, |(name, _)| name)
+        most_named.map_or(DEFAULT_SCHEDULER, |(name, _)| name)
     }
 
     /// Counts of the dump's nodes and pods.
@@ -185,9 +186,8 @@ impl Dump {
         notes.extend(recorded(&history.jobs).filter(|_| !known.is_empty()));
 
         let schedulers = self.schedulers();
-        let others = schedulers
-            .iter()
-            .filter(|(other, _)| **other != super::DEFAULT_SCHEDULER && history.queues.is_none());
+        let others =
+            schedulers.iter().filter(|(other, _)| **other != DEFAULT_SCHEDULER && history.queues.is_none());
         for (other, count) in others.take(SCHEDULERS_NAMED) {
             let other = shown(other);
             notes.push(format!(

@@ -1,5 +1,7 @@
 //! Kubernetes input: a cluster's nodes and pods as a trace to replay, and a scheduler's configuration.
 
+use switchyard_site::kubernetes::KubernetesError;
+
 mod cuts;
 mod dump;
 mod summary;

@@ -12,7 +12,7 @@ use switchyard_model::{
     Oracle, Outcome, PerMille, PodNode, PodRecord, RackSpec, Resources, Shape, SharedSort, SimDuration,
     SimTime, Truth,
 };
-use switchyard_site::kubernetes::{KubernetesError, add_to_class, add_to_job, gpu_model};
+use switchyard_site::kubernetes::{DEFAULT_SCHEDULER, KubernetesError, add_to_class, add_to_job, gpu_model};
 
 use crate::Workload;
 use crate::limits::exact_limit;
@@ -156,7 +156,7 @@ impl PodTrace {
             fleet: Arc::new(fleet),
             jobs,
             budgets: Vec::new(),
-            scheduler: super::DEFAULT_SCHEDULER.to_owned(),
+            scheduler: DEFAULT_SCHEDULER.to_owned(),
             notes: notes
                 .filter(|(jobs, _)| *jobs > 0)
                 .map(|(jobs, note)| format!("{note} (jobs affected: {jobs})."))
@@ -325,7 +325,7 @@ impl PodTrace {
             nodes,
             jobs,
             budgets: Vec::new(),
-            scheduler: super::DEFAULT_SCHEDULER.to_owned(),
+            scheduler: DEFAULT_SCHEDULER.to_owned(),
             notes: Vec::new(),
         })
     }
