@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::{Lab, Player};
 
 fn play(bytes: &[u8]) -> Result<(), String> {

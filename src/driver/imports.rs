@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
-use switchyard_actions::intent::{CompareIntent, ImportIntent, Intent, Tab};
 use switchyard_actions::intent_error::IntentError;
+use switchyard_controls::intent::{CompareIntent, ImportIntent, Intent, Tab};
 use switchyard_engine::import::{Answer, Play, Request};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::scenario_file;

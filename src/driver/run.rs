@@ -2,13 +2,13 @@
 
 use bevy::prelude::*;
 use switchyard_actions::baseline::act_name;
-use switchyard_actions::intent::ImportIntent;
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::location::Navigate;
-use switchyard_actions::page_command::{Act, NewRun, RunCommand};
-use switchyard_actions::resolve::{Action, IntentContext, Pacing};
+use switchyard_actions::resolve::{Act, Action, IntentContext, Pacing};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
+use switchyard_controls::intent::ImportIntent;
+use switchyard_controls::location::Navigate;
+use switchyard_controls::page_command::{NewRun, RunCommand};
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 use switchyard_view::embed::Controls;
 

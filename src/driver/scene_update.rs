@@ -1,9 +1,9 @@
 //! Rebuilds the scene state when the world changes, or what the visitor is looking at.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Coloring;
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Coloring;
 use switchyard_model::SimTime;
 use switchyard_scene::cues::{FAST, is_hectic};
 use switchyard_view::layout::chain::slide;

@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::page_command::PageCommand;
-use switchyard_actions::scenes::{
+use switchyard_controls::page_command::PageCommand;
+use switchyard_controls::scenes::{
     Driver, JobPalette, OpenScene, Response, Scene, SceneRun, SceneSession, Steps, Worlds,
 };
 use switchyard_engine::run_source::RunSource;

@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_actions::pace;
-use switchyard_actions::page_command::PlaybackCommand;
 use switchyard_actions::timeline::BOUNDS;
+use switchyard_controls::page_command::PlaybackCommand;
 use switchyard_model::{SimDuration, SimTime};
 
 use super::playback::run_to;

@@ -1,8 +1,8 @@
 //! Keeps the second world of a scene level with the main run.
 
 use bevy::prelude::*;
-use switchyard_actions::scenes::OpenScene;
 use switchyard_actions::twin::Twin;
+use switchyard_controls::scenes::OpenScene;
 
 use super::{FrameCost, Simulation};
 use crate::features::export::Capture;

@@ -1,8 +1,8 @@
 //! Connects the app to the teacher's and the student's dialogs, which are HTML: see `web/shell/classroom/`.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::TeachIntent;
-use switchyard_actions::location::LessonKind;
+use switchyard_controls::intent::TeachIntent;
+use switchyard_controls::location::LessonKind;
 use switchyard_lessons::lab::{Move, Session, Task};
 use switchyard_link::write_moves;
 

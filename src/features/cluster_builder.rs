@@ -3,8 +3,8 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::PlannerIntent;
-use switchyard_actions::location::Navigate;
+use switchyard_controls::intent::PlannerIntent;
+use switchyard_controls::location::Navigate;
 use switchyard_engine::planned::Refusal;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::sizes::FIRST_MOMENT;

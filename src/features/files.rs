@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{FullPage, ImportIntent};
-use switchyard_actions::location::Navigate;
+use switchyard_controls::intent::{FullPage, ImportIntent};
+use switchyard_controls::location::Navigate;
 use switchyard_engine::import::{Answer, Request};
 use switchyard_inputs::input_file::base_name;
 use switchyard_view::import::{Preview, PreviewCluster};

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::NowIntent;
-use switchyard_actions::location::{Navigate, Tool};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::NowIntent;
+use switchyard_controls::location::{Navigate, Tool};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_link::{ForecastQuestion, Origin, SAMPLE_SNAPSHOT};
 use switchyard_view::announce::Topic;

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 pub(crate) use switchyard_scene::hero::Hero;
 use switchyard_scene::hero::{Message, victim_at, within_margins};
 use switchyard_scene::shapes::Style;

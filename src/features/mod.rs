@@ -16,9 +16,9 @@ pub(crate) mod script_replay;
 pub(crate) mod terminal;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{ExportIntent, MenuPlace, NowIntent};
-use switchyard_actions::location::Navigate;
-use switchyard_actions::page_command::FeatureCommand;
+use switchyard_controls::intent::{ExportIntent, MenuPlace, NowIntent};
+use switchyard_controls::location::Navigate;
+use switchyard_controls::page_command::FeatureCommand;
 use switchyard_view::layout::pick::view_of;
 
 use self::baseline::BaselineMessage;

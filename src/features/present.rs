@@ -2,9 +2,9 @@
 
 use bevy::input::keyboard::{Key, KeyboardInput};
 use bevy::prelude::*;
-use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
-use switchyard_actions::location::Navigate;
 use switchyard_actions::pace;
+use switchyard_controls::intent::{Intent, LabIntent, PresentIntent};
+use switchyard_controls::location::Navigate;
 use switchyard_link::Presentation;
 use switchyard_model::SimTime;
 use switchyard_view::announce::Topic;

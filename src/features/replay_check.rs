@@ -3,9 +3,9 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::CheckIntent;
-use switchyard_actions::location::{Navigate, Workspace};
-use switchyard_actions::scenes::side_by_side::Pair;
+use switchyard_controls::intent::CheckIntent;
+use switchyard_controls::location::{Navigate, Workspace};
+use switchyard_controls::scenes::side_by_side::Pair;
 use switchyard_panels::replay_check_ui;
 use switchyard_view::announce::Topic;
 use switchyard_view::replay_check::{CheckState, CheckView, Effect};

@@ -3,8 +3,8 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::{Value, json};
-use switchyard_actions::intent::ScriptIntent;
-use switchyard_actions::location::Tool;
+use switchyard_controls::intent::ScriptIntent;
+use switchyard_controls::location::Tool;
 use switchyard_engine::compare::scoreboard::{CustomError, Scorer};
 use switchyard_lessons::lab::Session;
 use switchyard_panels::{EditorPlace, EditorRoom};

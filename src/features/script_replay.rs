@@ -3,8 +3,8 @@
 //! The driver parks the visitor's timeline and shows another, until the location's tool is no longer the replay.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{Intent, ScriptIntent};
-use switchyard_actions::location::{Navigate, Tool};
+use switchyard_controls::intent::{Intent, ScriptIntent};
+use switchyard_controls::location::{Navigate, Tool};
 use switchyard_sim::LateStart;
 use switchyard_view::captions::Caption;
 use switchyard_view::script::Follow;

@@ -1,9 +1,9 @@
 //! Runs the terminal's commands on the run that is shown.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Tab;
-use switchyard_actions::location::{LessonKind, Navigate};
-use switchyard_actions::page_command::TerminalCommand;
+use switchyard_controls::intent::Tab;
+use switchyard_controls::location::{LessonKind, Navigate};
+use switchyard_controls::page_command::TerminalCommand;
 use switchyard_terminal::Session;
 use switchyard_view::embed::Controls;
 

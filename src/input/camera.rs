@@ -9,7 +9,7 @@ use bevy::input::mouse::{MouseScrollUnit, MouseWheel};
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
 use bevy_window::{CursorMoved, Window};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_scene::camera::free_rect;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::home::FOV_DEG;

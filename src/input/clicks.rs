@@ -1,8 +1,8 @@
 //! Turns a click in the scene into an intent.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{Intent, MenuPlace, Tab};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, MenuPlace, Tab};
 use switchyard_scene::queries::job_of;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::racks::distant_pod;

@@ -3,9 +3,9 @@
 use std::collections::VecDeque;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Intent;
-use switchyard_actions::page_command::{FeatureCommand, PageCommand, PlaybackCommand, admit};
-use switchyard_actions::scenes::Response;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::page_command::{FeatureCommand, PageCommand, PlaybackCommand, admit};
+use switchyard_controls::scenes::Response;
 
 use super::reactions;
 use crate::app::AppSystems;

@@ -6,9 +6,9 @@ use bevy::ecs::message::MessageCursor;
 use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy_window::WindowFocused;
-use switchyard_actions::intent::{Intent, PresentIntent};
-use switchyard_actions::keymap::{Key, intent_of, key_of};
-use switchyard_actions::location::Layers;
+use switchyard_controls::intent::{Intent, PresentIntent};
+use switchyard_controls::keymap::{Key, intent_of, key_of};
+use switchyard_controls::location::Layers;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::stepping::{Direction, step_node, step_part};
 

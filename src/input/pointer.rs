@@ -3,8 +3,8 @@
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 
 use crate::app::InputSource;
 use crate::input::intents::IntentMessage;

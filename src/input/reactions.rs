@@ -1,12 +1,13 @@
 //! Messages for systems that react to a command but don't carry it out.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{ImportIntent, JobIntent};
-use switchyard_actions::keymap::key_for_command;
-use switchyard_actions::location::Navigate;
-use switchyard_actions::page_command::PageCommand::{self, Feature, Navigate as Go, Playback, Run};
-use switchyard_actions::page_command::{Act, FeatureCommand, PlaybackCommand, RunCommand, ViewCommand};
+use switchyard_actions::resolve::Act;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{ImportIntent, JobIntent};
+use switchyard_controls::keymap::key_for_command;
+use switchyard_controls::location::Navigate;
+use switchyard_controls::page_command::PageCommand::{self, Feature, Navigate as Go, Playback, Run};
+use switchyard_controls::page_command::{FeatureCommand, PlaybackCommand, RunCommand, ViewCommand};
 
 use crate::features::labs::Labs;
 use crate::navigation::Page;

@@ -6,8 +6,10 @@
 use bevy::prelude::*;
 use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::camera::Camera;
-use switchyard_actions::location::{HistoryChange, LessonKind, Location, Presentation, Zoom, history_change};
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::location::{
+    HistoryChange, LessonKind, Location, Presentation, Zoom, history_change,
+};
+use switchyard_controls::scenes::Scene;
 use switchyard_link::Writer;
 use switchyard_view::present::DEMONSTRATIONS;
 

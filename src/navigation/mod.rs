@@ -6,8 +6,8 @@ pub(crate) mod modes;
 mod zoom;
 
 use bevy::prelude::*;
-use switchyard_actions::location::{Destination, Effect, Facts, Location, Navigate, Zoom, transition};
-use switchyard_actions::scenes::Steps;
+use switchyard_controls::location::{Destination, Effect, Facts, Location, Navigate, Zoom, transition};
+use switchyard_controls::scenes::Steps;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::hall::Hall;

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_actions::camera::Camera;
-use switchyard_actions::location::{Navigate, Zoom};
+use switchyard_controls::location::{Navigate, Zoom};
 use switchyard_scene::camera::free_rect;
 use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::home::home;

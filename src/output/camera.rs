@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 pub(crate) use switchyard_scene::camera::{Aiming, FreeRect, LookAt, Orbit, Projection};
 use switchyard_scene::cues::Cues;
 

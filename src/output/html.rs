@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::json;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_panels::html::{Block, set_height, set_value, take_blocks};
 use switchyard_panels::system_text::SystemText;
 

@@ -1,9 +1,9 @@
 //! Shows the run's twin beside the main cluster, and finds out which of the two the pointer is on.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{Intent, Tab};
-use switchyard_actions::scenes::side_by_side::{LEFT, Pair};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, Tab};
+use switchyard_controls::scenes::side_by_side::{LEFT, Pair};
 use switchyard_panels::{PageView, QueuePlace, SidePlaces, SidesUi, Stage};
 use switchyard_scene::second_cluster::SecondCluster;
 use switchyard_view::embed::Controls;

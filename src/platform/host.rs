@@ -1,7 +1,7 @@
 //! Carries out a host page's requests, one at a time, and reports to it. `web/shell/messages.mjs` checks and queues them.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State as HostState};
 

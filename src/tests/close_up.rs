@@ -1,6 +1,6 @@
 //! An open node has the picture to itself.
 
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_model::NodeId;
 
 use super::TestApp;

@@ -1,8 +1,8 @@
 //! How Details works together with the scene, the caption and Escape.
 
 use switchyard_actions::entry::EntryId;
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_model::JobId;
 
 use super::TestApp;

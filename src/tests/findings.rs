@@ -1,7 +1,7 @@
 //! The ways into Side by side, and the workers behind its strip and its table.
 
-use switchyard_actions::intent::{Intent, PlannerIntent, Tab};
-use switchyard_actions::scenes::side_by_side::{Pair, Side};
+use switchyard_controls::intent::{Intent, PlannerIntent, Tab};
+use switchyard_controls::scenes::side_by_side::{Pair, Side};
 
 use super::TestApp;
 use crate::features::compare::Comparison;

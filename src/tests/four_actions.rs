@@ -1,8 +1,8 @@
 //! The first screen's four actions, each followed from the intent until the cluster has recovered.
 
 use serde_json::{Value, json};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_model::NodeId;
 
 use super::TestApp;

@@ -1,9 +1,9 @@
 //! What gets a history entry, and what Back and reloading bring back.
 
-use switchyard_actions::intent::{FleetChoice, FullPage, ImportIntent, Intent, LabIntent, NowIntent};
-use switchyard_actions::location::Workspace;
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{FleetChoice, FullPage, ImportIntent, Intent, LabIntent, NowIntent};
+use switchyard_controls::location::Workspace;
+use switchyard_controls::scenes::Scene;
 use switchyard_model::NodeId;
 use switchyard_view::now::{Change, ChangeKind};
 

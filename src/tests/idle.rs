@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use bevy_window::{CursorEntered, WindowEvent};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 
 use super::{MAX_FRAMES, TestApp};
 use crate::platform::web::exports::switchyard_act;

@@ -3,8 +3,8 @@
 use bevy::input::ButtonState;
 use bevy::input::keyboard::{self, KeyboardInput};
 use bevy::prelude::*;
-use switchyard_actions::intent::{ExportIntent, File, Intent, Tab};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{ExportIntent, File, Intent, Tab};
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
 

@@ -1,7 +1,7 @@
 //! Runs that come from a link or a dropped file.
 
-use switchyard_actions::intent::{FleetChoice, FullPage, Intent, Tab};
-use switchyard_actions::location::Tool;
+use switchyard_controls::intent::{FleetChoice, FullPage, Intent, Tab};
+use switchyard_controls::location::Tool;
 
 use super::TestApp;
 use super::fake_browser::FakeBrowser;

@@ -1,7 +1,7 @@
 //! What lets a page stay open: starting over at the end, and replacing a run cheaply.
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::page_command::PlaybackCommand;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::page_command::PlaybackCommand;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimTime;
 

@@ -28,7 +28,7 @@ use bevy::prelude::*;
 use bevy::time::TimeUpdateStrategy;
 use bevy_window::WindowPlugin;
 use serde_json::Value;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 
 use self::fake_browser::FakeBrowser;
 use crate::driver::Simulation;

@@ -1,9 +1,9 @@
 //! Entering and leaving each mode.
 
-use switchyard_actions::intent::{Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent, Tab};
-use switchyard_actions::location::Tool;
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent, Tab};
+use switchyard_controls::location::Tool;
+use switchyard_controls::scenes::Scene;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
 use switchyard_view::now::{Change, ChangeKind};

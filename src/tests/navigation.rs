@@ -1,8 +1,8 @@
 //! The breadcrumb names each level, and the logo and Escape lead out of it.
 
-use switchyard_actions::intent::{FullPage, Intent, LabIntent, Tab};
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{FullPage, Intent, LabIntent, Tab};
+use switchyard_controls::scenes::Scene;
 use switchyard_model::NodeId;
 
 use super::TestApp;

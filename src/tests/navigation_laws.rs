@@ -1,10 +1,10 @@
-//! The laws of navigation that need the whole app. `crates/actions/src/location/laws.rs` has the others.
+//! The laws of navigation that need the whole app. `crates/controls/src/location/laws.rs` has the others.
 
 use rand::seq::IndexedRandom as _;
-use switchyard_actions::intent::{FullPage, Intent, Tab};
-use switchyard_actions::location::{Location, Navigate, transition};
-use switchyard_actions::page_command::PageCommand;
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::intent::{FullPage, Intent, Tab};
+use switchyard_controls::location::{Location, Navigate, transition};
+use switchyard_controls::page_command::PageCommand;
+use switchyard_controls::scenes::Scene;
 use switchyard_model::stream;
 use switchyard_test_data::seeds;
 

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 
 use rand::seq::IndexedRandom as _;
 use serde_json::Value;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_model::stream;
 use switchyard_view::embed::Controls;
 

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use switchyard_actions::intent::{FullPage, Intent, RaftIntent, Tab};
-use switchyard_actions::scenes::{Picture, Scene, SceneRun};
+use switchyard_controls::intent::{FullPage, Intent, RaftIntent, Tab};
+use switchyard_controls::scenes::{Picture, Scene, SceneRun};
 use switchyard_view::scenes::{SceneControl, SceneView};
 
 use super::TestApp;

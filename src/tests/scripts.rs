@@ -1,7 +1,7 @@
 //! Write a scheduler with its worker, links and labs.
 
-use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent};
-use switchyard_actions::location::Tool;
+use switchyard_controls::intent::{Intent, LabIntent, ScriptIntent};
+use switchyard_controls::location::Tool;
 
 use super::TestApp;
 use crate::navigation::link::switchyard_open_link;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Tab;
+use switchyard_controls::intent::Tab;
 use switchyard_view::inference::Outlook;
 
 use super::start_times::ForecastSteps;

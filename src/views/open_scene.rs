@@ -1,10 +1,10 @@
 //! Keeps the viewer of the open scene, and works on its predictions in each frame.
 
 use std::time::Duration;
-use switchyard_actions::location::Tool;
+use switchyard_controls::location::Tool;
 
 use bevy::prelude::*;
-use switchyard_actions::scenes::SceneRun;
+use switchyard_controls::scenes::SceneRun;
 use switchyard_view::scenes::{Run, SceneViewer};
 
 use crate::driver::{FrameCost, Simulation};

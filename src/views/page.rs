@@ -3,10 +3,10 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use switchyard_actions::commands::attributed;
-use switchyard_actions::intent::{Coloring, Tab};
-use switchyard_actions::location::Location;
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Coloring, Tab};
+use switchyard_controls::location::Location;
 use switchyard_panels::{PageView, TabView};
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::backfill_gap::BackfillGap;

@@ -9,8 +9,8 @@
 //! `crates/view/src/staging.rs` decides which objects are in the scene and how they are arranged.
 
 use bevy::prelude::*;
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::switch::UsualLoad;
+use switchyard_controls::scenes::Scene;
 use switchyard_model::{Price, SimTime};
 use switchyard_view::captions::{Caption, describe, scenario_caption};
 use switchyard_view::scenes::{Run, SceneView};

@@ -8,7 +8,7 @@ use switchyard_scheduler::Policy;
 use switchyard_sim::{Event, World};
 
 /// The policy name of kube-scheduler with its default settings.
-pub(crate) const DEFAULT: &str = "kubernetes";
+pub const DEFAULT: &str = "kubernetes";
 pub const PACKING: &str = "kubernetes-pack";
 
 /// Whether the policy in force is kube-scheduler, Kueue, Volcano or KAI.

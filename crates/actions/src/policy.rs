@@ -6,7 +6,6 @@ use switchyard_model::{Names, SimTime};
 use switchyard_scheduler::{Charge, NamedPolicy, Order, Policy, Reason};
 use switchyard_sim::{Command, World};
 
-use crate::intent::Intent;
 use crate::kubernetes;
 use crate::queue::Why;
 use crate::switch::on_its_way;
@@ -68,8 +67,8 @@ impl LimitChoice {
         LimitChoice { model: "padded:3", title: "3 × runtime", meaning: "Three times the actual runtime." },
     ];
 
-    pub fn intent(&self) -> Intent {
-        Intent::Do(Command::SetLimits(self.model.into()))
+    pub fn command(&self) -> Command {
+        Command::SetLimits(self.model.into())
     }
 }
 

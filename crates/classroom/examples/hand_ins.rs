@@ -6,8 +6,8 @@
 use std::error::Error;
 
 use rand::RngExt;
-use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_classroom::{HandIn, Replays, Solution, VERSION, Work};
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_lessons::lab::{Adjustment, BoardContent, place_piece};
 use switchyard_lessons::testing::Page;
 use switchyard_link::write_moves;

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use serde_json::{Value, json};
-use switchyard_actions::scenes::{Exercise, SceneSession};
+use switchyard_controls::scenes::{Exercise, SceneSession};
 use switchyard_lessons::lab::TableSpec;
 use switchyard_link::Link;
 

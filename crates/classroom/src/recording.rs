@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard_actions::events::sentence;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::pace;
 use switchyard_actions::words::{span, thing_id, thing_name};
+use switchyard_controls::intent::Intent;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_lessons::lab::{Lab, StepError, Text};

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::Args;
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_lessons::lab::{
     BoardContent, BoardView, Control, Lab, LabView, Player, Stage, SweepRuns, Variable,
 };

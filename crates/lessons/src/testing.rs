@@ -4,8 +4,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_engine::run_source::RunSource;
 use switchyard_incident::BUILT_IN;
 use switchyard_model::{SimDuration, SimTime};

@@ -1,6 +1,6 @@
 //! Why a link can't be opened or made, in one sentence.
 
-use switchyard_actions::scenes::KeyError;
+use switchyard_controls::scenes::KeyError;
 use switchyard_model::SimTime;
 use thiserror::Error;
 

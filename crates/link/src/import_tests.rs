@@ -2,7 +2,7 @@
 #![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::FleetChoice;
+use switchyard_controls::intent::FleetChoice;
 use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;

@@ -2,7 +2,7 @@
 #![allow(clippy::disallowed_methods)]
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use switchyard_actions::intent::{BoardIntent, LabIntent};
+use switchyard_controls::intent::{BoardIntent, LabIntent};
 use switchyard_lessons::lab::{LabList, Stage, latest_edition, place_piece};
 use switchyard_lessons::testing::{Page, board_moves, editions, lab, text_of};
 

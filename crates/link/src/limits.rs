@@ -4,7 +4,7 @@
 //! They bound the work that can't be split across frames. Old links must keep working, so a limit may be
 //! raised but never lowered.
 
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::{Lab, Move};
 use switchyard_model::SimTime;
 use switchyard_settings::cluster_plan::DEFAULT_NODES;

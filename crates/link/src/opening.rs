@@ -5,11 +5,11 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use switchyard_actions::baseline::{Swap, visitor_acts};
-use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::{OpenScene, Worlds};
 use switchyard_actions::timeline::{Timeline, is_flooded};
 use switchyard_actions::twin::Twin;
 use switchyard_actions::words::span;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::{OpenScene, Worlds};
 use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_lessons::lab::{Retrace, Session};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::FleetChoice;
-use switchyard_actions::scenes::{OpenScene, SceneKeys, SceneRun};
+use switchyard_controls::intent::FleetChoice;
+use switchyard_controls::scenes::{OpenScene, SceneKeys, SceneRun};
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::{Import, QueueFiles};
 use switchyard_engine::planned::Planned;

@@ -80,7 +80,7 @@ fn a_link_to_queue_manifests_has_only_their_checksum() {
     let (traces, mut import) = (vec![InputFile::new("jobs.csv", trace.as_bytes())], Import::default());
     import.add([traces.clone(), vec![InputFile::new("queues.yaml", manifest.as_bytes())]].concat());
     import.read_at_once();
-    let plain = import.source(switchyard_actions::intent::FleetChoice::Derived, 56).unwrap();
+    let plain = import.source(switchyard_controls::intent::FleetChoice::Derived, 56).unwrap();
     for source in [plain, Planner::new(&RunSource::first(), 32, &import).source().unwrap()] {
         assert_eq!(&*source.world().unwrap().policy().name, "volcano");
         let text = link_to(&source, Files::of(&import, None));
@@ -93,7 +93,7 @@ fn a_link_to_queue_manifests_has_only_their_checksum() {
 
 #[test]
 fn a_link_carries_the_real_size_of_a_guessed_cluster() {
-    use switchyard_actions::intent::{FleetChoice, ImportIntent};
+    use switchyard_controls::intent::{FleetChoice, ImportIntent};
     let mut import = Import::default();
     import.add(vec![InputFile::new("jobs.csv", b"submit,runtime,nodes,gpus\n0,60,2,16\n")]);
     import.read_at_once();

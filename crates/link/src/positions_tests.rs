@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used)]
 
 use serde_json::json;
-use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::intent::FleetChoice;
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
 use switchyard_forecast::{Change, ChangeKind};

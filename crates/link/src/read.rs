@@ -5,7 +5,7 @@ use std::sync::{Arc, LazyLock};
 
 use switchyard_actions::entry::EntryId;
 use switchyard_actions::pace;
-use switchyard_actions::scenes::{Scene, SceneKeys, SceneRun};
+use switchyard_controls::scenes::{Scene, SceneKeys, SceneRun};
 use switchyard_engine::compare::Plan;
 use switchyard_engine::planned::{FileChecksums, PlanFiles, Planned};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};

@@ -3,7 +3,7 @@
 //! Such a run is a link that only lists its settings, or the same settings in a kept run, a scenario file or a form. These
 //! lists are closed: the links of any other scene have a `scene` key.
 
-use switchyard_actions::scenes::{OpenScene, Scene, jobs, nvl72};
+use switchyard_controls::scenes::{OpenScene, Scene, jobs, nvl72};
 use switchyard_engine::run_source::RunSource;
 
 /// The scenes whose names are only shorthand for their settings. The page writes those settings instead.

@@ -1,6 +1,6 @@
 //! The site's sample files. A link names them by checksum like any other file, but the page can fetch them.
 
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::scenes::Scene;
 
 use super::packing::repaired_pairs;
 use super::{Base, Files, Link, LinkError, Machines, Moment, Origin};

@@ -1,7 +1,7 @@
 //! The links of scenes.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::scenes::Scene;
 
 use crate::{Files, Link, Opening, Writer, implied_scene};
 

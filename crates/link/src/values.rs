@@ -4,7 +4,7 @@
 use glam::Vec3;
 use serde::de::DeserializeOwned;
 use switchyard_actions::camera::{DISTANCE, View};
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 use switchyard_lessons::lab::Move;
 use switchyard_model::SimTime;
 use switchyard_settings::duration;

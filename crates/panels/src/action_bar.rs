@@ -1,7 +1,7 @@
 //! The bar along the bottom: playback on the left, the scene's controls in the middle, and the cluster on the right.
 
 use egui::{Rect, Ui, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::scenes::ScenePanel;
 

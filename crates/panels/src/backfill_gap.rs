@@ -4,7 +4,7 @@
 //! can only use certain nodes.
 
 use egui::{Rect, Sense, Ui, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_drawing::{Align, Color};
 use switchyard_view::backfill_gap::BackfillGap;
 

@@ -1,7 +1,7 @@
 //! The caption band at the top: a title, a supporting line, and up to three buttons.
 
 use egui::{Color32, Context, FontId, Id, Rangef, Rect, Ui, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::captions::{Caption, LabLink, Topic};
 use switchyard_view::embed::Controls;
 

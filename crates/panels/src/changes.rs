@@ -2,7 +2,7 @@
 
 use egui::{Align, FontId, Rect, Ui, vec2};
 use switchyard_actions::baseline::Reference;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::changes::{Change, Changes};
 use switchyard_view::scenes::SceneControl;

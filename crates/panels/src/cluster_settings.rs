@@ -1,10 +1,10 @@
 //! The settings behind the cluster's name in the action bar: the scheduler, its policy, time limits and the daemons.
 
 use egui::Context;
-use switchyard_actions::intent::{CutDirection, Intent, ScriptIntent};
 use switchyard_actions::operations::RULE;
 use switchyard_actions::policy::{LimitChoice, PolicyView, policy_title};
 use switchyard_actions::words::capitalised;
+use switchyard_controls::intent::{CutDirection, Intent, ScriptIntent};
 use switchyard_sim::Command;
 use switchyard_sim::operations::Mode;
 use switchyard_view::daemons::DaemonSettings;
@@ -89,7 +89,13 @@ fn scheduler(ctx: &Context, view: &PolicyView, limits: &str) -> [Element; 5] {
         .set("aria-label", format!("Policy: {}", view.state()))
         .set("data-autofocus", "");
     let limits = LimitChoice::ALL.map(|choice| {
-        option("Time limits", choice.title, choice.meaning, choice.model == limits, &choice.intent())
+        option(
+            "Time limits",
+            choice.title,
+            choice.meaning,
+            choice.model == limits,
+            &Intent::Do(choice.command()),
+        )
     });
     [
         text("h3", "Scheduler"),

@@ -7,8 +7,8 @@ use egui::{
     Align, Align2, Color32, Context, FontId, Galley, Id, Layout, Popup, PopupCloseBehavior, Rect, Response,
     Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
-use switchyard_actions::intent::Intent;
-use switchyard_actions::keymap::key_for;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::keymap::key_for;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

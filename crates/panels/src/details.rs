@@ -1,7 +1,7 @@
 //! The Details card: one row of tabs, the open tab's tools, and its view.
 
 use egui::{Align, Align2, Layout, Rect, Response, Sense, Ui, UiBuilder, WidgetInfo, WidgetType, vec2};
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_lessons::lab::LabView;
 use switchyard_view::embed::Controls;
 

@@ -7,8 +7,8 @@ use egui::{
     WidgetType, vec2,
 };
 use switchyard_actions::events::{EventFilter, EventLine, EventsView};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
+use switchyard_controls::intent::Intent;
 
 use crate::access::Accessible;
 use crate::control::{paint_note, text_width};

@@ -1,7 +1,7 @@
 //! The Export tab of Share or export. `web/shell/share.mjs` has the other two, which need the clipboard.
 
 use egui::Context;
-use switchyard_actions::intent::{ExportIntent, Intent};
+use switchyard_controls::intent::{ExportIntent, Intent};
 use switchyard_view::export::{Export, Row};
 
 use crate::html::{Dialog, Element, group, text};

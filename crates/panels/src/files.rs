@@ -1,9 +1,9 @@
 //! Your files: a card for each file, beside the cluster that they describe. `web/scene-panels.css` styles it.
 
 use egui::{Context, Frame, Rect};
-use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent, NowIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{counted, grouped};
+use switchyard_controls::intent::{FleetChoice, ImportIntent, Intent, NowIntent};
 use switchyard_engine::import::SizeQuestion;
 use switchyard_view::import::{Arrivals, FileRow, Section, Standing};
 use switchyard_view::scenes::files::FilesScene;

@@ -1,8 +1,8 @@
 //! The keyboard's focus: one ring for all controls, the keys that they share, and lists that scroll to it.
 
 use egui::{Align, Context, EventFilter, Key, Response, ScrollArea, Stroke, StrokeKind, Ui, vec2};
-use switchyard_actions::intent::Intent;
-use switchyard_actions::keymap::key_for;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::keymap::key_for;
 
 use crate::overflow::note_overflow;
 use crate::style::CONTROL_RADIUS;

@@ -1,7 +1,7 @@
 //! The dialogs that submit a job and create a reservation.
 
 use egui::Context;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::forms::{FormView, JobForm, Request, ReservationForm, SizeUnit};
 
 use crate::html::{self, Dialog, Element, group, text};

@@ -1,8 +1,8 @@
 //! The Shortcuts dialog.
 
 use egui::Context;
-use switchyard_actions::intent::Intent;
-use switchyard_actions::keymap;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::keymap;
 
 use crate::html::{Dialog, Element, group, text};
 

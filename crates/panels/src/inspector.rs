@@ -4,7 +4,7 @@ mod limit;
 mod priority;
 
 use egui::{Align, Align2, Layout, Rect, RichText, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::captions::glossary::about_thing;
 use switchyard_view::inspector::{Act, FreeBars, InspectorView, Tone};
 

@@ -1,8 +1,8 @@
 //! The invariants in the Raft tab: each invariant, its violations, and switches to break the rules that protect it.
 
 use egui::{Label, RichText, Sense, Ui};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
+use switchyard_controls::intent::Intent;
 use switchyard_sim::Sabotage;
 use switchyard_view::invariants::{InvariantRow, InvariantsView};
 

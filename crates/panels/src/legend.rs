@@ -1,7 +1,7 @@
 //! The Legend dialog: what the scene's colors, shapes and marks stand for.
 
 use egui::Context;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::legend::{self, LegendView};
 use switchyard_view::scene_state::Kind;
 

@@ -1,7 +1,7 @@
 //! The context menu for the object under the pointer.
 
 use egui::Context;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::menu::MenuView;
 
 use crate::html::{popup, show_overlay, text};

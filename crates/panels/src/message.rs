@@ -1,9 +1,9 @@
 //! The menu of in-flight Raft messages, and the fields of the chosen one.
 
 use egui::{Align, Align2, Layout, Rect, RichText, Sense, Ui, vec2};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::message::{MessageRow, MessageView};
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::Intent;
 use switchyard_view::raft::LogTable;
 
 use crate::access::Accessible;

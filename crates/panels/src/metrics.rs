@@ -1,8 +1,8 @@
 //! The metrics beside or below the scene: large numbers with small charts, and the other run's value next to each.
 
 use egui::{Align, Rect, Stroke, Ui, vec2};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::words::grouped;
+use switchyard_controls::intent::Intent;
 use switchyard_view::captions::{LabLink, Tone};
 use switchyard_view::cost::Cost;
 use switchyard_view::metrics::{Metric, MetricsView};

@@ -1,7 +1,7 @@
 //! The Metrics tab: one metric over time, followed by the tables that account for the whole run.
 
 use egui::{Align2, Id, Rect, Sense, Ui, vec2};
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_view::charts::ChartsView;
 use switchyard_view::metrics::MetricsView;
 

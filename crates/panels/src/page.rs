@@ -8,9 +8,9 @@ use egui::{
     Area, Context, CursorIcon, Frame, Id, LayerId, Margin, Order, Rect, ScrollArea, Sense, Stroke, Ui,
 };
 use switchyard_actions::baseline::BaselineView;
-use switchyard_actions::intent::Tab;
-use switchyard_actions::location::Location;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Tab;
+use switchyard_controls::location::Location;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::backfill_gap::BackfillGap;

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use egui::{
     Align2, Area, Context, CursorIcon, Frame, Id, Order, Painter, Pos2, Rect, Sense, Shape, Stroke, Vec2,
 };
-use switchyard_actions::intent::{CutDirection, Intent};
 use switchyard_actions::mark::Mark;
+use switchyard_controls::intent::{CutDirection, Intent};
 use switchyard_sim::{Command, Endpoint};
 use switchyard_view::layout::stroke::{beyond, is_ring, parted};
 

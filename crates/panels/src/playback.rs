@@ -1,9 +1,9 @@
 //! The start of the action bar: Play, Step, Restart, the speed and the clock. What doesn't fit is in the clock's menu.
 
 use egui::{Rect, Ui};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::pace;
 use switchyard_actions::timeline::StopCondition;
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::scenes::Choice;
 

@@ -1,7 +1,7 @@
 //! Present: one large sentence above the scene, and the phases with Back and Next below it.
 
 use egui::{Color32, Context, Frame, Rect, Sense, Ui, WidgetInfo, WidgetType, vec2};
-use switchyard_actions::intent::{Intent, PresentIntent, RaftIntent};
+use switchyard_controls::intent::{Intent, PresentIntent, RaftIntent};
 use switchyard_view::captions::{Caption, Topic};
 use switchyard_view::embed::Controls;
 use switchyard_view::present::{DEMONSTRATIONS, PresentView};

@@ -1,7 +1,7 @@
 //! The field in which the price of a GPU-hour is changed.
 
 use egui::{Id, Ui};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_model::Price;
 
 use crate::access::Accessible;

@@ -7,11 +7,11 @@ use egui::{
     Align, Align2, Color32, FontId, Id, Pos2, Rect, Response, Sense, Stroke, StrokeKind, TextFormat, Ui,
     Vec2, WidgetInfo, WidgetType, vec2,
 };
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::StopCondition;
 use switchyard_actions::words::{counted, grouped};
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_view::raft::{EntryRow, Fate, Holding, LogTable, RaftRow};
 
 use crate::access::Accessible;

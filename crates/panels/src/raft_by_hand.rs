@@ -1,10 +1,10 @@
 //! Raft by hand: the diagram, the selection's card, and the column beside them. `web/raft.css` lays them out.
 
 use egui::{Context, Frame, Rect, Ui, vec2};
-use switchyard_actions::intent::{Intent, RaftIntent};
-use switchyard_actions::location::Location;
-use switchyard_actions::raft_by_hand::{Logs, Move, Selection, violation_title};
 use switchyard_actions::words::capitalised;
+use switchyard_controls::intent::{Intent, RaftIntent};
+use switchyard_controls::location::Location;
+use switchyard_exercises::raft_by_hand::{Logs, Move, Selection, violation_title};
 use switchyard_view::scenes::StripChart;
 use switchyard_view::scenes::raft::{Card, RaftStage, Target};
 
@@ -117,8 +117,8 @@ fn message_button(stage: &RaftStage, position: usize) -> Element {
 
 fn move_button((label, step): (&str, Option<Move>)) -> Element {
     match step {
-        Some(step @ Move::Deliver(_)) => text("button.main", label).sends(&step.intent()),
-        Some(step) => text("button", label).sends(&step.intent()),
+        Some(step @ Move::Deliver(_)) => text("button.main", label).sends(&Intent::from(step)),
+        Some(step) => text("button", label).sends(&Intent::from(step)),
         None => text("button", label).set("aria-disabled", true),
     }
 }
@@ -166,7 +166,7 @@ fn selection(ui: &Ui, card: Card) -> Element {
         text("button", name)
             .set("aria-label", format!("Cut the link to {name}"))
             .set("aria-pressed", is_cut)
-            .sends(&step.intent())
+            .sends(&Intent::from(*step))
     });
     let links = (!card.links.is_empty()).then(|| field("Cut the link to", group("dd.links", links)));
     // Selecting something with the keyboard moves the focus to its first button.

@@ -1,7 +1,7 @@
 //! Draws the scenes that lay out the middle of the page themselves: Your files, the forecast and the script editor.
 
 use egui::{Align, Context, Frame, Rect, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::captions::Offer;
 use switchyard_view::scenes::ScenePanel;
 use switchyard_view::scenes::files::OtherWay;

@@ -1,7 +1,7 @@
 //! Leaves room for the script editor, which is HTML over the canvas: see `web/shell/script/`.
 
 use egui::{Context, Frame, Rect, Sense, Ui, WidgetInfo, WidgetType};
-use switchyard_actions::intent::{Intent, ScriptIntent};
+use switchyard_controls::intent::{Intent, ScriptIntent};
 use switchyard_view::scenes::ScenePanel;
 
 use crate::control::{take_bottom, take_left};

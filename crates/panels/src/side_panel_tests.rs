@@ -4,9 +4,9 @@
 use egui::{Context, Pos2, RawInput, Rect, Shape, Theme, Ui, UiBuilder, pos2, vec2};
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::{EventFilter, EventsView};
-use switchyard_actions::intent::LaneOf;
 use switchyard_actions::testing::scenario;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::LaneOf;
 use switchyard_model::{FleetSpec, JobId, NodeId, SimDuration};
 use switchyard_sim::{Command, Sabotage, Scenario, World};
 use switchyard_terminal::Session;

@@ -1,8 +1,8 @@
 //! Divides the scene between two clusters, and draws the chooser and the counts of each.
 
 use egui::{Align, Context, FontId, Frame, LayerId, Rangef, Rect, Stroke, pos2, vec2};
-use switchyard_actions::scenes::side_by_side::{LEFT, Pair};
 use switchyard_actions::words::grouped;
+use switchyard_controls::scenes::side_by_side::{LEFT, Pair};
 use switchyard_view::layout::labels::NEXT_IN_LINE;
 use switchyard_view::scenes::side_by_side::{SideOption, SidesView};
 use switchyard_view::staging::Pane;

@@ -1,6 +1,6 @@
 //! How to take a snapshot.
 
-use switchyard_actions::intent::{Intent, NowIntent};
+use switchyard_controls::intent::{Intent, NowIntent};
 use switchyard_queues::Kind;
 use switchyard_view::now::{DUMP_COMMAND, ONE_LINE, dump_command};
 

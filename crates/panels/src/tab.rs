@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::EventsView;
-use switchyard_actions::intent::{Intent, JobIntent, Tab};
-use switchyard_actions::location::Location;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::intent::{Intent, JobIntent, Tab};
+use switchyard_controls::location::Location;
 use switchyard_sim::World;
 use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::captions::{Caption, Topic};

@@ -2,7 +2,7 @@
 
 use egui::text::{CCursor, CCursorRange};
 use egui::{EventFilter, FontId, Id, Key, RichText, TextEdit, Ui, vec2};
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_terminal::{PROMPT, TerminalView};
 
 use crate::access::Accessible;

@@ -1,7 +1,7 @@
 //! The timeline along the action bar: a line with marks for what happened. Dragging it goes back in time.
 
 use egui::{Context, CornerRadius, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::timeline::TimelineView;
 
 use crate::access;

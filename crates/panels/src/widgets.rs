@@ -5,8 +5,8 @@ use egui::{
     Align, Align2, Color32, CornerRadius, FontFamily, FontId, Frame, Id, Margin, Painter, Pos2, Rect,
     Response, RichText, ScrollArea, Sense, Shape, Stroke, StrokeKind, TextEdit, Ui, Vec2, pos2, vec2,
 };
-use switchyard_actions::intent::Intent;
-use switchyard_actions::keymap;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::keymap;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, SMALLEST_TEXT};

@@ -1,6 +1,6 @@
 //! Job and term colors, shared by all views.
 
-use switchyard_actions::intent::Palette;
+use switchyard_controls::intent::Palette;
 pub use switchyard_drawing::palette;
 
 /// Number of distinct account colors. Further accounts reuse them.

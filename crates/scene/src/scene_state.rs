@@ -6,9 +6,9 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use switchyard_actions::intent::Palette;
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Palette;
 use switchyard_model::{GpuFault, JobId, Names, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Endpoint, Stall};
 

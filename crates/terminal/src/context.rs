@@ -5,8 +5,8 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::queue::{Waiter, Waiters};
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::Fabric;
 use switchyard_forecast::LiveCluster;
 use switchyard_model::{CollectTree, JobId, NodeId, Partition, Resources, SimTime};

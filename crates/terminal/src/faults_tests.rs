@@ -1,8 +1,8 @@
 //! Tests for injecting silent faults from the terminal, and for how they appear in the tools.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::testing::{job, pass, world};
+use switchyard_controls::intent::Intent;
 use switchyard_sim::World;
 use switchyard_sim::operations::{FaultKind, Scope};
 

@@ -1,8 +1,8 @@
 //! The hardware tools: what they show of each preset, and how a fault is found with them.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::testing::{pass, scenario};
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::{Collective, Hardware};
 use switchyard_sim::operations::{FaultKind, Scope};
 use switchyard_sim::{Command, Scenario, WorkloadSource, World};

@@ -51,8 +51,8 @@ pub mod syntax;
 mod table;
 mod times;
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::resolve::only_looks;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::resolve::only_looks;
 use switchyard_sim::World;
 
 use context::Context;

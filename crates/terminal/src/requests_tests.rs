@@ -1,8 +1,8 @@
 //! A user's own requests: submitting jobs, changing their priority, and reserving nodes.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::testing::pass;
+use switchyard_controls::intent::Intent;
 use switchyard_model::{JobId, Profile, SimDuration};
 use switchyard_sim::{Command, World};
 

@@ -1,7 +1,7 @@
 //! `scontrol` and `scancel`: operator commands that change jobs and nodes.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::set_priority;
+use switchyard_controls::intent::Intent;
 use switchyard_model::{JobId, SharedSort, SimDuration, slurm_time};
 use switchyard_sim::{Command, Op, Order, OrderError, World};
 

@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::operations::Check;
+use switchyard_controls::intent::Intent;
 use switchyard_forecast::LiveCluster;
 use switchyard_queues::Kind;
 use switchyard_sim::World;

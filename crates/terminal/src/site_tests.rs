@@ -5,8 +5,8 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::testing::{job, pass};
+use switchyard_controls::intent::Intent;
 use switchyard_forecast::LiveCluster;
 use switchyard_model::{
     AdvanceReservation, ArrayTask, FleetSpec, Job, JobId, LicenceAsk, NodeId, Partition, Resources,

@@ -1,8 +1,8 @@
 //! What the tools print, line by line.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::testing::{job, pass, world};
+use switchyard_controls::intent::Intent;
 use switchyard_model::{JobId, NodeId, SimDuration};
 use switchyard_sim::{Command, Order, World};
 

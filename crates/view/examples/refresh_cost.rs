@@ -11,10 +11,10 @@ use std::time::Instant;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::{EventFilter, EventsView};
-use switchyard_actions::intent::{LaneOf, Tab};
 use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::intent::{LaneOf, Tab};
 use switchyard_engine::sizes::yard_of;
 use switchyard_model::{JobSpec, SimTime};
 use switchyard_sim::World;

@@ -1,8 +1,8 @@
 //! The names of a location's levels, which the header lists.
 
-use switchyard_actions::location::{Level, Location, Zoom};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::thing_name;
+use switchyard_controls::location::{Level, Location, Zoom};
 use switchyard_sim::World;
 
 use crate::layout::labels::pod_names;

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::daemons::daemon_name;
-use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::operations::Failure;
 use switchyard_actions::policy::policy_title;
@@ -12,6 +11,7 @@ use switchyard_actions::resolve::{has_power, nodes_of, repairs};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, node_name, rack_name};
 use switchyard_actions::{fault_display, your_job};
+use switchyard_controls::intent::{Intent, JobIntent};
 use switchyard_sim::faults::Phase;
 use switchyard_sim::operations::{Daemon, Mode};
 use switchyard_sim::{Command, Intervention, JobState, Order, World};

@@ -2,9 +2,10 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use switchyard_actions::baseline::BaselineView;
-use switchyard_actions::intent::Intent;
-use switchyard_actions::resolve::{Action, IntentContext, resolve};
+use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_actions::testing::{job, pass, world};
+use switchyard_controls::intent::Intent;
+use switchyard_controls::resolve::resolve;
 use switchyard_model::NodeId;
 use switchyard_sim::{Command, Scenario, World};
 

@@ -2,10 +2,10 @@
 #![allow(clippy::unwrap_used)]
 
 use glam::{Vec2, Vec3};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::testing::pass;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::{Hardware, Part};
 use switchyard_model::{JobId, NodeId};
 use switchyard_sim::faults::{Fault, FaultKind};

@@ -3,11 +3,12 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{File, Intent, MenuPlace};
 use switchyard_actions::operations::Failure;
 use switchyard_actions::operations::chain::Chain;
-use switchyard_actions::resolve::{IntentContext, resolve};
+use switchyard_actions::resolve::IntentContext;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{File, Intent, MenuPlace};
+use switchyard_controls::resolve::resolve;
 use switchyard_lessons::incident::Investigation;
 use switchyard_lessons::testing::{incidents, library, reported};
 use switchyard_link::{Link, Origin, Writer, report};
@@ -53,7 +54,7 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
             ),
             story(&world, Context::of(&source.scenario, None))
                 .unwrap_or_else(|| {
-                    headline(&world, Controls::Full, switchyard_actions::intent::Coloring::Account, false)
+                    headline(&world, Controls::Full, switchyard_controls::intent::Coloring::Account, false)
                 })
                 .text(),
             source.scenario.to_json(),

@@ -1,12 +1,13 @@
 //! The context menu, which lists only the actions currently available for an object.
 
 use switchyard_actions::fault_display;
-use switchyard_actions::intent::{CutDirection, Intent, MenuPlace, Tab};
-use switchyard_actions::resolve::{Action, IntentContext, resolve, side_of};
+use switchyard_actions::resolve::{Action, IntentContext, side_of};
 use switchyard_actions::slots::Slots;
-use switchyard_actions::switch::SwitchView;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{node_name, thing_name};
+use switchyard_controls::intent::{CutDirection, Intent, MenuPlace, Tab};
+use switchyard_controls::resolve::resolve;
+use switchyard_controls::switch::SwitchView;
 use switchyard_fabric::Part;
 use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId, SimDuration};
 use switchyard_sim::faults::Phase;

@@ -1,10 +1,10 @@
 //! How the page's views are set up, wherever the visitor is.
 
 use switchyard_actions::events::EventFilter;
-use switchyard_actions::intent::LaneOf;
-use switchyard_actions::location::Display;
-use switchyard_actions::page_command::ViewCommand;
 use switchyard_actions::queue::QueueFilter;
+use switchyard_controls::intent::LaneOf;
+use switchyard_controls::location::Display;
+use switchyard_controls::page_command::ViewCommand;
 
 use crate::embed::Controls;
 use crate::jobs::Search;

@@ -1,9 +1,9 @@
 //! Decides which parts of the scene are on show, and how the replicas are arranged.
 
 use glam::Vec2;
-use switchyard_actions::location::Location;
 use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::location::Location;
 use switchyard_lessons::lab::{LabView, ScenePart};
 pub use switchyard_scene::staging::{Formation, Pane, Staging};
 use switchyard_sim::World;

@@ -1,8 +1,8 @@
 //! The summary of a finished run, with suggestions for what to try next.
 
 use switchyard_actions::commands::attributed;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{counted, grouped, span, unit};
+use switchyard_controls::intent::Intent;
 use switchyard_model::SimTime;
 use switchyard_sim::{ResourceTime, Scenario, World};
 

@@ -1,6 +1,6 @@
 //! The worker's side of the full comparison: it executes the engine's comparison, and writes its files on demand.
 
-use switchyard_actions::intent::Download;
+use switchyard_controls::intent::Download;
 use switchyard_engine::compare::{Compare, Keep, Outcome, Plan, Runs, Subject};
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::executor::Task;

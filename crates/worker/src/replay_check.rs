@@ -1,5 +1,8 @@
 //! The worker's side of the replay check: one policy on a whole trace, next to the waits that the trace recorded.
 
+#[cfg(test)]
+mod tests;
+
 use switchyard_engine::compare::{Compare, Plan, Subject};
 use switchyard_engine::recorded::{Calibration, CheckReport, Waits};
 use switchyard_engine::replicate::Replicate;

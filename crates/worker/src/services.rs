@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::{Checker, Failure, Module, Output, Post, Runner, Service, Surveyor};
 use switchyard_actions::baseline::{self, Replayer};
-use switchyard_actions::findings;
+use switchyard_controls::findings;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
 use switchyard_engine::import::{self, Reader};

@@ -1,6 +1,6 @@
 //! The worker's side of Side by side's surveys.
 
-use switchyard_actions::findings::{Findings, Question, Survey};
+use switchyard_controls::findings::{Findings, Question, Survey};
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::Error;
 

@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::findings::{Findings, Question};
-use switchyard_actions::intent::CompareIntent;
+use switchyard_controls::findings::{Findings, Question};
+use switchyard_controls::intent::CompareIntent;
 use switchyard_engine::compare::Subject;
 use switchyard_view::announce::Topic;
 use switchyard_view::compare::needs_files;

@@ -4,7 +4,7 @@
 
 use std::cell::RefCell;
 use std::time::Duration;
-use switchyard_actions::location::{Location, Navigate};
+use switchyard_controls::location::{Location, Navigate};
 
 use bevy::prelude::*;
 use bevy::time::{TimeSystems, TimeUpdateStrategy};

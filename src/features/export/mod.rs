@@ -4,7 +4,7 @@ mod capture;
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::{ExportIntent, File};
+use switchyard_controls::intent::{ExportIntent, File};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_panels::Theme;

@@ -5,11 +5,11 @@ mod input;
 mod resume;
 
 use std::sync::Arc;
-use switchyard_actions::location::{Lesson, LessonKind, Navigate};
+use switchyard_controls::location::{Lesson, LessonKind, Navigate};
 
 use bevy::prelude::*;
 use serde_json::json;
-use switchyard_actions::intent::{FullPage, Intent, LabIntent};
+use switchyard_controls::intent::{FullPage, Intent, LabIntent};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Investigation, Library};
 use switchyard_lessons::lab::{

@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use switchyard_actions::intent::FullPage;
-use switchyard_actions::location::{Location, Presentation};
+use switchyard_controls::intent::FullPage;
+use switchyard_controls::location::{Location, Presentation};
 use switchyard_link::{Link, Moment};
 
 use super::current;

@@ -3,8 +3,8 @@
 use std::cell::{Cell, RefCell};
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Tab;
-use switchyard_actions::location::Workspace;
+use switchyard_controls::intent::Tab;
+use switchyard_controls::location::Workspace;
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::Question;

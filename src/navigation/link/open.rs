@@ -2,7 +2,7 @@
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
-use switchyard_actions::location::Navigate;
+use switchyard_controls::location::Navigate;
 use switchyard_link::{Base, Camera, Display, Link, Presentation};
 use switchyard_view::embed::Controls;
 use switchyard_view::host::Refusal;

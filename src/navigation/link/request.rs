@@ -1,7 +1,7 @@
 //! A link that is waiting to be opened, and what the history needs to know once it has.
 
 use switchyard_actions::camera::Camera;
-use switchyard_actions::location::Location;
+use switchyard_controls::location::Location;
 use switchyard_link::{Base, Link, LinkError};
 use switchyard_view::host::Refusal;
 

@@ -1,8 +1,8 @@
 //! Finds the nodes and the pending jobs of Jobs by hand on the page, so that they can be labeled.
 
-use switchyard_actions::names::Names;
-use switchyard_actions::scenes::jobs::TableSession;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::scenes::jobs::TableSession;
+use switchyard_exercises::names::Names;
 use switchyard_panels::JobLetter;
 use switchyard_view::captions::{Anchor, anchor_bounds};
 use switchyard_view::layout::lane::lane_blocks;

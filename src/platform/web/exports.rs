@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use serde::Serialize;
-use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_actions::policy::policy_wanted;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{ImportIntent, Intent};
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_raft::Role;

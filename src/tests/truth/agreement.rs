@@ -1,6 +1,6 @@
 //! Checks that the parts of the page agree with each other: on the run that they compare with, and on each node's state.
 
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::Part;
 use switchyard_model::{NodeId, SimDuration};
 use switchyard_sim::Command;

@@ -1,8 +1,8 @@
 //! The list of changes, the comparison that each kind of change gets, and the strip.
 
 use switchyard_actions::baseline::Reference;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_model::RackId;
 use switchyard_sim::Command;
 

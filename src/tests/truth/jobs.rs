@@ -2,8 +2,8 @@
 
 use rand::RngExt;
 use rand::seq::IndexedRandom;
-use switchyard_actions::intent::Intent;
-use switchyard_actions::job_table::{Column, JobTable, Rule, TableIntent};
+use switchyard_controls::intent::Intent;
+use switchyard_exercises::job_table::{Column, JobTable, Rule, TableIntent};
 use switchyard_model::{JobId, SimDuration, SimTime, stream};
 use switchyard_sim::{JobRecord, JobState, World};
 

@@ -24,9 +24,9 @@ use bevy::time::TimeUpdateStrategy;
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 use switchyard_actions::baseline::Reference;
-use switchyard_actions::intent::{Intent, JobIntent};
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, JobIntent};
+use switchyard_controls::scenes::Scene;
 use switchyard_fabric::Part;
 use switchyard_model::{NodeId, RackId, ReplicaId, stream};
 use switchyard_sim::Command;
@@ -215,8 +215,9 @@ fn play(seed: u64) {
             3 | 4 => visit.press(Intent::KillLeader),
             5 | 6 => visit.press(Intent::PartitionDuringWrite),
             7 | 8 => {
-                visit
-                    .press(switchyard_actions::switch::SwitchView::of(visit.app.simulation().world()).intent);
+                visit.press(
+                    switchyard_controls::switch::SwitchView::of(visit.app.simulation().world()).intent,
+                );
             }
             9 => visit.press(Intent::Kill(thing)),
             10 => visit.press(Intent::Do(Command::Inject(Fault::on_part(kind, part)))),

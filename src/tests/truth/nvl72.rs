@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_model::{NodeId, Outcome};
 use switchyard_sim::faults::FaultKind;
 use switchyard_sim::{JobRecord, JobState, World};

@@ -2,9 +2,9 @@
 
 use rand::RngExt;
 use rand::seq::IndexedRandom;
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::operations::chain::ServiceId;
 use switchyard_actions::operations::{Check, Failure};
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_model::stream;
 use switchyard_sim::Event::Found;
 use switchyard_sim::operations::Finding::Waste;

@@ -5,10 +5,10 @@
 #![allow(clippy::print_stdout, reason = "the transcript explains a failure")]
 
 use egui::{Pos2, pos2};
-use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::operations::Failure;
-use switchyard_actions::scenes::Scene;
-use switchyard_actions::scenes::nvl72::RackJob;
+use switchyard_controls::intent::{Intent, JobIntent};
+use switchyard_controls::scenes::Scene;
+use switchyard_controls::scenes::nvl72::RackJob;
 use switchyard_sim::Command;
 
 use super::{FRAME, Visit};

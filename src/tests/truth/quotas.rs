@@ -1,7 +1,7 @@
 //! The claims of the quotas scene, and tests that use its controls.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_queues::{Action, Cause};
 use switchyard_sim::{Command, JobRecord, JobState, World};
 use switchyard_view::captions::Topic;
@@ -90,7 +90,7 @@ fn lost_hours(world: &World) -> f64 {
 
 #[test]
 fn reclaim_gives_the_lender_its_quota_and_shows_what_the_borrowers_lost() {
-    let mut visit = Visit::open(&switchyard_actions::scenes::Scene::Quotas.link());
+    let mut visit = Visit::open(&switchyard_controls::scenes::Scene::Quotas.link());
     visit.press(Intent::Pause);
     for minutes in [0.0, 2.0, 15.0, 20.0] {
         visit.go_to(visit.secs() + 60.0 * minutes);
@@ -121,7 +121,7 @@ fn restart_returns_to_the_question() {
 
 #[test]
 fn the_stepper_moves_quota_between_two_teams_until_it_is_undone() {
-    let mut visit = Visit::open(&switchyard_actions::scenes::Scene::Quotas.link());
+    let mut visit = Visit::open(&switchyard_controls::scenes::Scene::Quotas.link());
     visit.press(Intent::Pause);
     let SceneControl::Stepper(stepper) = visit.scene().controls.remove(1) else { panic!("no stepper") };
     for (intent, quotas) in

@@ -1,7 +1,7 @@
 //! Takes the advice of the hall and of the inference scene, and compares what was predicted with what the world then does.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::intent::Intent;
 use switchyard_model::SimTime;
 use switchyard_view::scenes::{Lead, Prediction, SceneControl, SceneView};
 

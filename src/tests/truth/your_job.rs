@@ -1,6 +1,6 @@
 //! The claims about the visitor's job, and its controls from the click to the link.
 
-use switchyard_actions::intent::{Intent, JobIntent};
+use switchyard_controls::intent::{Intent, JobIntent};
 use switchyard_model::{Outcome, SimDuration};
 use switchyard_scheduler::{Reason, Wording};
 use switchyard_sim::{Command, JobRecord, JobState};

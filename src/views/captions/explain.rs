@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_panels::HoverTag;
 use switchyard_view::announce::Topic;
 use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, explain};

@@ -69,7 +69,7 @@ pub(super) fn usual_minority(world: &World) -> Range<usize> {
     with_leader.find(|cut| running(cut) >= quorum).unwrap_or(0..largest)
 }
 
-pub(super) fn everyone(world: &World) -> impl Iterator<Item = Endpoint> + '_ {
+pub fn everyone(world: &World) -> impl Iterator<Item = Endpoint> + '_ {
     let replicas = world.replicas().iter().map(|replica| Endpoint::Replica(replica.id()));
     let nodes = world.fleet().nodes().iter().map(|node| Endpoint::Node(node.id));
     replicas.chain(nodes).chain([Endpoint::Login])

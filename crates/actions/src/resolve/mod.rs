@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use cut::partition;
-pub use cut::{side_of, usual_side};
+pub use cut::{everyone, side_of, usual_side};
 pub use example_partitions::is_partitioned;
 pub use pacing::Pacing;
 pub use power::{has_power, is_busy, power};
@@ -23,14 +23,35 @@ use switchyard_model::{CollectTree, NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 pub use victim::node_to_kill;
 
-use crate::intent::Intent;
 use crate::intent_error::IntentError;
-use crate::page_command::{Act, PageCommand, PlaybackCommand, RunCommand};
+use crate::operations::Failure;
 use crate::policy::{policy_asked, policy_wanted};
+use crate::selection;
 use crate::slots::Slots;
 use crate::switch::backfill_wanted;
 use crate::thing::Thing;
-use crate::{pace, selection};
+use crate::your_job::JobIntent;
+
+/// An action on the cluster, which [`resolve`](Act::resolve) turns into commands for the world.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Act {
+    KillNode { prefers_serving: bool },
+    KillLeader,
+    Kill(Thing),
+    Restart(Thing),
+    KillOrRestartSelected,
+    PartitionNetwork,
+    PartitionDuringWrite,
+    Partition(Vec<Endpoint>),
+    CutSelected,
+    Heal,
+    RepairAll,
+    ToggleFailure(Failure),
+    YourJob(JobIntent),
+    ToggleBackfill,
+    SetPolicy(Arc<str>),
+    Do(Command),
+}
 
 /// A change to the world.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,26 +70,6 @@ pub struct IntentContext<'a> {
     pub selection: &'a [Thing],
 }
 
-/// Resolves an intent into an action, or `None` if it isn't an action on the cluster.
-///
-/// # Errors
-/// Returns an error that says why the intent is invalid in the current state.
-pub fn resolve(intent: &Intent, now: &IntentContext<'_>) -> Result<Option<Action>, IntentError> {
-    match intent.clone().into() {
-        PageCommand::Run(RunCommand::Act(act)) => act.resolve(now).map(Some),
-        PageCommand::Playback(PlaybackCommand::SetSpeed(speed)) => pace::checked(speed).map(|_| None),
-        _ => Ok(None),
-    }
-}
-
-/// Whether an intent is allowed while faults are hidden, such as submitting a test job.
-pub fn only_looks(intent: &Intent) -> bool {
-    match intent.clone().into() {
-        PageCommand::Run(RunCommand::Act(act)) => act.only_looks(),
-        command => matches!(command, PageCommand::Playback(PlaybackCommand::SetSpeed(_))),
-    }
-}
-
 impl Act {
     /// # Errors
     /// Returns an error that says why the action is invalid in the current state.
@@ -80,7 +81,8 @@ impl Act {
         action_of(self, now)
     }
 
-    const fn only_looks(&self) -> bool {
+    /// Whether it is allowed while faults are hidden.
+    pub const fn only_looks(&self) -> bool {
         matches!(self, Act::Do(Command::Submit { .. } | Command::SubmitJob(_)))
     }
 }
@@ -174,6 +176,3 @@ pub fn known(world: &World, thing: Thing) -> Result<Thing, IntentError> {
     };
     if there { Ok(thing) } else { Err(IntentError::NoSuchThing { kind }) }
 }
-
-#[cfg(test)]
-mod tests;

@@ -2,10 +2,9 @@
 
 use switchyard_model::SimDuration;
 
-use crate::intent::JobIntent;
-use crate::page_command::Act;
+use super::Act;
 use crate::thing::Thing;
-use crate::your_job::REACTION;
+use crate::your_job::{JobIntent, REACTION};
 
 /// How time should pass after an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Version 3: points for boards and rounds, and pairs.
 
-use switchyard_actions::intent::Intent;
 use switchyard_classroom::{Author, HandIn, Handout, Replays, Work};
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::{Adjustment, BoardContent};
 use switchyard_lessons::testing::{Page, board_moves, lab_with_board, text_of};
 use switchyard_link::write_moves;

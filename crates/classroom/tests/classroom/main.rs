@@ -9,8 +9,8 @@ mod streaks;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::LabIntent;
 use switchyard_classroom::{Assigned, Assignment, Checker, Gradebook, HandIn, Replays, Status, Work};
+use switchyard_controls::intent::LabIntent;
 use switchyard_inputs::input_file::checksum;
 use switchyard_lessons::lab::{Lab, RunCache, Transcript};
 use switchyard_lessons::testing::{Page, text_of};

@@ -1,7 +1,7 @@
 //! Records labs, and plays them.
 
-use switchyard_actions::intent::LabIntent;
 use switchyard_classroom::{Recording, Stop, StopAnswer, check_start, lab_link};
+use switchyard_controls::intent::LabIntent;
 use switchyard_lessons::testing::Page;
 use switchyard_link::{Files, Link, write_moves};
 use switchyard_model::SimTime;

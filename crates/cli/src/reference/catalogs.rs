@@ -1,7 +1,7 @@
 //! The manual's tables of named policies, hardware presets, scenes and labs.
 
 use serde_json::Value;
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::scenes::Scene;
 use switchyard_fabric::Hardware;
 use switchyard_scheduler::NamedPolicy;
 

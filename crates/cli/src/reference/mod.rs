@@ -11,7 +11,7 @@ mod schemas;
 use std::sync::{Mutex, PoisonError};
 use std::{env, fs};
 
-use switchyard_actions::keymap;
+use switchyard_controls::keymap;
 use switchyard_engine::metric::Metric;
 use switchyard_queues::Kind;
 use switchyard_scheduler::metrics::{Better, Unit, definition};

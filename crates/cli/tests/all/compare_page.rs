@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
-use switchyard_actions::intent::CompareIntent;
+use switchyard_controls::intent::CompareIntent;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::metric::Metric;
 use switchyard_engine::run_source::{JobSource, RunSource};

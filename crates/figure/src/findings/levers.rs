@@ -2,11 +2,11 @@
 
 use std::cmp::Ordering;
 
-use switchyard_actions::findings::{Findings, Question, Row, Survey, Verdict, Waits};
-use switchyard_actions::scenes::SceneSession;
-use switchyard_actions::scenes::side_by_side::examples::ExampleRun;
-use switchyard_actions::scenes::side_by_side::{Pair, Side};
 use switchyard_actions::words::counted;
+use switchyard_controls::findings::{Findings, Question, Row, Survey, Verdict, Waits};
+use switchyard_controls::scenes::SceneSession;
+use switchyard_controls::scenes::side_by_side::examples::ExampleRun;
+use switchyard_controls::scenes::side_by_side::{Pair, Side};
 use switchyard_drawing::{Canvas, Color, Label, Rect, point};
 use switchyard_format::grouped;
 use switchyard_model::{SharedSort, SimTime};

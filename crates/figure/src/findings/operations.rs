@@ -2,8 +2,8 @@
 
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::operations::{Check, Failure, rejected_since, started_since};
-use switchyard_actions::scenes::operations::source;
 use switchyard_actions::words::counted;
+use switchyard_controls::scenes::operations::source;
 use switchyard_drawing::{Axis, Plot, Rect};
 use switchyard_link::Link;
 use switchyard_model::{SimDuration, SimTime};

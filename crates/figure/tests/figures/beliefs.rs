@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use switchyard_actions::operations::{Failure, started_since};
-use switchyard_actions::scenes::side_by_side::Pair;
+use switchyard_controls::scenes::side_by_side::Pair;
 use switchyard_drawing::{Color, Geometry};
 use switchyard_figure::{Figure, Interactive, Size, figures_in, findings};
 use switchyard_link::{Files, Link, Opening};

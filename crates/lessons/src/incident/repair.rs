@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_incident::Repairs;
 use switchyard_sim::World;
 

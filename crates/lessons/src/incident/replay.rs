@@ -1,8 +1,8 @@
 //! Replays the failure after the answer, with nothing hidden, while the picture follows it from hop to hop.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_engine::run_source::RunSource;
 use switchyard_incident::Component::{self, *};
 use switchyard_model::{SimDuration, SimTime};

@@ -1,7 +1,7 @@
 //! What the page shows at each step of an incident.
 
-use switchyard_actions::intent::{Intent, InvestigateIntent, LabIntent};
 use switchyard_actions::words::{clock, counted};
+use switchyard_controls::intent::{Intent, InvestigateIntent, LabIntent};
 use switchyard_incident::Component::{self, *};
 use switchyard_incident::best_constant;
 use switchyard_sim::World;

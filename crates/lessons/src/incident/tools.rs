@@ -1,8 +1,8 @@
 //! The checks that buttons run, for those who don't know the commands yet. Every incident offers the same ones.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{node_name, thing_name};
+use switchyard_controls::intent::Intent;
 use switchyard_sim::World;
 
 /// A check's name and its command. In both, `{}` stands for a node or a job.

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, LabIntent, Tab};
+use switchyard_controls::intent::{Intent, LabIntent, Tab};
 use switchyard_sim::World;
 
 use super::board::{BoardSpec, Shown};

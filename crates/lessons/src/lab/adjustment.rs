@@ -1,6 +1,6 @@
 //! The moves that stay within a step. Links and submissions store each as the two numbers of a `LabIntent::Set`.
 
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 
 use super::Move;
 

@@ -1,6 +1,6 @@
 //! Links and assignments replay a lab's steps, so a built-in lab whose steps change gets a new file, such as `backfill.2.json`.
 
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 
 use super::{Control, LabView};
 

@@ -1,8 +1,8 @@
 //! A lab file: its shape, and what is checked as it is read. `docs/reference/labs.md` explains each key.
 
 use serde::Deserialize;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_engine::scenario_file::decode;
 use switchyard_inputs::input_file::InputFile;

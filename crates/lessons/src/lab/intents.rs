@@ -2,7 +2,7 @@
 //!
 //! A lab acts on its own run and chooses what is shown. It can't save files, open them, or start other runs.
 
-use switchyard_actions::intent;
+use switchyard_controls::intent;
 
 /// Defines the check and the JSON schema from one list of variants of [`intent::Intent`].
 macro_rules! allowed {

@@ -1,7 +1,7 @@
 //! The course: the labs that a site lists in `labs/index.json`, their chapters, and which of them are finished.
 
 use serde::Deserialize;
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 
 use super::view::{Control, LabView};
 

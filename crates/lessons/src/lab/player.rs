@@ -3,8 +3,9 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, LabIntent, Tab};
-use switchyard_actions::resolve::{Action, IntentContext, resolve};
+use switchyard_actions::resolve::{Action, IntentContext};
+use switchyard_controls::intent::{Intent, LabIntent, Tab};
+use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World};

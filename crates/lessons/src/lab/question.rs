@@ -2,7 +2,7 @@
 
 use rand::Rng as _;
 use serde::Deserialize;
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_model::{SharedSort, stream};
 
 use super::expression::Text;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_controls::intent::{Intent, LabIntent};
 
 use super::board::Board;
 use super::{Lab, Move, Player, StepError};

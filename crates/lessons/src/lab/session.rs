@@ -6,7 +6,7 @@ mod back;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, World};

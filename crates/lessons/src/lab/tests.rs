@@ -9,7 +9,7 @@ mod wording;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, LabIntent, Tab};
+use switchyard_controls::intent::{Intent, LabIntent, Tab};
 use switchyard_model::SimTime;
 
 use super::*;

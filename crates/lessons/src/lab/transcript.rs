@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::LabIntent;
 use switchyard_actions::timeline::is_flooded;
+use switchyard_controls::intent::LabIntent;
 use switchyard_sim::{Intervention, Progress};
 
 use super::goals::Try;

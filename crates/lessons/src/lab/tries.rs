@@ -1,6 +1,6 @@
 //! A slider shows only the values that the student has tried, until they ask for the answer.
 
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 
 use super::{Adjustment, Control, LabView, Phrase, Player};
 

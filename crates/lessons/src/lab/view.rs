@@ -1,10 +1,10 @@
 //! What a lab's card shows.
 
-use switchyard_actions::intent::{BoardIntent, Intent, LabIntent};
-use switchyard_actions::keymap::key_for;
 use switchyard_actions::operations::Failure;
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{BoardIntent, Intent, LabIntent};
+use switchyard_controls::keymap::key_for;
+use switchyard_controls::scenes::Scene;
 use switchyard_model::RackId;
 use switchyard_sim::World;
 

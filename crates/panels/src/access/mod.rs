@@ -10,8 +10,8 @@ use std::ops::RangeInclusive;
 
 use egui::accesskit::{Action, ActionData, Node, Role};
 use egui::{Response, Ui};
-use switchyard_actions::intent::Intent;
-use switchyard_actions::keymap::key_of;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::keymap::key_of;
 
 pub use item::Item;
 pub use tree::regions;

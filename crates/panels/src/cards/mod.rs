@@ -5,7 +5,7 @@ mod step;
 mod strip;
 
 use egui::{Context, Frame, Rangef, Rect, vec2};
-use switchyard_actions::intent::Palette;
+use switchyard_controls::intent::Palette;
 use switchyard_view::cards::Cards;
 
 use crate::control::{take_bottom, take_right, take_top};

@@ -1,8 +1,8 @@
 //! The jobs on an open node. Choosing one shows its traffic.
 
 use egui::Color32;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_view::cards::NodeCard;
 
 use crate::html::{Element, group, text, unseen};

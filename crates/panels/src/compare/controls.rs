@@ -1,7 +1,7 @@
 //! The row of choices and buttons above the results.
 
 use egui::{Id, Popup, PopupCloseBehavior, Ui, WidgetInfo, WidgetType};
-use switchyard_actions::intent::{CompareIntent, Intent};
+use switchyard_controls::intent::{CompareIntent, Intent};
 use switchyard_view::compare::{CompareView, Menu, Stage};
 
 use crate::access::Accessible;

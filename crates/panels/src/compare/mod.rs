@@ -9,7 +9,7 @@ pub(crate) mod tests;
 use controls::{choice, controls_ui, dropdown};
 use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
 use plot::{plot_ui, variant_button};
-use switchyard_actions::intent::{CompareIntent, Intent};
+use switchyard_controls::intent::{CompareIntent, Intent};
 use switchyard_drawing::Color;
 use switchyard_view::compare::{CompareView, Finished, Stage};
 

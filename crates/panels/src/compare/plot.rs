@@ -1,8 +1,8 @@
 //! Overlays the variants' curves. The plot doubles as a slider for choosing a time to open in the scene.
 
 use egui::{CursorIcon, EventFilter, Key, Response, RichText, Sense, Stroke, Ui, WidgetInfo, vec2};
-use switchyard_actions::intent::{CompareIntent, Intent};
 use switchyard_actions::words::moment;
+use switchyard_controls::intent::{CompareIntent, Intent};
 use switchyard_drawing::{Axis, Color, Line, LineChart};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::compare::{Finished, Plot};

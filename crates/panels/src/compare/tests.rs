@@ -4,7 +4,7 @@
 use egui::{Shape, Ui, UiBuilder, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use switchyard_actions::intent::CompareIntent;
+use switchyard_controls::intent::CompareIntent;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::RunSource;
 use switchyard_sim::WorkloadSource;

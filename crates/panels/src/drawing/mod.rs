@@ -3,7 +3,7 @@
 mod screen;
 
 use egui::{Color32, FontFamily, Rect, Theme, Ui};
-use switchyard_actions::intent::Palette;
+use switchyard_controls::intent::Palette;
 use switchyard_drawing::{Canvas, Color, Swatch};
 
 use crate::control::SMALLEST_TEXT;

@@ -1,9 +1,9 @@
 //! The forecast's controls in the action bar: the search field, the list of pending jobs, and What if.
 
 use egui::{Context, Id, Popup, PopupCloseBehavior, Rect, RectAlign, Ui, vec2};
-use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::{Intent, NowIntent};
 use switchyard_view::now::{
     Answer, CHANGES, Change, ChangeKind, Line, NowView, POLICIES, QUEUE_POLICIES, host_list_example,
 };

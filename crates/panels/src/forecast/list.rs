@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use egui::{Context, Id};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::grouped;
+use switchyard_controls::intent::Intent;
 use switchyard_view::now::{Answer, LiveCluster, NowView, Range, Row, Start, shift, spoken};
 use switchyard_view::scenes::forecast::ForecastScene;
 

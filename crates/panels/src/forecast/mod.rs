@@ -5,7 +5,7 @@ mod card;
 mod list;
 
 use egui::{Align, Context, Painter, Rect, Stroke, pos2};
-use switchyard_actions::intent::{Intent, NowIntent};
+use switchyard_controls::intent::{Intent, NowIntent};
 use switchyard_view::now::{Answer, ChangeKind, LiveCluster, NowView, POLICIES, QUEUE_POLICIES};
 use switchyard_view::scenes::forecast::{ForecastScene, advice, try_label};
 

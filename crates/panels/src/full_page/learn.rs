@@ -1,6 +1,6 @@
 //! Learn: the course as a page of chapters, and its glossary.
 
-use switchyard_actions::intent::{FullPage, Intent, LabIntent, TeachIntent};
+use switchyard_controls::intent::{FullPage, Intent, LabIntent, TeachIntent};
 use switchyard_lessons::lab::{CHAPTERS, Glossary, LabList, LearnStage, ListEntry};
 
 use super::{Contents, leaves};

@@ -4,7 +4,7 @@ mod learn;
 mod scenes;
 
 use egui::Context;
-use switchyard_actions::intent::{FullPage, Intent};
+use switchyard_controls::intent::{FullPage, Intent};
 
 pub use self::learn::LearnView;
 use crate::header::page_header;

@@ -1,8 +1,8 @@
 //! Scenes: a card for each place, in three groups.
 
 use egui::{Context, Theme};
-use switchyard_actions::intent::{FullPage, Intent};
-use switchyard_actions::scenes::{Picture, Scene};
+use switchyard_controls::intent::{FullPage, Intent};
+use switchyard_controls::scenes::{Picture, Scene};
 
 use super::Contents;
 use crate::html::{Element, group, picture, text};

@@ -5,8 +5,8 @@ use egui::{
     Align2, CornerRadius, Id, Painter, Rect, Response, ScrollArea, Sense, Stroke, StrokeKind, Ui, UiBuilder,
     WidgetInfo, WidgetType, pos2, vec2,
 };
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_view::gantt::{JobLane, JobLanes, Kind};
 
 use super::{Scale, backfilled_mark, block, span_of, told};

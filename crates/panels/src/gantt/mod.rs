@@ -7,9 +7,9 @@ use egui::{
     Color32, CornerRadius, FontId, Painter, Rangef, Rect, Sense, Shape, Stroke, StrokeKind, Ui, WidgetInfo,
     WidgetType, pos2, vec2,
 };
-use switchyard_actions::intent::{Intent, LaneOf};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, LaneOf};
 use switchyard_drawing::time_step;
 use switchyard_view::gantt::{GanttView, Kind, Lanes};
 

@@ -1,8 +1,8 @@
 //! Gantt rows by node, grouped by rack, with each node's faults.
 
 use egui::{Align2, Color32, Painter, Rect, ScrollArea, Sense, Stroke, StrokeKind, Ui, Vec2, pos2, vec2};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_view::gantt::{Bar, Kind, NodeLanes};
 
 use super::{Scale, backfilled_mark, block, span_of, told};

@@ -1,8 +1,8 @@
 //! The logo and the links to each level. Where they don't fit, the middle ones fold.
 
 use egui::{Color32, Context};
-use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::Scene;
 use switchyard_view::embed::Controls;
 
 use crate::html::{Element, group, path, text};

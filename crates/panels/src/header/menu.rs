@@ -1,8 +1,8 @@
 //! The header's menu. A phone's has Learn, Details and the cluster's settings in place of Present and Shortcuts.
 
 use egui::{Context, Theme, vec2};
-use switchyard_actions::intent::{Coloring, Intent, LabIntent};
 use switchyard_actions::words::capitalised;
+use switchyard_controls::intent::{Coloring, Intent, LabIntent};
 
 use super::{HeaderPlaces, details_intent, has_details};
 use crate::html::{self, Element, group, text};

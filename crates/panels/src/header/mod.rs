@@ -4,7 +4,7 @@ mod breadcrumb;
 mod menu;
 
 use egui::{Context, Rangef, Rect, Ui, pos2, vec2};
-use switchyard_actions::intent::{FullPage, Intent, LabIntent, Tab};
+use switchyard_controls::intent::{FullPage, Intent, LabIntent, Tab};
 use switchyard_view::embed::Controls;
 
 pub(crate) use self::breadcrumb::home_link;

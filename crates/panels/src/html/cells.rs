@@ -1,7 +1,7 @@
 //! Elements at places that a panel has chosen, such as the buttons of a bar or the numbers around a painted chart.
 
 use egui::{Align, Color32, FontFamily, FontId, Rect, Ui};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_model::SharedSort;
 
 use super::{Element, Menu, group, show, text};

@@ -1,7 +1,7 @@
 //! Buttons and links. Each carries its intents as JSON, which the browser sends back when it is clicked.
 
-use switchyard_actions::intent::{FullPage, Intent, LabIntent};
-use switchyard_actions::keymap::{Key, key_of};
+use switchyard_controls::intent::{FullPage, Intent, LabIntent};
+use switchyard_controls::keymap::{Key, key_of};
 
 use super::Element;
 use crate::widgets::tooltip;

@@ -1,7 +1,7 @@
 //! A menu that opens from a button on the page. One is open at a time.
 
 use egui::{Context, Rect};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 
 use super::values::value_if;
 use super::{Element, group, set_value, show_overlay, text};

@@ -1,7 +1,7 @@
 //! Blocks that cover the whole page: dialogs and menus. Escape clicks their element with `data-closes`.
 
 use egui::{Area, Context, Id, Order, Pos2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 
 use super::{Block, Element, group, text};
 

@@ -1,7 +1,7 @@
 //! A dialog that fills the page, and the parts that such dialogs share. `web/workspace.css` lays them out.
 
 use egui::Context;
-use switchyard_actions::location;
+use switchyard_controls::location;
 
 use super::{Element, group, show_overlay, text, value};
 use crate::header::page_header;

@@ -1,8 +1,8 @@
 //! The output of each check, as a card whose lines can be pinned.
 
 use egui::Context;
-use switchyard_actions::intent::InvestigateIntent;
 use switchyard_actions::words::{clock, counted};
+use switchyard_controls::intent::InvestigateIntent;
 use switchyard_lessons::incident::{Card, InvestigationView, Place};
 
 use super::clues::{badge, kind_name};

@@ -1,7 +1,7 @@
 //! The pins on the picture, and the list of clues. Each of them leads back to its line.
 
 use egui::{Rect, Vec2, pos2, vec2};
-use switchyard_actions::intent::InvestigateIntent;
+use switchyard_controls::intent::InvestigateIntent;
 use switchyard_lessons::incident::{Clue, ClueKind, InvestigationView};
 use switchyard_view::clues::CluePlaces;
 

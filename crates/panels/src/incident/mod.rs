@@ -5,8 +5,8 @@ mod clues;
 mod panel;
 
 use egui::{Align2, Context, FontId, Frame, Id, Rect, Stroke, StrokeKind, Ui, UiBuilder, vec2};
-use switchyard_actions::intent::{Intent, InvestigateIntent, LabIntent};
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::{Intent, InvestigateIntent, LabIntent};
 use switchyard_lessons::incident::{InvestigationView, Panel, Place};
 use switchyard_lessons::lab::LabView;
 use switchyard_terminal::{PROMPT, Session, TerminalView};

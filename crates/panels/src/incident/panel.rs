@@ -1,7 +1,7 @@
 //! What each step of an incident has above its cards: checks, causes, the chain of events, red herrings or repairs.
 
-use switchyard_actions::intent::{Intent, InvestigateIntent, Tab};
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::{Intent, InvestigateIntent, Tab};
 use switchyard_lessons::incident::tools::Tool;
 use switchyard_lessons::incident::{Card, Finding, HopView, InvestigationView, Notebook, Panel};
 use switchyard_lessons::lab::Control;

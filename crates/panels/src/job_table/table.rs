@@ -2,9 +2,9 @@
 //! `web/shell/job-table.mjs` reports what is typed or pasted.
 
 use egui::Ui;
-use switchyard_actions::intent::Intent;
-use switchyard_actions::job_table::{JobTable, Minutes, Rule, TableIntent, color};
 use switchyard_actions::words::capitalised;
+use switchyard_controls::intent::Intent;
+use switchyard_exercises::job_table::{JobTable, Minutes, Rule, TableIntent, color};
 use switchyard_view::scenes::TableView;
 
 use crate::html::{self, Element, group, text};
@@ -129,7 +129,7 @@ fn switch(label: &str, is_on: bool, key: &str, values: [&str; 2]) -> Element {
     text("button", label)
         .set("role", "switch")
         .set("aria-checked", is_on)
-        .sends(&JobTable::edit(key, values[usize::from(!is_on)]))
+        .sends(&Intent::edit_setting(key, values[usize::from(!is_on)]))
 }
 
 fn tools(table: &JobTable) -> Element {
@@ -163,7 +163,7 @@ pub(super) fn policies(view: &TableView) -> Element {
         group("button.quiet", [text("span", rule.title()), text("small", note), text("b", value)])
             .set("--share", format!("{percent}%"))
             .set("aria-pressed", rule == table.rule)
-            .sends(&JobTable::edit("policy", rule.name()))
+            .sends(&Intent::edit_setting("policy", rule.name()))
     };
     group("div.policy-means", [text("p.muted", "The mean wait under each policy")])
         .with(means.iter().map(row))

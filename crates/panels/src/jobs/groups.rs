@@ -1,9 +1,9 @@
 //! The pending jobs, counted by team or by reason.
 
 use egui::{Align, Rect, Ui, vec2};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::words::{grouped, span};
+use switchyard_controls::intent::Intent;
 use switchyard_view::queue_table::{QueueView, Tally};
 
 use crate::control::{take_left, take_right};

@@ -1,8 +1,8 @@
 //! The open row of the job list: the job's life so far, its main actions, and all of its fields.
 
 use egui::{Align, Align2, Color32, FontId, Id, Layout, Pos2, Rect, Sense, Shape, Stroke, Ui, Vec2, vec2};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
+use switchyard_controls::intent::Intent;
 use switchyard_sim::{Command, Order};
 use switchyard_view::inspector::Act;
 use switchyard_view::jobs::{OpenJob, Step, StepKind};

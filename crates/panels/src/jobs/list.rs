@@ -5,11 +5,11 @@ use egui::{
     vec2,
 };
 use switchyard_actions::accounts::ADDED;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::policy::EXPECTED;
 use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{grouped, span};
+use switchyard_controls::intent::Intent;
 use switchyard_view::jobs::{JobRow, JobsView, State};
 use switchyard_view::queue_table::{QueueRow, QueueView, score_text};
 

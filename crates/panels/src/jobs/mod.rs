@@ -5,8 +5,8 @@ mod life;
 mod list;
 
 use egui::{Id, Rect, Ui};
-use switchyard_actions::intent::{Intent, JobIntent, Tab};
 use switchyard_actions::queue::{Column, QueueFilter};
+use switchyard_controls::intent::{Intent, JobIntent, Tab};
 use switchyard_view::jobs::{JobsView, Search};
 use switchyard_view::scenes::SceneControl;
 

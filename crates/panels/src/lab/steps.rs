@@ -1,7 +1,7 @@
 //! A lab's answers and buttons, which replace the four actions in the action bar.
 
 use egui::{Rect, Sense, Ui, vec2};
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_lessons::lab::{LabView, Phrase};
 
 use crate::access::Accessible;

@@ -1,7 +1,7 @@
 //! An answer: its sentences and tables, and its bars or the curve of a search.
 
 use egui::Context;
-use switchyard_actions::intent::PlannerIntent;
+use switchyard_controls::intent::PlannerIntent;
 use switchyard_drawing::{Axis, Canvas, Color, Dots, Label, Line, LineChart, Plot, Rect};
 use switchyard_engine::what_if::Answer;
 use switchyard_view::planner::{Bar, Curve, TeamChange};

@@ -1,7 +1,7 @@
 //! The rows of the form: a label, a control, and below them whatever is wrong.
 
 use egui::Context;
-use switchyard_actions::intent::{Intent, PlannerIntent};
+use switchyard_controls::intent::{Intent, PlannerIntent};
 use switchyard_view::planner::{Choice, Input, PlannerView, Row, TeamTable};
 
 use crate::html::{self, Element, group, text};

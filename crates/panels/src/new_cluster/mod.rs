@@ -6,8 +6,8 @@ mod preview;
 mod what_if;
 
 use egui::Context;
-use switchyard_actions::intent::{Intent, PlannerIntent};
-use switchyard_actions::location;
+use switchyard_controls::intent::{Intent, PlannerIntent};
+use switchyard_controls::location;
 use switchyard_view::planner::PlannerView;
 
 use crate::html::{self, Element, Workspace, group, text};

@@ -1,7 +1,7 @@
 //! What if: the questions to choose from, and the progress or the answer.
 
 use egui::Context;
-use switchyard_actions::intent::{Intent, PlannerIntent};
+use switchyard_controls::intent::{Intent, PlannerIntent};
 use switchyard_view::planner::{PlannerView, QuestionsView, Stage};
 
 use super::answer::answer;

@@ -1,7 +1,7 @@
 //! What is drawn flat over a data hall: the pins on failed nodes, and a button with the name of each pod.
 
 use egui::{Align, Align2, Color32, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_view::layout::pins::Pin;
 
 use super::Overlay;

@@ -1,8 +1,8 @@
 //! Names the jobs of Jobs by hand, in the rack and in the queue.
 
 use egui::{Align2, FontId, Pos2, Rect, Vec2, pos2, vec2};
-use switchyard_actions::job_table::color;
-use switchyard_actions::names::Names;
+use switchyard_exercises::job_table::color;
+use switchyard_exercises::names::Names;
 use switchyard_model::JobId;
 
 use super::Overlay;

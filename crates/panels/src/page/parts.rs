@@ -1,7 +1,7 @@
 //! Decides which parts the page has in this frame, and draws those that keep no state.
 
 use egui::{Color32, Context, Frame, Id, LayerId, Mesh, Rangef, Rect, vec2};
-use switchyard_actions::intent::{FullPage, Intent};
+use switchyard_controls::intent::{FullPage, Intent};
 use switchyard_lessons::lab::{BoardView, LabView};
 use switchyard_view::captions::{Caption, Shot, Topic};
 use switchyard_view::cards::Cards;

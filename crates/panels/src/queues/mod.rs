@@ -6,8 +6,8 @@ mod reasoning;
 mod rows;
 
 use egui::{Align, Layout, Rect, Ui, UiBuilder};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_model::JobId;
 use switchyard_view::queues::{Block, QueuesView};
 

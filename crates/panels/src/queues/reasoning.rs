@@ -1,7 +1,7 @@
 //! The scheduler's steps for the chosen job, and the list of recent decisions.
 
 use egui::{Align, Align2, FontId, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_queues::{Step, StepKind};
 use switchyard_view::queues::QueuesView;
 

@@ -1,7 +1,7 @@
 //! The chart's title and legend, its selection, and the strip below it. For the keyboard, the plot is a slider that chooses a week.
 
 use egui::Context;
-use switchyard_actions::intent::CheckIntent;
+use switchyard_controls::intent::CheckIntent;
 use switchyard_view::replay_check::Chart;
 
 use super::{button, plot};

@@ -5,7 +5,7 @@ mod plot;
 mod table;
 
 use egui::Context;
-use switchyard_actions::intent::{CheckIntent, Intent};
+use switchyard_controls::intent::{CheckIntent, Intent};
 use switchyard_view::replay_check::{CheckView, Fit, Remedy, Results};
 
 use crate::html::{self, Element, Workspace, group, text};

@@ -1,7 +1,7 @@
 //! The waits by job size, and what the history doesn't record.
 
 use egui::Context;
-use switchyard_actions::intent::{CheckIntent, FleetChoice, ImportIntent, Intent};
+use switchyard_controls::intent::{CheckIntent, FleetChoice, ImportIntent, Intent};
 use switchyard_view::replay_check::{CheckView, Remedy, Results, Row};
 
 use super::{button, remedy_button};

@@ -1,8 +1,8 @@
 //! Arranges a scene's controls in the action bar, and Add a job beside the queue.
 
 use egui::{Context, Frame, Rangef, Rect, Ui, vec2};
-use switchyard_actions::intent::{CutDirection, Intent};
 use switchyard_actions::operations::Failure;
+use switchyard_controls::intent::{CutDirection, Intent};
 use switchyard_view::layout::home::corner_button;
 use switchyard_view::scenes::{Button, ButtonIcon, Choice, SceneControl, SceneView};
 

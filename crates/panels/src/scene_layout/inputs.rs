@@ -1,8 +1,8 @@
 //! The switch, the slider, the stepper, the segmented control and the menu. `web/cells.css` lays them out.
 
 use egui::{Rect, Ui};
-use switchyard_actions::intent::Intent;
-use switchyard_actions::switch::SwitchView;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::switch::SwitchView;
 use switchyard_view::scenes::{self, Choice};
 
 use crate::control::{Control, Look, SMALLEST_TEXT, text_width};

@@ -3,8 +3,8 @@
 use egui::{
     Align, Align2, Context, CursorIcon, Frame, Rangef, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2,
 };
-use switchyard_actions::intent::{Coloring, Intent};
 use switchyard_actions::words::minute;
+use switchyard_controls::intent::{Coloring, Intent};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::scenes::{Choice, Strip, StripButton};
 
@@ -12,15 +12,14 @@ use super::inputs::stepper;
 use super::lead::{ROW_HEIGHT, add_row, row_height};
 use crate::access::Accessible;
 use crate::action_bar::grid;
-use crate::backfill_gap;
 use crate::control::{paint_text, take_bottom, take_left, take_top};
-use crate::drawing;
 use crate::html::{Cells, Menu, menu_choice, text};
 use crate::outbox::Outbox;
 use crate::page::{PageView, area};
 use crate::painted_inputs::stepped_to;
 use crate::ui_colors::UiColors;
 use crate::widgets::strong_font;
+use crate::{backfill_gap, drawing};
 
 /// The minimum height of a scene that has a strip.
 const LOWEST_SCENE: f32 = 200.0;

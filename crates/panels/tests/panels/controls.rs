@@ -3,8 +3,8 @@
 use egui::{Shape, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_actions::timeline::StopCondition;
+use switchyard_controls::intent::{Intent, LabIntent, Tab};
 use switchyard_panels::UiColors;
 use switchyard_panels::html::set_value;
 use switchyard_view::scenes::SceneControl;

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use egui::accesskit::Role;
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::intent::{Intent, LaneOf, Tab};
 use switchyard_actions::queue::{Column, QueueFilter};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, LaneOf, Tab};
 use switchyard_model::{JobSpec, SimTime};
 use switchyard_sim::{Scenario, World};
 use switchyard_view::queue_table::{QueueView, Sort};

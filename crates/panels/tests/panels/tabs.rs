@@ -1,9 +1,9 @@
 //! What can be pressed in the views of Details sends the intent that it stands for.
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_sim::{Command, Order, Sabotage, World};
 use switchyard_view::queue_table::{QueueView, Sort};
 

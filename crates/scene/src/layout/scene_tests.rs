@@ -2,10 +2,10 @@
 #![allow(clippy::unwrap_used)]
 
 use glam::{Vec2, vec2};
-use switchyard_actions::intent::Intent;
 use switchyard_actions::testing::{job, world};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::rack_name;
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::Part;
 use switchyard_model::{JobId, NodeId, RackId};
 

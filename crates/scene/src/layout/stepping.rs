@@ -1,7 +1,7 @@
 //! The order in which keys step through the nodes, and through the parts of one. Both wrap around.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::Part;
 
 use super::drawer::Drawer;

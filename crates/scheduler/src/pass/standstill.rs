@@ -198,8 +198,11 @@ mod tests {
             configured("SchedulerParameters", "bf_interval=1,sched_interval=1"),
             Policy { order: Order::Wfp3, ..Policy::named("slurm").unwrap() },
         ];
-        for policy in
-            Family::WholeJobs.names().into_iter().map(|name| Policy::named(name).unwrap()).chain(others)
+        for policy in crate::Family::WholeJobs
+            .names()
+            .into_iter()
+            .map(|name| Policy::named(name).unwrap())
+            .chain(others)
         {
             assert_eq!(starts(&policy, &open, &[late.clone()]), [CENTURY]);
             assert_eq!(starts(&policy, &closed, &[job(1, 2, 60)]), [CENTURY]);

@@ -7,9 +7,9 @@ mod recording;
 #[cfg(test)]
 mod tests;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::operations::{Check, Failure, Reaping};
 use switchyard_actions::words::node_name;
+use switchyard_controls::intent::Intent;
 use switchyard_model::{JobId, NodeId, SimDuration};
 use switchyard_sim::operations::reaper::Verdict;
 use switchyard_sim::{Agent, World};

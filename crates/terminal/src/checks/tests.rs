@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::operations::chain::{Chain, Status};
-use switchyard_actions::scenes::operations::source;
 use switchyard_actions::testing::pass;
+use switchyard_controls::scenes::operations::source;
 use switchyard_model::SimTime;
 
 use super::*;

@@ -173,8 +173,8 @@ mod tests {
 
     use super::super::answer;
     use super::*;
-    use switchyard_actions::intent::Intent;
     use switchyard_actions::testing::{job, pass, world};
+    use switchyard_controls::intent::Intent;
 
     #[test]
     fn nodes_and_pods_are_shown_in_kubernetes_format() {

@@ -1,7 +1,7 @@
 //! `cordon`, `uncordon`, `drain` and `delete`. A job needs all of its pods, so removing one restarts the
 //! whole job.
 
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_model::{JobId, Node};
 use switchyard_sim::{JobState, NodeRecord, Order};
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_model::{GpuFault, Node};
 use switchyard_sim::Command;
 use switchyard_sim::operations::validator::Probe;

@@ -3,8 +3,8 @@
 mod resources;
 mod terms;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::VISITOR;
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::Profile;
 use switchyard_model::{SimDuration, slurm_time};
 use switchyard_sim::{Command, ListedJob};

@@ -1,8 +1,8 @@
 //! One caption: its words, its buttons, and what it points at.
 
 use glam::Vec3;
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, Tab};
 use switchyard_lessons::lab::LabView;
 use switchyard_model::{JobId, NodeId, ReplicaId};
 pub use switchyard_scene::staging::Shot;

@@ -1,8 +1,8 @@
 //! The caption while a service has fewer model replicas ready than it needs.
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::switch::SwitchView;
 use switchyard_actions::words::{counted, span};
+use switchyard_controls::intent::Intent;
+use switchyard_controls::switch::SwitchView;
 use switchyard_model::{SimDuration, SimTime, with_cost};
 use switchyard_queues::Kind;
 use switchyard_sim::{Command, World};

@@ -1,12 +1,12 @@
 //! The button that repairs what is broken.
 
 use switchyard_actions::commands::describe_command;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::resolve::{has_power, is_partitioned, nodes_of, repairs};
 use switchyard_actions::selection::nodes_down;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::node_name;
+use switchyard_controls::intent::Intent;
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Command, Intervention, World};
 

@@ -1,9 +1,9 @@
 //! Captions about a fault from the catalog, and which job it aborted or slowed down.
 
 use switchyard_actions::fault_display;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, thing_name};
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::{Health, Part, Traffic};
 use switchyard_model::JobId;
 use switchyard_sim::World;

@@ -1,11 +1,11 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
 use switchyard_actions::baseline::{Contrast, Point};
-use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, grouped, minute, unit};
+use switchyard_controls::intent::{Intent, ScriptIntent};
 use switchyard_model::{JobId, SimTime};
 use switchyard_sim::{Command, World};
 

@@ -2,9 +2,9 @@
 
 use switchyard_actions::commands::{attributed, describe_command};
 use switchyard_actions::events::decisions;
-use switchyard_actions::intent::{CutDirection, Intent, Tab};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted};
+use switchyard_controls::intent::{CutDirection, Intent, Tab};
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, World};
 
 use super::caption::{Caption, LabLink, Offer, Shot, Topic};

@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use glam::Vec2;
 use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_actions::intent::Intent;
-use switchyard_actions::resolve::{Action, IntentContext, resolve, usual_side};
+use switchyard_actions::resolve::{Action, IntentContext, usual_side};
 use switchyard_actions::testing::{job, pass, scenario, world};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
@@ -238,7 +239,7 @@ fn titles_of_the_four_actions_are_short() {
     let mut first = RunSource::yard(None, FIRST_SEED).world().unwrap();
     first.run_until(FIRST_MOMENT, u64::MAX);
     assert!(
-        headline(&first, Controls::Full, switchyard_actions::intent::Coloring::Account, false).title.len()
+        headline(&first, Controls::Full, switchyard_controls::intent::Coloring::Account, false).title.len()
             <= 60
     );
     for intent in [Intent::KillNode, Intent::KillLeader, Intent::PartitionNetwork, Intent::ToggleBackfill] {

@@ -3,7 +3,7 @@
 use switchyard_engine::compare::{Plan, Subject};
 use switchyard_engine::source_request::{FLEET_FILE, JOBS_FILE};
 
-pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
+pub fn line(subject: &Subject, plan: &Plan) -> String {
     if subject.source().is_snapshot() && !subject.replays_dump(plan) {
         return subject.source().current_request().command("now", None);
     }

@@ -1,7 +1,7 @@
 //! What the page asks the worker of the full comparison, and what it gets back.
 
 use serde::{Deserialize, Serialize};
-use switchyard_actions::intent::Download;
+use switchyard_controls::intent::Download;
 use switchyard_engine::compare::Plan;
 use switchyard_model::Price;
 

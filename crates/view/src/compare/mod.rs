@@ -17,7 +17,7 @@ pub use command::needs_files;
 pub use messages::{Reply, Request};
 pub use results::{Decision, Plot, Results, Table};
 pub use state::{CompareState, Effect};
-use switchyard_actions::intent::{CompareIntent, Intent};
+use switchyard_controls::intent::{CompareIntent, Intent};
 
 #[derive(Debug, Default)]
 pub struct CompareView {

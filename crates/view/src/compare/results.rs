@@ -84,7 +84,7 @@ impl Results {
         self.until_micros.saturating_sub(self.from_micros)
     }
 
-    pub(super) fn of(plan: &Plan, compare: &Compare, runs: &Runs) -> Results {
+    pub fn of(plan: &Plan, compare: &Compare, runs: &Runs) -> Results {
         let comparison = &Comparison::new(&runs.design, &runs.trials);
         let titles = &sentences::titles(plan);
         let mut tables: Vec<Table> = match runs.trials.len() {

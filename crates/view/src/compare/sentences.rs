@@ -176,7 +176,7 @@ pub(super) fn title_of(policy: &str) -> String {
 }
 
 /// What the page calls the variants.
-pub(super) fn titles(plan: &Plan) -> Vec<String> {
+pub fn titles(plan: &Plan) -> Vec<String> {
     let title = |(policy, limits): (&str, LimitModel)| {
         let said = limits != LimitModel::AsGiven;
         match LimitChoice::ALL.iter().find(|choice| said && choice.model == limits.to_string()) {

@@ -1,7 +1,7 @@
 //! The choices above the results: which jobs, policies, time limits and how many seeds.
 
-use switchyard_actions::intent::CompareIntent;
 use switchyard_actions::policy::LimitChoice;
+use switchyard_controls::intent::CompareIntent;
 use switchyard_engine::compare::plan::MOST_WORKLOADS;
 use switchyard_engine::compare::{Plan, Subject};
 use switchyard_scheduler::Policy;

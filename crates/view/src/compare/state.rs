@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::findings;
-use switchyard_actions::intent::{CompareIntent, Download, Intent};
-use switchyard_actions::scenes::side_by_side::{LEFT, OTHER_WORKLOADS, Pair, RIGHT, Side};
 use switchyard_actions::words::{counted, grouped};
+use switchyard_controls::findings;
+use switchyard_controls::intent::{CompareIntent, Download, Intent};
+use switchyard_controls::scenes::side_by_side::{LEFT, OTHER_WORKLOADS, Pair, RIGHT, Side};
 use switchyard_engine::compare::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
 use switchyard_engine::compare::{Compared, Plan, Subject};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{counted, minute, node_name};
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::Gap;
 use switchyard_model::{JobId, NodeId, Outcome, SimDuration, SimTime};
 use switchyard_scene::reservation::reservation_for;

@@ -2,10 +2,10 @@
 #![allow(clippy::unwrap_used)]
 
 use glam::Vec3;
-use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{node_name, rack_name};
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_fabric::Part;
 use switchyard_lessons::testing::{Page, board_moves, editions, text_of};
 use switchyard_model::NodeId;

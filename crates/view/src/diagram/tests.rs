@@ -1,7 +1,7 @@
 //! The diagrams of the built-in labs show what their texts say.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::testing::Page;
 
 use super::*;

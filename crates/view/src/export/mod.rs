@@ -4,8 +4,8 @@ mod charts;
 mod tables;
 
 use switchyard_actions::baseline::BaselineView;
-use switchyard_actions::intent::File;
 use switchyard_actions::words::{clock, day};
+use switchyard_controls::intent::File;
 use switchyard_drawing::svg;
 use switchyard_engine::Error;
 use switchyard_engine::run_source::{JobSource, RunSource};

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::{VISITOR, spread_gpus};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, span};
 use switchyard_actions::your_job::{self, JobSize};
+use switchyard_controls::intent::Intent;
 use switchyard_model::{Destination, JobConstraints, JobId, Profile, SimDuration};
 use switchyard_sim::{Command, ListedJob, Order, World};
 
@@ -196,7 +196,7 @@ impl JobForm {
             intents: vec![
                 Intent::Do(Command::SubmitJob(Box::new(job))),
                 Intent::Select(Some(Thing::Job(self.id))),
-                Intent::OpenTab(switchyard_actions::intent::Tab::Selected),
+                Intent::OpenTab(switchyard_controls::intent::Tab::Selected),
                 Intent::ShowSubmitJob(false),
             ],
         };

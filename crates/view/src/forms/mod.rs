@@ -5,8 +5,8 @@ mod reservation;
 
 pub use job::{JobDraft, JobForm, JobProblems, ProfileChoice, SizeUnit};
 pub use reservation::{ReservationDraft, ReservationForm, ReservationProblems};
-use switchyard_actions::intent::Intent;
-pub use switchyard_actions::location::FormKind;
+use switchyard_controls::intent::Intent;
+pub use switchyard_controls::location::FormKind;
 use switchyard_model::SimDuration;
 use switchyard_settings::duration::parse_time_limit;
 use switchyard_sim::World;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::{Availability, VISITOR};
 use switchyard_actions::words::{counted, minute};
+use switchyard_controls::intent::Intent;
 use switchyard_model::{AdvanceReservation, NodeId, SharedSort, SimDuration, SimTime};
 use switchyard_sim::{Command, World};
 

@@ -6,9 +6,9 @@ mod nodes;
 mod stacks;
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::intent::LaneOf;
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::LaneOf;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::World;
 

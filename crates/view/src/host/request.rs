@@ -1,11 +1,12 @@
 //! Parses and validates requests from the host page.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::policy::policy_wanted;
-use switchyard_actions::resolve::{Action, IntentContext, resolve};
+use switchyard_actions::resolve::{Action, IntentContext};
 use switchyard_actions::selection;
 use switchyard_actions::switch::backfill_wanted;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::resolve::resolve;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World};
 

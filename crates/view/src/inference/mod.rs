@@ -8,8 +8,8 @@ mod tests;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{counted, grouped, span};
+use switchyard_controls::intent::Intent;
 use switchyard_model::{Price, Service, ServicePlan, SimDuration, SimTime, dollars, duration, with_cost};
 use switchyard_scheduler::metrics::{Serving, Window};
 use switchyard_sim::World;

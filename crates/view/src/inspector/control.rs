@@ -1,14 +1,14 @@
 //! Inspector views for control plane replicas and the queue's signal light.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::policy::PolicyView;
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::quorum::are_connected;
-use switchyard_actions::switch::SwitchView;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, counted_are, grouped, span};
+use switchyard_controls::intent::Intent;
+use switchyard_controls::switch::SwitchView;
 use switchyard_model::ReplicaId;
 use switchyard_queues::Kind;
 use switchyard_raft::{Role, Status};

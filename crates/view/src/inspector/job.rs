@@ -2,7 +2,6 @@
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::inference::is_scaled_down;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::policy::{Expected, is_snapshot, start_label};
@@ -12,6 +11,7 @@ use switchyard_actions::words::{
     counted, counted_are, deadline, grouped, listed, minute, moment, node_name, node_names, ordinal,
     relative, shape, span, unit, units_of,
 };
+use switchyard_controls::intent::Intent;
 use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimDuration};
 use switchyard_scheduler::Reason;
 use switchyard_scheduler::queues::StepKind;

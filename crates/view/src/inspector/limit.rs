@@ -1,7 +1,7 @@
 //! The time limit of a job, as a field to edit.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
 use switchyard_model::{JobId, SimDuration};
 use switchyard_settings::duration::parse_time_limit;
 use switchyard_sim::{JobState, Op, Order, World};

@@ -1,7 +1,6 @@
 //! Inspector views for nodes, GPUs, racks and switches.
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::resolve::has_power;
@@ -11,6 +10,7 @@ use switchyard_actions::words::{
     counted, fault_name, grouped, moment, node_name, rack_name, relative, shows_gpus, span, unit, unit_on,
     units_of, units_on,
 };
+use switchyard_controls::intent::Intent;
 use switchyard_model::{GpuFault, NodeId, RackId, ReplicaId};
 use switchyard_scene::queries::part_on;
 use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, World};

@@ -1,9 +1,9 @@
 //! A model replica that has started. Unlike a training job, it has no progress to make and no end to reach.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, deadline, minute, moment, node_name, node_names};
+use switchyard_controls::intent::Intent;
 use switchyard_model::NodeId;
 use switchyard_sim::{Command, JobRecord, Order, World};
 

@@ -2,10 +2,10 @@
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::fault_display::part_name;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::{SLOTS_PER_NODE, Thing};
 use switchyard_actions::words::{counted, fault_name, listed, node_name};
+use switchyard_controls::intent::Intent;
 use switchyard_fabric::{Fabric, Health, Part};
 use switchyard_model::{GpuFault, JobId, NodeId};
 use switchyard_sim::faults::{Fault, FaultKind, Phase};

@@ -1,9 +1,9 @@
 //! The priority of a pending job, with the ways to change it.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::{priority_of, set_priority};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::grouped;
+use switchyard_controls::intent::Intent;
 use switchyard_sim::{JobState, Op, Order, World};
 
 /// The policy that is offered when the one in force has no priorities.

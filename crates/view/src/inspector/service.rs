@@ -1,9 +1,9 @@
 //! Inspector views for the storage and accounting services.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, counted_are};
+use switchyard_controls::intent::Intent;
 use switchyard_sim::{Command, Event, World};
 
 use super::{InspectorView, Tone, act, command_act};

@@ -11,10 +11,10 @@ mod tests;
 use std::sync::Arc;
 
 use switchyard_actions::accounts::{ADDED, Accounts};
-use switchyard_actions::intent::Tab;
 use switchyard_actions::queue::{Column, Line, QueueFilter, Why};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, minute, span};
+use switchyard_controls::intent::Tab;
 use switchyard_model::{JobId, JobSpec, Outcome, SharedSort};
 use switchyard_sim::{JobRecord, JobState, World};
 

@@ -1,9 +1,9 @@
 //! Why a job that counts as running makes no progress, and how to repair that.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::quorum::{electable, reaches};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::node_name;
+use switchyard_controls::intent::Intent;
 use switchyard_model::{JobId, NodeId};
 use switchyard_sim::{Endpoint, Stall, StallCause, World};
 

@@ -1,10 +1,10 @@
 //! Tests of the job list, its search, and a job's life.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::location::Navigate;
-use switchyard_actions::page_command::{FeatureCommand, PageCommand};
 use switchyard_actions::testing::{job, pass, world};
+use switchyard_controls::intent::Intent;
+use switchyard_controls::location::Navigate;
+use switchyard_controls::page_command::{FeatureCommand, PageCommand};
 use switchyard_model::NodeId;
 use switchyard_sim::Command;
 

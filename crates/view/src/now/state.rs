@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::NowIntent;
+use switchyard_controls::intent::NowIntent;
 use switchyard_format::{capital, quoted};
 use switchyard_model::{JobId, Price, SimDuration};
 use switchyard_sim::Intervention;

@@ -1,7 +1,7 @@
 //! The forecast with a forecaster in place of the worker.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::NowIntent;
+use switchyard_controls::intent::NowIntent;
 use switchyard_model::{JobId, NodeId};
 use switchyard_sim::{Command, Intervention, Order};
 

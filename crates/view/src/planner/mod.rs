@@ -21,7 +21,7 @@ use other::OTHER_KEY;
 pub use preview::Preview;
 use recorded::CALIBRATE_KEY;
 use services::INFERENCE_KEY;
-use switchyard_actions::scenes::side_by_side::Side;
+use switchyard_controls::scenes::side_by_side::Side;
 use switchyard_engine::import::Import;
 use switchyard_engine::planned;
 use switchyard_engine::planned::{PlanFiles, Refusal};

@@ -11,7 +11,7 @@ mod quorums;
 #[cfg(test)]
 mod tests;
 
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, Progress, Scenario, World};
 

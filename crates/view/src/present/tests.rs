@@ -1,7 +1,8 @@
 //! The slides of each demonstration on the first screen's cluster.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::resolve::{Action, IntentContext, resolve};
+use switchyard_actions::resolve::{Action, IntentContext};
+use switchyard_controls::resolve::resolve;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 

@@ -328,8 +328,11 @@ mod tests {
             for reason in view.rows(0..view.len()).map(|row| row.short_reason()) {
                 assert!(reason.len() <= 40, "{reason}");
             }
-            let gantt =
-                crate::gantt::GanttView::of(&world, &view.accounts, switchyard_actions::intent::LaneOf::Node);
+            let gantt = crate::gantt::GanttView::of(
+                &world,
+                &view.accounts,
+                switchyard_controls::intent::LaneOf::Node,
+            );
             assert!(gantt.shadow.unwrap().0 < gantt.window.1, "at minute {minute}");
         }
     }

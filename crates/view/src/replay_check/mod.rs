@@ -2,8 +2,6 @@
 
 mod chart;
 mod state;
-#[cfg(test)]
-mod tests;
 
 use std::sync::Arc;
 
@@ -12,6 +10,7 @@ pub use state::{CheckState, Effect};
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::counted;
 use switchyard_engine::import::SizeQuestion;
+use switchyard_engine::recorded::CheckReport;
 pub use switchyard_engine::recorded::{Calibrated, Fit, Gap, Missing, Row, Verdict};
 use switchyard_engine::run_source::RunSource;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::CheckIntent;
 use switchyard_actions::words::moment;
+use switchyard_controls::intent::CheckIntent;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::SizeQuestion;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};

@@ -1,9 +1,10 @@
 //! The ordinary cluster: the four actions, and the load.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
-use switchyard_actions::switch::{SwitchView, UsualLoad};
+use switchyard_actions::switch::UsualLoad;
 use switchyard_actions::words::span;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::switch::SwitchView;
 use switchyard_sim::{Command, World};
 
 use super::{Button, Choice, Run, SceneControl, SceneModel, SceneView};

@@ -1,8 +1,8 @@
 //! The kinds of controls that a scene can have, and the buttons that scenes share.
 
-use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::operations::Failure;
-use switchyard_actions::switch::SwitchView;
+use switchyard_controls::intent::{Intent, JobIntent};
+use switchyard_controls::switch::SwitchView;
 
 /// One control in the action bar. A scene's main control is gold.
 #[derive(Clone, Debug, PartialEq)]

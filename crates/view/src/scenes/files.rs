@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{FleetChoice, FullPage, ImportIntent, Intent};
+use switchyard_controls::intent::{FleetChoice, FullPage, ImportIntent, Intent};
 use switchyard_engine::import::FleetOffer;
 use switchyard_format::count;
 

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::resolve::repairs;
-use switchyard_actions::scenes::Scene;
-use switchyard_actions::switch::SwitchView;
 use switchyard_actions::words::{counted, grouped, minute, span};
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::Scene;
+use switchyard_controls::switch::SwitchView;
 use switchyard_drawing::{BarStyle, Color, Swatch};
 use switchyard_model::{Service, SimDuration, SimTime, WHOLE_REPLICA};
 use switchyard_scheduler::metrics::{Serving, Window};

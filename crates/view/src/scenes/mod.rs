@@ -1,6 +1,6 @@
 //! What each scene puts into the page's one layout: a caption, a leading number, a strip and up to five controls.
 //!
-//! `crates/panels/src/scene_layout/` lays it out for every screen. `crates/actions/src/scenes/mod.rs` has the other half of
+//! `crates/panels/src/scene_layout/` lays it out for every screen. `crates/controls/src/scenes/mod.rs` has the other half of
 //! each scene's module, and explains how to add one.
 
 mod cluster;
@@ -22,11 +22,11 @@ mod your_job;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::operations::Failure;
-use switchyard_actions::scenes::{OpenScene, Scene, SceneSession};
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::twin::Twin;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::{OpenScene, Scene, SceneSession};
 use switchyard_drawing::{Canvas, Rect, Swatch};
 use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::lab::LabView;
@@ -275,7 +275,7 @@ macro_rules! define_models {
     };
 }
 
-switchyard_actions::scene_list!(define_models);
+switchyard_controls::scene_list!(define_models);
 
 /// Makes the views of the open scene, and of the visitor's job within it.
 #[derive(Debug)]

@@ -1,7 +1,7 @@
 //! Decides between a scene's own caption and the news of a fault or another action, and ends its story.
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::Scene;
 use switchyard_model::SimDuration;
 use switchyard_sim::{Command, World};
 

@@ -1,8 +1,8 @@
 //! Write a scheduler: the editor's controls. `crates/view/src/script/` scores the script and words the caption.
 
-use switchyard_actions::intent::{Intent, ScriptIntent};
-use switchyard_actions::scenes::Scene;
-use switchyard_actions::switch::SwitchView;
+use switchyard_controls::intent::{Intent, ScriptIntent};
+use switchyard_controls::scenes::Scene;
+use switchyard_controls::switch::SwitchView;
 
 use super::{Button, ButtonIcon, Menu, Run, SceneControl, SceneModel, ScenePanel, SceneView};
 use crate::captions::Caption;

@@ -1,8 +1,8 @@
 //! A challenge: the verdict on the last script, and the JSON that `web/shell/script/attempts.mjs` stores and plots.
 
 use serde_json::{Value, json};
-use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::{Intent, ScriptIntent};
 use switchyard_engine::compare::scoreboard::{BASELINE, RIVALS, Score, Scores};
 use switchyard_format::{rounded, spelled};
 use switchyard_lessons::lab::Challenge;

@@ -1,9 +1,9 @@
 //! The headline about a script: its goal, and how close it came or why it didn't run.
 
-use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::policy::{policy_title, policy_wanted};
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{Intent, ScriptIntent};
+use switchyard_controls::scenes::Scene;
 use switchyard_engine::compare::scoreboard::{BASELINE, RIVALS, Scores};
 use switchyard_format::rounded;
 use switchyard_sim::{Command, World};

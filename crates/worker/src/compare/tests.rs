@@ -1,14 +1,16 @@
 //! End-to-end tests of the full comparison, on jobs whose schedules are easy to verify.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use switchyard_actions::intent::Download;
+use std::sync::Arc;
+
+use switchyard_controls::intent::CompareIntent::{self, *};
+use switchyard_controls::intent::Download;
 use switchyard_engine::compare::{Plan, Subject};
 use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, Resources};
 use switchyard_sim::{JobState, Scenario, WorkloadSource};
-use switchyard_view::compare::CompareIntent::*;
 use switchyard_view::compare::*;
 use switchyard_workload::LimitModel::AsGiven;
 
@@ -114,7 +116,7 @@ fn with_an_outage() -> RunSource {
     let mut import = switchyard_engine::import::Import::default();
     import.add(vec![InputFile::new("t.swf", text.as_bytes())]);
     import.read_at_once();
-    import.source(switchyard_actions::intent::FleetChoice::Derived, 1).unwrap()
+    import.source(switchyard_controls::intent::FleetChoice::Derived, 1).unwrap()
 }
 
 #[test]
@@ -314,7 +316,7 @@ fn waits_are_broken_down_by_job_size_from_small_to_large() {
 
 #[test]
 fn a_links_plan_slices_a_mix_unless_it_asks_for_seeds() {
-    let cluster = switchyard_actions::scenes::Scene::Inference.plan().unwrap();
+    let cluster = switchyard_controls::scenes::Scene::Inference.plan().unwrap();
     let subject = Subject::of(&RunSource::planned(&cluster, &PlanFiles::default()).unwrap());
     let plan = Plan::clamped("fcfs,easy", "as-given", 3);
     assert_eq!(subject.request(&plan).replicates.slices, Some(3));

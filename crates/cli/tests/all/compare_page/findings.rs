@@ -4,9 +4,9 @@ use std::fs;
 use std::path::Path;
 
 use serde_json::Value;
-use switchyard_actions::findings::{Findings, Question, Survey};
-use switchyard_actions::intent::FleetChoice;
-use switchyard_actions::scenes::side_by_side::examples::ExampleRun;
+use switchyard_controls::findings::{Findings, Question, Survey};
+use switchyard_controls::intent::FleetChoice;
+use switchyard_controls::scenes::side_by_side::examples::ExampleRun;
 use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_settings::cluster_plan::ClusterPlan;

@@ -4,7 +4,7 @@
 use std::fs;
 
 use serde_json::json;
-use switchyard_actions::intent::{CompareIntent, File, FleetChoice};
+use switchyard_controls::intent::{CompareIntent, File, FleetChoice};
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;

@@ -6,11 +6,10 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::intent::NowIntent;
-use switchyard_actions::policy::Expected;
-use switchyard_actions::policy::start_label;
+use switchyard_actions::policy::{Expected, start_label};
 use switchyard_actions::queue::{QueueFilter, Waiters};
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::NowIntent;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};

@@ -2,7 +2,7 @@
 #![cfg(unix)]
 
 use switchyard::Simulation;
-use switchyard_actions::intent::{CompareIntent, FleetChoice};
+use switchyard_controls::intent::{CompareIntent, FleetChoice};
 use switchyard_inputs::input_file::InputFile;
 
 use super::*;

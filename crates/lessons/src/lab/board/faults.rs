@@ -1,9 +1,9 @@
 //! The fault board: the student chooses which network links to cut, or which replicas to kill.
 
 use serde::Deserialize;
-use switchyard_actions::intent::LabIntent;
 use switchyard_actions::quorum::are_connected;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::LabIntent;
 use switchyard_raft::Role;
 use switchyard_sim::{Command, Endpoint, Link, World};
 

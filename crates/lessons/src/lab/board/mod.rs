@@ -25,7 +25,7 @@ pub use schedule_view::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
 use serde::Deserialize;
 pub use sheet::{Sheet, SheetQuestion};
 pub use slots::SlotsView;
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 use switchyard_model::{Fleet, SimDuration};
 use switchyard_sim::{Command, ListedJob, World};
 pub use table::TableSpec;

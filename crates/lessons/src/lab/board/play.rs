@@ -1,6 +1,6 @@
 //! How the player sets up a step's board, takes the student's moves, and shows the result.
 
-use switchyard_actions::intent::{BoardIntent, LabIntent, RaftIntent};
+use switchyard_controls::intent::{BoardIntent, LabIntent, RaftIntent};
 use switchyard_sim::World;
 
 use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Sheet, Shown, place_of, place_piece};

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use serde::Deserialize;
 use switchyard_actions::events::decisions::letter;
-use switchyard_actions::intent::RaftIntent;
-use switchyard_actions::raft_by_hand::{Group, Logs, MOST_ENTRIES, Move, Outcome, Script, Session, Slot};
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::RaftIntent;
+use switchyard_exercises::raft_by_hand::{Group, Logs, MOST_ENTRIES, Move, Outcome, Script, Session, Slot};
 use switchyard_raft::{Index, PeerId, Role, Rule};
 
 use super::{Choice, NO_SUCH_MOVE};

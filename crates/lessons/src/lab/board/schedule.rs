@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::job_table::Minutes;
-use switchyard_actions::names::Names;
+use switchyard_exercises::job_table::Minutes;
+use switchyard_exercises::names::Names;
 use switchyard_model::{Fleet, Job, JobId, JobSpec, Shape, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 use switchyard_sim::Command;

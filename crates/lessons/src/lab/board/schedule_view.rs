@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use switchyard_actions::job_table::Minutes;
-use switchyard_actions::names::Names;
 use switchyard_actions::words::{counted, listed, minute};
+use switchyard_exercises::job_table::Minutes;
+use switchyard_exercises::names::Names;
 use switchyard_model::SimTime;
 
 use super::schedule::{Puzzle, Slot, last_end};

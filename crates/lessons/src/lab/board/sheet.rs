@@ -5,11 +5,11 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::LabIntent;
-use switchyard_actions::job_table::{JobTable, Minutes, Schedule};
-use switchyard_actions::raft_by_hand::{Move, Session};
-use switchyard_actions::scenes::{KeyError, raft};
 use switchyard_actions::words::{counted, listed};
+use switchyard_controls::intent::LabIntent;
+use switchyard_controls::scenes::{KeyError, raft};
+use switchyard_exercises::job_table::{JobTable, Minutes, Schedule};
+use switchyard_exercises::raft_by_hand::{Move, Session};
 use switchyard_raft::PeerId;
 
 use super::{Choice, NO_SUCH_MOVE, place_of, place_piece};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_actions::job_table::{JobTable, Minutes};
-use switchyard_actions::names::Names;
+use switchyard_exercises::job_table::{JobTable, Minutes};
+use switchyard_exercises::names::Names;
 use switchyard_model::{FleetSpec, NodeClass, Resources, SharedSort};
 
 use super::Choice;

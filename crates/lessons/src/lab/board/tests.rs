@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use rand::Rng as _;
-use switchyard_actions::intent::{BoardIntent, RaftIntent};
-use switchyard_actions::job_table::{EXAMPLES, JobTable};
+use switchyard_controls::intent::{BoardIntent, RaftIntent};
+use switchyard_exercises::job_table::{EXAMPLES, JobTable};
 use switchyard_model::{JobId, SimTime, stream};
 
 use super::*;

@@ -1,6 +1,6 @@
 //! The parts of an exercise that only the page needs: dragging, simulating, and new numbers for a second try.
 
-use switchyard_actions::intent::{BoardIntent, LabIntent};
+use switchyard_controls::intent::{BoardIntent, LabIntent};
 
 use super::{Exercise, Mode};
 use crate::lab::{Adjustment, Move, Player};

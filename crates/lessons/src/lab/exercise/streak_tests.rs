@@ -1,7 +1,7 @@
 //! A streak takes the lab's idea. The players here only read what a student is shown.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 
 use super::problem::SITUATIONS;
 use super::tests::{TOPICS, drag, exercise, typed_near};

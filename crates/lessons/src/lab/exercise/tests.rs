@@ -1,7 +1,7 @@
 //! Rounds reward the rule and nothing else, their formulas agree with the simulation, and their moves replay.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::intent::{BoardIntent, LabIntent};
+use switchyard_controls::intent::{BoardIntent, LabIntent};
 use switchyard_model::stream;
 
 use super::problem::Dice;

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use switchyard_actions::intent::{BoardIntent, LabIntent};
+use switchyard_controls::intent::{BoardIntent, LabIntent};
 
 use super::problem::{Handle, SITUATIONS};
 use super::{BarKind, Exercise, Lane, Mode, Picture, ROUNDS, STREAK, Strip, WINS_TO_PASS};

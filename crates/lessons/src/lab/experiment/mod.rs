@@ -12,10 +12,10 @@ mod view;
 use std::sync::Arc;
 
 use serde::Deserialize;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::operations::Check;
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::Scene;
 use switchyard_model::SimDuration;
 
 pub(super) use self::play::{Attempt, TRY_AGAIN};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use switchyard_actions::commands::describe_command;
-use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::operations::Check;
+use switchyard_controls::intent::{Intent, LabIntent};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, World};
 use switchyard_terminal::checks::{self, Outcome};

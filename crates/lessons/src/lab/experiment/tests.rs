@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use serde_json::{Value, json};
-use switchyard_actions::intent::{LabIntent, RaftIntent};
+use switchyard_controls::intent::{LabIntent, RaftIntent};
 use switchyard_sim::Intervention;
 
 use super::*;

@@ -1,6 +1,6 @@
 //! Tries every combination of an experiment's settings, so that its author knows whether the goals can be met and missed.
 
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 
 use super::{Experiment, Stage};
 use crate::lab::activity::Activity;

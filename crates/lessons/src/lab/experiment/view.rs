@@ -1,6 +1,6 @@
 //! Adds an experiment's settings, goals and verdict to the lab's card.
 
-use switchyard_actions::intent::LabIntent;
+use switchyard_controls::intent::LabIntent;
 use switchyard_model::SimTime;
 use switchyard_sim::World;
 

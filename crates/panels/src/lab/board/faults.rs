@@ -3,7 +3,7 @@
 use std::f32::consts::TAU;
 
 use egui::{Pos2, Vec2, pos2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::{FaultsView, Toggle};
 
 use crate::html::{Element, group, text};

@@ -1,8 +1,8 @@
 //! The packing board: the next pod, and a row of GPUs for each node.
 
 use egui::Ui;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::{PackingView, Pod, place_piece};
 
 use super::{colored, job_label};

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use egui::Ui;
-use switchyard_actions::intent::{BoardIntent, Intent, LabIntent};
-use switchyard_actions::job_table::Minutes;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::{BoardIntent, Intent, LabIntent};
+use switchyard_exercises::job_table::Minutes;
 use switchyard_lessons::lab::{Block, BlockKind, Chart, QueuedJob, ScheduleView};
 
 use super::{colored, job_label};

@@ -1,10 +1,10 @@
 //! The answer sheet: a table of jobs with a field for each wait, or the replicas' logs with a switch and a vote count for each.
 
 use egui::Ui;
-use switchyard_actions::intent::Intent;
-use switchyard_actions::job_table::{JobTable, Schedule};
-use switchyard_actions::raft_by_hand::Session;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::Intent;
+use switchyard_exercises::job_table::{JobTable, Schedule};
+use switchyard_exercises::raft_by_hand::Session;
 use switchyard_lessons::lab::{Sheet, SheetQuestion, place_piece};
 use switchyard_view::scenes::{TableView, raft};
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use egui::Ui;
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::{SlotsView, place_piece};
 
 use super::colored;

@@ -1,7 +1,7 @@
 //! A lab's sweep as curves, with a slider under the x axis and a picture of the chosen run above.
 
 use egui::{CursorIcon, Id, Key, Pos2, Sense, Ui, WidgetInfo, vec2};
-use switchyard_actions::intent::Intent;
+use switchyard_controls::intent::Intent;
 use switchyard_drawing::{
     Align, Canvas, Color, Dash, Dots, Label, Line, LineChart, Plot, Rect, legend, point,
 };

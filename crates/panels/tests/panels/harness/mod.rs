@@ -5,12 +5,12 @@ use egui::{Rect, vec2};
 use egui_kittest::Harness;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::baseline::BaselineView;
-use switchyard_actions::intent::{Intent, LaneOf, Tab};
-use switchyard_actions::location::{Facts, Location, Navigate, transition};
 use switchyard_actions::pace::Pace;
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::intent::{Intent, LaneOf, Tab};
+use switchyard_controls::location::{Facts, Location, Navigate, transition};
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimDuration;
 use switchyard_panels::html::{Block, Element, take_blocks};
@@ -231,7 +231,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     Screen {
         view,
         caption: caption.unwrap_or_else(|| {
-            headline(world, Controls::Full, switchyard_actions::intent::Coloring::Account, false)
+            headline(world, Controls::Full, switchyard_controls::intent::Coloring::Account, false)
         }),
     }
 }

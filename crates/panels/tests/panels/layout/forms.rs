@@ -2,9 +2,9 @@
 
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use switchyard_actions::intent::{Intent, JobIntent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::intent::{Intent, JobIntent, Tab};
 use switchyard_panels::Theme;
 use switchyard_sim::{Command, Scenario, World};
 use switchyard_view::forms::{FormKind, FormView};

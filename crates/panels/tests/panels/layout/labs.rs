@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_actions::location::{Facts, Location, transition};
-use switchyard_actions::page_command::PageCommand;
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::intent::{Intent, LabIntent};
+use switchyard_controls::location::{Facts, Location, transition};
+use switchyard_controls::page_command::PageCommand;
 use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session, base_name};
 use switchyard_lessons::testing::{board_moves, editions};
 use switchyard_model::SimTime;

@@ -1,7 +1,7 @@
 //! Each scene's leading number, strip and controls, once its predictions are done.
 
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::timeline::Timeline;
+use switchyard_controls::scenes::Scene;
 use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_view::job_colors::JobColors;

@@ -1,6 +1,6 @@
 //! The New cluster form, with each kind of answer and with a problem.
 
-use switchyard_actions::intent::{Intent, PlannerIntent};
+use switchyard_controls::intent::{Intent, PlannerIntent};
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
 use switchyard_panels::new_cluster_ui;

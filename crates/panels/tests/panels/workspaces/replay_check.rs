@@ -1,6 +1,6 @@
 //! The replay check, while it runs and with each kind of verdict.
 
-use switchyard_actions::intent::{CheckIntent, FleetChoice};
+use switchyard_controls::intent::{CheckIntent, FleetChoice};
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;

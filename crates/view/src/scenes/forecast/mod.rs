@@ -6,9 +6,9 @@ mod words;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{FullPage, Intent};
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
+use switchyard_controls::intent::{FullPage, Intent};
+use switchyard_controls::scenes::Scene;
 use switchyard_format::count;
 use switchyard_scheduler::Reservation;
 

@@ -220,7 +220,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use std::sync::Arc;
 
-    use switchyard_actions::intent::NowIntent;
+    use switchyard_controls::intent::NowIntent;
     use switchyard_forecast::Forecaster;
 
     use super::*;

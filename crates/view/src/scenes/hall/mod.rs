@@ -8,8 +8,8 @@ mod words;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{grouped, span};
+use switchyard_controls::intent::Intent;
 use switchyard_drawing::Color;
 use switchyard_model::{JobSpec, RecordedFault, SharedSort, SimDuration, SimTime, duration};
 use switchyard_scheduler::metrics::Window;

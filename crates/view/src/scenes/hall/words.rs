@@ -1,8 +1,8 @@
 //! The hall's headline, its labels and its leading number.
 
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_actions::words::{counted, grouped, minute};
+use switchyard_controls::scenes::Scene;
 use switchyard_model::{JobSpec, NodeId, SimTime};
 use switchyard_sim::{JobState, World};
 

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use switchyard_actions::job_table::{Minutes, Turn, color};
 use switchyard_drawing::{Axis, Bar, BarStyle, Canvas, Color, Gantt, Label, Rect, Row, point};
+use switchyard_exercises::job_table::{Minutes, Turn, color};
 
 use super::{Solved, TableView};
 use crate::scenes::{StripChart, StripPlaces};

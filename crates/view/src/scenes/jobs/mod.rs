@@ -7,11 +7,11 @@ mod words;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::job_table::{EXAMPLES, JobTable, Minutes, Rule, Schedule, TableIntent};
-use switchyard_actions::scenes::jobs::TableSession;
-use switchyard_actions::switch::SwitchView;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::jobs::TableSession;
+use switchyard_controls::switch::SwitchView;
+use switchyard_exercises::job_table::{EXAMPLES, JobTable, Minutes, Rule, Schedule, TableIntent};
 use switchyard_model::SimTime;
 use switchyard_scheduler::metrics::Window;
 
@@ -119,7 +119,8 @@ impl SceneModel for Jobs {
         };
         let view = TableView { solved, now: Minutes::at(world.now()) };
         let table = &view.solved.table;
-        let size = |nodes: u32| (counted(nodes.into(), "node"), JobTable::edit("nodes", &nodes.to_string()));
+        let size =
+            |nodes: u32| (counted(nodes.into(), "node"), Intent::edit_setting("nodes", &nodes.to_string()));
         SceneView {
             name: run.heading(),
             caption: Some(words::caption(&view, world)),
@@ -162,7 +163,7 @@ fn controls(table: &JobTable) -> Vec<SceneControl> {
         name: "Policy",
         about: "FCFS is first come, first served. SJF is shortest job first, SRTF is shortest remaining time first, and RR is round robin.",
         options: Rule::ALL
-            .map(|rule| (rule.abbreviation().to_owned(), JobTable::edit("policy", rule.name())))
+            .map(|rule| (rule.abbreviation().to_owned(), Intent::edit_setting("policy", rule.name())))
             .into(),
         current: table.rule as usize,
         predicted: None,
@@ -174,7 +175,7 @@ fn controls(table: &JobTable) -> Vec<SceneControl> {
         on: table.hides_answers,
         asked: None,
         act: act.to_owned(),
-        intent: JobTable::edit("answers", value),
+        intent: Intent::edit_setting("answers", value),
         words: "Goes back to time 0, and hides each result until Next event reaches it.".to_owned(),
     };
     let examples = EXAMPLES

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use switchyard_actions::job_table::color;
 use switchyard_actions::words::counted;
 use switchyard_drawing::{Canvas, Color, Label, Rect, point};
+use switchyard_exercises::job_table::color;
 
 use super::TableView;
 use crate::scenes::{StripChart, StripPlaces};

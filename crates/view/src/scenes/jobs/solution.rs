@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::job_table::{JobTable, Schedule};
 use switchyard_drawing::Canvas;
+use switchyard_exercises::job_table::{JobTable, Schedule};
 
 use super::{Solved, TableView};
 

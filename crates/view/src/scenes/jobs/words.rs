@@ -2,8 +2,8 @@
 
 use std::cmp::Ordering;
 
-use switchyard_actions::job_table::{JobTable, Minutes, Rule};
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::scenes::Scene;
+use switchyard_exercises::job_table::{JobTable, Minutes, Rule};
 use switchyard_format::{counted, listed_up_to};
 use switchyard_sim::World;
 

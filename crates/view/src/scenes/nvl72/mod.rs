@@ -7,9 +7,9 @@ mod words;
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::nvl72::RackJob;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::nvl72::RackJob;
 use switchyard_fabric::{Health, Part};
 use switchyard_model::{NodeId, RackId};
 use switchyard_sim::faults::{Fault, FaultKind};

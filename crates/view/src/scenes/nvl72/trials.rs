@@ -1,7 +1,7 @@
 //! Runs the scene to the end of the visitor's job, once with each placement and with all of their actions.
 
-use switchyard_actions::scenes::nvl72::RackJob;
 use switchyard_actions::timeline::is_flooded;
+use switchyard_controls::scenes::nvl72::RackJob;
 use switchyard_model::{Outcome, SimDuration, SimTime};
 use switchyard_sim::{JobState, Progress, Scenario, Stretch, StretchKind, World};
 

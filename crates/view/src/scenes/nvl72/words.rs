@@ -2,11 +2,11 @@
 
 use std::cmp::Reverse;
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::Scene;
-use switchyard_actions::scenes::nvl72::RackJob;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, minute};
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::Scene;
+use switchyard_controls::scenes::nvl72::RackJob;
 use switchyard_drawing::{BarStyle, Color, Swatch};
 use switchyard_model::{Outcome, SharedSort};
 use switchyard_sim::{JobState, World};

@@ -1,7 +1,7 @@
 //! One button for each failure, which becomes its repair.
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::operations::Failure;
+use switchyard_controls::intent::Intent;
 use switchyard_sim::World;
 
 use crate::scenes::{Button, ButtonIcon, SceneControl};

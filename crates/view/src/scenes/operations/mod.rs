@@ -5,10 +5,10 @@ mod words;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::operations::{Check, Failure};
 use switchyard_actions::resolve::repairs;
-use switchyard_actions::scenes::Scene;
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::Scene;
 use switchyard_drawing::Canvas;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::metrics::Window;

@@ -1,9 +1,9 @@
 //! The caption and the leading number for each failure.
 
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::operations::{Check, Failure, RULE, Reaping, rejected_since, started_since};
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::words::{counted, grouped, listed, span};
+use switchyard_controls::intent::{Intent, Tab};
+use switchyard_controls::scenes::Scene;
 use switchyard_model::{Outcome as JobOutcome, SimDuration, SimTime};
 use switchyard_sim::operations::reaper::Verdict;
 use switchyard_sim::operations::{Daemon, Mode};

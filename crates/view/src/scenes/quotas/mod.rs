@@ -6,9 +6,9 @@ mod words;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, JobIntent};
-use switchyard_actions::switch::SwitchView;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::{Intent, JobIntent};
+use switchyard_controls::switch::SwitchView;
 use switchyard_sim::{Command, World};
 
 use self::loans::Loans;

@@ -1,8 +1,8 @@
 //! The caption and the leading number of the quotas scene.
 
-use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::words::{capitalised, minute};
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::Scene;
 use switchyard_drawing::{BarStyle, Color, Swatch};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Op};

@@ -1,7 +1,7 @@
 //! The selected message or replica: its fields under the paper's names, and what can be done to it.
 
-use switchyard_actions::raft_by_hand::{Move, Selection, message_name};
 use switchyard_drawing::Color;
+use switchyard_exercises::raft_by_hand::{Move, Selection, message_name};
 use switchyard_raft::{AppendOutcome, Body, PeerId, Role};
 
 use super::RaftStage;

@@ -1,7 +1,7 @@
 //! The action bar of Raft by hand.
 
-use switchyard_actions::intent::{Intent, RaftIntent};
-use switchyard_actions::raft_by_hand::{EXAMPLES, Group, Move, REPLICAS, RULES, Session};
+use switchyard_controls::intent::{Intent, RaftIntent};
+use switchyard_exercises::raft_by_hand::{EXAMPLES, Group, Move, REPLICAS, RULES, Session};
 
 use crate::scenes::{Button, ButtonIcon, Menu, SceneControl};
 
@@ -35,7 +35,7 @@ pub(super) fn controls(session: &Session) -> Vec<SceneControl> {
     };
     let rules = RULES.iter().map(|switch| {
         let is_on = group.enforces(switch.rule);
-        (format!("{}: {}", switch.name, if is_on { "on" } else { "off" }), Move::Set(switch, !is_on).intent())
+        (format!("{}: {}", switch.name, if is_on { "on" } else { "off" }), Move::Set(switch, !is_on).into())
     });
     let examples =
         EXAMPLES.iter().map(|example| (example.title, RaftIntent::Example(example.name.to_owned())));

@@ -1,10 +1,10 @@
 //! Draws the replicas and their logs, with what the selected message would change.
 
 use switchyard_actions::events::decisions::letter;
-use switchyard_actions::intent::RaftIntent;
-use switchyard_actions::raft_by_hand::{Member, Selection};
+use switchyard_controls::intent::RaftIntent;
 use switchyard_drawing::raft::{self, Diagram, Entry, Grid, Replica, Safety};
 use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
+use switchyard_exercises::raft_by_hand::{Member, Selection};
 use switchyard_raft::{Body, Message, PeerId, Role, Term};
 
 use super::RaftStage;

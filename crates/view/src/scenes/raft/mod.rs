@@ -7,11 +7,11 @@ mod routes;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, RaftIntent};
 use switchyard_actions::mark::Mark;
-use switchyard_actions::raft_by_hand::{Group, Logs, Member, Move, Outcome, RULES, Selection, Session};
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::words::counted;
+use switchyard_controls::intent::{Intent, RaftIntent};
+use switchyard_controls::scenes::Scene;
+use switchyard_exercises::raft_by_hand::{Group, Logs, Member, Move, Outcome, RULES, Selection, Session};
 use switchyard_raft::Rule;
 
 pub use self::card::Card;

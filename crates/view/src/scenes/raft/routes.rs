@@ -1,9 +1,9 @@
 //! Draws each message as an arrow from its sender to its receiver, with a label that overlaps no other.
 
-use switchyard_actions::intent::RaftIntent;
-use switchyard_actions::raft_by_hand::{Selection, message_name};
+use switchyard_controls::intent::RaftIntent;
 use switchyard_drawing::raft::{Grid, draw_route};
 use switchyard_drawing::{Canvas, Color, Label, Rect, point};
+use switchyard_exercises::raft_by_hand::{Selection, message_name};
 use switchyard_model::SharedSort;
 use switchyard_raft::{AppendOutcome, Body};
 

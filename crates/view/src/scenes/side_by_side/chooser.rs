@@ -1,8 +1,8 @@
 //! What each side can be switched to.
 
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::kubernetes::SCHEDULERS;
-use switchyard_actions::scenes::side_by_side::{Pair, SETTINGS, Side};
+use switchyard_controls::intent::{Intent, Tab};
+use switchyard_controls::scenes::side_by_side::{Pair, SETTINGS, Side};
 use switchyard_scheduler::Policy;
 
 use crate::scenes::Run;

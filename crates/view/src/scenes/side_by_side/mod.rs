@@ -9,9 +9,9 @@ mod words;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{FullPage, Intent};
-use switchyard_actions::scenes::side_by_side::Pair;
-use switchyard_actions::scenes::side_by_side::examples::{self, ExampleRun};
+use switchyard_controls::intent::{FullPage, Intent};
+use switchyard_controls::scenes::side_by_side::Pair;
+use switchyard_controls::scenes::side_by_side::examples::{self, ExampleRun};
 
 pub use self::chooser::SideOption;
 use self::divergence::Search;

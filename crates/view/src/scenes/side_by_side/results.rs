@@ -6,9 +6,9 @@ mod strip;
 use std::sync::Arc;
 
 use switchyard_actions::baseline::visitor_acts;
-use switchyard_actions::findings::{Findings, Group, Question, Row, Verdict, Waits};
-use switchyard_actions::intent::{CompareIntent, Intent};
-use switchyard_actions::scenes::side_by_side::{Pair, SideName};
+use switchyard_controls::findings::{Findings, Group, Question, Row, Verdict, Waits};
+use switchyard_controls::intent::{CompareIntent, Intent};
+use switchyard_controls::scenes::side_by_side::{Pair, SideName};
 use switchyard_drawing::Color;
 
 pub(super) use self::bars::durations;

@@ -1,6 +1,6 @@
 //! The two clusters at one instant: their names and their counts.
 
-use switchyard_actions::scenes::side_by_side::{LEFT, Pair, RIGHT, SideName};
+use switchyard_controls::scenes::side_by_side::{LEFT, Pair, RIGHT, SideName};
 use switchyard_model::Job;
 use switchyard_sim::World;
 

@@ -2,11 +2,10 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::findings::{Findings, Question, Survey};
-use switchyard_actions::scenes::side_by_side::Pair;
+use switchyard_controls::findings::{Findings, Question};
+use switchyard_controls::scenes::side_by_side::Pair;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::RunSource;
-use switchyard_inputs::Error;
 
 /// How many earlier answers are kept, so that going back to one takes no time.
 const MOST_KEPT: usize = 16;

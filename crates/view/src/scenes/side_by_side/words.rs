@@ -1,11 +1,11 @@
 //! The captions and labels of both clusters. They state settings and finished results, and leave live counts to the sides.
 
-use switchyard_actions::findings::Verdict;
-use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::queue::Waiters;
-use switchyard_actions::scenes::side_by_side::Pair;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, minute, node_name};
+use switchyard_controls::findings::Verdict;
+use switchyard_controls::intent::{Intent, Tab};
+use switchyard_controls::scenes::side_by_side::Pair;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::{Agent, Command, JobState, World};
 

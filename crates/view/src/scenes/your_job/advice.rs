@@ -1,8 +1,8 @@
 //! Finds the smallest change that would start the visitor's job, by trying changes on copies of the world.
 
-use switchyard_actions::intent::JobIntent;
 use switchyard_actions::queue::Why;
 use switchyard_actions::your_job::{JobSize, LIMITS, MOST_NODES_TRIED, REACTION};
+use switchyard_controls::intent::JobIntent;
 use switchyard_model::NodeId;
 
 use super::{Stage, Status};

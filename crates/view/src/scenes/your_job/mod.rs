@@ -8,9 +8,9 @@ mod words;
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::queue::{Waiters, Why};
 use switchyard_actions::your_job::{self, JobSize, LIMITS, is_last_action};
+use switchyard_controls::intent::{Intent, JobIntent};
 use switchyard_model::{JobId, Outcome, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 use switchyard_sim::{Command, JobRecord, JobState, World};

@@ -1,11 +1,11 @@
 //! The caption and the leading number of the visitor's job.
 
-use switchyard_actions::intent::{Intent, JobIntent};
 use switchyard_actions::queue::{Cause, Why};
-use switchyard_actions::scenes::Scene;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{minute, unit};
 use switchyard_actions::your_job::{self, JobSize, minutes};
+use switchyard_controls::intent::{Intent, JobIntent};
+use switchyard_controls::scenes::Scene;
 use switchyard_model::{Outcome, SimDuration};
 use switchyard_scheduler::Wording;
 use switchyard_sim::{StretchKind, World};

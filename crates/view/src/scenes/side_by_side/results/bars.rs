@@ -1,7 +1,7 @@
 //! The two small charts of a pair: each side's mean wait, and how the waits of small and large jobs move.
 
-use switchyard_actions::findings::Waits;
 use switchyard_actions::words::{counted, grouped};
+use switchyard_controls::findings::Waits;
 use switchyard_drawing::{Canvas, Color, Label, Rect, point, side_marker};
 
 use crate::scenes::{StripChart, StripPlaces};

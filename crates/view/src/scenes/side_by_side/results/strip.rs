@@ -2,9 +2,9 @@
 
 use std::cmp::Ordering;
 
-use switchyard_actions::findings::{Findings, Waits};
-use switchyard_actions::intent::Intent;
-use switchyard_actions::scenes::side_by_side::{Pair, RIGHT, SideName};
+use switchyard_controls::findings::{Findings, Waits};
+use switchyard_controls::intent::Intent;
+use switchyard_controls::scenes::side_by_side::{Pair, RIGHT, SideName};
 use switchyard_drawing::{Align, Canvas, Color, Rect, point, signed_percent};
 use switchyard_format::{capital, uncapitalized};
 
