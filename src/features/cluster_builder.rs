@@ -3,18 +3,18 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_controls::intent::PlannerIntent;
+use switchyard_controls::intent::ClusterBuilderIntent;
 use switchyard_controls::location::Navigate;
-use switchyard_engine::planned::Refusal;
+use switchyard_engine::cluster_builder::Refusal;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_engine::what_if::Question;
 use switchyard_engine::what_if::parallel::{Answerer, Dispatcher, News, worker_count};
 use switchyard_link::Link;
 use switchyard_model::{Price, SimTime};
-use switchyard_panels::new_cluster_ui;
+use switchyard_panels::cluster_builder_ui;
 use switchyard_view::announce::Topic;
-use switchyard_view::planner::{Planner, PlannerView, Stage};
+use switchyard_view::cluster_builder::{ClusterBuilder, ClusterBuilderView, Stage};
 
 use crate::app::AppSystems;
 use crate::driver::{Notice, Purpose, Simulation, StartRun};
@@ -73,7 +73,7 @@ pub(crate) struct Planning {
     /// The form's state. It is kept after the form closes, until another run starts.
     form: Option<Form>,
     /// The form's view, while it is open.
-    view: Option<PlannerView>,
+    view: Option<ClusterBuilderView>,
     pool: Option<Pool>,
     /// When the next workers start, in seconds.
     due: Option<f64>,
@@ -85,7 +85,7 @@ pub(crate) struct Planning {
 }
 
 struct Form {
-    planner: Planner,
+    builder: ClusterBuilder,
     run: u64,
     /// The revision of the visitor's files that it has seen.
     files: u32,
@@ -121,7 +121,7 @@ struct Outputs<'w, 's> {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_message::<Routed<PlannerIntent>>();
+    app.add_message::<Routed<ClusterBuilderIntent>>();
     app.insert_resource(Planning::default());
     let systems = (update.run_if(is_open), close.run_if(not(is_open)));
     // After the camera, which must get `LookAt::Home` in the frame that starts the new run.
@@ -136,7 +136,7 @@ fn is_open(page: Res<Page>) -> bool {
 fn update(
     planning: ResMut<Planning>,
     mut simulation: ResMut<Simulation>,
-    mut intents: MessageReader<Routed<PlannerIntent>>,
+    mut intents: MessageReader<Routed<ClusterBuilderIntent>>,
     mut out: Outputs,
     (time, mut redraw, mut extras): (Res<Time<Real>>, ResMut<RedrawState>, ResMut<StateExtras>),
 ) {
@@ -145,95 +145,95 @@ fn update(
     let price = simulation.source.scenario.price;
     let mut changed = planning.form.take_if(|form| form.run != run).is_some() || planning.view.is_none();
     // A link to an answer keeps the load that it was asked at.
-    let open = if planning.linked.is_some() { Planner::new } else { Planner::for_new_cluster };
+    let open = if planning.linked.is_some() { ClusterBuilder::new } else { ClusterBuilder::for_new_cluster };
     let form = planning.form.get_or_insert_with(|| Form {
-        planner: open(&simulation.source, simulation.world().fleet().nodes().len() as u32, import),
+        builder: open(&simulation.source, simulation.world().fleet().nodes().len() as u32, import),
         run,
         files: import.revision(),
         price,
         answering: None,
     });
     if std::mem::replace(&mut form.files, import.revision()) != import.revision() {
-        form.planner.take_files(import);
+        form.builder.take_files(import);
         // The form shows what the files filled in, so Your files is only needed for problems.
         if import.is_clean() && planning.view.is_some() {
             simulation.imports.import.close();
         }
     }
     if std::mem::replace(&mut form.price, price) != price {
-        form.planner.set_price(price);
+        form.builder.set_price(price);
     }
     if let Some((source, calibration)) = planning.checked.take() {
-        form.planner.take_check(&source, calibration);
+        form.builder.take_check(&source, calibration);
     }
     if let Some(question) = planning.linked.take() {
-        form.planner.ask(&question.to_string());
+        form.builder.ask(&question.to_string());
     }
     for Routed(intent) in intents.read() {
-        if let Err(why) = handle_intent(intent, &mut form.planner, &mut simulation, &mut out) {
+        if let Err(why) = handle_intent(intent, &mut form.builder, &mut simulation, &mut out) {
             out.notices.write(Notice(why));
         }
         changed = true;
     }
 
-    let (planner, now) = (&mut form.planner, time.elapsed_secs_f64());
-    let answered = form.answering.replace(planner.revision());
-    if answered != Some(planner.revision()) {
+    let (builder, now) = (&mut form.builder, time.elapsed_secs_f64());
+    let answered = form.answering.replace(builder.revision());
+    if answered != Some(builder.revision()) {
         // A form that has just opened has nothing to wait for.
         let due = now + answered.map_or(0.0, |_| SETTLE_SECS);
         (planning.pool, planning.due, changed) = (None, Some(due), true);
     }
     if planning.due.take_if(|due| *due <= now).is_some()
-        && let Some((source, question)) = planner.work()
+        && let Some((source, question)) = builder.work()
     {
         planning.link = link::plan_link(&source, &simulation.imports.import, Some(question.clone()));
         planning.pool = Some(Pool::start(&out.browser, &source, &question, now));
     }
-    if let Some(pool) = planning.pool.as_mut().filter(|_| planner.is_working()) {
+    if let Some(pool) = planning.pool.as_mut().filter(|_| builder.is_working()) {
         let (news, share) = (pool.exchange(now), pool.dispatcher.progress());
-        planner.progress(share);
-        if let Some(PlannerView { stage: Stage::Working(shown), .. }) = &mut planning.view {
+        builder.progress(share);
+        if let Some(ClusterBuilderView { stage: Stage::Working(shown), .. }) = &mut planning.view {
             *shown = share;
         }
         if let Some(news) = news {
             let has_answer = planning.view.as_ref().is_some_and(|view| view.preliminary.is_some());
-            take_news(news, has_answer, planner, &mut out);
+            take_news(news, has_answer, builder, &mut out);
             changed = true;
         }
     }
-    planning.pool.take_if(|_| !planner.is_working());
+    planning.pool.take_if(|_| !builder.is_working());
     if changed {
-        planning.view = Some(planner.view());
+        planning.view = Some(builder.view());
     }
     if changed || planning.due.is_some() || planning.pool.is_some() {
         redraw.wake();
     }
-    extras.set("planner", || exported(planner, planning.view.as_ref()));
+    extras.set("planner", || exported(builder, planning.view.as_ref()));
 }
 
 /// A screen reader gets the first preliminary answer and the final one.
-fn take_news(news: News, has_answer: bool, planner: &mut Planner, out: &mut Outputs) {
+fn take_news(news: News, has_answer: bool, builder: &mut ClusterBuilder, out: &mut Outputs) {
     match news {
         News::Preliminary(preliminary) => {
             if !has_answer {
                 let words = format!("{} {}", preliminary.warning(), preliminary.answer.headline);
                 out.announcements.write(Announce(Topic::Answer, words));
             }
-            planner.receive_preliminary(preliminary);
+            builder.receive_preliminary(preliminary);
         }
         News::Done(reply) => {
             let words = reply
                 .as_ref()
                 .map_or_else(String::clone, |answer| format!("{} {}", answer.headline, answer.detail));
             out.announcements.write(Announce(Topic::Answer, words));
-            planner.receive(reply.map(|answer| *answer));
+            builder.receive(reply.map(|answer| *answer));
         }
     }
 }
 
 fn close(
     mut planning: ResMut<Planning>,
-    mut intents: ResMut<Messages<Routed<PlannerIntent>>>,
+    mut intents: ResMut<Messages<Routed<ClusterBuilderIntent>>>,
     mut extras: ResMut<StateExtras>,
 ) {
     // These would otherwise apply to a form that is opened later.
@@ -245,40 +245,40 @@ fn close(
 }
 
 fn handle_intent(
-    intent: &PlannerIntent,
-    planner: &mut Planner,
+    intent: &ClusterBuilderIntent,
+    builder: &mut ClusterBuilder,
     simulation: &mut Simulation,
     out: &mut Outputs,
 ) -> Result<(), String> {
     let refused = |(_, problem): Refusal| format!("Fix the form first: {problem}.");
     match intent {
-        PlannerIntent::Set(key, text) => planner.set(key, text)?,
-        PlannerIntent::Ask(question) => planner.ask(question),
-        PlannerIntent::Cancel => planner.cancel(),
-        PlannerIntent::Adopt => planner.adopt(),
-        PlannerIntent::Start | PlannerIntent::SideBySide => {
-            let source = planner.scene_source().map_err(refused)?;
-            if *intent == PlannerIntent::SideBySide {
-                out.comparison.play_on(&source, planner.sides().ok_or("There is no change to watch yet.")?);
+        ClusterBuilderIntent::Set(key, text) => builder.set(key, text)?,
+        ClusterBuilderIntent::Ask(question) => builder.ask(question),
+        ClusterBuilderIntent::Cancel => builder.cancel(),
+        ClusterBuilderIntent::Adopt => builder.adopt(),
+        ClusterBuilderIntent::Start | ClusterBuilderIntent::SideBySide => {
+            let source = builder.scene_source().map_err(refused)?;
+            if *intent == ClusterBuilderIntent::SideBySide {
+                out.comparison.play_on(&source, builder.sides().ok_or("There is no change to watch yet.")?);
             }
             let at = if source.files().next().is_some() { SimTime::ZERO } else { FIRST_MOMENT };
             out.runs.write(StartRun { source, at, paused: false });
             out.look.write(LookAt::Home);
             out.commands.navigate(Navigate::ShowBuilder(false));
         }
-        PlannerIntent::CopyLink => {
-            let source = planner.source().map_err(refused)?;
-            if let Some(link) = link::plan_link(&source, &simulation.imports.import, planner.question().ok())
+        ClusterBuilderIntent::CopyLink => {
+            let source = builder.source().map_err(refused)?;
+            if let Some(link) = link::plan_link(&source, &simulation.imports.import, builder.question().ok())
             {
-                link::share_plan(&out.browser, &link, &planner.report());
+                link::share_plan(&out.browser, &link, &builder.report());
             }
         }
-        PlannerIntent::CopyCommand => {
-            let command = planner.command().ok_or("Fix the errors in your settings and question first.")?;
+        ClusterBuilderIntent::CopyCommand => {
+            let command = builder.command().ok_or("Fix the errors in your settings and question first.")?;
             out.browser.run(Command::Copy(&command));
         }
-        PlannerIntent::Save => {
-            let source = planner.scene_source().map_err(refused)?;
+        ClusterBuilderIntent::Save => {
+            let source = builder.scene_source().map_err(refused)?;
             if source.is_large() {
                 return Err("This trace is large. Start the cluster, and then choose Export from the menu."
                     .to_owned());
@@ -288,7 +288,7 @@ fn handle_intent(
             } else {
                 simulation.imports.request(source, Purpose::Save);
             }
-            for (name, text) in planner.command_files() {
+            for (name, text) in builder.command_files() {
                 out.browser.run(Command::Save { name, mime: "application/json", bytes: text.as_bytes() });
             }
         }
@@ -297,7 +297,7 @@ fn handle_intent(
 }
 
 /// The JSON that `switchyard_state()` reports for this view.
-fn exported(planner: &Planner, view: Option<&PlannerView>) -> Value {
+fn exported(builder: &ClusterBuilder, view: Option<&ClusterBuilderView>) -> Value {
     let Some(view) = view else { return Value::Null };
     let (stage, words, answer) = match &view.stage {
         Stage::Working(_) => ("running", "", None),
@@ -310,7 +310,7 @@ fn exported(planner: &Planner, view: Option<&PlannerView>) -> Value {
     });
     json!({
         "stage": stage, "words": words, "answer": answer, "question": view.questions.current, "cluster": view.totals,
-        "command": planner.command(), "preliminary": preliminary,
+        "command": builder.command(), "preliminary": preliminary,
     })
 }
 
@@ -321,7 +321,7 @@ fn draw(
 ) -> Result {
     // The dialog of files takes the form's place while it is open.
     if let (Some(view), Some(_), false) = (&planning.view, free.0, simulation.imports.is_shown()) {
-        new_cluster_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
+        cluster_builder_ui(contexts.ctx_mut()?, view, shown.page.as_ref(), &mut intents.0);
     }
     Ok(())
 }

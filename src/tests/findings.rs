@@ -1,6 +1,6 @@
 //! The ways into Side by side, and the workers behind its strip and its table.
 
-use switchyard_controls::intent::{Intent, PlannerIntent, Tab};
+use switchyard_controls::intent::{ClusterBuilderIntent, Intent, Tab};
 use switchyard_controls::scenes::side_by_side::{Pair, Side};
 
 use super::TestApp;
@@ -75,7 +75,7 @@ fn the_table_follows_the_sides() {
 fn a_what_if_answer_opens_with_its_change_on_the_right() {
     let mut app = opened("v=1&hardware=none&nodes=2&load=30&policy=fcfs&paused=1&what_if=nodes:3");
     app.run_until(|state| state["planner"]["stage"] == "done");
-    app.act([Intent::Planner(PlannerIntent::SideBySide)]);
+    app.act([Intent::ClusterBuilder(ClusterBuilderIntent::SideBySide)]);
     assert_eq!(sides(&mut app), ["current", "current with nodes=3"]);
     assert!(!app.page().has_builder());
 }

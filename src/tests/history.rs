@@ -96,7 +96,7 @@ fn the_sample_history_survives_a_reload_and_back_retraces_its_screens() {
         assert_eq!(reloaded.state()["jobs"], 691);
     });
     stall_workers();
-    app.press(Intent::ShowNewCluster(true));
+    app.press(Intent::ShowClusterBuilder(true));
     assert_eq!(app.breadcrumb(), "Your cluster / Replay check / What if");
     in_new_tab(&address(&app), |reloaded| assert_eq!(reloaded.page().workspace(), Some(Workspace::WhatIf)));
     for expected in ["Your cluster / Replay check", "Your files"] {

@@ -1,7 +1,7 @@
 //! Entering and leaving each mode.
 
 use switchyard_actions::thing::Thing;
-use switchyard_controls::intent::{Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent, Tab};
+use switchyard_controls::intent::{ClusterBuilderIntent, Intent, LabIntent, NowIntent, PresentIntent, Tab};
 use switchyard_controls::location::Tool;
 use switchyard_controls::scenes::Scene;
 use switchyard_engine::sizes::FIRST_MOMENT;
@@ -144,8 +144,8 @@ fn opening_the_sample_again_starts_over_and_keeps_the_next_intent() {
 fn the_new_cluster_form_pauses_the_run_while_it_is_open() {
     let mut app = TestApp::in_browser(FakeBrowser::default());
     // Start arrives while the form is closed, so it must not start a run later.
-    app.act([Intent::Planner(PlannerIntent::Start)]);
-    app.act([Intent::ShowNewCluster(true)]);
+    app.act([Intent::ClusterBuilder(ClusterBuilderIntent::Start)]);
+    app.act([Intent::ShowClusterBuilder(true)]);
     assert!(app.state()["planner"].is_object());
     assert_eq!(app.state()["playing"], false);
 

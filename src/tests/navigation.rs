@@ -48,7 +48,7 @@ fn the_logo_returns_to_the_first_screens_run() {
     for (intent, name) in [
         (Intent::ShowPage(Some(FullPage::Glossary)), "Learn / Glossary"),
         (Intent::ShowPage(Some(FullPage::Files)), FullPage::Files.title()),
-        (Intent::ShowNewCluster(true), "A small cluster / Build a cluster"),
+        (Intent::ShowClusterBuilder(true), "A small cluster / Build a cluster"),
         (Intent::OpenScene(Scene::Operations), "What really breaks"),
         (Intent::OpenScene(Scene::Raft), "Raft by hand"),
         (Intent::OpenScene(Scene::Scheduler), "Write a scheduler"),

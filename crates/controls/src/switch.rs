@@ -42,7 +42,7 @@ impl SwitchView {
                 on: false,
                 asked: None,
                 act: "Add teams".to_owned(),
-                intent: Intent::ShowNewCluster(true),
+                intent: Intent::ShowClusterBuilder(true),
                 words: "All jobs share one queue. Give teams their own quotas in Build a cluster.".to_owned(),
             };
         } else if kubernetes::is_wanted(world) {

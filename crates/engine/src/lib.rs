@@ -4,6 +4,7 @@
 
 mod attempts;
 pub mod cluster;
+pub mod cluster_builder;
 pub mod compare;
 pub mod comparison;
 pub mod cost;
@@ -20,7 +21,6 @@ pub mod metric;
 pub mod notes;
 mod overload;
 pub mod packing;
-pub mod planned;
 pub mod pods;
 pub mod portable;
 pub mod prepared;

@@ -13,8 +13,8 @@ use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::{Report, Workload, drop_assumed_cpus};
 
+use crate::cluster_builder::Planned;
 use crate::import::FleetChoice;
-use crate::planned::Planned;
 use crate::prepared::Prepared;
 use crate::recorded::History;
 use crate::resolve::start_with;

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use switchyard_controls::intent::FleetChoice;
 use switchyard_controls::scenes::{OpenScene, SceneKeys, SceneRun};
+use switchyard_engine::cluster_builder::Planned;
 use switchyard_engine::compare::Subject;
 use switchyard_engine::import::{Import, QueueFiles};
-use switchyard_engine::planned::Planned;
 use switchyard_engine::run_source::{BrowserClock, CalibrationChoice, JobSource, RunSource};
 use switchyard_inputs::input_file::{InputFile, joint_checksum};
 use switchyard_inputs::slurm_conf::SiteImport;

@@ -4,7 +4,7 @@
 use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
-use switchyard_view::planner::Planner;
+use switchyard_view::cluster_builder::ClusterBuilder;
 
 use super::tests::open;
 use super::*;
@@ -56,7 +56,7 @@ fn a_link_to_a_slurm_conf_has_only_its_checksum_and_asks_for_the_file() {
     import
         .add(vec![InputFile::new("slurm.conf", b"ClusterName=c\nNodeName=secret[1-4] CPUs=8 Gres=gpu:2\n")]);
     import.read_at_once();
-    let source = Planner::new(&RunSource::first(), 32, &import).source().unwrap();
+    let source = ClusterBuilder::new(&RunSource::first(), 32, &import).source().unwrap();
     let text = link_to(&source, Files::of(&import, None));
     assert!(text.starts_with("v=1&hardware=none&nic_failover=off&trace_conf=") && text.len() < 60, "{text}");
     let origin = Link::read(&text).unwrap().origin;
@@ -81,7 +81,7 @@ fn a_link_to_queue_manifests_has_only_their_checksum() {
     import.add([traces.clone(), vec![InputFile::new("queues.yaml", manifest.as_bytes())]].concat());
     import.read_at_once();
     let plain = import.source(switchyard_controls::intent::FleetChoice::Derived, 56).unwrap();
-    for source in [plain, Planner::new(&RunSource::first(), 32, &import).source().unwrap()] {
+    for source in [plain, ClusterBuilder::new(&RunSource::first(), 32, &import).source().unwrap()] {
         assert_eq!(&*source.world().unwrap().policy().name, "volcano");
         let text = link_to(&source, Files::of(&import, None));
         assert!(text.contains("trace_queues=") && !text.contains("secret"), "{text}");

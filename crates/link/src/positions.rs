@@ -5,8 +5,8 @@
 
 use std::sync::Arc;
 
+use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::file_names::{FileNames, queue_names, rename_parts};
-use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::{Change, Question};
 use switchyard_forecast::{ChangeKind, LiveCluster};

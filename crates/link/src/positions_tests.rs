@@ -10,7 +10,7 @@ use switchyard_forecast::{Change, ChangeKind};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::Command;
 use switchyard_test_data::{MARKER, marked};
-use switchyard_view::planner::Planner;
+use switchyard_view::cluster_builder::ClusterBuilder;
 
 use crate::packing::{inflate, pairs};
 use crate::{Files, Link, Opening, Origin, SPEED, Writer, report};
@@ -97,9 +97,9 @@ fn actions_on_a_trace_have_positions() {
 #[test]
 fn the_teams_of_a_form_have_positions() {
     let import = trace_and_conf();
-    let mut planner = Planner::new(&RunSource::first(), 16, &import);
-    planner.set("teams", &mark("@vision:64,@climate:32:8,@language:16,@robotics:16")).unwrap();
-    let source = planner.source().unwrap();
+    let mut builder = ClusterBuilder::new(&RunSource::first(), 16, &import);
+    builder.set("teams", &mark("@vision:64,@climate:32:8,@language:16,@robotics:16")).unwrap();
+    let source = builder.source().unwrap();
     let origin = Origin::of_plan(&source, Files::of(&import, None)).unwrap();
     let what_if = Some(mark("quota:@vision=16").parse().unwrap());
     let link = Link { origin, what_if, ..Link::default() };

@@ -34,7 +34,7 @@ pub(crate) fn cluster_settings_ui(ctx: &Context, view: &PageView) {
             (!is_desktop, "Draw a partition", Intent::TakePen(Some(CutDirection::Both))),
             (view.bar.can_check, "Replay check", Intent::ShowReplayCheck(true)),
             (can_leave, "Write a scheduler", Intent::Script(ScriptIntent::Edit)),
-            (can_leave, "Build a cluster", Intent::ShowNewCluster(true)),
+            (can_leave, "Build a cluster", Intent::ShowClusterBuilder(true)),
         ];
         links.extend(
             others.into_iter().filter(|link| link.0).map(|(_, label, intent)| (label.to_owned(), intent)),

@@ -7,7 +7,7 @@
 use std::hint::black_box;
 use std::time::Instant;
 
-use switchyard_engine::planned::PlanFiles;
+use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimDuration;

@@ -12,6 +12,7 @@ pub mod cards;
 pub mod changes;
 pub mod charts;
 pub mod clues;
+pub mod cluster_builder;
 pub mod compare;
 #[cfg(test)]
 mod consequence_tests;
@@ -38,7 +39,6 @@ pub mod metrics;
 pub mod now;
 pub mod options;
 pub mod page_scale;
-pub mod planner;
 pub mod present;
 pub mod queue_table;
 pub mod queues;

@@ -201,7 +201,7 @@ fn cluster(world: &World) -> MenuGroup {
         (Intent::ShowSubmitJob(true), "Add a job, with all fields"),
         (Intent::ShowNewReservation(true), "Reserve nodes"),
         (Intent::OpenTab(Tab::Policy), "Set up automation"),
-        (Intent::ShowNewCluster(true), "Build a cluster"),
+        (Intent::ShowClusterBuilder(true), "Build a cluster"),
     ];
     if world.fabric().is_some() {
         acts.insert(2, (Intent::Select(Some(Thing::Part(Part::Leaf(0)))), "Show the network"));

@@ -11,7 +11,7 @@ use switchyard_engine::import::Import;
 use switchyard_engine::run_source::RunSource;
 use switchyard_link::{Files, Link, Origin, Writer};
 use switchyard_settings::{FrontEnd, Group, Setting, table};
-use switchyard_view::planner::Planner;
+use switchyard_view::cluster_builder::ClusterBuilder;
 
 use crate::common::{Said, scratch};
 
@@ -187,7 +187,7 @@ fn mean_wait_on_page(source: &RunSource) -> f64 {
 }
 
 fn check_page(setting: &Setting, replay: &Value) {
-    let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
     // The page takes a script's text, where the command takes its file.
     let given: Assignments = with_example(setting)
         .into_iter()
@@ -198,12 +198,12 @@ fn check_page(setting: &Setting, replay: &Value) {
     // A link without this key has failover on, as the stored ones did.
     let link = Link::read(&format!("v=1&nic_failover=off{fragment}"));
     if let Err(reason) = setting.check_support(FrontEnd::Page) {
-        planner.set("other", &format!("{setting}={}", example(setting))).unwrap();
-        assert_eq!(planner.source().unwrap_err().1, reason);
+        builder.set("other", &format!("{setting}={}", example(setting))).unwrap();
+        assert_eq!(builder.source().unwrap_err().1, reason);
         return assert!(link.unwrap_err().to_string().contains(&reason), "{setting}");
     }
-    given.iter().for_each(|(key, value)| planner.set(key, value).unwrap());
-    let source = planner.source().unwrap();
+    given.iter().for_each(|(key, value)| builder.set(key, value).unwrap());
+    let source = builder.source().unwrap();
     assert_close(mean_wait_on_page(&source), &replay["mean_wait_s"], &format!("{setting} in the form"));
     assert_eq!(*source.world().unwrap().policy().name, *replay["policy"].as_str().unwrap());
 

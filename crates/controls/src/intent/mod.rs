@@ -16,8 +16,8 @@ use std::sync::Arc;
 
 pub use display::{Coloring, FullPage, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
-    BoardIntent, CheckIntent, CompareIntent, Download, ExportIntent, File, InvestigateIntent, LabIntent,
-    NowIntent, PlannerIntent, PresentIntent, ScriptIntent, TeachIntent,
+    BoardIntent, CheckIntent, ClusterBuilderIntent, CompareIntent, Download, ExportIntent, File,
+    InvestigateIntent, LabIntent, NowIntent, PresentIntent, ScriptIntent, TeachIntent,
 };
 use serde::{Deserialize, Serialize};
 pub use switchyard_actions::your_job::JobIntent;
@@ -88,9 +88,11 @@ pub enum Intent {
     /// The run goes back to just before the visitor's last action, which stays available as a branch. It also takes back a restart.
     Undo,
     /// Open or close Build a cluster.
-    ShowNewCluster(bool),
+    #[serde(rename = "show_new_cluster")]
+    ShowClusterBuilder(bool),
     /// An action in Build a cluster.
-    Planner(PlannerIntent),
+    #[serde(rename = "planner")]
+    ClusterBuilder(ClusterBuilderIntent),
     /// The replay check opens or closes.
     ShowReplayCheck(bool),
     /// An action in the replay check.

@@ -164,7 +164,7 @@ pub enum CompareIntent {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum PlannerIntent {
+pub enum ClusterBuilderIntent {
     /// Enters text in the field that has this link key, as in `["nodes", "64"]`.
     Set(String, String),
     /// Asks a question, spelled as for `compare --what-if`.

@@ -43,7 +43,7 @@ fn intents() -> Vec<Intent> {
         all.extend([Intent::LookAt(Some(thing)), Intent::OpenNode(thing.node())]);
     }
     let switches = [
-        Intent::ShowNewCluster,
+        Intent::ShowClusterBuilder,
         Intent::ShowReplayCheck,
         Intent::ShowLegend,
         Intent::ShowPolicies,

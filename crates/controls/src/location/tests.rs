@@ -88,7 +88,7 @@ fn escape_returns_to_a_rack_only_if_the_visitor_came_from_it() {
 fn escape_leads_from_what_if_to_the_replay_check_but_dismiss_closes_both() {
     for (intent, workspace) in [(Intent::Escape, Some(Workspace::ReplayCheck)), (Intent::Dismiss, None)] {
         let mut visitor = Visitor::new();
-        visitor.send(Intent::ShowReplayCheck(true)).send(Intent::ShowNewCluster(true));
+        visitor.send(Intent::ShowReplayCheck(true)).send(Intent::ShowClusterBuilder(true));
         assert_eq!(visitor.at.workspace(), Some(Workspace::WhatIf));
         assert_eq!(visitor.send(intent).at.workspace(), workspace);
     }

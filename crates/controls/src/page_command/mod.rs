@@ -13,8 +13,8 @@ use switchyard_model::Price;
 
 pub use self::admit::admit;
 use crate::intent::{
-    CheckIntent, Coloring, CompareIntent, ExportIntent, FleetChoice, ImportIntent, LabIntent, LaneOf,
-    NowIntent, PlannerIntent, PresentIntent, RaftIntent, ScriptIntent, TeachIntent,
+    CheckIntent, ClusterBuilderIntent, Coloring, CompareIntent, ExportIntent, FleetChoice, ImportIntent,
+    LabIntent, LaneOf, NowIntent, PresentIntent, RaftIntent, ScriptIntent, TeachIntent,
 };
 use crate::location::Navigate;
 use switchyard_actions::baseline::Reference;
@@ -108,7 +108,7 @@ pub enum FeatureCommand {
     Present(PresentIntent),
     Script(ScriptIntent),
     Teach(TeachIntent),
-    Builder(PlannerIntent),
+    Builder(ClusterBuilderIntent),
     ReplayCheck(CheckIntent),
     Compare(CompareIntent),
     Forecast(NowIntent),

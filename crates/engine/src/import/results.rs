@@ -6,7 +6,7 @@ use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_sim::Scenario;
 
 use super::{Entry, FleetChoice, FleetOffer, Import, Kind, QueueFiles, Sites, Stage, TraceReport, kind};
-use crate::planned::PlanFiles;
+use crate::cluster_builder::PlanFiles;
 use crate::run_source::RunSource;
 
 impl Import {

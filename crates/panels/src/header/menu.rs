@@ -34,7 +34,7 @@ pub(crate) fn main_menu_ui(ctx: &Context, view: &PageView) {
         items.push(item(label, &[Intent::ShowPage(None), Intent::ToggleProjector]));
     }
     items.extend(
-        (!view.location.has_builder()).then(|| item("Build a cluster", &[Intent::ShowNewCluster(true)])),
+        (!view.location.has_builder()).then(|| item("Build a cluster", &[Intent::ShowClusterBuilder(true)])),
     );
     items.push(text("hr", ""));
     if has_cluster {

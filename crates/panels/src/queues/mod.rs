@@ -127,7 +127,7 @@ pub(crate) fn tab_ui(
         for (label, policy) in [("Use Kueue", "kueue"), ("Use Volcano", "volcano"), ("Use KAI", "kai")] {
             intent_button(ui, label, Intent::SetPolicy(policy.into()), out);
         }
-        intent_button(ui, "Set teams and quotas", Intent::ShowNewCluster(true), out);
+        intent_button(ui, "Set teams and quotas", Intent::ShowClusterBuilder(true), out);
     });
 }
 

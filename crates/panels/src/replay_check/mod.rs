@@ -79,7 +79,7 @@ fn footer(results: Option<&Results>) -> Vec<Element> {
             .set("title", "Play these jobs in the scene")
             .set("data-short", "Watch"),
         text(if remedy.is_some() { "button" } else { "button.gold" }, "Try a what-if")
-            .sends(&Intent::ShowNewCluster(true))
+            .sends(&Intent::ShowClusterBuilder(true))
             .set("title", "See what more nodes or another policy would do for these jobs"),
     ];
     let compare = button("button", "Side by side", CheckIntent::SideBySide);

@@ -113,7 +113,7 @@ fn a_guessed_cluster_is_called_a_guess_and_takes_its_real_size() {
     assert_eq!((world.fleet().nodes().len(), world.jobs()[0].spec.shape.parts().0), (10, 3));
     assert_eq!(import.size_question_for(&source).unwrap().answer, Some(10));
     assert_eq!(import.size_question_for(&import.source(FleetChoice::Yard, 1).unwrap()), None);
-    let planned = crate::planner::Planner::new(&source, 32, &import).source().unwrap();
+    let planned = crate::cluster_builder::ClusterBuilder::new(&source, 32, &import).source().unwrap();
     assert_eq!(planned.world().unwrap().fleet().nodes().len(), 10);
 
     add(&mut import, &[JOBS]);

@@ -5,7 +5,7 @@ use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::events::{EventFilter, EventsView};
 use switchyard_actions::testing::{job, pass, scenario};
 use switchyard_actions::thing::Thing;
-use switchyard_engine::planned::PlanFiles;
+use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::{FleetSpec, JobId, NodeId, Resources};
 use switchyard_queues::Queues;

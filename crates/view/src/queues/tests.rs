@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::float_cmp)]
 
 use serde_json::Value;
-use switchyard_engine::planned::PlanFiles;
+use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_model::{NodeId, SimTime};
 use switchyard_queues::{JobState, StepKind};

@@ -90,7 +90,7 @@ impl FilesScene {
                 (None, _) if let Some(name) = &self.list.playable => {
                     Offer::main("Play", Intent::Import(ImportIntent::Use(name.to_string())))
                 }
-                (None, true) => Offer::main("Generate jobs", Intent::ShowNewCluster(true)),
+                (None, true) => Offer::main("Generate jobs", Intent::ShowClusterBuilder(true)),
                 (None, false) => Offer::main("Choose files", Intent::OpenFilePicker),
             };
         };
@@ -127,7 +127,7 @@ impl FilesScene {
         let build = OtherWay {
             label: "Use in a new cluster".to_owned(),
             about: "Change the hardware or the load, and ask what-if questions.".to_owned(),
-            intent: Intent::ShowNewCluster(true),
+            intent: Intent::ShowClusterBuilder(true),
         };
         offers.iter().skip(1).map(watch).chain(to_end).chain([build]).collect()
     }

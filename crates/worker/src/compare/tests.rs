@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use switchyard_controls::intent::CompareIntent::{self, *};
 use switchyard_controls::intent::Download;
+use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::compare::{Plan, Subject};
-use switchyard_engine::planned::PlanFiles;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, Resources};

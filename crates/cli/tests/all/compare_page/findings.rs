@@ -7,7 +7,7 @@ use serde_json::Value;
 use switchyard_controls::findings::{Findings, Question, Survey};
 use switchyard_controls::intent::FleetChoice;
 use switchyard_controls::scenes::side_by_side::examples::ExampleRun;
-use switchyard_engine::planned::PlanFiles;
+use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_settings::table;

@@ -3,7 +3,7 @@
 use switchyard_engine::import::Import;
 use switchyard_engine::recorded::{Check, Fit, Missing};
 use switchyard_engine::what_if::Answer;
-use switchyard_view::planner::{Planner, answer};
+use switchyard_view::cluster_builder::{ClusterBuilder, answer};
 
 use super::*;
 
@@ -19,20 +19,20 @@ fn assert_agree(
     let mut import = Import::default();
     import.add(files.iter().map(|(name, text)| InputFile::new(name, text.as_bytes())).collect());
     import.read_at_once();
-    let mut planner = Planner::new(&RunSource::first(), 32, &import);
-    fields.iter().for_each(|(key, text)| planner.set(key, text).unwrap());
-    planner.ask(question);
-    let (source, question) = planner.work().unwrap();
+    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &import);
+    fields.iter().for_each(|(key, text)| builder.set(key, text).unwrap());
+    builder.ask(question);
+    let (source, question) = builder.work().unwrap();
     let mut on_page = answer(&source, &question).unwrap();
     assert!(on_page.bars[0].values[0] > 0.0, "{on_page}");
 
     let folder = crate::common::scratch(test);
     fs::create_dir_all(&folder).unwrap();
-    let saved = planner.command_files();
+    let saved = builder.command_files();
     for (name, text) in files.iter().copied().chain(saved.iter().map(|(name, text)| (*name, text.as_str()))) {
         fs::write(folder.join(name), text).unwrap();
     }
-    let printed = shell(&folder, &format!("{} --json", planner.command().unwrap()));
+    let printed = shell(&folder, &format!("{} --json", builder.command().unwrap()));
     // Both go through JSON, whose reader may round a last digit.
     let parsed = |text: &str| serde_json::from_str::<Value>(text).unwrap();
     let check = on_page.check.take();
@@ -95,13 +95,13 @@ fn generated_jobs_on_a_resized_slurm_conf() {
 
 #[test]
 fn the_compare_tab_keeps_a_planned_clusters_hardware_and_failures() {
-    let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
     for (test, nodes) in [("planned-first", "32"), ("planned-small", "4")] {
         for (key, text) in [("nodes", nodes), ("failure_rate", "100"), ("checkpoint", "15min")] {
-            planner.set(key, text).unwrap();
+            builder.set(key, text).unwrap();
         }
         let saved =
-            Saved::of(test, &planner.source().unwrap(), &[CompareIntent::Workloads(1), CompareIntent::Run]);
+            Saved::of(test, &builder.source().unwrap(), &[CompareIntent::Workloads(1), CompareIntent::Run]);
         assert!(saved.finished.command.contains("--hardware dgx-h100"), "{}", saved.finished.command);
         saved.assert_same_figures();
     }
@@ -152,13 +152,13 @@ fn a_trace_with_recorded_waits() {
 
 #[test]
 fn the_compare_tab_splits_a_mix_as_the_command_does() {
-    let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());
+    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &Import::default());
     for (key, text) in [("hardware", "none"), ("nodes", "6"), ("load", "70"), ("placement", "topology")] {
-        planner.set(key, text).unwrap();
+        builder.set(key, text).unwrap();
     }
     Saved::of(
         "planned-parts",
-        &planner.source().unwrap(),
+        &builder.source().unwrap(),
         &[CompareIntent::Workloads(5), CompareIntent::Run],
     )
     .assert_same_report();

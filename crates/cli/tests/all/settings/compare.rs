@@ -44,13 +44,13 @@ fn on_page(setting: &Setting, given: &Assignments, has_trace: bool) -> Option<Sa
         return None;
     }
     let import = if has_trace { opened(&[(TRACE, &trace())]) } else { Import::default() };
-    let mut planner = Planner::new(&RunSource::first(), 32, &import);
+    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &import);
     for (key, value) in given {
-        planner.set(key, if *key == "script" { setting.example } else { value }).unwrap();
+        builder.set(key, if *key == "script" { setting.example } else { value }).unwrap();
     }
     Some(Saved::of(
         &format!("compare-{setting}-{has_trace}"),
-        &planner.source().unwrap(),
+        &builder.source().unwrap(),
         &[CompareIntent::Run],
     ))
 }

@@ -2,7 +2,7 @@
 
 use switchyard_actions::timeline::Timeline;
 use switchyard_controls::scenes::Scene;
-use switchyard_engine::planned::PlanFiles;
+use switchyard_engine::cluster_builder::PlanFiles;
 use switchyard_engine::run_source::RunSource;
 use switchyard_view::job_colors::JobColors;
 use switchyard_view::scenes::{Run, SceneViewer};

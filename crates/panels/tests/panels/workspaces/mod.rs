@@ -1,6 +1,6 @@
 //! The dialogs that fill the page, as HTML. The browser tests check their layout.
 
-mod new_cluster;
+mod cluster_builder;
 mod replay_check;
 
 use egui::{Context, RawInput};

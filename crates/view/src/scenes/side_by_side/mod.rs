@@ -55,7 +55,7 @@ fn controls(pair: &Pair) -> Vec<SceneControl> {
         examples::ALL.iter().map(|example| (example.question.to_owned(), Pair::open_example(example.name)));
     let others = [
         ("Your files", Intent::ShowPage(Some(FullPage::Files))),
-        ("Try a what-if", Intent::ShowNewCluster(true)),
+        ("Try a what-if", Intent::ShowClusterBuilder(true)),
     ];
     let mut controls = vec![
         SceneControl::Button(Button {

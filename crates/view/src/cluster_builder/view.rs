@@ -5,10 +5,10 @@ use switchyard_format::capital;
 use switchyard_inputs::slurm_conf::about;
 
 use super::preview::Preview;
-use super::{Planner, Preliminary, TeamTable, questions, rows};
+use super::{ClusterBuilder, Preliminary, TeamTable, questions, rows};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct PlannerView {
+pub struct ClusterBuilderView {
     /// The main fields, in groups.
     pub groups: Vec<Vec<Row>>,
     /// The fields under More.
@@ -28,7 +28,7 @@ pub struct PlannerView {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The key that identifies this row in `PlannerIntent::Set`.
+    /// The key that identifies this row in `ClusterBuilderIntent::Set`.
     pub key: String,
     pub label: &'static str,
     /// Its tooltip.
@@ -99,8 +99,8 @@ pub(super) fn sentence(message: &str) -> String {
     format!("{}.", capital(message.trim_end_matches('.')))
 }
 
-impl Planner {
-    pub fn view(&self) -> PlannerView {
+impl ClusterBuilder {
+    pub fn view(&self) -> ClusterBuilderView {
         let (given, cluster) = (self.given(), self.cluster());
         let (groups, more) = rows::all(self, &given, &cluster);
         let wrong = groups.iter().flatten().chain(&more).find(|row| row.problem.is_some());
@@ -111,7 +111,7 @@ impl Planner {
             (None, Ok(_)) => self.stage.clone(),
         };
         let mix = given.trace.is_none().then(|| self.plan.mix());
-        PlannerView {
+        ClusterBuilderView {
             preview: cluster
                 .as_ref()
                 .ok()

@@ -1,6 +1,6 @@
 //! The fields of the New cluster form: their labels, choices and problems.
 
-use switchyard_engine::planned::{PlanFiles, Refusal, variant};
+use switchyard_engine::cluster_builder::{PlanFiles, Refusal, variant};
 use switchyard_engine::what_if::Cluster;
 use switchyard_engine::what_if::words::{amount, rounded};
 use switchyard_fabric::Hardware;
@@ -12,7 +12,7 @@ use switchyard_settings::pool::Pool;
 use switchyard_settings::{Setting, table, values};
 
 use super::view::sentence;
-use super::{CLUSTER_KEY, Choice, FILES, Input, Planner, Row};
+use super::{CLUSTER_KEY, Choice, ClusterBuilder, FILES, Input, Row};
 
 /// The node counts that the slider stops at. The text field takes any number in between.
 const NODE_STOPS: [u32; 24] = [
@@ -20,7 +20,7 @@ const NODE_STOPS: [u32; 24] = [
 ];
 
 pub(super) struct JobChanges<'a> {
-    pub(super) planner: &'a Planner,
+    pub(super) builder: &'a ClusterBuilder,
     pub(super) given: &'a PlanFiles,
     pub(super) cluster: Option<&'a Cluster>,
     pub(super) refusal: Option<&'a Refusal>,
@@ -31,19 +31,19 @@ pub(super) struct JobChanges<'a> {
 
 /// The main rows in their groups, and the rows under More.
 pub(super) fn all(
-    planner: &Planner,
+    builder: &ClusterBuilder,
     given: &PlanFiles,
     cluster: &Result<Cluster, Refusal>,
 ) -> (Vec<Vec<Row>>, Vec<Row>) {
     let listed =
         || given.fleet().map_or(DEFAULT_NODES, |fleet| fleet.classes.iter().map(|class| class.count).sum());
     let nodes =
-        cluster.as_ref().map_or_else(|_| planner.plan.spec.nodes.unwrap_or_else(listed), Cluster::nodes);
+        cluster.as_ref().map_or_else(|_| builder.plan.spec.nodes.unwrap_or_else(listed), Cluster::nodes);
     let pool = cluster.as_ref().ok().and_then(|cluster| cluster.pool().ok());
-    let fleet = switchyard_engine::planned::sized_fleet(&planner.plan, given);
+    let fleet = switchyard_engine::cluster_builder::sized_fleet(&builder.plan, given);
     let gpus = fleet.iter().flat_map(|fleet| &fleet.classes).map(|class| class.count * class.node.gpus).sum();
     let form = JobChanges {
-        planner,
+        builder,
         given,
         gpus,
         cluster: cluster.as_ref().ok(),
@@ -71,8 +71,8 @@ pub(super) fn all(
 }
 
 /// The settings whose own rows can be edited now.
-pub(super) fn editable(planner: &Planner) -> Vec<&'static Setting> {
-    let (groups, more) = all(planner, &planner.given(), &planner.cluster());
+pub(super) fn editable(builder: &ClusterBuilder) -> Vec<&'static Setting> {
+    let (groups, more) = all(builder, &builder.given(), &builder.cluster());
     let rows = groups.iter().flatten().chain(&more).filter(|row| row.input != Input::Fixed);
     rows.filter_map(|row| Setting::named(&row.key)).collect()
 }
@@ -91,7 +91,7 @@ impl JobChanges<'_> {
         input: Input,
         text: String,
     ) -> Row {
-        let invalid = self.planner.invalid.get(setting.key);
+        let invalid = self.builder.invalid.get(setting.key);
         let is_typed = matches!(input, Input::Slider { .. } | Input::Text(_) | Input::WideText);
         // The failure rate and the interval have a menu as well as a text field, and only the text can be wrong.
         let has_twin = [&table::FAILURE_RATE, &table::CHECKPOINT].contains(&setting) && !is_typed;
@@ -112,12 +112,12 @@ impl JobChanges<'_> {
         about: &'static str,
         input: Input,
     ) -> Row {
-        self.row(setting, label, about, input, self.planner.plan.get(setting))
+        self.row(setting, label, about, input, self.builder.plan.get(setting))
     }
 
     fn hardware_rows(&self) -> Vec<Row> {
         let mut rows = Vec::new();
-        if let Some(file) = self.planner.files.cluster_file() {
+        if let Some(file) = self.builder.files.cluster_file() {
             rows.push(Row {
                 key: CLUSTER_KEY.to_owned(),
                 label: "Cluster",
@@ -126,14 +126,14 @@ impl JobChanges<'_> {
                     Choice::new(FILES, file, ""),
                     Choice::new("generated", "Generated", ""),
                 ]),
-                text: if self.planner.uses_cluster_files { FILES } else { "generated" }.to_owned(),
+                text: if self.builder.uses_cluster_files { FILES } else { "generated" }.to_owned(),
                 problem: None,
             });
         }
         let known = Hardware::PRESETS
             .into_iter()
             .filter_map(Hardware::preset)
-            .chain(self.planner.own_hardware.clone());
+            .chain(self.builder.own_hardware.clone());
         let choice = |hardware: Hardware| {
             Choice::new(values::print_hardware(Some(&hardware)), &*hardware.title, hardware_note(&hardware))
         };
@@ -166,13 +166,13 @@ impl JobChanges<'_> {
             label: "Size",
             about: "The trace doesn't describe its cluster, and waits depend heavily on the size",
             input: Input::Fixed,
-            text: match self.planner.plan.spec.nodes {
+            text: match self.builder.plan.spec.nodes {
                 Some(_) => "As you entered it".to_owned(),
                 None => "A guess. Enter the real size above.".to_owned(),
             },
             problem: None,
         }));
-        if self.planner.plan.hardware().is_some() {
+        if self.builder.plan.hardware().is_some() {
             let about = "Whether other NICs take over when you fail a NIC or a leaf switch. Otherwise, its jobs abort, as in standard NCCL.";
             let choices = vec![Choice::new("off", "Off", ""), Choice::new("on", "On", "")];
             rows.push(self.choice_row(&table::NIC_FAILOVER, "NIC failover", about, Input::Segments(choices)));
@@ -192,7 +192,7 @@ impl JobChanges<'_> {
     }
 
     fn workload_rows(&self) -> Vec<Row> {
-        let mix = self.planner.plan.mix();
+        let mix = self.builder.plan.mix();
         let choice = |kind: MixKind| {
             let mix = if kind == mix.kind { mix } else { Mix { kind, ..mix } };
             let jobs = self.pool.as_ref().map_or("jobs".to_owned(), |pool| count(mix.job_count(pool), "job"));
@@ -209,7 +209,7 @@ impl JobChanges<'_> {
             Choice::new(kind.name(), title, note)
         };
         let trace = self
-            .planner
+            .builder
             .files
             .trace
             .iter()
@@ -234,11 +234,11 @@ impl JobChanges<'_> {
         };
         let workload =
             self.row(&table::MIX, "Workload", "The jobs that are submitted", menu, workload.to_owned());
-        [workload, load].into_iter().chain(self.planner.calibrate_row()).collect()
+        [workload, load].into_iter().chain(self.builder.calibrate_row()).collect()
     }
 
     fn failure_rows(&self) -> Vec<Row> {
-        let reliability = self.planner.plan.reliability();
+        let reliability = self.builder.plan.reliability();
         let choice = |(rate, title): (f64, &str)| {
             let per_day = rate * f64::from(self.nodes) / 1_000.0;
             let note = match per_day {
@@ -287,7 +287,7 @@ impl JobChanges<'_> {
     }
 
     fn training_rows(&self) -> Vec<Row> {
-        let mix = self.planner.plan.mix();
+        let mix = self.builder.plan.mix();
         if mix.training_time().is_none() || self.given.trace.is_some() {
             return Vec::new();
         }
@@ -311,10 +311,10 @@ impl JobChanges<'_> {
     }
 
     fn reliability_rows(&self) -> Vec<Row> {
-        let reliability = self.planner.plan.reliability();
+        let reliability = self.builder.plan.reliability();
         let time = |setting, label, about, after, time: Option<SimDuration>| {
             let text = time.map_or_else(
-                || self.planner.plan.get(setting),
+                || self.builder.plan.get(setting),
                 |time| if time.is_zero() { "0 s".to_owned() } else { time.to_string() },
             );
             self.row(setting, label, about, Input::Text(after), text)
@@ -371,7 +371,7 @@ impl JobChanges<'_> {
     }
 
     fn weight_rows(&self) -> Vec<Row> {
-        let policy = variant(&self.planner.plan, self.given).ok().map(|variant| variant.policy);
+        let policy = variant(&self.builder.plan, self.given).ok().map(|variant| variant.policy);
         let Some(usual) =
             policy.as_ref().and_then(|policy| policy.order.multifactor()).map(|rules| rules.weights)
         else {

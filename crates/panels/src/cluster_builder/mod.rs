@@ -6,9 +6,9 @@ mod preview;
 mod what_if;
 
 use egui::Context;
-use switchyard_controls::intent::{Intent, PlannerIntent};
+use switchyard_controls::intent::{ClusterBuilderIntent, Intent};
 use switchyard_controls::location;
-use switchyard_view::planner::PlannerView;
+use switchyard_view::cluster_builder::ClusterBuilderView;
 
 use crate::html::{self, Element, Workspace, group, text};
 use crate::outbox::Outbox;
@@ -19,7 +19,12 @@ const SETTINGS: &str = "Change the baseline";
 const IMPORT: &str = "Import a slurm.conf, kubectl dump, job trace or hardware file to fill in the matching fields. \
     Your files never leave the browser.";
 
-pub fn new_cluster_ui(ctx: &Context, view: &PlannerView, behind: Option<&PageView>, out: &mut Outbox) {
+pub fn cluster_builder_ui(
+    ctx: &Context,
+    view: &ClusterBuilderView,
+    behind: Option<&PageView>,
+    out: &mut Outbox,
+) {
     let analysis = html::pane("Preview and what-if analysis", what_if::what_if(ctx, view, out))
         .with(view.preview.as_ref().map(|preview| preview::preview(ctx, preview, &view.totals)));
     let (mut headline, mut intro, mut shows_settings) =
@@ -44,11 +49,11 @@ pub fn new_cluster_ui(ctx: &Context, view: &PlannerView, behind: Option<&PageVie
     Workspace { name: "new cluster", headline, body, footer: footer(ctx, view, out) }.show(ctx, behind);
 }
 
-fn button(label: &str, intent: PlannerIntent) -> Element {
-    text("button", label).sends(&Intent::Planner(intent))
+fn button(label: &str, intent: ClusterBuilderIntent) -> Element {
+    text("button", label).sends(&Intent::ClusterBuilder(intent))
 }
 
-fn footer(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Vec<Element> {
+fn footer(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox) -> Vec<Element> {
     let import = text("button.quiet", "Import your cluster or jobs…").set("data-short", "Import…");
     let mut parts =
         vec![import.sends(&Intent::OpenFilePicker).set("title", IMPORT), text("p.muted", &view.totals)];
@@ -59,16 +64,16 @@ fn footer(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Vec<Element> {
     }
     let ways_to_share = || {
         vec![
-            button("Get a link", PlannerIntent::CopyLink)
+            button("Get a link", ClusterBuilderIntent::CopyLink)
                 .set("title", "Opens this form with your settings and your question"),
-            button("Save the scenario", PlannerIntent::Save)
+            button("Save the scenario", ClusterBuilderIntent::Save)
                 .set("title", "Use it with switchyard run, or drop it on this page"),
-            button("Copy the command", PlannerIntent::CopyCommand)
+            button("Copy the command", ClusterBuilderIntent::CopyCommand)
                 .set("title", "Gives the same answer on the command line"),
         ]
     };
     // An intent of the button's own could overtake the last keystroke.
     parts.extend([html::dropdown(ctx, "share", share, &ways_to_share), start.sets("start", "")]);
-    out.extend(html::was_set(ctx, "start").then_some(Intent::Planner(PlannerIntent::Start)));
+    out.extend(html::was_set(ctx, "start").then_some(Intent::ClusterBuilder(ClusterBuilderIntent::Start)));
     parts
 }

@@ -8,7 +8,7 @@ use switchyard_scheduler::Family;
 
 use super::other::OTHER_KEY;
 use super::services::SPLIT_QUESTION;
-use super::{Choice, Planner, QuestionsView, Stage};
+use super::{Choice, ClusterBuilder, QuestionsView, Stage};
 
 /// The questions that have a text field: their key, their title in the menu, the first value, and the field's label.
 const EDITABLE: [(&str, &str, &str, &str); 9] = [
@@ -27,8 +27,8 @@ const POLICIES: [&str; 6] =
 /// The menu offers questions about this many teams.
 const MAX_TEAMS: usize = 8;
 
-pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsView {
-    let plan = &planner.plan;
+pub(super) fn view(builder: &ClusterBuilder, cluster: Option<&Cluster>) -> QuestionsView {
+    let plan = &builder.plan;
     let teams = cluster.map(Cluster::teams).unwrap_or_default();
     let mut usual = vec![
         Choice::new("nodes=+8", "+8 nodes", "How much would eight more nodes help?"),
@@ -63,7 +63,7 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
             ),
         ]);
     }
-    let current = planner.question.clone();
+    let current = builder.question.clone();
     let key = current.split('=').next().unwrap_or_default();
     let is_fixed = usual[1..].iter().any(|choice| choice.value == current);
     let mut others: Vec<Choice> = EDITABLE

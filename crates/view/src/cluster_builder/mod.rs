@@ -22,9 +22,9 @@ pub use preview::Preview;
 use recorded::CALIBRATE_KEY;
 use services::INFERENCE_KEY;
 use switchyard_controls::scenes::side_by_side::Side;
+use switchyard_engine::cluster_builder::{PlanFiles, Refusal};
 use switchyard_engine::import::Import;
 use switchyard_engine::planned;
-use switchyard_engine::planned::{PlanFiles, Refusal};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 pub use switchyard_engine::what_if::parallel::Preliminary;
 pub use switchyard_engine::what_if::{Answer, Bar, Curve, Question, TeamChange};
@@ -37,7 +37,7 @@ use switchyard_settings::mix::Mix;
 use switchyard_settings::{FrontEnd, JobOrigin, PolicySpec, Setting, table};
 use switchyard_workload::LoadScale;
 pub use teams::TeamTable;
-pub use view::{Choice, Input, PlannerView, QuestionsView, Row, Stage};
+pub use view::{Choice, ClusterBuilderView, Input, QuestionsView, Row, Stage};
 
 /// The key of the control that chooses between the visitor's cluster files and a generated cluster.
 const CLUSTER_KEY: &str = "cluster";
@@ -48,7 +48,7 @@ const FILES: &str = "files";
 const FIRST_QUESTION: &str = "nodes=+8";
 
 #[derive(Clone, Debug)]
-pub struct Planner {
+pub struct ClusterBuilder {
     plan: ClusterPlan,
     /// Text that isn't a valid value, with what is wrong, by the key of its setting. The plan keeps the last valid value.
     invalid: BTreeMap<&'static str, (String, String)>,
@@ -71,9 +71,9 @@ pub struct Planner {
     revision: u64,
 }
 
-impl Planner {
+impl ClusterBuilder {
     /// The form for the run that is shown. Files fill it in, unless that run was planned with them at hand already.
-    pub fn new(source: &RunSource, nodes: u32, import: &Import) -> Planner {
+    pub fn new(source: &RunSource, nodes: u32, import: &Import) -> ClusterBuilder {
         let planned = source.plan();
         let fallback = || {
             let mut plan = ClusterPlan::first();
@@ -84,7 +84,7 @@ impl Planner {
         };
         let files = planned.as_ref().map(|planned| planned.files).unwrap_or_default();
         let plan = planned.map_or_else(fallback, |planned| planned.plan);
-        let mut planner = Planner {
+        let mut builder = ClusterBuilder {
             own_hardware: plan.hardware().cloned().filter(|hardware| !hardware.is_preset()),
             plan,
             invalid: BTreeMap::new(),
@@ -99,17 +99,17 @@ impl Planner {
             preliminary: None,
             revision: 0,
         };
-        planner.take_files(import);
-        if source.calibration.is_some() && planner.has_trace_of(source) {
-            planner.calibration.clone_from(&source.calibration);
+        builder.take_files(import);
+        if source.calibration.is_some() && builder.has_trace_of(source) {
+            builder.calibration.clone_from(&source.calibration);
         }
-        planner
+        builder
     }
 
     /// The form for a visitor who opens it to describe a new cluster. The built-in clusters are overloaded so that their scene has
     /// a queue, which would make every answer depend on the length of the run. A cluster that someone planned keeps its load.
-    pub fn for_new_cluster(source: &RunSource, nodes: u32, import: &Import) -> Planner {
-        let mut planner = Planner::new(source, nodes, import);
+    pub fn for_new_cluster(source: &RunSource, nodes: u32, import: &Import) -> ClusterBuilder {
+        let mut builder = ClusterBuilder::new(source, nodes, import);
         let is_built_in = source.plan().is_none_or(|planned| {
             let mut first = ClusterPlan::first();
             (first.spec.seed, first.spec.policy) = (planned.plan.spec.seed, planned.plan.spec.policy.clone());
@@ -117,10 +117,10 @@ impl Planner {
             planned.plan == first && planned.files.is_empty()
         });
         if is_built_in {
-            planner.plan.set_load(Mix::STEADY_LOAD);
+            builder.plan.set_load(Mix::STEADY_LOAD);
         }
-        planner.calibration.get_or_insert_default();
-        planner
+        builder.calibration.get_or_insert_default();
+        builder
     }
 
     /// Lets each new file fill in its part.
@@ -199,9 +199,9 @@ impl Planner {
     /// # Errors
     /// When there is no such field, or the form doesn't support the setting. An invalid value is shown next to its field instead.
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), String> {
-        let state = |planner: &Self| {
-            let files = [planner.uses_cluster_files, planner.uses_trace, planner.uses_queue_files];
-            (planner.plan.clone(), planner.invalid.is_empty(), files, planner.calibration.is_some())
+        let state = |builder: &Self| {
+            let files = [builder.uses_cluster_files, builder.uses_trace, builder.uses_queue_files];
+            (builder.plan.clone(), builder.invalid.is_empty(), files, builder.calibration.is_some())
         };
         let before = state(self);
         match (key, Setting::named(key)) {
@@ -316,7 +316,7 @@ impl Planner {
         match change {
             Change::Several(all) => {
                 for part in all {
-                    plan = Planner { plan, ..self.clone() }.plan_with(part)?;
+                    plan = ClusterBuilder { plan, ..self.clone() }.plan_with(part)?;
                 }
             }
             Change::Nodes(_) | Change::MoreNodes(_) => {
@@ -373,7 +373,7 @@ impl Planner {
     }
 
     fn cluster(&self) -> Result<Cluster, Refusal> {
-        planned::cluster(&self.plan, &self.given())
+        cluster_builder::cluster(&self.plan, &self.given())
     }
 
     /// The run that the form describes.
@@ -454,7 +454,7 @@ impl Planner {
     /// The command that gives the same answer.
     pub fn command(&self) -> Option<String> {
         let (cluster, question) = (self.cluster().ok()?, self.question().ok()?);
-        let mut request = planned::request(&self.plan, &self.given());
+        let mut request = cluster_builder::request(&self.plan, &self.given());
         let unused = cluster.unused(&request.spec, &question, request.input.origin(&request.spec));
         request.spec.clear_if(|setting| unused.iter().any(|unused| unused.setting == setting.key));
         request.input.calibrate = Some(self.calibration().is_some());

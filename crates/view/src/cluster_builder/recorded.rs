@@ -1,15 +1,15 @@
 //! A trace with recorded waits in the form: the Calibrate switch, and what the replay check hands over.
 
-use switchyard_engine::planned::{Refusal, request};
+use switchyard_engine::cluster_builder::{Refusal, request};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_format::counted;
 use switchyard_settings::table;
 
-use super::{Choice, Input, Planner, Row, Stage};
+use super::{Choice, ClusterBuilder, Input, Row, Stage};
 
 pub(super) const CALIBRATE_KEY: &str = "calibrate";
 
-impl Planner {
+impl ClusterBuilder {
     fn can_calibrate(&self) -> bool {
         let request = request(&self.plan, &self.given());
         self.uses_trace

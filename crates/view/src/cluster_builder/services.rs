@@ -7,7 +7,7 @@ use switchyard_settings::mix::Mix;
 use switchyard_settings::{PolicySpec, table};
 
 use super::rows::JobChanges;
-use super::{Change, Choice, FIRST_QUESTION, Input, Planner, Row};
+use super::{Change, Choice, ClusterBuilder, FIRST_QUESTION, Input, Row};
 
 /// The key of the switch that adds a service, or removes all of them.
 pub(super) const INFERENCE_KEY: &str = "inference";
@@ -16,7 +16,7 @@ const NAME: &str = "chat";
 /// The mean of the built-in day, as a percentage of its peak.
 const MEAN_DEMAND: u32 = 56;
 
-impl Planner {
+impl ClusterBuilder {
     /// Adds a service that takes a node for each replica, and up to half of the nodes that a training run leaves.
     ///
     /// So that there is something to see right away, it also makes room for the service: it lowers the load by the service's
@@ -94,7 +94,7 @@ impl Planner {
 
 impl JobChanges<'_> {
     pub(super) fn service_rows(&self) -> Vec<Row> {
-        let plan = &self.planner.plan;
+        let plan = &self.builder.plan;
         let is_on = plan.spec.services.is_some();
         let switch = Row {
             key: INFERENCE_KEY.to_owned(),

@@ -2,7 +2,7 @@
 
 use egui::Context;
 use switchyard_drawing::Rect;
-use switchyard_view::planner::Preview;
+use switchyard_view::cluster_builder::Preview;
 
 use crate::colors::ACCOUNTS;
 use crate::html::{self, Element, group, path, text};

@@ -77,14 +77,14 @@ pub(super) fn parse(plan: &ClusterPlan, text: &str) -> Result<ClusterPlan, Strin
 
 impl JobChanges<'_> {
     pub(super) fn other_row(&self) -> Row {
-        let invalid = self.planner.invalid.get(OTHER_KEY);
+        let invalid = self.builder.invalid.get(OTHER_KEY);
         let refused = self.refusal.filter(|(setting, _)| !has_own_row(setting)).map(|(_, problem)| problem);
         Row {
             key: OTHER_KEY.to_owned(),
             label: "Other settings",
             about: "Any other setting as KEY=VALUE, separated by spaces, such as order=shortest lemons=2%",
             input: Input::WideText,
-            text: invalid.map_or_else(|| print(&self.planner.plan), |(text, _)| text.clone()),
+            text: invalid.map_or_else(|| print(&self.builder.plan), |(text, _)| text.clone()),
             problem: invalid.map(|(_, problem)| problem).or(refused).map(|problem| sentence(problem)),
         }
     }

@@ -10,21 +10,21 @@ use super::*;
 
 const CONF: &str = "ClusterName=c\nNodeName=gpu[01-06] CPUs=32 Gres=gpu:4\nPartitionName=batch Nodes=gpu[01-06] MaxTime=1-00:00:00\n";
 
-fn form(files: &[(&str, &str)], fields: &[(&str, &str)]) -> Planner {
+fn form(files: &[(&str, &str)], fields: &[(&str, &str)]) -> ClusterBuilder {
     let mut import = Import::default();
     import.add(files.iter().map(|(name, text)| InputFile::new(name, text.as_bytes())).collect());
     import.read_at_once();
-    let mut planner = Planner::new(&RunSource::first(), 32, &import);
-    fields.iter().for_each(|(key, text)| planner.set(key, text).unwrap());
-    planner
+    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &import);
+    fields.iter().for_each(|(key, text)| builder.set(key, text).unwrap());
+    builder
 }
 
-fn problems(planner: &Planner) -> Vec<String> {
-    let view = planner.view();
+fn problems(builder: &ClusterBuilder) -> Vec<String> {
+    let view = builder.view();
     let rows = view.groups.iter().flatten().chain(&view.more);
     let problems: Vec<_> =
         rows.filter_map(|row| Some(format!("{}: {}", row.label, row.problem.as_ref()?))).collect();
-    assert_eq!((view.can_start, planner.source().is_ok()), (problems.is_empty(), problems.is_empty()));
+    assert_eq!((view.can_start, builder.source().is_ok()), (problems.is_empty(), problems.is_empty()));
     problems
 }
 
@@ -36,31 +36,31 @@ fn at(source: &RunSource, moment: SimTime) -> World {
 
 #[test]
 fn adding_a_service_makes_room_for_it() {
-    let mut planner = Planner::for_new_cluster(&RunSource::first(), 32, &Import::default());
-    planner.set("inference", "on").unwrap();
-    let settings = [&table::SERVICE, &table::POLICY, &table::LOAD].map(|setting| planner.plan.get(setting));
+    let mut builder = ClusterBuilder::for_new_cluster(&RunSource::first(), 32, &Import::default());
+    builder.set("inference", "on").unwrap();
+    let settings = [&table::SERVICE, &table::POLICY, &table::LOAD].map(|setting| builder.plan.get(setting));
     assert_eq!(settings, ["chat:gpus=8,min=4,max=16,load=10min,demand=day", "kai", "62"]);
-    assert_eq!(planner.work().unwrap().1.to_string(), "split=fixed");
+    assert_eq!(builder.work().unwrap().1.to_string(), "split=fixed");
 
     let labels = ["On demand", "20 min early"].map(str::to_owned);
-    planner.receive(Ok(Answer { labels, change: Some("early=20min".to_owned()), ..Answer::default() }));
-    planner.adopt();
+    builder.receive(Ok(Answer { labels, change: Some("early=20min".to_owned()), ..Answer::default() }));
+    builder.adopt();
     assert_eq!(
-        planner.plan.get(&table::SERVICE),
+        builder.plan.get(&table::SERVICE),
         "chat:gpus=8,min=4,max=16,load=10min,early=20min,demand=day"
     );
-    planner.set("service", "").unwrap();
-    assert!(planner.source().is_err() && planner.plan.spec.services.is_some());
+    builder.set("service", "").unwrap();
+    assert!(builder.source().is_err() && builder.plan.spec.services.is_some());
 
-    planner.set("inference", "off").unwrap();
-    assert_eq!((planner.plan.get(&table::LOAD).as_str(), &planner.plan.spec.policy), ("90", &None));
-    assert_eq!(planner.work().unwrap().1.to_string(), FIRST_QUESTION);
+    builder.set("inference", "off").unwrap();
+    assert_eq!((builder.plan.get(&table::LOAD).as_str(), &builder.plan.spec.policy), ("90", &None));
+    assert_eq!(builder.work().unwrap().1.to_string(), FIRST_QUESTION);
     for (key, text) in [("policy", "kueue"), ("teams", "a=192,b=64"), ("inference", "on")] {
-        planner.set(key, text).unwrap();
+        builder.set(key, text).unwrap();
     }
-    let settings = [&table::POLICY, &table::TEAM, &table::RECLAIM].map(|setting| planner.plan.get(setting));
+    let settings = [&table::POLICY, &table::TEAM, &table::RECLAIM].map(|setting| builder.plan.get(setting));
     assert_eq!(settings, ["kueue", "a=96,b=32,chat=128", "on"]);
-    assert!(planner.source().is_ok());
+    assert!(builder.source().is_ok());
 }
 
 #[test]
@@ -120,15 +120,15 @@ fn each_impossible_setting_is_explained_next_to_its_field() {
 
 #[test]
 fn a_slurm_conf_alone_runs_generated_jobs() {
-    let mut planner = form(&[("slurm.conf", CONF)], &[]);
-    let world = at(&planner.source().unwrap(), FIRST_MOMENT);
+    let mut builder = form(&[("slurm.conf", CONF)], &[]);
+    let world = at(&builder.source().unwrap(), FIRST_MOMENT);
     assert_eq!(
         (&*world.fleet().nodes()[0].name, world.units(), &*world.policy().name),
         ("gpu01", 24, "slurm-conf")
     );
     assert!(world.busy_units() > 12);
-    planner.set("cluster", "generated").unwrap();
-    assert_eq!(planner.source().unwrap().scenario, RunSource::first().scenario);
+    builder.set("cluster", "generated").unwrap();
+    assert_eq!(builder.source().unwrap().scenario, RunSource::first().scenario);
 }
 
 #[test]
@@ -161,52 +161,52 @@ fn a_planned_scenario_survives_its_file() {
 
 #[test]
 fn adopting_a_failure_rate_asks_what_the_failures_cost() {
-    let mut planner = form(&[], &[]);
-    planner.ask("failure-rate=6.5");
+    let mut builder = form(&[], &[]);
+    builder.ask("failure-rate=6.5");
     let labels = ["No failures", "Failure rate 6.5"].map(str::to_owned);
-    planner.receive(Ok(Answer { labels, change: Some("failure-rate=6.5".to_owned()), ..Answer::default() }));
-    planner.adopt();
-    assert!(planner.plan.reliability().has_failures());
-    assert_eq!(planner.question, "failure-rate=0");
+    builder.receive(Ok(Answer { labels, change: Some("failure-rate=6.5".to_owned()), ..Answer::default() }));
+    builder.adopt();
+    assert!(builder.plan.reliability().has_failures());
+    assert_eq!(builder.question, "failure-rate=0");
 }
 
 #[test]
 fn adopting_more_nodes_keeps_the_demand() {
-    let mut planner = form(&[], &[("load", "100")]);
+    let mut builder = form(&[], &[("load", "100")]);
     let labels = ["32 nodes", "40 nodes"].map(str::to_owned);
-    planner.receive(Ok(Answer { labels, change: Some("nodes=+8".to_owned()), ..Answer::default() }));
-    assert_eq!(planner.view().adopt.as_deref(), Some("Use 40 nodes"));
-    planner.adopt();
+    builder.receive(Ok(Answer { labels, change: Some("nodes=+8".to_owned()), ..Answer::default() }));
+    assert_eq!(builder.view().adopt.as_deref(), Some("Use 40 nodes"));
+    builder.adopt();
     assert_eq!(
-        (planner.plan.spec.nodes, planner.plan.mix().load, planner.is_working()),
+        (builder.plan.spec.nodes, builder.plan.mix().load, builder.is_working()),
         (Some(40), 80, true)
     );
 }
 
-fn team_table(planner: &Planner) -> TeamTable {
-    let mut rows = planner.view().groups.into_iter().flatten();
+fn team_table(builder: &ClusterBuilder) -> TeamTable {
+    let mut rows = builder.view().groups.into_iter().flatten();
     rows.find_map(|row| if let Input::Teams(table) = row.input { Some(table) } else { None }).unwrap()
 }
 
 #[test]
 fn teams_are_added_edited_and_given_the_jobs_of_the_mix() {
-    let mut planner = form(&[], &[("policy", "kueue")]);
+    let mut builder = form(&[], &[("policy", "kueue")]);
     for _ in 0..2 {
-        planner.set("teams", &team_table(&planner).add.unwrap().1).unwrap();
+        builder.set("teams", &team_table(&builder).add.unwrap().1).unwrap();
     }
-    assert_eq!(planner.plan.get(&table::TEAM), "climate=85,genomics=85,language=85");
+    assert_eq!(builder.plan.get(&table::TEAM), "climate=85,genomics=85,language=85");
 
-    planner.set("teams", &team_table(&planner).edit(1, 1, "")).unwrap();
-    assert!(problems(&planner)[0].starts_with("Teams: Team 2 needs a name, and its quota"));
-    assert_eq!(team_table(&planner).rows[1], ["genomics", "", ""]);
-    planner.set("teams", &team_table(&planner).edit(1, 1, "64")).unwrap();
-    planner.set("teams", &team_table(&planner).edit(1, 2, "8")).unwrap();
-    planner.set("teams", &team_table(&planner).without(2)).unwrap();
-    planner.set("reclaim", "on").unwrap();
-    assert_eq!(team_table(&planner).summary, "149 of 256 GPUs assigned");
-    assert!(planner.command().unwrap().contains(" --team climate=85 --team genomics=64+8 --reclaim on "));
+    builder.set("teams", &team_table(&builder).edit(1, 1, "")).unwrap();
+    assert!(problems(&builder)[0].starts_with("Teams: Team 2 needs a name, and its quota"));
+    assert_eq!(team_table(&builder).rows[1], ["genomics", "", ""]);
+    builder.set("teams", &team_table(&builder).edit(1, 1, "64")).unwrap();
+    builder.set("teams", &team_table(&builder).edit(1, 2, "8")).unwrap();
+    builder.set("teams", &team_table(&builder).without(2)).unwrap();
+    builder.set("reclaim", "on").unwrap();
+    assert_eq!(team_table(&builder).summary, "149 of 256 GPUs assigned");
+    assert!(builder.command().unwrap().contains(" --team climate=85 --team genomics=64+8 --reclaim on "));
 
-    let source = planner.source().unwrap();
+    let source = builder.source().unwrap();
     let (world, plain) = (at(&source, SimTime::from_secs(120)), RunSource::first().world().unwrap());
     assert!(world.counts().running > 0 && world.violations().is_empty());
     let of_climate = world.jobs().iter().filter(|job| &*job.spec.account == "climate");
@@ -221,17 +221,17 @@ fn teams_are_added_edited_and_given_the_jobs_of_the_mix() {
 #[test]
 fn a_trace_s_accounts_become_teams_and_each_needs_a_queue() {
     let trace = "job_id,submit,runtime,limit,gpus,account\n1,0,60,120,8,red\n2,5,60,120,8,blue\n";
-    let mut planner = form(&[("jobs.csv", trace)], &[("policy", "kai")]);
-    planner.set("teams", &team_table(&planner).add.unwrap().1).unwrap();
-    assert_eq!(team_table(&planner).rows.iter().map(|row| &*row[0]).collect::<Vec<_>>(), ["blue", "red"]);
-    planner.set("teams", &team_table(&planner).without(1)).unwrap();
-    assert_eq!(problems(&planner), ["Teams: The trace's account \"red\" needs a queue with the same name."]);
+    let mut builder = form(&[("jobs.csv", trace)], &[("policy", "kai")]);
+    builder.set("teams", &team_table(&builder).add.unwrap().1).unwrap();
+    assert_eq!(team_table(&builder).rows.iter().map(|row| &*row[0]).collect::<Vec<_>>(), ["blue", "red"]);
+    builder.set("teams", &team_table(&builder).without(1)).unwrap();
+    assert_eq!(problems(&builder), ["Teams: The trace's account \"red\" needs a queue with the same name."]);
 }
 
 #[test]
 fn a_dump_brings_its_queues() {
-    let planner = form(&[("kueue.yaml", include_str!("../../../../traces/snapshots/kueue.yaml"))], &[]);
-    let world = planner.source().unwrap().world().unwrap();
+    let builder = form(&[("kueue.yaml", include_str!("../../../../traces/snapshots/kueue.yaml"))], &[]);
+    let world = builder.source().unwrap().world().unwrap();
     assert_eq!(&*world.policy().name, "kueue");
     assert!(world.jobs().iter().any(|job| &*job.spec.account == "genomics"));
 }
@@ -242,11 +242,11 @@ fn dropped_manifests_choose_the_scheduler_and_the_queues() {
         format!("apiVersion: scheduling.run.ai/v2\nkind: Queue\nmetadata:\n  name: {name}\nspec:\n  {spec}\n")
     };
     let manifests = [queue("all", "priority: 100"), queue("red", "parentQueue: all")].join("---\n");
-    let planner = form(&[("queues.yaml", &manifests)], &[]);
-    let world = planner.source().unwrap().world().unwrap();
+    let builder = form(&[("queues.yaml", &manifests)], &[]);
+    let world = builder.source().unwrap().world().unwrap();
     assert_eq!(&*world.policy().name, "kai");
     assert!(world.jobs().iter().all(|job| &*job.spec.account == "red"));
-    assert!(planner.command().unwrap().contains(" --queues queues.yaml "));
+    assert!(builder.command().unwrap().contains(" --queues queues.yaml "));
 
     let orphan = form(&[("queues.yaml", &queue("red", "parentQueue: all"))], &[]);
     assert!(problems(&orphan)[0].starts_with("Queues: Queue \"red\", spec.parentQueue: "));
@@ -254,9 +254,9 @@ fn dropped_manifests_choose_the_scheduler_and_the_queues() {
 
 #[test]
 fn other_settings_reach_the_scene_and_survive_reopening_the_form() {
-    let planner =
+    let builder =
         form(&[], &[("nodes", "4"), ("other", "order=shortest backfill=off limits=exact stop-after=2 d")]);
-    let source = planner.source().unwrap();
+    let source = builder.source().unwrap();
     let world = source.world().unwrap();
     assert_eq!((world.policy().order.name(), world.policy().has_backfill()), ("shortest", false));
     let oracle = switchyard_model::Oracle::new();
@@ -264,12 +264,12 @@ fn other_settings_reach_the_scene_and_survive_reopening_the_form() {
     assert!(
         world.jobs().iter().all(|job| (job.spec.limit - oracle.runtime(&job.truth)).as_secs_f64() <= 60.0)
     );
-    assert_eq!(source.plan().unwrap().plan, planner.plan);
+    assert_eq!(source.plan().unwrap().plan, builder.plan);
 }
 
 #[test]
 fn a_new_cluster_is_not_overloaded_and_a_planned_one_keeps_its_load() {
-    let open = |source: &RunSource| Planner::for_new_cluster(source, 32, &Import::default());
+    let open = |source: &RunSource| ClusterBuilder::for_new_cluster(source, 32, &Import::default());
     for source in [RunSource::first(), RunSource::yard(None, 7)] {
         let command = open(&source).command().unwrap();
         assert!(command.contains(" --load '90%gpu' "), "{command}");
@@ -282,29 +282,29 @@ fn a_new_cluster_is_not_overloaded_and_a_planned_one_keeps_its_load() {
 #[test]
 fn a_measured_speedup_has_a_row_and_reaches_the_command() {
     for field in [("speedup", "dgx-b200:1.8"), ("other", "speedup=dgx-b200:1.8")] {
-        let mut planner = form(&[], &[field]);
-        planner.ask("hardware=dgx-b200");
-        assert!(planner.view().more.iter().any(|row| row.key == "speedup" && row.text == "dgx-b200:1.8"));
-        assert!(planner.command().unwrap().contains(" --speedup dgx-b200:1.8 "));
+        let mut builder = form(&[], &[field]);
+        builder.ask("hardware=dgx-b200");
+        assert!(builder.view().more.iter().any(|row| row.key == "speedup" && row.text == "dgx-b200:1.8"));
+        assert!(builder.command().unwrap().contains(" --speedup dgx-b200:1.8 "));
     }
     assert!(problems(&form(&[], &[("speedup", "fast")]))[0].starts_with("Your speedup: "));
 }
 
 #[test]
 fn adopting_more_demand_raises_the_load() {
-    let mut planner = form(&[], &[("load", "80")]);
+    let mut builder = form(&[], &[("load", "80")]);
     let labels = ["Baseline", "load=1.25"].map(str::to_owned);
-    planner.receive(Ok(Answer { labels, change: Some("load=1.25".to_owned()), ..Answer::default() }));
-    planner.adopt();
-    assert_eq!(planner.plan.mix().load, 100);
+    builder.receive(Ok(Answer { labels, change: Some("load=1.25".to_owned()), ..Answer::default() }));
+    builder.adopt();
+    assert_eq!(builder.plan.mix().load, 100);
 }
 
 #[test]
 fn an_answer_notes_the_settings_that_had_no_effect() {
     let notes = |fields| {
-        let mut planner = form(&[], fields);
-        planner.receive(Ok(Answer::default()));
-        let Stage::Done(answer) = planner.stage else { unreachable!() };
+        let mut builder = form(&[], fields);
+        builder.receive(Ok(Answer::default()));
+        let Stage::Done(answer) = builder.stage else { unreachable!() };
         answer.notes.len()
     };
     assert_eq!(notes(&[]), 0);
@@ -320,23 +320,23 @@ fn a_what_if_takes_over_the_policy_and_calibration_of_the_replay_check() {
         format!("{} {} {wait} 3600 8 -1 -1 8 3600 -1 1 1 1 -1 -1 -1 -1 -1\n", job + 1, job / 2 * 86_400)
     };
     let trace = "; MaxProcs: 8\n".to_owned() + &(0..20).map(row).collect::<String>();
-    let mut planner = form(&[("log.swf", &trace)], &[]);
-    let is_calibrated = |planner: &mut Planner| {
-        let (source, question) = planner.work().unwrap();
-        planner.receive(answer(&source, &question).map_err(|error| error.to_string()));
-        planner.scene_source().unwrap().calibration.is_some()
+    let mut builder = form(&[("log.swf", &trace)], &[]);
+    let is_calibrated = |builder: &mut ClusterBuilder| {
+        let (source, question) = builder.work().unwrap();
+        builder.receive(answer(&source, &question).map_err(|error| error.to_string()));
+        builder.scene_source().unwrap().calibration.is_some()
     };
-    assert!(is_calibrated(&mut planner));
+    assert!(is_calibrated(&mut builder));
 
-    let mut checked = planner.source().unwrap();
+    let mut checked = builder.source().unwrap();
     checked.scenario.policy = "fcfs".into();
-    planner.take_check(&checked, Some(CalibrationChoice { excluded: vec![0] }));
-    assert!(!is_calibrated(&mut planner));
-    let report = planner.report();
+    builder.take_check(&checked, Some(CalibrationChoice { excluded: vec![0] }));
+    assert!(!is_calibrated(&mut builder));
+    let report = builder.report();
     assert!(report.contains(" --policy fcfs ") && report.contains("1 outage that you excluded"), "{report}");
 
-    planner.take_check(&checked, None);
-    assert!(!planner.command().unwrap().contains("--calibrate"));
-    assert_eq!(planner.calibrate_row().unwrap().text, "off");
+    builder.take_check(&checked, None);
+    assert!(!builder.command().unwrap().contains("--calibrate"));
+    assert_eq!(builder.calibrate_row().unwrap().text, "off");
     assert_eq!(form(&[], &[]).calibrate_row(), None);
 }

@@ -10,7 +10,7 @@ use switchyard_engine::what_if::Question;
 use switchyard_engine::what_if::parallel::*;
 use switchyard_inputs::input_file::InputFile;
 
-use crate::planner::{Planner, answer};
+use crate::cluster_builder::{ClusterBuilder, answer};
 
 const TRACE: &str = "submit,runtime,limit,nodes,gpus,account\n0,9000,9900,2,4,a\n10,5000,6000,3,4,a\n\
                      20,700,900,1,2,b\n30,8000,9000,4,4,b\n";
@@ -19,12 +19,12 @@ fn work(fields: &[(&str, &str)], question: &str) -> (RunSource, Question) {
     let mut import = Import::default();
     import.add(vec![InputFile::new("jobs.csv", TRACE.as_bytes())]);
     import.read_at_once();
-    let mut planner = Planner::new(&RunSource::first(), 32, &import);
+    let mut builder = ClusterBuilder::new(&RunSource::first(), 32, &import);
     let usual =
         [("nodes", "4"), ("failure_rate", "900"), ("repair", "1h"), ("checkpoint", "20min"), ("price", "3")];
-    usual.iter().chain(fields).for_each(|(key, text)| planner.set(key, text).unwrap());
-    planner.ask(question);
-    planner.work().unwrap()
+    usual.iter().chain(fields).for_each(|(key, text)| builder.set(key, text).unwrap());
+    builder.ask(question);
+    builder.work().unwrap()
 }
 
 /// The preliminary answers and the final one. `pace` decides which of the busy workers replies next.

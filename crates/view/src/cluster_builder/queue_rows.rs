@@ -2,7 +2,7 @@
 
 use switchyard_actions::kubernetes::{SCHEDULERS, scheduler_name};
 use switchyard_actions::policy::policy_title;
-use switchyard_engine::planned::{request, variant};
+use switchyard_engine::cluster_builder::{request, variant};
 use switchyard_queues::Kind;
 use switchyard_scheduler::{Policy, check_queues};
 use switchyard_settings::table;
@@ -12,7 +12,7 @@ use super::{Choice, FILES, Input, QUEUES_KEY, Row, TeamTable};
 
 impl JobChanges<'_> {
     pub(super) fn scheduler_rows(&self) -> Vec<Row> {
-        let plan = &self.planner.plan;
+        let plan = &self.builder.plan;
         let of_conf = self.given.site.as_ref().is_some_and(|site| site.policy.is_some());
         let is_implied = plan.spec.policy.is_none() && of_conf;
         let current = if is_implied {
@@ -51,11 +51,11 @@ impl JobChanges<'_> {
 
     /// Teams also name the jobs' accounts, so they stay visible under a scheduler that ignores their quotas.
     fn queue_rows(&self) -> Vec<Row> {
-        let JobChanges { planner, given, .. } = *self;
+        let JobChanges { builder, given, .. } = *self;
         let kind =
-            variant(&planner.plan, given).ok().and_then(|variant| variant.policy.discipline.queue_kind());
+            variant(&builder.plan, given).ok().and_then(|variant| variant.policy.discipline.queue_kind());
         let mut rows = Vec::new();
-        if let Some(queues) = &planner.files.queues {
+        if let Some(queues) = &builder.files.queues {
             let choices = vec![Choice::new(FILES, &*queues.name, ""), Choice::new("teams", "Teams", "")];
             let refused = self.refusal.filter(|refusal| *refusal.0 == table::TEAM && given.queues.is_some());
             rows.push(Row {
@@ -67,11 +67,11 @@ impl JobChanges<'_> {
                 problem: refused.map(|refusal| super::view::sentence(&refusal.1)),
             });
         }
-        let has_teams = !planner.plan.teams().is_empty();
+        let has_teams = !builder.plan.teams().is_empty();
         if given.queues.is_none() && (kind.is_some() || has_teams || !rows.is_empty()) {
-            let typed = planner.invalid.get(table::TEAM.key).map(|(text, _)| text.clone());
-            let text = typed.unwrap_or_else(|| planner.plan.get(&table::TEAM));
-            let mut teams = TeamTable::of(&text, planner.plan.teams(), &given.accounts, self.gpus);
+            let typed = builder.invalid.get(table::TEAM.key).map(|(text, _)| text.clone());
+            let text = typed.unwrap_or_else(|| builder.plan.get(&table::TEAM));
+            let mut teams = TeamTable::of(&text, builder.plan.teams(), &given.accounts, self.gpus);
             if kind.is_none() && has_teams {
                 "Only Kueue, Volcano and KAI enforce quotas".clone_into(&mut teams.summary);
             }
@@ -93,6 +93,6 @@ impl JobChanges<'_> {
             let scheduler = check_queues(kind, &self.given.queues.as_ref()?.queues, &fleet).ok()?;
             Some(scheduler.status().iter().any(|queue| queue.reclaims))
         };
-        self.planner.plan.spec.reclaim.or_else(of_files).unwrap_or(kind == Kind::Kai)
+        self.builder.plan.spec.reclaim.or_else(of_files).unwrap_or(kind == Kind::Kai)
     }
 }

@@ -1,13 +1,13 @@
 //! The rows of the form: a label, a control, and below them whatever is wrong.
 
 use egui::Context;
-use switchyard_controls::intent::{Intent, PlannerIntent};
-use switchyard_view::planner::{Choice, Input, PlannerView, Row, TeamTable};
+use switchyard_controls::intent::{ClusterBuilderIntent, Intent};
+use switchyard_view::cluster_builder::{Choice, ClusterBuilderView, Input, Row, TeamTable};
 
 use crate::html::{self, Element, group, text};
 use crate::outbox::Outbox;
 
-pub(super) fn form(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Vec<Element> {
+pub(super) fn form(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox) -> Vec<Element> {
     const MORE: &str = "More settings";
     let mut fields = |rows: &[Row]| group("div.fields", rows.iter().map(|row| field(ctx, row, out)));
     let mut parts: Vec<_> = view.groups.iter().map(|rows| fields(rows)).collect();
@@ -25,7 +25,7 @@ pub(super) fn form(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Vec<E
 }
 
 fn set(row: &Row, value: &str) -> Intent {
-    Intent::Planner(PlannerIntent::Set(row.key.clone(), value.to_owned()))
+    Intent::ClusterBuilder(ClusterBuilderIntent::Set(row.key.clone(), value.to_owned()))
 }
 
 fn field(ctx: &Context, row: &Row, out: &mut Outbox) -> Element {

@@ -1,8 +1,8 @@
 //! What if: the questions to choose from, and the progress or the answer.
 
 use egui::Context;
-use switchyard_controls::intent::{Intent, PlannerIntent};
-use switchyard_view::planner::{PlannerView, QuestionsView, Stage};
+use switchyard_controls::intent::{ClusterBuilderIntent, Intent};
+use switchyard_view::cluster_builder::{ClusterBuilderView, QuestionsView, Stage};
 
 use super::answer::answer;
 use super::button;
@@ -10,7 +10,7 @@ use super::fields::{options, text_field};
 use crate::html::{self, Element, group, text};
 use crate::outbox::Outbox;
 
-pub(super) fn what_if(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Vec<Element> {
+pub(super) fn what_if(ctx: &Context, view: &ClusterBuilderView, out: &mut Outbox) -> Vec<Element> {
     let mut parts = vec![questions(ctx, &view.questions, out)];
     match &view.stage {
         // The warning and Cancel stay above the answer, so that they are in view however long it is.
@@ -19,7 +19,7 @@ pub(super) fn what_if(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Ve
                 Some(preliminary) => text("p.warning", preliminary.warning()),
                 None => text("p.status", "Replaying the same jobs with and without the change…"),
             };
-            parts.push(group("div.line", [status, button("Cancel", PlannerIntent::Cancel)]));
+            parts.push(group("div.line", [status, button("Cancel", ClusterBuilderIntent::Cancel)]));
             parts.push(html::progress("What-if progress", *share));
             parts.extend(
                 view.preliminary.as_ref().map(|preliminary| answer(ctx, &preliminary.answer, None, false)),
@@ -36,7 +36,7 @@ pub(super) fn what_if(ctx: &Context, view: &PlannerView, out: &mut Outbox) -> Ve
 }
 
 fn ask(question: &str) -> Intent {
-    Intent::Planner(PlannerIntent::Ask(question.to_owned()))
+    Intent::ClusterBuilder(ClusterBuilderIntent::Ask(question.to_owned()))
 }
 
 fn questions(ctx: &Context, view: &QuestionsView, out: &mut Outbox) -> Element {

@@ -1,10 +1,10 @@
 //! An answer: its sentences and tables, and its bars or the curve of a search.
 
 use egui::Context;
-use switchyard_controls::intent::PlannerIntent;
+use switchyard_controls::intent::ClusterBuilderIntent;
 use switchyard_drawing::{Axis, Canvas, Color, Dots, Label, Line, LineChart, Plot, Rect};
 use switchyard_engine::what_if::Answer;
-use switchyard_view::planner::{Bar, Curve, TeamChange};
+use switchyard_view::cluster_builder::{Bar, Curve, TeamChange};
 
 use super::button;
 use crate::html::{self, Element, group, text};
@@ -30,11 +30,12 @@ pub(super) fn answer(ctx: &Context, answer: &Answer, adopt: Option<&str>, is_fin
         );
     }
     parts.extend(answer.notes.iter().map(|note| text("p.small.warning", note)));
-    let adopt =
-        adopt.map(|label| button(label, PlannerIntent::Adopt).set("title", "Copy this change into the form"));
+    let adopt = adopt.map(|label| {
+        button(label, ClusterBuilderIntent::Adopt).set("title", "Copy this change into the form")
+    });
     parts.push(group("div.line", [text("p.small", &answer.method)]).with(adopt));
     if is_final && answer.change.is_some() {
-        let watch = button("Watch side by side", PlannerIntent::SideBySide);
+        let watch = button("Watch side by side", ClusterBuilderIntent::SideBySide);
         parts.push(group("div.line", [watch.set("title", "Play the cluster without and with this change")]));
     }
     group("div.stack", parts).set("data-key", "answer")
