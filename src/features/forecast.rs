@@ -5,13 +5,13 @@ use std::sync::Arc;
 use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::thing::Thing;
-use switchyard_controls::intent::NowIntent;
+use switchyard_controls::intent::ForecastIntent;
 use switchyard_controls::location::{Navigate, Tool};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_link::{ForecastQuestion, Origin, SAMPLE_SNAPSHOT};
 use switchyard_view::announce::Topic;
+use switchyard_view::forecast::{EXAMPLE, ForecastState, ForecastView, Forecaster, SCRIPT, SCRIPT_NAME};
 use switchyard_view::layout::pick::bounds_of;
-use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, SCRIPT, SCRIPT_NAME};
 use switchyard_view::scenes::ScenePanel;
 
 use crate::app::AppSystems;
@@ -35,8 +35,8 @@ use crate::views::situation::Observed;
 
 #[derive(Resource, Default)]
 pub(crate) struct Forecast {
-    state: NowState,
-    pub(crate) view: Arc<NowView>,
+    state: ForecastState,
+    pub(crate) view: Arc<ForecastView>,
     /// Increases whenever the view changes.
     pub(crate) revision: u32,
     /// Whether the visitor has asked about anything, or the first pending job has been selected for them.
@@ -62,7 +62,7 @@ impl Forecast {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_message::<Routed<NowIntent>>();
+    app.add_message::<Routed<ForecastIntent>>();
     app.insert_resource(Forecast::default());
     app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Forecast>| *now = Forecast::default());
     app.add_systems(
@@ -121,7 +121,7 @@ fn follow_snapshot(
     if now.state.live().is_none_or(|known| !Arc::ptr_eq(known, live)) {
         let worker = Some(Worker::start(&browser, &simulation.source));
         *now = Forecast {
-            state: NowState::new(Some(Arc::clone(live))),
+            state: ForecastState::new(Some(Arc::clone(live))),
             worker,
             linked: now.linked.take(),
             ..default()
@@ -131,7 +131,7 @@ fn follow_snapshot(
 }
 
 /// Discards intents, which would otherwise apply to a snapshot that is opened later.
-fn idle(mut intents: ResMut<Messages<Routed<NowIntent>>>, mut extras: ResMut<StateExtras>) {
+fn idle(mut intents: ResMut<Messages<Routed<ForecastIntent>>>, mut extras: ResMut<StateExtras>) {
     intents.clear();
     extras.set("now", || Value::Null);
 }
@@ -139,7 +139,7 @@ fn idle(mut intents: ResMut<Messages<Routed<NowIntent>>>, mut extras: ResMut<Sta
 fn update(
     now: ResMut<Forecast>,
     (simulation, page, mut commands): (Res<Simulation>, Res<Page>, Commands),
-    (mut intents, mut picks): (MessageReader<Routed<NowIntent>>, MessageReader<Picked>),
+    (mut intents, mut picks): (MessageReader<Routed<ForecastIntent>>, MessageReader<Picked>),
     mut announcements: MessageWriter<Announce>,
     mut redraw: ResMut<RedrawState>,
     mut extras: ResMut<StateExtras>,
@@ -161,7 +161,7 @@ fn update(
     let mut news = None;
     if let Some(ForecastQuestion { find, changes }) = now.linked.take() {
         now.has_subject |= !find.is_empty();
-        for intent in changes.into_iter().map(NowIntent::Try).chain([NowIntent::Find(find)]) {
+        for intent in changes.into_iter().map(ForecastIntent::Try).chain([ForecastIntent::Find(find)]) {
             news = now.state.apply(&intent).or(news);
         }
     }
@@ -169,7 +169,7 @@ fn update(
         news = now.state.apply(intent);
         changed = true;
         // The search decides which job the answer is about.
-        if matches!(intent, NowIntent::Find(_)) && !selects {
+        if matches!(intent, ForecastIntent::Find(_)) && !selects {
             (now.selected, now.has_subject) = (None, true);
             commands.navigate(Navigate::Preselect(None));
         }
@@ -196,7 +196,7 @@ fn update(
     announcements.write_batch(news.map(|words| Announce(Topic::Answer, words)));
     if changed || selects {
         now.state.request().into_iter().for_each(|question| worker.send(question));
-        now.view = Arc::new(NowView { is_sample: !has_own_files(), ..now.state.view() });
+        now.view = Arc::new(ForecastView { is_sample: !has_own_files(), ..now.state.view() });
         now.revision += 1;
         redraw.wake();
     }
@@ -229,7 +229,7 @@ fn label_partitions(
 }
 
 /// For `switchyard_state()`: counts only, since a snapshot's names stay in the tab.
-fn exported(view: &NowView) -> Option<Value> {
+fn exported(view: &ForecastView) -> Option<Value> {
     let answer = view.answer.as_ref()?;
     Some(json!({ "done": view.progress.is_none(), "found": answer.found, "what_ifs": answer.what_ifs.len() }))
 }

@@ -16,7 +16,7 @@ pub(crate) mod script_replay;
 pub(crate) mod terminal;
 
 use bevy::prelude::*;
-use switchyard_controls::intent::{ExportIntent, MenuPlace, NowIntent};
+use switchyard_controls::intent::{ExportIntent, ForecastIntent, MenuPlace};
 use switchyard_controls::location::Navigate;
 use switchyard_controls::page_command::FeatureCommand;
 use switchyard_view::layout::pick::view_of;
@@ -55,8 +55,8 @@ pub(crate) fn run(world: &mut World, command: FeatureCommand) {
         FeatureCommand::Builder(intent) => send(world, Routed(intent)),
         FeatureCommand::ReplayCheck(intent) => send(world, Routed(intent)),
         FeatureCommand::Compare(intent) => compare::request(world, intent),
-        FeatureCommand::Forecast(NowIntent::OpenExample) => forecast::open_sample(world),
-        FeatureCommand::Forecast(NowIntent::SaveScript) => forecast::save_script(&browser),
+        FeatureCommand::Forecast(ForecastIntent::OpenExample) => forecast::open_sample(world),
+        FeatureCommand::Forecast(ForecastIntent::SaveScript) => forecast::save_script(&browser),
         FeatureCommand::Forecast(intent) => send(world, Routed(intent)),
         FeatureCommand::Export(intent) => {
             if matches!(intent, ExportIntent::Open | ExportIntent::Close) {

@@ -1,11 +1,11 @@
 //! What gets a history entry, and what Back and reloading bring back.
 
 use switchyard_actions::thing::Thing;
-use switchyard_controls::intent::{FleetChoice, FullPage, ImportIntent, Intent, LabIntent, NowIntent};
+use switchyard_controls::intent::{FleetChoice, ForecastIntent, FullPage, ImportIntent, Intent, LabIntent};
 use switchyard_controls::location::Workspace;
 use switchyard_controls::scenes::Scene;
 use switchyard_model::NodeId;
-use switchyard_view::now::{Change, ChangeKind};
+use switchyard_view::forecast::{Change, ChangeKind};
 
 use super::fake_browser::stall_workers;
 use super::{TestApp, in_new_tab};
@@ -106,7 +106,7 @@ fn the_sample_history_survives_a_reload_and_back_retraces_its_screens() {
 }
 
 fn resume_all(app: &mut TestApp) {
-    app.press(Intent::Now(NowIntent::Try(Change(ChangeKind::Resume, "all".into()))));
+    app.press(Intent::Forecast(ForecastIntent::Try(Change(ChangeKind::Resume, "all".into()))));
 }
 
 #[test]

@@ -1,12 +1,14 @@
 //! Entering and leaving each mode.
 
 use switchyard_actions::thing::Thing;
-use switchyard_controls::intent::{ClusterBuilderIntent, Intent, LabIntent, NowIntent, PresentIntent, Tab};
+use switchyard_controls::intent::{
+    ClusterBuilderIntent, ForecastIntent, Intent, LabIntent, PresentIntent, Tab,
+};
 use switchyard_controls::location::Tool;
 use switchyard_controls::scenes::Scene;
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
-use switchyard_view::now::{Change, ChangeKind};
+use switchyard_view::forecast::{Change, ChangeKind};
 use switchyard_view::present::PresentView;
 
 use super::fake_browser::{FakeBrowser, running_workers};
@@ -99,7 +101,7 @@ fn a_demonstration_acts_in_the_frame_that_starts_it() {
 #[test]
 fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
     let mut app = TestApp::paused();
-    app.act([Intent::Now(NowIntent::OpenExample)]);
+    app.act([Intent::Forecast(ForecastIntent::OpenExample)]);
     app.run_until(|state| state["now"].is_object());
     assert!(app.page().shows(Tool::Forecast));
     assert!(app.state()["selected"].to_string().contains("4661"), "it opens on the first pending job");
@@ -127,9 +129,9 @@ fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
 #[test]
 fn opening_the_sample_again_starts_over_and_keeps_the_next_intent() {
     in_new_tab(&Scene::Forecast.link(), |app| {
-        app.press(Intent::Now(NowIntent::Find("nobody".into())));
+        app.press(Intent::Forecast(ForecastIntent::Find("nobody".into())));
         app.act(
-            [NowIntent::OpenExample, NowIntent::Try(Change(ChangeKind::Resume, "all".into()))]
+            [ForecastIntent::OpenExample, ForecastIntent::Try(Change(ChangeKind::Resume, "all".into()))]
                 .map(Intent::Now),
         );
         app.settle();

@@ -70,7 +70,7 @@ from_setup!(
     switchyard_engine::replay::Error,
     switchyard_inputs::site_files::SiteError,
     switchyard_fabric::HardwareError,
-    switchyard_forecast::NowError,
+    switchyard_forecast::ForecastError,
     switchyard_model::FleetError,
     switchyard_scheduler::ReplayError,
     switchyard_scheduler::UnknownPolicy,

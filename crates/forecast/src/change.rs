@@ -17,7 +17,7 @@ use switchyard_site::snapshot::{Edits, JobEdit};
 
 use super::kubernetes::QueuedCluster;
 use super::slurm::ids;
-use super::{LiveCluster, NowError};
+use super::{ForecastError, LiveCluster};
 
 /// A change's argument is truncated to this many characters for display.
 const SHOWN_CHARS: usize = 60;
@@ -69,7 +69,7 @@ pub struct Change(pub ChangeKind, pub String);
 
 impl Change {
     /// Checks that the change can be applied to this cluster.
-    pub fn check(&self, live: &LiveCluster) -> Result<(), NowError> {
+    pub fn check(&self, live: &LiveCluster) -> Result<(), ForecastError> {
         Case::requested(live, std::slice::from_ref(self)).map(drop)
     }
 
@@ -147,7 +147,7 @@ pub(super) struct Case {
 }
 
 impl Case {
-    pub(super) fn of(live: &LiveCluster, changes: &[Change]) -> Result<Case, NowError> {
+    pub(super) fn of(live: &LiveCluster, changes: &[Change]) -> Result<Case, ForecastError> {
         let mut case = Case::requested(live, changes)?;
         case.edits.canceled.clone_from(&case.cancelled);
         if let Some(files) = live.slurm.as_ref().filter(|_| case.edits != Edits::default()) {
@@ -157,10 +157,10 @@ impl Case {
     }
 
     /// Applies the changes to the jobs and nodes that they name, without their consequences for a Slurm queue.
-    pub(super) fn requested(live: &LiveCluster, changes: &[Change]) -> Result<Case, NowError> {
+    pub(super) fn requested(live: &LiveCluster, changes: &[Change]) -> Result<Case, ForecastError> {
         let mut case = Case::unchanged(live);
         for Change(kind, text) in changes {
-            case.apply(live, *kind, text.trim()).map_err(NowError)?;
+            case.apply(live, *kind, text.trim()).map_err(ForecastError)?;
         }
         case.check_reclaim(live)?;
         let Case { cancelled, initial, .. } = &mut case;
@@ -184,11 +184,11 @@ impl Case {
         }
     }
 
-    fn check_reclaim(&self, live: &LiveCluster) -> Result<(), NowError> {
+    fn check_reclaim(&self, live: &LiveCluster) -> Result<(), ForecastError> {
         if self.reclaim.is_some()
             && QueuedCluster::of(live).and_then(|cluster| cluster.kind_in(self)).is_none()
         {
-            return Err(NowError::of(
+            return Err(ForecastError::of(
                 "only Kueue, Volcano and KAI reclaim quota; use a dump that has their queues, and one of their policies",
             ));
         }
@@ -318,7 +318,7 @@ impl Case {
         }
     }
 
-    fn set_policy(&mut self, live: &LiveCluster, text: &str) -> Result<(), NowError> {
+    fn set_policy(&mut self, live: &LiveCluster, text: &str) -> Result<(), ForecastError> {
         for part in text.split('+').map(str::trim) {
             let mut policy = self.policy.clone();
             self.policy = match part.split_once('=') {
@@ -329,23 +329,23 @@ impl Case {
                     for spec in self.specs.iter_mut().filter(|spec| spec.terms.nice != -i32::MAX) {
                         Arc::make_mut(spec).terms.nice = live.reported(spec.id).map_or(0, |one| one.nice);
                     }
-                    Policy::named(part).map_err(NowError::of)?.without_foresight()
+                    Policy::named(part).map_err(ForecastError::of)?.without_foresight()
                 }
                 Some((key, _)) if key.eq_ignore_ascii_case("PriorityWeightFairshare") => {
-                    return Err(NowError::of(
+                    return Err(ForecastError::of(
                         "a snapshot doesn't record how much of a priority comes from fair share; use a sacct \
                          dump to compare these weights",
                     ));
                 }
                 Some((key, value)) => {
-                    match modify_policy(&mut policy, key, value).map_err(NowError::of)?.first() {
-                        Some(note) => return Err(NowError(format!("{note}; remove this setting"))),
+                    match modify_policy(&mut policy, key, value).map_err(ForecastError::of)?.first() {
+                        Some(note) => return Err(ForecastError(format!("{note}; remove this setting"))),
                         None => policy,
                     }
                 }
             };
         }
-        self.policy.check().map_err(NowError::of)
+        self.policy.check().map_err(ForecastError::of)
     }
 }
 

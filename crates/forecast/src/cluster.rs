@@ -23,11 +23,11 @@ use super::words::{counted, grouped};
 /// Why the files can't be used or a question can't be answered, and how to fix it.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{0}")]
-pub struct NowError(pub String);
+pub struct ForecastError(pub String);
 
-impl NowError {
+impl ForecastError {
     pub(super) fn of(error: impl Display) -> Self {
-        NowError(error.to_string())
+        ForecastError(error.to_string())
     }
 }
 
@@ -212,7 +212,7 @@ impl LiveCluster {
         serde_json::to_string(&parts).unwrap_or_default()
     }
 
-    pub fn from_json(text: &str, jobs: Vec<Job>) -> Result<Self, NowError> {
+    pub fn from_json(text: &str, jobs: Vec<Job>) -> Result<Self, ForecastError> {
         let (
             name,
             files,
@@ -226,8 +226,8 @@ impl LiveCluster {
             limit_use,
             evidence,
             pods,
-        ) = serde_json::from_str(text).map_err(NowError::of)?;
-        let fleet = Arc::new(FleetSpec::build(&fleet_spec).map_err(NowError::of)?);
+        ) = serde_json::from_str(text).map_err(ForecastError::of)?;
+        let fleet = Arc::new(FleetSpec::build(&fleet_spec).map_err(ForecastError::of)?);
         let clock = LocalClock::new(unix_start, utc_offset);
         Ok(LiveCluster {
             name,
@@ -301,7 +301,7 @@ impl LiveCluster {
         jobs: &[Job],
         policy: &Policy,
         initial: &InitialState,
-    ) -> Result<StepwiseReplay<'static>, NowError> {
+    ) -> Result<StepwiseReplay<'static>, ForecastError> {
         let unix_start = Some(self.clock.unix_start);
         let options = ReplayOptions { site: Arc::clone(&self.site), unix_start, ..ReplayOptions::default() };
         let mut policy = policy.clone();
@@ -311,12 +311,13 @@ impl LiveCluster {
             // Without a fair-share weight, usage has no effect, so it needn't be charged at every tick.
             rules.charge = Charge::AtEnd;
         }
-        StepwiseReplay::resume(Arc::clone(&self.fleet), jobs, &policy, options, initial).map_err(NowError::of)
+        StepwiseReplay::resume(Arc::clone(&self.fleet), jobs, &policy, options, initial)
+            .map_err(ForecastError::of)
     }
 }
 
-impl From<NowError> for switchyard_inputs::Error {
-    fn from(error: NowError) -> Self {
+impl From<ForecastError> for switchyard_inputs::Error {
+    fn from(error: ForecastError) -> Self {
         Self::Snapshot(error.0)
     }
 }

@@ -12,7 +12,7 @@ use super::backtest::{Calibration, Calibrator, MOMENTS, Progress};
 use super::budget::Budget;
 use super::change::Case;
 use super::play::{Played, never_starting, play};
-use super::{Answer, Change, ChangeKind, LiveCluster, NowError, kubernetes, remedies};
+use super::{Answer, Change, ChangeKind, ForecastError, LiveCluster, kubernetes, remedies};
 
 /// How many scenarios keep their runs cached, in addition to those that the current question needs.
 const KEPT: usize = 12;
@@ -81,7 +81,7 @@ pub struct Forecaster {
 }
 
 /// The pending jobs in the scheduler's order, with held ones last.
-pub(super) fn pending_jobs(live: &LiveCluster) -> Result<Vec<Queued>, NowError> {
+pub(super) fn pending_jobs(live: &LiveCluster) -> Result<Vec<Queued>, ForecastError> {
     if let Some(pods) = &live.pods {
         return Ok(kubernetes::queue(live, pods));
     }
@@ -103,7 +103,7 @@ pub(super) fn pending_jobs(live: &LiveCluster) -> Result<Vec<Queued>, NowError> 
 }
 
 impl Forecaster {
-    pub fn new(live: Arc<LiveCluster>) -> Result<Self, NowError> {
+    pub fn new(live: Arc<LiveCluster>) -> Result<Self, ForecastError> {
         let queue = pending_jobs(&live)?;
         Ok(Forecaster {
             live,
@@ -118,7 +118,7 @@ impl Forecaster {
     }
 
     /// Simulates all the runs that a question needs, and returns the answer.
-    pub fn answer(&mut self, question: &Question) -> Result<Answer, NowError> {
+    pub fn answer(&mut self, question: &Question) -> Result<Answer, ForecastError> {
         loop {
             if let Step::Done(answer) = self.step(question)? {
                 return Ok(*answer);
@@ -127,7 +127,7 @@ impl Forecaster {
     }
 
     /// Simulates one more run, or returns the answer if all runs are done.
-    pub fn step(&mut self, question: &Question) -> Result<Step, NowError> {
+    pub fn step(&mut self, question: &Question) -> Result<Step, ForecastError> {
         if let Some((asked, keys, budget)) = self.planned.take().filter(|(asked, ..)| asked == question)
             && let Some(step) = self.play_next(&keys, budget)?
         {
@@ -222,7 +222,7 @@ impl Forecaster {
             && target.zip(baseline).is_some_and(|(job, runs)| !runs.never.contains(&job))
     }
 
-    fn play_next(&mut self, keys: &[Key], budget: Budget) -> Result<Option<Step>, NowError> {
+    fn play_next(&mut self, keys: &[Key], budget: Budget) -> Result<Option<Step>, ForecastError> {
         for key in keys {
             if self.kept.iter().all(|runs| runs.key != *key) {
                 let oldest = self.kept.iter().position(|runs| !keys.contains(&runs.key));

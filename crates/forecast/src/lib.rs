@@ -50,7 +50,7 @@ pub use backtest::{CalibratedRange, REQUIRED_FORECASTS};
 pub use blockers::{Blocker, Blockers};
 pub use change::{Change, ChangeKind};
 
-pub use cluster::{LiveCluster, NowError, Reported};
+pub use cluster::{ForecastError, LiveCluster, Reported};
 pub use evidence::{Unknown, UnknownKind};
 pub use forecaster::{Forecaster, Question, Step};
 pub use kubernetes::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};

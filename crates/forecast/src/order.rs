@@ -11,7 +11,7 @@ use switchyard_model::{JobId, SharedSort, SimDuration};
 use switchyard_scheduler::{Discipline, Multifactor, Order, Policy, Scheduler};
 use switchyard_site::snapshot::ReportedJob;
 
-use super::{LiveCluster, NowError};
+use super::{ForecastError, LiveCluster};
 
 /// The highest priority that can be encoded in `nice`, with some headroom.
 const HIGHEST: u64 = 2_000_000_000;
@@ -19,7 +19,7 @@ const HIGHEST: u64 = 2_000_000_000;
 pub(super) fn keep_reported(
     live: &mut LiveCluster,
     reported: &BTreeMap<JobId, ReportedJob>,
-) -> Result<(), NowError> {
+) -> Result<(), ForecastError> {
     let by_rows = reported.values().all(|one| one.priority.is_none());
     let listed = |one: &ReportedJob| match by_rows {
         true => Some(u64::from(u32::MAX - one.position)),

@@ -8,7 +8,7 @@ use switchyard_scheduler::Reason;
 use super::blockers::Stay;
 use super::budget::{Budget, HORIZON, Verdict};
 use super::change::Case;
-use super::{LiveCluster, NowError, Start, kubernetes};
+use super::{ForecastError, LiveCluster, Start, kubernetes};
 
 /// The result of one simulation run, including when each pending job or pod started.
 #[derive(Clone, Default)]
@@ -57,7 +57,7 @@ pub(super) fn starts(runs: &[Played], job: JobId) -> Vec<Start> {
 }
 
 /// The jobs that can't start no matter which others end, and the jobs that depend on them.
-pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet<JobId>, NowError> {
+pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet<JobId>, ForecastError> {
     if kubernetes::simulates(live, case) {
         // A pod-by-pod run finds the other stuck jobs itself, when no pod is left that could end.
         return Ok(case.cancelled.clone());
@@ -97,7 +97,7 @@ pub(super) fn play(
     (seed, run): (u64, usize),
     mut budget: Budget,
     target: Option<JobId>,
-) -> Result<Played, NowError> {
+) -> Result<Played, ForecastError> {
     if let Some(pods) = &live.pods
         && kubernetes::simulates(live, case)
     {
@@ -112,7 +112,7 @@ pub(super) fn play(
     let running = replay.spans().len();
     let mut seen = running;
     replay.set_throttle(budget.throttle());
-    while !awaited.is_empty() && replay.advance(SimTime::MAX).map_err(NowError::of)? {
+    while !awaited.is_empty() && replay.advance(SimTime::MAX).map_err(ForecastError::of)? {
         if replay.now() > live.initial.at + HORIZON {
             played.stopped = Some(live.initial.at + HORIZON);
             break;

@@ -20,7 +20,7 @@ use super::evidence::Evidence;
 use super::runtimes::{LimitUse, is_telling};
 use super::slurm::{Accounting, SlurmFiles, outages};
 use super::words::counted;
-use super::{LiveCluster, NowError, Reported, kubernetes, order, unseen_limits};
+use super::{ForecastError, LiveCluster, Reported, kubernetes, order, unseen_limits};
 
 /// The number of leading bytes used to detect a file's kind.
 const HEAD_BYTES: usize = 1 << 18;
@@ -30,7 +30,7 @@ pub(super) const KUBERNETES: &str = "kubernetes";
 impl LiveCluster {
     /// Reads files in any order: a snapshot or its parts, a `slurm.conf` with its related files, and job
     /// histories.
-    pub fn read(files: &[(&str, &[u8])]) -> Result<Self, NowError> {
+    pub fn read(files: &[(&str, &[u8])]) -> Result<Self, ForecastError> {
         Self::read_with(files, SiteFiles::default(), SnapshotOptions::default())
     }
 
@@ -39,22 +39,22 @@ impl LiveCluster {
         files: &[(&str, &[u8])],
         given: SiteFiles,
         mut options: SnapshotOptions,
-    ) -> Result<Self, NowError> {
+    ) -> Result<Self, ForecastError> {
         let (mut parts, mut others, mut history) = (Vec::new(), Vec::new(), History::default());
         for &(name, bytes) in files {
             // A history may be large, so decode only its start. A compressed file has to be decoded in full.
             let head =
                 text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).or_else(|_| text_of(name, bytes));
             if let Some(refusal) = head.as_ref().ok().and_then(|head| refusal_of_printed(name, head)) {
-                return Err(NowError(refusal));
+                return Err(ForecastError(refusal));
             }
             let is_part = head.is_ok_and(|head| part_of(&head).is_some());
             if !is_part && matches!(kind_of(name, bytes), Ok(FileKind::Jobs(_))) {
-                history.add(name, bytes).map_err(NowError::of)?;
+                history.add(name, bytes).map_err(ForecastError::of)?;
                 history.accounting.add(str::from_utf8(bytes).unwrap_or_default());
             } else {
                 let texts = if is_part { &mut parts } else { &mut others };
-                texts.push((name.to_owned(), text_of(name, bytes).map_err(NowError::of)?));
+                texts.push((name.to_owned(), text_of(name, bytes).map_err(ForecastError::of)?));
             }
         }
         let names: Vec<String> = files.iter().map(|file| file.0.to_owned()).collect();
@@ -62,14 +62,14 @@ impl LiveCluster {
             if let Some(problem) = others.iter().find_map(|(name, text)| unknown_header(name, text)) {
                 return Err(problem);
             }
-            return Err(NowError(format!(
+            return Err(ForecastError(format!(
                 "no snapshot found in {}; provide the output of the snapshot script, or of `squeue --json` \
                  and `scontrol show node`",
                 names.join(", ")
             )));
         };
         let mut site_files = borrowed(&others);
-        let mut own = SiteFiles::read(&site_files).map_err(NowError::of)?;
+        let mut own = SiteFiles::read(&site_files).map_err(ForecastError::of)?;
         let is_topology = |(name, text): &&(String, String)| {
             matches!(kind_of(name, text.as_bytes()), Ok(FileKind::TopologyConf))
         };
@@ -77,20 +77,22 @@ impl LiveCluster {
         let topology = others.iter().filter(is_topology).max_by_key(|(name, _)| !name.ends_with(".conf"));
         if let Some((name, text)) = topology.filter(|_| given.conf.is_none() && own.conf.is_none()) {
             let mut no_includes = |_: &str| Err("add the slurm.conf that it belongs to".to_owned());
-            options.topology = Some(TopologyConf::read(name, text, &mut no_includes).map_err(NowError::of)?);
+            options.topology =
+                Some(TopologyConf::read(name, text, &mut no_includes).map_err(ForecastError::of)?);
             // Remove the topology file from the site files, where it would be reported as unused.
             site_files.retain(|(other, _)| other != name);
-            own = SiteFiles::read(&site_files).map_err(NowError::of)?;
+            own = SiteFiles::read(&site_files).map_err(ForecastError::of)?;
         }
         let mut conf = over(given, own);
         if let Some((conf, fleet)) = conf.conf.as_ref().zip(conf.fleet.as_ref()) {
-            options.site = Some(conf.site(&fleet.build().map_err(NowError::of)?).0);
+            options.site = Some(conf.site(&fleet.build().map_err(ForecastError::of)?).0);
         }
         options.conf.clone_from(&conf.conf);
         let snapshot = ClusterSnapshot::read_with(&borrowed(&parts), conf.fleet.as_ref(), &options)
-            .map_err(NowError::of)?;
+            .map_err(ForecastError::of)?;
         if conf.conf.is_none() {
-            conf = over(conf, SiteFiles::read(&borrowed(&snapshot.configuration)).map_err(NowError::of)?);
+            conf =
+                over(conf, SiteFiles::read(&borrowed(&snapshot.configuration)).map_err(ForecastError::of)?);
         }
         for (_, text) in parts.iter().filter(|_| !snapshot.kubernetes) {
             history.accounting.add(text);
@@ -113,9 +115,9 @@ impl LiveCluster {
         snapshot: ClusterSnapshot,
         conf: SiteFiles,
         history: History,
-    ) -> Result<Self, NowError> {
-        let fleet = snapshot.fleet.build().map_err(NowError::of)?;
-        let (site, site_notes) = conf.site(&fleet, false).map_err(NowError::of)?;
+    ) -> Result<Self, ForecastError> {
+        let fleet = snapshot.fleet.build().map_err(ForecastError::of)?;
+        let (site, site_notes) = conf.site(&fleet, false).map_err(ForecastError::of)?;
         let site = snapshot.site_over(&site);
         let limit_use = LimitUse::of(&history.ended);
         let mut assumptions = vec!["No new jobs are submitted, and no jobs or nodes fail.".to_owned()];
@@ -142,7 +144,7 @@ impl LiveCluster {
         }
         // The jobs have been through slurmctld, so the configuration's defaults are in them already.
         let fitted =
-            fit(workload, &JobChanges::default(), None, &fleet, &site, policy).map_err(NowError::of)?;
+            fit(workload, &JobChanges::default(), None, &fleet, &site, policy).map_err(ForecastError::of)?;
         let mut live = LiveCluster {
             name: name.into(),
             files: Vec::new(),
@@ -191,10 +193,10 @@ fn drop_unmatched_selectors(jobs: &mut [Job], fleet: &Fleet) {
 }
 
 /// The error for a table of jobs whose header isn't that of a queue.
-fn unknown_header(name: &str, text: &str) -> Option<NowError> {
+fn unknown_header(name: &str, text: &str) -> Option<ForecastError> {
     let (number, line) = (1..).zip(text.lines()).find(|(_, line)| line.contains("JOBID"))?;
     let found = line.split_whitespace().collect::<Vec<_>>().join(" ").replace(char::is_control, "");
-    Some(NowError(format!(
+    Some(ForecastError(format!(
         "no snapshot found in {name}: the header on line {number} needs JOBID and either ST or STATE, as in \
          `squeue --long`; found \"{found:.120}\""
     )))
@@ -218,9 +220,9 @@ fn over(mut first: SiteFiles, mut second: SiteFiles) -> SiteFiles {
     first
 }
 
-pub(super) fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Policy, NowError> {
+pub(super) fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Policy, ForecastError> {
     let mut policy =
-        Policy { name: OF_CONF.into(), ..SlurmSettings::default().policy().map_err(NowError::of)? };
+        Policy { name: OF_CONF.into(), ..SlurmSettings::default().policy().map_err(ForecastError::of)? };
     match &mut policy.discipline {
         // The scene of a dump without queues, and a forecast without nodes, start pods in priority order wherever they fit.
         Discipline::Slurm(params) if kubernetes => {

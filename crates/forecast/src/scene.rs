@@ -25,7 +25,7 @@ use super::forecaster::pending_jobs;
 use super::kubernetes::QueuedCluster;
 use super::play::play;
 use super::words::pending_reason;
-use super::{LiveCluster, NowError, Start, Unknown, evidence};
+use super::{ForecastError, LiveCluster, Start, Unknown, evidence};
 
 impl LiveCluster {
     /// The policy that the cluster runs: its queue manager if it has one, and otherwise [`policy`](Self::policy).
@@ -47,7 +47,7 @@ impl LiveCluster {
     ///
     /// Both use the same Slurm scheduler, so only Slurm jobs that are held, unexplained or about to start need an entry. Every
     /// pending pod gets one, because the forecast also models grace periods and kube-scheduler's timing.
-    pub fn assess_pending_jobs(&mut self) -> Result<(), NowError> {
+    pub fn assess_pending_jobs(&mut self) -> Result<(), ForecastError> {
         let (starts, held) = (self.early_starts()?, self.initial.held.iter().collect_tree::<BTreeSet<_>>());
         let mut assessments = BTreeMap::new();
         for queued in pending_jobs(self)? {
@@ -71,14 +71,14 @@ impl LiveCluster {
 
     /// The start times if every job runs to its time limit. For Slurm jobs, only the first main and backfill passes are
     /// simulated.
-    fn early_starts(&self) -> Result<BTreeMap<JobId, SimTime>, NowError> {
+    fn early_starts(&self) -> Result<BTreeMap<JobId, SimTime>, ForecastError> {
         let case = Case::unchanged(self);
         if self.pods.is_some() {
             return Ok(play(self, (&case, &BTreeSet::new()), (0, 0), Budget::new(self, 1), None)?.starts);
         }
         let mut replay = self.resume(&case.jobs(self, 0, 0), &case.policy, &case.initial)?;
         let running = replay.spans().len();
-        while replay.advance(evidence::end_of_first_passes(self)).map_err(NowError::of)? {}
+        while replay.advance(evidence::end_of_first_passes(self)).map_err(ForecastError::of)? {}
         Ok(replay.spans().iter().skip(running).map(|span| (span.job, span.start)).collect_tree())
     }
 }

@@ -29,7 +29,7 @@ fn table(separator: &str, priorities: [&str; 3]) -> String {
     queue(&[0, 1, 2, 3]).lines().zip(["PRIORITY", "1"].into_iter().chain(priorities)).map(row).collect()
 }
 
-fn read(paste: &str, other: Option<(&str, &str)>) -> Result<LiveCluster, NowError> {
+fn read(paste: &str, other: Option<(&str, &str)>) -> Result<LiveCluster, ForecastError> {
     let files = [("paste", paste), ("nodes", NODES)].into_iter().chain(other);
     LiveCluster::read(&files.map(|(name, text)| (name, text.as_bytes())).collect::<Vec<_>>())
 }

@@ -15,7 +15,7 @@ use super::evidence::{is_permanent, unexplained};
 use super::slurm::obstacle::Obstacle;
 use super::slurm::{diagnosis, requested_partitions};
 use super::words::counted;
-use super::{LiveCluster, NowError, Unknown, UnknownKind};
+use super::{ForecastError, LiveCluster, Unknown, UnknownKind};
 
 /// A limit on running jobs.
 #[derive(Clone, Copy)]
@@ -103,7 +103,7 @@ impl Kind {
     }
 }
 
-pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
+pub(super) fn infer(live: &mut LiveCluster) -> Result<(), ForecastError> {
     // Whether a job has an obstacle that, as far as the model knows, remains no matter which jobs end.
     let is_barred = |job: &JobId| {
         live.evidence.refusal(*job).is_some()
@@ -222,7 +222,10 @@ fn usage<'a>(
 
 /// Removes from `barred` the jobs whose pending reason the simulation reproduces, and the jobs that violate a partition limit.
 /// Returns those of the second group that must be held, because the simulation would otherwise start them.
-fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<BTreeSet<JobId>, NowError> {
+fn remove_explained(
+    live: &LiveCluster,
+    barred: &mut BTreeSet<JobId>,
+) -> Result<BTreeSet<JobId>, ForecastError> {
     let mut refused: BTreeSet<JobId> =
         barred.extract_if(.., |job| live.evidence.refusal(*job).is_some()).collect();
     for waiting in live.resume(&live.jobs, &live.policy.backfill_off(), &live.initial)?.explain().waiting {

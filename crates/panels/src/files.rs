@@ -3,7 +3,7 @@
 use egui::{Context, Frame, Rect};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{counted, grouped};
-use switchyard_controls::intent::{FleetChoice, ImportIntent, Intent, NowIntent};
+use switchyard_controls::intent::{FleetChoice, ForecastIntent, ImportIntent, Intent};
 use switchyard_engine::import::SizeQuestion;
 use switchyard_view::import::{Arrivals, FileRow, Section, Standing};
 use switchyard_view::scenes::files::FilesScene;
@@ -121,7 +121,7 @@ fn invitation(ctx: &Context) -> Vec<Element> {
     ];
     let (help, shows_help) = text("button.quiet.menu", "Take a snapshot").disclosure(ctx, "snapshot help");
     let snapshots =
-        [text("button", "Try a sample snapshot").sends(&Intent::Now(NowIntent::OpenExample)), help];
+        [text("button", "Try a sample snapshot").sends(&Intent::Forecast(ForecastIntent::OpenExample)), help];
     let forecast = [
         text("h3", "Forecast your queue"),
         text(

@@ -1,8 +1,8 @@
 //! How to take a snapshot.
 
-use switchyard_controls::intent::{Intent, NowIntent};
+use switchyard_controls::intent::{ForecastIntent, Intent};
 use switchyard_queues::Kind;
-use switchyard_view::now::{DUMP_COMMAND, ONE_LINE, dump_command};
+use switchyard_view::forecast::{DUMP_COMMAND, ONE_LINE, dump_command};
 
 use crate::html::{Element, group, text};
 use crate::scene_panel::command;
@@ -19,7 +19,10 @@ pub(crate) fn slurm() -> Vec<Element> {
             "p.muted",
             "The output of squeue --json and scontrol show node works too, ideally with slurm.conf and a sacct dump.",
         ),
-        group("div.inline", [text("button", "Save the script").sends(&Intent::Now(NowIntent::SaveScript))]),
+        group(
+            "div.inline",
+            [text("button", "Save the script").sends(&Intent::Forecast(ForecastIntent::SaveScript))],
+        ),
     ]
 }
 

@@ -22,6 +22,7 @@ mod day;
 pub mod diagram;
 pub mod embed;
 pub mod export;
+pub mod forecast;
 pub mod forms;
 pub mod gantt;
 #[cfg(test)]
@@ -36,7 +37,6 @@ pub mod jobs;
 pub mod ledger;
 pub mod menu;
 pub mod metrics;
-pub mod now;
 pub mod options;
 pub mod page_scale;
 pub mod present;

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use switchyard_view::now::EXAMPLE;
+use switchyard_view::forecast::EXAMPLE;
 
 use crate::platform::browser::{Browser, Download};
 

@@ -11,8 +11,8 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::Case;
 use switchyard_lessons::lab::Lab;
 use switchyard_link::{Base, Files, Link, LinkError, Opening, SAMPLE_SNAPSHOT};
+use switchyard_view::forecast::EXAMPLE;
 use switchyard_view::import::ImportView;
-use switchyard_view::now::EXAMPLE;
 
 use super::address;
 use crate::driver::{MemoryWatch, Purpose, Simulation};

@@ -17,7 +17,7 @@ use std::sync::Arc;
 pub use display::{Coloring, FullPage, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
     BoardIntent, CheckIntent, ClusterBuilderIntent, CompareIntent, Download, ExportIntent, File,
-    InvestigateIntent, LabIntent, NowIntent, PresentIntent, ScriptIntent, TeachIntent,
+    ForecastIntent, InvestigateIntent, LabIntent, PresentIntent, ScriptIntent, TeachIntent,
 };
 use serde::{Deserialize, Serialize};
 pub use switchyard_actions::your_job::JobIntent;
@@ -272,7 +272,8 @@ pub enum Intent {
     /// An action in Write a scheduler.
     Script(ScriptIntent),
     /// An action in the forecast.
-    Now(NowIntent),
+    #[serde(rename = "now")]
+    Forecast(ForecastIntent),
     Export(ExportIntent),
     /// Open the dialog with a link to the current view.
     Share,

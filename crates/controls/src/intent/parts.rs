@@ -218,7 +218,7 @@ pub enum Download {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum NowIntent {
+pub enum ForecastIntent {
     /// List the jobs that match this ID, user or name.
     Find(String),
     /// Add a change to the what-if. A policy replaces the previous policy.

@@ -117,7 +117,7 @@ impl From<Intent> for PageCommand {
             Intent::Export(intent) => Feature(FeatureCommand::Export(intent)),
             Intent::ClusterBuilder(intent) => Feature(FeatureCommand::Builder(intent)),
             Intent::Check(intent) => Feature(FeatureCommand::ReplayCheck(intent)),
-            Intent::Now(intent) => Feature(FeatureCommand::Forecast(intent)),
+            Intent::Forecast(intent) => Feature(FeatureCommand::Forecast(intent)),
             Intent::ColourBy(by) => Feature(FeatureCommand::ColorBy(by)),
             Intent::ToggleTheme => Feature(FeatureCommand::ToggleTheme),
             Intent::ShowStrip(is_shown) => Feature(FeatureCommand::ShowStrip(is_shown)),

@@ -13,8 +13,8 @@ use switchyard_model::Price;
 
 pub use self::admit::admit;
 use crate::intent::{
-    CheckIntent, ClusterBuilderIntent, Coloring, CompareIntent, ExportIntent, FleetChoice, ImportIntent,
-    LabIntent, LaneOf, NowIntent, PresentIntent, RaftIntent, ScriptIntent, TeachIntent,
+    CheckIntent, ClusterBuilderIntent, Coloring, CompareIntent, ExportIntent, FleetChoice, ForecastIntent,
+    ImportIntent, LabIntent, LaneOf, PresentIntent, RaftIntent, ScriptIntent, TeachIntent,
 };
 use crate::location::Navigate;
 use switchyard_actions::baseline::Reference;
@@ -111,7 +111,7 @@ pub enum FeatureCommand {
     Builder(ClusterBuilderIntent),
     ReplayCheck(CheckIntent),
     Compare(CompareIntent),
-    Forecast(NowIntent),
+    Forecast(ForecastIntent),
     Export(ExportIntent),
     Terminal(TerminalCommand),
     View(ViewCommand),

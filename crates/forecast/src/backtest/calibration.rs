@@ -29,7 +29,7 @@ use crate::change::Case;
 use crate::forecaster::pending_jobs;
 use crate::play::{never_starting, play};
 use crate::words::{counted, grouped};
-use crate::{LiveCluster, NowError, Question};
+use crate::{ForecastError, LiveCluster, Question};
 
 /// How far back calibration looks for past forecasts.
 pub(super) const WINDOW: SimDuration = SimDuration::from_secs(60 * 86_400);
@@ -207,7 +207,7 @@ fn forecast(
     log: &JobLog,
     at: SimTime,
     (seed, run, effort): (u64, usize, u32),
-) -> Result<PastForecasts, NowError> {
+) -> Result<PastForecasts, ForecastError> {
     let past::Past { live, pending, .. } = past::rebuild(log, at);
     let work = REBUILDING * (log.submitted_by(at).len() + log.fleet.nodes().len()) as u64;
     if pending.is_empty() {

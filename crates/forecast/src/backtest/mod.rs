@@ -24,7 +24,7 @@ use switchyard_scheduler::Policy;
 use switchyard_workload::{Report, Workload, fit_terms, fleet_for};
 
 use super::read::usual_policy;
-use super::{Forecaster, NowError, Question};
+use super::{ForecastError, Forecaster, Question};
 
 /// How many of the most recently started jobs the naive baseline takes its wait times from.
 const RECENT_STARTS: usize = 100;
@@ -50,10 +50,10 @@ pub struct Moment {
 
 impl Backtest {
     /// Without nodes in `files`, the cluster is derived from the history.
-    pub fn new(mut history: Workload, files: SiteFiles) -> Result<Self, NowError> {
+    pub fn new(mut history: Workload, files: SiteFiles) -> Result<Self, ForecastError> {
         let waits = (0..history.jobs.len()).filter_map(|index| history.recorded(index).wait);
         if waits.max().is_none_or(SimDuration::is_zero) {
-            return Err(NowError(format!(
+            return Err(ForecastError(format!(
                 "{} has no job that waited, so there is nothing to test; use sacct output with the Submit and Start columns",
                 history.name
             )));
@@ -68,8 +68,8 @@ impl Backtest {
             assumptions.push(sentence.to_owned());
         }
         let fleet_spec = files.fleet.clone().unwrap_or_else(|| fleet_for(&history));
-        let fleet = fleet_spec.build().map_err(NowError::of)?;
-        let (site, site_notes) = files.site(&fleet, files.fleet.is_none()).map_err(NowError::of)?;
+        let fleet = fleet_spec.build().map_err(ForecastError::of)?;
+        let (site, site_notes) = files.site(&fleet, files.fleet.is_none()).map_err(ForecastError::of)?;
         let policy = files.policy.map_or_else(|| usual_policy(false, &mut assumptions), Ok)?;
         let mut report = Report::default();
         fit_terms(&mut history, &fleet, &site, &mut report);
@@ -120,7 +120,7 @@ impl Backtest {
     }
 
     /// Forecasts every job that was pending at time `at`. Only `seed`, `draws` and `effort` are read from `settings`.
-    pub fn at(&self, at: SimTime, settings: &Question) -> Result<Moment, NowError> {
+    pub fn at(&self, at: SimTime, settings: &Question) -> Result<Moment, ForecastError> {
         let past::Past { live, pending, unplaced } = past::rebuild(&self.log, at);
         let mut moment = Moment { samples: Vec::new(), unplaced };
         if pending.is_empty() {

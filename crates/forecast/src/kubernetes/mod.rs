@@ -62,7 +62,7 @@ use super::forecaster::Queued;
 use super::paragraph::Paragraph;
 use super::play::Played;
 use super::read::KUBERNETES;
-use super::{LiveCluster, NowError};
+use super::{ForecastError, LiveCluster};
 
 use play::profile_for;
 
@@ -167,7 +167,7 @@ pub(super) fn play(
     jobs: &[Job],
     effort: u64,
     target: Option<JobId>,
-) -> Result<Played, NowError> {
+) -> Result<Played, ForecastError> {
     match QueuedCluster::with(live, pods) {
         Some(cluster) => {
             cluster.play((case, cluster.kind_in(case).unwrap_or(cluster.kind())), jobs, effort, target)
@@ -180,7 +180,7 @@ pub(super) fn play(
 }
 
 /// Makes `live` forecast with the dump's scheduler, and checks that model against what the dump reports.
-pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<(), NowError> {
+pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<(), ForecastError> {
     let ids: BTreeMap<&str, JobId> = live.reported.iter().map(|one| (&*one.id, one.job)).collect_tree();
     let jobs: Vec<Option<JobId>> =
         state.pods.iter().map(|pod| ids.get(&*pod.label).copied().filter(|_| pod.job.is_none())).collect();

@@ -13,17 +13,17 @@ use switchyard_workload::Workload;
 
 use super::{SlurmFiles, diagnosis};
 use crate::change::Case;
-use crate::{LiveCluster, NowError};
+use crate::{ForecastError, LiveCluster};
 
 impl SlurmFiles {
     /// Replaces the pending jobs and holds of `case` with those that follow from its edits.
-    pub(crate) fn derive(&self, live: &LiveCluster, case: &mut Case) -> Result<(), NowError> {
-        let snapshot = self.source.edited(&case.edits).map_err(NowError::of)?;
+    pub(crate) fn derive(&self, live: &LiveCluster, case: &mut Case) -> Result<(), ForecastError> {
+        let snapshot = self.source.edited(&case.edits).map_err(ForecastError::of)?;
         let workload =
             Workload { unix_start: Some(snapshot.unix_start), ..Workload::new(&live.name, snapshot.jobs) };
         let fitted =
             fit(workload, &JobChanges::default(), None, &live.fleet, &self.site, live.policy.clone());
-        let jobs = fitted.map_err(NowError::of)?.workload.jobs;
+        let jobs = fitted.map_err(ForecastError::of)?.workload.jobs;
         let mut specs: BTreeMap<JobId, _> =
             jobs.into_iter().map(|job| (job.spec.id, job.spec)).collect_tree();
         for spec in case.specs.iter_mut().filter(|spec| live.started(spec.id).is_none()) {

@@ -3,9 +3,9 @@
 use egui::{Context, Id, Popup, PopupCloseBehavior, Rect, RectAlign, Ui, vec2};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
-use switchyard_controls::intent::{Intent, NowIntent};
-use switchyard_view::now::{
-    Answer, CHANGES, Change, ChangeKind, Line, NowView, POLICIES, QUEUE_POLICIES, host_list_example,
+use switchyard_controls::intent::{ForecastIntent, Intent};
+use switchyard_view::forecast::{
+    Answer, CHANGES, Change, ChangeKind, ForecastView, Line, POLICIES, QUEUE_POLICIES, host_list_example,
 };
 use switchyard_view::scenes::forecast::ForecastScene;
 
@@ -39,7 +39,7 @@ pub(crate) fn controls_ui(ui: &Ui, scene: &ForecastScene, room: Rect, out: &mut 
         field
     };
     cells.add(field, search_field(scene, field.width()));
-    out.extend(html::edited(ctx, SEARCH).map(|text| Intent::Now(NowIntent::Find(text))));
+    out.extend(html::edited(ctx, SEARCH).map(|text| Intent::Forecast(ForecastIntent::Find(text))));
 
     // Reading what was typed keeps it while What if is closed, so that a change can be adjusted and tried again.
     let typed = CHANGES.map(|(_, verb, _)| html::value(ctx, &field_name(verb)).unwrap_or_default());
@@ -104,7 +104,7 @@ fn jobs(ctx: &Context, scene: &ForecastScene, answer: &Answer, width: f32) -> Ve
             if view.find.is_empty() { "No jobs are pending." } else { "No pending job matches your search." },
         )]
     } else if chosen == 0 {
-        let everything = Intent::Now(NowIntent::Find(String::new()));
+        let everything = Intent::Forecast(ForecastIntent::Find(String::new()));
         let whole = (!view.is_about_queue).then(|| text("button.outlined", "Whole queue").sends(&everything));
         let Table { rows, as_text, .. } = Table::of(ctx, scene, answer, width);
         let copy = text("button.outlined", "Copy table").set("data-copies", as_text);
@@ -119,7 +119,7 @@ fn jobs(ctx: &Context, scene: &ForecastScene, answer: &Answer, width: f32) -> Ve
 }
 
 /// The diagram of quotas is painted, as it is in Details.
-fn quotas_ui(ui: &Ui, view: &NowView, anchor: Rect, width: f32) {
+fn quotas_ui(ui: &Ui, view: &ForecastView, anchor: Rect, width: f32) {
     let (ctx, id) = (ui.ctx(), Id::new(QUOTAS));
     if html::is_menu_open(ctx, QUOTAS) {
         html::close_menu(ctx);
@@ -156,7 +156,7 @@ fn what_if_form(ctx: &Context, scene: &ForecastScene, typed: &[String], out: &mu
 }
 
 fn try_button(tag: &'static str, label: &str, change: Change) -> Element {
-    text(tag, label).sends(&Intent::Now(NowIntent::Try(change))).closes_menu()
+    text(tag, label).sends(&Intent::Forecast(ForecastIntent::Try(change))).closes_menu()
 }
 
 fn field_name(verb: &str) -> String {
@@ -176,7 +176,7 @@ fn typed_change(ctx: &Context, scene: &ForecastScene, typed: &[String], out: &mu
         if change.check(&scene.live).is_ok() {
             html::close_menu(ctx);
         }
-        out.push(Intent::Now(NowIntent::Try(change)));
+        out.push(Intent::Forecast(ForecastIntent::Try(change)));
     }
     let field = html::input(&name, typed).set("placeholder", example.as_deref().unwrap_or(hint));
     let field = field.set("maxlength", LONGEST_TEXT).set("data-key", &name);
@@ -190,7 +190,7 @@ fn typed_change(ctx: &Context, scene: &ForecastScene, typed: &[String], out: &mu
         .collect()
 }
 
-fn reclaim(view: &NowView, answer: &Answer) -> Option<Element> {
+fn reclaim(view: &ForecastView, answer: &Answer) -> Option<Element> {
     let report = answer.queues.as_ref().filter(|report| report.now.has_teams())?;
     let change = Change(ChangeKind::Reclaim, if report.now.reclaims() { "off" } else { "on" }.to_owned());
     let about = "With reclaim, a team takes back its quota by preempting the jobs that borrowed it. In Kueue, the setting is reclaimWithinCohort.";

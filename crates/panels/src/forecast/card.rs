@@ -1,7 +1,7 @@
 //! The card below the cluster: the chart of start times, the reasons for them, or the forecast's assumptions.
 
 use egui::Context;
-use switchyard_view::now::{Answer, TeamCost};
+use switchyard_view::forecast::{Answer, TeamCost};
 use switchyard_view::scenes::forecast::ForecastScene;
 
 use super::with_code;

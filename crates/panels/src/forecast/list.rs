@@ -6,7 +6,7 @@ use egui::{Context, Id};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::grouped;
 use switchyard_controls::intent::Intent;
-use switchyard_view::now::{Answer, LiveCluster, NowView, Range, Row, Start, shift, spoken};
+use switchyard_view::forecast::{Answer, ForecastView, LiveCluster, Range, Row, Start, shift, spoken};
 use switchyard_view::scenes::forecast::ForecastScene;
 
 use crate::copy::tab_separated;
@@ -55,7 +55,7 @@ const COLUMNS: [(Column, u8, f32, &str, &str); 12] = [
 /// The table takes milliseconds to format, so it is kept until the forecast or the width changes.
 #[derive(Clone)]
 pub(super) struct Table {
-    source: (Arc<NowView>, u32),
+    source: (Arc<ForecastView>, u32),
     pub rows: Vec<Element>,
     /// The table for a spreadsheet.
     pub as_text: String,
@@ -111,7 +111,7 @@ fn widths(live: &LiveCluster, answer: &Answer, mut room: f32) -> Vec<(usize, f32
 }
 
 /// The table for a card this wide, and a note if it leaves jobs out.
-fn rows(view: &NowView, live: &LiveCluster, answer: &Answer, width: f32) -> Vec<Element> {
+fn rows(view: &ForecastView, live: &LiveCluster, answer: &Answer, width: f32) -> Vec<Element> {
     let columns = widths(live, answer, width - MARGINS);
     let headings = columns.iter().map(|&(index, width)| {
         let (heading, about) = match COLUMNS[index] {
@@ -151,7 +151,7 @@ fn rows(view: &NowView, live: &LiveCluster, answer: &Answer, width: f32) -> Vec<
     parts
 }
 
-fn cell(view: &NowView, live: &LiveCluster, column: Column, row: &Row) -> Element {
+fn cell(view: &ForecastView, live: &LiveCluster, column: Column, row: &Row) -> Element {
     let beside = row.beside.first().map(|(range, _)| range);
     let tag = match column {
         Column::Bar => {
@@ -168,7 +168,7 @@ fn cell(view: &NowView, live: &LiveCluster, column: Column, row: &Row) -> Elemen
 }
 
 /// A line from the earliest start to the latest, with a dot at the median.
-fn range_bar(view: &NowView, range: &Range) -> Element {
+fn range_bar(view: &ForecastView, range: &Range) -> Element {
     let share = |start: Start| start.at().map_or(1.0, |at| view.on_axis(at));
     let median = (share(range.about) < 1.0).then(|| text("i", "").set("--at", share(range.about)));
     group("div", median).set("--from", share(range.earliest)).set("--to", share(range.latest))

@@ -5,8 +5,8 @@ mod card;
 mod list;
 
 use egui::{Align, Context, Painter, Rect, Stroke, pos2};
-use switchyard_controls::intent::{Intent, NowIntent};
-use switchyard_view::now::{Answer, ChangeKind, LiveCluster, NowView, POLICIES, QUEUE_POLICIES};
+use switchyard_controls::intent::{ForecastIntent, Intent};
+use switchyard_view::forecast::{Answer, ChangeKind, ForecastView, LiveCluster, POLICIES, QUEUE_POLICIES};
 use switchyard_view::scenes::forecast::{ForecastScene, advice, try_label};
 
 pub(crate) use self::bar::controls_ui;
@@ -85,7 +85,7 @@ fn below_lead(scene: &ForecastScene) -> Vec<Element> {
             let label = if answer.reached.is_some() { "Extend the forecast" } else { "Refine the forecast" };
             parts.push(
                 text("button.outlined", label)
-                    .sends(&Intent::Now(NowIntent::LookFurther))
+                    .sends(&Intent::Forecast(ForecastIntent::LookFurther))
                     .set("title", "This takes about four times as long"),
             );
         }
@@ -95,7 +95,7 @@ fn below_lead(scene: &ForecastScene) -> Vec<Element> {
 }
 
 /// Only the best remedy is offered here. What if lists the others.
-fn remedy(view: &NowView, live: &LiveCluster, answer: &Answer) -> Element {
+fn remedy(view: &ForecastView, live: &LiveCluster, answer: &Answer) -> Element {
     let best = answer.remedies.iter().find_map(|line| Some((line, line.change.as_ref()?)));
     if best.is_none()
         && let Some(missing) = answer.unknowns.iter().find(|unknown| unknown.command.is_some())
@@ -109,7 +109,8 @@ fn remedy(view: &NowView, live: &LiveCluster, answer: &Answer) -> Element {
     let parts = match best {
         Some((line, change)) => vec![
             text("p.advice", advice(line, live)).set("title", &line.detail),
-            text("button.gold", try_label(change)).sends(&Intent::Now(NowIntent::Try(change.clone()))),
+            text("button.gold", try_label(change))
+                .sends(&Intent::Forecast(ForecastIntent::Try(change.clone()))),
             text("p.muted", "This changes only the forecast."),
         ],
         None if view.progress.is_some() => vec![text("p.muted", "Trying some changes…")],
@@ -118,12 +119,12 @@ fn remedy(view: &NowView, live: &LiveCluster, answer: &Answer) -> Element {
     group("div.stack", [text("h3", "What would help")]).with(parts)
 }
 
-fn changes(view: &NowView) -> Element {
+fn changes(view: &ForecastView) -> Element {
     let rows = view.changes.iter().enumerate().map(|(index, change)| {
         let mut policies = POLICIES.iter().chain(&QUEUE_POLICIES);
         let listed = policies.find(|(_, value)| change.0 == ChangeKind::Policy && *value == change.1);
         let name = listed.map_or_else(|| change.to_string(), |(name, _)| (*name).to_owned());
-        let undo = text("button.outlined", "Undo").sends(&Intent::Now(NowIntent::Undo(index)));
+        let undo = text("button.outlined", "Undo").sends(&Intent::Forecast(ForecastIntent::Undo(index)));
         group("div.change", [text("span", name), undo.set("aria-label", format!("Undo {change}"))])
     });
     let effect =

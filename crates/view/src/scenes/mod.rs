@@ -41,8 +41,8 @@ pub use self::panel::ScenePanel;
 use self::side_by_side::Surveys;
 use crate::captions::{Caption, LabLink, Offer};
 use crate::cost::Cost;
+use crate::forecast::ForecastView;
 use crate::job_colors::JobColors;
-use crate::now::NowView;
 use crate::situation::Situation;
 use crate::staging::Staging;
 use crate::timeline::TimelineView;
@@ -230,7 +230,7 @@ pub struct Run<'a> {
     pub is_playing: bool,
     pub colors: &'a JobColors,
     /// What the forecast's worker has answered.
-    pub forecast: Option<&'a Arc<NowView>>,
+    pub forecast: Option<&'a Arc<ForecastView>>,
     /// What workers have found out about two sides.
     pub surveys: Option<&'a Surveys>,
 }

@@ -9,14 +9,16 @@ use switchyard_actions::accounts::Accounts;
 use switchyard_actions::policy::{Expected, start_label};
 use switchyard_actions::queue::{QueueFilter, Waiters};
 use switchyard_actions::thing::Thing;
-use switchyard_controls::intent::NowIntent;
+use switchyard_controls::intent::ForecastIntent;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 use switchyard_sim::{Command, Event, JobState, Order, Scenario, World};
 use switchyard_test_data::{recording, recordings_in};
+use switchyard_view::forecast::{
+    Answer, Change, ChangeKind, ForecastState, Forecaster, LiveCluster, Question,
+};
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::now::{Answer, Change, ChangeKind, Forecaster, LiveCluster, NowState, Question};
 use switchyard_view::queue_table::{QueueView, Sort};
 use switchyard_view::queues::QueuesView;
 use switchyard_workload::kubernetes::Dump;
@@ -298,14 +300,14 @@ fn reclaim_changes_all_views_from_the_scene_and_only_the_forecast_as_a_what_if()
     let holds_quota = |view: &QueuesView| {
         view.rows.iter().flat_map(|row| &row.holding).any(|block| block.job == Some(ocean))
     };
-    let answered = |mut state: NowState, live: &Arc<LiveCluster>| {
+    let answered = |mut state: ForecastState, live: &Arc<LiveCluster>| {
         let answer = Forecaster::new(Arc::clone(live)).unwrap().answer(state.request().unwrap()).unwrap();
-        state.receive(Ok(switchyard_view::now::Step::Done(Box::new(answer))));
+        state.receive(Ok(switchyard_view::forecast::Step::Done(Box::new(answer))));
         state.view()
     };
 
-    let mut what_if = NowState::new(Some(Arc::clone(&opened.live)));
-    what_if.apply(&NowIntent::Try(Change(ChangeKind::Reclaim, "on".to_owned())));
+    let mut what_if = ForecastState::new(Some(Arc::clone(&opened.live)));
+    what_if.apply(&ForecastIntent::Try(Change(ChangeKind::Reclaim, "on".to_owned())));
     assert!(holds_quota(&answered(what_if, &opened.live).queues.unwrap().1));
     assert!(!holds_quota(&QueuesView::of(&opened.world, &accounts).unwrap()));
 
@@ -315,7 +317,7 @@ fn reclaim_changes_all_views_from_the_scene_and_only_the_forecast_as_a_what_if()
     opened.pass(20);
     assert_eq!(opened.state_of("ocean"), JobState::Running);
     assert!(holds_quota(&QueuesView::of(&opened.world, &accounts).unwrap()));
-    let mut following = NowState::new(Some(Arc::clone(&opened.live)));
+    let mut following = ForecastState::new(Some(Arc::clone(&opened.live)));
     following.follow_scene(opened.world.interventions(), true);
     assert!(holds_quota(&answered(following, &opened.live).queues.unwrap().1));
 }

@@ -41,7 +41,7 @@ use super::play::drive;
 use crate::change::Case;
 use crate::forecaster::Queued;
 use crate::play::Played;
-use crate::{LiveCluster, NowError};
+use crate::{ForecastError, LiveCluster};
 use run::{Run, SEARCH_WORK};
 
 pub use report::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
@@ -106,14 +106,14 @@ impl<'a> QueuedCluster<'a> {
     }
 
     /// The cluster once the scheduler has done all it can without any job ending.
-    fn settled(self, case: (&Case, Kind)) -> Result<Run<'a>, NowError> {
+    fn settled(self, case: (&Case, Kind)) -> Result<Run<'a>, ForecastError> {
         let mut run = Run::new(self, case, None, None)?;
         drive(&mut run, self.live, 1);
         Ok(run)
     }
 
     /// Like `settled`, with the reasoning behind each eviction.
-    fn explained(self, case: (&Case, Kind)) -> Result<Run<'a>, NowError> {
+    fn explained(self, case: (&Case, Kind)) -> Result<Run<'a>, ForecastError> {
         let mut run = Run::new(self, case, None, None)?;
         run.scheduler.set_explains(true);
         drive(&mut run, self.live, 1);
@@ -128,7 +128,7 @@ impl<'a> QueuedCluster<'a> {
         drawn: &[Job],
         effort: u64,
         target: Option<JobId>,
-    ) -> Result<Played, NowError> {
+    ) -> Result<Played, ForecastError> {
         let mut run = Run::new(self, case, Some(drawn), target)?;
         run.scheduler.set_search_budget(SearchBudget::of(SEARCH_WORK.saturating_mul(effort)));
         run.outcome.stopped = drive(&mut run, self.live, effort);
@@ -137,7 +137,7 @@ impl<'a> QueuedCluster<'a> {
 
     /// Runs the scheduler on the dump as it is. Also returns which jobs start without waiting for a job to end, or
     /// for a terminating pod to be gone.
-    pub(super) fn assess(self, case: &Case) -> Result<(Assessment, Played), NowError> {
+    pub(super) fn assess(self, case: &Case) -> Result<(Assessment, Played), ForecastError> {
         let mut run = Run::new(self, (case, self.kind()), None, None)?;
         let mut steps = run.scheduler.explain_pending(run.now, &mut run.draws.clone());
         let mut unmodeled = run.scheduler.unmodeled().to_vec();

@@ -17,7 +17,7 @@ use super::report::Eviction;
 use crate::change::Case;
 use crate::play::Played;
 use crate::runtimes::UNLIMITED;
-use crate::{LiveCluster, NowError};
+use crate::{ForecastError, LiveCluster};
 
 /// A scheduler that has done nothing for this long is waiting for a job to end, or for a timeout.
 const SETTLED: SimDuration = SimDuration::from_secs(90);
@@ -96,7 +96,7 @@ impl<'a> Run<'a> {
         (case, kind): (&Case, Kind),
         drawn: Option<&[Job]>,
         target: Option<JobId>,
-    ) -> Result<Self, NowError> {
+    ) -> Result<Self, ForecastError> {
         let now = live.initial.at;
         let mut queues = state.queues.clone();
         queues.reclaim = case.reclaim;
@@ -104,7 +104,7 @@ impl<'a> Run<'a> {
         let mut run = Run {
             pods,
             scheduler: scheduler
-                .map_err(|error| NowError(error.to_string().trim_end_matches('.').to_owned()))?,
+                .map_err(|error| ForecastError(error.to_string().trim_end_matches('.').to_owned()))?,
             draws: stream(0, "queue scheduler"),
             now,
             changed: now,

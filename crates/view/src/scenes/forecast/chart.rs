@@ -6,7 +6,7 @@ use switchyard_format::count;
 use switchyard_model::SimTime;
 
 use super::words::{start_label, with_remedy};
-use crate::now::{LiveCluster, NowView, Range, Row};
+use crate::forecast::{ForecastView, LiveCluster, Range, Row};
 
 const TEXT: f64 = 14.0;
 const MOST_LANES: usize = 5;
@@ -64,7 +64,7 @@ impl Lane {
 
 impl StartChart {
     /// `None` if there is no start time to show.
-    pub(super) fn of(view: &NowView, live: &LiveCluster, accounts: &Accounts) -> Option<StartChart> {
+    pub(super) fn of(view: &ForecastView, live: &LiveCluster, accounts: &Accounts) -> Option<StartChart> {
         let answer = view.answer.as_deref()?;
         let Some(row) = view.row() else {
             let others: Vec<_> =

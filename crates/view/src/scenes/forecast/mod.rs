@@ -1,4 +1,4 @@
-//! When will my job start? It presents the answers of `crates/view/src/now/`.
+//! When will my job start? It presents the answers of `crates/view/src/forecast/`.
 
 mod chart;
 mod partitions;
@@ -17,13 +17,13 @@ pub use self::partitions::PartitionSpan;
 pub use self::words::{Summary, advice, try_label};
 use super::{Menu, Run, SceneModel, ScenePanel, SceneView};
 use crate::captions::{Caption, Note, Offer, Tone};
-use crate::now::{LiveCluster, NowView};
+use crate::forecast::{ForecastView, LiveCluster};
 use crate::situation::Situation;
 
 #[derive(Debug)]
 pub struct ForecastScene {
     pub live: Arc<LiveCluster>,
-    pub forecast: Arc<NowView>,
+    pub forecast: Arc<ForecastView>,
     /// `None` until the first answer arrives.
     pub summary: Option<Summary>,
     pub chart: Option<StartChart>,

@@ -6,7 +6,7 @@ use switchyard_model::SimDuration;
 use switchyard_sim::World;
 
 use crate::captions::{Caption, Topic};
-use crate::now::{Answer, Change, ChangeKind, Line, LiveCluster, NowView, Range, Row, Start};
+use crate::forecast::{Answer, Change, ChangeKind, ForecastView, Line, LiveCluster, Range, Row, Start};
 
 /// A job that may start within this time gets no caption in between, since that would leave before it could be read.
 const SOON: SimDuration = SimDuration::from_secs(15 * 60);
@@ -34,7 +34,7 @@ pub(super) const fn start_label(row: &Row) -> &'static str {
 }
 
 impl Summary {
-    pub(super) fn of(view: &NowView, live: &LiveCluster) -> Option<Summary> {
+    pub(super) fn of(view: &ForecastView, live: &LiveCluster) -> Option<Summary> {
         let answer = view.answer.as_deref()?;
         let later = [
             "It could be later.",
@@ -74,7 +74,7 @@ impl Summary {
     }
 }
 
-pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
+pub(super) fn caption(view: &ForecastView, live: &LiveCluster) -> Caption {
     // A snapshot opens with two questions, and the answer about the whole queue would only flash before the one about a job.
     let Some(answer) = view.answer.as_deref().filter(|_| !(view.is_stale && view.is_about_queue)) else {
         return match &view.problem {
@@ -135,7 +135,7 @@ pub(super) fn caption(view: &NowView, live: &LiveCluster) -> Caption {
 }
 
 /// The caption once the scene plays. The scene is one sampled run, which leaves out the changes under What if.
-pub(super) fn in_this_run(view: &NowView, live: &LiveCluster, world: &World) -> Option<Caption> {
+pub(super) fn in_this_run(view: &ForecastView, live: &LiveCluster, world: &World) -> Option<Caption> {
     let (answer, row) = (view.answer.as_deref()?, view.row()?);
     if world.now() == live.initial.at || row.is_suspended || !view.changes.is_empty() {
         return None;
@@ -164,7 +164,7 @@ pub(super) fn in_this_run(view: &NowView, live: &LiveCluster, world: &World) -> 
 }
 
 /// `snapshot` is the world at the time of the snapshot.
-pub(super) fn reservation_note(view: &NowView, live: &LiveCluster, snapshot: &World) -> Option<String> {
+pub(super) fn reservation_note(view: &ForecastView, live: &LiveCluster, snapshot: &World) -> Option<String> {
     let row = view.row().filter(|row| row.unknowns.is_empty())?;
     let reservation = snapshot.plan()?.reservations.iter().find(|planned| planned.job == row.job)?;
     let (job, time) = (live.label(row.job), live.time(reservation.at));
@@ -220,17 +220,17 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use std::sync::Arc;
 
-    use switchyard_controls::intent::NowIntent;
+    use switchyard_controls::intent::ForecastIntent;
     use switchyard_forecast::Forecaster;
 
     use super::*;
-    use crate::now::NowState;
+    use crate::forecast::ForecastState;
 
     fn caption_for_ann(queue: &[u8]) -> Caption {
         let live = Arc::new(LiveCluster::read(&[("queue.txt", queue)]).unwrap());
         let mut worker = Forecaster::new(Arc::clone(&live)).unwrap();
-        let mut state = NowState::new(Some(Arc::clone(&live)));
-        state.apply(&NowIntent::Find("ann".into()));
+        let mut state = ForecastState::new(Some(Arc::clone(&live)));
+        state.apply(&ForecastIntent::Find("ann".into()));
         while let Some(question) = state.request() {
             let reply = worker.step(question).unwrap();
             state.receive(Ok(reply));

@@ -1,6 +1,6 @@
 //! The forecast: a snapshot of a real cluster played forward, as `switchyard now` does it.
 //!
-//! [`NowState`] lives in the page and a [`Forecaster`] in a web worker; [`Question`] and [`Step`] go between them.
+//! [`ForecastState`] lives in the page and a [`Forecaster`] in a web worker; [`Question`] and [`Step`] go between them.
 
 mod acts;
 mod state;
@@ -9,7 +9,7 @@ mod tests;
 
 use std::sync::Arc;
 
-pub use state::NowState;
+pub use state::ForecastState;
 pub use switchyard_forecast::{
     Answer, Blockers, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step,
     TeamCost, shift,
@@ -54,7 +54,7 @@ pub const QUEUE_POLICIES: [(&str, &str); 4] =
     [("Kueue", "kueue"), ("Volcano", "volcano"), ("Volcano, bin packing", "volcano-binpack"), ("KAI", "kai")];
 
 #[derive(Clone, Debug, Default)]
-pub struct NowView {
+pub struct ForecastView {
     /// The cluster read from the snapshot, if there is one.
     pub live: Option<Arc<LiveCluster>>,
     /// Whether that is the site's sample.
@@ -81,7 +81,7 @@ pub struct NowView {
     pub command: String,
 }
 
-impl NowView {
+impl ForecastView {
     /// The row of the pending job that the answer is about.
     pub fn row(&self) -> Option<&Row> {
         let answer = self.answer.as_deref()?;

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use switchyard_controls::intent::NowIntent;
+use switchyard_controls::intent::ForecastIntent;
 use switchyard_format::{capital, quoted};
 use switchyard_model::{JobId, Price, SimDuration};
 use switchyard_sim::Intervention;
 
-use super::{Answer, Change, ChangeKind, LiveCluster, NowView, Question, SEED, Step, acts};
+use super::{Answer, Change, ChangeKind, ForecastView, LiveCluster, Question, SEED, Step, acts};
 use crate::queues::QueuesView;
 
 /// Maximum number of jobs listed. The rest can be found by searching.
@@ -17,8 +17,8 @@ const FURTHER: u32 = 4;
 const AXIS_HOURS: [u64; 10] = [1, 2, 4, 8, 12, 24, 48, 96, 168, 336];
 
 #[derive(Default)]
-pub struct NowState {
-    view: NowView,
+pub struct ForecastState {
+    view: ForecastView,
     job: Option<JobId>,
     effort: u32,
     price: Option<Price>,
@@ -29,9 +29,13 @@ pub struct NowState {
     answered: Option<Question>,
 }
 
-impl NowState {
+impl ForecastState {
     pub fn new(live: Option<Arc<LiveCluster>>) -> Self {
-        NowState { view: NowView { live, ..NowView::default() }, effort: 1, ..NowState::default() }
+        ForecastState {
+            view: ForecastView { live, ..ForecastView::default() },
+            effort: 1,
+            ..ForecastState::default()
+        }
     }
 
     pub const fn live(&self) -> Option<&Arc<LiveCluster>> {
@@ -39,12 +43,12 @@ impl NowState {
     }
 
     /// Applies an intent, and returns an error message if it is rejected.
-    pub fn apply(&mut self, intent: &NowIntent) -> Option<String> {
+    pub fn apply(&mut self, intent: &ForecastIntent) -> Option<String> {
         let view = &mut self.view;
         view.problem = None;
         match intent {
-            NowIntent::Find(text) => (view.find, self.job) = (text.clone(), None),
-            NowIntent::Try(change) => match change.check(view.live.as_ref()?) {
+            ForecastIntent::Find(text) => (view.find, self.job) = (text.clone(), None),
+            ForecastIntent::Try(change) => match change.check(view.live.as_ref()?) {
                 Ok(()) => {
                     let is_setting = matches!(change.0, ChangeKind::Policy | ChangeKind::Reclaim);
                     view.changes.retain(|old| old != change && !(is_setting && old.0 == change.0));
@@ -52,8 +56,8 @@ impl NowState {
                 }
                 Err(error) => view.problem = Some(capital(&error.0) + "."),
             },
-            NowIntent::Undo(place) if *place < view.changes.len() => drop(view.changes.remove(*place)),
-            NowIntent::LookFurther => self.effort = (self.effort * FURTHER).min(1_024),
+            ForecastIntent::Undo(place) if *place < view.changes.len() => drop(view.changes.remove(*place)),
+            ForecastIntent::LookFurther => self.effort = (self.effort * FURTHER).min(1_024),
             _ => {}
         }
         view.problem.clone()
@@ -163,9 +167,9 @@ impl NowState {
         }
     }
 
-    pub fn view(&self) -> NowView {
+    pub fn view(&self) -> ForecastView {
         let progress = self.asked.as_ref().map(|_| self.view.progress.unwrap_or(0.0));
-        NowView {
+        ForecastView {
             is_stale: self.is_stale(),
             progress,
             command: self.command().unwrap_or_default(),
