@@ -29,7 +29,7 @@ use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::platform::redraw::RedrawState;
 use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
-use crate::views::page::Shown;
+use crate::views::page::CurrentPage;
 
 /// Workers start once the form has been left alone for this long, so that typing or dragging doesn't start dozens.
 const SETTLE_SECS: f64 = 0.3;
@@ -317,7 +317,7 @@ fn exported(builder: &ClusterBuilder, view: Option<&ClusterBuilderView>) -> Valu
 fn draw(
     mut contexts: EguiContexts,
     (planning, simulation, free): (Res<Planning>, Res<Simulation>, Res<FreeRect>),
-    (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
+    (shown, mut intents): (Res<CurrentPage>, ResMut<PanelIntents>),
 ) -> Result {
     // The dialog of files takes the form's place while it is open.
     if let (Some(view), Some(_), false) = (&planning.view, free.0, simulation.imports.is_shown()) {

@@ -25,7 +25,7 @@ use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::platform::redraw::RedrawState;
 use crate::platform::web::StateExtras;
 use crate::platform::worker::Worker;
-use crate::views::page::Shown;
+use crate::views::page::CurrentPage;
 
 #[derive(Resource, Default)]
 struct ReplayCheck {
@@ -138,7 +138,7 @@ fn exported(view: &CheckView) -> Value {
 fn draw(
     mut contexts: EguiContexts,
     (check, simulation, free): (Res<ReplayCheck>, Res<Simulation>, Res<FreeRect>),
-    (shown, mut intents): (Res<Shown>, ResMut<PanelIntents>),
+    (shown, mut intents): (Res<CurrentPage>, ResMut<PanelIntents>),
 ) -> Result {
     // Your files takes the view's place while it is open.
     if let (Some((view, _)), Some(_), false) = (&check.view, free.0, simulation.imports.is_shown()) {

@@ -3,7 +3,7 @@
 use bevy::prelude::*;
 use switchyard_controls::intent::Intent;
 use switchyard_sim::World as SimWorld;
-use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State as HostState};
+use switchyard_view::host::{EventCursor, PageState, Refusal, Request, State as HostState};
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
@@ -121,7 +121,8 @@ fn tell(
     let is_answer = host.answer.take_if(|due| *due == Due::ThisFrame || !seeking).is_some();
     if is_answer || browser.is_host_report_due() {
         let (playing, speed) = (playback.playing, playback.speed);
-        let shown = Shown { playing, speed, seeking, link: &link::fragment(), selected: selected.thing() };
+        let shown =
+            PageState { playing, speed, seeking, link: &link::fragment(), selected: selected.thing() };
         let events = world.map(|world| host.events.take(world)).unwrap_or_default();
         let state = serde_json::to_string(&HostState::of(world, &shown)).unwrap_or_default();
         let events = serde_json::to_string(&events).unwrap_or_default();

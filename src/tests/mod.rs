@@ -36,7 +36,7 @@ use crate::navigation::Page;
 use crate::navigation::link::switchyard_revisit;
 use crate::platform::browser::Browser;
 use crate::platform::web::exports::{switchyard_act, switchyard_state};
-use crate::views::page::Shown;
+use crate::views::page::CurrentPage;
 
 const FRAME: Duration = Duration::from_millis(20);
 /// How long a test waits for a condition before it fails.
@@ -153,7 +153,7 @@ impl TestApp {
     }
 
     fn breadcrumb(&self) -> String {
-        self.app.world().resource::<Shown>().page.as_ref().unwrap().breadcrumb.join(" / ")
+        self.app.world().resource::<CurrentPage>().page.as_ref().unwrap().breadcrumb.join(" / ")
     }
 
     fn digest(&self) -> String {

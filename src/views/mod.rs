@@ -15,7 +15,7 @@ use crate::features::hero::Hero;
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(situation::Observed::default()).init_non_send::<open_scene::SceneSlot>();
     app.insert_resource(start_times::ForecastSteps::default()).init_non_send::<inference::DayOutlook>();
-    app.insert_resource(page::Shown::default()).add_plugins(captions::plugin);
+    app.insert_resource(page::CurrentPage::default()).add_plugins(captions::plugin);
     // A hero shows no text.
     app.add_systems(
         Update,

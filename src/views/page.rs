@@ -45,7 +45,7 @@ use crate::views::situation::{EVERY, Observed};
 
 /// What the page shows now.
 #[derive(Resource, Default)]
-pub(crate) struct Shown {
+pub(crate) struct CurrentPage {
     pub page: Option<PageView>,
     made: Option<Made>,
 }
@@ -91,7 +91,7 @@ pub(super) fn refresh(
     sources: PageSources,
     forecast: Res<ForecastSteps>,
     time: Res<Time<Real>>,
-    mut shown: ResMut<Shown>,
+    mut shown: ResMut<CurrentPage>,
 ) {
     let PageSources { simulation, observed, page, details, .. } = &sources;
     let Some(situation) = &observed.situation else { return };
@@ -110,7 +110,7 @@ pub(super) fn refresh(
             || observed.is_changed()
             || made.forecast_steps != now.forecast_steps && now.at - made.at >= EVERY
     });
-    let Shown { page: view, made } = &mut *shown;
+    let CurrentPage { page: view, made } = &mut *shown;
     match view {
         // Update the clock every frame, which is cheap.
         Some(view) if !due => {

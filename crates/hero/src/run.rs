@@ -6,7 +6,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_link::SimpleLink;
 use switchyard_model::SimDuration;
 use switchyard_sim::{Progress, World};
-use switchyard_view::host::{EventCursor, Shown, State};
+use switchyard_view::host::{EventCursor, PageState, State};
 use switchyard_view::slow_motion::SlowMotion;
 
 /// A longer frame counts as this long.
@@ -63,7 +63,7 @@ impl Run {
     pub(crate) fn report(&mut self) -> String {
         let (playing, speed) = (self.is_playing, self.speed);
         let link = &self.link.write(&self.world, speed, playing);
-        let state = State::of(Some(&self.world), &Shown { playing, speed, link, ..Shown::default() });
+        let state = State::of(Some(&self.world), &PageState { playing, speed, link, ..PageState::default() });
         serde_json::to_string(&(state, self.events.take(&self.world))).unwrap_or_default()
     }
 }

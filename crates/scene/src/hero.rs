@@ -35,7 +35,7 @@ pub enum Message {
     Pins(Vec<Thing>),
     /// The still picture has faded, so the scene may start to move.
     Start,
-    /// A position in shares of the canvas, or none to kill any busy node.
+    /// A position as fractions of the canvas's width and height, or none to kill any busy node.
     Click(Option<[f32; 2]>),
 }
 
@@ -108,7 +108,7 @@ impl Hero {
         (self.pins, self.places) = (pins, None);
     }
 
-    /// Where each pin is, in shares of the canvas, if any has moved. A missing object has no position.
+    /// Where each pin is, as fractions of the canvas's width and height, if any has moved. A missing object has no position.
     pub fn moved_pins(&mut self, scene: &SceneState, projection: &Projection) -> Option<&[Option<[f32; 2]>]> {
         let place = |thing: &Thing| {
             let bounds = bounds_of(scene, *thing)?;
@@ -133,7 +133,7 @@ pub fn within_margins(canvas: Vec2) -> FreeRect {
     FreeRect(Some(Rect::from_corners(Vec2::new(0.05, 0.08) * canvas, Vec2::new(0.95, 0.92) * canvas)))
 }
 
-/// The node or replica at a position in shares of the canvas.
+/// The node or replica at a position as fractions of the canvas's width and height.
 pub fn victim_at(scene: &SceneState, projection: &Projection, at: [f32; 2]) -> Option<Thing> {
     match pick(scene, &projection.ray(Vec2::from(at) * projection.canvas))?.0 {
         replica @ Thing::Replica(_) => Some(replica),

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use switchyard_model::{SimTime, Stream};
 use switchyard_raft::{Decision, DecisionReason, RawNode};
 
-const KEPT: usize = 1_000;
+const DECISIONS_KEPT: usize = 1_000;
 /// How many of the latest decisions a new one is compared with.
-const COMPARED: usize = 32;
+const DECISIONS_COMPARED: usize = 32;
 
 /// A replica's decision, and its place among the run's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,13 +38,13 @@ pub(crate) struct DecisionLog {
 impl DecisionLog {
     /// A stuck candidate gets the same answer every second, so repeats are left out until the next intervention.
     pub(crate) fn push(&mut self, at: SimTime, events_before: u64, decision: Decision) {
-        let mut recent = self.records.iter().rev().take(self.since_intervention.min(COMPARED));
+        let mut recent = self.records.iter().rev().take(self.since_intervention.min(DECISIONS_COMPARED));
         if recent.any(|record| record.decision == decision) {
             return;
         }
         let number = self.records.back().map_or(0, |last| last.number + 1);
         let records = Arc::make_mut(&mut self.records);
-        if records.len() == KEPT {
+        if records.len() == DECISIONS_KEPT {
             records.pop_front();
         }
         records.push_back(DecisionRecord { number, at, events_before, decision });

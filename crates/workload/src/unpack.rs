@@ -21,7 +21,7 @@ pub(crate) fn packer(head: &[u8]) -> Option<&'static str> {
 /// A reader that decompresses `packed`.
 pub(crate) fn gzip<'a>(file: &str, packed: impl BufRead + 'a) -> impl Read + 'a {
     let packed = Counted { input: packed, taken: 0 };
-    Guarded { file: file.to_owned(), decoder: MultiGzDecoder::new(packed), out: 0 }
+    RatioLimitedReader { file: file.to_owned(), decoder: MultiGzDecoder::new(packed), out: 0 }
 }
 
 /// Converts an I/O error, unwrapping a `ReadError` if it contains one.
@@ -57,13 +57,13 @@ impl<R: BufRead> BufRead for Counted<R> {
     }
 }
 
-struct Guarded<R> {
+struct RatioLimitedReader<R> {
     file: String,
     decoder: MultiGzDecoder<Counted<R>>,
     out: u64,
 }
 
-impl<R: BufRead> Read for Guarded<R> {
+impl<R: BufRead> Read for RatioLimitedReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.decoder.read(buffer).map_err(|error| {
             let problem = error.to_string();

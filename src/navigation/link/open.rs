@@ -144,7 +144,7 @@ fn has_new_file(link: &Link, known: &Link) -> bool {
 
 /// The resources that opening a link changes.
 #[derive(SystemParam)]
-pub(super) struct Shown<'w, 's> {
+pub(super) struct LinkTargets<'w, 's> {
     simulation: ResMut<'w, Simulation>,
     labs: ResMut<'w, Labs>,
     comparison: ResMut<'w, Comparison>,
@@ -156,7 +156,7 @@ pub(super) struct Shown<'w, 's> {
     commands: Commands<'w, 's>,
 }
 
-impl Shown<'_, '_> {
+impl LinkTargets<'_, '_> {
     fn take_run(&mut self, pending: PendingLink, request: &Request) {
         let Some(opening) = pending.opening else {
             return debug_assert!(false, "a link is ready without a run");
@@ -234,7 +234,7 @@ pub(super) fn begin(opener: NonSend<Opener>, mut commands: Commands) {
     }
 }
 
-pub(super) fn work(mut opener: NonSendMut<Opener>, browser: Res<Browser>, mut shown: Shown) {
+pub(super) fn work(mut opener: NonSendMut<Opener>, browser: Res<Browser>, mut shown: LinkTargets) {
     let (request, mut pending) = match std::mem::take(&mut opener.state) {
         State::Requested(request) if request.keeps_run => {
             opener.arrival = Some(shown.move_to(*request));

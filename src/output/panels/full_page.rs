@@ -8,7 +8,7 @@ use crate::features::labs::Labs;
 use crate::navigation::Page;
 use crate::output::camera::FreeRect;
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::views::page::Shown;
+use crate::views::page::CurrentPage;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
@@ -16,7 +16,7 @@ pub(super) fn plugin(app: &mut App) {
 
 fn draw(
     mut contexts: EguiContexts,
-    (page, shown, free, labs): (Res<Page>, Res<Shown>, Res<FreeRect>, Res<Labs>),
+    (page, shown, free, labs): (Res<Page>, Res<CurrentPage>, Res<FreeRect>, Res<Labs>),
 ) -> Result {
     if let (Some(page), Some(behind), Some(_)) = (page.page(), &shown.page, free.0) {
         full_page_ui(contexts.ctx_mut()?, FullPageView { page, behind, learn: labs.learn_view() });

@@ -33,7 +33,7 @@ use crate::output::theme::Look;
 use crate::platform::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::platform::web::embed::CurrentSurroundings;
 use crate::views::captions::Captions;
-use crate::views::page::Shown;
+use crate::views::page::CurrentPage;
 
 /// The system set that draws the page. Overlays are drawn after it.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -86,7 +86,7 @@ fn draw(
     (mut warm, mut split): (Local<bool>, ResMut<Split>),
     (mut page_ui, terminal): (Local<PageUi>, Res<Terminal>),
     (look, around, orbit, projection): (Res<Look>, Res<CurrentSurroundings>, Res<Orbit>, Res<Projection>),
-    (shown, page, simulation, scene): (Res<Shown>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
+    (shown, page, simulation, scene): (Res<CurrentPage>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
     (captions, mut drawn_caption): (Res<Captions>, ResMut<Drawn>),
     (mut intents, capture): (ResMut<PanelIntents>, Option<Res<Capture>>),
     (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::platform::redraw::RedrawState>),

@@ -40,7 +40,7 @@ use super::fake_browser::FakeBrowser;
 use crate::features::baseline::Baseline;
 use crate::output::scene::CurrentScene;
 use crate::views::captions::Captions;
-use crate::views::page::Shown;
+use crate::views::page::CurrentPage;
 
 /// The page updates its text ten times per second, so every frame of this length has to be exact.
 const FRAME: Duration = Duration::from_millis(101);
@@ -84,11 +84,11 @@ impl Visit {
     }
 
     fn scene(&self) -> SceneView {
-        self.app.app.world().resource::<Shown>().page.as_ref().unwrap().scene.clone()
+        self.app.app.world().resource::<CurrentPage>().page.as_ref().unwrap().scene.clone()
     }
 
     fn metrics(&self) -> MetricsView {
-        self.app.app.world().resource::<Shown>().page.as_ref().unwrap().metrics.clone()
+        self.app.app.world().resource::<CurrentPage>().page.as_ref().unwrap().metrics.clone()
     }
 
     /// Whether the caption offers Share and a next scene.
@@ -176,7 +176,7 @@ impl Visit {
                 let kept = if view.label == "without your changes" { 0 } else { earlier };
                 self.replays[kept.min(1)].at(simulation.timeline(), &actions[..kept], view.difference.at)
             }),
-            page: resources.resource::<Shown>().page.as_ref().unwrap(),
+            page: resources.resource::<CurrentPage>().page.as_ref().unwrap(),
             caption: resources.resource::<Captions>().shown(),
         };
         let verdict = claims::check(&oracle).and_then(|()| agreement::comparisons(&oracle)).and_then(|()| {

@@ -35,7 +35,7 @@ use crate::output::camera::Orbit;
 use crate::output::scene::{CurrentScene, Ringed, Selected};
 use crate::platform::browser::Browser;
 use crate::platform::redraw::RedrawState;
-use crate::views::page::Shown;
+use crate::views::page::CurrentPage;
 use crate::views::situation::{EVERY, Observed};
 
 /// A longer gap between frames means the tab was hidden, so it doesn't count as reading time.
@@ -174,7 +174,7 @@ fn notice_interruptions(
 fn narrate(
     (mut simulation, observed): (ResMut<Simulation>, Res<Observed>),
     (scene, baseline, labs): (Res<CurrentScene>, Res<Baseline>, Res<Labs>),
-    (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
+    (page, shown, explanation, presenter): (Res<Page>, Res<CurrentPage>, Res<Explanation>, Res<Presenter>),
     (window, scripting, orbit, browser): (Single<&Window>, Res<Scripting>, Res<Orbit>, Res<Browser>),
     (following, history): (NonSend<Following>, Res<History>),
     (time, mut last, mut seeking): (Res<Time<Real>>, Local<f64>, Local<seeking::Seeking>),

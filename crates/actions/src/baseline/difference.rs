@@ -197,7 +197,7 @@ impl<'a> Side<'a> {
             } else {
                 world.operations().tally().clone()
             },
-            recent: Load::recent(world, Load::COMPARED),
+            recent: Load::recent(world, Load::SAMPLES_COMPARED),
             digest: world.digest().to_string(),
             curve: samples().step_by(stride).map(|sample| self.point(sample)).chain([now]).collect(),
         }

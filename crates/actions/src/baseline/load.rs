@@ -16,7 +16,7 @@ pub struct Load {
 
 impl Load {
     /// How many samples a comparison shows: ten minutes, until a long run's samples are thinned out.
-    pub const COMPARED: usize = 60;
+    pub const SAMPLES_COMPARED: usize = 60;
 
     /// The last `count` samples, followed by the present.
     pub fn recent(world: &World, count: usize) -> Vec<Self> {

@@ -30,8 +30,13 @@ pub(super) fn zstd(path: &Path, input: Input) -> Result<Input, Error> {
     let taken = Rc::default();
     let decoder = zstd::Decoder::new(Counted { input, taken: Rc::clone(&taken) });
     let decoder = decoder.map_err(|source| Error::Open { path: path.to_owned(), source })?;
-    let mut text =
-        BufReader::new(Guarded { file: open::name_of(path), tool: "zstd", decoder, taken, out: 0 });
+    let mut text = BufReader::new(RatioLimitedReader {
+        file: open::name_of(path),
+        tool: "zstd",
+        decoder,
+        taken,
+        out: 0,
+    });
     // Decompressing is much faster than parsing, so reading ahead refuses a bomb before any of it is parsed.
     let mut start = Vec::new();
     (&mut text)
@@ -44,7 +49,13 @@ pub(super) fn zstd(path: &Path, input: Input) -> Result<Input, Error> {
 pub(super) fn gzip(path: &Path, input: Input) -> Input {
     let taken = Rc::default();
     let decoder = MultiGzDecoder::new(Counted { input, taken: Rc::clone(&taken) });
-    Box::new(BufReader::new(Guarded { file: open::name_of(path), tool: "gzip", decoder, taken, out: 0 }))
+    Box::new(BufReader::new(RatioLimitedReader {
+        file: open::name_of(path),
+        tool: "gzip",
+        decoder,
+        taken,
+        out: 0,
+    }))
 }
 
 struct Counted {
@@ -60,7 +71,7 @@ impl Read for Counted {
     }
 }
 
-struct Guarded<D> {
+struct RatioLimitedReader<D> {
     file: String,
     tool: &'static str,
     decoder: D,
@@ -68,7 +79,7 @@ struct Guarded<D> {
     out: u64,
 }
 
-impl<D: Read> Read for Guarded<D> {
+impl<D: Read> Read for RatioLimitedReader<D> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.decoder.read(buffer).map_err(|error| {
             let (file, problem) = (self.file.clone(), error.to_string());

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use switchyard_controls::intent::{Intent, LabIntent, Tab};
 use switchyard_sim::World;
 
-use super::board::{BoardSpec, Shown};
+use super::board::{BoardSpec, ShownDecisions};
 use super::exercise::ExerciseSpec;
 use super::experiment::{Experiment, Stage};
 use super::file::Step;
@@ -22,7 +22,7 @@ pub(super) enum Activity {
     /// Carries out the choices on the latest board, shows them, or both.
     BoardReview {
         applies: bool,
-        shown: Option<Shown>,
+        shown: Option<ShownDecisions>,
     },
     Exercise(ExerciseSpec),
     Challenge(Arc<Challenge>),
@@ -113,7 +113,7 @@ impl Activity {
     /// Adds the activity to a card that already has the step's text and buttons.
     pub(super) fn view(&self, player: &Player, world: &World, view: &mut LabView) {
         match self {
-            Self::Board(_) => player.add_board(Shown::Yours, world, view),
+            Self::Board(_) => player.add_board(ShownDecisions::Yours, world, view),
             Self::BoardReview { shown, .. } => {
                 if let Some(shown) = shown.filter(|_| view.board.is_none()) {
                     player.add_board(shown, world, view);

@@ -11,7 +11,7 @@ use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
 use switchyard_workload::{ReadOptions, read};
 
 use super::activity::Activity;
-use super::board::{BoardSpec, Shown};
+use super::board::{BoardSpec, ShownDecisions};
 use super::challenge::Challenge;
 use super::diagram::Diagram;
 use super::exercise::ExerciseSpec;
@@ -135,7 +135,7 @@ pub(super) struct Step {
     #[serde(default)]
     apply_board: bool,
     /// Shows the latest board again.
-    show_board: Option<Shown>,
+    show_board: Option<ShownDecisions>,
     /// `true` or `false` colors the headline as a success or a failure.
     pub goal_met: Option<bool>,
     /// Stops with an error unless this [condition](reference/labs.md#conditions) holds.

@@ -25,7 +25,7 @@ const WIDE: f32 = 900.0;
 
 /// The selected part of the results.
 #[derive(Clone, Copy, Default)]
-struct Shown {
+struct ResultsSelection {
     table: usize,
     plot: usize,
     /// The variant that a click on the curves opens.
@@ -72,7 +72,7 @@ fn finished_ui(ui: &mut Ui, finished: &Finished, bottom: f32, out: &mut Outbox) 
     // Key the selection by result, since tables and variants differ between results.
     let id = Id::new((&finished.command, results.tables.len(), results.plots.len()));
     let kept = ui.data(|data| data.get_temp(id));
-    let mut shown = kept.unwrap_or(Shown { share: 0.5, ..Shown::default() });
+    let mut shown = kept.unwrap_or(ResultsSelection { share: 0.5, ..ResultsSelection::default() });
     ui.label(strong(&results.headline, 16.0)).heading();
     ui.label(small(ui, &results.scope));
     for caution in &results.cautions {
@@ -99,7 +99,7 @@ fn finished_ui(ui: &mut Ui, finished: &Finished, bottom: f32, out: &mut Outbox) 
     ui.data_mut(|data| data.insert_temp(id, shown));
 }
 
-fn figures_ui(ui: &mut Ui, finished: &Finished, shown: &mut Shown, out: &mut Outbox) {
+fn figures_ui(ui: &mut Ui, finished: &Finished, shown: &mut ResultsSelection, out: &mut Outbox) {
     let tables = &finished.results.tables;
     let Some(table) = tables.get(shown.table) else { return };
     ui.horizontal_wrapped(|ui| {
@@ -121,7 +121,7 @@ fn figures_ui(ui: &mut Ui, finished: &Finished, shown: &mut Shown, out: &mut Out
 fn decisions_ui(
     ui: &mut Ui,
     Finished { results, names, .. }: &Finished,
-    shown: &mut Shown,
+    shown: &mut ResultsSelection,
     out: &mut Outbox,
 ) {
     if !results.decisions.is_empty() {

@@ -7,7 +7,7 @@ use switchyard_drawing::{Axis, Color, Line, LineChart};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::compare::{Finished, Plot};
 
-use super::{Shown, variant_color};
+use super::{ResultsSelection, variant_color};
 use crate::access::{self, Accessible};
 use crate::drawing;
 use crate::outbox::Outbox;
@@ -19,7 +19,13 @@ const STEPS: f64 = 400.0;
 /// Pixels by which a click may miss a peak.
 const REACH: f64 = 3.0;
 
-pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut Shown, out: &mut Outbox) {
+pub(super) fn plot_ui(
+    ui: &mut Ui,
+    finished: &Finished,
+    height: f32,
+    shown: &mut ResultsSelection,
+    out: &mut Outbox,
+) {
     let Finished { results, names, .. } = finished;
     let titles = Vec::from_iter(results.plots.iter().map(|plot| plot.title.as_str()));
     shown.plot = crate::widgets::segmented(ui, &titles, Some(shown.plot)).unwrap_or(shown.plot);

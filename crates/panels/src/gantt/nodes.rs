@@ -19,7 +19,7 @@ pub(super) const NAMES: f32 = 34.0;
 /// The height that a label needs.
 const LABEL: f32 = 15.0;
 /// The chart scrolls rather than make a node's row lower than this.
-const LEAST_LANE: f32 = 9.0;
+const MIN_LANE_HEIGHT: f32 = 9.0;
 /// A larger cluster is shown whole, because its jobs span many rows.
 const MOST_SCROLLED: f32 = 256.0;
 /// From this height of a row on, the jobs that share a node get their own bars.
@@ -43,7 +43,7 @@ pub(super) fn lanes_ui(
     selected: Option<Thing>,
     out: &mut Outbox,
 ) {
-    let least = if view.nodes <= MOST_SCROLLED { LEAST_LANE } else { 0.0 };
+    let least = if view.nodes <= MOST_SCROLLED { MIN_LANE_HEIGHT } else { 0.0 };
     let lane = ((scale.lanes.height() - 1.0) / view.nodes.max(1.0)).max(least);
     let bounds = scale.lanes.with_min_x(scale.lanes.left() - NAMES).with_max_x(scale.lanes.right() + 8.0);
     let ui = &mut column_in(ui, "nodes", bounds);

@@ -12,7 +12,7 @@ use super::pose::Pose;
 use super::racks::full_racks;
 use crate::scene_state::SceneState;
 
-/// The distance between two neighbors in the longest chain, which has six.
+/// The distance between neighboring services, in meters. A chain has at most six.
 const PITCH: f32 = 1.85;
 const DEPTH: f32 = 0.7;
 /// The height of the two lines of text below each service, in logical pixels.

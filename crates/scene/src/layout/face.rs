@@ -33,7 +33,7 @@ pub struct Patch {
 }
 
 impl Patch {
-    /// A part of this rectangle, in shares of its size. The middle is measured from this one's middle.
+    /// A part of this rectangle, as fractions of its size. The middle is measured from this one's middle.
     pub fn part(&self, middle: Vec2, size: Vec2) -> Patch {
         Patch { middle: self.middle + middle * self.size, size: size * self.size }
     }

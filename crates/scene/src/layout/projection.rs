@@ -28,7 +28,7 @@ fn eye_within(view: &View, reach: f32) -> (Vec3, f32) {
     (View { distance, ..*view }.eye(), view.distance / distance)
 }
 
-/// Where points appear relative to the view's target, in shares of its distance.
+/// Where points appear relative to the view's target, as fractions of its distance.
 pub(super) fn on_picture_plane(view: &View, reach: f32, points: &[Vec3]) -> impl Iterator<Item = Vec2> {
     let (shift, (eye, wider)) = (lens_shift(view), eye_within(view, reach));
     let (back, (sin, cos)) = ((view.rotation() * Quat::from_rotation_x(shift)).inverse(), shift.sin_cos());

@@ -17,7 +17,7 @@ pub(super) fn plugin(app: &mut App) {
 }
 
 #[derive(PartialEq)]
-struct Shown {
+struct DrawnState {
     walls: Vec<Wall>,
     arrows: Vec<(Vec3, Vec3)>,
     risen: f32,
@@ -26,7 +26,7 @@ struct Shown {
 fn draw(
     (scene, reduced, time): (Res<CurrentScene>, Res<ReducedMotion>, Res<Time<Real>>),
     mut risen: Local<Option<f32>>,
-    mut zone: CachedZone<Shown>,
+    mut zone: CachedZone<DrawnState>,
 ) {
     let step = if reduced.0 { 1.0 } else { time.delta_secs() / RISE_SECS };
     if !risen.as_mut().is_some_and(|risen| approach(risen, 1.0, step)) && !scene.is_changed() {
@@ -35,12 +35,12 @@ fn draw(
     let walls = walls(&scene.0);
     *risen = (!walls.is_empty()).then(|| risen.unwrap_or(0.0));
     zone.show(
-        Shown { arrows: arrows(&scene.0, &walls), walls, risen: ease_out(risen.unwrap_or(0.0)) },
+        DrawnState { arrows: arrows(&scene.0, &walls), walls, risen: ease_out(risen.unwrap_or(0.0)) },
         paint,
     );
 }
 
-fn paint(draw_list: &mut DrawList, shown: &Shown) {
+fn paint(draw_list: &mut DrawList, shown: &DrawnState) {
     let pen = Pen::new(MaterialId::CutWall, 3.4);
     for wall in &shown.walls {
         draw_list.path(&wall.points, pen);

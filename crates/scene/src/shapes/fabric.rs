@@ -23,7 +23,7 @@ pub(super) fn plugin(app: &mut App) {
 
 /// What the network is drawn from, besides the places of the racks.
 #[derive(PartialEq)]
-struct Shown {
+struct DrawnState {
     network: Network,
     faults: Vec<(Part, Condition)>,
     rows: SwitchRows,
@@ -32,7 +32,7 @@ struct Shown {
 fn draw(
     (scene, reduced, time): (Res<CurrentScene>, Res<ReducedMotion>, Res<Time<Real>>),
     mut risen: Local<f32>,
-    mut zone: CachedZone<Option<Shown>>,
+    mut zone: CachedZone<Option<DrawnState>>,
 ) {
     let hardware = &scene.0.hardware;
     let step = if reduced.0 || hardware.network.is_none() { 1.0 } else { time.delta_secs() / RISE_SECS };
@@ -43,7 +43,7 @@ fn draw(
     let shown = hardware.network.clone().map(|network| {
         let mut rows = SwitchRows::of(&scene.0, &network);
         rows.risen = ease_out(*risen);
-        Shown { network, faults: hardware.faults.clone(), rows }
+        DrawnState { network, faults: hardware.faults.clone(), rows }
     });
     zone.show(shown, |draw_list, shown| {
         if let Some(shown) = shown {
@@ -54,7 +54,7 @@ fn draw(
     });
 }
 
-impl Shown {
+impl DrawnState {
     fn leaf(&self, leaf: u32) -> Option<Bounds> {
         self.rows.leaf(&self.network, leaf)
     }

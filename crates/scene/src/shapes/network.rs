@@ -16,11 +16,11 @@ const LEAF_PORTS: usize = 12;
 /// Ports on the front of a spine switch.
 const SPINE_PORTS: usize = 16;
 
-pub(super) type Cache = ZoneCache<Shown>;
+pub(super) type Cache = ZoneCache<DrawnState>;
 
 /// The state that the drawing depends on: each switch's traffic in sixteenths, and which cables are disconnected.
 #[derive(PartialEq, Default)]
-pub(super) struct Shown {
+pub(super) struct DrawnState {
     leaves: Vec<Leaf>,
     spines: Vec<u8>,
 }
@@ -37,7 +37,7 @@ struct Leaf {
     dead: bool,
 }
 
-impl Shown {
+impl DrawnState {
     fn of(scene: &SceneState) -> Self {
         let step = |traffic: f32| (traffic.clamp(0.0, 1.0) * 16.0).round() as u8;
         let cut = scene.is_cut();
@@ -59,10 +59,10 @@ impl Shown {
 }
 
 pub(super) fn draw(scene: &SceneState, picture: &mut Picture, zone: &mut Cache) {
-    zone.show(picture, Shown::of(scene), switches);
+    zone.show(picture, DrawnState::of(scene), switches);
 }
 
-fn switches(draw_list: &mut DrawList, now: &Shown) {
+fn switches(draw_list: &mut DrawList, now: &DrawnState) {
     let spines = spine_poses(now.spines.len());
     for (pose, &traffic) in spines.iter().zip(&now.spines) {
         draw_list.block(&Frame::from(*pose), SPINE, 0.014, MaterialId::SwitchBox);

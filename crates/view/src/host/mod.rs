@@ -6,7 +6,7 @@ mod state;
 
 pub use events::{EventCursor, HostEvent};
 pub use request::{Refusal, Request};
-pub use state::{Shown, State};
+pub use state::{PageState, State};
 
 #[cfg(test)]
 mod tests;

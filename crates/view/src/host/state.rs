@@ -14,7 +14,7 @@ const QUEUE_TOLD: usize = 20;
 
 /// Page state that isn't part of the simulation.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Shown<'a> {
+pub struct PageState<'a> {
     pub playing: bool,
     pub speed: f64,
     pub seeking: bool,
@@ -68,7 +68,7 @@ struct Job {
 
 impl<'a> State<'a> {
     /// `world` is none if the run is private.
-    pub fn of(world: Option<&World>, shown: &Shown<'a>) -> Self {
+    pub fn of(world: Option<&World>, shown: &PageState<'a>) -> Self {
         State {
             private: world.is_none(),
             t: world.map_or(0.0, |world| world.now().as_secs_f64()),
@@ -80,7 +80,7 @@ impl<'a> State<'a> {
     }
 }
 
-fn cluster(world: &World, shown: &Shown<'_>) -> Cluster {
+fn cluster(world: &World, shown: &PageState<'_>) -> Cluster {
     let (counts, waiters) = (world.counts(), Waiters::of(world));
     let idle = world.agents().iter().filter(|node| node.is_up() && node.running().next().is_none());
     Cluster {

@@ -9,7 +9,7 @@ use switchyard_sim::World;
 
 use super::*;
 
-fn state(world: Option<&World>, shown: &Shown<'_>) -> Value {
+fn state(world: Option<&World>, shown: &PageState<'_>) -> Value {
     json!(State::of(world, shown))
 }
 
@@ -32,7 +32,7 @@ fn invalid_requests_are_refused_and_redundant_ones_do_nothing() {
 
 #[test]
 fn a_private_run_hides_its_state_and_refuses_queries() {
-    let shown = Shown { link: "v=1&t=5", speed: 2.0, ..Shown::default() };
+    let shown = PageState { link: "v=1&t=5", speed: 2.0, ..PageState::default() };
     assert_eq!(
         state(None, &shown),
         json!({"private": true, "t": 0.0, "link": "", "playing": false, "speed": 2.0})
@@ -46,7 +46,7 @@ fn a_private_run_hides_its_state_and_refuses_queries() {
 #[test]
 fn the_state_says_why_a_job_waits_and_then_when_it_started() {
     let mut world = one_runs_one_waits();
-    let shown = Shown { selected: Some(Thing::Job(JobId(2))), ..Shown::default() };
+    let shown = PageState { selected: Some(Thing::Job(JobId(2))), ..PageState::default() };
     let before = state(Some(&world), &shown);
     assert_eq!((&before["idleNodes"], &before["utilisation"]), (&json!(1), &json!(0.75)));
     assert_eq!(before["queue"], json!([before["selectedJob"]]));

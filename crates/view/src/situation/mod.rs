@@ -83,7 +83,8 @@ impl Situation {
         let (action, by_visitor) =
             (split_last_act(world.interventions()).1, visitor_acts(world, context.scenario));
         let (control, comparison) = (ControlPlane::of(world), Comparison::of(world, context, &by_visitor));
-        let history = Load::recent(world, if comparison.is_some() { Load::COMPARED } else { SAMPLES });
+        let history =
+            Load::recent(world, if comparison.is_some() { Load::SAMPLES_COMPARED } else { SAMPLES });
         let changes =
             if context.is_lab { Changes::default() } else { Changes::of(world, context, &by_visitor) };
         let is_backfill = |one: &&Intervention| matches!(one.command, Command::SetBackfill(_));

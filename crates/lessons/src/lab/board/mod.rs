@@ -85,7 +85,7 @@ impl BoardSpec {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Shown {
+pub(super) enum ShownDecisions {
     Yours,
     Backfill,
     All,

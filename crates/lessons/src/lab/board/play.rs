@@ -3,7 +3,9 @@
 use switchyard_controls::intent::{BoardIntent, LabIntent, RaftIntent};
 use switchyard_sim::World;
 
-use super::{Board, BoardContent, BoardSpec, BoardView, Held, Kind, Sheet, Shown, place_of, place_piece};
+use super::{
+    Board, BoardContent, BoardSpec, BoardView, Held, Kind, Sheet, ShownDecisions, place_of, place_piece,
+};
 use crate::lab::{Adjustment, Control, LabView, Phrase, Player};
 
 impl Player {
@@ -141,12 +143,12 @@ impl Player {
             && board.step + 1 == self.index
             && self.lab.steps[board.step].has_own_goal()
         {
-            self.add_board(Shown::All, world, view);
+            self.add_board(ShownDecisions::All, world, view);
             view.has_unearned_solution = !board.meets_own_goal();
         }
     }
 
-    pub(in crate::lab) fn add_board(&self, shown: Shown, world: &World, view: &mut LabView) {
+    pub(in crate::lab) fn add_board(&self, shown: ShownDecisions, world: &World, view: &mut LabView) {
         let (step, Some(board)) = (self.step(), &self.board) else { return };
         let is_open = step.board().is_some();
         let (content, headline, is_finished) = match &board.kind {

@@ -8,7 +8,7 @@ use switchyard_exercises::names::Names;
 use switchyard_model::SimTime;
 
 use super::schedule::{Puzzle, Slot, last_end};
-use super::{Choice, Held, Shown, place_of};
+use super::{Choice, Held, ShownDecisions, place_of};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ScheduleView {
@@ -99,7 +99,7 @@ impl Puzzle {
         let culprit = self.culprit(&choices, &slots);
 
         // The time axis ignores the preview, because it must not stretch under the pointer.
-        let mut view = self.view(made, Shown::All);
+        let mut view = self.view(made, ShownDecisions::All);
         let mut own = self.chart("You", &slots);
         for block in &mut own.blocks {
             self.annotate(block, &choices, culprit);
@@ -145,14 +145,14 @@ impl Puzzle {
         (view, refusal.or((!choices.is_empty()).then_some(headline)))
     }
 
-    pub(super) fn view(&self, choices: &[Choice], shown: Shown) -> ScheduleView {
+    pub(super) fn view(&self, choices: &[Choice], shown: ShownDecisions) -> ScheduleView {
         let own = self.outcome(choices);
         let rival = self.shortest.as_ref().map_or(("Backfill", &self.backfill), |slots| ("SJF", slots));
         let all = [("You", &own), ("FCFS", &self.fcfs), rival];
         let schedules = match shown {
-            Shown::Yours => &all[..1],
-            Shown::Backfill => &all[2..],
-            Shown::All => &all[..],
+            ShownDecisions::Yours => &all[..1],
+            ShownDecisions::Backfill => &all[2..],
+            ShownDecisions::All => &all[..],
         };
         let queue = self.jobs.iter().enumerate().filter(|(job, _)| self.is_movable(*job));
         ScheduleView {

@@ -33,7 +33,7 @@ const EXPRESSION_DEPTH: usize = 40;
 const COLLECTION_DEPTH: u32 = 8;
 const COLLECTION_ITEMS: usize = 100_000;
 pub(super) const STRING_BYTES: usize = 10_000;
-const VARIABLES: usize = 200;
+const MAX_VARIABLES: usize = 200;
 
 /// A hidden variable that generated missing-key handlers read to refund their operations, so that scripts pay only for
 /// their own code.
@@ -95,7 +95,7 @@ pub(super) fn apply(engine: &mut Engine) {
     engine
         .set_max_call_levels(CALL_DEPTH)
         .set_max_expr_depths(EXPRESSION_DEPTH, EXPRESSION_DEPTH)
-        .set_max_variables(VARIABLES)
+        .set_max_variables(MAX_VARIABLES)
         .set_max_string_size(STRING_BYTES)
         .set_max_array_size(COLLECTION_ITEMS)
         .set_max_map_size(COLLECTION_ITEMS);
