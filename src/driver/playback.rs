@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use bevy::prelude::*;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
+use switchyard_cluster3d::scene_builder::MESSAGES_UP_TO;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_scene::scene_builder::MESSAGES_UP_TO;
 use switchyard_sim::{Command, Endpoint, Progress, Scenario, World};
 use switchyard_view::captions::{FASTEST_NARRATED, Lifetime};
 use switchyard_view::slow_motion::{SlowMotion, next_fault};

@@ -3,9 +3,9 @@
 use bevy::prelude::*;
 use switchyard_actions::operations::chain::Chain;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::cues::{FAST, is_hectic};
 use switchyard_controls::intent::Coloring;
 use switchyard_model::SimTime;
-use switchyard_scene::cues::{FAST, is_hectic};
 use switchyard_view::layout::chain::slide;
 use switchyard_view::layout::control::glide;
 use switchyard_view::layout::racks::has_far_racks;

@@ -4,10 +4,10 @@ use std::cell::RefCell;
 
 use bevy::prelude::*;
 use bevy_window::Window;
+pub(crate) use switchyard_cluster3d::hero::Hero;
+use switchyard_cluster3d::hero::{Message, victim_at, within_margins};
+use switchyard_cluster3d::shapes::Style;
 use switchyard_controls::intent::Intent;
-pub(crate) use switchyard_scene::hero::Hero;
-use switchyard_scene::hero::{Message, victim_at, within_margins};
-use switchyard_scene::shapes::Style;
 
 use crate::app::{AppSystems, PageVisible};
 use crate::driver::Simulation;

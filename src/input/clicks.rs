@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::queries::job_of;
 use switchyard_controls::intent::{Intent, MenuPlace, Tab};
-use switchyard_scene::queries::job_of;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::racks::distant_pod;
 

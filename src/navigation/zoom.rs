@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_actions::camera::Camera;
+use switchyard_cluster3d::camera::free_rect;
 use switchyard_controls::location::{Navigate, Zoom};
-use switchyard_scene::camera::free_rect;
 use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::home::home;
 use switchyard_view::scene_state::SceneState;

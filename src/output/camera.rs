@@ -2,9 +2,9 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
+pub(crate) use switchyard_cluster3d::camera::{Aiming, FreeRect, LookAt, Orbit, Projection};
+use switchyard_cluster3d::cues::Cues;
 use switchyard_controls::intent::Intent;
-pub(crate) use switchyard_scene::camera::{Aiming, FreeRect, LookAt, Orbit, Projection};
-use switchyard_scene::cues::Cues;
 
 use crate::app::AppSystems;
 use crate::input::intents::IntentMessage;
@@ -32,7 +32,7 @@ pub(crate) struct InputCapture {
 
 pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(InputCapture::default());
-    app.add_plugins(switchyard_scene::camera::plugin);
+    app.add_plugins(switchyard_cluster3d::camera::plugin);
     app.configure_sets(Update, Aiming.in_set(AppSystems::Draw));
     app.add_systems(
         Update,

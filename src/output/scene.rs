@@ -2,14 +2,14 @@
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
-use switchyard_scene::cues::Cues;
-use switchyard_scene::layout::face::RELIEF;
-use switchyard_scene::layout::pick::Bounds;
-use switchyard_scene::palette::MaterialId;
-use switchyard_scene::shapes::{
+use switchyard_cluster3d::cues::Cues;
+use switchyard_cluster3d::layout::face::RELIEF;
+use switchyard_cluster3d::layout::pick::Bounds;
+use switchyard_cluster3d::palette::MaterialId;
+use switchyard_cluster3d::shapes::{
     self, Animating, CachedZone, Drawing, Outline, StallWave, outlines, show_outlines,
 };
-pub(crate) use switchyard_scene::shapes::{
+pub(crate) use switchyard_cluster3d::shapes::{
     CurrentScene, Flights, Hovered, ReducedMotion, Ringed, Selected, Sliding,
 };
 use switchyard_view::captions::{Caption, Topic, subject_bounds};

@@ -2,10 +2,10 @@
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
+use switchyard_cluster3d::second_cluster::SecondCluster;
 use switchyard_controls::intent::{Intent, Tab};
 use switchyard_controls::scenes::side_by_side::{LEFT, Pair};
 use switchyard_panels::{PageView, QueuePlace, SidePlaces, SidesUi, Stage};
-use switchyard_scene::second_cluster::SecondCluster;
 use switchyard_view::embed::Controls;
 use switchyard_view::layout::lane::{Block, Lane, lane_blocks};
 use switchyard_view::layout::pick::pick;

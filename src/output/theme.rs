@@ -1,8 +1,8 @@
 //! The light and dark themes, and the scene's colors in each.
 
 use bevy::prelude::*;
+use switchyard_cluster3d::shapes::{CurrentScene, Drawing, Style};
 use switchyard_panels::{Theme, UiColors};
-use switchyard_scene::shapes::{CurrentScene, Drawing, Style};
 
 use crate::app::AppSystems;
 use crate::features::export::Capture;

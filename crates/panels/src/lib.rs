@@ -99,6 +99,6 @@ pub use replay_check::replay_check_ui;
 pub use script::{EditorPlace, EditorRoom};
 pub use setup::{SetUp, draw_digits};
 pub use sides::{QueuePlace, SidePlaces, SidesUi};
-pub use switchyard_scene::colors;
+pub use switchyard_cluster3d::colors;
 pub use tab::{TabView, hidden_tabs};
 pub use ui_colors::UiColors;

@@ -1,7 +1,7 @@
 //! Text about the hardware and a job's speed, shared by the cards and the inspector.
 
+pub(crate) use switchyard_cluster3d::words::link_rate;
 use switchyard_fabric::{Bottleneck, Step};
-pub(crate) use switchyard_scene::words::link_rate;
 
 pub(crate) fn bottleneck_sentence(bottleneck: &Bottleneck) -> String {
     match bottleneck.part {

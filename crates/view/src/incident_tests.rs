@@ -40,7 +40,7 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
                 "{:?}",
                 (
                     (trials(&world), DaemonReport::of(&world, None)),
-                    switchyard_scene::services::services(&world),
+                    switchyard_cluster3d::services::services(&world),
                     scene.scene(&world, false)
                 )
             ),

@@ -55,7 +55,7 @@ pub mod summary;
 pub mod timeline;
 
 // The views are written in these terms, so the panels need no other crate to read them.
-pub use switchyard_scene::{
+pub use switchyard_cluster3d::{
     job_colors, layout, legend, log_conflict, scene_builder, scene_hardware, scene_state,
 };
 

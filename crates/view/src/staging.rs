@@ -3,9 +3,9 @@
 use glam::Vec2;
 use switchyard_actions::operations::Failure;
 use switchyard_actions::thing::Thing;
+pub use switchyard_cluster3d::staging::{Formation, Pane, Staging};
 use switchyard_controls::location::Location;
 use switchyard_lessons::lab::{LabView, ScenePart};
-pub use switchyard_scene::staging::{Formation, Pane, Staging};
 use switchyard_sim::World;
 
 use crate::captions::{Anchor, Focus, Shot, Topic};

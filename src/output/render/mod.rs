@@ -4,8 +4,8 @@
 pub(crate) mod webgl;
 
 use bevy::prelude::*;
-pub(crate) use switchyard_scene::render::Picture;
-pub(crate) use switchyard_scene::render::quality::{self, SLOW_FRAME_SECS};
+pub(crate) use switchyard_cluster3d::render::Picture;
+pub(crate) use switchyard_cluster3d::render::quality::{self, SLOW_FRAME_SECS};
 
 /// The system set that renders the scene and panels at the end of a frame.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -159,7 +159,7 @@ impl Visit {
         // In fast forward, the picture is only rebuilt every few frames.
         let playback = &self.app.simulation().playback;
         let asks_terminal = playback.goal.is_none()
-            && (!playback.playing || playback.pace <= switchyard_scene::cues::FAST)
+            && (!playback.playing || playback.pace <= switchyard_cluster3d::cues::FAST)
             && self.terminal_asked.replace(moment) != Some(moment);
         let (resources, simulation) = (self.app.app.world(), self.app.simulation());
         if std::mem::replace(&mut self.run, simulation.run_id) != simulation.run_id {

@@ -27,7 +27,7 @@ const GROUPS: [(&str, &[&str]); 3] = [
         "front ends",
         &[
             "actions",
-            "scene",
+            "cluster3d",
             "terminal",
             "lessons",
             "link",
@@ -62,8 +62,8 @@ const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"]
 
 /// The crates that may use one of those anyway.
 const EXEMPT: [(&str, &str); 8] = [
-    ("scene", "bevy"),
-    ("scene", "web-sys"),
+    ("cluster3d", "bevy"),
+    ("cluster3d", "web-sys"),
     ("hero", "bevy"),
     ("hero", "wasm-bindgen"),
     ("hero", "web-sys"),

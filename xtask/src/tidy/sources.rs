@@ -7,7 +7,7 @@ use super::files::File;
 const MOST_LINES: usize = 500;
 
 /// What no crate may name, except those that are listed with it.
-const DRAWING: [(&str, &[&str]); 2] = [("bevy", &["scene", "hero"]), ("egui", &["drawing", "panels"])];
+const DRAWING: [(&str, &[&str]); 2] = [("bevy", &["cluster3d", "hero"]), ("egui", &["drawing", "panels"])];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     if !file.path.ends_with(".rs") {

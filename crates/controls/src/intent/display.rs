@@ -6,8 +6,8 @@
 //! and an arm in `crates/panels/src/tab.rs`. Name it in `web/shell/messages-requests.mjs`, `web/embed.d.ts`,
 //! `docs/messages.schema.json`, `docs/embed/element.md`, `docs/embed/links.md` and
 //! `docs/open/page.md`. If it needs data from outside the world, pass that in `src/views/page.rs`. An object in the
-//! scene has its state in `crates/scene/src/scene_state.rs`, its place in `crates/scene/src/layout/`, its shape in
-//! `crates/scene/src/shapes/` and its color in `crates/scene/src/palette.rs`. What a screen reader finds is in
+//! scene has its state in `crates/cluster3d/src/scene_state.rs`, its place in `crates/cluster3d/src/layout/`, its shape in
+//! `crates/cluster3d/src/shapes/` and its color in `crates/cluster3d/src/palette.rs`. What a screen reader finds is in
 //! `crates/panels/src/access/`.
 
 use serde::{Deserialize, Serialize};

@@ -9,8 +9,10 @@ use std::collections::BTreeMap;
 
 use switchyard_actions::words::{counted, deadline, minute, unit};
 use switchyard_actions::your_job::REACTION;
+use switchyard_cluster3d::reservation::{
+    first_reservation, jobs_on, latest_end, pending, places, runs_anywhere,
+};
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
-use switchyard_scene::reservation::{first_reservation, jobs_on, latest_end, pending, places, runs_anywhere};
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{JobRecord, JobState, World};
 

@@ -2,10 +2,10 @@
 
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
+pub use switchyard_cluster3d::staging::Shot;
 use switchyard_controls::intent::{Intent, Tab};
 use switchyard_lessons::lab::LabView;
 use switchyard_model::{JobId, NodeId, ReplicaId};
-pub use switchyard_scene::staging::Shot;
 use switchyard_sim::{JobState, World};
 
 use super::Lifetime;

@@ -4,10 +4,10 @@ use std::ops::Range;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::words::{counted, minute, node_name};
+use switchyard_cluster3d::reservation::reservation_for;
 use switchyard_controls::intent::Intent;
 use switchyard_lessons::lab::Gap;
 use switchyard_model::{JobId, NodeId, Outcome, SimDuration, SimTime};
-use switchyard_scene::reservation::reservation_for;
 use switchyard_sim::{Command, JobRecord, JobState, Order, World};
 
 /// A dragged time limit is a multiple of this.

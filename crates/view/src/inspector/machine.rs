@@ -10,9 +10,9 @@ use switchyard_actions::words::{
     counted, fault_name, grouped, moment, node_name, rack_name, relative, shows_gpus, span, unit, unit_on,
     units_of, units_on,
 };
+use switchyard_cluster3d::queries::part_on;
 use switchyard_controls::intent::Intent;
 use switchyard_model::{GpuFault, NodeId, RackId, ReplicaId};
-use switchyard_scene::queries::part_on;
 use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, World};
 
 use super::{InspectorView, Tone, act, command_act};

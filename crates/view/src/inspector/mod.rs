@@ -20,12 +20,12 @@ use switchyard_actions::mark::Mark;
 use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{listed, thing_name};
+pub(crate) use switchyard_cluster3d::queries::job_of;
 use switchyard_controls::intent::Intent;
 use switchyard_controls::keymap::key_for;
 use switchyard_fabric::Part;
 use switchyard_lessons::incident;
 use switchyard_model::NodeId;
-pub(crate) use switchyard_scene::queries::job_of;
 use switchyard_sim::faults::Fault;
 use switchyard_sim::{Command, World};
 

@@ -13,8 +13,8 @@ use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::policy::{Expected, start_label};
 use switchyard_actions::queue::{QueueFilter, Waiter, Waiters, Why};
 use switchyard_actions::words::{counted, span, unit};
+pub use switchyard_cluster3d::words::score_text;
 use switchyard_model::{JobId, JobSpec, Shape, SimDuration, SimTime};
-pub use switchyard_scene::words::score_text;
 use switchyard_scheduler::Reason;
 use switchyard_sim::{JobState, World};
 

@@ -13,8 +13,8 @@ mod nodes;
 use switchyard_actions::baseline::{BaselineView, Load, split_last_act, visitor_acts};
 use switchyard_actions::fault_display;
 use switchyard_actions::switch::UsualLoad;
+pub(crate) use switchyard_cluster3d::queries::{has_new_term, unaccepted};
 use switchyard_model::{JobId, SimDuration, SimTime};
-pub(crate) use switchyard_scene::queries::{has_new_term, unaccepted};
 use switchyard_sim::faults::Fault;
 use switchyard_sim::{Command, Intervention, Scenario, World};
 

@@ -7,7 +7,7 @@ mod texture_copies;
 
 use bevy::prelude::*;
 use bevy_egui::{EguiOutput, EguiRenderOutput};
-use switchyard_scene::render::{Gl, ScenePainter};
+use switchyard_cluster3d::render::{Gl, ScenePainter};
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlCanvasElement;
 

@@ -6,7 +6,7 @@ use bevy::prelude::UVec2;
 use bevy_egui::EguiRenderOutput;
 use egui::epaint::{ImageData, ImageDelta, Primitive, Vertex};
 use egui::{ClippedPrimitive, Rect, TextureFilter, TextureId};
-use switchyard_scene::render::{Field, Gl};
+use switchyard_cluster3d::render::{Field, Gl};
 use web_sys::{
     WebGl2RenderingContext as Context, WebGlBuffer, WebGlProgram, WebGlTexture, WebGlUniformLocation,
     WebGlVertexArrayObject,
