@@ -132,7 +132,7 @@ fn opening_the_sample_again_starts_over_and_keeps_the_next_intent() {
         app.press(Intent::Forecast(ForecastIntent::Find("nobody".into())));
         app.act(
             [ForecastIntent::OpenExample, ForecastIntent::Try(Change(ChangeKind::Resume, "all".into()))]
-                .map(Intent::Now),
+                .map(Intent::Forecast),
         );
         app.settle();
         app.run_until(|state| state["now"]["done"] == true);
