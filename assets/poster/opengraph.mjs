@@ -8,7 +8,7 @@ import { PAGE } from './colors.mjs';
 
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url));
 const fonts = [400, 600].map((weight) => {
-  const font = read(`../../crates/panels/fonts/sans-condensed-${weight}.ttf`).toString('base64');
+  const font = read(`../../crates/page/panels/fonts/sans-condensed-${weight}.ttf`).toString('base64');
   return `@font-face { font-family: Plex; font-weight: ${weight}; src: url(data:font/ttf;base64,${font}); }`;
 });
 

@@ -38,7 +38,7 @@ def in_browser(tool: str, *arguments: str) -> str:
 
 
 def wasm() -> Table:
-    script = [node(), "crates/sim/benches/wasm.mjs"]
+    script = [node(), "crates/simulation/sim/benches/wasm.mjs"]
     native = examples() / "measure"
     build("-p", "switchyard-sim", "--example", "measure_wasm", "--target", WASM)
     module = TARGET / WASM / "release/examples/measure_wasm.wasm"

@@ -1,7 +1,7 @@
 //! Fuzzes the Batsim workload parser.
 #![no_main]
 
-#[path = "../../crates/workload/tests/fuzz/rules.rs"]
+#[path = "../../crates/readers/workload/tests/fuzz/rules.rs"]
 mod rules;
 
 use switchyard_workload::Format;

@@ -3,7 +3,7 @@
 //!
 //! `web/shell/regions.mjs` puts those blocks in reading order, along with an invisible mirror of the painted controls.
 //! The browser moves the focus through both, and `web/shell/focus.mjs` tells egui when a painted control has it. The
-//! browser also draws painted text that our fonts don't cover (`crates/panels/src/system_text.rs`).
+//! browser also draws painted text that our fonts don't cover (`crates/page/panels/src/system_text.rs`).
 
 use std::cell::RefCell;
 

@@ -1,4 +1,4 @@
-//! The page's end of a web worker, which runs a service of `crates/worker` and answers requests in order.
+//! The page's end of a web worker, which runs a service of `crates/page/worker` and answers requests in order.
 
 use std::marker::PhantomData;
 

@@ -207,7 +207,7 @@ impl Platform for FakeBrowser {
     }
 
     fn fetch(&self, path: &str, done: Box<dyn FnOnce(Download)>) {
-        let folder = if path.starts_with("incidents/") { "crates/incident" } else { "traces" };
+        let folder = if path.starts_with("incidents/") { "crates/simulation/incident" } else { "traces" };
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).join(path);
         done(
             std::fs::read(file).map_err(|error| LoadError { status: Some(404), message: error.to_string() }),

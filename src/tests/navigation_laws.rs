@@ -1,4 +1,4 @@
-//! The laws of navigation that need the whole app. `crates/controls/src/location/laws.rs` has the others.
+//! The laws of navigation that need the whole app. `crates/interaction/controls/src/location/laws.rs` has the others.
 
 use rand::seq::IndexedRandom as _;
 use switchyard_controls::intent::{FullPage, Intent, Tab};

@@ -6,7 +6,7 @@
 //! minutes, a finished recovery gives way to whatever is still broken.
 //!
 //! The scene, the metrics and the captions all learn which GPUs are stuck from `World::stalls`.
-//! `crates/view/src/staging.rs` decides which objects are in the scene and how they are arranged.
+//! `crates/page/view/src/staging.rs` decides which objects are in the scene and how they are arranged.
 
 use bevy::prelude::*;
 use switchyard_actions::switch::UsualLoad;

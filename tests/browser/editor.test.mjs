@@ -149,7 +149,7 @@ test('a reply is flagged if it gives the opposite verdict or was written for it'
 });
 
 test('every phrase that the dialogs use exists', () => {
-  const known = readFileSync(inRepository('crates/lessons/src/lab/phrases.rs'), 'utf8');
+  const known = readFileSync(inRepository('crates/interaction/lessons/src/lab/phrases.rs'), 'utf8');
   const names = readdirSync(inRepository('web/shell/classroom')).filter((name) => name.endsWith('.mjs'));
   const keys = names.flatMap((name) => readFileSync(inRepository(`web/shell/classroom/${name}`), 'utf8').match(/(?<=phrase\(')\w+/g) ?? []);
   assert.ok(keys.includes('your_score'));

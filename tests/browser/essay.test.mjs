@@ -1,4 +1,4 @@
-// The essay as a page. crates/figure/tests/figures/essay.rs checks its numbers. BROWSERS=chromium,firefox chooses the browsers.
+// The essay as a page. crates/interaction/figure/tests/figures/essay.rs checks its numbers. BROWSERS=chromium,firefox chooses the browsers.
 
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -82,15 +82,15 @@ test('a deployment keeps the assets of the live site, and nothing else', async (
 
 test('a commit that changes only docs leaves the version in the modules unchanged', FULL, async (t) => {
   const [root, tools] = [await temporaryFolder(t), await temporaryFolder(t)];
-  const [script, program] = ['crates/engine/build.rs', join(tools, 'build.exe')];
+  const [script, program] = ['crates/analysis/engine/build.rs', join(tools, 'build.exe')];
   execFileSync('rustc', ['--edition=2024', script, '-o', program], { cwd: CHECKOUT, env: { ...process.env, CARGO_PKG_VERSION: '1.0.0' } });
-  const options = { cwd: join(root, 'crates/engine'), env: { PATH: process.env.PATH } };
+  const options = { cwd: join(root, 'crates/analysis/engine'), env: { PATH: process.env.PATH } };
   const commit = (/** @type {Record<string, string>} */ texts) => {
     writeFolder(root, filesOf(texts));
     for (const command of ['init -q -b main', 'add .', '-c user.name=Test -c user.email=test@example.org commit -qm Change']) execFileSync('git', command.split(' '), { ...options, cwd: root, stdio: 'ignore' });
     return String(execFileSync(program, options)).match(/VERSION=(.*)/)?.[1];
   };
   const first = commit({ [script]: readFileSync(join(CHECKOUT, script), 'utf8') });
-  assert.equal(commit({ 'README.md': 'a', 'docs/images/a.svg': 'b', 'crates/engine/README.md': 'c' }), first);
+  assert.equal(commit({ 'README.md': 'a', 'docs/images/a.svg': 'b', 'crates/analysis/engine/README.md': 'c' }), first);
   assert.notEqual(commit({ 'src/main.rs': 'd' }), first);
 });

@@ -29,7 +29,7 @@ test('all scenarios and labs of the repository and the manual are valid', () => 
 
 test('the hardware presets are valid, and a mistake in one is found', () => {
   const validate = new Ajv({ strict: true, strictRequired: false }).compile(JSON.parse(read('docs/hardware.schema.json')));
-  const folder = 'crates/fabric/presets/';
+  const folder = 'crates/base/fabric/presets/';
   const presets = readdirSync(new URL(folder, ROOT)).filter((name) => name.endsWith('.json')).map((name) => JSON.parse(read(folder + name)));
   assert.equal(presets.length, 5);
   for (const preset of presets) assert.ok(validate(preset), JSON.stringify(validate.errors));

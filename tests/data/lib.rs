@@ -13,7 +13,11 @@ use std::{env, fs, io};
 /// target directory.
 fn root() -> PathBuf {
     let package = env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
-    Path::new(&package).ancestors().nth(2).unwrap().to_owned()
+    Path::new(&package)
+        .ancestors()
+        .find(|folder| folder.join("tests/data/lib.rs").exists())
+        .unwrap()
+        .to_owned()
 }
 
 /// Starts every name in a [`marked`] file.

@@ -1,7 +1,7 @@
 // What a figure takes from the page around it: its colors, and how wide its font is.
 
 const SAMPLE = 'Your job started at 00:18 Reserved idle Follower';
-/** What `text_width` in crates/drawing/src/geometry.rs gives for the sample, in ems. */
+/** What `text_width` in crates/base/drawing/src/geometry.rs gives for the sample, in ems. */
 const SAMPLE_EMS = 22.18;
 /** How much wider the engine expects bold text to be. */
 const BOLD = 1.06;

@@ -1,6 +1,6 @@
 // A figure's style sheet. The host page overrides a color with --switchyard-ROLE.
 
-/** The default of each role on a light and a dark page, written from crates/drawing/src/palette.rs. */
+/** The default of each role on a light and a dark page, written from crates/base/drawing/src/palette.rs. */
 export const PALETTE = {
   yours: ['#c2226f', '#f078b8'],
   running: ['#3567c2', '#4fa3f0'],

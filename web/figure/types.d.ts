@@ -1,4 +1,4 @@
-// The JSON that crates/figure/src/changes.rs writes. Times are simulated seconds.
+// The JSON that crates/interaction/figure/src/changes.rs writes. Times are simulated seconds.
 
 export interface Control {
   label: string;

@@ -1,4 +1,4 @@
-// Dragging and the arrow keys on a lab's board. The app decides where a job can go: see crates/lessons/src/lab/board/.
+// Dragging and the arrow keys on a lab's board. The app decides where a job can go: see crates/interaction/lessons/src/lab/board/.
 
 import { typedNumber } from './number.mjs';
 import { blockNamed } from './text/main.mjs';

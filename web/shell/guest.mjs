@@ -17,7 +17,7 @@ const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 let isMotionReduced = reducedMotion.matches;
 reducedMotion.addEventListener('change', ({ matches }) => { isMotionReduced = matches; });
 
-/** One bit for each member of `Surroundings` in crates/view/src/embed.rs, from the lowest. Asked once a frame. */
+/** One bit for each member of `Surroundings` in crates/page/view/src/embed.rs, from the lowest. Asked once a frame. */
 export function surroundings() {
   return [
     options.controls === 'minimal',

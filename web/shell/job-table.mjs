@@ -1,4 +1,4 @@
-// Typing, pasting and keys in the table of Jobs by hand. The app checks every value: see crates/exercises/src/job_table/.
+// Typing, pasting and keys in the table of Jobs by hand. The app checks every value: see crates/interaction/exercises/src/job_table/.
 
 import { focusCanvas } from './focus.mjs';
 import { options } from './options.mjs';

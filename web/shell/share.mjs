@@ -1,5 +1,5 @@
 // Share or export. Its Link and Embed tabs are here, because a browser copies or shares only within a real click.
-// crates/panels/src/export.rs has the Export tab.
+// crates/page/panels/src/export.rs has the Export tab.
 
 import { make } from './make.mjs';
 import { publicAddressField } from './public-address.mjs';

@@ -5,7 +5,7 @@ import { options } from './options.mjs';
 import { SceneBuffer } from './scene-buffer.mjs';
 import { isInSight } from './sight.mjs';
 
-/** The longest edges of the canvas and of the scene, as in `crates/cluster3d/src/render/webgl/gl.rs`. */
+/** The longest edges of the canvas and of the scene, as in `crates/page/cluster3d/src/render/webgl/gl.rs`. */
 const [MAX_CANVAS_EDGE, MAX_SCENE_EDGE] = [6144, 3840];
 /** The page asks for a lost context once a second while it is in view. After this many times, it offers to reload. */
 const RESTORE_ATTEMPTS = 10;

@@ -1,4 +1,4 @@
-// Runs in a web worker. The first message starts a service of crates/worker; each further one is a request to it.
+// Runs in a web worker. The first message starts a service of crates/page/worker; each further one is a request to it.
 // It is a classic script without relative imports, because a sandboxed page runs it from a blob.
 
 /** @typedef {{ text: string, files: (Blob | Uint8Array)[] }} Message */

@@ -61,7 +61,7 @@ export function textsOf({ name, license, authors, manifest_path }) {
 export function licenses(name, target, features = '') {
   const crates = linkedCrates(name, target, features);
   const [mit, apache] = [read(CHECKOUT, 'LICENSE-MIT'), read(CHECKOUT, 'LICENSE-APACHE')];
-  const fonts = { part: 'Fonts (renamed subsets of IBM Plex)', terms: 'OFL-1.1', texts: [read(CHECKOUT, 'crates/panels/fonts/OFL.txt')] };
+  const fonts = { part: 'Fonts (renamed subsets of IBM Plex)', terms: 'OFL-1.1', texts: [read(CHECKOUT, 'crates/page/panels/fonts/OFL.txt')] };
   const parts = [
     { part: 'Switchyard', terms: 'MIT OR Apache-2.0', texts: [mit, apache] },
     ...(crates.some((crate) => crate.name === 'switchyard-panels') ? [fonts] : []),

@@ -22,7 +22,7 @@ const HARMLESS = /drop_in_place<[\w:<, ]+|topology_yaml::is_/g;
 export function misplacedCode(app, engine) {
   const names = app.toString('latin1').replace(HARMLESS, '');
   return Object.entries(ON_DEMAND).flatMap(([part, path]) => {
-    if (names.includes(path)) return `The page's module links ${part} (${path}). Call that code from a service in crates/worker instead.`;
+    if (names.includes(path)) return `The page's module links ${part} (${path}). Call that code from a service in crates/page/worker instead.`;
     return engine.includes(path) ? [] : `The engine module has no ${path}. Update xtask/publish/on-demand.mjs.`;
   });
 }

@@ -45,7 +45,7 @@ fn gather(root: &Path, source: &Path) -> io::Result<()> {
     }
     copy(&root.join("docs"), &source.join("docs"))?;
     fs::rename(source.join("docs/theme"), source.join("theme"))?;
-    copy(&root.join("crates/panels/fonts"), &source.join("theme/fonts"))?;
+    copy(&root.join("crates/page/panels/fonts"), &source.join("theme/fonts"))?;
     copy(&root.join("assets/icons/icon.svg"), &source.join("theme/favicon.svg"))?;
     copy(&root.join("book.toml"), &source.join("book.toml"))
 }

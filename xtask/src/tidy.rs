@@ -31,10 +31,10 @@ pub(crate) fn tidy() -> Outcome {
     let mut findings = Vec::new();
     for file in &files {
         sources::check(file, &mut findings);
-        imports::check(file, &mut findings);
         traces::check(file, &mut findings);
         version::check(file, &mut findings);
     }
+    imports::check(&files, &mut findings);
     manual::check(&files, &mut findings);
     findings.sort();
     for finding in &findings {

@@ -3,10 +3,10 @@
 /** @typedef {{ moves: string[], time: number, hasEnded: boolean }} Attempt */
 /** @typedef {{ step: string, script: string, time: number, missed?: boolean }} Solution `missed` is unset until it is scored. */
 
-/** As in crates/classroom/src/submission.rs. */
+/** As in crates/interaction/classroom/src/submission.rs. */
 const MOST_ATTEMPTS = 50;
 
-/** As in crates/lessons/src/lab/adjustment.rs. */
+/** As in crates/interaction/lessons/src/lab/adjustment.rs. */
 const FIRST_BOARD_MOVE = 110;
 const RUN_MOVE = 's113.';
 

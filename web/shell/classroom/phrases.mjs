@@ -1,4 +1,4 @@
-// The words of an assignment's bar and dialogs, which its labs can translate. crates/lessons/src/lab/phrases.rs lists them.
+// The words of an assignment's bar and dialogs, which its labs can translate. crates/interaction/lessons/src/lab/phrases.rs lists them.
 
 import { ask } from './service.mjs';
 

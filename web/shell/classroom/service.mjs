@@ -1,4 +1,4 @@
-// Sends requests to the worker of crates/worker/src/classroom.rs, and keeps what a reload must not lose.
+// Sends requests to the worker of crates/page/worker/src/classroom.rs, and keeps what a reload must not lose.
 
 import { fetchFile } from '../site.mjs';
 import * as stored from '../stored.mjs';

@@ -17,7 +17,7 @@ import { keyOf, Work } from './work.mjs';
 
 /** @import { LabWork } from './work.mjs' */
 
-/** As in crates/link/src/limits.rs. */
+/** As in crates/interaction/link/src/limits.rs. */
 const MOST_MOVES = 1000;
 
 /** @type {Work | undefined} */

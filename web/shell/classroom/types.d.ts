@@ -1,4 +1,4 @@
-// The class summary as the worker sends it: see crates/classroom/src/class.rs.
+// The class summary as the worker sends it: see crates/interaction/classroom/src/class.rs.
 
 export interface Chart {
   kind: 'prediction' | 'question' | 'closing' | 'goal';

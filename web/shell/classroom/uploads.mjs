@@ -6,7 +6,7 @@ import { listZip } from './zip.mjs';
 /** @typedef {{ name: string, file: Blob }} Named */
 
 export const MOST_HAND_INS = 2000;
-/** As in crates/classroom/src/submission.rs. */
+/** As in crates/interaction/classroom/src/submission.rs. */
 export const MOST_BYTES = 4 * 2 ** 20;
 const HEAD_BYTES = 16 * 2 ** 10;
 const MOST_TOTAL_BYTES = 512 * 2 ** 20;

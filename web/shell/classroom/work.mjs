@@ -8,7 +8,7 @@ import { ask, fetchLab, keep, load } from './service.mjs';
 /** @import { Lab } from './service.mjs' */
 /**
  * @typedef {{ points: number, possible: number, is_finished: boolean, remark: string, ended: boolean[], scripts: Solution[],
- *   valid_moves: number[], winners: number[], graded: { step: string, phrase: string }[] }} Standing see crates/classroom/src/score.rs
+ *   valid_moves: number[], winners: number[], graded: { step: string, phrase: string }[] }} Standing see crates/interaction/classroom/src/score.rs
  */
 /** @typedef {Lab & { attempts: Attempt[], scripts: Solution[], standing?: Standing, scored?: string, winners?: string[][], damaged?: Map<string, number> }} LabWork `damaged` has the number of valid moves of each attempt that can't be replayed. */
 /** @typedef {{ file: string, attempts: string[][], times?: number[], scripts?: Solution[], ended?: boolean[] }} Saved as in a submission */

@@ -1,4 +1,4 @@
-// A lab's challenge: the list of attempts, and their chart. The scores come from crates/view/src/script/attempt.rs.
+// A lab's challenge: the list of attempts, and their chart. The scores come from crates/page/view/src/script/attempt.rs.
 
 import { make } from '../make.mjs';
 import { addAttempt, addDraft, challengesMet, isSaved, keyOf, workOf } from './attempt-store.mjs';

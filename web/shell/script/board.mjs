@@ -1,4 +1,4 @@
-// The table that compares a script with the built-in policies. All numbers and sentences come from crates/view/src/script/.
+// The table that compares a script with the built-in policies. All numbers and sentences come from crates/page/view/src/script/.
 
 import { make } from '../make.mjs';
 

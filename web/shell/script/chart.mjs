@@ -1,4 +1,4 @@
-// Shows a challenge's attempts and the last one's histogram. crates/view/src/script/chart.rs draws both.
+// Shows a challenge's attempts and the last one's histogram. crates/page/view/src/script/chart.rs draws both.
 
 import { make } from '../make.mjs';
 

@@ -1,4 +1,4 @@
-// The scores of Write a scheduler: a dot for each attempt, and the last one's waits. crates/view/src/script/goal_plot.rs draws the plot.
+// The scores of Write a scheduler: a dot for each attempt, and the last one's waits. crates/page/view/src/script/goal_plot.rs draws the plot.
 import { make } from '../make.mjs';
 import { addAttempt, isSameAttempt, keyOf, workOf } from './attempt-store.mjs';
 import { scoreboard } from './board.mjs';

@@ -2,7 +2,7 @@
 
 import { build } from '../site.mjs';
 
-/** As in crates/figure/src/shared.rs. */
+/** As in crates/interaction/figure/src/shared.rs. */
 const FIGURE_NODES = 256;
 /** A hero has no controls with which a reader could undo these. */
 const NOT_FOR_HERO = /^(paused|event|end|tab|sel|open|cam)=/;

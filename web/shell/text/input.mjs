@@ -1,4 +1,4 @@
-// Sends the app what the visible HTML controls carry: their intents, or a named value. See crates/panels/src/html/.
+// Sends the app what the visible HTML controls carry: their intents, or a named value. See crates/page/panels/src/html/.
 
 import { element } from '../elements.mjs';
 import { escapeToCanvas, focusCanvas, focusOpener } from '../focus.mjs';

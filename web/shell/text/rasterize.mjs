@@ -1,4 +1,4 @@
-// Draws text that the app's own fonts don't cover. See crates/panels/src/system_text.rs.
+// Draws text that the app's own fonts don't cover. See crates/page/panels/src/system_text.rs.
 
 import { canReadPixels } from '../../figure/pixels.js';
 import { notify } from '../notice.mjs';

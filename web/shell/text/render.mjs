@@ -1,4 +1,4 @@
-// Turns the elements of crates/panels/src/html/ into DOM nodes. An update is compared with the previous description and never
+// Turns the elements of crates/page/panels/src/html/ into DOM nodes. An update is compared with the previous description and never
 // with the DOM, because a translator may have replaced any text there.
 
 import { make } from '../make.mjs';

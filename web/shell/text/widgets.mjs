@@ -1,4 +1,4 @@
-// The behavior of charts, dropdowns and fields that a description can't express. See crates/panels/src/html/.
+// The behavior of charts, dropdowns and fields that a description can't express. See crates/page/panels/src/html/.
 import { copy } from '../save.mjs';
 import { showShortcutSetting, toggleShortcuts } from '../shortcuts.mjs';
 

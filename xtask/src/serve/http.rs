@@ -11,7 +11,7 @@ use crate::{page, paths};
 const PREFIX: &str = ".build/";
 /// The folders of the repository that it uses, by their path after [`PREFIX`].
 const FOLDERS: [(&str, &str); 4] = [
-    ("web/fonts/", "crates/panels/fonts"),
+    ("web/fonts/", "crates/page/panels/fonts"),
     ("web/", "web"),
     ("images/", "docs/images"),
     ("icons/", "assets/icons"),

@@ -29,8 +29,11 @@ pub(super) fn rust(release: bool, results: &mut Results) {
     let mut native = clippy(&["--workspace", "--all-targets", EXTENSION]);
     results.record(lint("native code", for_check(&mut native)));
 
-    // The workspace always turns the plugins on, but `cargo test -p switchyard-cli` builds the scene without them.
-    results.record(lint("the scene without its plugins", for_check(&mut clippy(&["-pswitchyard-scene"]))));
+    // The workspace always turns the plugins on, but `cargo test -p switchyard-cli` builds the 3D cluster without them.
+    results.record(lint(
+        "the 3D cluster without its plugins",
+        for_check(&mut clippy(&["-pswitchyard-cluster3d"])),
+    ));
 
     // With the site's own profile, build scripts and macros are compiled once for both.
     let profile = if release { "wasm-published" } else { "wasm-release" };
@@ -38,7 +41,7 @@ pub(super) fn rust(release: bool, results: &mut Results) {
     let mut app = clippy(&[
         "--no-deps",
         "-pswitchyard-inputs",
-        "-pswitchyard-scene",
+        "-pswitchyard-cluster3d",
         "-pswitchyard-app",
         "-pswitchyard-js",
         "-pswitchyard-hero",

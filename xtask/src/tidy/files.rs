@@ -1,5 +1,6 @@
 //! The text files of the repository: tracked ones, and new ones that git would track.
 
+use super::imports::is_product;
 use crate::paths;
 use crate::problem::{Outcome, Problem};
 use crate::run::answer;
@@ -19,9 +20,23 @@ impl File {
     }
 
     /// The crate below `crates/` that it belongs to.
-    pub(super) fn library(&self) -> Option<&str> {
-        self.path.strip_prefix("crates/")?.split('/').next()
+    pub(super) fn library(&self) -> Option<Crate<'_>> {
+        let (first, rest) = self.path.strip_prefix("crates/")?.split_once('/')?;
+        Some(match rest.split_once('/').filter(|_| !is_product(first)) {
+            Some((name, path_inside)) => Crate { layer: Some(first), name, path_inside },
+            None => Crate { layer: None, name: first, path_inside: rest },
+        })
     }
+}
+
+/// Where a file lies below `crates/`.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Crate<'a> {
+    /// The folder that holds the crate, unless it is directly in `crates/`.
+    pub(super) layer: Option<&'a str>,
+    pub(super) name: &'a str,
+    /// The file's path from the crate's folder.
+    pub(super) path_inside: &'a str,
 }
 
 /// Reads all of the repository's text files.

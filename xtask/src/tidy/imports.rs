@@ -1,61 +1,24 @@
-//! Checks the manifests against the three groups of crates in ARCHITECTURE.md.
+//! Checks the manifests and the diagram in ARCHITECTURE.md against the layers, which are the folders in `crates/`.
+
+use std::collections::BTreeSet;
 
 use super::Finding;
-use super::files::File;
+use super::files::{Crate, File};
 
-/// The groups from the bottom up. A crate may depend on those that are listed before it, except as [`ONLY`] and [`NEVER`] say.
+/// The layers from the bottom up. A crate may depend on its own layer and on those before it, except as [`ONLY`] says.
 /// Tests may depend on any crate.
-const GROUPS: [(&str, &[&str]); 3] = [
-    (
-        "simulation",
-        &[
-            "model",
-            "fabric",
-            "kube",
-            "pods",
-            "queues",
-            "site",
-            "workload",
-            "scheduler",
-            "raft",
-            "sim",
-            "incident",
-        ],
-    ),
-    ("engine", &["format", "drawing", "settings", "inputs", "forecast", "engine", "report"]),
-    (
-        "front ends",
-        &[
-            "actions",
-            "cluster3d",
-            "terminal",
-            "lessons",
-            "link",
-            "switchyard",
-            "classroom",
-            "figure",
-            "cli",
-            "view",
-            "hero",
-            "panels",
-            "worker",
-            "js",
-            "python",
-        ],
-    ),
-];
+const LAYERS: [&str; 7] = ["base", "scheduling", "readers", "simulation", "analysis", "interaction", "page"];
+
+/// The crates directly in `crates/`, where the install commands name them, each with the highest layer that it may use.
+const PRODUCTS: [(&str, &str); 4] =
+    [("cli", "interaction"), ("js", "page"), ("python", "interaction"), ("switchyard", "interaction")];
+
+/// The only product that the other products may use.
+const LIBRARY: &str = "switchyard";
 
 /// Crates that may depend on no others of ours than these.
-const ONLY: [(&str, &[&str]); 5] = [
-    ("drawing", &["model", "format"]),
-    ("scheduler", &["model", "fabric", "kube", "pods", "queues"]),
-    ("raft", &[]),
-    ("sim", &["model", "fabric", "queues", "workload", "scheduler", "raft"]),
-    ("incident", &["model", "workload", "sim"]),
-];
-
-/// No crate depends on the command.
-const NEVER: &str = "cli";
+const ONLY: [(&str, &[&str]); 2] =
+    [("raft", &[]), ("sim", &["model", "fabric", "queues", "scheduler", "site", "workload", "raft"])];
 
 /// Third-party crates that only the app may use.
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];
@@ -72,44 +35,63 @@ const EXEMPT: [(&str, &str); 8] = [
     ("js", "js-sys"),
 ];
 
-pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
-    if file.path == "ARCHITECTURE.md" {
-        check_diagram(file, findings);
+pub(super) fn check(files: &[File], findings: &mut Vec<Finding>) {
+    let manifests: Vec<(&File, Crate<'_>)> = files
+        .iter()
+        .filter_map(|file| Some((file, file.library().filter(|owner| owner.path_inside == "Cargo.toml")?)))
+        .collect();
+    let crates: Vec<Crate<'_>> = manifests.iter().map(|(_, owner)| *owner).collect();
+    for (file, user) in manifests {
+        check_manifest(file, user, &crates, findings);
     }
-    let Some(library) = file.library() else {
-        return;
-    };
-    if !file.path.ends_with("/Cargo.toml") {
-        return;
+    if let Some(file) = files.iter().find(|file| file.path == "ARCHITECTURE.md") {
+        check_diagram(file, &crates, findings);
     }
-    let layers = GROUPS.map(|(_, crates)| crates).concat();
-    let Some(layer) = layers.iter().position(|name| *name == library) else {
-        let says = "unknown crate; add it to a group in xtask/src/tidy/imports.rs";
+}
+
+pub(super) fn is_product(name: &str) -> bool {
+    PRODUCTS.iter().any(|(product, _)| *product == name)
+}
+
+fn level(layer: &str) -> Option<usize> {
+    LAYERS.iter().position(|name| *name == layer)
+}
+
+fn check_manifest(file: &File, user: Crate<'_>, crates: &[Crate<'_>], findings: &mut Vec<Finding>) {
+    let name = user.name;
+    let product = PRODUCTS.iter().find(|(product, _)| *product == name).map(|(_, highest)| *highest);
+    let Some(highest) = user.layer.or(product).and_then(level) else {
+        let says = format!("move this crate into one of the layers: {}", LAYERS.join(", "));
         findings.push(Finding::new(file, 0, says));
         return;
     };
-    let allowed = ONLY.iter().find(|(name, _)| *name == library).map_or(&layers[..layer], |(_, only)| only);
+    let only = ONLY.iter().find(|(limited, _)| *limited == name).map(|(_, only)| *only);
+    let may_use = |used: &Crate<'_>| match used.layer.and_then(level) {
+        Some(level) => level <= highest && only.is_none_or(|only| only.contains(&used.name)),
+        None => user.layer.is_none() && used.name == LIBRARY,
+    };
     for (line, dependency) in dependencies(&file.text) {
-        let ours =
-            dependency.strip_prefix("switchyard-").or((dependency == "switchyard").then_some(dependency));
-        if ours.is_some_and(|name| name == NEVER || !allowed.contains(&name)) {
-            let says = format!("{library} must not depend on {dependency}");
-            findings.push(Finding::new(file, line, says));
+        let ours = dependency.strip_prefix("switchyard-").or((dependency == LIBRARY).then_some(dependency));
+        if crates.iter().any(|used| Some(used.name) == ours && !may_use(used)) {
+            findings.push(Finding::new(file, line, format!("{name} must not depend on {dependency}")));
         }
-        let draws = DRAWING.iter().any(|name| dependency.starts_with(name));
-        if draws && !EXEMPT.iter().any(|(user, name)| library == *user && dependency.starts_with(name)) {
-            let says = format!("only the app may use {dependency}");
-            findings.push(Finding::new(file, line, says));
+        let draws = DRAWING.iter().any(|prefix| dependency.starts_with(prefix));
+        if draws && !EXEMPT.iter().any(|(exempt, prefix)| name == *exempt && dependency.starts_with(prefix)) {
+            findings.push(Finding::new(file, line, format!("only the app may use {dependency}")));
         }
     }
 }
 
-/// The diagram has one line for each group, which lists its crates in order.
-fn check_diagram(file: &File, findings: &mut Vec<Finding>) {
-    for (group, crates) in GROUPS {
-        let list = crates.join(" ");
-        if !file.text.lines().any(|line| line.strip_prefix(group).is_some_and(|rest| rest.trim() == list)) {
-            findings.push(Finding::new(file, 0, format!("the diagram needs the line \"{group}  {list}\"")));
+/// The diagram has a line for each layer in order, such as `base/  model format`, which lists the crates in that folder.
+fn check_diagram(file: &File, crates: &[Crate<'_>], findings: &mut Vec<Finding>) {
+    let mut lines = file.text.lines();
+    for layer in LAYERS {
+        let inside: BTreeSet<&str> =
+            crates.iter().filter(|owner| owner.layer == Some(layer)).map(|owner| owner.name).collect();
+        let listed = lines.find_map(|line| line.trim().strip_prefix(layer)?.strip_prefix("/ "));
+        if listed.is_none_or(|names| names.split_whitespace().collect::<BTreeSet<_>>() != inside) {
+            let names = Vec::from_iter(inside).join(" ");
+            findings.push(Finding::new(file, 0, format!("the diagram needs the line \"{layer}/  {names}\"")));
         }
     }
 }
@@ -132,44 +114,66 @@ fn dependencies(manifest: &str) -> impl Iterator<Item = (usize, &str)> {
 mod tests {
     use super::*;
 
+    const CRATES: [&str; 9] = [
+        "base/model",
+        "base/format",
+        "scheduling/scheduler",
+        "readers/inputs",
+        "simulation/sim",
+        "analysis/engine",
+        "interaction/actions",
+        "page/view",
+        "switchyard",
+    ];
+
+    /// The lines of the findings in a file that is added to a small workspace.
     fn found(path: &str, text: &str) -> Vec<usize> {
+        let mut files = Vec::from(CRATES.map(|folder| File::new(&format!("crates/{folder}/Cargo.toml"), "")));
+        files.push(File::new(path, text));
         let mut findings = Vec::new();
-        check(&File::new(path, text), &mut findings);
+        check(&files, &mut findings);
         findings.iter().map(|finding| finding.line).collect()
     }
 
-    #[test]
-    fn the_way_up_is_closed() {
-        let text = "[dependencies]\nswitchyard-model.workspace = true\nswitchyard-sim.workspace = true\n";
-        assert_eq!(found("crates/scheduler/Cargo.toml", text), [3]);
-        assert_eq!(found("crates/view/Cargo.toml", text), [0; 0]);
-        assert_eq!(found("Cargo.toml", text), [0; 0]);
+    fn may_depend(folder: &str, dependency: &str) -> bool {
+        let text = format!("[dependencies]\n{dependency}.workspace = true\n");
+        found(&format!("crates/{folder}/Cargo.toml"), &text).is_empty()
     }
 
     #[test]
-    fn the_command_does_not_depend_on_page_layout() {
-        assert_eq!(found("crates/cli/Cargo.toml", "[dependencies]\nswitchyard-view.workspace = true\n"), [2]);
+    fn a_layer_uses_itself_and_the_layers_before_it() {
+        assert!(may_depend("base/drawing", "switchyard-format"));
+        assert!(may_depend("analysis/report", "switchyard-sim"));
+        assert!(!may_depend("analysis/report", "switchyard-actions"));
+        assert!(!may_depend("page/worker", "switchyard"));
+        assert!(!may_depend("simulation/raft", "switchyard-model"));
     }
 
     #[test]
-    fn the_engine_does_not_depend_on_a_front_end() {
-        assert_eq!(
-            found("crates/engine/Cargo.toml", "[dependencies]\nswitchyard-actions.workspace = true\n"),
-            [2]
-        );
+    fn the_command_does_not_depend_on_the_page() {
+        assert!(may_depend("cli", "switchyard-actions") && !may_depend("cli", "switchyard-view"));
+        assert!(may_depend("js", "switchyard-view") && may_depend("js", "switchyard"));
     }
 
     #[test]
-    fn the_diagram_lists_every_crate() {
-        let diagram = GROUPS.map(|(group, crates)| format!("{group}   {}\n", crates.join(" "))).concat();
-        assert_eq!(found("ARCHITECTURE.md", &diagram), [0; 0]);
-        assert_eq!(found("ARCHITECTURE.md", &diagram.replace(" inputs", "")), [0]);
+    fn a_crate_outside_the_layers_is_found() {
+        assert_eq!(found("crates/new/Cargo.toml", ""), [0]);
+        assert_eq!(found("crates/other/new/Cargo.toml", ""), [0]);
+    }
+
+    #[test]
+    fn the_diagram_is_the_folder_listing() {
+        let diagram = "base/ model format\nscheduling/ scheduler\nreaders/ inputs\nsimulation/ sim\n\
+            analysis/ engine\ninteraction/ actions\npage/ view\n";
+        assert_eq!(found("ARCHITECTURE.md", diagram), [0; 0]);
+        assert_eq!(found("ARCHITECTURE.md", &diagram.replace(" format", "")), [0]);
+        assert_eq!(found("ARCHITECTURE.md", &diagram.replace("sim\n", "sim gone\n")), [0]);
     }
 
     #[test]
     fn tests_may_reach_wider() {
-        let text = "[dev-dependencies]\nswitchyard-workload.workspace = true\n";
-        assert_eq!(found("crates/scheduler/Cargo.toml", text), [0; 0]);
+        let text = "[dev-dependencies]\nswitchyard-view.workspace = true\n";
+        assert_eq!(found("crates/base/drawing/Cargo.toml", text), [0; 0]);
     }
 
     #[test]

@@ -20,8 +20,8 @@ fn check_paths(file: &File, files: &[File], findings: &mut Vec<Finding>) {
         for path in line.split('`').skip(1).step_by(2) {
             // C files belong to Slurm, whose source some modules cite.
             let is_path = FOLDERS.iter().any(|folder| path.starts_with(folder)) && !path.ends_with(".c");
-            let is_in_crate = |name| exists(&format!("crates/{name}/{path}"));
-            if is_path && !exists(path) && !file.library().is_some_and(is_in_crate) {
+            let folder = file.library().and_then(|owner| file.path.strip_suffix(owner.path_inside));
+            if is_path && !exists(path) && !folder.is_some_and(|folder| exists(&format!("{folder}{path}"))) {
                 findings.push(Finding::new(file, number, format!("{path} does not exist")));
             }
         }
@@ -44,6 +44,6 @@ mod tests {
         let guide = "`src/a.rs` and `src/` hold `World`.\n`src/b.rs` is gone.";
         assert_eq!(found(&[("ARCHITECTURE.md", guide), ("src/a.rs", "")]), [("ARCHITECTURE.md".into(), 2)]);
         let module = "//! Edit `src/a.rs`,\n//! and `docs/b.md`.";
-        assert_eq!(found(&[("crates/x/src/a.rs", module)]), [("crates/x/src/a.rs".into(), 2)]);
+        assert_eq!(found(&[("crates/base/x/src/a.rs", module)]), [("crates/base/x/src/a.rs".into(), 2)]);
     }
 }

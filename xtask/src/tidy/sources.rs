@@ -15,9 +15,9 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     }
     check_shape(file, findings);
     if let Some(library) = file.library() {
-        check_names(file, library, findings);
-        if !is_test_file(&file.path) {
-            check_includes(file, findings);
+        check_names(file, library.name, findings);
+        if !is_test_file(library.path_inside) {
+            check_includes(file, library.path_inside, findings);
         }
     }
 }
@@ -46,8 +46,8 @@ fn check_names(file: &File, library: &str, findings: &mut Vec<Finding>) {
 }
 
 /// Reports includes from outside the crate's folder, which would be missing from its package.
-fn check_includes(file: &File, findings: &mut Vec<Finding>) {
-    let outside = format!("!(\"{}", "../".repeat(file.path.split('/').skip(2).count()));
+fn check_includes(file: &File, path_inside: &str, findings: &mut Vec<Finding>) {
+    let outside = format!("!(\"{}", "../".repeat(path_inside.split('/').count()));
     for (number, line) in code_lines(&file.text) {
         if line.contains("include") && line.contains(&outside) {
             findings.push(Finding::new(
@@ -60,10 +60,10 @@ fn check_includes(file: &File, findings: &mut Vec<Finding>) {
 }
 
 /// Whether a file is test or build code, which is exempt from the rule on includes.
-pub(super) fn is_test_file(path: &str) -> bool {
+fn is_test_file(path: &str) -> bool {
     let is_test =
         |part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs" | "build.rs");
-    path.ends_with("_tests.rs") || path.split('/').skip(2).any(is_test)
+    path.ends_with("_tests.rs") || path.split('/').any(is_test)
 }
 
 /// Lines outside comments and outside `#[cfg(test)] mod ... { }`, with their numbers from one.
@@ -113,27 +113,27 @@ mod tests {
     #[test]
     fn names_are_found_in_code_alone() {
         let text = "//! egui in words.\nuse egui::Ui;\n// bevy\nfn beguile() {}\n";
-        assert_eq!(found("crates/sim/src/world.rs", text), [2]);
-        assert_eq!(found("crates/panels/src/lib.rs", text), [0; 0]);
+        assert_eq!(found("crates/simulation/sim/src/world.rs", text), [2]);
+        assert_eq!(found("crates/page/panels/src/lib.rs", text), [0; 0]);
     }
 
     #[test]
     fn inline_tests_are_free_but_what_follows_is_not() {
         let text = "//! Why.\n#[cfg(test)]\nmod tests {\n    use egui::Ui;\n}\nuse bevy::app;\n";
-        assert_eq!(found("crates/raft/src/log.rs", text), [6]);
+        assert_eq!(found("crates/simulation/raft/src/log.rs", text), [6]);
         let text = "//! Why.\n#[cfg(test)]\nmod tests;\nuse bevy::app;\n";
-        assert_eq!(found("crates/raft/src/log.rs", text), [4]);
+        assert_eq!(found("crates/simulation/raft/src/log.rs", text), [4]);
     }
 
     #[test]
     fn included_files_are_inside_the_crate() {
         let text = "//! Why.\ninclude_str!(\"../a\");\ninclude_bytes!(\"../../a\");\n";
-        assert_eq!(found("crates/panels/src/fonts.rs", text), [3]);
+        assert_eq!(found("crates/page/panels/src/fonts.rs", text), [3]);
     }
 
     #[test]
     fn only_the_app_draws() {
-        assert_eq!(found("crates/view/src/lib.rs", "//! No bevy.\nuse bevy::prelude;\n"), [2]);
+        assert_eq!(found("crates/page/view/src/lib.rs", "//! No bevy.\nuse bevy::prelude;\n"), [2]);
         assert_eq!(found("src/scene.rs", "//! Why.\nuse bevy::prelude;\n"), [0; 0]);
     }
 }

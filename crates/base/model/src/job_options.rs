@@ -2,9 +2,9 @@
 //!
 //! # Adding a job option
 //!
-//! Add a field to [`JobOptions`], and the compiler asks for its key in `crates/model/src/constraints/stored.rs`. Read it
-//! from traces in `crates/workload/src/` or `crates/site/src/snapshot/options.rs`, and apply it in
-//! `crates/scheduler/src/cluster/options.rs`.
+//! Add a field to [`JobOptions`], and the compiler asks for its key in `crates/base/model/src/constraints/stored.rs`. Read it
+//! from traces in `crates/readers/workload/src/` or `crates/readers/site/src/snapshot/options.rs`, and apply it in
+//! `crates/scheduling/scheduler/src/cluster/options.rs`.
 
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;

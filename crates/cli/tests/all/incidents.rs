@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use crate::common::{figures, file, switchyard, switchyard_with};
 use serde_json::{Value, json};
 
-const S01: &str = include_str!("../../../incident/incidents/S01-accounting-backend-stall.json");
+const S01: &str = include_str!("../../../simulation/incident/incidents/S01-accounting-backend-stall.json");
 
 #[test]
 fn in_every_incident_evidence_and_distractors_show_what_the_file_says() {

@@ -44,7 +44,7 @@ fn replays_agree() {
         "--generate seed-lab:80:2 --policy multifactor-easy",
         "--generate yard:60:1 --policy easy --hardware dgx-h100 --nodes 16 --profiles mixed --failure-rate 900 --checkpoint 10m",
         "--generate k8s-lab:60:0 --policy kube-scheduler --load 1.5",
-        "--generate yard:60:1 --policy easy --script TRACES/../crates/scheduler/scripts/short-first.rhai",
+        "--generate yard:60:1 --policy easy --script TRACES/../crates/scheduling/scheduler/scripts/short-first.rhai",
         "TRACES/sample/jobs.txt --slurm-conf TRACES/sample/slurm.conf --slice 0..80 --overrun extend --bsld-threshold 5min",
     ] {
         let (page, simulation) = both("replay", "trace", line);

@@ -190,7 +190,8 @@ fn two_jobs(name: &str, script: &str) -> serde_json::Value {
 
 #[test]
 fn suspended_turns_are_effective_work() {
-    let results = two_jobs("turns-kept", include_str!("../../../scheduler/scripts/round-robin.rhai"));
+    let results =
+        two_jobs("turns-kept", include_str!("../../../scheduling/scheduler/scripts/round-robin.rhai"));
     assert!(results["preemptions"].as_u64() > Some(0));
     assert_eq!(results["gpu_effective_share"], 1.0);
 }

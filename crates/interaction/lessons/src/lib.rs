@@ -13,13 +13,13 @@
 //! # Adding a lab or an incident
 //!
 //! Add a lab's file to `traces/labs/`, list it in `traces/labs/index.json`, and add its steps to
-//! `tests/browser/harness/labs.mjs`. If it has a board, add moves that win and lose to `crates/lessons/src/testing.rs`.
-//! `crates/lessons/src/lab/activity.rs` defines what a student can do within a step.
-//! Exercises and their rounds are in `crates/lessons/src/lab/exercise/`.
-//! An elective's goal without settings needs ways to miss and meet it in `crates/lessons/src/lab/experiment/ways.json`.
-//! A board's rules are in `crates/lessons/src/lab/board/`, and its HTML in `crates/panels/src/lab/board/`. New terms go
+//! `tests/browser/harness/labs.mjs`. If it has a board, add moves that win and lose to `crates/interaction/lessons/src/testing.rs`.
+//! `crates/interaction/lessons/src/lab/activity.rs` defines what a student can do within a step.
+//! Exercises and their rounds are in `crates/interaction/lessons/src/lab/exercise/`.
+//! An elective's goal without settings needs ways to miss and meet it in `crates/interaction/lessons/src/lab/experiment/ways.json`.
+//! A board's rules are in `crates/interaction/lessons/src/lab/board/`, and its HTML in `crates/page/panels/src/lab/board/`. New terms go
 //! in `traces/labs/glossary.json`, and `UPDATE_DOCS=1 cargo test -p switchyard-lessons glossary` copies them to the
-//! manual. Add an incident to `crates/incident/incidents/`, and to the `index.json` there. Update the counts in
+//! manual. Add an incident to `crates/simulation/incident/incidents/`, and to the `index.json` there. Update the counts in
 //! `README.md`, and for an incident, those in `docs/teach/incidents.md`.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 

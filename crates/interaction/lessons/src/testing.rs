@@ -15,7 +15,7 @@ use crate::incident::{Case, Incident, Library, Ticket};
 use crate::lab::{Control, Effect, Lab, LabView, Session, SweepView};
 
 pub fn text_of(path: &str) -> String {
-    std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read_to_string(format!("{}/../../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
 pub fn lab(name: &str) -> Arc<Lab> {

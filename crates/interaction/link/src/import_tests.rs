@@ -20,7 +20,7 @@ const UNDATED: File<'_> =
     ("squeue.txt", "JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n7 all a ann R 5:00 1 g1\n");
 
 fn example() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/snapshots/example.txt"))
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../traces/snapshots/example.txt"))
         .unwrap()
 }
 

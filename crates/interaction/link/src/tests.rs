@@ -15,7 +15,7 @@ use switchyard_model::SimDuration;
 
 use super::*;
 
-const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../..");
 
 fn text_of(path: &str) -> String {
     std::fs::read_to_string(format!("{ROOT}/{path}")).unwrap()

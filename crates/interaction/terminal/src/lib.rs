@@ -5,9 +5,9 @@
 //!
 //! # Adding a terminal command
 //!
-//! Add its module to this file, and list it in `crates/terminal/src/commands.rs`, `crates/terminal/src/help.rs` and
-//! `crates/terminal/src/complete.rs`. A `kubectl` subcommand is dispatched in `crates/terminal/src/kubectl/mod.rs`
-//! instead of `commands.rs`, and a command that runs over `ssh` in `crates/terminal/src/remote/mod.rs`. To let agents
+//! Add its module to this file, and list it in `crates/interaction/terminal/src/commands.rs`, `crates/interaction/terminal/src/help.rs` and
+//! `crates/interaction/terminal/src/complete.rs`. A `kubectl` subcommand is dispatched in `crates/interaction/terminal/src/kubectl/mod.rs`
+//! instead of `commands.rs`, and a command that runs over `ssh` in `crates/interaction/terminal/src/remote/mod.rs`. To let agents
 //! use it in incidents, list it in `crates/cli/src/incident/guard.rs` and `crates/cli/src/incident/tools.rs`. Then
 //! regenerate the manual's tables.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]

@@ -6,10 +6,10 @@
 //!
 //! # Adding a rule of a Kubernetes scheduler
 //!
-//! kube-scheduler's plugins are in `crates/kube/src/`. Kueue, Volcano and KAI each have a folder in
-//! `crates/queues/src/` that reads, applies and explains a field. Kueue's `lendingLimit`, for example, is in
-//! `crates/queues/src/kueue/config/queue.rs`, `crates/queues/src/kueue/quota.rs` and
-//! `crates/queues/src/kueue/wording.rs`. List a job's label or field in `crates/site/src/kubernetes/groups/known.rs`,
+//! kube-scheduler's plugins are in `crates/scheduling/kube/src/`. Kueue, Volcano and KAI each have a folder in
+//! `crates/scheduling/queues/src/` that reads, applies and explains a field. Kueue's `lendingLimit`, for example, is in
+//! `crates/scheduling/queues/src/kueue/config/queue.rs`, `crates/scheduling/queues/src/kueue/quota.rs` and
+//! `crates/scheduling/queues/src/kueue/wording.rs`. List a job's label or field in `crates/readers/site/src/kubernetes/groups/known.rs`,
 //! and the rule in the comment of the scheduler's module. Then regenerate the manual's tables.
 
 mod cluster;

@@ -9,7 +9,7 @@ import { field, hint } from '../widgets.mjs';
 /** @import { Board, RaftBoard, Step, TableBoard } from './types.js' */
 /** @typedef {{ fields: HTMLElement[], sentence: () => string, check?: () => void }} GoalForm `sentence` states the goal for students, and `check` throws if it can't be used. */
 
-/** As in crates/exercises/src/raft_by_hand/logs.rs. */
+/** As in crates/interaction/exercises/src/raft_by_hand/logs.rs. */
 const MOST_ENTRIES = 24;
 
 const CHECKING = 'They can check their answer as often as they like, and the class page shows you their wrong ones.';

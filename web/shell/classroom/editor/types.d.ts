@@ -52,7 +52,7 @@ export interface LabFile {
   phrases?: Record<string, string>;
 }
 
-// These two are as in crates/classroom/src/recording.rs.
+// These two are as in crates/interaction/classroom/src/recording.rs.
 export interface Stop extends Question { link: string; watching?: string; task?: string }
 export interface Listed { stop: number; kind: string; text: string; about: string; has_action: boolean }
 

@@ -4,9 +4,9 @@
 //! to read it from a replay. `[Export 3]` makes it the third exported column. Programs rely on that order, so a new metric
 //! takes the next free position in each place.
 //!
-//! Add any data that a new metric needs to `crates/engine/src/trial.rs`. To make it the subject of a What if question,
-//! name it in `crates/engine/src/what_if/conclusion.rs`. The statistics of `--metrics` are in
-//! `crates/scheduler/src/metrics/definition.rs` instead. Then regenerate the manual's tables.
+//! Add any data that a new metric needs to `crates/analysis/engine/src/trial.rs`. To make it the subject of a What if question,
+//! name it in `crates/analysis/engine/src/what_if/conclusion.rs`. The statistics of `--metrics` are in
+//! `crates/scheduling/scheduler/src/metrics/definition.rs` instead. Then regenerate the manual's tables.
 
 use serde::{Deserialize, Serialize};
 use switchyard_scheduler::metrics::Better::{self, Higher, Lower};

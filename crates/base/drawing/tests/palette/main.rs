@@ -12,7 +12,7 @@ const OWN: u32 = u32::MAX;
 
 /// Each entry lists the colors that directly follow some text, in the order of the file. Empty text matches them all.
 fn sync(file: &str, entries: &[(&str, &[u32])]) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(file);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..").join(file);
     let old = fs::read_to_string(&path).unwrap();
     let is_color = |at: &usize| {
         old.get(*at..at + 6).is_some_and(|hex| hex.bytes().all(|digit| digit.is_ascii_hexdigit()))
@@ -132,7 +132,7 @@ fn documents_have_the_palette() {
         ],
     );
     sync(
-        "crates/report/src/report/report.css",
+        "crates/analysis/report/src/report/report.css",
         &[
             ("--muted:", &both(MUTED)),
             ("--panel:", &both(SURFACE)),
@@ -142,7 +142,7 @@ fn documents_have_the_palette() {
             ("--note-rule:", &both(ACCENT)),
         ],
     );
-    sync("crates/classroom/src/report.rs", &[("color:", &[INK.light, MUTED.light])]);
+    sync("crates/interaction/classroom/src/report.rs", &[("color:", &[INK.light, MUTED.light])]);
 }
 
 #[test]

@@ -4,7 +4,7 @@
 //! there. They are among the features, as `option/KEY=VALUE` and `gres/NAME=COUNT`, which JSON may use too.
 //!
 //! For the same reason, these keep their binary form: the optional sections of a snapshot in
-//! `crates/sim/src/cluster_state/encoding.rs`, Kueue's `Admission`, the scheduler's `SUSPENSION`, and `GpuFaults`.
+//! `crates/simulation/sim/src/cluster_state/encoding.rs`, Kueue's `Admission`, the scheduler's `SUSPENSION`, and `GpuFaults`.
 
 use std::sync::Arc;
 

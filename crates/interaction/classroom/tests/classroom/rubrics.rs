@@ -105,12 +105,12 @@ fn a_stored_submission_is_graded_against_the_names_of_its_labs() {
 
 #[test]
 fn every_built_in_lab_has_its_own_fingerprints() {
-    let listed = text_of("crates/classroom/src/built_in_labs.txt");
+    let listed = text_of("crates/interaction/classroom/src/built_in_labs.txt");
     let lines = || listed.lines().filter(|line| !line.starts_with('#'));
     let all = Vec::from_iter(lines().flat_map(|line| line.split(' ').skip(1)).map(|entry| &entry[..16]));
     assert_eq!(BTreeSet::from_iter(&all).len(), all.len());
     #[allow(clippy::disallowed_methods, reason = "the test reads the built-in labs")]
-    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/labs")).unwrap() {
+    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../traces/labs")).unwrap() {
         let file = entry.unwrap().file_name().into_string().unwrap();
         let Some(name) = file.strip_suffix(".json").filter(|name| !["index", "glossary"].contains(name))
         else {

@@ -2,12 +2,12 @@
 //!
 //! # Adding an action on the page
 //!
-//! Add the intent to this file, and convert it to a command in `crates/controls/src/page_command/`. The compiler then points
+//! Add the intent to this file, and convert it to a command in `crates/interaction/controls/src/page_command/`. The compiler then points
 //! to the command's owner. Side effects, such as ending the tour, are in `src/input/reactions.rs`.
-//! Its button goes in `crates/view/src/scenes/controls.rs`, its key in
-//! `crates/controls/src/keymap.rs`, its fact in `crates/view/src/situation/lead.rs`, and its caption in
-//! `crates/view/src/captions/story.rs`. To allow it in labs, edit
-//! `crates/lessons/src/lab/intents.rs`. Then regenerate the manual's tables.
+//! Its button goes in `crates/page/view/src/scenes/controls.rs`, its key in
+//! `crates/interaction/controls/src/keymap.rs`, its fact in `crates/page/view/src/situation/lead.rs`, and its caption in
+//! `crates/page/view/src/captions/story.rs`. To allow it in labs, edit
+//! `crates/interaction/lessons/src/lab/intents.rs`. Then regenerate the manual's tables.
 
 mod display;
 mod parts;

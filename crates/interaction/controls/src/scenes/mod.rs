@@ -7,10 +7,10 @@
 //!    - In this folder, `DEFINITION` is a [`Definition`] of its names, its run and how it opens. If the scene has link
 //!      keys or intents of its own, implement [`SceneSession`] too. `RunCommand::EditSetting` reaches that with any key, so
 //!      a new control needs no new intent.
-//!    - In `crates/view/src/scenes/`, `model` returns the `SceneModel` for its captions, camera, strip and controls.
+//!    - In `crates/page/view/src/scenes/`, `model` returns the `SceneModel` for its captions, camera, strip and controls.
 //! 2. Add a line to [`scene_list!`](crate::scene_list).
 //! 3. Add its picture to `assets/pictures.svg`, as `picture-NAME`, and its card to
-//!    `crates/panels/src/full_page/scenes.rs`. Its line in `web/embed/scenes.js` gives it a poster and an example.
+//!    `crates/page/panels/src/full_page/scenes.rs`. Its line in `web/embed/scenes.js` gives it a poster and an example.
 //!
 //! `quotas` is the smallest example, and `nvl72` is the smallest with a session. `src/tests/scenes.rs` tests every scene
 //! in the list. Mention it in `docs/open/page.md`, `docs/embed/links.md` and the device check (`web/check/checks.js`),

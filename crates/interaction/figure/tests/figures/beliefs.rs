@@ -12,7 +12,7 @@ use switchyard_model::{JobId, SimTime};
 use crate::essay::assert_still_is_current;
 use crate::{attributes, choose, click, frame, labels, minute, sentence};
 
-const ESSAY: &str = include_str!("../../../../web/essay/beliefs/index.html");
+const ESSAY: &str = include_str!("../../../../../web/essay/beliefs/index.html");
 const IDS: [&str; 4] = ["levers", "stall", "blind", "rotation"];
 
 fn open(id: &str) -> Box<dyn Interactive> {

@@ -68,7 +68,7 @@ fn a_mistake_names_its_field() {
 
 #[test]
 fn the_manual_lists_the_settings_that_work() {
-    let manual = include_str!("../../../../docs/embed/figures.md");
+    let manual = include_str!("../../../../../docs/embed/figures.md");
     let listed = manual.lines().find(|line| line.starts_with("A figure supports these")).unwrap();
     for setting in Setting::all() {
         let text = format!(
@@ -85,7 +85,7 @@ fn the_manual_lists_the_settings_that_work() {
 
 #[test]
 fn the_examples_in_the_manual_are_valid() {
-    let examples = figures_in(include_str!("../../../../docs/embed/figures.md"));
+    let examples = figures_in(include_str!("../../../../../docs/embed/figures.md"));
     let described: Vec<_> = examples.iter().filter(|example| !Figure::is_shared(example)).collect();
     assert_eq!(described.len(), 9);
     for example in described {

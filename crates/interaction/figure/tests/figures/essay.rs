@@ -13,7 +13,7 @@ use switchyard_sim::{JobRecord, JobState, StretchKind};
 
 use crate::{attributes, choose, click, frame, minute, sentence};
 
-const ESSAY: &str = include_str!("../../../../web/essay/index.html");
+const ESSAY: &str = include_str!("../../../../../web/essay/index.html");
 const WORDS: [&str; 14] = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven",
     "twelve", "thirteen",
@@ -212,7 +212,7 @@ fn node_failures() {
     let healthy: usize = idle_gpus(&mut figure, minute(12)).iter().sum();
     let (interruptions, days) = (419, 54);
     assert!(
-        include_str!("../../../../docs/models/failures.md")
+        include_str!("../../../../../docs/models/failures.md")
             .contains(&format!("{interruptions} interruptions in {days} days"))
     );
     assert_numbers(
@@ -335,7 +335,7 @@ fn the_whole_cluster() {
 
 #[test]
 fn each_section_links_to_a_lab_and_to_pages_that_exist() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
     let targets =
         |text: &'static str, prefix| text.split(prefix).skip(1).map(|rest| rest.split_once('"').unwrap().0);
     for section in ESSAY.split("<section").skip(1) {
@@ -361,7 +361,7 @@ fn the_still_pictures_are_current() {
 }
 
 pub(crate) fn assert_still_is_current(id: &str, figure: &mut dyn Interactive) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../web/essay/stills/{id}.svg"));
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../../web/essay/stills/{id}.svg"));
     let at = figure.playback().pictured;
     let svg = still(figure, at, 776, Theme::Auto);
     if std::env::var_os("UPDATE_DOCS").is_some() {

@@ -7,7 +7,7 @@
 //! Without `topic`, a symptom with `{node}` or `job {job}` gets checks for that node or job. A few phrases, such as
 //! "sacct" and "sbatch fails", have checks of their own, and any other symptom gets general ones.
 //!
-//! An incident's page (`crates/panels/src/incident/`) is HTML, with a window onto the scene. This module keeps its
+//! An incident's page (`crates/page/panels/src/incident/`) is HTML, with a window onto the scene. This module keeps its
 //! cards and pins. Its `symptom.rs` chooses the starting checks without seeing the cause, and `key_clues.rs` compares
 //! pins with the file's evidence.
 

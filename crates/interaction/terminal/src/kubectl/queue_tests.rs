@@ -11,7 +11,7 @@ use super::super::context::Context;
 /// Genomics runs jobs 1 and 2, one of them on climate's quota, and climate's job 3 is pending.
 fn borrowing(policy: &str) -> World {
     let mut scenario =
-        Scenario::from_json(include_str!("../../../../traces/scenarios/reclaim.json")).unwrap();
+        Scenario::from_json(include_str!("../../../../../traces/scenarios/reclaim.json")).unwrap();
     let mut queues = (**scenario.queues.as_ref().unwrap()).clone();
     (scenario.policy, scenario.interventions, queues.reclaim) = (policy.into(), Vec::new(), Some(false));
     let mut world = World::from_scenario(&scenario.with_queues(queues), None).unwrap().0;

@@ -230,7 +230,7 @@ fn a_trace_s_accounts_become_teams_and_each_needs_a_queue() {
 
 #[test]
 fn a_dump_brings_its_queues() {
-    let builder = form(&[("kueue.yaml", include_str!("../../../../traces/snapshots/kueue.yaml"))], &[]);
+    let builder = form(&[("kueue.yaml", include_str!("../../../../../traces/snapshots/kueue.yaml"))], &[]);
     let world = builder.source().unwrap().world().unwrap();
     assert_eq!(&*world.policy().name, "kueue");
     assert!(world.jobs().iter().any(|job| &*job.spec.account == "genomics"));

@@ -67,7 +67,7 @@ fn machines(import: &FileList) -> &str {
 }
 
 fn example() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/snapshots/example.txt"))
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../traces/snapshots/example.txt"))
         .unwrap()
 }
 

@@ -70,7 +70,7 @@ fn the_backfill_slides_show_the_answers_of_the_lesson_plan() {
         Some(Figure::Schedule(schedule)) => &schedule.jobs[..],
         _ => &[],
     };
-    let plan = include_str!("../../../../docs/teach/lesson-scheduling.md");
+    let plan = include_str!("../../../../../docs/teach/lesson-scheduling.md");
     for (index, mean) in [(2, "76.7"), (8, "35")] {
         let starts: Vec<_> = jobs(index).iter().map(|job| job.minutes.start.to_string()).collect();
         assert!(plan.contains(&format!("| {} | {mean} |", starts.join(" | "))), "{starts:?}");

@@ -13,7 +13,7 @@ use switchyard_sim::{Command, Scenario};
 use super::*;
 
 fn lab_world(lab: &str, minutes: u64) -> World {
-    let path = format!("{}/../../traces/labs/{lab}.json", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../../../traces/labs/{lab}.json", env!("CARGO_MANIFEST_DIR"));
     let lab: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     let mut world =
         World::from_scenario(&Scenario::from_json(&lab["scenario"].to_string()).unwrap(), None).unwrap().0;

@@ -1,6 +1,6 @@
 //! What each scene puts into the page's one layout: a caption, a leading number, a strip and up to five controls.
 //!
-//! `crates/panels/src/scene_layout/` lays it out for every screen. `crates/controls/src/scenes/mod.rs` has the other half of
+//! `crates/page/panels/src/scene_layout/` lays it out for every screen. `crates/interaction/controls/src/scenes/mod.rs` has the other half of
 //! each scene's module, and explains how to add one.
 
 mod cluster;

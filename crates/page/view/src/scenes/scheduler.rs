@@ -1,4 +1,4 @@
-//! Write a scheduler: the editor's controls. `crates/view/src/script/` scores the script and words the caption.
+//! Write a scheduler: the editor's controls. `crates/page/view/src/script/` scores the script and words the caption.
 
 use switchyard_controls::intent::{Intent, ScriptIntent};
 use switchyard_controls::scenes::Scene;

@@ -2,12 +2,12 @@
 //!
 //! # Adding a trace column or format
 //!
-//! Name a column in this file and `crates/workload/src/table/columns.rs`, and read it in
-//! `crates/workload/src/table/job.rs`. Those of `sacct` are in `crates/workload/src/sacct/`. Columns that the reader
-//! doesn't use reach custom schedulers, unless `crates/workload/src/input_rows.rs` hides them. A format needs its own module,
-//! entries in `crates/workload/src/lib.rs`, `crates/workload/src/detect.rs` and `crates/workload/src/kind.rs`, and a
+//! Name a column in this file and `crates/readers/workload/src/table/columns.rs`, and read it in
+//! `crates/readers/workload/src/table/job.rs`. Those of `sacct` are in `crates/readers/workload/src/sacct/`. Columns that the reader
+//! doesn't use reach custom schedulers, unless `crates/readers/workload/src/input_rows.rs` hides them. A format needs its own module,
+//! entries in `crates/readers/workload/src/lib.rs`, `crates/readers/workload/src/detect.rs` and `crates/readers/workload/src/kind.rs`, and a
 //! target in `fuzz/fuzz_targets/` and `fuzz/Cargo.toml`. A format that only the command reads, such as Parquet, goes in
-//! `crates/inputs/src/decode/` instead. Describe either in `docs/reference/formats.md`.
+//! `crates/readers/inputs/src/decode/` instead. Describe either in `docs/reference/formats.md`.
 
 use std::sync::LazyLock;
 

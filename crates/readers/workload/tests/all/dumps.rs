@@ -121,7 +121,7 @@ fn a_forecast_and_a_replay_both_take_the_scheduler_with_the_most_jobs() {
     let idle = |name: &str| {
         format!("---\napiVersion: scheduling.volcano.sh/v1beta1\nkind: Queue\nmetadata: {{name: {name}}}\n")
     };
-    let kueue = include_str!("../../../../traces/snapshots/kueue.yaml");
+    let kueue = include_str!("../../../../../traces/snapshots/kueue.yaml");
     let both = format!("{kueue}\n{}", ["a", "b", "c", "d", "e"].map(idle).concat());
     let files = [("both.yaml", &*both)];
     let state = ClusterSnapshot::read(&files, None).unwrap().pods.unwrap();

@@ -2,11 +2,11 @@
 //!
 //! # Adding a field or method for custom schedulers
 //!
-//! Add a job's or node's field to this file, or a method to `crates/scheduler/src/custom/cluster_view.rs`. A method
-//! only changes the view, and `crates/scheduler/src/custom/pass.rs` turns the view into starts and preemptions. Expose
-//! it to Rhai in `crates/scheduler/src/custom/script/api.rs`, to Python in `crates/python/src/views.rs` and
+//! Add a job's or node's field to this file, or a method to `crates/scheduling/scheduler/src/custom/cluster_view.rs`. A method
+//! only changes the view, and `crates/scheduling/scheduler/src/custom/pass.rs` turns the view into starts and preemptions. Expose
+//! it to Rhai in `crates/scheduling/scheduler/src/custom/script/api.rs`, to Python in `crates/python/src/views.rs` and
 //! `crates/python/python/switchyard/_native.pyi`, and to JavaScript in `crates/js/src/scheduler.rs`,
-//! `web/engine/scheduler.js` and `web/engine/api.d.ts`. Describe it in `crates/view/src/script/fields.rs` for the
+//! `web/engine/scheduler.js` and `web/engine/api.d.ts`. Describe it in `crates/page/view/src/script/fields.rs` for the
 //! editor, and in `docs/teach/schedulers.md`.
 
 use std::sync::Arc;

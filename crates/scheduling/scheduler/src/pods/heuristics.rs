@@ -1,6 +1,6 @@
 //! The heuristics of `switchyard pods`: how good a node is for a pod, and which of its GPUs the pod would get.
 //!
-//! kube-scheduler's scores are in `crates/kube/src/score.rs`.
+//! kube-scheduler's scores are in `crates/scheduling/kube/src/score.rs`.
 
 use std::collections::BTreeSet;
 

@@ -5,7 +5,7 @@
 //!
 //! # Adding an invariant
 //!
-//! Add it to this file, and check it in this folder. Add a rule that it must catch to `crates/sim/src/sabotage.rs`, and
+//! Add it to this file, and check it in this folder. Add a rule that it must catch to `crates/simulation/sim/src/sabotage.rs`, and
 //! break that rule where it is enforced. List the search's result in
 //! `docs/evidence/raft.md`. Then regenerate the manual's tables.
 

@@ -2,11 +2,11 @@
 //!
 //! # Adding a key of scenarios or links
 //!
-//! A scenario's key is read in this file, written in `crates/sim/src/scenario/text.rs` and applied in
-//! `crates/sim/src/world/setup.rs`. Its doc comment describes it to users, so regenerate the manual's tables and schemas.
+//! A scenario's key is read in this file, written in `crates/simulation/sim/src/scenario/text.rs` and applied in
+//! `crates/simulation/sim/src/world/setup.rs`. Its doc comment describes it to users, so regenerate the manual's tables and schemas.
 //!
-//! A link's key goes in `crates/link/src/lib.rs`, `crates/link/src/read.rs`, `crates/link/src/write.rs`,
-//! `src/navigation/link/` and `docs/embed/links.md`, and in `crates/link/src/origin.rs` if it changes the scenario.
+//! A link's key goes in `crates/interaction/link/src/lib.rs`, `crates/interaction/link/src/read.rs`, `crates/interaction/link/src/write.rs`,
+//! `src/navigation/link/` and `docs/embed/links.md`, and in `crates/interaction/link/src/origin.rs` if it changes the scenario.
 
 use std::sync::Arc;
 

@@ -83,7 +83,7 @@ fn a_copy_of_the_world_goes_on_like_the_original() {
 
 #[test]
 fn hardware_faults_and_failures_have_one_digest_for_any_step_size() {
-    let text = include_str!("../../../../traces/scenarios/hardware-failures.json");
+    let text = include_str!("../../../../../traces/scenarios/hardware-failures.json");
     let (mut whole, _) = World::from_scenario(&Scenario::from_json(text).unwrap(), None).unwrap();
     let (mut cut, end) = (whole.clone(), SimTime::from_secs(3_600));
     whole.run_until(end, u64::MAX);

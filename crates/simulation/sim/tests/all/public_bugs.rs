@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use switchyard_sim::{Invariant, Scenario, World};
 
 fn files() -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../traces/scenarios/raft");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../traces/scenarios/raft");
     let paths = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let mut files: Vec<_> = paths.filter(|path| path.extension().is_some_and(|is| is == "json")).collect();
     files.sort();

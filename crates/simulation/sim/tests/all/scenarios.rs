@@ -17,7 +17,7 @@ fn the_first_screen_is_busy_within_minutes() {
 
 #[test]
 fn the_example_scenario_plays_to_its_end() {
-    let text = include_str!("../../../../traces/scenarios/leader-lost.json");
+    let text = include_str!("../../../../../traces/scenarios/leader-lost.json");
     let scenario = Scenario::from_json(text).unwrap();
     let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
     while !world.is_done() && world.now().as_secs_f64() < 1e6 {
@@ -31,7 +31,7 @@ fn the_example_scenario_plays_to_its_end() {
 
 #[test]
 fn a_frozen_database_stops_nothing_and_unwritable_storage_stops_new_jobs_only() {
-    let text = include_str!("../../../../traces/scenarios/storage-stall.json");
+    let text = include_str!("../../../../../traces/scenarios/storage-stall.json");
     let (mut world, _) = World::from_scenario(&Scenario::from_json(text).unwrap(), None).unwrap();
     pass(&mut world, 180);
     assert_eq!((world.unmet(), world.login().refused(), world.interventions().len()), (vec![], 1, 4));

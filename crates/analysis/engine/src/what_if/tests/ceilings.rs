@@ -168,7 +168,7 @@ fn at_most_one_in_ten_clean_logs_has_a_ceiling() {
 /// These limits are so high that they only bind while the sample's cluster is almost full.
 #[test]
 fn a_replay_reveals_limits_that_the_record_hides() {
-    let sample = include_bytes!("../../../../../traces/sample/jobs.txt");
+    let sample = include_bytes!("../../../../../../traces/sample/jobs.txt");
     let jobs = read("jobs.txt", sample, &ReadOptions::default()).unwrap().0;
     let limits = [("climate", 64), ("language", 72), ("robotics", 80), ("vision", 96)];
     let accounts =

@@ -21,8 +21,8 @@ fn pastes(reason: &str) -> [String; 2] {
 fn every_reason_that_the_simulator_prints_can_be_read_back() {
     // The codes come from the source, so that a new one is covered without being listed here.
     let sources = [
-        include_str!("../../../../scheduler/src/reason/slurm.rs"),
-        include_str!("../../../../scheduler/src/reason/topology.rs"),
+        include_str!("../../../../../scheduling/scheduler/src/reason/slurm.rs"),
+        include_str!("../../../../../scheduling/scheduler/src/reason/topology.rs"),
     ];
     for source in sources {
         let literals = source.split_once("fn slurm_code").unwrap().1.split('"').skip(1).step_by(2);

@@ -84,7 +84,7 @@ fn the_manual_has_the_glossary_of_the_page() {
     }
     if std::env::var_os("UPDATE_DOCS").is_some() {
         return std::fs::write(
-            concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/glossary.md"),
+            concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/reference/glossary.md"),
             expected,
         )
         .unwrap();

@@ -100,7 +100,7 @@ impl Visit {
 }
 
 fn file(name: &str) -> Vec<u8> {
-    std::fs::read(format!("{}/../../traces/labs/{name}.json", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read(format!("{}/../../../traces/labs/{name}.json", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
 pub(crate) fn screens() -> Vec<(String, Screen)> {

@@ -1,4 +1,4 @@
-//! When will my job start? It presents the answers of `crates/view/src/forecast/`.
+//! When will my job start? It presents the answers of `crates/page/view/src/forecast/`.
 
 mod chart;
 mod partitions;

@@ -3,9 +3,9 @@
 //! # Adding a Slurm parameter
 //!
 //! Add the field to `SlurmParams` in this
-//! file. Parse it in `crates/scheduler/src/queue/slurm/settings.rs`, and apply it in that folder. List it in
-//! `crates/terminal/src/show_config.rs` and `docs/reference/settings.md`. Other keys of
-//! `slurm.conf` go in `crates/site/src/slurm_conf/keys.rs`, `crates/site/src/slurm_conf/read.rs` and
+//! file. Parse it in `crates/scheduling/scheduler/src/queue/slurm/settings.rs`, and apply it in that folder. List it in
+//! `crates/interaction/terminal/src/show_config.rs` and `docs/reference/settings.md`. Other keys of
+//! `slurm.conf` go in `crates/readers/site/src/slurm_conf/keys.rs`, `crates/readers/site/src/slurm_conf/read.rs` and
 //! `docs/cluster/slurm.md`.
 
 use serde::{Deserialize, Serialize};

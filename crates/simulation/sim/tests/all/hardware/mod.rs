@@ -41,7 +41,7 @@ fn nodes_of(world: &World, job: u64) -> Vec<u32> {
 
 #[test]
 fn a_scenario_keeps_its_hardware_when_it_is_written_or_its_jobs_change() {
-    let text = include_str!("../../../../../traces/scenarios/hardware-failures.json");
+    let text = include_str!("../../../../../../traces/scenarios/hardware-failures.json");
     let mut scenario = Scenario::from_json(text).unwrap();
     assert!(!scenario.has_environment());
     let written = scenario.to_json();
