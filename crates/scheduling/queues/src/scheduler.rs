@@ -124,22 +124,27 @@ impl QueueScheduler {
 
     /// The first node in service that accepts a pod outside all queues and has room for it.
     pub fn first_fit(&self, pod: &PodSpec) -> Option<u32> {
-        let requests =
-            |pods: &[Arc<PodSpec>]| pods.iter().fold(pod.requests, |sum, other| sum.plus(other.requests));
-        let mut needed: Vec<_> = self.cluster.nodes.iter().map(|state| requests(&state.other_pods)).collect();
+        let mut needed = vec![(pod.requests, pod.extended.clone()); self.cluster.nodes.len()];
+        let mut add = |node: usize, other: &PodSpec| {
+            let (requests, extended) = &mut needed[node];
+            *requests = requests.plus(other.requests);
+            extended.add_all(&other.extended);
+        };
+        for (node, state) in self.cluster.nodes.iter().enumerate() {
+            state.other_pods.iter().for_each(|other| add(node, other));
+        }
         for own in self.jobs().flat_map(|job| &job.pods) {
             if let Some(binding) = &own.bound {
-                let sum = &mut needed[binding.node as usize];
-                *sum = sum.plus(own.spec.requests);
+                add(binding.node as usize, &own.spec);
             }
         }
 
         let nodes = (0..).zip(self.cluster.nodes.iter().map(|state| &state.node));
-        let mut fitting = nodes.zip(needed).filter(|((index, node), needed)| {
+        let mut fitting = nodes.zip(needed).filter(|((index, node), (requests, extended))| {
             !node.unschedulable
-                && node.allocatable.covers(needed)
+                && node.allocatable.covers(requests)
                 && pod.accepts(*index, node)
-                && node.extended.covers(&pod.extended)
+                && pod.extended.iter().all(|(name, _)| extended.get(name) <= node.extended.get(name))
         });
         fitting.next().map(|((index, _), _)| index)
     }

@@ -75,7 +75,7 @@ impl Vacancies {
 }
 
 fn has_same_filters(one: &Arc<PodSpec>, other: &Arc<PodSpec>) -> bool {
-    select_same_nodes(one, other) && &one.extended == &other.extended
+    select_same_nodes(one, other) && one.extended == other.extended
 }
 
 /// Whether two pods fit in exactly the same places.

@@ -167,3 +167,20 @@ fn a_job_from_a_dump_stays_in_its_hypernode() {
     settle(&mut scheduler, NOW);
     assert_eq!(placement(&scheduler, 1), [2, 3]);
 }
+
+#[test]
+fn a_pod_outside_the_queues_needs_a_free_extended_resource() {
+    let adapter: NamedResources = [("rdma/ib", 1)].into_iter().collect();
+    let mut scheduler = with_objects(Vec::new(), 2).unwrap();
+    for (index, mut node) in (0..).zip(nodes(2)) {
+        node.extended.add_all(&adapter);
+        scheduler.set_node(index, node, NOW);
+    }
+    let mut pod = job(1, "default", &[1]).pods.remove(0).spec;
+    Arc::make_mut(&mut pod).extended.add_all(&adapter);
+    for node in 0..2 {
+        assert_eq!(scheduler.first_fit(&pod), Some(node));
+        scheduler.set_other_pods(node, vec![pod.clone()], NOW);
+    }
+    assert_eq!(scheduler.first_fit(&pod), None);
+}
