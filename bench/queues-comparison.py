@@ -42,7 +42,7 @@ def overview(results):
     return [
         f"{statistics.mean(waits):.0f} ± {statistics.stdev(waits):.0f}",
         f"{mean(results, lambda run: run['p95_wait_s'] / 60):.0f}",
-        f"{mean(results, lambda run: run['gpu_utilisation']):.1%}",
+        f"{mean(results, lambda run: run['gpu_effective_share']):.1%}",
         f"{mean(results, lambda run: run['preemptions']):.0f}",
         f"{mean(results, lambda run: run['usage']['parts']['interrupted']):.0f}",
         f"{mean(results, lambda run: run['usage']['parts']['stranded']):.0f}",

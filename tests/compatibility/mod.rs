@@ -1,7 +1,7 @@
-//! Programs, scripts and files written against earlier releases, which every later version must run unchanged.
+//! Stored files, and programs that follow the manual, as recorded from earlier releases.
 //!
-//! docs/compatibility.md says what is promised. Add to this folder; do not adapt it to a change.
-//! It is a module of the tests of `switchyard-cli`.
+//! docs/compatibility.md says what is promised, and when a case may be recorded again.
+//! This is a module of the tests of `switchyard-cli`.
 
 mod compare;
 mod grades;

@@ -14,10 +14,9 @@
 //! - **Down time:** `down_share`. The share of capacity that is under repair or held as spares.
 //!
 //! An answer shows metrics under the JSON keys `mean_wait_s`, `p95_wait_s`, `utilization`, `wasted_gpu_h`,
-//! `training_time_s` and `training_ettr`, each with its `metric_id` and `definition`. If failures or checkpoints
-//! interrupt jobs, the waits are the total *time pending*. A training run that hasn't finished after four times its
-//! length, or at `--stop-after`, is stopped. If `--stop-after` is shorter than the run, the answer has no training
-//! metrics.
+//! `training_time_s` and `training_ettr`, each with its `metric_id` and `definition`. A training run that hasn't
+//! finished after four times its length, or at `--stop-after`, is stopped. If `--stop-after` is shorter than the run, the
+//! answer has no training metrics.
 //!
 //! `--html` and `--metrics` both replay the two sides a second time. In JSON, the additional metrics are under
 //! `comparison`.
