@@ -1,8 +1,9 @@
-// What a script around the page of release 0.1.0 (commit 6e177ac) could rely on. If a test here fails, change the page.
+// The functions and intents that a script around the page can rely on. If a test here fails, change the page.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from '../browser/harness/browser.mjs';
+import { opened } from '../browser/harness/links.mjs';
 import { assertNoErrors, visit, visitReady } from '../browser/harness/visit.mjs';
 
 useBrowser();
@@ -62,6 +63,19 @@ const INTENT_VALUES = {
   new_run: [{ seed: 8 }, { seed: 9, nodes: 64 }],
 };
 
+/** The intents of each scene. */
+const SCENE_INTENTS = {
+  cluster: [
+    ...['add', { resize: { nodes: 2 } }, { resize: { gpus: 1 } }, { set_limit: 30 }, 'follow', 'cancel', { add_for: 'vision' }].map((intent) => ({ your_job: intent })),
+    { do: { set_arrival_rate: 150 } }, 'kill_node', 'repair_all', { edit_setting: { key: 'checkpoint', value: '10min' } },
+    'partition_network', 'undo', 'partition_during_write', 'go_to_busiest', { show_new_cluster: false },
+  ],
+  raft: [
+    { example: 'figure-8' }, 'next', 'back', { start: '1 1; 1 1; 1' }, { do: 'timeout:A' }, { select_replica: 0 }, { select_message: 0 }, { edit_logs: false },
+  ].map((intent) => ({ raft: intent })),
+  jobs: [{ example: 2 }, 'add', { remove: 0 }, 'leave', 'next_event', 'previous_event'].map((intent) => ({ job_table: intent })),
+};
+
 /**
  * @param {object} value
  * @param {Record<string, string>} keysByType
@@ -109,6 +123,17 @@ test('every intent of the release is understood', async (t) => {
   assert.equal(typeof (await visited.act('no_such_intent')), 'string');
   assertNoErrors(visited);
 });
+
+for (const [scene, intents] of Object.entries(SCENE_INTENTS)) {
+  test(`the intents of the ${scene} scene are understood`, async (t) => {
+    const visited = await visitReady(t, { hash: `v=1&scene=${scene}&paused=1` });
+    for (const intent of intents) {
+      assert.equal(await visited.act(intent), undefined, JSON.stringify(intent));
+      await opened(visited);
+    }
+    assertNoErrors(visited);
+  });
+}
 
 test('TrunkApplicationStarted says that the functions are there, and a script can open files', async (t) => {
   const visited = await visitReady(t, {

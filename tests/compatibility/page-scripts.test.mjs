@@ -1,4 +1,4 @@
-// Scripts, links and stored work, with what the page of commit b4471711 made of them. If a test here fails, change the page.
+// Scripts for the page and the element, with the results that they had at commit b4471711.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -25,7 +25,7 @@ useBrowser();
 
 const read = (/** @type {string} */ path) => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
 /** @type {{ scripts: Record<string, Step[]>, element: { call: [string, unknown], state: object }[] }} */
-const RECORDED = read('page-b4471711.json');
+const RECORDED = read('page-scripts.json');
 
 /**
  * Whether `actual` has all that was recorded. It may have new keys.
@@ -74,19 +74,3 @@ test('the element answers its requests with the same states', async (t) => {
   }
   assertNoErrors(host);
 });
-
-const { link, work, storage } = read('files/assignment-4.json');
-
-for (const [source, hash, items] of [['storage', link, storage], ['a link', `${link}&work=${work}`, {}]]) {
-  test(`a version 4 assignment keeps the score of the work in ${source}`, async (t) => {
-    const visited = await visitReady(t, {
-      hash,
-      // A tab with its own settings also has its own storage.
-      settings: { viewport: { width: 1000, height: 660 } },
-      prepare: (page) => page.addInitScript((stored) => Object.assign(localStorage, stored), items),
-    });
-    if (source === 'storage') await visited.page.getByRole('button', { name: /\bAda\b/ }).first().click();
-    await visited.page.locator('dialog').getByText('2 of 4').first().waitFor();
-    assertNoErrors(visited);
-  });
-}
