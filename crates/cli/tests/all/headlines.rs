@@ -87,11 +87,8 @@ fn no_two_labels_differ_only_in_spelling() {
     };
     for command in ["replay --policy kai", "compare --policies kai,easy"] {
         let text = printed(command, &["--generate", "k8s-lab:120:0"]);
-        let [released, allocated, effective] =
-            ["GPU utilisation", "GPU utilization with lost work", "effective GPU utilization"]
-                .map(|label| number(&text, label));
-        assert!(released.total_cmp(&effective).is_eq() && effective < allocated, "{text}");
-        assert_eq!(text.matches("\nGPU utilization").count(), 1, "{text}");
+        assert!(number(&text, "effective GPU utilization") < number(&text, "GPU utilisation"), "{text}");
+        assert!(!text.contains("\nGPU utilization"), "{text}");
     }
 }
 

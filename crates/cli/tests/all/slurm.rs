@@ -11,15 +11,15 @@ fn fixed(value: &serde_json::Value, unit: f64, digits: usize) -> String {
     format!("{:.digits$}", value.as_f64().unwrap() / unit)
 }
 
-/// Utilization in percent, mean and 95th percentile wait in minutes, and bounded slowdown.
+/// Utilization in percent, mean and 95th percentile wait in minutes, and bounded slowdown. The lab only counts last attempts.
 fn row(figures: &serde_json::Value) -> String {
     let of = |key: &str, unit, digits| fixed(&figures[key], unit, digits);
     format!(
         "{} / {} / {} / {}",
-        of("utilisation", 0.01, 1),
-        of("mean_wait_s", 60.0, 1),
-        of("p95_wait_s", 60.0, 1),
-        of("mean_bounded_slowdown", 1.0, 2)
+        of("cpu_effective_share", 0.01, 1),
+        of("mean_to_last_start_s", 60.0, 1),
+        of("p95_to_last_start_s", 60.0, 1),
+        of("slowdown_last_attempt", 1.0, 2)
     )
 }
 

@@ -144,7 +144,7 @@ fn a_file_of_another_sweep_is_refused_and_left_alone() {
     let path = file("sweep_broken.csv", &broken);
     let refused = switchyard(&[&SWEEP[..], &["-o", &path]].concat());
     assert!(
-        refused.err.contains("sweep_broken.csv, line 2: expected 41 columns, found 3; delete this line"),
+        refused.err.contains("sweep_broken.csv, line 2: expected 45 columns, found 3; delete this line"),
         "{}",
         refused.err
     );

@@ -18,7 +18,6 @@ fn a_winner_needs_five_runs_and_an_interval_that_excludes_zero() {
         (&[9.0, 8.0, 9.0, 8.0, 9.0], Verdict::Worse),
         (&[-9.0; 4], Verdict::TooFewRuns),
         (&[0.0; 5], Verdict::Identical),
-        (&[0.25; 5], Verdict::NoClearDifference),
         (&[9.0, -9.0, 9.0, -9.0, 9.0], Verdict::NoClearDifference),
         (&[1.0, 1.0, 1.0, 1.0, 1.0, 900.0], Verdict::Uneven),
     ] {

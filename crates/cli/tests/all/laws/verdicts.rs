@@ -146,12 +146,12 @@ fn a_policy_that_exceeds_a_limit_does_not_win() {
     }
 }
 
-/// The jobs wait 0 and 20 minutes without preemption. With it, their last starts come after 50 and 0 minutes.
+/// The jobs wait 0 and 20 minutes without preemption. With it, they are pending for 10 and 0 minutes.
 #[test]
 fn round_robin_does_not_redefine_the_waits_of_other_policies() {
     let all = compare(&urgent_job("third-policy"), &["slurm", "slurm+preempt=qos", "rr"]).unwrap();
-    assert_eq!([&waits(&all, 0)["mean"], &waits(&all, 1)["mean"]], [600.0, 1_500.0]);
-    assert_eq!(waits(&all, 1)["difference"]["worse"], 1);
+    assert_eq!([&waits(&all, 0)["mean"], &waits(&all, 1)["mean"]], [600.0, 300.0]);
+    assert_eq!(waits(&all, 1)["difference"]["better"], 1);
 }
 
 /// Draws a run with two settings, and three policies. The last one interrupts jobs.

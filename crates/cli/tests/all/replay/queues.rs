@@ -80,9 +80,9 @@ fn reclaim_moves_the_wait_from_the_owner_to_the_borrower() {
         assert_team(&off, 0, (0.0, 0, 0.0));
         assert_team(&off, 1, (5_400.0, 0, 0.0));
 
-        // One of a's two jobs loses half an hour on 4 GPUs, and starts again when b's job ends.
+        // One of a's two jobs loses half an hour on 4 GPUs, and is pending for the hour that b's job runs.
         let on = run(&["--team", "a=4,b=4", "--reclaim", "on"]);
-        assert_team(&on, 0, (2_700.0, 1, 2.0));
+        assert_team(&on, 0, (1_800.0, 1, 2.0));
         assert_team(&on, 1, (0.0, 0, 0.0));
 
         // With a checkpoint every 20 minutes, it loses only 10.
@@ -149,7 +149,7 @@ fn compare_sweep_and_what_if_agree_on_each_team() {
     let setup = [&[&jobs, "--team", "a=4,b=4"], &TWO_NODES[..]].concat();
     let compared = figures(&[&["compare", "--policies", "easy,kai"], &setup[..]].concat());
     assert_team(&compared["runs"][0], 1, (5_400.0, 0, 0.0));
-    assert_team(&compared["runs"][1], 0, (2_700.0, 1, 2.0));
+    assert_team(&compared["runs"][1], 0, (1_800.0, 1, 2.0));
 
     let swept =
         switchyard(&[&["sweep", "--policy", "kai", "--vary", "borrow:a=0,any"], &setup[..]].concat()).out;
@@ -158,11 +158,11 @@ fn compare_sweep_and_what_if_agree_on_each_team() {
         rows[0].contains("team_a_lost_gpu_h,team_b_mean_wait_s,team_b_preemptions,team_b_lost_gpu_h,"),
         "{swept}"
     );
-    assert!(rows[1].contains(",0,0,3600,0,0,0,0,0,") && rows[2].contains(",2,0,2700,1,2,0,0,0,"), "{swept}");
+    assert!(rows[1].contains(",0,0,3600,0,0,0,0,0,") && rows[2].contains(",2,0,1800,1,2,0,0,0,"), "{swept}");
 
     let question = ["compare", "--policies", "kai", "--seeds", "0", "--what-if", "reclaim=off"];
     let answer = figures(&[&question[..], &setup[..]].concat());
-    assert_eq!(answer["headline"], "Without reclaim, a waits 0 s instead of 45 min.");
+    assert_eq!(answer["headline"], "Without reclaim, a waits 0 s instead of 30 min.");
     assert_eq!(
         answer["detail"],
         "Meanwhile, b waits 1.5 h instead of 0 s. It avoids 1 preemption and saves 2 GPU-hours."

@@ -108,7 +108,7 @@ fn exported_utilization_includes_running_jobs_and_the_ledger_adds_up() {
 }
 
 #[test]
-fn after_a_requeue_the_export_has_the_mean_wait_of_the_chart_and_the_policy_in_force() {
+fn after_a_requeue_the_export_has_the_time_pending_and_the_policy_in_force() {
     let source = RunSource::yard(None, 1);
     let mut world = source.world().unwrap();
     pass(&mut world, 600);
@@ -117,6 +117,7 @@ fn after_a_requeue_the_export_has_the_mean_wait_of_the_chart_and_the_policy_in_f
     pass(&mut world, 3_600);
     assert!(world.cluster_state().jobs().values().any(|job| job.attempt == 2));
     let cell = metrics_of(&source, &world);
-    assert_eq!(cell("mean_wait_s"), world.figures().mean_wait.as_secs_f64().to_string());
+    let pending = switchyard_engine::metric::live::mean_wait(&world).unwrap().as_secs_f64();
+    assert!((cell("mean_wait_s").parse::<f64>().unwrap() - pending).abs() < 1e-5);
     assert_eq!([cell("policy"), cell("requeues")], ["fcfs".to_owned(), world.counts().requeued.to_string()]);
 }

@@ -27,7 +27,7 @@ fn values(answer: &Answer, metric: Metric) -> [f64; 2] {
 }
 
 /// The job runs from 1:00 until it is evicted at noon: 11 hours on 8 GPUs. The second replica is then missing while it loads,
-/// which is half an hour of 16 replica-hours of demand.
+/// which is half an hour of 16 replica-hours of demand. The job starts for the last time at 14:00 on both sides.
 #[test]
 fn sharing_lends_gpus_in_the_morning_and_falls_short_at_noon() {
     let answer = ask(&shared("kai", ""), "split=fixed");
@@ -35,7 +35,7 @@ fn sharing_lends_gpus_in_the_morning_and_falls_short_at_noon() {
     assert_eq!(values(&answer, Metric::GainedByTraining), [88.0, 0.0]);
     assert_eq!(values(&answer, Metric::LostByTraining), [88.0, 0.0]);
     assert_eq!(values(&answer, Metric::MinutesShort), [30.0, 0.0]);
-    insta::assert_snapshot!(answer.headline, @"With sharing instead of a fixed split, the mean wait stays at 13 h, and 96.87% of demand is served instead of 100%.");
+    insta::assert_snapshot!(answer.headline, @"With sharing instead of a fixed split, the mean wait drops from 13 h to 2 h, and 96.87% of demand is served instead of 100%.");
 }
 
 /// A minute short of 960 replica-minutes serves 99.896%, so the search needs the whole load time.
