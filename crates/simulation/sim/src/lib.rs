@@ -34,6 +34,7 @@ mod checkpoints;
 mod client;
 mod cluster_state;
 mod command;
+mod command_error;
 mod context;
 mod control;
 mod decisions;
@@ -79,7 +80,8 @@ pub use cluster_state::{
     JobRecord, JobState, Jobs, NodeReason, NodeRecord, NodeState, Op, Order, OrderError, Preempted,
     Preemptor, Reply, Request, Roster, Stop, peer_id, replica_of,
 };
-pub use command::{Command, CommandError, Intervention};
+pub use command::{Command, Intervention};
+pub use command_error::CommandError;
 pub use context::Loss;
 pub use control::{LeaderController, Overwrite, Replica};
 pub use decisions::DecisionRecord;

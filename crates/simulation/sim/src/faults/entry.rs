@@ -5,7 +5,8 @@ use std::ops::Range;
 use switchyard_fabric::Health;
 
 use super::{Fault, Phase};
-use crate::command::{Command, CommandError};
+use crate::command::Command;
+use crate::command_error::CommandError;
 use crate::operations::GpuReading;
 use crate::world::World;
 

@@ -10,7 +10,8 @@ use std::sync::Arc;
 
 use switchyard_model::{Price, SimDuration, SimTime};
 
-use crate::command::{Command, CommandError, Intervention};
+use crate::command::{Command, Intervention};
+use crate::command_error::CommandError;
 use crate::world::{Progress, World};
 
 /// A run with its past, and the branches that fork from it.

@@ -5,7 +5,8 @@ use switchyard_raft::RawNode;
 
 use super::{World, find_agent, find_replica};
 use crate::cluster_state::OrderError;
-use crate::command::{Command, CommandError};
+use crate::command::Command;
+use crate::command_error::CommandError;
 use crate::endpoint::Endpoint;
 use crate::net::MessageFilter;
 

@@ -5,7 +5,7 @@ use switchyard_model::{FailureCause, JobId, NodeId};
 use switchyard_scheduler::abort_cause;
 
 use super::World;
-use crate::command::CommandError;
+use crate::command_error::CommandError;
 use crate::faults::{Component, Fault, LogLine, When};
 use crate::operations::Outage;
 use crate::wire;

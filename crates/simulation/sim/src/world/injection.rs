@@ -7,7 +7,8 @@ use switchyard_model::{Association, GpuFault, Limits, NodeId, Outcome, ReplicaId
 use super::{World, find_agent, find_replica, node_name};
 use crate::agent::Agent;
 use crate::cluster_state::OrderError;
-use crate::command::{CommandError, Intervention};
+use crate::command::Intervention;
+use crate::command_error::CommandError;
 use crate::context::ScheduledEvent;
 use crate::endpoint::Endpoint;
 use crate::faults::{Fault, Phase};

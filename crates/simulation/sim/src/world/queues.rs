@@ -10,7 +10,8 @@ use switchyard_scheduler::Policy;
 
 use super::World;
 use crate::cluster_state::OrderError;
-use crate::command::{Command, CommandError};
+use crate::command::Command;
+use crate::command_error::CommandError;
 use crate::scenario::ListedJob;
 
 impl World {

@@ -7,7 +7,8 @@ use switchyard_scheduler::{Cluster, Policy, Reason, ReservationProblem, Schedule
 
 use super::{World, node_name};
 use crate::cluster_state::{JobState, Op, Order};
-use crate::command::{Command, CommandError};
+use crate::command::Command;
+use crate::command_error::CommandError;
 use crate::scenario::ListedJob;
 
 const MOST_RESERVATIONS: usize = 100;

@@ -6,7 +6,7 @@ use switchyard_scheduler::{CustomError, Policy};
 
 use super::World;
 use crate::cluster_state::Op;
-use crate::command::CommandError;
+use crate::command_error::CommandError;
 
 impl World {
     /// Why the current policy's custom scheduler has failed, if it has under any leader. That leader went on without the function

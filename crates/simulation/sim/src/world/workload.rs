@@ -8,7 +8,7 @@ use switchyard_workload::{LimitModel, Workload};
 
 use super::World;
 use crate::cluster_state::{JobState, Op, check_limit};
-use crate::command::CommandError;
+use crate::command_error::CommandError;
 use crate::context::ScheduledEvent;
 use crate::scenario::ListedJob;
 use crate::wire::AttemptId;
