@@ -57,10 +57,20 @@ pub(crate) fn combined(run: &Run) -> Run {
     }
 }
 
-/// Each job's total time pending in a replay that was stopped at `stop`. `None` if no job was pending then.
-pub(crate) fn pending_until(run: &Run, jobs: &[Job], stop: SimTime) -> Option<TimeStats> {
+/// The jobs whose last attempt was preempted or lost a node.
+pub(crate) fn evicted_last(run: &Run) -> Vec<JobId> {
+    let last: BTreeMap<JobId, Outcome> = run.spans.iter().map(|span| (span.job, span.outcome)).collect_tree();
+    let evicted =
+        last.into_iter().filter(|(_, outcome)| matches!(outcome, Outcome::Preempted | Outcome::NodeFail));
+    evicted.map(|(job, _)| job).collect()
+}
+
+/// Each job's total time pending in a replay that was stopped at `stop`, when the `requeued` jobs were pending again.
+/// `None` if no job was pending then.
+pub(crate) fn pending_until(run: &Run, jobs: &[Job], requeued: &[JobId], stop: SimTime) -> Option<TimeStats> {
+    let unstarted = run.never_started.iter().map(|(job, _)| job);
     let mut pending: BTreeMap<JobId, SimTime> =
-        run.never_started.iter().map(|(job, _)| (*job, stop)).collect_tree();
+        unstarted.chain(requeued).map(|job| (*job, stop)).collect_tree();
     if pending.is_empty() {
         return None;
     }

@@ -63,6 +63,8 @@ pub struct Replayed {
     pub stopped: Option<Stopped>,
     pub terms: Terms,
     fleet: Arc<Fleet>,
+    /// The jobs that had started, and were pending again when the replay ended.
+    requeued: Vec<JobId>,
     /// The times pending, if the replay reached its stop time while jobs were pending.
     pending_at_stop: Option<TimeStats>,
     /// See [`Trial::takes_turns`].
@@ -210,7 +212,8 @@ pub fn replay_unless(
         .and_then(|conditions| conditions.until)
         .filter(|_| replayed.stopped == Some(Stopped::Until))
     {
-        replayed.pending_at_stop = attempts::pending_until(&replayed.run, &workload.jobs, stop);
+        replayed.pending_at_stop =
+            attempts::pending_until(&replayed.run, &workload.jobs, &replayed.requeued, stop);
     }
     Ok(replayed)
 }
@@ -258,6 +261,7 @@ fn replay_pods(
     let run = Run { policy: Arc::clone(&policy.name), ..results.run };
     Ok(Some(Replayed {
         terms: Terms::of(&run),
+        requeued: attempts::evicted_last(&run),
         run,
         ledger: results.ledger,
         goodput: results.goodput,
@@ -340,6 +344,10 @@ impl Replayed {
         let (fleet, plan, serving) =
             (Arc::clone(replay.cluster().fleet()), replay.services().cloned(), replay.serving());
         let (takes_turns, suspended) = (replay.takes_turns(), replay.suspended().to_vec());
+        let is_replica = |job| plan.as_ref().is_some_and(|plan| plan.replica(job).is_some());
+        let started = replay.spans().iter().filter(|_| stopped.is_some()).map(|span| span.job);
+        let requeued =
+            started.filter(|job| replay.cluster().pending_job(*job).is_some() && !is_replica(*job)).collect();
         let mut run = attempts::without_resumed_backfills(replay.finish(), &suspended);
         let with_replicas = plan.map(|plan| {
             let all = run.clone();
@@ -360,6 +368,7 @@ impl Replayed {
             serving,
             with_replicas,
             stopped,
+            requeued,
             pending_at_stop: None,
             takes_turns,
             suspended,

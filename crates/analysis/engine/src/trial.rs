@@ -9,10 +9,11 @@ use switchyard_scheduler::metrics::{CompletionTimes, Curves, Goodput, Row, Servi
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };
+use switchyard_sim::World;
 use switchyard_workload::Workload;
 
 use crate::attempts;
-use crate::metric::{Meaning, Metric};
+use crate::metric::{Meaning, Metric, live};
 use crate::packing::Packing;
 use crate::recorded::Waits;
 use crate::replay::Replayed;
@@ -197,6 +198,14 @@ impl Trial {
         (waits.mean_wait_secs, waits.median_wait_secs) = (times.mean_secs, times.median_secs);
         (waits.p95_wait_secs, waits.max_wait_secs) = (times.p95_secs, times.max_secs);
         self.has_pending_at_stop = true;
+    }
+
+    /// Replaces the times pending with those of a live cluster, where pending jobs count with their time so far.
+    pub fn set_live_waits(&mut self, world: &World) {
+        let times = live::times_pending(world);
+        if !times.is_empty() {
+            self.set_pending_at_stop(&TimeStats::of(times));
+        }
     }
 
     pub fn main_metrics(&self) -> MainMetrics {

@@ -39,7 +39,7 @@ struct RunResults<'a> {
     finished: u32,
     requeued: u32,
     backfilled: u32,
-    /// The mean of the total time pending, for the jobs that have started.
+    /// The mean of the total time pending. A job that is still pending counts with its time so far.
     mean_wait_s: Option<f64>,
     /// The mean time from submission to start, over all starts so far.
     mean_wait_per_start_s: Option<f64>,
@@ -86,7 +86,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> RunResults<'a> {
         requeued: counts.requeued,
         backfilled: counts.backfilled,
         mean_wait_s: live::mean_wait(world).map(SimDuration::as_secs_f64),
-        mean_wait_per_start_s: live::mean_wait_per_start(world).map(SimDuration::as_secs_f64),
+        mean_wait_per_start_s: world.mean_wait_per_start().map(SimDuration::as_secs_f64),
         definitions: [Metric::MeanWait, Metric::MeanWaitPerStart]
             .map(|metric| (metric.key(), metric.meaning()))
             .into(),
@@ -202,14 +202,6 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("backfilled", figures.backfilled.to_string()),
         ("mean wait", wait),
     ]);
-    if figures.requeued > 0 {
-        let note = if world.policy().hooks().schedule {
-            "(all of a preempted job's time pending counts as one wait)"
-        } else {
-            "(per start, so a requeued job counts more than once)"
-        };
-        rows.push(("", note.to_owned()));
-    }
     rows.extend(ledger::rows(&usage, world.fleet(), world.price()));
     rows.extend([
         ("simulated time", world.now().to_string()),

@@ -259,3 +259,17 @@ fn a_newer_snapshot_replaces_an_older_one() {
     let json = figures(&["now", &newer, &file("older-snapshot.txt", older), "--draws", "1", "--no-remedies"]);
     assert_eq!(json["at"], "2026-03-10T13:41:00");
 }
+
+/// Job 1 is preempted at 120 s, and is still pending at 290 s. Job 2 starts at once.
+#[test]
+fn a_requeued_job_waits_up_to_a_stop_in_a_replay_and_in_a_run() {
+    let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/scenarios/preemption.json");
+    for command in [
+        &["replay", "--scenario", scenario, "--stop-after", "280s"][..],
+        &["run", scenario, "--until", "290s"],
+    ] {
+        let said = switchyard(&[command, &["--json"]].concat());
+        let wait = serde_json::from_str::<Value>(&said.out).unwrap()["mean_wait_s"].as_f64().unwrap();
+        assert!((wait - 85.0).abs() < 0.1, "{command:?}: {wait}");
+    }
+}

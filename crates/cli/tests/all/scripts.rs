@@ -138,7 +138,7 @@ fn a_dropped_table_passes_extra_columns_to_the_editors_script() {
     world.run_until(SimTime::from_secs(5), u64::MAX);
     world.apply(Command::SetScript(BY_GUESS.into())).unwrap();
     world.run_until(SimTime::from_secs(1_000), u64::MAX);
-    assert_eq!(world.mean_wait().map(|wait| wait.as_micros() / 1_000_000), Some(76));
+    assert_eq!(world.mean_wait_per_start().map(|wait| wait.as_micros() / 1_000_000), Some(76));
 
     let entry = Entry {
         policy: Some(world.policy().with_input_table(InputTable::NONE)),

@@ -79,7 +79,7 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
             percent(world.busy_units().into(), world.units().into()),
             counted(world.units().into(), unit(world.fleet()))
         ),
-        format!("Mean wait: {}", world.mean_wait().map_or("none yet".to_owned(), span)),
+        format!("Mean wait per start: {}", world.mean_wait_per_start().map_or("none yet".to_owned(), span)),
         format!("Invariant violations: {}", world.violations().len()),
         format!("Interventions: {}", done.len()),
     ];

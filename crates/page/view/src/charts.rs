@@ -187,13 +187,13 @@ impl ChartsView {
         let wait = Chart {
             title: "Mean wait per start",
             question: "How long do jobs wait?",
-            answer: match world.mean_wait() {
+            answer: match world.mean_wait_per_start() {
                 Some(wait) => format!("On average, a job started after {}.", span(wait)),
                 None => "No job has started yet.".to_owned(),
             },
             is_more_worse: None,
             about: Metric::MeanWaitPerStart.definition(),
-            now: world.mean_wait().map_or_else(|| "no jobs started".to_owned(), span),
+            now: world.mean_wait_per_start().map_or_else(|| "no jobs started".to_owned(), span),
             unit: " min",
             bottom: 0.0,
             top: None,

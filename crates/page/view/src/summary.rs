@@ -3,6 +3,7 @@
 use switchyard_actions::commands::attributed;
 use switchyard_actions::words::{counted, grouped, span, unit};
 use switchyard_controls::intent::Intent;
+use switchyard_engine::metric::live;
 use switchyard_model::SimTime;
 use switchyard_sim::{ResourceTime, Scenario, World};
 
@@ -46,7 +47,7 @@ impl RunSummary {
         let (seed, backfill) = (world.seed(), world.setting().backfill);
         Some(RunSummary {
             headline: format!("The run finished: {} in {}.", counted(ended, "job"), span(took)),
-            mean_wait: world.mean_wait().map_or_else(|| "none".to_owned(), span),
+            mean_wait: live::mean_wait(world).map_or_else(|| "none".to_owned(), span),
             caveats: caveats(world),
             utilisation: format!("{:.1}%", 100.0 * share_of_capacity(world, world.ledger().allocated())),
             end,

@@ -56,6 +56,11 @@ impl Attempts {
         self.all.is_empty()
     }
 
+    /// The attempts in order of start time.
+    pub fn iter(&self) -> impl Iterator<Item = &Attempt> {
+        self.all.iter()
+    }
+
     /// The attempt at index `place`.
     pub fn get(&self, place: usize) -> Option<&Attempt> {
         self.all.get(place)

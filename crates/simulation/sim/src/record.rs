@@ -339,7 +339,14 @@ impl Recorder {
     /// The metrics as they stand.
     pub(crate) fn figures(&self, at: SimTime, usage: Usage) -> Sample {
         let (Counts { running, pending, .. }, Usage { busy, carved }) = (self.counts, usage);
-        Sample { at, busy, running, pending, carved, mean_wait: self.mean_wait().unwrap_or_default() }
+        Sample {
+            at,
+            busy,
+            running,
+            pending,
+            carved,
+            mean_wait: self.mean_wait_per_start().unwrap_or_default(),
+        }
     }
 
     /// Notes what stalled jobs hold, for the samples that are about to be taken.
@@ -381,7 +388,7 @@ impl Recorder {
     }
 
     /// Mean time from submission to start over all starts so far.
-    pub(crate) fn mean_wait(&self) -> Option<SimDuration> {
+    pub(crate) fn mean_wait_per_start(&self) -> Option<SimDuration> {
         self.wait_sum.as_micros().checked_div(self.waits).map(SimDuration::from_micros)
     }
 }

@@ -143,7 +143,7 @@ impl Cluster {
             finished: counts.finished,
             requeued: counts.requeued,
             backfilled: counts.backfilled,
-            mean_wait_per_start_s: world.mean_wait().map(SimDuration::as_secs_f64),
+            mean_wait_per_start_s: world.mean_wait_per_start().map(SimDuration::as_secs_f64),
             served_share: world.serving().map(|serving| serving.served_share()),
             done: world.is_done(),
             violations: violations

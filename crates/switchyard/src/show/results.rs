@@ -260,7 +260,7 @@ impl Parts for Cluster {
         );
         let rows = [
             ("Utilization", percent(world.busy_units().into(), world.units().into())),
-            ("Mean wait per start", world.mean_wait().map_or_else(|| "none yet".to_owned(), span)),
+            ("Mean wait per start", world.mean_wait_per_start().map_or_else(|| "none yet".to_owned(), span)),
             ("Backfilled", state.backfilled.to_string()),
             ("Requeued", state.requeued.to_string()),
             ("Leader", state.leader.unwrap_or_else(|| "none".to_owned())),

@@ -1,26 +1,39 @@
 //! The mean waits of a live cluster. They differ in which starts and which jobs count.
+//!
+//! The fourth one is [`World::mean_wait_per_start`]. The world keeps its sum, because charts sample it.
 
 use std::collections::BTreeMap;
 
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::{JobRecord, JobState, World};
 
-/// [`MeanWait`](super::Metric::MeanWait): the total time pending of the jobs that have started, as in a replay.
+/// [`MeanWait`](super::Metric::MeanWait), as in a replay that is stopped now.
 pub fn mean_wait(world: &World) -> Option<SimDuration> {
-    // Each job's time pending so far, and when its latest attempt ended.
-    let mut jobs: BTreeMap<JobId, (SimDuration, SimTime)> = BTreeMap::new();
-    for attempt in (0..world.attempts().len()).filter_map(|index| world.attempts().get(index)) {
-        let Some(record) = world.cluster_state().job(attempt.job) else { continue };
-        let (pending, since) = jobs.entry(attempt.job).or_insert((SimDuration::ZERO, record.spec.submit));
-        *pending += attempt.from.since(*since);
-        *since = attempt.until.unwrap_or(attempt.from);
-    }
-    mean(jobs.into_values().map(|(pending, _)| pending))
+    mean(times_pending(world).into_iter())
 }
 
-/// [`MeanWaitPerStart`](super::Metric::MeanWaitPerStart). The world keeps its sum, because charts sample it.
-pub fn mean_wait_per_start(world: &World) -> Option<SimDuration> {
-    world.mean_wait()
+/// The total time pending of each job that has started or can still start, other than model replicas.
+pub(crate) fn times_pending(world: &World) -> Vec<SimDuration> {
+    let jobs = world.cluster_state().jobs();
+    // Each job's time pending so far, and when its latest attempt ended.
+    let mut times: BTreeMap<JobId, (SimDuration, SimTime)> = BTreeMap::new();
+    let mut add = |job: &JobRecord, start: SimTime, end: SimTime| {
+        let (pending, since) = times.entry(job.spec.id).or_insert((SimDuration::ZERO, job.spec.submit));
+        *pending += start.since(*since);
+        *since = end;
+    };
+    for attempt in world.attempts().iter() {
+        if let Some(job) = jobs.get(&attempt.job) {
+            add(job, attempt.from, attempt.until.unwrap_or(world.now()));
+        }
+    }
+    if !world.is_done() {
+        for job in jobs.values().filter(|job| job.state == JobState::Pending) {
+            add(job, world.now(), world.now());
+        }
+    }
+    let is_replica = |job| world.services().is_some_and(|plan| plan.replica(job).is_some());
+    times.into_iter().filter(|(job, _)| !is_replica(*job)).map(|(_, (pending, _))| pending).collect()
 }
 
 /// [`MeanWaitSoFar`](super::Metric::MeanWaitSoFar).

@@ -58,7 +58,7 @@ fn a_recorded_lab_repeats_the_teachers_run() {
                 world.now(),
                 world.counts(),
                 world.busy_units(),
-                world.mean_wait(),
+                world.mean_wait_per_start(),
                 world.interventions().to_vec(),
             )
         };

@@ -28,6 +28,7 @@ pub(super) fn metrics(world: &World, workload: &WorkloadSource) -> String {
     };
     let run = schedule(world, world.now());
     let mut trial = Trial::of(&run, usual_slowdown(recipe.as_ref()));
+    trial.set_live_waits(world);
     trial.summary.never_started =
         world.cluster_state().jobs().values().filter(|job| job.attempt == 0).count();
     let ledger = world.ledger();

@@ -182,8 +182,8 @@ impl World {
     }
 
     /// Mean time from submission to start over all starts so far.
-    pub fn mean_wait(&self) -> Option<SimDuration> {
-        self.context.recorder.mean_wait()
+    pub fn mean_wait_per_start(&self) -> Option<SimDuration> {
+        self.context.recorder.mean_wait_per_start()
     }
 
     /// The number of allocated GPUs (CPUs, on a cluster without GPUs).
