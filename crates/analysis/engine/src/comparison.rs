@@ -85,6 +85,8 @@ pub struct Row {
     pub paired: Option<Paired>,
     /// The verdict against the baseline policy, or `None` for the baseline itself.
     pub verdict: Option<Verdict>,
+    /// Whether one direction is better, so that runs can be counted as better or worse.
+    is_judged: bool,
 }
 
 impl Compared {
@@ -97,6 +99,7 @@ impl Compared {
                 sample: Sample::of(&own.values.iter().flatten().copied().collect::<Vec<_>>()),
                 paired,
                 verdict,
+                is_judged: quantity.better.is_some(),
             }
         };
         let rows: Vec<Row> = sides.iter().enumerate().map(row).collect();
@@ -132,7 +135,9 @@ impl Row {
     /// The counts of better and worse runs, and their p-value. Runs on unequal terms have neither.
     pub fn sign_test(&self) -> [String; 2] {
         match &self.paired {
-            Some(paired) if self.mismatch().is_none() => [signs(paired), probability(paired.sign_p)],
+            Some(paired) if self.is_judged && self.mismatch().is_none() => {
+                [signs(paired), probability(paired.sign_p)]
+            }
             _ => [NOTHING, NOTHING].map(str::to_owned),
         }
     }

@@ -83,7 +83,7 @@ fn metric_cell(metric: Metric, value: f64) -> String {
     };
     match metric {
         Metric::EffectiveCpuUtilization | Metric::EffectiveGpuUtilization => {
-            format!("{text} (without lost work)")
+            format!("{text} (without interrupted attempts)")
         }
         Metric::Fragmentation => format!("{text} (free GPUs on partly used nodes)"),
         _ => text,

@@ -15,7 +15,7 @@ pub(crate) enum TableError {
     #[error("{} is not a shard of a sweep: {problem}; pass the files written by `sweep --shard`", .path.display())]
     NoShard { path: PathBuf, problem: &'static str },
     #[error(
-        "{} and {} belong to different sweeps; merge one sweep at a time", .path.display(), .first.display()
+        "{} and {} belong to different sweeps or versions; merge one sweep at a time", .path.display(), .first.display()
     )]
     OtherSweep { path: PathBuf, first: PathBuf },
     #[error("run {run} appears in both {} and {}; pass each shard only once", .first.display(), .second.display())]

@@ -82,7 +82,7 @@ fn the_threshold_of_slowdown_can_be_set() {
     );
     assert!(one["mean_bounded_slowdown"].as_f64() > usual["mean_bounded_slowdown"].as_f64());
     let classical = run(&["--slowdown", "classical", "--bsld-threshold", "20"]);
-    assert_eq!(classical["bounded_slowdown_rule"], "mean of max(1, (end - submit) / max(end - start, 20 s))");
+    assert_eq!(classical["bounded_slowdown_rule"], "mean of max(1, (end - submit) / max(runtime, 20 s))");
 }
 
 #[test]

@@ -32,9 +32,9 @@ impl SlowdownArgs {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
 pub enum SlowdownArg {
-    /// max(1, (end - submit) / max(end - start, 10 s))
+    /// max(1, (end - submit) / max(runtime, 10 s))
     Classical,
-    /// (end - submit) / max(end - start, 60 s)
+    /// (end - submit) / max(runtime, 60 s)
     SeedLab,
 }
 

@@ -14,11 +14,11 @@ pub struct SlowdownRule {
 }
 
 impl SlowdownRule {
-    /// max(1, (end - submit) / max(end - start, 10 s)), from Feitelson et al., 1997. Published results for the classic
+    /// max(1, (end - submit) / max(runtime, 10 s)), from Feitelson et al., 1997. Published results for the classic
     /// logs use it.
     pub const CLASSICAL: SlowdownRule =
         SlowdownRule { threshold: SimDuration::from_secs(10), at_least_one: true };
-    /// (end - submit) / max(end - start, 60 s), with no lower bound of 1, as in slurm-scheduler-lab.
+    /// (end - submit) / max(runtime, 60 s), with no lower bound of 1, as in slurm-scheduler-lab.
     pub const SEED_LAB: SlowdownRule =
         SlowdownRule { threshold: SimDuration::from_secs(60), at_least_one: false };
 
@@ -42,7 +42,7 @@ impl SlowdownRule {
     /// The definition in words, with the threshold.
     pub fn definition(self) -> String {
         let threshold = self.threshold.as_secs_f64();
-        let ratio = format!("(end - submit) / max(end - start, {threshold} s)");
+        let ratio = format!("(end - submit) / max(runtime, {threshold} s)");
         if self.at_least_one { format!("mean of max(1, {ratio})") } else { format!("mean of {ratio}") }
     }
 
@@ -89,9 +89,9 @@ mod tests {
         let waited = span(1, 0, 14, 20, &[]);
         let rule = SlowdownRule::CLASSICAL.with_threshold(SimDuration::from_secs(4));
         near(rule.of(&waited), 20.0 / 6.0);
-        insta::assert_snapshot!(rule.definition(), @"mean of max(1, (end - submit) / max(end - start, 4 s))");
+        insta::assert_snapshot!(rule.definition(), @"mean of max(1, (end - submit) / max(runtime, 4 s))");
         let half = SlowdownRule::SEED_LAB.with_threshold(SimDuration::from_millis(500));
-        insta::assert_snapshot!(half.definition(), @"mean of (end - submit) / max(end - start, 0.5 s)");
+        insta::assert_snapshot!(half.definition(), @"mean of (end - submit) / max(runtime, 0.5 s)");
     }
 
     #[test]
